@@ -10,7 +10,7 @@ from typing import Self
 from zlib import crc32
 
 from aggregator.model import CopyKind
-from aggregator.text.printable import unmarked
+from aggregator.text import printable
 
 GRAM = 8  # words in a row: two writers seldom share so many
 RUN = 3  # words in a row that every edit leaves, and that templates share, too
@@ -20,8 +20,6 @@ NEAR_DUPLICATE = 0.5  # least likeness of a copy
 MUCH = 0.75  # of the longer text's words: a copy with fewer is an excerpt
 MAX_WORDS = 20_000  # compared; the longest live blogs
 
-_SIGN = re.compile(r"[^\w\x00-\x7f]")  # beyond ASCII
-_SPACED = bytes(code if code > 0x7F or chr(code).isalnum() else 0x20 for code in range(0x100))
 _NAME = re.compile(r"(?<=[^\W_.!?:\"“”‘'’\n] )[A-Z][^\W\d_]+")  # a capital in the middle of a sentence
 
 # Logistic regression on 6,373 pairs of whole texts, 85 of headlines with summaries and 60 of texts made by one form, as
@@ -33,7 +31,7 @@ SAME_NEWS = 0.85  # resemblance; a greater one says no more about who wrote it
 
 def keys(text: str) -> tuple[int, ...]:
     """One number that changes with the words of a text, the same on every machine. Empty for a text without a word."""
-    words = _words(text)
+    words = printable.words(text.lower())
     return (crc32(b" ".join(words)),) if words else ()
 
 
@@ -86,7 +84,7 @@ class Text:
     @property
     def words(self) -> tuple[bytes, ...]:
         """The first MAX_WORDS words."""
-        return tuple(_words(self.original)[:MAX_WORDS])
+        return tuple(printable.words(self.original.lower())[:MAX_WORDS])
 
     @cached_property
     def runs(self) -> "array[int]":
@@ -102,13 +100,6 @@ class Text:
     def names(self) -> "array[int]":
         """Words with a capital in the middle of a sentence."""
         return _hashes(_NAME.findall(self.original))
-
-
-def _words(text: str) -> list[bytes]:
-    """The words of a text in small letters. The signs of ASCII are taken out of the bytes, which is fast."""
-    plain = unmarked(text.lower())
-    plain = plain if plain.isascii() else _SIGN.sub(" ", plain)
-    return plain.encode("utf-8", "surrogatepass").translate(_SPACED).split()
 
 
 def _rows(words: tuple[bytes, ...], size: int) -> "array[int]":

@@ -17,12 +17,12 @@ from aggregator.reading.kind.signs import visible
 from aggregator.reading.markup.blocks import size
 from aggregator.reading.page import Note, Reading
 from aggregator.reading.structured import Candidate
+from aggregator.text import printable
 from aggregator.text.urls import joined
 
 ACCENT = re.compile("[\u0300-\u036f]")
 NOTED = re.compile(r"correction|clarification|retraction|editors?-?note", re.I)  # in a class or id
 MAX_HEADLINE = 30  # words; a first line with more is the story's first paragraph
-WORD = re.compile(r"\w+")
 CODE = re.compile(r"[A-Za-z]{2,3}(?![A-Za-z])")  # of a language, with or without a country
 
 
@@ -71,9 +71,9 @@ def extract(reading: Reading, *, honours_noindex: bool = False) -> Story:
 
 def text_hash(title: str, body: str) -> str:
     """A hash of the words of title and body: equal for the same words whatever their case, accents and marks."""
-    folded = unicodedata.normalize("NFKD", f"{title}\n{body}").casefold()
-    words = " ".join(WORD.findall(ACCENT.sub("", folded)))
-    return hashlib.sha256(words.encode("utf-8", "replace")).hexdigest()[:32]
+    text = printable.unmarked(f"{title}\n{body}")
+    folded = text.lower() if text.isascii() else ACCENT.sub("", unicodedata.normalize("NFKD", text).casefold())
+    return hashlib.sha256(b" ".join(printable.words(folded, kept=b"_"))).hexdigest()[:32]
 
 
 def bare(page: Page) -> list[str]:

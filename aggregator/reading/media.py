@@ -87,7 +87,7 @@ def _story(around: Ground, lines: Collection[str]) -> Sequence[html.HtmlElement]
     The story begins with the article that has the headline, else with the headline or the first paragraph. What stands
     above the headline in the same box belongs to it, if it does not lead to another page as a teaser does.
     """
-    paragraphs = [one for one in around.elements if one.tag == "p"]
+    paragraphs = [*around.elements[0].iter("p")]
     last = next((one for one in reversed(paragraphs) if _text(one.text_content()) in lines), None)
     for one in around.elements if last is None else ():  # a story without paragraphs
         last = one if _text(one.text) in lines or _text(one.tail) in lines else last

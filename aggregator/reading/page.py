@@ -19,6 +19,7 @@ MAX_SEARCHED = 600_000  # characters of a page of which the scripts are searched
 MAX_ELEMENTS = 30_000  # twice the largest of 836 real pages (11,527; their 99th percentile is 5,795)
 # So many characters without a blank are no text, but a picture or the state of a form.
 BLOB = re.compile(r"(?<![^\s<>\"'])[^\s<>\"']{20000,}+")
+ITEM_TYPE = ("temtype", "temType", "TEMTYPE")  # in each page with microdata, in the ways in which it is written
 MAGIC = (b"%PDF", b"{\\rtf")  # of files that begin with letters
 OTHER_MARKUP = re.compile(
     r"\s*(?:<\?xml[^>]*>\s*)?(?:<!--.*?-->\s*)*<(?:rss|feed|urlset|sitemapindex|opml|rdf:RDF|svg)\b", re.S
@@ -78,11 +79,11 @@ class Reading:
         self.text = text
         markup, self.scripts = bounded(text)
         self.tree = tree = parsed(markup, page.url)
-        self._elements = [*tree.iter()]  # kept, because lxml would make them again for each reader, in 2 % of the time
-        self.structured = structured.read(tree, self.scripts)
+        self.structured = structured.read(tree, self.scripts, has_items=any(map(markup.__contains__, ITEM_TYPE)))
         layout.silence(tree)
         layout.unclose(tree)
         layout.flatten(tree)
+        self._elements = [*tree.iter()]  # kept, because lxml would make them again for each reader, in 2 % of the time
         self.body = tree.find("body")
         self.notes: list[Note] = []
         self.is_told = False
@@ -169,4 +170,5 @@ def parsed(text: str, url: str) -> html.HtmlElement:
 
 def writable(markup: bytes) -> bytes:
     """The markup with a blank for each character that no tree may hold, however it is written."""
-    return NO_CHARACTERS.sub(b" ", NUMBERED.sub(b" ", markup.translate(BLANKED)))
+    markup = NUMBERED.sub(b" ", markup.translate(BLANKED))
+    return NO_CHARACTERS.sub(b" ", markup) if b"\xef" in markup else markup

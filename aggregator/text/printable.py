@@ -8,7 +8,9 @@ _CONTROL = re.compile(
 )  # also marks that turn the reading order, and surrogates
 
 _MARKS = "’‘“”–—…\u00a0"
-_SIGNS = {code: None for code in range(0x80) if not chr(code).isalnum()}
+# The signs of ASCII are taken out of the bytes of a text. That takes a tenth of the time of a pattern.
+_SIGNS = bytes(code for code in range(0x80) if not chr(code).isalnum())
+_OTHER_SIGNS = re.compile(r"[^\x00-\x7f\w]")
 
 
 def plain(text: str) -> str:
@@ -25,6 +27,13 @@ def unmarked(text: str) -> str:
 
 def letters(text: str) -> str:
     """A name or a title in a form for comparisons: only its letters and digits, without case."""
-    if text.isascii():
-        return text.lower().translate(_SIGNS)  # takes a tenth of the time of the next line
-    return "".join(filter(str.isalnum, text.casefold()))
+    small = text.lower() if text.isascii() else _OTHER_SIGNS.sub("", text.casefold())
+    return small.encode().translate(None, _SIGNS).decode()
+
+
+def words(text: str, kept: bytes = b"") -> list[bytes]:
+    """The runs of letters and digits of a text, in UTF-8. kept: signs of ASCII that count as letters."""
+    spaced = unmarked(text)
+    spaced = spaced if spaced.isascii() else _OTHER_SIGNS.sub(" ", spaced)
+    signs = _SIGNS.translate(None, kept)
+    return spaced.encode().translate(bytes.maketrans(signs, b" " * len(signs))).split()

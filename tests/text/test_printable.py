@@ -1,7 +1,9 @@
+import re
+
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.text.printable import letters, plain
+from aggregator.text.printable import letters, plain, words
 
 
 @given(st.text() | st.text(alphabet="\x1b\x9b[]m;0J\x07\\P "))
@@ -21,3 +23,17 @@ def test_words_stay_parted_where_a_control_character_stood() -> None:
 
 def test_names_are_compared_by_their_letters_alone() -> None:
     assert letters("O’Neill-Ray") == letters("o'neill ray")
+
+
+TEXTS = st.text() | st.text(alphabet="aZ9_ -.’…\u00a0\nßİé\u0301½語\ud800")
+
+
+@given(TEXTS)
+def test_letters_are_all_that_python_calls_letters_and_digits(text: str) -> None:
+    assert letters(text) == "".join(filter(str.isalnum, text.casefold()))
+
+
+@given(TEXTS)
+def test_words_are_those_that_a_pattern_finds(text: str) -> None:
+    assert words(text) == [word.encode() for word in re.findall(r"[^\W_]+", text)]
+    assert words(text, kept=b"_") == [word.encode() for word in re.findall(r"\w+", text)]

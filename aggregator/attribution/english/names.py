@@ -78,10 +78,10 @@ DOMAIN_END = re.compile(r"\.(?:com|co\.uk|com\.au|net|org|tv|ie)\b(?!/)")
 _CALLED = "magazine|newspaper|tabloid|website|podcast|blog|radio|publication|outlet|gossip site|news site|radio station"
 
 UNLISTED_CALLED = re.compile(
-    rf"\b(?=[A-Z])(?!{any_of(_NO_NAMES)}\b)(?:[A-Z]\w+[’']s\s+)?"
+    rf"\b(?:(?=[A-Z])(?!{any_of(_NO_NAMES)}\b)(?:[A-Z]\w+[’']s\s+)?"
     r"(?!(?:US|UK|[A-Z]\w+(?:an|ish|ese|ch|li|di)|[A-Z]\w+[’']s?)\s+(?:magazine|newspaper)\b)"
     r"(?P<before>[A-Z][\w’'&!-]+(?:\s+[A-Z&][\w’'&!-]*){0,3})\s+(?:magazine|newspaper)\b"
-    rf"|\b(?:{_CALLED})\s+[“\"‘']?(?P<after>[A-Z][\w’'&!-]+(?:\s+[A-Z&][\w’'&!-]*){{0,3}})"
+    rf"|(?:{_CALLED})\s+[“\"‘']?(?P<after>[A-Z][\w’'&!-]+(?:\s+[A-Z&][\w’'&!-]*){{0,3}}))"
 )
 """Names that the text calls an outlet: "told the website Glimmer", "Glimmer magazine"."""
 

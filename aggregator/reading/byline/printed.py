@@ -32,7 +32,8 @@ AROUND = 3  # elements around a name of which one may be marked
 NEXT = 20  # elements after a label among which the names stand
 BESIDE = 2  # texts between a name and the date
 # In an attribute of an author line.
-MARK = re.compile(r"uthor|yline|autor|auteur|writers?\b|olumnist|journalist|username|/profile|/staff/")
+MARKS = ("uthor", "yline", "autor", "auteur", "olumnist", "journalist", "username", "/profile", "/staff/")
+WRITER = re.compile(r"writers?\b")
 SUBJECT = re.compile("/(?:tags?|topics?|categor(?:y|ies)|sections?|thema)/")  # leads to stories about somebody
 # A label has one of these words. They are looked for first: to parse a line takes fifty times as long.
 HINTS = word_set(
@@ -139,7 +140,8 @@ def marked(elements: Iterable[html.HtmlElement], ground: Ground, *, is_near: boo
 
 def is_marked(element: html.HtmlElement) -> bool:
     """Whether an attribute of an element says that it is an author line, or leads to an author."""
-    return MARK.search(" ".join(element.values())) is not None
+    said = " ".join(element.values())
+    return said != "" and (any(map(said.__contains__, MARKS)) or WRITER.search(said) is not None)
 
 
 def _row(element: html.HtmlElement) -> str:

@@ -41,7 +41,7 @@ PICTURES = ("img", "picture", "amp-img", "figure")
 # ISO 8601, seconds or milliseconds since 1970, or what JavaScript makes of a date.
 MACHINE = re.compile(r"\s*(?:\d{4}-\d\d-\d\d|1\d{9}(?:\d{3})?\s*$|[A-Z][a-z]{2} [A-Z][a-z]{2} \d\d \d{4} \d\d:)")
 NAMED = re.compile(r"date|time|publish|posted|byline|meta", re.I)  # what the markup calls an element with a date
-DATED = re.compile(r"\d{4}|\d[./-]\s?\d\d?[./-]\s?\d")  # in every date that has its year
+DATED = re.compile(r"\d(?:\d{3}|[./-]\s?\d\d?[./-]\s?\d)")  # in every date that has its year
 NEAR_DATED = re.compile(rf"\d|{RELATIVE.pattern}", re.I)  # in those that only stand between the headline and the text
 # Elements with dates of their own, by their class or id: comments, and lists of other stories.
 OTHERS = re.compile(r"comments?\b|respond|disqus|related|recommend|latest|popular|trending|most-|more-|upcoming", re.I)
@@ -114,7 +114,8 @@ def texts(element: html.HtmlElement, is_opening: bool) -> Iterator[tuple[html.Ht
     An element without words counts if it has a date as an attribute, from which a script makes them.
     """
     for is_tail, words in (False, element.text or ""), (True, element.tail or ""):
-        is_dated = bool(DATED.search(words, 0, MAX_LINE) or (is_opening and NEAR_DATED.search(words)))
+        is_said = words != "" and not words.isspace()
+        is_dated = is_said and bool(DATED.search(words, 0, MAX_LINE) or (is_opening and NEAR_DATED.search(words)))
         if not is_dated and not is_tail and (is_opening or not (words or len(element))):
             is_dated = any(map(MACHINE.match, element.values()))
         holder = element.getparent() if is_tail and is_dated else element  # to ask each element takes long

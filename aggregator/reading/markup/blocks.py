@@ -32,7 +32,7 @@ FIELDS = frozenset({"email", "radio", "tel", "text"})  # types of fields in whic
 PICTURES = frozenset({"amp-img", "img", "picture"})
 MAX_INLINE = 300  # characters; a span with more may hold a story
 # Two words of neighbours in the markup that only a style keeps apart: "Exclusive", "Solano buys a boat".
-GLUED = re.compile("(?<=[a-zß-ÿ][a-zß-ÿ.:!?])\0(?=[A-ZÀ-Þ])")
+GLUED = re.compile("\0(?<=[a-zß-ÿ][a-zß-ÿ.:!?]\0)(?=[A-ZÀ-Þ])")
 
 
 @dataclass(slots=True, eq=False)
@@ -111,49 +111,44 @@ def walked(root: html.HtmlElement) -> tuple[list[Block], list[Place]]:
     """The blocks below an element, and their places, each after the one that it stands in."""
     found: list[Block] = []
     places: list[Place] = []
-    pieces: list[str] = []
-    linked = 0
-    for place, text, is_linked in _texts(root, places):
-        if text and (pieces or not text.isspace()):
-            pieces.append(text)
-            linked += len(text.strip()) if is_linked else 0
-        elif pieces and not text:
-            line = joined(pieces)
-            found.append(Block(line, size(line), min(1.0, linked / len(line)), place))
-            pieces, linked = [], 0
+    for place, pieces, linked in _runs(root, places):
+        line = joined(pieces)
+        found.append(Block(line, size(line), min(1.0, linked / len(line)), place))
     measure(found, places)
     return found, places
 
 
-def _texts(root: html.HtmlElement, places: list[Place]) -> Iterator[tuple[Place, str, bool]]:
-    """The texts below an element, each with its place and whether it is in a link; an empty one ends a block.
+def _runs(root: html.HtmlElement, places: list[Place]) -> Iterator[tuple[Place, list[str], int]]:
+    """The texts of each block below an element, with its place and how many of its characters are in links.
 
     places: to be filled with the places that are passed.
     """
-    path: list[tuple[Place | None, bool]] = [(None, False)]  # the same of what each open element has in it
+    path: list[tuple[Place | None, bool]] = []  # of each open element: the place around it, and whether that is a link
+    place: Place | None = None
+    pieces: list[str] = []
+    is_linked, linked = False, 0
     events = etree.iterwalk(root, events=("start", "end"))
     for event, element in events:
+        before = place
         if event == "end":
-            inner, _ = path.pop()
-            place, is_linked = path[-1]
-            text = element.tail
-            if inner and inner is not place:
-                yield inner, "", False
+            (place, is_linked), text = path.pop(), element.tail
         else:
-            place, is_linked = path[-1]
-            tag, text = element.tag if element.tag in KNOWN else _unknown(element), element.text
+            path.append((place, is_linked))
+            tag, text = element.tag, element.text
+            tag = tag if tag in KNOWN else _unknown(element)
             if place and (tag in FRAME or tag == "br" or (tag in SPANS and _is_aside(element, tag))):
                 text = _passed(element, tag, place)
                 events.skip_subtree()
             elif place is None or tag not in SPANS:
-                if place:
-                    yield place, "", False
-                place = Place(element, tag, place, has_form=tag == "form")
+                place = Place(element, tag, place, False, tag == "form")
                 places.append(place)
-            path.append((place, is_linked or tag == "a"))
             is_linked = is_linked or tag == "a"
-        if place and text is not None:
-            yield place, text, is_linked
+        if pieces and before and (place is not before or text == ""):
+            yield before, pieces, linked
+            pieces, linked = [], 0
+        if text and (pieces or not text.isspace()):
+            pieces.append(text)
+            linked += len(text.strip()) if is_linked else 0
 
 
 def _passed(element: html.HtmlElement, tag: str, place: Place) -> str | None:

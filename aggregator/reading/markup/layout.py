@@ -1,7 +1,6 @@
 """The markup of a page as its readers see it: without what is not for them, and with broken parts mended."""
 
 import re
-from collections import Counter
 from itertools import islice
 
 from lxml import etree, html
@@ -70,14 +69,16 @@ def unclose(tree: html.HtmlElement) -> None:
 
     Such a menu or button was never closed. Some templates have the story in an <aside> or a <fieldset>.
     """
-    told: Counter[html.HtmlElement] = Counter()
-    for paragraph in tree.iter("p"):
-        for around in (tree, *paragraph.iterancestors(*FRAMES)):
-            told[around] += len(paragraph.text_content())
-    for around, size in told.items():
-        is_most = size > max(LONG, SWALLOWED * told[tree])
-        if is_most and around is not tree and len(around.text_content()) > SWALLOWED * len(tree.text_content()):
-            around.tag = "div"
+    long = {frame: size for frame in tree.iter(*FRAMES) if (size := _told(frame)) > LONG}
+    of_page = _told(tree) if long else 0
+    for frame, size in long.items():
+        if size > SWALLOWED * of_page and len(frame.text_content()) > SWALLOWED * len(tree.text_content()):
+            frame.tag = "div"
+
+
+def _told(part: html.HtmlElement) -> int:
+    """The characters of the paragraphs in a part of a page."""
+    return sum(len(paragraph.text_content()) for paragraph in part.iter("p"))
 
 
 def flatten(tree: html.HtmlElement) -> None:

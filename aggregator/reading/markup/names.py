@@ -44,8 +44,7 @@ DIALOGS = frozenset({"dialog", "alertdialog"})
 ROLES = frozenset({"complementary", "contentinfo", "menu", "menubar", "navigation", "search", "toolbar", "tooltip"})
 UNSEEN = re.compile(
     r"display\s*:\s*none|visibility\s*:\s*hidden|font-size\s*:\s*0(?![.\d])|"
-    r"(?:(?<![\w-])(?:left|top)|text-indent)\s*:\s*-(?:999|\d{4})",
-    re.I,
+    r"(?:(?<![\w-])(?:left|top)|text-indent)\s*:\s*-(?:999|\d{4})"
 )
 ANCHOR = 3  # words of an id that repeats a heading; one of fewer ("related-stories") names the part, too
 HUMP = re.compile("(?<=[a-z])(?=[A-Z])")  # between two words, as in "NewsletterSignup"
@@ -57,6 +56,8 @@ def name(element: html.HtmlElement) -> str:
     if tag in NAMELESS or tag == "figcaption":
         return "caption" if tag == "figcaption" else ""
     said = dict(element.items())  # takes as long as to ask for two of them
+    if not said and "-" not in tag:
+        return ""
     classes, key, role = said.get("class", ""), said.get("id", ""), said.get("role", "")
     if "-" in tag:
         classes = f"{tag} {classes}"  # an element of the page's own, as <amp-consent>
@@ -66,8 +67,13 @@ def name(element: html.HtmlElement) -> str:
         return "never"
     if tag == "article":
         return ""  # whatever else it is called
-    is_hidden = "hidden" in said or said.get("aria-hidden") == "true" or UNSEEN.search(said.get("style", ""))
+    is_hidden = "hidden" in said or said.get("aria-hidden") == "true" or ("style" in said and _hides(said["style"]))
     return other or (role if role in ROLES else "hidden" if is_hidden else "")
+
+
+def _hides(style: str) -> bool:
+    """Whether a style keeps an element from being seen."""
+    return UNSEEN.search(style.lower()) is not None
 
 
 def _is_anchor(element: html.HtmlElement, key: str) -> bool:
@@ -118,11 +124,18 @@ def _names(element: html.HtmlElement) -> str:
 @lru_cache(maxsize=20_000)
 def _called(classes: str, key: str) -> tuple[str, bool]:
     """What classes and an id name, if not the story; and whether that is never the story."""
-    classes, key = (HUMP.sub("-", called).lower() for called in (classes, key))
+    classes, key = _small(classes), _small(key)
     words = f"{classes} {key}".split()
-    if other := next((said for said, _ in map(_other, words) if said), ""):
-        return other, bool(NEVER.search(classes) or NEVER.search(key))
+    for other, _ in map(_other, words):
+        if other:
+            return other, bool(NEVER.search(classes) or NEVER.search(key))
     return "hidden" if "hidden" in words and ":" not in classes else "", False  # "md:block": on some screens it is seen
+
+
+def _small(called: str) -> str:
+    """A name in small letters, with a hyphen between its words."""
+    small = called.lower()
+    return small if small == called else HUMP.sub("-", called).lower()
 
 
 @lru_cache(maxsize=50_000)
