@@ -2,10 +2,9 @@
 
 import re
 
-from scrapy import Request
+from lxml import etree
+from scrapy import Request, Selector
 from scrapy.http import HtmlResponse, Response
-
-from aggregator.fetch.transfer.refresh import texts
 
 FORBIDDEN = 403
 ANSWERS = range(200, 600)  # such pages come with any status: 200, 202, 403, 429 and 503 are usual
@@ -25,7 +24,6 @@ _SAID = re.compile(
     r"|\bcomplete the (?:security check|captcha)\b|\bincapsula incident id\b|\bpardon our interruption\b",
     re.IGNORECASE,
 )
-_TEXTS = "//text()[not(ancestor::script or ancestor::style)]"
 
 
 class Challenge:
@@ -47,6 +45,13 @@ def is_challenge(response: Response) -> bool:
         return True
     if not isinstance(response, HtmlResponse):
         return False
-    text = " ".join(" ".join(texts(response, _TEXTS)).split()).replace("’", "'")
+    text = " ".join(_text(response).split(None, MOST_WORDS)).replace("’", "'")
     is_short = text.count(" ") < MOST_WORDS
     return is_short and bool(_SCRIPT.search(response.body) or _SAID.search(text))
+
+
+def _text(page: HtmlResponse) -> str:
+    """The texts of a page outside of scripts and styles."""
+    tree = Selector(text=page.text, type="html").root  # the page's own selector would keep the page in memory
+    etree.strip_elements(tree, "script", "style", with_tail=False)
+    return " ".join(tree.xpath("//text()", smart_strings=False))

@@ -37,6 +37,14 @@ def test_a_page_that_tests_its_reader_is_a_refusal(body: str, said: int) -> None
     assert status(f"<html><body>{body}</body></html>", said) == 403
 
 
+def test_words_of_scripts_and_comments_are_not_those_of_the_page() -> None:
+    words = "word " * 200
+    assert status(f"<script>{words}</script><style>{words}</style><!-- {words} -->Are you a robot?") == 403
+    assert status(f"<p>Are you a robot?</p><!-- a comment -->{words}") == 200
+    assert status(f"<html><body><p>Are you a robot?</p></body></html><p>{words}</p>") == 200
+    assert [status(body) for body in ("", " ", "\0", "{}", "<!-- nothing -->")] == [200] * 5
+
+
 def test_a_header_says_so_in_any_language() -> None:
     assert status("<p>Bitte warten</p>", cf_mitigated="challenge") == 403
 
