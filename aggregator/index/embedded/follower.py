@@ -21,6 +21,7 @@ PART = 250  # stories that are taken over in the background before others get th
 GATHER_S = 1.0  # before a commit; so late is a single story found by search
 CROWD = 10  # stories in a commit; so many come from a crawl, and the next commit waits longer
 GATHER_MAX_S = 30.0  # between two commits of a long crawl; each costs as much as 100 stories, and merging them later
+FULL = 300  # stories that are committed without that pause, so that few are left at the end of a fast crawl
 POLL_S = 0.02  # how often another process's lock is tried
 GAP_S = 5 * POLL_S  # in which others may write, while stories are taken over
 PATIENCE_S = 60.0  # with another process that writes; a batch takes it half a second
@@ -143,7 +144,7 @@ class Follower:
         if time.monotonic() - self._ended_s > self._gather_s:
             self._gather_s = GATHER_S
         while True:
-            self._closing.wait(GAP_S if self._record.remake.is_going_on() else self._gather_s)
+            self._gather(GAP_S if self._record.remake.is_going_on() else self._gather_s)
             self._news.clear()
             self._written = 0
             try:
@@ -157,6 +158,13 @@ class Follower:
                 if self._closing.is_set() or (done and not self._news.is_set()):
                     self._thread, self._ended_s = None, time.monotonic()
                     return
+
+    def _gather(self, most_s: float) -> None:
+        """Wait for more stories: until the time is over, a commit is full, or this is closed."""
+        end = time.monotonic() + most_s
+        while not self._closing.wait(min(GATHER_S, end - time.monotonic())) and time.monotonic() < end:
+            if len(self._record.pending(FULL)[1]) == FULL:
+                return
 
     def _go_on(self) -> bool:
         """Take stories over until none is left, this is closed, or what crawls have written has waited long enough."""
@@ -216,8 +224,9 @@ class Follower:
         return self._record.remake.left() > SOON or self._take(self._record.remake.next(SOON))
 
     def _write(self, writer: Writer, name: str) -> bool:
-        """Whether it still is the one in use."""
-        while True:
+        """Commit the changes until now; later ones would make many small commits. Whether it still is in use."""
+        seq, goal = 0, self._record.last_change()
+        while seq < goal:
             seq, rows = self._record.pending(BATCH)
             if not rows:
                 return True
@@ -226,6 +235,7 @@ class Follower:
             self._written += len(rows)
             if not self._record.followed(seq, name):
                 return False
+        return True
 
     def _take(self, rows: Collection[int]) -> bool:
         """Take rows over; False if another process is writing, or has put another inverted index in its place."""

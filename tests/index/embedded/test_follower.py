@@ -1,0 +1,51 @@
+"""When the inverted index commits what a crawl writes."""
+
+import threading
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from aggregator.index import Search
+from aggregator.index.embedded import EmbeddedIndex
+from aggregator.index.embedded.fulltext import Writer
+from tests.index.stories import story
+
+
+def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name, value in (("GATHER_S", 0.01), ("GATHER_MAX_S", 3600.0), ("CROWD", 1), ("FULL", 3)):
+        monkeypatch.setattr(f"aggregator.index.embedded.follower.{name}", value)
+    index, commits, follow = EmbeddedIndex(tmp_path), threading.Semaphore(0), Writer.follow
+
+    def followed(writer: Writer, parts: Any) -> None:
+        follow(writer, parts)
+        commits.release()
+
+    monkeypatch.setattr(Writer, "follow", followed)
+    try:
+        for batch in range(3):  # after the first commit, the pause is that of a crawl
+            index.put([story(f"{batch}-{number}", "Zora") for number in range(3)])
+            assert commits.acquire(timeout=30)
+            for thread in threading.enumerate():
+                if thread.name == "fulltext":
+                    thread.join(timeout=30)
+    finally:
+        index.close()
+
+
+def test_what_comes_during_a_commit_waits_for_the_next_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("aggregator.index.embedded.follower.GATHER_S", 3600.0)
+    index, follow, later = EmbeddedIndex(tmp_path), Writer.follow, [story("b", "Zora")]
+
+    def followed(writer: Writer, parts: Any) -> None:
+        follow(writer, parts)
+        index.put([later.pop()] if later else [])
+
+    monkeypatch.setattr(Writer, "follow", followed)
+    try:
+        index.put([story("a", "Zora")])
+        for total in (1, 2):
+            index.refresh()
+            assert index.search(Search(limit=0)).total == total
+    finally:
+        index.close()
