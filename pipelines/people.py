@@ -1,10 +1,11 @@
 """Finds whom the story is about."""
 
 from dataclasses import replace
+from functools import cached_property
 
 from aggregator.config import Config
 from aggregator.model import Story
-from aggregator.people import tagger
+from aggregator.people import Tagger, load, tagger
 from aggregator.reading import Note, Reading
 from aggregator.stage import ReadStage
 
@@ -13,8 +14,13 @@ class People(ReadStage):
     """Find the celebrities in title and body, their roles, and the names of unknown people."""
 
     def __init__(self, config: Config) -> None:
+        """Raises BadGazetteer if the people cannot be read."""
         super().__init__(config)
-        self._tagger = tagger(config.people_file)
+        load(config.people_file)
+
+    @cached_property
+    def _tagger(self) -> Tagger:
+        return tagger(self.config.people_file)  # takes 0.3 s, which `aggregator doctor` need not wait for
 
     @classmethod
     def prepare(cls, config: Config) -> None:

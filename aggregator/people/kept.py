@@ -31,7 +31,7 @@ from aggregator.text.files import save
 
 log = logging.getLogger(__name__)
 PROGRAM = Path(__file__).parent  # the copy holds what this code makes of names
-TABLES = ("forms", "others", "joined", "single", "several")  # of `Spellings`, with a line for everybody
+TABLES = ("forms", "others", "given", "surnames", "joined")  # of `Spellings`, with a line for everybody
 
 
 def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = True) -> Gazetteer:
@@ -94,8 +94,8 @@ def _program(folder: Path) -> blake2b:
 
 def _add(digest: blake2b, paths: Iterable[Path]) -> None:
     for path in paths:
-        digest.update(f"{path.name}\n".encode())
-        digest.update(path.read_bytes() if path.is_file() else b"none")
+        content = path.read_bytes() if path.is_file() else b"none"
+        digest.update(f"{path.name} {len(content)} {deflate.crc32(content)}\n".encode())  # in a tenth of the time
 
 
 def write(own: Path, made_of: str, gazetteer: Gazetteer) -> None:
@@ -156,12 +156,7 @@ def _others(gazetteer: Gazetteer) -> dict[str, Any]:
         "rejected": tuple(sorted(gazetteer.rejected)),
         "met": tuple(sorted(gazetteer.met)),
         "faults": gazetteer.faults,
-        "spellings": {
-            field.name: tuple(sorted(value)) if isinstance(value, frozenset) else value
-            for field in fields(spellings)
-            if field.name not in TABLES
-            for value in (getattr(spellings, field.name),)
-        },
+        "spellings": {one.name: getattr(spellings, one.name) for one in fields(spellings) if one.name not in TABLES},
     }
 
 
@@ -181,8 +176,7 @@ def _gazetteer(tables: Mapping[str, Stored[Any]], told: dict[str, Any]) -> Gazet
         met=frozenset(told["met"]),
         faults=told["faults"],
     )
-    spellings = told["spellings"] | {name: tables[name] for name in TABLES}
-    keep(made, Spellings(**spellings | {name: frozenset(spellings[name]) for name in ("given", "surnames")}))
+    keep(made, Spellings(**told["spellings"] | {name: tables[name] for name in TABLES}))
     vars(made).update(bearers=tables["bearers"], ties=tables["ties"])
     return made
 

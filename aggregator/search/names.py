@@ -186,7 +186,7 @@ class Names:
     @cached_property
     def _slips(self) -> tuple[Slips, Slips]:
         """Of names of one word, and of several."""
-        return Slips(self._meanings.single.keys()), Slips(self._meanings.several.keys())
+        return Slips(self._meanings.single.decode().splitlines()), Slips(self._meanings.several.decode().splitlines())
 
     @cached_property
     def _groups(self) -> dict[str, tuple[str, ...]]:

@@ -8,7 +8,6 @@ from typing import NamedTuple
 from aggregator.model import from_dict
 from aggregator.people.gazetteer import table
 from aggregator.people.gazetteer.entry import BAND, Entry
-from aggregator.people.gazetteer.stored import plain
 
 _FAME = {"1": 1, "2": 2, "3": 3}
 
@@ -75,11 +74,7 @@ class Rows(Mapping[str, Entry]):
         return len(self._lines)
 
     def __contains__(self, slug: object) -> bool:
-        return slug in self._lines
-
-    def load(self) -> None:
-        """Read everybody into memory, if they are looked up in a file."""
-        self._lines = plain(self._lines)
+        return slug in self._made or slug in self._lines
 
     def texts(self) -> Mapping[str, str]:
         """Everybody as `of` takes them."""

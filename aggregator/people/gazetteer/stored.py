@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 from zlib import crc32
 
 PART = 64  # keys that are read at once
-MOST_PARTS = 100  # that are read one by one; then all are, because a run of the line asks for thousands of names
+MOST_PARTS = 100  # that are kept in memory; to read one again takes 20 µs
 NAME = 50  # characters of a text that may be a name
 FORMAT = 4  # of `marshal`, which writes a name once that stands in a part twice
 _PLACE = (1 << 32) - 1  # the bits of a sign that say where the part is
@@ -46,8 +46,8 @@ class Stored(Mapping[str, T]):
         return self._all
 
     def __getitem__(self, key: str) -> T:
-        if self._all is not None or len(self._read) >= MOST_PARTS:
-            return self.whole()[key]
+        if self._all is not None:
+            return self._all[key]
         sign = _sign(key)
         at = bisect_left(self._signs, sign)
         while at < len(self._signs) and self._signs[at] | _PLACE == sign | _PLACE:
@@ -60,6 +60,8 @@ class Stored(Mapping[str, T]):
     def _part(self, place: int) -> dict[str, T]:
         part = self._read.get(place)
         if part is None:
+            if len(self._read) >= MOST_PARTS:
+                self._read = {}
             part = self._read[place] = marshal.loads(self._parts[place:])
         return part
 

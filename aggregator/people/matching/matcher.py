@@ -39,7 +39,7 @@ class Matcher:
         self._names = forms
         self._has_possessives = has_possessives
         self._firsts: set[str] = set()
-        self._begun: dict[str, int] = {}  # the first two words of a form → the most spaces behind them
+        self._begun: dict[str, int] = {}  # the first two words of a longer form → the most spaces behind them
         self._after: dict[str, set[str]] = {}  # a small word that is no name → what may follow it
         for form in forms:
             first, _, others = form.partition(" ")
@@ -50,7 +50,6 @@ class Matcher:
                 self._begun[begin] = max(others.count(" "), self._begun.get(begin, 0))
             elif others:
                 second = others
-                self._begun.setdefault(form, 0)
             if first in FUNCTION_WORDS and first not in forms:
                 self._after.setdefault(first, set()).add(second)
 
@@ -82,8 +81,8 @@ class Matcher:
                 spans.append(Hit(end - len(word), end, names[word]))
             written = f"{word} {follower}"
             start = end - len(word)
-            if written in begun:
-                spans.extend(self._longer(words, start, start + len(written), begun[written]))
+            if written in names or written in begun:
+                spans.extend(self._longer(words, start, start + len(written), begun.get(written, 0)))
             elif follower[-1:] == "s" and self._is_owner(written):
                 spans.append(Hit(start, start + len(written) - 1, names[written[:-1]]))
         return spans

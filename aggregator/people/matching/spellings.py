@@ -7,7 +7,7 @@ from itertools import islice
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import IN_TITLE
-from aggregator.people.gazetteer.rows import Outline, Rows, outlines
+from aggregator.people.gazetteer.rows import Outline, outlines
 from aggregator.people.gazetteer.stored import plain
 from aggregator.people.matching.names import given, parts
 from aggregator.people.matching.pairs import WELL_KNOWN, first_names, surnames
@@ -31,13 +31,13 @@ class Spellings:
     called so. called: a first name, and what it is shortened to → household names and those who belong to them.
     pairs: two first names → a couple. families: a plural → a couple. latest: the year of the last birth.
     joined: a name of several words, written as one → that name. single, several: all that a misspelt name may have
-    meant, of one word and of several.
+    meant, of one word and of several; a line each in UTF-8, which is read in a tenth of the time of a table.
     """
 
     forms: Mapping[str, str]
     others: Mapping[str, People]
-    given: frozenset[str]
-    surnames: frozenset[str]
+    given: Mapping[str, None]
+    surnames: Mapping[str, None]
     known: Mapping[str, str]
     famous: Mapping[str, str]
     household: Mapping[str, str]
@@ -46,8 +46,8 @@ class Spellings:
     families: Mapping[str, People]
     latest: int
     joined: Mapping[str, str]
-    single: Mapping[str, None]
-    several: Mapping[str, None]
+    single: bytes
+    several: bytes
 
 
 def spellings(gazetteer: Gazetteer) -> Spellings:
@@ -65,10 +65,9 @@ def keep(gazetteer: Gazetteer, made: Spellings) -> None:
 def load(gazetteer: Gazetteer) -> None:
     """Read the tables that a tagger needs into memory, if they are looked up in a file: it asks for every word."""
     made = spellings(gazetteer)
-    keep(gazetteer, replace(made, forms=plain(made.forms), others=plain(made.others), joined=plain(made.joined)))
+    made = replace(made, forms=plain(made.forms), others=plain(made.others))
+    keep(gazetteer, replace(made, given=plain(made.given), surnames=plain(made.surnames)))
     vars(gazetteer)["ties"] = plain(gazetteer.ties)
-    if isinstance(gazetteer.entries, Rows):
-        gazetteer.entries.load()
 
 
 def _spellings(gazetteer: Gazetteer) -> Spellings:
@@ -92,13 +91,13 @@ def _spellings(gazetteer: Gazetteer) -> Spellings:
     others = _others(bearers, map(single_spaced, folded))
     famous, household = _standing_out(gazetteer, known.values(), others)
     forms, families = lookup(names, folded), dict(surnames(known))
-    last_names = frozenset(family for _, family in halves) - {""}
+    last_names = dict.fromkeys(family for _, family in halves if family)
     groups = (key(alias.text) for group in gazetteer.groups for alias in group.aliases if not alias.needs)
     meant = dict.fromkeys((*forms.values(), *groups, *families))
     return Spellings(
         forms=forms,
         others=others,
-        given=frozenset(first for first, _ in halves) - {""},
+        given=dict.fromkeys(first for first, _ in halves if first),
         surnames=last_names,
         known={key(one.names[0]): slug for slug, one in known.items() if " " in one.names[0]},
         famous=famous,
@@ -108,9 +107,14 @@ def _spellings(gazetteer: Gazetteer) -> Spellings:
         families=families,
         latest=latest,
         joined={name.replace(" ", ""): name for form, name in forms.items() if form == name and " " in name},
-        single=dict.fromkeys((*(name for name in meant if " " not in name), *sorted(last_names & famous.keys()))),
-        several=dict.fromkeys(name for name in meant if " " in name),
+        single=_lines((*(name for name in meant if " " not in name), *sorted(famous.keys() & last_names))),
+        several=_lines(name for name in meant if " " in name),
     )
+
+
+def _lines(names: Iterable[str]) -> bytes:
+    """Each name once, on a line of its own."""
+    return "\n".join(dict.fromkeys(names)).encode()
 
 
 def _others(bearers: Iterable[tuple[str, int]], keys: Iterator[str]) -> dict[str, People]:

@@ -1,7 +1,7 @@
 """What speaks against a name being the person."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Container
 
 from aggregator.people.english import PARTICLES
 from aggregator.people.gazetteer.entry import BAND
@@ -25,7 +25,7 @@ _CLOSE = re.compile(
 _YEAR = re.compile(r"\s?\((?:19|20)\d\d\)")
 
 
-def refusal(where: Passage, hit: Hit, occupations: Collection[str], first_names: frozenset[str]) -> str | None:
+def refusal(where: Passage, hit: Hit, occupations: Collection[str], first_names: Container[str]) -> str | None:
     """Why the name at *hit* is not the person; None if nothing speaks against it.
 
     occupations: of the person. first_names: words that can be the first name of somebody else.
@@ -61,7 +61,7 @@ def _without_article(hit: Hit) -> Hit:
     return Hit(hit.end - len(name), hit.end, name) if article == "the" and name else hit
 
 
-def _without_title(where: Passage, hit: Hit, first_names: frozenset[str]) -> Hit:
+def _without_title(where: Passage, hit: Hit, first_names: Container[str]) -> Hit:
     """A first name behind a title ("Dr. Laura", "Sir Paul"), to which a last name may belong; else the name as it is.
 
     A royal has none.
@@ -101,7 +101,7 @@ def tied_word(where: Passage, hit: Hit) -> str:
     return "" if word in where.rules.COMMON_WORDS else word
 
 
-def is_hyphenated(where: Passage, hit: Hit, first_names: frozenset[str]) -> bool:
+def is_hyphenated(where: Passage, hit: Hit, first_names: Container[str]) -> bool:
     """Whether a hyphen makes the name a part of a longer one: "Al Fenn-Tarn", but not "Al Fenn-Bo Tarn"."""
     # "Swift-Kelce": an alias of one word may be tied to another person.
     word = tied_word(where, hit) if " " in hit.name and where.style != "caps" else ""
@@ -113,7 +113,7 @@ def is_hyphenated(where: Passage, hit: Hit, first_names: frozenset[str]) -> bool
     return not is_other
 
 
-def part_of_name(where: Passage, hit: Hit, first_names: frozenset[str]) -> str | None:
+def part_of_name(where: Passage, hit: Hit, first_names: Container[str]) -> str | None:
     """Why a name of one word is a part of an unknown longer one ("Adele Levi", "Nick Drake")."""
     rules = where.rules
     begin, end = where.word_before(hit.start)
@@ -225,7 +225,7 @@ def _is_within_quotation(where: Passage, hit: Hit) -> bool:
     return bool(before and after and before[1] + after[1])
 
 
-def _is_work(where: Passage, hit: Hit, first_names: frozenset[str]) -> bool:
+def _is_work(where: Passage, hit: Hit, first_names: Container[str]) -> bool:
     """Whether the name is a work's: "starred in NAME", "NAME (2022)", "NAME star Al Fenn"."""
     first, last = where.text.span(hit.start, hit.end)
     if _YEAR.match(where.text.original, last):

@@ -1,5 +1,6 @@
 """Which words are given names, and which are seldom a part of a name."""
 
+from collections.abc import Container
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -22,7 +23,7 @@ class Vocabulary:
     """
 
     given: frozenset[str]
-    borne: frozenset[str]
+    borne: Container[str]
     ordinary: frozenset[str]
     nobody: frozenset[str]
 
@@ -56,7 +57,7 @@ def _bases(word: str) -> tuple[str, ...]:
     return tuple(found)
 
 
-def vocabulary(borne: frozenset[str] = frozenset()) -> Vocabulary:
+def vocabulary(borne: Container[str] = frozenset()) -> Vocabulary:
     """The shipped lists, and the first names of the gazetteer."""
     return Vocabulary(_words("given_names.txt"), borne, _words("ordinary_words.txt"), _names())
 

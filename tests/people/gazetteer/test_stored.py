@@ -22,8 +22,18 @@ def test_a_stored_table_is_the_table(table: dict[str, object]) -> None:
 
 def test_a_key_is_found_before_and_after_all_is_read() -> None:
     kept: Stored[object] = Stored(memoryview(stored(NAMES)))
-    assert all(kept[key] == value for key, value in NAMES.items())
-    assert kept.get("nobody") is None
+    for _ in range(2):
+        assert all(kept[key] == value for key, value in NAMES.items())
+        assert kept.get("nobody") is None
+        kept.whole()
+
+
+def test_a_table_that_is_asked_for_every_key_does_not_stay_in_memory() -> None:
+    kept: Stored[object] = Stored(memoryview(stored(NAMES)))
+    first = kept["person 0é"]
+    assert kept["person 0é"] is first
+    assert all(key in kept for key in NAMES)
+    assert kept["person 0é"] is not first
 
 
 def test_keys_of_one_hash_are_told_apart(monkeypatch: pytest.MonkeyPatch) -> None:
