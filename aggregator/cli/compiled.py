@@ -20,6 +20,8 @@ from aggregator.errors import BadInput
 
 FILE: Final = Path(__file__).parent / "__pycache__" / f"compiled-{sys.hexversion:x}.kept"
 MOST = 5_000  # entries; a copy with more has many of former versions, and is begun anew
+# Characters of new sources that are not worth a new copy. `email` writes four short patterns anew at each start.
+LITTLE = 300
 _CHECK_BYTES = 4  # at the beginning of the file
 _METHODS = -1  # in the place of the flags that a pattern has
 
@@ -42,7 +44,7 @@ def kept(file: Path = FILE) -> Iterator[None]:
     finally:
         del vars(dataclasses)["exec"]  # it hides the one of Python
         _re.compile = original
-        if compiled.new and not sys.dont_write_bytecode:
+        if sum(len(source) for source, _ in compiled.new) > LITTLE and not sys.dont_write_bytecode:
             _write(file, compiled.new if len(known) > MOST else {**known, **compiled.new})
 
 

@@ -94,3 +94,11 @@ def test_python_compiles_by_itself_afterwards(file: Path) -> None:
     imported(file)
     assert re._compiler.compile is before  # type: ignore[attr-defined]
     assert "exec" not in vars(dataclasses)
+
+
+def test_a_short_pattern_that_is_another_at_each_start_does_not_make_the_copy_grow(file: Path) -> None:
+    imported(file)
+    written = file.read_bytes()
+    (file.parent.parent / "singers.py").write_text(f"{MODULE}re.compile('[^;@<]+')", "utf-8")
+    imported(file)
+    assert file.read_bytes() == written
