@@ -1,13 +1,14 @@
 """The data model: what the folders of the program exchange, and what is stored."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from itertools import islice
+from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 if TYPE_CHECKING:
-    from pydantic import ConfigDict, TypeAdapter
+    from msgspec.json import Decoder
+    from pydantic import TypeAdapter
 
 Role = Literal["about", "mention"]
 Field = Literal["title", "body"]
@@ -21,7 +22,6 @@ ClaimBasis = Literal["own_word", "spokesperson", "document", "witness", "seen", 
 Denier = Literal["own_word", "spokesperson", "other"]
 EditKind = Literal["silent", "updated", "corrected", "retracted"]
 T = TypeVar("T")
-TOGETHER = 50  # JSON objects that are read together; reading takes three times the memory of what it returns
 HEADLINE = "headline"  # the kind of a story whose page could not be read
 NOT_OF_THE_PAGE = (None, "feed", "url")  # sources of a publication that stays the same whatever the page shows
 
@@ -407,11 +407,11 @@ class PageRecord:
 _ADAPTERS: dict[type[Any], "TypeAdapter[Any]"] = {}  # building an adapter takes milliseconds, using it microseconds
 
 
-def _adapter(kind: type[Any], config: "ConfigDict | None" = None) -> "TypeAdapter[Any]":
+def _adapter(kind: type[Any]) -> "TypeAdapter[Any]":
     from pydantic import TypeAdapter  # takes longer to import than most work that does not need it
 
     if kind not in _ADAPTERS:
-        _ADAPTERS[kind] = TypeAdapter(kind, config=config)
+        _ADAPTERS[kind] = TypeAdapter(kind)
     return _ADAPTERS[kind]
 
 
@@ -436,8 +436,20 @@ def from_dict(kind: type[T], fields: Mapping[str, Any]) -> T:
 
 
 def from_json(kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
-    """The same for JSON objects, in half the time: a story takes 25 µs."""
-    adapter, left, things = _adapter(list[kind], {"cache_strings": "none"}), iter(objects), list[T]()  # type: ignore[valid-type]
-    while some := b",".join(one.encode() if isinstance(one, str) else one for one in islice(left, TOGETHER)):
-        things += adapter.validate_json(b"[%b]" % some)
-    return things
+    """The same for JSON objects that `to_json` wrote, in a third of the time. Raises ValueError."""
+    read: Callable[[str | bytes], T] = _decoder(kind).decode  # type: ignore[arg-type]  # classes are hashable
+    return [*map(read, objects)]
+
+
+def from_stored(kind: type[T], fields: Mapping[str, Any]) -> T:
+    """The same for fields that `to_dict` wrote, in half the time of `from_dict`. Raises ValueError."""
+    from msgspec import convert
+
+    return convert(fields, kind, strict=False)
+
+
+@cache
+def _decoder(kind: type[Any]) -> "Decoder[Any]":
+    from msgspec.json import Decoder
+
+    return Decoder(kind, strict=False)

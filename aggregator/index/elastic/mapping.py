@@ -9,7 +9,7 @@ from aggregator.index.epoch import microseconds
 from aggregator.index.places import told_at
 from aggregator.index.queries.analysis import LONGEST, STOP_WORDS, encodable, fold
 from aggregator.index.texts.states import cites, saliences, states
-from aggregator.model import PageRecord, Story, from_dict, to_dict
+from aggregator.model import PageRecord, Story, from_dict, from_stored, to_dict
 
 T = TypeVar("T", Story, PageRecord)
 
@@ -174,7 +174,7 @@ def document(story: Story, *, waits: bool) -> dict[str, Any]:
 
 def story(document: Mapping[str, Any]) -> Story:
     """The story that `document` made."""
-    return from_dict(Story, {**document, **document.get("raw", {})})
+    return from_stored(Story, {**document, **document.get("raw", {})})
 
 
 def waits(document: Mapping[str, Any]) -> bool:

@@ -11,7 +11,7 @@ from urllib.parse import unquote, urlsplit
 
 from elasticsearch import ApiError, Elasticsearch, NotFoundError, TransportError
 from elasticsearch.serializer import CompatibilityModeJsonSerializer
-from pydantic_core import from_json
+from msgspec.json import decode
 
 from aggregator.errors import AggregatorError, BadInput, BadSetting, IndexUnavailable
 
@@ -69,7 +69,7 @@ class Json(CompatibilityModeJsonSerializer):
 
     def json_loads(self, data: bytes) -> Any:
         """The value. Raises ValueError."""
-        return from_json(data)
+        return decode(data)
 
 
 class Server:

@@ -24,7 +24,7 @@ from aggregator.index.base import (
 )
 from aggregator.index.cursor import cursor, place
 from aggregator.index.desk import Desk
-from aggregator.index.embedded.database import STORIES
+from aggregator.index.embedded.database import read
 from aggregator.index.embedded.follower import Follower, is_full
 from aggregator.index.embedded.fulltext import Found, Snapshot, rounded, sound
 from aggregator.index.embedded.fulltext_query import compiled, newer, unfolded, up_to
@@ -230,7 +230,7 @@ class EmbeddedIndex:
 
 
 def _hits(search: Search, ranked: list[_Ranked], state: str) -> tuple[Hit, ...]:
-    stories = STORIES.read(text for *_, text in ranked)
+    stories = read(Story, [text for *_, text in ranked])
     hits = (Hit(one, score, place=(*order, state)) for one, (order, score, _) in zip(stories, ranked, strict=True))
     return tuple(highlighted(hit, search.query) if search.highlighted else hit for hit in hits)
 

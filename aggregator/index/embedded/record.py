@@ -7,6 +7,10 @@ from itertools import starmap
 from pathlib import Path
 from typing import Any
 
+from msgspec import defstruct
+from msgspec.json import Decoder
+from msgspec.structs import asdict
+
 from aggregator.index.base import Counts
 from aggregator.index.embedded.database import LISTED, STORIES, Database, read
 from aggregator.index.embedded.record_pages import Pages
@@ -160,12 +164,13 @@ class Record:
 
     def glance(self, rows: Collection[int], fields: Sequence[str]) -> Iterator[dict[str, Any]]:
         """Some fields of the stories in the rows; a story deleted since is missing."""
-        paths = ", ".join(f"'$.{field}'" for field in ("id", *fields))
-        asked, wanted = f"SELECT json_extract(story, {paths}) FROM stories WHERE row IN {LISTED}", [*rows]
+        asked, wanted = f"SELECT CAST(story AS BLOB) FROM stories WHERE row IN {LISTED}", sorted(rows)
+        some = Decoder(defstruct("Some", [(field, Any, None) for field in fields]))  # passes over the other fields
         for start in range(0, len(wanted), SLICE):
             with self._database.reading() as db:
-                found = db.execute(asked, (json.dumps(wanted[start : start + SLICE]),)).fetchall()
-            yield from (dict(zip(fields, json.loads(text)[1:], strict=True)) for (text,) in found)
+                texts = db.execute(asked, (json.dumps(wanted[start : start + SLICE]),))
+                found = [asdict(some.decode(text)) for (text,) in texts]
+            yield from found
 
     def pending(self, limit: int) -> tuple[int, list[int]]:
         """(seq, rows): the rows that changed first, up to and with the change numbered seq.

@@ -33,7 +33,8 @@ _HEADLINE = re.compile(rf"\s*({'|'.join(NAMES)}):(?= +\S+ +\S+ +\S)", re.IGNOREC
 def cleaned(text: str) -> str:
     """The query in the signs, names of fields and operators that the parser knows."""
     text = text.replace("\N{SOFT HYPHEN}", "")
-    text = "".join(" " if unicodedata.category(letter)[0] == "C" else letter for letter in text)
+    if not text.isprintable():
+        text = "".join(" " if unicodedata.category(letter)[0] == "C" else letter for letter in text)
     text = unicodedata.normalize("NFC", text).translate(QUOTES).replace(" && ", " AND ").replace(" || ", " OR ")
     text = _HOME.sub(r'"\g<0>"', text)
     text = _PUNCTUATION.sub(" ", _MINUS.sub("-", _SINGLE.sub(r'"\1"', text)))

@@ -72,7 +72,8 @@ class Seen:
             "image": bool(fields["image"]),
             "text": fields["kind"] != HEADLINE,
         }
-        words, letters = len(fields["body"].split()), len(fields["body"])
+        body = fields["body"].strip()
+        words, letters = body.count(" ") + body.count("\n\n") + bool(body), len(body)  # faster than to split it
         return cls(has, letters // 2 if letters > 12 * (words + 1) else words)
 
 
