@@ -32,7 +32,7 @@ def main() -> None:
     """Run it."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--pages", type=int, default=1500, help="different pages")
-    parser.add_argument("--copies", type=int, default=6, help="how often each page is served in the second crawl")
+    parser.add_argument("--copies", type=int, default=7, help="how often each page is served in the second crawl")
     parser.add_argument("--backend", choices=("embedded", "elasticsearch"), action="append")
     options = parser.parse_args()
     results = Results()

@@ -100,7 +100,7 @@ def _add(digest: blake2b, paths: Iterable[Path]) -> None:
 
 def write(own: Path, made_of: str, gazetteer: Gazetteer) -> None:
     """Keep a copy of the gazetteer. If the folder cannot be written to, there is none, and that is no fault."""
-    tables = {name: stored(table) for name, table in _tables(gazetteer).items()}
+    tables = {name: stored(table, shares=name != "entries") for name, table in _tables(gazetteer).items()}
     content = b"".join((*tables.values(), marshal.dumps(_others(gazetteer), FORMAT)))
     sizes = {name: len(table) for name, table in tables.items()}
     head = json.dumps({"made_of": made_of, "content": deflate.crc32(content), "sizes": sizes})

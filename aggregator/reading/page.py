@@ -1,9 +1,12 @@
 """One page being read: decoded once, parsed once, and what was found on the way."""
 
 import re
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import wraps
 from itertools import islice
+from typing import Any, TypeVar
 
 from lxml import etree, html
 from lxml.etree import ParserError
@@ -13,6 +16,8 @@ from aggregator.model import Page, Story
 from aggregator.reading import charset, structured
 from aggregator.reading.markup import characters, layout, paragraphs
 from aggregator.text.urls import BadUrl, canonical, story_id
+
+T = TypeVar("T")
 
 MAX_CHARS = 3_000_000  # after scripts have left; 10 MB of HTML took trafilatura 3.6 s
 MAX_SEARCHED = 600_000  # characters of a page of which the scripts are searched, too
@@ -72,7 +77,19 @@ class Reading:
     story: what is known so far. notes: the candidates of each field, in the order in which they were weighed.
     """
 
-    __slots__ = ("_elements", "body", "is_told", "notes", "page", "scripts", "story", "structured", "text", "tree")
+    __slots__ = (
+        "_elements",
+        "_found",
+        "body",
+        "is_told",
+        "notes",
+        "page",
+        "scripts",
+        "story",
+        "structured",
+        "text",
+        "tree",
+    )
 
     def __init__(self, page: Page, text: str) -> None:
         self.page = page
@@ -85,6 +102,7 @@ class Reading:
         layout.flatten(tree)
         self._elements = [*tree.iter()]  # kept, because lxml would make them again for each reader, in 2 % of the time
         self.body = tree.find("body")
+        self._found: dict[Callable[[Reading], Any], Any] = {}  # by the functions that `once` has marked
         self.notes: list[Note] = []
         self.is_told = False
         declared = self.structured.canonicals[0].value if self.structured.canonicals else None
@@ -119,6 +137,19 @@ class Reading:
         confidence = 1.0 if not decoded.broken else 0.5
         reading.notes.append(Note("charset", decoded.charset, decoded.source, confidence, True, said))
         return reading
+
+
+def once(find: Callable[[Reading], T]) -> Callable[[Reading], T]:
+    """Marks a function that several readers of a page ask. Its answer is kept as long as the page, and no longer."""
+
+    @wraps(find)
+    def kept(reading: Reading) -> T:
+        if find not in reading._found:
+            reading._found[find] = find(reading)
+        found: T = reading._found[find]
+        return found
+
+    return kept
 
 
 def address_of(url: str, declared: str | None) -> str:

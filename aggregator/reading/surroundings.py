@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import lru_cache
 from itertools import islice
 
 from lxml import html
@@ -10,7 +9,7 @@ from lxml import html
 from aggregator.reading import titles
 from aggregator.reading.markup import names
 from aggregator.reading.markup.blocks import line_of
-from aggregator.reading.page import Reading
+from aggregator.reading.page import Reading, once
 
 PARAGRAPH = 100  # characters
 STANDFIRST = 1  # paragraphs that may stand between the headline and the lines about the story
@@ -63,7 +62,7 @@ class Ground:
         return any(line_of(link, BOX).count(" ") > NAME and element not in link.iter() for link in above)
 
 
-@lru_cache(maxsize=1)  # the search for the author and the search for the dates share it
+@once
 def ground(reading: Reading) -> Ground:
     """The elements of a page and the place of its headline."""
     headline, elements = titles.headline(reading), list(reading.body.iter())

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Collection
-from functools import lru_cache
 from itertools import combinations, islice
 from typing import Any, cast
 from unicodedata import normalize
@@ -11,7 +10,7 @@ from urllib.parse import urlsplit
 from lxml import etree, html
 
 from aggregator.reading.markup import blocks, names
-from aggregator.reading.page import Note, Reading
+from aggregator.reading.page import Note, Reading, once
 from aggregator.reading.structured import Candidate
 from aggregator.text.printable import letters
 
@@ -53,13 +52,13 @@ def title(reading: Reading) -> str:
     return normalize("NFC", best.value)  # some systems write an accent as a character of its own
 
 
-@lru_cache(maxsize=1)  # asked for by several readers of a page
+@once
 def window_title(reading: Reading) -> str:
     """What the page calls itself in the browser's window; empty if it says nothing."""
     return " ".join((reading.tree.findtext(".//title") or "").split())
 
 
-@lru_cache(maxsize=1)
+@once
 def site_names(reading: Reading) -> frozenset[str]:
     """Keys of the names by which the site calls itself: declared, in its address, and in links to its first page."""
     address = urlsplit(reading.page.url)
@@ -73,7 +72,7 @@ def site_names(reading: Reading) -> frozenset[str]:
     return frozenset(letters(name) for name in called if len(name) > 2) - {""}
 
 
-@lru_cache(maxsize=1)
+@once
 def headline(reading: Reading) -> html.HtmlElement | None:
     """The heading of the story itself: the one with the declared title, else the first; None if there is none.
 

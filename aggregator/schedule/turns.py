@@ -19,7 +19,7 @@ from aggregator.schedule.timing.rhythm import HOUR, WINDOW, Rhythm, learnt
 from aggregator.schedule.work import account
 
 log = logging.getLogger(__name__)
-LEARN_S = 60.0  # between two looks at the index for rhythms; each needs all stories grouped and found by search
+GROUP_S = 60.0  # least time after which the stories of a long crawl are grouped again, when one of its sites has ended
 
 
 class Turns:
@@ -35,7 +35,7 @@ class Turns:
         self._pasts = Pasts(index)
         self._keeper = Keeper(Leases(index), lost)
         self._ended: dict[str, tuple[datetime, datetime, int]] = {}  # site: end, first crawl, token; its rhythm is due
-        self._learnt_s = time.monotonic()
+        self._grouped_s = time.monotonic()
 
     def begin(self, site: str) -> None:
         """Start the turn of a site. Raises Held, IndexUnavailable."""
@@ -51,7 +51,7 @@ class Turns:
         self._pasts.begin(job, lease.since, lease.holder.name, lease.token)
 
     def end(self, site: str, tally: Tally, *, is_whole: bool) -> None:
-        """End the turn of a site. Its rhythm is learnt within a minute of crawling, or by `learn`.
+        """End the turn of a site. Its rhythm is learnt by `learn`.
 
         is_whole: the crawl was not cut off; a site whose crawl was is due again soon.
         """
@@ -73,13 +73,22 @@ class Turns:
             log.warning("what came of a crawl could not be noted: %s site=%s", error, site)
         finally:
             self._keeper.release(job)
-        if time.monotonic() - self._learnt_s > LEARN_S:
-            self.learn()
+        if time.monotonic() - self._grouped_s > GROUP_S:
+            self._group()
+
+    def _group(self) -> None:
+        self._grouped_s = time.monotonic()
+        try:
+            self._index.group()
+        except AggregatorError as error:
+            log.warning("the stories are stored, and are grouped when the crawl ends: %s", error)
 
     def learn(self) -> None:
-        """Store when the sites publish whose turns have ended since the last call."""
+        """Store when the sites publish whose turns have ended since the last call.
+
+        This searches the index. So it is done when the readers have ended, and their memory is free.
+        """
         ended, self._ended = self._ended, {}
-        self._learnt_s = time.monotonic()
         if not ended:
             return
         try:

@@ -84,19 +84,27 @@ class Stored(Mapping[str, T]):
         return self.whole().items()
 
 
-def stored(table: Mapping[str, Any]) -> bytes:
+def stored(table: Mapping[str, Any], *, shares: bool = True) -> bytes:
     """A table for `Stored`. Its values are of types that `marshal` writes: texts, numbers, tuples and dictionaries.
 
     First come the numbers of keys and of parts, then a sign for each key, sorted: its hash and the place of its part.
     Then come the places of all parts, and the parts.
+
+    shares: its names are kept once in memory with those of other tables. Python notes such names in a table of 7 MB,
+    and a forked process that reads more of them gets a copy of that table.
     """
-    items = [(intern(key), _shared(value)) for key, value in table.items()]
+    items = [(intern(key), _shared(value)) if shares else (_own(key), value) for key, value in table.items()]
     parts = [dict(items[start : start + PART]) for start in range(0, len(items), PART)]
     written = [marshal.dumps(part, FORMAT) for part in parts]
     places = [*accumulate(map(len, written), initial=0)][: len(parts)]
     signs = sorted(_sign(key) | place for place, part in zip(places, parts, strict=True) for key in part)
     numbers = (len(signs), len(places), *signs, *places)
     return pack(f"{len(numbers)}Q", *numbers) + b"".join(written)
+
+
+def _own(name: str) -> str:
+    """The name as a new text, which is not one that Python keeps once."""
+    return f"{name} "[:-1]
 
 
 def _shared(value: Any) -> Any:

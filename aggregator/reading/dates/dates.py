@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from functools import lru_cache, partial
+from functools import partial
 from itertools import chain, islice, tee
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -14,7 +14,7 @@ from aggregator.reading import structured
 from aggregator.reading.dates import datelines, utc_offset
 from aggregator.reading.dates.datelines import DOUBT, MARKED, PRINTED, DateLine
 from aggregator.reading.dates.expressions import RELATIVE
-from aggregator.reading.page import Note, Reading
+from aggregator.reading.page import Note, Reading, once
 from aggregator.reading.surroundings import ground
 from aggregator.text.date_parsing import Moment, moment_of, utc
 
@@ -153,16 +153,16 @@ def _read(text: str, reading: Reading) -> tuple[Moment | None, bool]:
 
 def _is_day_first(language: str, reading: Reading) -> bool | None:
     """Whether the page writes the day before the month; None if its English may be American, as much is."""
-    if said := _leaning(reading.text):
+    if said := _leaning(reading):
         return said > 0
     places = [urlsplit(reading.page.url).hostname or "", *(said.value.lower() for said in reading.structured.languages)]
     return language != "en" or any(map(DAY_FIRST.search, places)) or None
 
 
-@lru_cache(maxsize=1)  # asked for each date of a page
-def _leaning(markup: str) -> int:
+@once
+def _leaning(reading: Reading) -> int:
     """How many more dates of a page can only have the day first than can only have the month first."""
-    return sum((int(first) > 12) - (int(second) > 12) for first, _, second in SLASHED.findall(markup))
+    return sum((int(first) > 12) - (int(second) > 12) for first, _, second in SLASHED.findall(reading.text))
 
 
 def _sharpened(best: Candidate, candidates: Iterable[Candidate]) -> Candidate:
