@@ -5,7 +5,7 @@ from functools import cached_property
 
 from aggregator.config import Config
 from aggregator.model import Story
-from aggregator.people import Tagger, load, tagger
+from aggregator.people.tagger import Tagger, known, tagger
 from aggregator.reading import Note, Reading
 from aggregator.stage import ReadStage
 
@@ -16,11 +16,11 @@ class People(ReadStage):
     def __init__(self, config: Config) -> None:
         """Raises BadGazetteer if the people cannot be read."""
         super().__init__(config)
-        load(config.people_file)
+        known(config.people_file)
 
     @cached_property
     def _tagger(self) -> Tagger:
-        return tagger(self.config.people_file)  # takes 0.3 s, which `aggregator doctor` need not wait for
+        return tagger(self.config.people_file)  # takes 0.2 s, which `aggregator doctor` need not wait for
 
     @classmethod
     def prepare(cls, config: Config) -> None:

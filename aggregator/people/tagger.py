@@ -62,9 +62,19 @@ class Tagger:
 
 def tagger(own: Path | None = None) -> Tagger:
     """A tagger of all that `load` finds; the same one while its files are. Raises BadGazetteer."""
+    return _of(*_source(own))
+
+
+def known(own: Path | None = None) -> Gazetteer:
+    """The gazetteer of that tagger, without the 0.2 s that the tagger itself takes. Raises BadGazetteer."""
+    return _loaded(*_source(own))
+
+
+def _source(own: Path | None) -> tuple[Path | None, Hashable]:
+    """The file of a user's people, or None if nobody is in it; and the state of all files."""
     if own is not None and not _has_more(own, loading.state(own)):
         own = None
-    return _of(own, loading.state(own))
+    return own, loading.state(own)
 
 
 @lru_cache(maxsize=4)
@@ -75,7 +85,12 @@ def _has_more(own: Path, state: Hashable) -> bool:
 
 @lru_cache(maxsize=2)  # of the shipped people, and of those with a user's own
 def _of(own: Path | None, state: Hashable) -> Tagger:
-    return Tagger(kept.load(own))
+    return Tagger(_loaded(own, state))
+
+
+@lru_cache(maxsize=2)
+def _loaded(own: Path | None, state: Hashable) -> Gazetteer:
+    return kept.load(own)
 
 
 def _names(mentions: Iterable[Mention], places: tuple[Mention, ...], has_body: bool) -> tuple[UnlinkedName, ...]:

@@ -12,6 +12,7 @@ from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Call, Reject, Retire
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.people.matching.spellings import spellings
+from aggregator.people.tagger import known, tagger
 
 OWN = """
 [[person]]
@@ -141,3 +142,7 @@ def test_people_who_will_change_at_once_leave_no_copy(own: Path) -> None:
     assert not kept.path_of(own).exists()
     assert load(own).find("The Quill")
     assert kept.path_of(own).exists()
+
+
+def test_a_check_of_the_people_and_the_tagger_read_them_once(own: Path) -> None:
+    assert known(own) is known(own) is tagger(own).gazetteer

@@ -1,7 +1,9 @@
+from weakref import ref
+
 import pytest
 
 from aggregator.drops import EmptyPage, NotHtml
-from aggregator.reading.page import MAX_CHARS, MAX_ELEMENTS, Reading, bounded, is_binary, writable
+from aggregator.reading.page import MAX_CHARS, MAX_ELEMENTS, Reading, bounded, is_binary, once, writable
 from tests.pages import BODY, PARAGRAPHS, TITLE, URL, article, page, read
 
 
@@ -111,3 +113,15 @@ def test_a_story_with_a_character_that_no_tree_may_hold_is_read_whole(junk: str)
 @pytest.mark.parametrize("written", ["&#8217;", "&#x2019;", "&#160;", "&#10;", "&#x9;", "&#14750;", "&#x1F600;"])
 def test_other_characters_that_are_written_by_number_stay(written: str) -> None:
     assert writable(f"a{written}b".encode()) == f"a{written}b".encode()
+
+
+def test_what_was_found_in_a_page_is_found_once_and_leaves_the_memory_with_it() -> None:
+    class Found:
+        """Something that a reader finds."""
+
+    find = once(lambda _: Found())
+    one, other = (Reading.open(page("<h1>Zora sails</h1>")) for _ in range(2))
+    assert find(one) is find(one) is not find(other)
+    kept = ref(find(one))
+    del one
+    assert kept() is None
