@@ -113,10 +113,9 @@ class Bench:
         return measured([sys.executable, "-m", "benchmarks.peers.bare", tasks, self.folder / "bare.jsonl"], cwd=ROOT)
 
     def news_please(self, served: Served, python: Path) -> Cost:
-        """news-please on the first copies."""
+        """news-please on the same pages."""
         urls = [f"http://{served.addresses[site]}{path}" for site, pages in self.sites.items() for path in pages]
-        first = [url for url in urls if "/" + urlsplit(url).path[1:] in self.ids]
         tasks = self.folder / "news-please.json"
-        tasks.write_text(json.dumps(first))
+        tasks.write_text(json.dumps(urls))
         script = ROOT / "benchmarks" / "peers" / "news_please.py"
         return measured([python, script, self.folder / "news-please.jsonl", tasks])

@@ -54,8 +54,8 @@ def crawls(
             )
         costs["yardstick"].append((bench.count, bench.yardstick(served, number)))
         costs["bare trafilatura"].append((bench.count, bench.bare()))
-    if not options.no_peers:
-        costs["news-please"].append((len(bench.ids), bench.news_please(served, python_with(NEWS_PLEASE))))
+        if not options.no_peers:
+            costs["news-please"].append((bench.count, bench.news_please(served, python_with(NEWS_PLEASE))))
     return costs, last
 
 

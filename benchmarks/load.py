@@ -39,6 +39,8 @@ BACKENDS = ("embedded", "elasticsearch")
 QUERIES = 600
 CLIENTS = 8
 AT_ONCE_S = 8.0  # that the clients ask
+WARM_UP = {"embedded": 0, "elasticsearch": 6}  # turns that do not count: a new JVM needs a minute to compile its code
+TURNS = 3  # of the clients; the one with the median rate is told
 PARITY = 300  # queries
 WORDY = ("name", "nickname", "name, topic", "misspelt name", "words")  # kinds that are plain words
 BATCH = 1_000
@@ -186,7 +188,9 @@ def measured(results: Results, name: str, address: str, corpus: Corpus, size: in
     told(results, name, timed(corpus.queries(QUERIES), lambda one: ask.find(question(one))))
     results.took(**{f"{name}_query": (time.process_time() - began) / QUERIES})
     print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time a query")
-    rate, times = at_once(address, corpus)
+    turns = [at_once(address, corpus) for _ in range(WARM_UP[name] + TURNS)]
+    print(f"  each turn of {CLIENTS} at once: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")
+    rate, times = sorted(turns[-TURNS:])[TURNS // 2]
     results.tell(
         f"{name}, {CLIENTS} at once: {rate:,.0f} queries/s, p50 {median(times):.1f} ms, p95 {p95(times):.1f} ms",
         **{f"{name}_queries_per_s": rate},

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Mapping, Sequence
 from contextlib import closing
 from datetime import timedelta
 from itertools import islice
@@ -23,9 +24,13 @@ from benchmarks.results import Results
 
 ROOT = Path(__file__).parent.parent
 BATCH = 2_000
-COMMANDS = ("quality", "health", "doctor", "digest --out -", "export --out /dev/null", "backup {}", "index rebuild")
+SHORT = ("search wedding", "clusters list", "trending", "stats", "quality", "health", "doctor", "digest --out -")
+COMMANDS = (*SHORT, "export --out /dev/null", "backup {}", "index rebuild")
+STARTS = 3  # of a short command; the quickest counts, because the first one may have to compile or copy something
 RUN = """
-import os, resource, sys, time_machine
+import os, resource, sys
+sys.modules["pytest"] = None  # time_machine would import it, which takes a third of the time of a short command
+import time_machine
 from datetime import datetime
 from aggregator.cli import main
 time_machine.travel(datetime.fromisoformat(sys.argv[1])).start()
@@ -53,14 +58,20 @@ def cost(results: Results, command: str, folder: Path, scratch: Path, count: int
     places = {"INDEX": f"embedded:{folder}", "ARCHIVE_DIR": scratch / "archive", "DIGEST_DIR": scratch / "digests"}
     environment = {**os.environ, **{f"AGGREGATOR_{name}": str(value) for name, value in places.items()}}
     arguments = [sys.executable, "-c", RUN, now.isoformat(), *command.format(scratch / "backups").split()]
+    seconds, megabytes = min(_used(command, arguments, environment) for _ in range(STARTS if command in SHORT else 1))
+    name = command.partition(" -")[0].partition(" {")[0].replace(" ", "_")
+    results.tell(
+        f"  {name:14s} {seconds:6.2f} s of CPU, {megabytes:4.0f} MB", **{f"{name}_s": seconds, f"{name}_mb": megabytes}
+    )
+
+
+def _used(command: str, arguments: Sequence[str], environment: Mapping[str, str]) -> tuple[float, float]:
+    """The CPU seconds and the megabytes of one start."""
     ended = subprocess.run(arguments, cwd=ROOT, env=environment, capture_output=True, text=True)
     if ended.returncode not in (0, 3):
         sys.exit(f"{command} ended with {ended.returncode}: {ended.stderr[-500:]}")
     seconds, megabytes = map(float, ended.stderr.split()[-2:])
-    name = command.partition(" -")[0].partition(" {")[0].replace(" ", "_")
-    results.tell(
-        f"  {name:14s} {seconds:6.1f} s of CPU, {megabytes:4.0f} MB", **{f"{name}_s": seconds, f"{name}_mb": megabytes}
-    )
+    return seconds, megabytes
 
 
 def metrics(results: Results, folder: Path) -> None:
