@@ -5,6 +5,7 @@ import logging
 import shutil
 import time
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from functools import partial
 from pathlib import Path
 from threading import Event, Lock, RLock, Thread
@@ -163,8 +164,9 @@ class Follower:
         """Wait for more stories: until the time is over, a commit is full, or this is closed."""
         end = time.monotonic() + most_s
         while not self._closing.wait(min(GATHER_S, end - time.monotonic())) and time.monotonic() < end:
-            if len(self._record.pending(FULL)[1]) == FULL:
-                return
+            with suppress(AggregatorError):  # the commit tells of it
+                if len(self._record.pending(FULL)[1]) == FULL:
+                    return
 
     def _go_on(self) -> bool:
         """Take stories over until none is left, this is closed, or what crawls have written has waited long enough."""
