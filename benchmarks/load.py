@@ -100,11 +100,12 @@ def loaded(results: Results, name: str, index: Index, corpus: Corpus, size: int)
     results.tell(f"{name}: {size / took:,.0f} stories/s loaded", **{f"{name}_loaded_per_s": size / took})
 
 
-def at_once(address: str, corpus: Corpus) -> tuple[float, list[float]]:
-    """(queries a second of all clients together, the milliseconds of each)."""
+def at_once(address: str, turn: int) -> tuple[float, list[float]]:
+    """(queries a second of all clients together, the milliseconds of each). Each turn has other queries."""
     context = multiprocessing.get_context("spawn")
     start, answers = context.Barrier(CLIENTS), context.Queue()
-    clients = [context.Process(target=_client, args=(address, seed, start, answers)) for seed in range(CLIENTS)]
+    firsts = (QUERIES * (turn + 1) + 7 * number for number in range(CLIENTS))
+    clients = [context.Process(target=_client, args=(address, first, start, answers)) for first in firsts]
     for client in clients:
         client.start()
     times = [each for _ in clients for each in answers.get(timeout=120)]
@@ -113,9 +114,11 @@ def at_once(address: str, corpus: Corpus) -> tuple[float, list[float]]:
     return len(times) / AT_ONCE_S, times
 
 
-def _client(address: str, seed: int, start: "threading.Barrier", answers: "multiprocessing.Queue[list[float]]") -> None:
+def _client(
+    address: str, first: int, start: "threading.Barrier", answers: "multiprocessing.Queue[list[float]]"
+) -> None:
     corpus, index = Corpus(), open_index(address)
-    ask, queries = searcher(index, corpus), list(corpus.queries(QUERIES))[seed * 7 :]
+    ask, queries = searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]
     ask.find(question(queries[0]))
     start.wait()
     times: list[float] = []
@@ -181,6 +184,8 @@ def measured(results: Results, name: str, address: str, corpus: Corpus, size: in
     """All of one backend at one size; the index is left open."""
     index = open_index(address)
     loaded(results, name, index, corpus, size)
+    for turn in range(WARM_UP[name]):
+        at_once(address, TURNS + turn)
     ask = searcher(index, corpus)
     timed(corpus.queries(24), lambda one: ask.find(question(one)))  # what is read once
     print(f"{name}, {size:,} stories, one client:")
@@ -188,9 +193,9 @@ def measured(results: Results, name: str, address: str, corpus: Corpus, size: in
     told(results, name, timed(corpus.queries(QUERIES), lambda one: ask.find(question(one))))
     results.took(**{f"{name}_query": (time.process_time() - began) / QUERIES})
     print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time a query")
-    turns = [at_once(address, corpus) for _ in range(WARM_UP[name] + TURNS)]
+    turns = [at_once(address, turn) for turn in range(TURNS)]
     print(f"  each turn of {CLIENTS} at once: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")
-    rate, times = sorted(turns[-TURNS:])[TURNS // 2]
+    rate, times = sorted(turns)[TURNS // 2]
     results.tell(
         f"{name}, {CLIENTS} at once: {rate:,.0f} queries/s, p50 {median(times):.1f} ms, p95 {p95(times):.1f} ms",
         **{f"{name}_queries_per_s": rate},
