@@ -24,7 +24,6 @@ MAX_SEARCHED = 600_000  # characters of a page of which the scripts are searched
 MAX_ELEMENTS = 30_000  # twice the largest of 836 real pages (11,527; their 99th percentile is 5,795)
 # So many characters without a blank are no text, but a picture or the state of a form.
 BLOB = re.compile(r"(?<![^\s<>\"'])[^\s<>\"']{20000,}+")
-ITEM_TYPE = ("temtype", "temType", "TEMTYPE")  # in each page with microdata, in the ways in which it is written
 MAGIC = (b"%PDF", b"{\\rtf")  # of files that begin with letters
 OTHER_MARKUP = re.compile(
     r"\s*(?:<\?xml[^>]*>\s*)?(?:<!--.*?-->\s*)*<(?:rss|feed|urlset|sitemapindex|opml|rdf:RDF|svg)\b", re.S
@@ -96,7 +95,7 @@ class Reading:
         self.text = text
         markup, self.scripts = bounded(text)
         self.tree = tree = parsed(markup, page.url)
-        self.structured = structured.read(tree, self.scripts, has_items=any(map(markup.__contains__, ITEM_TYPE)))
+        self.structured = structured.read(tree, self.scripts)
         layout.silence(tree)
         layout.unclose(tree)
         layout.flatten(tree)

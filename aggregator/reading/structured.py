@@ -90,11 +90,8 @@ class Structured:
 Found = defaultdict[str, list[Candidate]]
 
 
-def read(tree: html.HtmlElement, scripts: Iterable[str] = (), *, has_items: bool = True) -> Structured:
-    """Everything that a page says about itself in its markup, and in the data of its scripts.
-
-    has_items: False if the page is known to have no microdata. To look for it in the tree takes 0.3 ms.
-    """
+def read(tree: html.HtmlElement, scripts: Iterable[str] = ()) -> Structured:
+    """Everything that a page says about itself in its markup, and in the data of its scripts."""
     parts: defaultdict[str, list[html.HtmlElement]] = defaultdict(list)
     for element in tree.iter("meta", "script", "link", "h1"):
         parts[str(element.tag)].append(element)
@@ -106,8 +103,7 @@ def read(tree: html.HtmlElement, scripts: Iterable[str] = (), *, has_items: bool
     titles = [value for name, value in metas if name == "og:title"]
     _read_linked(linked, [*titles, *(heading.text_content() for heading in parts["h1"])], found)
     _read_metas(metas, found)
-    if has_items:
-        _read_microdata(tree, found)
+    _read_microdata(tree, found)
     if not (found["authors"] and found["published"]):
         _read_page_data(tree, scripts, found)
     for link in parts["link"]:
