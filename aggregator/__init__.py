@@ -14,7 +14,7 @@ docs/python.md shows more. Each of these names is imported when it is first used
 import sys
 from typing import TYPE_CHECKING, Any
 
-from aggregator.moved import Moved
+from aggregator.moved import AliasFinder
 from aggregator.version import __version__
 
 if TYPE_CHECKING:
@@ -43,7 +43,7 @@ __all__ = [
     "tag",
 ]
 
-sys.meta_path.insert(0, Moved())
+sys.meta_path.insert(0, AliasFinder())
 
 
 def __getattr__(name: str) -> Any:

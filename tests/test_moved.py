@@ -1,41 +1,48 @@
-"""Programs that were written against old import paths go on working."""
+"""The alias table keeps old module paths and names working."""
 
 import sys
 import warnings
-from dataclasses import replace
+from collections import Counter
+from dataclasses import dataclass, replace
 from functools import cache
 from importlib import import_module
 from pathlib import Path
+from pkgutil import resolve_name
 from symtable import symtable
 
 import pytest
 
-from aggregator.moved import CHANGED, MOVED
-from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.gazetteer.entry import Couple, Entry
+from aggregator import moved
+from aggregator.moved import MOVED, REMOVED_NAMES, RENAMED, NameAlias, current_name, current_path
 
-WHOLE = {old: new for old, new in MOVED.items() if old not in CHANGED}
+ROOT = Path(__file__).parent.parent
+pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
 
-@pytest.mark.filterwarnings("ignore::DeprecationWarning")  # of the folder that a module is in
-def test_an_old_path_gives_the_very_module_of_the_new_one() -> None:
-    for old, new in WHOLE.items():
-        with warnings.catch_warnings(action="ignore"):
-            import_module(old.rpartition(".")[0])  # a folder that moved, too, has a warning of its own
+def test_an_old_path_warns_and_gives_the_names_of_the_new_module() -> None:
+    for old in MOVED:
+        import_module(old.rpartition(".")[0])  # a package that moved, too, has a warning of its own
         sys.modules.pop(old, None)
-        with pytest.warns(DeprecationWarning, match=f"{old} is now {new}"):
-            assert import_module(old) is import_module(new)
+        with pytest.warns(DeprecationWarning, match=f"{old} is now {current_path(old)}"):
+            module = import_module(old)
+        home = import_module(current_path(old))
+        if not any(f"{old}:{name}" in RENAMED for name in vars(home)):
+            assert module is home
 
 
-def test_an_old_path_hides_no_name_of_its_folder() -> None:
-    """Python makes an imported module an attribute of its folder, in the place of what had that name."""
+def test_no_old_path_is_in_use_again() -> None:
+    paths = {old: ROOT / old.replace(".", "/") for old in (*MOVED, *REMOVED_NAMES) if ":" not in old}
+    assert not [old for old, path in paths.items() if path.with_suffix(".py").exists() or any(path.glob("*.py"))]
+
+
+def test_an_old_path_hides_no_name_of_its_package() -> None:
+    """Python makes an imported module an attribute of its package, in place of whatever had that name."""
     hidden = set()
-    for old in WHOLE:
-        above, _, name = old.rpartition(".")
-        with warnings.catch_warnings(action="ignore"):
-            folder = import_module(above)
-        assert folder.__file__
-        if name in own_names(folder.__file__) and MOVED[old] != f"{folder.__name__}.{name}":
+    for old in MOVED:
+        parent, _, name = old.rpartition(".")
+        package = import_module(parent)
+        assert package.__file__
+        if name in own_names(package.__file__) and current_path(old) != f"{package.__name__}.{name}":
             hidden.add(old)
     assert not hidden
 
@@ -47,41 +54,81 @@ def own_names(file: str) -> set[str]:
     return {symbol.get_name() for symbol in table.get_symbols() if symbol.is_assigned() or symbol.is_imported()}
 
 
-def test_a_module_in_a_folder_that_moved_is_made_once() -> None:
+def test_a_module_of_a_moved_package_is_loaded_once() -> None:
     sys.modules.pop("aggregator.coverage.english", None)
-    with pytest.warns(DeprecationWarning, match="aggregator.coverage") as told:  # the folder's, too, if it is new
+    with pytest.warns(DeprecationWarning, match="aggregator.coverage") as caught:  # the package's, too, if it is new
         old = import_module("aggregator.coverage.english")
-    assert any("aggregator.coverage.english is now" in str(warning.message) for warning in told)
-    assert old is import_module("aggregator.clusters.coverage.english")
+    assert any("aggregator.coverage.english is now" in str(warning.message) for warning in caught)
+    assert old is import_module(current_path("aggregator.clusters.coverage.english"))
 
 
-def test_a_folder_that_took_the_name_of_a_module_hands_its_names_on() -> None:
-    folder, module = import_module("aggregator.archive"), import_module("aggregator.archive.runs")
-    assert (folder.Archive, folder.leftovers) == (module.Archive, module.leftovers)
-    assert not hasattr(folder, "nothing")
+def test_a_package_that_used_to_be_a_module_forwards_its_names() -> None:
+    package, module = import_module("aggregator.archive"), import_module("aggregator.archive.runs")
+    assert (package.Archive, package.leftovers) == (module.Archive, module.leftovers)
+    assert not hasattr(package, "nothing")
 
 
-@pytest.mark.parametrize(("old", "name"), [(old, name) for old, names in CHANGED.items() for name in names])
-def test_a_name_that_has_changed_is_still_in_its_old_module(old: str, name: str) -> None:
-    sys.modules.pop(old, None)
-    with pytest.warns(DeprecationWarning, match=f"{old} is now {MOVED[old]}"):
-        assert getattr(import_module(old), name)
+def test_an_old_name_warns_and_gives_the_new_object() -> None:
+    for old, alias in RENAMED.items():
+        module, _, name = old.partition(":")
+        if "." in name:
+            continue
+        home = import_module(module)
+        with warnings.catch_warnings(record=True, action="always") as caught:
+            value = getattr(home, name)
+        new = resolve_name(current_name(old))
+        assert caught or value is new, f"{old} is in use for something else"
+        assert (value.__wrapped__ if alias.parameters else value) is new, old
 
 
-def test_an_old_module_of_which_one_name_has_changed_has_its_other_names() -> None:
-    sys.modules.pop("aggregator.people.review", None)
-    with pytest.warns(DeprecationWarning, match="aggregator.people.review is now"):
-        old = import_module("aggregator.people.review")
+def test_an_old_member_has_a_new_one_and_hides_none() -> None:
+    for old, alias in RENAMED.items():
+        owner, _, member = old.rpartition(".")
+        if ":" not in owner or member == "__init__":
+            continue
+        cls = resolve_name(current_name(owner))
+        source = Path(sys.modules[cls.__module__].__file__).read_text(encoding="utf-8")
+        assert hasattr(cls, alias.new) or f"self.{alias.new}" in source or f" {alias.new}: " in source, old
+        assert member not in getattr(cls, "__dataclass_fields__", ()), old
+
+
+def test_no_name_is_listed_twice() -> None:
+    counts = Counter(row[0] for row in moved._TABLE)
+    assert not [old for old, count in counts.items() if count > 1]
+
+
+def test_a_moved_module_with_a_changed_name_has_its_other_names() -> None:
+    old = import_module("aggregator.people.review")
     assert old.Review is import_module("aggregator.people.gazetteer.changes.review").Review
+    assert old.reason is import_module("aggregator.search.analytics.newcomers").reason
     assert not hasattr(old, "nothing")
 
 
+def test_old_members_and_parameters_reach_the_new_ones() -> None:
+    @dataclass
+    class Counted:
+        total: int
+
+        def add(self, amount: int) -> int:
+            return self.total + amount
+
+    Counted.sum = moved._OldMember(NameAlias("m:Counted.sum", "total", {}))
+    Counted.plus = moved._OldMember(NameAlias("m:Counted.plus", "add", {"more": "amount"}))
+    constructor = NameAlias("m:Counted.__init__", "__init__", {"sum": "total"})
+    Counted.__init__ = moved._accept_old_keywords(Counted.__init__, constructor)
+    counted = replace(Counted(sum=1), sum=2)
+    assert (counted.total, counted.sum, counted.plus(more=3)) == (2, 2, 5)
+    with pytest.warns(DeprecationWarning, match="is now called total"):
+        counted.sum = 4
+    assert counted.total == 4
+
+
 def test_contradictions_are_found_in_a_whole_gazetteer_too() -> None:
-    entries = [Entry.of("ada-brisk", "Ada Brisk", ()), Entry.of("milo-vance", "Milo Vance", ())]
-    sound = Gazetteer.of(entries, [Couple("Brance", ("ada-brisk", "milo-vance"))])
-    sys.modules.pop("aggregator.people.contradictions", None)
-    with pytest.warns(DeprecationWarning, match="aggregator.people.contradictions is now"):
-        old = import_module("aggregator.people.contradictions")
+    people = import_module("aggregator.people.gazetteer")
+    entry = import_module("aggregator.people.gazetteer.entry")
+    entries = [entry.Entry.of("ada-brisk", "Ada Brisk", ()), entry.Entry.of("milo-vance", "Milo Vance", ())]
+    sound = people.Gazetteer.of(entries, [entry.Couple("Brance", ("ada-brisk", "milo-vance"))])
+    old = import_module("aggregator.people.contradictions")
     assert list(old.contradictions(sound)) == []
-    broken = replace(sound, couples=(Couple("Brance", ("ada-brisk", "nobody")),))
+    broken = replace(sound, couples=(entry.Couple("Brance", ("ada-brisk", "nobody")),))
     assert len(list(old.contradictions(broken))) == 1
