@@ -1,0 +1,57 @@
+"""Splits text into sentences."""
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+
+from aggregator.model import Span
+from aggregator.text.wordlists import read_list
+
+_ABBREVIATIONS = frozenset(read_list(Path(__file__).parent / "data" / "abbreviations.txt"))
+_ABBREVIATION_CHARS = max(map(len, _ABBREVIATIONS)) + 1
+_LAST_WORD = re.compile(r"\w+$")
+_BOUNDARY = re.compile(
+    r"""
+    [.!?…\n]                                  # starting with one character class keeps the search fast
+    (?: (?<=\n) \s*                           # a line break, or
+      | ["'”’»)\]]* \s+                       # closing marks and a space
+        (?= ["'“‘«(\[¿¡]* [^\W_a-zß-öø-ÿ] )   # before a capital or a digit
+    )
+    """,
+    re.VERBOSE,
+)
+
+
+def sentence_starts(text: str) -> Iterator[int]:
+    """The offset of each sentence, starting with 0. A line break always ends a sentence."""
+    yield 0
+    for boundary in _BOUNDARY.finditer(text):
+        is_abbreviation = "\n" not in boundary[0] and _ends_abbreviation(text, boundary.start())
+        if not is_abbreviation and boundary.end() < len(text):
+            yield boundary.end()
+
+
+def sentence_spans(text: str) -> list[Span]:
+    """Where the sentences are, without the whitespace around them."""
+    starts = list(sentence_starts(text))
+    spans = []
+    for start, end in zip(starts, [*starts[1:], len(text)], strict=True):
+        sentence = text[start:end]
+        if sentence.strip():
+            spans.append(Span(end - len(sentence.lstrip()), start + len(sentence.rstrip())))
+    return spans
+
+
+def split_sentences(text: str) -> list[str]:
+    """The sentences of a text, without the whitespace around them."""
+    return [text[span.start : span.end] for span in sentence_spans(text)]
+
+
+def _ends_abbreviation(text: str, offset: int) -> bool:
+    if text[offset] != ".":
+        return False
+    word = _LAST_WORD.search(text[max(0, offset - _ABBREVIATION_CHARS) : offset])
+    if word is None:
+        return False
+    is_initial = len(word[0]) == 1 and word[0].isalpha()
+    return is_initial or word[0] in _ABBREVIATIONS
