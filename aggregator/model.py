@@ -20,9 +20,17 @@ MediaKind = Literal["image", "video"]
 ClaimStatus = Literal["rumour", "confirmed", "denied", "opinion"]
 ClaimBasis = Literal["own_word", "spokesperson", "document", "witness", "seen", "insider", "outlet", "none"]
 Denier = Literal["own_word", "spokesperson", "other"]
+EvidenceLabel = Literal["unnamed_source", "reportedly", "denial", "on_record", "allegation"]
 EditKind = Literal["silent", "updated", "corrected", "retracted"]
 T = TypeVar("T")
 HEADLINE = "headline"  # the kind of a story whose page could not be read
+EVIDENCE_HEADINGS: Mapping[EvidenceLabel, str] = {
+    "unnamed_source": "Unnamed source",
+    "reportedly": "Reportedly",
+    "denial": "Denial reported",
+    "on_record": "On the record",
+    "allegation": "Allegation",
+}
 NOT_OF_THE_PAGE = (None, "feed", "url")  # sources of a publication that stays the same whatever the page shows
 
 
@@ -149,14 +157,34 @@ class Attribution:
 
 
 @dataclass(frozen=True, slots=True)
-class Claim:
-    """On whose word the main claim of a story rests. The main claim is what the headline and the first sentences say.
+class Evidence:
+    """A label for the main claim of a story, with the sentence that justifies it. Neither is shown without the other.
 
-    basis: the strongest evidence that the story gives for it. denied: who disputes it; None if nobody does. evidence,
-    denial: the sentences of the body that show them; None if the headline alone does.
+    sentence: exactly as it appears in the title or the body, which `field` names. speaker: who is quoted or denies, in
+    the words of the sentence; empty if the sentence names nobody.
     """
 
-    status: ClaimStatus
+    label: EvidenceLabel
+    sentence: str
+    field: Field = "body"
+    speaker: str = ""
+
+    @property
+    def heading(self) -> str:
+        """The label as readers see it."""
+        return EVIDENCE_HEADINGS[self.label]
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """The `Evidence` of a story in the fields that filters, exports and the API use. Pages never print these values.
+
+    status: None without evidence, and for an allegation. basis: the kind of source that the sentence gives. denied: who
+    disputes the claim; None if nobody does. evidence, denial: where the sentence is in the body; None if it is the
+    title.
+    """
+
+    status: ClaimStatus | None
     basis: ClaimBasis
     denied: Denier | None = None
     evidence: Span | None = None
@@ -275,7 +303,10 @@ class Story:
     author_urls: the authors' own pages at the outlet.
     publisher: the name that the page gives.
     is_free: False if the page says that it is behind a paywall, None if it says nothing.
-    main_claim: on whose word the story rests; None if it was not judged.
+    main_claim: `evidence` as status and basis; None if the story was not analysed.
+    evidence: the label of the main claim and its sentence; None for most stories.
+    extra_text: embedded posts and gallery captions that are not in the body, as paragraphs. It is searched and tagged.
+    body_doubt: how the second opinion disagreed with trafilatura about the body; empty if they agreed.
     absences: fetches that found the story gone, the oldest first.
     removed: when it was first found gone; None while it is there.
     """
@@ -324,6 +355,9 @@ class Story:
     publisher: str | None = None
     is_free: bool | None = None
     main_claim: Claim | None = None
+    evidence: Evidence | None = None
+    extra_text: str = ""
+    body_doubt: str = ""
 
 
 @dataclass(frozen=True, slots=True)

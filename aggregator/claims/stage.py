@@ -20,7 +20,12 @@ class Claims(ReadStage):
 
     def retag(self, story: Story) -> Story:
         """Needs only the title, the body, the credits, the language and the kind."""
-        return replace(story, main_claim=_claim(story))
+        return label_story(story)
+
+
+def label_story(story: Story) -> Story:
+    """The story with its main claim analysed."""
+    return replace(story, main_claim=_claim(story))
 
 
 def _claim(story: Story) -> Claim | None:
