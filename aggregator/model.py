@@ -361,6 +361,20 @@ class Story:
 
 
 @dataclass(frozen=True, slots=True)
+class Citation:
+    """The evidence of one story, with what is needed to credit it.
+
+    story: its id. at: when it was published, or first seen if that is not known.
+    """
+
+    evidence: Evidence
+    story: str
+    site: str
+    url: str
+    at: datetime
+
+
+@dataclass(frozen=True, slots=True)
 class Turn:
     """On whose word an event rested from a moment on.
 
@@ -393,6 +407,7 @@ class Cluster:
     heat: how hot the event is at the time of the question; one outlet that tells of it now counts 1, and half as much
     after each half-life. turns: on whose word the event rests, and rested before, the latest first; empty if no story
     says so clearly. first: the name of the outlet that had it first, by the evidence; empty if that is open.
+    citation: the latest denial if there is one, otherwise the evidence of the story with the headline.
     """
 
     id: str
@@ -407,6 +422,7 @@ class Cluster:
     heat: float
     turns: tuple[Turn, ...] = ()
     first: str = ""
+    citation: Citation | None = None
 
 
 @dataclass(frozen=True, slots=True)
