@@ -23,7 +23,7 @@ MAX_LOGGED = 2000  # pages of the log that are read for each site
 LATEST_DUE_DAYS = 30  # days; a page that is due later than this was not read recently
 INDEXED = frozenset({"new", "changed", "unchanged", "quarantined"})  # outcomes of a page that is not dropped
 SHARES = ("byline", "date", "image", "text")
-FIELDS = ("site", "fetched", "authors", "published", "image", "body", "kind")  # of a story, by which it is judged
+FIELDS = ("site", "fetched", "authors", "published", "image", "body", "kind", "body_doubt")
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +31,7 @@ class Completeness:
     """How complete the stories of a period are.
 
     byline, date, image: shares that have one, 0..1. text: the share whose page could be read; of the others there is a
-    headline only. words: the median length.
+    headline only. words: the median length. doubtful_bodies: stories whose body the two extractors disagreed about.
     """
 
     stories: int = 0
@@ -40,6 +40,7 @@ class Completeness:
     image: float = 0.0
     words: int = 0
     text: float = 0.0
+    doubtful_bodies: int = 0
 
     @classmethod
     def of(cls, seen: Sequence["Seen"]) -> "Completeness":
@@ -48,7 +49,8 @@ class Completeness:
             return cls()
         shares = {name: sum(one.has[name] for one in seen) / len(seen) for name in SHARES}
         words = median_low(one.words for one in seen)
-        return cls(len(seen), shares["byline"], shares["date"], shares["image"], words, shares["text"])
+        doubtful = sum(one.has_doubtful_body for one in seen)
+        return cls(len(seen), shares["byline"], shares["date"], shares["image"], words, shares["text"], doubtful)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +59,7 @@ class Seen:
 
     has: dict[str, bool]
     words: int
+    has_doubtful_body: bool = False
 
     @classmethod
     def of(cls, story: Story) -> "Seen":
@@ -74,7 +77,7 @@ class Seen:
         }
         body = fields["body"].strip()
         words, letters = body.count(" ") + body.count("\n\n") + bool(body), len(body)  # faster than to split it
-        return cls(has, letters // 2 if letters > 12 * (words + 1) else words)
+        return cls(has, letters // 2 if letters > 12 * (words + 1) else words, bool(fields.get("body_doubt")))
 
 
 @dataclass(frozen=True, slots=True)
