@@ -16,13 +16,14 @@ from aggregator.text.spreadsheet import cell as cell
 READ = (
     "id", "url", "canonical_url", "kind", "dropped", "error", "title", "authors", "author_urls", "published",
     "published_precision", "published_source", "updated", "body", "language", "image", "media", "publisher",
-    "is_free", "people", "attributions", "notices", "status", "basis", "denied",
+    "is_free", "people", "attributions", "notices", "status", "basis", "denied", "label", "sentence", "speaker",
+    "extra_text",
 )  # fmt: skip
 STORED = (
     "id", "url", "canonical_url", "kind", "title", "authors", "author_urls", "published", "published_precision",
     "published_source", "updated", "body", "language", "image", "media", "publisher", "is_free", "people",
     "attributions", "site", "fetched", "revision", "cluster", "duplicate_of", "duplicate_kind", "notices", "edits",
-    "removed", "marks", "status", "basis", "denied",
+    "removed", "marks", "status", "basis", "denied", "label", "sentence", "speaker", "extra_text",
 )  # fmt: skip
 
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals obey these; line feeds and tabs stay
@@ -67,6 +68,11 @@ def _fields(story: Story) -> dict[str, Any]:
     fields["marks"] = [*marks(story)]
     claim = story.main_claim
     fields |= {"status": claim and claim.status, "basis": claim and claim.basis, "denied": claim and claim.denied}
+    evidence = story.evidence
+    if evidence:
+        fields |= {"label": evidence.label, "sentence": evidence.sentence, "speaker": evidence.speaker or None}
+    else:
+        fields |= {"label": None, "sentence": None, "speaker": None}
     fields["people"] += [{"id": None, **name, "qid": None} for name in fields["names"]]
     return fields
 

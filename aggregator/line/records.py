@@ -60,6 +60,7 @@ NAMES: Mapping[str, tuple[str, ...]] = {  # of a field: how other programs call 
     "image": ("image", "image_url", "urltoimage", "thumbnail", "picture"),
     "section": ("section", "category"),
     "kind": ("kind",),
+    "extra_text": ("extra_text",),
 }
 SAMPLE = 2_000  # characters by which the language is recognised
 SURE = 0.3  # least share of words such as "the"; most texts have 0.4, and up to 0.3 in a related language
@@ -177,6 +178,7 @@ def story(fields: Mapping[str, Any], site: str, now: datetime, *, is_day_first: 
         title=title,
         authors=_listed(found["authors"]),
         body=_body(str(found["body"] or "")),
+        extra_text=_text(found["extra_text"]) or "",
         section=_text(found["section"]),
         image=_text(found["image"]),
         language=_text(found["language"]) or written_in(f"{title}\n{found['body'] or ''}"),

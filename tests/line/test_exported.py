@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from aggregator.line import exported as records
-from aggregator.model import Attribution, Edit, Notice, UnlinkedName
+from aggregator.model import Attribution, Claim, Edit, Evidence, Notice, UnlinkedName
 from tests.newsroom import NOON, story
 
 CREDIT = Attribution(outlet="Harbour Post", kind="insider", start=0, end=5, text="a baker")
@@ -87,3 +87,27 @@ def test_what_was_read_was_published_on_the_day_of_its_publisher() -> None:
     assert records.outcome(1, "", evening)["published"] == "2026-11-20T21:00:00-05:00"
     assert records.record(evening)["published"] == "2026-11-21T02:00:00Z"
     assert records.outcome(1, "", replace(evening, published_offset=None))["published"] == "2026-11-21T02:00:00Z"
+
+
+def test_evidence_and_extra_text_follow_the_older_columns() -> None:
+    sentence = "“It is not true,” her publicist Ada Marsh said."
+    denial = replace(
+        story(),
+        evidence=Evidence("denial", sentence, speaker="Ada Marsh"),
+        main_claim=Claim("denied", "none", "spokesperson"),
+        extra_text="Twice the socks",
+    )
+    expected = [
+        ("denied", "spokesperson"),
+        ("label", "denial"),
+        ("sentence", sentence),
+        ("speaker", "Ada Marsh"),
+        ("extra_text", "Twice the socks"),
+    ]
+    assert list(records.record(denial).items())[-5:] == expected
+    assert list(records.outcome(1, "", denial).items())[-5:] == expected
+
+
+def test_a_story_without_evidence_has_no_label_and_no_status() -> None:
+    record = records.record(replace(story(), main_claim=Claim(None, "none")))
+    assert [record[name] for name in ("status", "label", "sentence", "speaker")] == [None] * 4
