@@ -28,14 +28,14 @@ class People(ReadStage):
         tagger(config.people_file).tag("#Whoever", "Elton John and Ida Umberquill, 34, sang.")
 
     def retag(self, story: Story) -> Story:
-        """Needs only the title, the body, the language and the authors."""
-        tagging = self._tagger.tag(story.title, story.body, story.language, story.authors)
+        """Needs only the title, the body, the extra text, the language and the authors."""
+        tagging = self._tagger.tag_story(story)
         return replace(story, people=tagging.people, mentions=tagging.mentions, names=tagging.names)
 
     def process(self, reading: Reading) -> Story:
         """Drops nothing. A story about nobody who is known is stored, too."""
         story = reading.story
-        tagging = self._tagger.tag(story.title, story.body, story.language, story.authors)
+        tagging = self._tagger.tag_story(story)
         for left in tagging.rejected:
             names = ", ".join(self._tagger.gazetteer.person(slug).name for slug in left.candidates)
             why = f"{left.why} (could be {names})" if names else left.why

@@ -48,6 +48,11 @@ def asides(body: str, rules: Rules) -> tuple[Aside, ...]:
     return tuple(found)
 
 
+def picture_credits(text: str, rules: Rules) -> tuple[Aside, ...]:
+    """Only the picture credits of a text, in text order."""
+    return tuple(credit for line in _LINE.finditer(text) for credit in _credits(line, rules.CREDITING, rules))
+
+
 def _kind(line: str, number: int, left: int, rules: Rules) -> str | None:
     """What a whole line is, if it is no part of the story. left: lines from it to the end, itself included."""
     if len(line) > LONGEST:

@@ -1,9 +1,11 @@
 """Who the names in a story are: full names first, then what they make certain."""
 
 from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from aggregator.model import Field, Mention
+from aggregator.people.asides import picture_credits
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.matching.matcher import Hit, Matcher
 from aggregator.people.matching.meanings import HOUSEHOLD, Meaning, Meanings
@@ -44,14 +46,17 @@ class Resolution:
         self._newcomers = Newcomers(self._meanings, gazetteer.settled)
 
     def resolve(
-        self, title: str, body: str, language: str | None = None, authors: Collection[str] = ()
+        self, title: str, body: str, language: str | None = None, authors: Collection[str] = (), is_extra: bool = False
     ) -> tuple[tuple[Mention, ...], tuple[Rejected, ...], tuple[Mention, ...]]:
         """The people in a story, mention by mention in its order; the names that are not; and unknown people.
 
-        authors: names that may stand in the text and are not of the story.
+        authors: names that may stand in the text and are not of the story. is_extra: *body* is `Story.extra_text`,
+        in which captions count as well.
         """
         rules = rules_of(language or language_of(title or body, self._languages(title or body)))
         passages = (passage("title", title, rules), passage("body", body, rules))
+        if is_extra:
+            passages = (passages[0], replace(passages[1], asides=picture_credits(body, rules)))
         story = Reading(passages, rules)
         found = [
             _Found(p, hit, meanings)

@@ -1,17 +1,18 @@
 """The door of the room: who is in a story."""
 
+from collections import Counter
 from collections.abc import Collection, Hashable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 
-from aggregator.model import Mention, TaggedPerson, UnlinkedName
+from aggregator.model import Mention, Story, TaggedPerson, UnlinkedName
 from aggregator.people import kept
 from aggregator.people.gazetteer import Gazetteer, loading
 from aggregator.people.gazetteer.pause import collector_paused
 from aggregator.people.resolution import Resolution
 from aggregator.people.resolving.reading import Rejected
-from aggregator.people.resolving.roles import weigh
+from aggregator.people.resolving.roles import SHARE_WEIGHT, weigh
 
 MAX_TEXT = 200_000  # characters read of a title and of a body: the longest live blogs; 1.5 s of names and nothing else
 
@@ -58,6 +59,28 @@ class Tagger:
         ]
         people.sort(key=lambda person: -person.salience)
         return Tagging(tuple(people), mentions, rejected, _names(mentions, places, bool(body.strip())), places)
+
+    def tag_story(self, story: Story) -> Tagging:
+        """Like `tag`, and add the people who are named only in `story.extra_text` (embedded posts, captions).
+
+        These people have the role "mention" and no `Mention`, because offsets refer to the title or the body.
+        """
+        tagging = self.tag(story.title, story.body, story.language, story.authors)
+        if not story.extra_text:
+            return tagging
+        title, extra_text = story.title[:MAX_TEXT], story.extra_text[:MAX_TEXT]
+        extra, _, _ = self._resolution.resolve(title, extra_text, story.language, story.authors, is_extra=True)
+        counts = Counter(mention.person for mention in (*tagging.mentions, *extra) if mention.field == "body")
+        already_tagged = {person.id for person in tagging.people}
+        max_count = max(counts.values(), default=1)
+        people = list(tagging.people)
+        for person_id, count in counts.items():
+            if person_id not in already_tagged:
+                person = self.gazetteer.person(person_id)
+                salience = round(SHARE_WEIGHT * count / max_count, 3)
+                people.append(TaggedPerson(person_id, person.name, "mention", salience, person.qid))
+        people.sort(key=lambda person: -person.salience)
+        return replace(tagging, people=tuple(people))
 
 
 def tagger(own: Path | None = None) -> Tagger:

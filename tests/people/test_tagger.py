@@ -1,6 +1,7 @@
 import pickle
 import subprocess
 import sys
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -11,6 +12,7 @@ from aggregator.config import Config
 from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people import tagger as made
 from pipelines.people import People
+from tests.index.stories import story
 from tests.people.conftest import CAST
 
 TAGGER = Tagger(Gazetteer.of(CAST))
@@ -25,6 +27,39 @@ def test_people_come_most_salient_first(tagger: Tagger) -> None:
     tagging = tagger.tag("Nim de la Crux retires", "Jane Oddlestone spoke. " + "Nim de la Crux waved. " * 3)
     assert [person.id for person in tagging.people] == ["nim-de-la-crux", "jane-oddlestone"]
     assert all(0 <= person.salience <= 1 for person in tagging.people)
+
+
+@pytest.mark.parametrize(
+    "extra_text",
+    [
+        "Happy birthday to Jane Oddlestone!",
+        "A post shared by Jane Oddlestone (@janeoddlestone)",
+        "Jane Oddlestone attends the premiere in Leeds on May 4, 2026. (Photo by Pell Anvers/Getty Images)",
+        "Red carpet\nJane Oddlestone Is Wearing Her Own Design Tonight",
+    ],
+)
+def test_people_in_the_extra_text_are_tagged_without_offsets(tagger: Tagger, extra_text: str) -> None:
+    plain = story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
+    tagging = tagger.tag_story(replace(plain, extra_text=extra_text))
+    assert [(person.id, person.role) for person in tagging.people] == [
+        ("nim-de-la-crux", "about"),
+        ("jane-oddlestone", "mention"),
+    ]
+    assert tagging.mentions == tagger.tag_story(plain).mentions
+
+
+def test_the_extra_text_does_not_change_people_of_the_body(tagger: Tagger) -> None:
+    plain = story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
+    assert tagger.tag_story(replace(plain, extra_text="Nim de la Crux in 2020.")) == tagger.tag_story(plain)
+
+
+@pytest.mark.usefixtures("few_shipped")
+def test_retagging_reads_the_extra_text(tmp_path: Path) -> None:
+    people_file = tmp_path / "people.toml"
+    people_file.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
+    stage = People(Config.load().model_copy(update={"people_file": people_file}))
+    retagged = stage.retag(story("a", "The best dresses", "See them all.", extra_text="Zelda Quarrymoor in red."))
+    assert [person.name for person in retagged.people] == ["Zelda Quarrymoor"]
 
 
 def test_an_empty_story_has_nobody(tagger: Tagger) -> None:
