@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from aggregator.drops import Gone
 from aggregator.index.texts.removal import GONE
-from aggregator.line import answers
+from aggregator.pipeline import error_pages
 from aggregator.stage import Item, Stage
 
 
@@ -15,6 +15,6 @@ class Read(Stage):
         """Raises Gone if the page is the answer that there is no such story."""
         if item.page.status not in GONE:
             return replace(item, story=await self.run.pool.read(item.page))
-        if story := await answers.story(self.run.pool, item.page):
+        if story := await error_pages.story(self.run.pool, item.page):
             return replace(item, story=story)
         raise Gone(f"{item.page.url}: answered {item.page.status}; nothing to do unless it lasts")

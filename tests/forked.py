@@ -29,8 +29,8 @@ from tempfile import TemporaryFile, mkdtemp
 from typing import IO, NoReturn
 
 ROOT = Path(__file__).parents[1]
-FLOORS = ("cli", "fetch", "index", "line", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
-OWN = ("settings", "pipelines", "aggregator.line.workers.preload")  # depends on the project of a command
+FLOORS = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
+OWN = ("settings", "pipelines", "aggregator.pipeline.workers.preload")  # depends on the project of a command
 READING = ("crawl", "replay", "read", "demo")  # commands that start processes which read pages
 ADDRESS = "FORKED_ADDRESS"  # variable of the environment
 NUMBER = struct.Struct("i")
@@ -84,7 +84,8 @@ class Command:
     def send_signal(self, sign: signal.Signals) -> None:
         """Nothing happens if it has ended."""
         if self.poll() is None:
-            os.kill(self.pid, sign)
+            with suppress(ProcessLookupError):  # it has ended, but its status has not arrived yet
+                os.kill(self.pid, sign)
 
     def kill(self) -> None:
         """End it as a power failure would."""
@@ -238,7 +239,7 @@ def _leave() -> None:
 
 def _start_readers() -> None:
     """Start the process from which the readers are forked, in the way of this file."""
-    from aggregator.line.workers import pool
+    from aggregator.pipeline.workers import pool
 
     real, util.spawnv_passfds = util.spawnv_passfds, _spawn
     forkserver.set_forkserver_preload(list(pool.PRELOADED))

@@ -8,8 +8,8 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.drops import Drop
-from aggregator.line import Line
 from aggregator.model import Page
+from aggregator.pipeline import Line
 from pipelines.extract import Extract
 
 DOCUMENT = Path(__file__).parents[1] / "docs" / "reading.md"

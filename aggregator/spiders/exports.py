@@ -7,8 +7,8 @@ from itemadapter import ItemAdapter
 from itemadapter.adapter import DictAdapter
 from scrapy.exporters import CsvItemExporter, XmlItemExporter
 
-from aggregator.line.exported import cell, cells, record
-from aggregator.line.item import Item
+from aggregator.pipeline.exports import cell, cells, record
+from aggregator.pipeline.item import Item
 
 _UNWRITABLE = re.compile(r"[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # XML has no way to write these
 

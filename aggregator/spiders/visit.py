@@ -11,8 +11,8 @@ from scrapy.crawler import AsyncCrawlerProcess
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.fetch.reasons import SUCCESS, reason
-from aggregator.line.crawl import scrapy_settings
 from aggregator.model import Page
+from aggregator.pipeline.crawl import scrapy_settings
 from aggregator.spiders.discovery.headers import lower_headers
 
 

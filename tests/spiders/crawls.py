@@ -21,9 +21,9 @@ from aggregator.config import Config
 from aggregator.drops import EmptyPage
 from aggregator.errors import AggregatorError
 from aggregator.index import open_index
-from aggregator.line.run import Run
 from aggregator.model import Page, PageRecord
 from aggregator.operations.tally import Tally
+from aggregator.pipeline.run import Run
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
 

@@ -20,7 +20,7 @@ from aggregator.spiders.discovery.site import Site
 from aggregator.text.urls import BadUrl, canonical
 
 if TYPE_CHECKING:
-    from aggregator.line.run import Run
+    from aggregator.pipeline.run import Run
 
 P = ParamSpec("P")
 T = TypeVar("T")

@@ -12,7 +12,7 @@ from aggregator.spiders.discovery.site import Site
 from aggregator.text.urls import canonical, plain
 
 if TYPE_CHECKING:
-    from aggregator.line.run import Run
+    from aggregator.pipeline.run import Run
 
 LOOKUP = 1000  # URLs asked of the page log at a time
 AHEAD = timedelta(days=1)  # a link dated later than this from now is taken as undated

@@ -22,7 +22,7 @@ from aggregator.spiders.discovery.site import Site, Source
 from aggregator.text.urls import canonical, is_listing_like
 
 if TYPE_CHECKING:
-    from aggregator.line.run import Run
+    from aggregator.pipeline.run import Run
 
 log = logging.getLogger(__name__)
 MAX_SITEMAPS = 10  # asked in one crawl of a site: the newest children of an index

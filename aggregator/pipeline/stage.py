@@ -1,0 +1,74 @@
+"""The base class for a stage of the line."""
+
+import time
+from abc import ABC, abstractmethod
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Self, cast
+
+from aggregator.drops import Drop
+from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
+from aggregator.pipeline.item import Item
+
+if TYPE_CHECKING:
+    from scrapy.crawler import Crawler
+
+    from aggregator.pipeline.run import Run
+
+
+class Stage(ABC):
+    """A stage of the line. Scrapy calls it for each page."""
+
+    def __init__(self, run: "Run") -> None:
+        self.run = run
+
+    @classmethod
+    def from_crawler(cls, crawler: "Crawler") -> Self:
+        """Called by Scrapy. The stage uses the run that all crawlers of the process share."""
+        return cls(cast("Run", _RunOf(crawler)))
+
+    @abstractmethod
+    async def process(self, item: Item) -> Item:
+        """The item after this stage. Raises Drop if the page is not to be indexed."""
+
+    async def process_item(self, item: Item) -> Item:
+        """Called by Scrapy. Runs `process`, and counts the page if it is dropped or quarantined.
+
+        What another spider yields, such as a dictionary, is no page, and is handed on as it is.
+        """
+        from scrapy.exceptions import DropItem
+
+        if not isinstance(item, Item):
+            return item
+        start = time.perf_counter()
+        try:
+            return await self.process(item)
+        except Drop as drop:
+            await self.run.dropped(item, drop)
+            raise DropItem(f"{drop.reason} {item.page.url}") from None
+        except (ArchiveFull, BadSetting, IndexUnavailable) as error:
+            self.run.stop(error)
+            raise DropItem(f"not stored {item.page.url}") from None
+        except Exception as error:  # noqa: BLE001 - a page that fails is quarantined and stops nothing
+            await self.run.quarantined(item, error)
+            raise DropItem(f"quarantined {item.page.url}") from None
+        finally:
+            self.run.spending.stage(type(self).__name__.lower(), time.perf_counter() - start)
+
+
+class _RunOf:
+    """The run of a crawler, which is opened when a stage first uses it.
+
+    `scrapy shell` builds the stages without an event loop, and gives them no page.
+    """
+
+    def __init__(self, crawler: "Crawler") -> None:
+        self._crawler = crawler
+
+    @cached_property
+    def _run(self) -> "Run":
+        from aggregator.pipeline.run import Run
+
+        return Run.of(self._crawler)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._run, name)
