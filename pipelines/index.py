@@ -1,4 +1,4 @@
-"""The last stage stores the story in the index."""
+"""The last stage: stores the story in the index."""
 
 from dataclasses import replace
 
@@ -6,7 +6,7 @@ from aggregator.stage import Item, Stage
 
 
 class Index(Stage):
-    """Store the story, and count whether it is new."""
+    """Store the story, and count it as new, changed or unchanged."""
 
     async def process(self, item: Item) -> Item:
         stored = await self.run.stored(item)

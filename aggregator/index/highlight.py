@@ -44,6 +44,10 @@ def highlight(story: Story, node: Node) -> tuple[str, tuple[str, ...]]:
     title = _Text(story, "title", _plain(story.title), sought)
     body = _Text(story, "body", _plain(story.body[:_READ_CHARS]), sought)
     in_title, in_body = title.spans(sought.leaves), body.spans(sought.leaves)
+    if not in_body and story.extra_text:
+        extra = _Text(replace(story, mentions=()), "body", _plain(story.extra_text[:_READ_CHARS]), sought)
+        if in_extra := extra.spans(sought.leaves):
+            body, in_body = extra, in_extra
     excerpts = tuple(_excerpt(body.text, in_body, window) for window in _windows(body.text, in_body))
     return _marked(title.text, in_title), excerpts
 

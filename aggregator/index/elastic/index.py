@@ -8,6 +8,7 @@ from elasticsearch import AuthorizationException, BadRequestError, NotFoundError
 from aggregator.errors import AggregatorError, IndexUnavailable, IndexVersionError
 from aggregator.index.base import Counts
 from aggregator.index.desk import Desk
+from aggregator.index.elastic.claim_migration import ClaimMigration
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, index_body
 from aggregator.index.elastic.pages import Pages
 from aggregator.index.elastic.register import Register
@@ -66,7 +67,13 @@ class ElasticIndex:
         self.due, self.noted = pages.due, pages.noted
         self.kinds, self.entries, self.entry = register.kinds, register.entries, register.entry
         self.enter, self.strike = register.enter, register.strike
-        self.close = self._server.close
+        self._claim_migration = ClaimMigration(self._server, self._names["stories"], self._stories)
+        self._claim_migration.start()
+
+    def close(self) -> None:
+        """See `Index.close`."""
+        self._claim_migration.stop()
+        self._server.close()
 
     def _set_up(self, name: str, body: dict[str, Any]) -> None:
         """Make the index if there is none. Two that do so at once are fine."""

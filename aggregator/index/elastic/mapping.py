@@ -6,15 +6,16 @@ from collections.abc import Mapping
 from typing import Any, TypeVar
 
 from aggregator.index.epoch import microseconds
+from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.index.places import told_at
 from aggregator.index.queries.analysis import LONGEST, STOP_WORDS, encodable, fold
-from aggregator.index.texts.states import cites, saliences, states
+from aggregator.index.texts.states import cites, claim_states, saliences, states
 from aggregator.model import PageRecord, Story, from_dict, from_stored, to_dict
 
 T = TypeVar("T", Story, PageRecord)
 
-SCHEMA = 8  # raised by every change of the fields or of their analysis; part of the names of indices that are made
-WITH_FEWER_FIELDS = range(1, 8)  # schemas that only lack fields of this one, and get them when they are opened
+SCHEMA = 9  # raised by every change of the fields or of their analysis; part of the names of indices that are made
+WITH_FEWER_FIELDS = range(1, 9)  # schemas that only lack fields of this one, and get them when they are opened
 SECTIONS = {"stories": "", "pages": "-pages", "register": "-register"}  # what follows the index's name
 
 _LONGEST_VALUE = 1024  # characters of a keyword that is still searched; Lucene refuses a whole document at 32 kB
@@ -99,6 +100,9 @@ _STORIES = {
     "publisher": _KEPT,
     "is_free": {"type": "boolean", "index": False, "doc_values": False},
     "main_claim": _OPAQUE,
+    "evidence": _OPAQUE,
+    "extra_text": {"type": "text", "index": False, "copy_to": "body"},
+    "body_doubt": _KEPT,
     # What follows is derived from the story, to be searched by. The datetimes are here as microseconds of the
     # epoch, because a date field has milliseconds, too coarse to put stories in the same order as another backend.
     "celebrity": _KEYWORD,
@@ -106,6 +110,7 @@ _STORIES = {
     "salience": _SEARCHED,
     "cites": _KEYWORD,
     "is": _SEARCHED,
+    "claim": _KEYWORD,
     "name": _KEYWORD,
     "author_folded": _SEARCHED,
     "published_us": {"type": "long"},
@@ -161,20 +166,21 @@ def document(story: Story, *, waits: bool) -> dict[str, Any]:
     fields["salience"] = [*saliences(story)]
     fields["cites"] = [*dict.fromkeys(cites(story))]
     fields["is"] = [*states(story)]
+    fields["claim"] = [*claim_states(story)]
     fields["name"] = [fold(person.name) for person in story.names]
     fields["author_folded"] = [fold(author) for author in story.authors]
     fields["published_us"] = None if story.published is None else microseconds(story.published)
     fields["fetched_us"] = microseconds(story.fetched)
     fields["first_seen_us"] = microseconds(story.first_seen)
     fields["told_us"] = microseconds(told_at(story))
-    texts = {"title": story.title, "body": story.body}
+    texts = {"title": story.title, "body": story.body, "extra_text": story.extra_text}
     plain = {name: _plain(text) for name, text in texts.items()}
     return fields if plain == texts else {**fields, **plain, "raw": texts}
 
 
 def story(document: Mapping[str, Any]) -> Story:
     """The story that `document` made."""
-    return from_stored(Story, {**document, **document.get("raw", {})})
+    return without_old_verdict(from_stored(Story, {**document, **document.get("raw", {})}))
 
 
 def waits(document: Mapping[str, Any]) -> bool:

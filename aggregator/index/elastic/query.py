@@ -146,6 +146,8 @@ def _condition(node: Exact | Between) -> Query:
             return {"ids": {"values": [encodable(value)]}}
         case Exact("is", states.COPY):
             return _IS_COPY
+        case Exact("is", value) if value in states.CLAIM_STATES:
+            return {"term": {"claim": value}}  # `is` may still hold an old verdict
     return {"term": {_keyword(node): _value(node)}}
 
 

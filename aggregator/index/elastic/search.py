@@ -27,6 +27,7 @@ from aggregator.index.elastic.server import SLICE, Found, Server, StateGone
 from aggregator.index.elastic.states import KEPT_S, States
 from aggregator.index.epoch import microseconds, moment
 from aggregator.index.highlight import highlighted
+from aggregator.index.old_verdicts import CLAIM_FIELDS, select_fields
 from aggregator.index.queries.nodes import Node, has_scores
 from aggregator.model import Story
 
@@ -128,6 +129,8 @@ class Searches:
 
     def glance(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         """As in the protocol."""
+        if CLAIM_FIELDS.intersection(fields):
+            return select_fields(self.scan(query), fields)
         body = {"query": compiled(query), "sort": _ORDER["oldest"], "size": SLICE, "track_total_hits": False}
         return self._sources(body | {"_source": [*fields]})
 

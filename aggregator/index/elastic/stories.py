@@ -9,6 +9,7 @@ from aggregator.index.elastic.mapping import clean, document, story, waits
 from aggregator.index.elastic.places import ElasticPlaces
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import ANY, BATCH, Write, write
+from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.index.places import compared
 from aggregator.index.queries.analysis import encodable
 from aggregator.index.texts.revision import merge, retag
@@ -25,6 +26,7 @@ class Stories:
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         """As in the protocol; a batch is one read and one write."""
+        stories = [without_old_verdict(one) for one in stories]
         try:
             return self._put(stories)
         except UnicodeEncodeError:  # rare, so it is looked for only now
@@ -44,13 +46,13 @@ class Stories:
 
     def load(self, stories: Sequence[Story]) -> None:
         """As in the protocol."""
-        latest = {one.id: one for one in stories}
+        latest = {one.id: without_old_verdict(one) for one in stories}
         documents = {id: document(one, waits=one.cluster is None) for id, one in latest.items()}
         write(self._server, [Write(self._index, id, fields, ANY) for id, fields in documents.items()])
 
     def retag(self, stories: Sequence[Story]) -> int:
         """As in the protocol; a write over a version that another writer has changed is made again."""
-        tagged = {one.id: one for one in stories}
+        tagged = {one.id: without_old_verdict(one) for one in stories}
         ordered = list(tagged)
         return sum(
             self._retagged({one: tagged[one] for one in ordered[start : start + BATCH]})
@@ -72,6 +74,19 @@ class Stories:
                 break
             left = {one: left[one] for one in lost}
         return changed
+
+    def rewrite(self, ids: Sequence[str]) -> None:
+        """Write stories back as this version reads them, which replaces old verdicts."""
+        for _ in attempts():
+            documents = read(self._server, [(self._index, id) for id in ids])
+            writes = [
+                Write(self._index, id, document(story(found.fields), waits=waits(found.fields)), found.version)
+                for id, found in zip(ids, documents, strict=True)
+                if found.fields is not None
+            ]
+            ids = [one.key for one, version in zip(writes, write(self._server, writes), strict=True) if version is None]
+            if not ids:
+                return
 
     def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
         """As in the protocol."""

@@ -11,11 +11,12 @@ from threading import Lock
 from typing import TypeVar
 
 from aggregator.errors import IndexUnavailable, IndexVersionError
+from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.model import Story, from_json
 
 T = TypeVar("T")
 
-SCHEMA = 4  # raised by every change of the tables
+SCHEMA = 5  # raised by every change of the tables, or of the meaning of stored values
 BUSY_S = 60  # a write waits so long for another process's; a batch of 500 takes 0.1 s
 
 REPLAY = "name a new folder and fill it with `aggregator replay --all`"
@@ -48,7 +49,7 @@ CREATE TABLE fulltext (name TEXT NOT NULL, commits INTEGER NOT NULL);
 {_PLACES}
 """
 _RENEWED = f"{_PLACES} DROP TABLE IF EXISTS keys; DROP TABLE IF EXISTS terms;"
-_LACKING = {2: _REGISTER + _RENEWED, 3: _RENEWED}  # what makes a file of this schema out of one of an earlier schema
+_LACKING = {2: _REGISTER + _RENEWED, 3: _RENEWED, 4: ""}  # earlier schema → SQL that upgrades it
 
 
 class Database:
@@ -146,6 +147,11 @@ def read(kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
         ) from error
 
 
+def decode_stories(objects: Iterable[str | bytes]) -> list[Story]:
+    """Decode stored stories, replacing old verdicts. Raises IndexVersionError."""
+    return [without_old_verdict(story) for story in read(Story, objects)]
+
+
 class Stories:
     """The stories that were last asked for, by the JSON objects that they are stored as: readers ask for them again.
 
@@ -163,7 +169,7 @@ class Stories:
         texts = [*objects]
         known = {text: story for text in texts if (story := self._kept.get(text))}
         if lacking := [text for text in dict.fromkeys(texts) if text not in known]:
-            known.update(zip(lacking, read(Story, lacking), strict=True))
+            known.update(zip(lacking, decode_stories(lacking), strict=True))
             with self._lock:
                 self._kept.update((text, known[text]) for text in lacking)
                 for text in [*islice(self._kept, max(0, len(self._kept) - self._most))]:

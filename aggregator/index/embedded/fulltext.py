@@ -26,7 +26,7 @@ from aggregator.index.queries.analysis import (
 from aggregator.index.texts.states import cites, saliences, states
 from aggregator.model import Story
 
-SCHEMA = 6  # raised by every change of the fields or of the analysis; part of the folder's name
+SCHEMA = 7  # raised by every change of the fields or of the analysis; part of the folder's name
 HEAP_BYTES = 48_000_000  # of the writer; 2,000 stories of 3 KB fit
 FACETS: Mapping[str, str] = {
     "celebrity": "celebrity",
@@ -44,6 +44,7 @@ _KEYWORDS = (
     "id", "site", "celebrity", "about", "salience", "name", "author", "author_name", "language", "kind", "section",
     "duplicate_of", "cites", "cluster", "is",
 )  # fmt: skip
+_POSITION_GAP = " a " * 100  # stop words take positions but are not indexed, so no phrase spans body and extra text
 _COUNTED = (*FACETS.values(), "cluster", "name")
 
 # A story's place among the newest as one integer to sort by: microseconds, then 10 bits of its id, so that few share a
@@ -150,7 +151,7 @@ class Writer:
 
 
 def _document(row: int, story: Story) -> tantivy.Document:
-    title, body = prepared(story.title), prepared(story.body)
+    title, body, extra = prepared(story.title), prepared(story.body), prepared(story.extra_text)
     keywords = {
         "id": [story.id],
         "site": [story.site],
@@ -172,8 +173,8 @@ def _document(row: int, story: Story) -> tantivy.Document:
     return tantivy.Document(
         title=title,
         title_words=title,
-        body=body,
-        body_words=body,
+        body=f"{body}{_POSITION_GAP}{extra}" if extra else body,
+        body_words=f"{body} {extra}" if extra else body,
         row=row,
         place=place(story.published, story.id),
         is_duplicate=int(story.duplicate_of is not None),

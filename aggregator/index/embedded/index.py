@@ -24,7 +24,7 @@ from aggregator.index.base import (
 )
 from aggregator.index.cursor import cursor, place
 from aggregator.index.desk import Desk
-from aggregator.index.embedded.database import read
+from aggregator.index.embedded.database import decode_stories
 from aggregator.index.embedded.follower import Follower, is_full
 from aggregator.index.embedded.fulltext import Found, Snapshot, rounded, sound
 from aggregator.index.embedded.fulltext_query import compiled, newer, unfolded, up_to
@@ -33,6 +33,7 @@ from aggregator.index.embedded.snapshots import Snapshots
 from aggregator.index.embedded.whole import Whole
 from aggregator.index.epoch import microseconds, moment
 from aggregator.index.highlight import highlighted
+from aggregator.index.old_verdicts import CLAIM_FIELDS, select_fields
 from aggregator.index.queries.nodes import And, Between, Node, has_scores
 from aggregator.model import Story
 
@@ -136,6 +137,8 @@ class EmbeddedIndex:
 
     def glance(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         """See `Index.glance`."""
+        if CLAIM_FIELDS.intersection(fields):
+            return select_fields(self.scan(query), fields)
         return self._record.glance(self._rows(query), fields)
 
     def _rows(self, query: Node) -> list[int]:
@@ -230,7 +233,7 @@ class EmbeddedIndex:
 
 
 def _hits(search: Search, ranked: list[_Ranked], state: str) -> tuple[Hit, ...]:
-    stories = read(Story, [text for *_, text in ranked])
+    stories = decode_stories([text for *_, text in ranked])
     hits = (Hit(one, score, place=(*order, state)) for one, (order, score, _) in zip(stories, ranked, strict=True))
     return tuple(highlighted(hit, search.query) if search.highlighted else hit for hit in hits)
 

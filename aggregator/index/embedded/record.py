@@ -12,12 +12,13 @@ from msgspec.json import Decoder
 from msgspec.structs import asdict
 
 from aggregator.index.base import Counts
-from aggregator.index.embedded.database import LISTED, STORIES, Database, read
+from aggregator.index.embedded.database import LISTED, STORIES, Database, decode_stories, read
 from aggregator.index.embedded.record_pages import Pages
 from aggregator.index.embedded.record_places import RecordPlaces, free, note, regroup, wait
 from aggregator.index.embedded.record_register import Register
 from aggregator.index.embedded.remake import Remake, begin
 from aggregator.index.epoch import microseconds, moment
+from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.index.places import compared, told_at, unjudged
 from aggregator.index.queries.analysis import encodable
 from aggregator.index.texts.revision import merge, retag
@@ -59,10 +60,11 @@ class Record:
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         """See `Index.put`."""
+        stories = [without_old_verdict(story) for story in stories]
         try:
             return self._put(stories)
         except ValueError:  # a lone surrogate somewhere; rare, so it is looked for only now
-            return self._put(read(Story, map(_encoded, stories)))
+            return self._put(decode_stories(map(_encoded, stories)))
 
     def _put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         with self._database.writing() as db:
@@ -80,7 +82,7 @@ class Record:
 
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
-        latest = {story.id: story for story in stories}
+        latest = {story.id: without_old_verdict(story) for story in stories}
         with self._database.writing() as db:
             db.executemany(_UPSERT, map(_columns, latest.values()))
             _keep_profiles(db, latest.values())
@@ -89,6 +91,7 @@ class Record:
 
     def retag(self, stories: Sequence[Story]) -> int:
         """See `Index.retag`."""
+        stories = [without_old_verdict(story) for story in stories]
         with self._database.writing() as db:
             before = _stored(db, {story.id for story in stories})
             tagged = [(before[story.id], story) for story in stories if story.id in before]
@@ -108,7 +111,7 @@ class Record:
         wanted = [encodable(key) for key in ids]
         with self._database.reading() as db:
             texts = _written(db, wanted)
-            found = STORIES.read(texts) if len(wanted) <= PAGE else read(Story, texts)
+            found = STORIES.read(texts) if len(wanted) <= PAGE else decode_stories(texts)
         stored = {story.id: story for story in found}
         return tuple(stored.get(key) for key in wanted)
 
@@ -186,8 +189,24 @@ class Record:
         """What the rows hold now, some rows at a time: 1,000 long stories take 130 MB. A deleted story is None."""
         for start in range(0, len(rows), PART):
             part = rows[start : start + PART]
-            stories = self.stories(part)
+            stories = self._read_and_migrate(part)
             yield {row: stories.get(row) for row in part}
+
+    def _read_and_migrate(self, rows: Collection[int]) -> dict[int, Story]:
+        """Read stories for indexing, and write back those that had an old verdict, unless they changed meanwhile."""
+        with self._database.reading() as db:
+            select = f"SELECT row, {_STORED} FROM stories WHERE row IN {LISTED}"
+            records = db.execute(select, (json.dumps([*rows]),)).fetchall()
+        stories, updates = {}, []
+        for row, text, place in records:
+            (stored,) = read(Story, [_whole(text, place)])
+            stories[row] = without_old_verdict(stored)
+            if stories[row] is not stored:
+                updates.append((to_json(stories[row]), row, text))
+        if updates:
+            with self._database.writing() as db:
+                db.executemany("UPDATE stories SET story = ? WHERE row = ? AND CAST(story AS BLOB) = ?", updates)
+        return stories
 
     def last_change(self) -> int:
         """The number of the last change that the inverted index has not followed; 0 if there is none."""
@@ -264,7 +283,7 @@ def _keep_profiles(db: sqlite3.Connection, stories: Iterable[Story]) -> None:
 
 
 def _stored(db: sqlite3.Connection, ids: Collection[str]) -> dict[str, Story]:
-    return {story.id: story for story in read(Story, _written(db, ids))}
+    return {story.id: story for story in decode_stories(_written(db, ids))}
 
 
 def _written(db: sqlite3.Connection, ids: Collection[str]) -> Iterator[bytes]:
@@ -277,7 +296,7 @@ def _in_rows(db: sqlite3.Connection, rows: Collection[int], *, is_again: bool = 
     """The stories in the rows. is_again: somebody may soon ask for the same ones, as for those of a day."""
     found = _texts(db, rows)
     texts = (text for _, text in found.values())
-    return dict(zip(found, STORIES.read(texts) if is_again else read(Story, texts), strict=True))
+    return dict(zip(found, STORIES.read(texts) if is_again else decode_stories(texts), strict=True))
 
 
 def _texts(db: sqlite3.Connection, rows: Collection[int]) -> dict[int, tuple[str, bytes]]:

@@ -85,10 +85,15 @@ def retag(stored: Story, tagged: Story) -> Story:
 
     If *tagged* has another text, the stored story stays as it is, because it was read again meanwhile.
     """
-    if (stored.title, stored.body) != (tagged.title, tagged.body):
+    if (stored.title, stored.body, stored.extra_text) != (tagged.title, tagged.body, tagged.extra_text):
         return stored
     return replace(
-        stored, people=tagged.people, mentions=tagged.mentions, names=tagged.names, main_claim=tagged.main_claim
+        stored,
+        people=tagged.people,
+        mentions=tagged.mentions,
+        names=tagged.names,
+        main_claim=tagged.main_claim,
+        evidence=tagged.evidence,
     )
 
 

@@ -7,7 +7,9 @@ from aggregator.index.texts.marks import MARKS, marks
 from aggregator.model import ClaimStatus, Story
 
 COPY = "copy"  # is told by `duplicate_of`, which changes alone
-STATES = (COPY, "updated", *MARKS, *get_args(ClaimStatus))
+_LABEL_STATES = {"allegation": "allegation", "on_record": "on-record"}  # evidence label → value of `is:`
+CLAIM_STATES = (*get_args(ClaimStatus), *_LABEL_STATES.values())
+STATES = (COPY, "updated", *MARKS, *CLAIM_STATES)
 LEVELS = 10  # of salience that are told apart
 
 
@@ -16,8 +18,15 @@ def states(story: Story) -> Iterator[str]:
     if story.revision > 1:
         yield "updated"
     yield from marks(story)
-    if story.main_claim:
+    yield from claim_states(story)
+
+
+def claim_states(story: Story) -> Iterator[str]:
+    """Yield the values of CLAIM_STATES that apply to the story."""
+    if story.main_claim and story.main_claim.status:
         yield story.main_claim.status
+    if story.evidence and story.evidence.label in _LABEL_STATES:
+        yield _LABEL_STATES[story.evidence.label]
 
 
 def cites(story: Story) -> Iterator[str]:

@@ -1,0 +1,68 @@
+"""Rewrites the documents that still hold a verdict from before schema 9.
+
+There is no progress record: a document needs rewriting if it has a claim status in `is` but no `claim` field. Each
+write is conditional on the version that was read, so any number of processes may migrate at once, or be killed.
+"""
+
+import logging
+from collections.abc import Iterator
+from itertools import islice
+from threading import Event, Thread
+from typing import get_args
+
+from aggregator.errors import AggregatorError
+from aggregator.index.elastic.server import Server
+from aggregator.index.elastic.stories import Stories
+from aggregator.model import ClaimStatus
+
+log = logging.getLogger(__name__)
+
+BATCH_SIZE = 100
+BATCHES_AT_STARTUP = 10  # a small index is migrated before it is used; a larger one continues in the background
+HAS_OLD_VERDICT = {
+    "bool": {"filter": {"terms": {"is": list(get_args(ClaimStatus))}}, "must_not": {"exists": {"field": "claim"}}}
+}
+
+
+class ClaimMigration:
+    """Migrates the stories behind the alias *index*, most recently fetched first."""
+
+    def __init__(self, server: Server, index: str, stories: Stories) -> None:
+        self._server = server
+        self._index = index
+        self._stories = stories
+        self._stopping = Event()
+        self._thread: Thread | None = None
+
+    def start(self) -> None:
+        """Migrate the first batches now and the rest in a thread. Costs one search if there is nothing to do."""
+        batches = self._find_batches()
+        if self._migrate(islice(batches, BATCHES_AT_STARTUP)) == BATCHES_AT_STARTUP:
+            self._thread = Thread(target=self._migrate, args=(batches,), name="claim-migration", daemon=True)
+            self._thread.start()
+
+    def stop(self) -> None:
+        """Wait for the current batch. The next process that opens the index continues."""
+        self._stopping.set()
+        if self._thread:
+            self._thread.join()
+
+    def _find_batches(self) -> Iterator[list[str]]:
+        body = {"query": HAS_OLD_VERDICT, "sort": [{"fetched_us": "desc"}, "id"], "_source": False}
+        ids = (hit["_id"] for hit in self._server.walk(body, self._index))
+        while not self._stopping.is_set() and (batch := list(islice(ids, BATCH_SIZE))):
+            yield batch
+
+    def _migrate(self, batches: Iterator[list[str]]) -> int:
+        """Return the number of batches written, or 0 after an error (a read-only API key, for example)."""
+        count = 0
+        try:
+            for batch in batches:
+                self._stories.rewrite(batch)
+                count += 1
+            if count:
+                self._server.refresh(self._index)
+        except AggregatorError as error:
+            log.warning("could not update the claim labels of older stories; the next start tries again: %s", error)
+            return 0
+        return count
