@@ -1,16 +1,9 @@
-"""Judges on whose word the main claim of a story rests: what its headline and first sentences say.
+"""Labels the main claim of a story, together with the one sentence that justifies the label.
 
-from aggregator.claims import main_claim
-main_claim(title, body)
+from aggregator.claims import label_text
+evidence, claim = label_text(title, body)
 """
 
-from typing import TYPE_CHECKING
+from aggregator.claims.labeller import label_text, main_claim
 
-if TYPE_CHECKING:
-    from aggregator.claims.judge import main_claim as main_claim
-else:
-    from aggregator.moved import first_used
-
-    __getattr__ = first_used(__name__, {"main_claim": "judge"})
-
-__all__ = ["main_claim"]
+__all__ = ["label_text", "main_claim"]

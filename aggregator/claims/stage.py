@@ -1,8 +1,8 @@
-"""The stage that judges a story. `pipelines/claims.py` names it; projects without that file get it all the same."""
+"""The pipeline stage that labels a story. It also runs in projects that have no `pipelines/claims.py`."""
 
 from dataclasses import replace
 
-from aggregator.claims.judge import main_claim
+from aggregator.claims.labeller import label_text
 from aggregator.model import Claim, Story
 from aggregator.people.spelling.language import language_of
 from aggregator.reading import Reading
@@ -12,10 +12,10 @@ NO_CLAIM = ("quiz", "horoscope")  # kinds of stories that claim nothing
 
 
 class Claims(ReadStage):
-    """Judge on whose word the main claim of the story rests, if the story is in English."""
+    """Label the main claim of an English story, if one sentence justifies a label."""
 
     def process(self, reading: Reading) -> Story:
-        """Drops nothing."""
+        """Never drops a page."""
         return self.retag(reading.story)
 
     def retag(self, story: Story) -> Story:
@@ -24,12 +24,15 @@ class Claims(ReadStage):
 
 
 def label_story(story: Story) -> Story:
-    """The story with its main claim analysed."""
-    return replace(story, main_claim=_claim(story))
-
-
-def _claim(story: Story) -> Claim | None:
+    """The story with `evidence` and `main_claim` computed from its text. Both are None if it is not in English."""
     if story.kind in NO_CLAIM:
-        return Claim("opinion", "none")
-    is_english = (story.language or "en")[:2] == "en" and language_of(f"{story.title}\n{story.body}") == "en"
-    return main_claim(story.title, story.body, credits=story.attributions) if is_english and story.title else None
+        return replace(story, evidence=None, main_claim=Claim("opinion", "none"))
+    if not story.title or not _is_english(story):
+        return replace(story, evidence=None, main_claim=None)
+    evidence, claim = label_text(story.title, story.body, story.attributions)
+    return replace(story, evidence=evidence, main_claim=claim)
+
+
+def _is_english(story: Story) -> bool:
+    is_declared_english = (story.language or "en").startswith("en")
+    return is_declared_english and language_of(f"{story.title}\n{story.body}") == "en"

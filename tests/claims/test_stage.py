@@ -1,5 +1,4 @@
 from aggregator.claims.stage import Claims
-from aggregator.claims.wording import in_words
 from aggregator.config import Config
 from aggregator.model import Claim, Story
 from tests.index.stories import story
@@ -25,11 +24,3 @@ def test_a_story_in_another_language_is_not_judged_whatever_its_page_declares() 
 
 def test_a_horoscope_claims_nothing() -> None:
     assert judged(story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
-
-
-def test_a_judgement_is_told_in_words() -> None:
-    assert in_words(None) == ""
-    assert in_words(Claim("opinion", "none")) == "opinion: nothing is claimed"
-    assert in_words(Claim("denied", "insider", "spokesperson")) == (
-        "denied: an unnamed source says so; denied by a spokesperson"
-    )

@@ -3,7 +3,7 @@ import json
 from typing import Any
 
 from aggregator.attribution import Attributor
-from aggregator.attribution.wire import attribute_lines
+from aggregator.attribution.jsonl import attribute_lines
 from aggregator.model import Claim
 
 

@@ -1,0 +1,96 @@
+"""The label "Denial reported": a sentence says that the person or a representative denies the main claim."""
+
+import re
+
+from aggregator.claims.accusations import find_allegation
+from aggregator.claims.cues import compile_cues, cue_pattern
+from aggregator.claims.finding import LabelledSentence
+from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
+from aggregator.claims.quotable import Article, Sentence
+from aggregator.claims.subjects import Subject, SubjectKind, find_subject
+from aggregator.model import Denier
+
+_DENIERS: dict[SubjectKind, Denier] = {
+    "name": "own_word",
+    "pronoun": "own_word",
+    "representative": "spokesperson",
+    "lawyer": "spokesperson",
+}
+_RUMOUR = compile_cues("hearsay", "rumours")
+_OBJECT_WORD = r"(?!(?:over|after|amid|for|as|in|with|who)\b)\S+"
+_DENIAL_VERB = re.compile(
+    rf"{cue_pattern('denials', 'verbs')}(?! (?:\S+ ){{0,2}}{cue_pattern('denials', 'refusals')})"
+    rf"|{cue_pattern('denials', 'rebuttals')}(?= (?:{_OBJECT_WORD} ){{0,4}}{_RUMOUR.pattern})"
+    r"|\bissue[sd] (?:\S+ ){0,2}denial\b"
+)
+_FALSEHOOD = compile_cues("denials", "falsehoods")
+_ANY_DISPUTE = compile_cues("denials", "verbs", "falsehoods")
+_ANY_DENIAL_WORD = compile_cues("denials", "verbs", "rebuttals", "falsehoods")
+_REFERENCE = compile_cues("denials", "references")
+_REPORTING_VERB = compile_cues("speakers", "reporting verbs")
+_NO_COMMENT = re.compile(r"\bcomment|\bconfirm (?:n?or) deny")
+
+
+def find_denial(article: Article) -> LabelledSentence | None:
+    """The headline if it reports a denial, otherwise the first sentence that denies what the headline claims."""
+    headline = article.headline
+    if not headline.is_question and (subject := _find_denier(headline, headline.main_clause)):
+        return _label(headline, subject)
+    is_contested = _is_contested(article)
+    for position, sentence in enumerate(article.body):
+        if _ANY_DENIAL_WORD.search(sentence.lower) and sentence.is_quotable and not sentence.is_background:
+            subject = _find_denier(sentence, sentence.narration) or _find_speaker_of_falsehood(sentence)
+            if subject and _is_about_main_claim(article, sentence, subject, position, is_contested=is_contested):
+                return _label(sentence, subject)
+    return None
+
+
+def is_disputed(article: Article) -> bool:
+    """Whether anybody but an unnamed source may be disputing something. Another label could then mislead."""
+    return any(
+        _ANY_DISPUTE.search(sentence.narration) and not credits_unnamed_source(sentence)
+        for sentence in (article.headline, *article.body)
+    )
+
+
+def _label(sentence: Sentence, subject: Subject) -> LabelledSentence:
+    return LabelledSentence("denial", sentence, denier=_DENIERS[subject.kind], speaker=subject.speaker)
+
+
+def _is_contested(article: Article) -> bool:
+    """Whether the main claim is a rumour or an accusation, which "denied the claims" can refer to."""
+    headline = article.headline
+    if headline.is_question or _RUMOUR.search(headline.narration) or find_allegation(article):
+        return True
+    return any(map(is_hearsay, (headline, *article.lead)))
+
+
+def _is_about_main_claim(
+    article: Article, sentence: Sentence, subject: Subject, position: int, *, is_contested: bool
+) -> bool:
+    shared_words = article.count_shared_words(sentence)
+    if position == 0 and shared_words:
+        return True
+    if subject.kind == "representative":
+        return is_contested or bool(shared_words) or any(map(is_hearsay, article.body[:position]))
+    return is_contested and bool(shared_words or _REFERENCE.search(sentence.narration))
+
+
+def _find_denier(sentence: Sentence, clause: str) -> Subject | None:
+    """The subject of "denies" or "shuts down rumours" in a clause that starts the sentence."""
+    for verb in _DENIAL_VERB.finditer(sentence.narration):
+        subject = find_subject(sentence, verb.start()) if verb.start() < len(clause) else None
+        if subject and subject.kind in _DENIERS:
+            return subject
+    return None
+
+
+def _find_speaker_of_falsehood(sentence: Sentence) -> Subject | None:
+    """The representative in a sentence such as: "It is not true," her rep told us."""
+    if not _FALSEHOOD.search(sentence.lower) or _NO_COMMENT.search(sentence.narration):
+        return None
+    for verb in _REPORTING_VERB.finditer(sentence.narration):
+        subject = find_subject(sentence, verb.start())
+        if subject and subject.kind == "representative":
+            return subject
+    return None

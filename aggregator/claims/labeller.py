@@ -1,0 +1,51 @@
+"""Applies the rules in order of precedence, and returns the first label that has a sentence to show."""
+
+from collections.abc import Iterable
+from functools import cache
+
+from aggregator.attribution import Attributor, load
+from aggregator.claims.accusations import find_allegation
+from aggregator.claims.denials import find_denial, is_disputed
+from aggregator.claims.finding import LabelledSentence
+from aggregator.claims.hearsay import find_hedge, find_unnamed_source
+from aggregator.claims.on_record import find_statement
+from aggregator.claims.quotable import MAX_BODY_CHARS, parse_article
+from aggregator.model import Attribution, Claim, Evidence
+
+NO_EVIDENCE = Claim(None, "none")
+
+
+def label_text(title: str, body: str, credits: Iterable[Attribution] | None = None) -> tuple[Evidence | None, Claim]:
+    """The evidence for the main claim of an English story, and the same as a status. Most stories have none.
+
+    credits: those of the story, if they are already known.
+    """
+    match = _apply_rules(title, body, credits)
+    if match is None:
+        return None, NO_EVIDENCE
+    return match.to_evidence(), match.to_claim()
+
+
+def main_claim(title: str, body: str, scores: object = None, credits: Iterable[Attribution] | None = None) -> Claim:
+    """The status and basis from `label_text`. `scores` is ignored; it keeps the position of `credits` for callers."""
+    return label_text(title, body, credits)[1]
+
+
+def _apply_rules(title: str, body: str, credits: Iterable[Attribution] | None) -> LabelledSentence | None:
+    article = parse_article(title, body)
+    if not article.headline.is_quotable:
+        return None
+    if match := find_denial(article) or find_allegation(article):
+        return match
+    if is_disputed(article):
+        return None
+    if match := find_unnamed_source(article) or find_hedge(article):
+        return match
+    if credits is None:
+        credits = _attributor().attributions(title, body[:MAX_BODY_CHARS])
+    return find_statement(article, credits)
+
+
+@cache
+def _attributor() -> Attributor:
+    return Attributor(load())
