@@ -307,6 +307,7 @@ class Story:
     evidence: the label of the main claim and its sentence; None for most stories.
     extra_text: embedded posts and gallery captions that are not in the body, as paragraphs. It is searched and tagged.
     body_doubt: how the second opinion disagreed with trafilatura about the body; empty if they agreed.
+    original_url: the page on another site that the canonical link names, in canonical form; empty if there is none.
     absences: fetches that found the story gone, the oldest first.
     removed: when it was first found gone; None while it is there.
     """
@@ -358,6 +359,7 @@ class Story:
     evidence: Evidence | None = None
     extra_text: str = ""
     body_doubt: str = ""
+    original_url: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -395,6 +397,9 @@ class Turn:
     sites: int = 1
     origins: int = 1
     hours_after: float = 0.0
+    label: EvidenceLabel | None = None
+    sentence: str = ""
+    speaker: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,22 +1,28 @@
-"""What a cluster says of an event: its headline, people, outlets, how long it lasts and how hot it is."""
+"""Summarises the stories of a cluster: headline, people, outlets, duration, heat and the evidence to show."""
 
 import math
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import Self
 
-from aggregator.clusters.word import turns
-from aggregator.model import Attribution, Claim, Cluster, Profile, TaggedPerson
+from aggregator.clusters.citations import cite, latest_denial
+from aggregator.clusters.turns import find_turns
+from aggregator.model import Attribution, Citation, Claim, Cluster, Profile, Story, TaggedPerson
 
-COMPARED = 100  # stories among which the most central one is sought, the earliest; more would not change it
-MOST_PEOPLE = 20
-HEAT_HALF_LIFE_HOURS = 12  # tomorrow's news is another's
+MAX_HEADLINE_CANDIDATES = 100  # the earliest stories; later ones rarely change which story is the most central
+MAX_PEOPLE = 20
+HEAT_HALF_LIFE_HOURS = 12
 
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """A story of a cluster. at: when it was published, else first seen. claim: on whose word it rests."""
+    """The parts of a story that the summary of its cluster needs.
+
+    outlet: the name of its site. at: when it was published, or first seen if that is unknown. is_copy: it is a
+    duplicate. citation: its evidence; None if it has none or was taken down.
+    """
 
     id: str
     title: str
@@ -28,66 +34,84 @@ class Member:
     claim: Claim | None = None
     credits: tuple[Attribution, ...] = ()
     is_copy: bool = False
+    citation: Citation | None = None
+
+    @classmethod
+    def from_story(cls, story: Story) -> Self:
+        """The member for a stored story."""
+        return cls(
+            id=story.id,
+            title=story.title,
+            outlet=story.site,
+            at=story.published or story.first_seen,
+            profile=story.profile or Profile({}, (), (), ()),
+            people=story.people,
+            language=story.language,
+            claim=story.main_claim,
+            credits=story.attributions,
+            is_copy=story.duplicate_of is not None,
+            citation=cite(story) if story.removed is None else None,
+        )
 
 
 def describe(id: str, members: Iterable[Member], now: datetime) -> Cluster:
-    """The cluster of at least one story, as it is at a moment. Raises ValueError if there is no story."""
-    told = sorted(members, key=lambda member: (member.at, member.id))
-    if not told:
-        raise ValueError(f"cluster {id!r} has no story; describe one that has")
-    central = _central(told[:COMPARED])
-    first, last = told[0].at, told[-1].at
+    """The summary of a cluster, with its heat at the time *now*. Raises ValueError if there are no members."""
+    stories = sorted(members, key=lambda member: (member.at, member.id))
+    if not stories:
+        raise ValueError(f"cluster {id!r} has no story; pass at least one")
+    central = _most_central(stories[:MAX_HEADLINE_CANDIDATES])
+    started, ended = stories[0].at, stories[-1].at
+    claims = [(story.citation, story.claim) for story in stories if story.citation and story.claim]
     return Cluster(
         id=id,
         headline=central.title,
         headline_id=central.id,
-        people=_people(told),
-        outlets=tuple(dict.fromkeys(member.outlet for member in told)),
-        first_seen=first,
-        last_seen=last,
-        span_hours=round((last - first).total_seconds() / 3600, 2),
-        size=len(told),
-        heat=heat(told, now),
-        turns=turns(told),
+        people=_merge_people(stories),
+        outlets=tuple(dict.fromkeys(story.outlet for story in stories)),
+        first_seen=started,
+        last_seen=ended,
+        span_hours=round((ended - started).total_seconds() / 3600, 2),
+        size=len(stories),
+        heat=heat(stories, now),
+        turns=find_turns(claims, started),
+        citation=latest_denial(story.citation for story in stories) or central.citation,
     )
 
 
 def heat(members: Iterable[Member], now: datetime) -> float:
-    """How many outlets tell of it, each by how long ago it last did: many at once are hot, many in a month are not."""
+    """The number of outlets that cover an event, each discounted by the age of its latest story."""
     latest: dict[str, datetime] = {}
     for member in members:
         latest[member.outlet] = max(member.at, latest.get(member.outlet, member.at))
-    ages = (max(0.0, (now - at).total_seconds() / 3600) for at in latest.values())
-    return round(sum(math.exp2(-hours / HEAT_HALF_LIFE_HOURS) for hours in ages), 3)
+    ages_hours = (max(0.0, (now - at).total_seconds() / 3600) for at in latest.values())
+    return round(sum(math.exp2(-hours / HEAT_HALF_LIFE_HOURS) for hours in ages_hours), 3)
 
 
-def _central(told: Sequence[Member]) -> Member:
-    """The story that is most like all, the earliest of equals; with a title, and in the language of most."""
-    middle: dict[str, float] = defaultdict(float)
-    for member in told:
-        for term, weight in member.profile.terms.items():
-            middle[term] += weight
-    spoken = Counter(member.language for member in told)
+def _most_central(stories: Sequence[Member]) -> Member:
+    """The story closest to the centroid, preferring one with a title and in the commonest language."""
+    centroid: dict[str, float] = defaultdict(float)
+    for story in stories:
+        for term, weight in story.profile.terms.items():
+            centroid[term] += weight
+    languages = Counter(story.language for story in stories)
 
-    def rank(one: Member) -> tuple[bool, int, float]:
-        alike = sum([weight * middle[term] for term, weight in one.profile.terms.items()])
-        return bool(one.title), spoken[one.language], round(alike, 9)
+    def rank(story: Member) -> tuple[bool, int, float]:
+        similarity = sum([weight * centroid[term] for term, weight in story.profile.terms.items()])
+        return bool(story.title), languages[story.language], round(similarity, 9)
 
-    return max(told, key=rank)
+    return max(stories, key=rank)
 
 
-def _people(told: Sequence[Member]) -> tuple[TaggedPerson, ...]:
-    """Everybody in it, by the mean salience over all stories; the role is the one that most stories give."""
-    found: dict[str, list[TaggedPerson]] = defaultdict(list)
-    for member in told:
-        for person in member.people:
-            found[person.id].append(person)
-    people = [
-        replace(
-            tagged[0],
-            role="about" if 2 * sum(person.role == "about" for person in tagged) >= len(tagged) else "mention",
-            salience=round(sum(person.salience for person in tagged) / len(told), 3),
-        )
-        for tagged in found.values()
-    ]
-    return tuple(sorted(people, key=lambda person: (-person.salience, person.id))[:MOST_PEOPLE])
+def _merge_people(stories: Sequence[Member]) -> tuple[TaggedPerson, ...]:
+    """The people of all stories, by mean salience. Each has the role that most of their stories give them."""
+    tags_by_person: dict[str, list[TaggedPerson]] = defaultdict(list)
+    for story in stories:
+        for person in story.people:
+            tags_by_person[person.id].append(person)
+    people = []
+    for tags in tags_by_person.values():
+        is_subject = 2 * sum(tag.role == "about" for tag in tags) >= len(tags)
+        salience = round(sum(tag.salience for tag in tags) / len(stories), 3)
+        people.append(replace(tags[0], role="about" if is_subject else "mention", salience=salience))
+    people.sort(key=lambda person: (-person.salience, person.id))
+    return tuple(people[:MAX_PEOPLE])

@@ -1,6 +1,8 @@
-"""Who told what first in a cluster, and from whom the others have it: who broke it, who follows, who repeats."""
+"""Analyses how outlets covered an event: who credits whom, who adds something, and who only repeats."""
 
-from aggregator.clusters.coverage.account import Coverage, Edge, Entry, Node, Origin, Role
-from aggregator.clusters.coverage.cover import cover
+from aggregator.clusters.coverage.cover import analyse_coverage
+from aggregator.clusters.coverage.results import Coverage, GraphEdge, GraphNode, Origin, Role, TimelineEntry
 
-__all__ = ["Coverage", "Edge", "Entry", "Node", "Origin", "Role", "cover"]
+cover = analyse_coverage  # its earlier name; the alias table cannot shadow the module of that name
+
+__all__ = ["Coverage", "GraphEdge", "GraphNode", "Origin", "Role", "TimelineEntry", "analyse_coverage", "cover"]

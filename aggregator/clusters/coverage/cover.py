@@ -1,96 +1,101 @@
-"""All that is said of a cluster, from its stories."""
+"""Builds the origin, the timeline and the credit graph of an event from its stories."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, tzinfo
 
 from aggregator.attribution import Outlets
-from aggregator.clusters.coverage.account import Coverage, Credited, Edge, Entry, Node, Origin
-from aggregator.clusters.coverage.novelty import Ledger
-from aggregator.clusters.coverage.origin import origin
-from aggregator.clusters.coverage.roles import role
-from aggregator.clusters.coverage.telling import Telling, tellings
+from aggregator.clusters.coverage.novelty import NoveltyTracker
+from aggregator.clusters.coverage.origin import find_origin
+from aggregator.clusters.coverage.reports import OutletReport, build_reports
+from aggregator.clusters.coverage.results import Coverage, GraphEdge, GraphNode, Origin, TimelineEntry
+from aggregator.clusters.coverage.roles import assign_role
 from aggregator.model import Story
 
+ReportsByOutlet = Mapping[str, Sequence[OutletReport]]
 
-def cover(cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo = UTC) -> Coverage:
-    """Who had it first, who follows and who repeats.
 
-    cluster: its id. stories: of the cluster, at least one. zone: of the times in reasons.
-    """
-    told = tellings(stories, outlets)
-    first = origin(told, zone)
-    entries = _entries(told, first)
-    edges = tuple(_edges(told))
-    dated = [one for one in told if one.moment.dated]
+def analyse_coverage(cluster: str, stories: Sequence[Story], outlets: Outlets, zone: tzinfo = UTC) -> Coverage:
+    """cluster: its id. stories: at least one. zone: the time zone of the times in the explanations."""
+    reports = build_reports(stories, outlets)
+    by_outlet = defaultdict(list)
+    for report in reports:
+        by_outlet[report.outlet].append(report)
+    origin = find_origin(reports, zone)
+    entries = _build_entries(reports, by_outlet, origin)
     return Coverage(
-        cluster,
-        first,
-        min(told, key=lambda one: (one.moment.seen, one.id)).id,
-        dated[0].id if dated else None,
-        tuple(entries[one.id] for one in told),
-        tuple(_nodes(told, edges)),
-        edges,
+        cluster=cluster,
+        origin=origin,
+        first_seen=min(reports, key=lambda report: (report.time.seen, report.id)).id,
+        first_dated=next((report.id for report in reports if report.time.dated), None),
+        timeline=tuple(entries[report.id] for report in reports),
+        nodes=tuple(_build_nodes(reports)),
+        edges=tuple(_build_edges(reports, by_outlet)),
     )
 
 
-def _entries(told: Sequence[Telling], first: Origin) -> Mapping[str, Entry]:
-    """By id. What a story adds is weighed after the origin, and in the order in which they came out."""
-    by_id = {one.id: one for one in told}
-    by_outlet = _by_outlet(told)
-    ledger, entries, said = Ledger(), {}, set[str]()
-    for one in sorted(told, key=lambda one: one.id != first.story):
-        followed = [other for credit in one.sources for other in _before(one, by_outlet.get(credit.outlet, ()))]
-        followed += [other for other in told if other.id == first.story != one.id]
-        novelty = ledger.novelty(one, followed)
-        ledger.enter(one)
-        part, reason = role(one, novelty, first, by_id)
-        entries[one.id] = Entry(
-            one.id, one.story.title, one.story.url, one.outlet, one.name,
-            one.moment.latest, one.moment.seen, one.moment.dated, one.moment.is_day, one.moment.doubt,
-            part, reason, round(novelty.share, 2), one.credits, tuple(_news(one.credits, said)), one.copy_of,
-        )  # fmt: skip
+def _build_entries(
+    reports: Sequence[OutletReport], by_outlet: ReportsByOutlet, origin: Origin
+) -> dict[str, TimelineEntry]:
+    """The entries by story id. Each story is compared with the original and with everything published before it."""
+    by_id = {report.id: report for report in reports}
+    original = by_id.get(origin.story or origin.earliest or "")
+    tracker = NoveltyTracker()
+    already_credited: set[str] = set()
+    entries = {}
+    for report in sorted(reports, key=lambda report: report is not original):
+        followed = [story for credit in report.sources if (story := _credited_story(report, credit.outlet, by_outlet))]
+        if original and report is not original:
+            followed.append(original)
+        novelty = tracker.measure(report, followed)
+        tracker.add(report)
+        role, reason = assign_role(report, novelty, origin, by_id)
+        new_credits = [credit.name for credit in report.credits if credit.name not in already_credited]
+        already_credited.update(new_credits)
+        entries[report.id] = TimelineEntry(
+            story=report.id,
+            title=report.story.title,
+            url=report.story.url,
+            outlet=report.outlet,
+            name=report.name,
+            at=report.time.latest,
+            seen=report.time.seen,
+            dated=report.time.dated,
+            is_day=report.time.is_day,
+            doubt=report.time.doubt,
+            role=role,
+            reason=reason,
+            fresh=round(novelty.share, 2),
+            credits=report.credits,
+            news=tuple(f"credits {name}" for name in new_credits),
+            copy_of=report.copy_of,
+        )
     return entries
 
 
-def _news(credits: Sequence[Credited], said: set[str]) -> Iterator[str]:
-    """What nobody said before; *said* takes note of it."""
-    for credit in credits:
-        told = [f"credits {credit.name}"] + ([f"{credit.stance}: {credit.name}"] if credit.stance else [])
-        yield from (one for one in told if one not in said)
-        said.update(told)
+def _credited_story(report: OutletReport, outlet: str, by_outlet: ReportsByOutlet) -> OutletReport | None:
+    """The first story of a credited outlet that can have been published before the report that credits it."""
+    return next((other for other in by_outlet.get(outlet, ()) if not report.time.is_surely_before(other.time)), None)
 
 
-def _by_outlet(told: Sequence[Telling]) -> dict[str, list[Telling]]:
-    by_outlet: dict[str, list[Telling]] = {}
-    for one in told:
-        by_outlet.setdefault(one.outlet, []).append(one)
-    return by_outlet
+def _build_edges(reports: Sequence[OutletReport], by_outlet: ReportsByOutlet) -> Iterator[GraphEdge]:
+    story_ids = {report.id for report in reports}
+    for report in reports:
+        for credit in report.credits:
+            yield GraphEdge(report.id, _outlet_node_id(credit.outlet), "credits", credit.kinds, credit.stance)
+            if credited := _credited_story(report, credit.outlet, by_outlet):
+                yield GraphEdge(report.id, credited.id, "credits", credit.kinds, credit.stance)
+        if report.copy_of is not None and report.copy_of in story_ids:
+            yield GraphEdge(report.id, report.copy_of, "copies")
 
 
-def _before(telling: Telling, others: Sequence[Telling]) -> list[Telling]:
-    """The first of the others that may have been before it: whoever credits it says that it was."""
-    return [one for one in others if not telling.moment.is_surely_before(one.moment)][:1]
+def _build_nodes(reports: Sequence[OutletReport]) -> Iterator[GraphNode]:
+    for report in reports:
+        yield GraphNode(report.id, "story", report.name)
+    names = {credit.outlet: credit.name for report in reports for credit in report.credits}
+    for outlet, name in names.items():
+        yield GraphNode(_outlet_node_id(outlet), "outlet", name)
 
 
-def _edges(told: Sequence[Telling]) -> Iterator[Edge]:
-    by_outlet = _by_outlet(told)
-    here = {one.id for one in told}
-    for one in told:
-        for credit in one.credits:
-            yield Edge(one.id, _outlet(credit.outlet), "credits", credit.kinds, credit.stance)
-            for other in _before(one, by_outlet.get(credit.outlet, ())):
-                yield Edge(one.id, other.id, "credits", credit.kinds, credit.stance)
-        if one.copy_of in here and one.copy_of is not None:
-            yield Edge(one.id, one.copy_of, "copies")
-
-
-def _nodes(told: Sequence[Telling], edges: Sequence[Edge]) -> Iterator[Node]:
-    for one in told:
-        yield Node(one.id, "story", one.name)
-    credited = {_outlet(credit.outlet): credit.name for one in told for credit in one.credits}
-    for outlet, name in credited.items():
-        yield Node(outlet, "outlet", name)
-
-
-def _outlet(outlet: str) -> str:
+def _outlet_node_id(outlet: str) -> str:
     return f"outlet:{outlet}"

@@ -1,45 +1,53 @@
-"""The graph of a cluster in the language of Mermaid, which many editors and forges draw."""
+"""Renders the credit graph of an event as a Mermaid flowchart."""
 
 from collections.abc import Iterator
 
-from aggregator.clusters.coverage.account import Coverage, Edge, Entry
+from aggregator.clusters.coverage.results import Coverage, GraphEdge, TimelineEntry
 from aggregator.text.printable import plain
 
-LONGEST = 60  # characters of a title
+MAX_TITLE_CHARS = 60
 _ENTITIES = str.maketrans({"#": "#35;", '"': "#quot;", "<": "#lt;", ">": "#gt;", "&": "#amp;", "`": "'", "\\": "#92;"})
 
 
 def mermaid(coverage: Coverage) -> Iterator[str]:
-    """Its lines: stories as boxes, outlets that are not crawled as round ones.
-
-    A credit whose story is here leads to the story alone.
-    """
-    crawled = {(edge.source, story.outlet) for edge in coverage.edges for story in coverage.timeline
-               if edge.kind == "credits" and edge.target == story.story}  # fmt: skip
-    edges = [edge for edge in coverage.edges if (edge.source, edge.target.removeprefix("outlet:")) not in crawled]
-    drawn = {edge.target for edge in edges}
-    names = {entry.story: f"s{number}" for number, entry in enumerate(coverage.timeline, 1)}
+    """The lines of the chart. Stories are boxes. An outlet is a rounded box, unless its own story is in the chart."""
+    edges = _without_redundant_edges(coverage)
+    targets = {edge.target for edge in edges}
+    chart_ids = {entry.story: f"s{number}" for number, entry in enumerate(coverage.timeline, 1)}
     yield "flowchart RL"
     for entry in coverage.timeline:
-        yield f'    {names[entry.story]}["{_label(entry)}"]'
-    for number, node in enumerate((node for node in coverage.nodes if node.kind == "outlet" and node.id in drawn), 1):
-        names[node.id] = f"o{number}"
-        yield f'    o{number}(["{_text(node.name)}"])'
+        yield f'    {chart_ids[entry.story]}["{_label(entry)}"]'
+    outlets = [node for node in coverage.nodes if node.kind == "outlet" and node.id in targets]
+    for number, node in enumerate(outlets, 1):
+        chart_ids[node.id] = f"o{number}"
+        yield f'    o{number}(["{_escape(node.name)}"])'
     for edge in edges:
-        yield f"    {names[edge.source]} {_arrow(edge)} {names[edge.target]}"
+        yield f"    {chart_ids[edge.source]} {_arrow(edge)} {chart_ids[edge.target]}"
 
 
-def _label(entry: Entry) -> str:
-    title = entry.title if len(entry.title) <= LONGEST else f"{entry.title[: LONGEST - 1]}…"
-    return f"{_text(entry.name)} · {entry.role}<br/>{_text(title)}"
+def _without_redundant_edges(coverage: Coverage) -> list[GraphEdge]:
+    """Drop the edge from a story to an outlet if there is also one to that outlet's story."""
+    outlet_of = {entry.story: entry.outlet for entry in coverage.timeline}
+    redundant = {
+        (edge.source, f"outlet:{outlet_of[edge.target]}")
+        for edge in coverage.edges
+        if edge.kind == "credits" and edge.target in outlet_of
+    }
+    return [edge for edge in coverage.edges if (edge.source, edge.target) not in redundant]
 
 
-def _arrow(edge: Edge) -> str:
+def _label(entry: TimelineEntry) -> str:
+    title = entry.title
+    if len(title) > MAX_TITLE_CHARS:
+        title = f"{title[: MAX_TITLE_CHARS - 1]}…"
+    return f"{_escape(entry.name)} · {entry.role}<br/>{_escape(title)}"
+
+
+def _arrow(edge: GraphEdge) -> str:
     if edge.kind == "copies":
         return "-.->|copies|"
-    told = ", ".join(kind.replace("_", " ") for kind in edge.kinds) + (f", {edge.stance}" if edge.stance else "")
-    return f"-->|{told}|"
+    return f"-->|{', '.join(edge.kinds).replace('_', ' ')}|"
 
 
-def _text(text: str) -> str:
+def _escape(text: str) -> str:
     return plain(text).translate(_ENTITIES)

@@ -1,4 +1,4 @@
-"""What a story adds: the words of it that it does not credit to others and that nobody has told before it."""
+"""Measures what a story adds: the text that it neither credits to others nor shares with an earlier story."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -7,128 +7,125 @@ from dataclasses import dataclass, field
 from aggregator.attribution.english import speakers
 from aggregator.attribution.passage import Passage
 from aggregator.clusters.copies import Text
-from aggregator.clusters.coverage import english
-from aggregator.clusters.coverage.telling import Telling
+from aggregator.clusters.coverage import cues
+from aggregator.clusters.coverage.reports import OutletReport
 from aggregator.model import Span
+from aggregator.text.sentences import sentence_spans
 
-MAX_BODY = 20_000  # characters weighed; of a longer text the rest is as its beginning
-MAX_SENTENCES = 400  # weighed one by one
-TOLD = 0.5  # of the runs of words of a sentence that stand in one earlier story: it was copied from there
-RETOLD = 0.8  # of the words of a sentence that the story whom it follows has, too: the same in other words
-LEAST_WORDS = 25  # that are fresh, to add anything: a long sentence
-LEAST_SHARE = 0.15  # of the text
-QUOTED = 4  # words in a quotation that are somebody's statement, not a title
+MAX_BODY_CHARS = 20_000
+MAX_SENTENCES = 400
+MIN_COPIED_SHARE = 0.5  # of a sentence's three-word runs that earlier stories have, for it to count as copied
+MIN_REWORDED_SHARE = 0.8  # of a sentence's words that a followed story has, for it to count as reworded
+MIN_FRESH_WORDS = 25  # about one long sentence
+MIN_FRESH_SHARE = 0.15
+MIN_QUOTATION_WORDS = 4  # shorter text in quotation marks is usually a title
 
 
 @dataclass(frozen=True, slots=True)
 class Novelty:
-    """What a story adds. words: weighed. fresh: of them neither credited nor told before.
+    """What a story adds to the earlier ones.
 
-    most: id of the earlier story that has most of what was told before, None if nothing was.
-    sources: what it has from sources of its own, in words ("a quotation").
+    words: how many words were examined. fresh: how many of them are neither credited nor repeated.
+    repeated_story: the id of the earlier story from which most was copied; None if nothing was.
+    sources: the kinds of source in the fresh text, as phrases ("a quotation").
     """
 
     words: int
     fresh: int
-    most: str | None
+    repeated_story: str | None
     sources: tuple[str, ...]
 
     @property
     def share(self) -> float:
-        """0..1, of the words that are fresh."""
+        """The share of fresh words, 0..1."""
         return self.fresh / self.words if self.words else 0.0
 
     @property
-    def is_next_to_nothing(self) -> bool:
-        """Whether a reader of the others learns nothing from it."""
-        return self.fresh < LEAST_WORDS or self.share < LEAST_SHARE
+    def is_negligible(self) -> bool:
+        """Whether a reader of the earlier stories would learn next to nothing."""
+        return self.fresh < MIN_FRESH_WORDS or self.share < MIN_FRESH_SHARE
 
 
 @dataclass
-class Ledger:
-    """What was told until now. runs: of words in a row, with the story that had them first. words: by story."""
+class NoveltyTracker:
+    """Remembers the text of the stories so far.
+
+    runs: the hash of each three-word run, with the id of the first story that had it. words: a cache, by story id.
+    """
 
     runs: dict[int, str] = field(default_factory=dict)
     words: dict[str, frozenset[bytes]] = field(default_factory=dict)
 
-    def enter(self, telling: Telling) -> None:
-        """Note that this story was told."""
-        for run in Text.of(telling.story.body[:MAX_BODY]).runs:
-            self.runs.setdefault(run, telling.id)
+    def add(self, report: OutletReport) -> None:
+        """Count the text of this story as published from now on."""
+        for run in Text.of(report.story.body[:MAX_BODY_CHARS]).runs:
+            self.runs.setdefault(run, report.id)
 
-    def novelty(self, telling: Telling, followed: Sequence[Telling]) -> Novelty:
-        """What the story adds to all that was entered. followed: the stories whose news it retells."""
-        passage = Passage("body", telling.story.body[:MAX_BODY])
-        vocabulary = frozenset[bytes]().union(*map(self._words, followed))
-        credited = _credited(telling, passage)
-        words, fresh, told, sources = 0, 0, Counter[str](), list[str]()
-        for span in _sentences(passage):
+    def measure(self, report: OutletReport, followed: Sequence[OutletReport]) -> Novelty:
+        """Compare a story with all that were added. followed: the stories whose news it may have reworded."""
+        passage = Passage("body", report.story.body[:MAX_BODY_CHARS])
+        followed_words = frozenset[bytes]().union(*map(self._vocabulary, followed))
+        credited_spans = _find_credited_spans(report, passage)
+        word_count = fresh_count = 0
+        copied_runs: Counter[str] = Counter()
+        sources: list[str] = []
+        for span in sentence_spans(passage.original)[:MAX_SENTENCES]:
             sentence = Text.of(passage.original[span.start : span.end])
-            words += len(sentence.words)
-            before = Counter(self.runs[run] for run in sentence.runs if run in self.runs)
-            if before.total() >= TOLD * len(sentence.runs):
-                told += before
-            elif not _is_credited(span, passage, credited) and not _is_retold(sentence, vocabulary):
-                fresh += len(sentence.words)
-                sources += _sources(passage, span)
-        most = told.most_common(1)[0][0] if told else None
-        return Novelty(words, fresh, most, tuple(dict.fromkeys(sources)))
+            word_count += len(sentence.words)
+            earlier_runs = Counter(self.runs[run] for run in sentence.runs if run in self.runs)
+            if earlier_runs.total() >= MIN_COPIED_SHARE * len(sentence.runs):
+                copied_runs += earlier_runs
+            elif not _is_credited(span, passage, credited_spans) and not _is_reworded(sentence, followed_words):
+                fresh_count += len(sentence.words)
+                sources += _find_sources(passage, span)
+        repeated_story = copied_runs.most_common(1)[0][0] if copied_runs else None
+        return Novelty(word_count, fresh_count, repeated_story, tuple(dict.fromkeys(sources)))
 
-    def _words(self, telling: Telling) -> frozenset[bytes]:
-        if telling.id not in self.words:
-            self.words[telling.id] = frozenset(Text.of(telling.story.body[:MAX_BODY]).words)
-        return self.words[telling.id]
-
-
-def _sentences(passage: Passage) -> Iterator[Span]:
-    place = 0
-    for _ in range(MAX_SENTENCES):
-        if place >= len(passage.original):
-            return
-        end = passage.sentence(place, place).end
-        yield Span(place, end)
-        place = end
+    def _vocabulary(self, report: OutletReport) -> frozenset[bytes]:
+        if report.id not in self.words:
+            self.words[report.id] = frozenset(Text.of(report.story.body[:MAX_BODY_CHARS]).words)
+        return self.words[report.id]
 
 
-def _credited(telling: Telling, passage: Passage) -> tuple[Span, ...]:
-    """Where the body speaks for others: their names, their claims, and every quotation after the first of them."""
-    if not telling.others:
+def _find_credited_spans(report: OutletReport, passage: Passage) -> tuple[Span, ...]:
+    """The names and claims of credited outlets in the body, and every quotation after the first credit."""
+    if not report.attributions:
         return ()
     spans = []
-    for credit in telling.others:
-        if credit.field == "body":
-            spans += [Span(credit.start, credit.end), *([credit.claim] if credit.claim else [])]
+    for attribution in report.attributions:
+        if attribution.field == "body":
+            spans.append(Span(attribution.start, attribution.end))
+            if attribution.claim:
+                spans.append(attribution.claim)
     if not spans:
-        return passage.quotations  # credited in the title
-    first = min(span.start for span in spans)
-    return (*spans, *(span for span in passage.quotations if span.end > first))
+        return passage.quotations  # the credit is in the title
+    first_offset = min(span.start for span in spans)
+    return (*spans, *(span for span in passage.quotations if span.end > first_offset))
 
 
-def _is_credited(sentence: Span, passage: Passage, credited: Sequence[Span]) -> bool:
-    """Whether a sentence says what others are credited for, or goes on with it ("the insider added")."""
-    if not credited:
+def _is_credited(sentence: Span, passage: Passage, credited_spans: Sequence[Span]) -> bool:
+    if not credited_spans:
         return False
-    if any(span.start < sentence.end and span.end > sentence.start for span in credited):
+    if any(span.start < sentence.end and span.end > sentence.start for span in credited_spans):
         return True
-    return bool(english.GOES_ON.search(passage.original, sentence.start, sentence.end))
+    return bool(cues.CONTINUES_CREDIT.search(passage.original, sentence.start, sentence.end))
 
 
-def _is_retold(sentence: Text, vocabulary: frozenset[bytes]) -> bool:
+def _is_reworded(sentence: Text, followed_words: frozenset[bytes]) -> bool:
     words = frozenset(sentence.words)
-    return len(words & vocabulary) >= RETOLD * len(words)
+    return len(words & followed_words) >= MIN_REWORDED_SHARE * len(words)
 
 
-def _sources(passage: Passage, sentence: Span) -> Iterator[str]:
-    """The sources that a sentence cites, in words."""
+def _find_sources(passage: Passage, sentence: Span) -> Iterator[str]:
+    """The kinds of source that a sentence cites, as phrases."""
+    for quotation in passage.quotations_near(sentence.start + 1, sentence.end - 1, 0):
+        word_count = len(passage.original[quotation.start : quotation.end].split())
+        if quotation.start < sentence.end and word_count >= MIN_QUOTATION_WORDS:
+            yield "a quotation"
     text = passage.original[sentence.start : sentence.end]
-    if any(
-        span.start < sentence.end and len(passage.original[span.start : span.end].split()) >= QUOTED
-        for span in passage.quotations_near(sentence.start + 1, sentence.end - 1, 0)
-    ):
-        yield "a quotation"
     if speakers.INSIDER_SAYS.search(text):
         yield "an insider"
-    if english.FROM_DOCUMENT.search(text):
+    if cues.FROM_DOCUMENT.search(text):
         yield "a document"
     if speakers.NAMED_SPEAKER.search(text):
         yield "a named speaker"

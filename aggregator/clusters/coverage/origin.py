@@ -1,193 +1,221 @@
-"""Who had a story first: whom others credit, else who posted it, else the earliest. Without evidence it is open."""
+"""Finds where the news of an event came from.
+
+An outlet "had it first" only if another outlet credits it or a canonical link names it. Publication times alone prove
+too little, because we don't crawl every outlet: they give the "earliest we saw".
+"""
 
 import math
-import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
-from datetime import UTC, datetime, timedelta, tzinfo
+from datetime import UTC, timedelta, tzinfo
 from itertools import dropwhile
 from statistics import median
 
-from aggregator.clusters.coverage.account import Origin
-from aggregator.clusters.coverage.english import listed
-from aggregator.clusters.coverage.moment import MINUTE, SLACK
-from aggregator.clusters.coverage.telling import Telling
+from aggregator.clusters.coverage.cues import join_names
+from aggregator.clusters.coverage.reports import OutletReport
+from aggregator.clusters.coverage.results import Origin
+from aggregator.clusters.coverage.timing import CLOCK_TOLERANCE, DAY, MINUTE
 
-ALIKE = 0.6  # of the median likeness to the others: a story that is less like them tells of something else
-FOLLOWED = timedelta(days=1)  # within which others tell of the same, or it was other news
-ASLEEP = timedelta(hours=1)  # between a story's own time and its first fetch: the crawler was not at work
-POSTED = 1 / 3  # of the stories cite a post, which was before all of them
-NAMED = 4  # of the outlets between which it is open
-OPEN = "Who had it first is open: "
+MIN_RELATIVE_SIMILARITY = 0.6  # a story less similar to the rest than this share of the median is about something else
+MAX_CRAWL_DELAY = timedelta(hours=1)  # if stories were fetched later than this, fetch times say nothing about order
+MIN_SHARE_CITING_POST = 1 / 3
+MAX_NAMED_OUTLETS = 4
+UNCLEAR = "It is not clear who had it first: "
 
-Votes = dict[str, list[Telling]]
+Crediting = dict[str, list[OutletReport]]  # the reports that credit an outlet for the news, by that outlet's id
 
 
-def origin(tellings: Sequence[Telling], zone: tzinfo = UTC) -> Origin:
-    """Who had it first. tellings: as they came out, at least one. zone: of the times in the reason."""
-    originals = _alike([one for one in tellings if one.copy_of is None] or list(tellings))
-    votes = _votes(originals)
-    leaders = _leaders(votes, originals)
+def find_origin(reports: Sequence[OutletReport], zone: tzinfo = UTC) -> Origin:
+    """reports: at least one, in order of publication. zone: the time zone of the times in the explanation."""
+    originals = _drop_outliers([report for report in reports if report.copy_of is None] or list(reports))
+    crediting = _collect_credits(originals)
+    leaders = _most_credited(crediting, originals)
     if len(leaders) == 1:
-        return _credited(leaders[0], votes, originals, zone)
+        return _credited_origin(leaders[0], crediting, originals, zone)
     if leaders:
-        names = listed([_name(outlet, votes) for outlet in leaders])
-        return Origin(f"{OPEN}{names} are credited alike")
-    later = [*dropwhile(lambda one: not _is_followed(one, originals), originals)]
-    if not later:
-        return Origin(f"{OPEN}the stories are more than a day apart", rivals=tuple(one.id for one in originals))
-    return _posted(later, zone) or _doubted(later, votes) or _first(later, votes, zone)
+        names = join_names([_credited_name(outlet, crediting) for outlet in leaders])
+        return Origin(f"{UNCLEAR}{names} are credited equally often")
+    current = list(dropwhile(lambda report: not _was_followed_up(report, originals), originals))
+    if not current:
+        rivals = tuple(report.id for report in originals)
+        return Origin(f"{UNCLEAR}the stories are more than a day apart", rivals=rivals)
+    return (
+        _post_origin(current, zone)
+        or _contested_origin(current, crediting)
+        or _linked_origin(current[0], reports)
+        or _earliest_origin(current, crediting, zone)
+    )
 
 
-def _alike(tellings: Sequence[Telling]) -> list[Telling]:
-    """The stories without those that only share a name or a place with the others."""
-    terms = [one.story.profile.terms if one.story.profile else {} for one in tellings]
+def _drop_outliers(reports: Sequence[OutletReport]) -> list[OutletReport]:
+    """Leave out the stories that share little more than a name or a place with the others."""
+    vectors = [report.story.profile.terms if report.story.profile else {} for report in reports]
     total: dict[str, float] = defaultdict(float)
-    for mine in terms:
-        for term, weight in mine.items():
+    for vector in vectors:
+        for term, weight in vector.items():
             total[term] += weight
-    likeness = []
-    for mine in terms:
-        others = {term: weight - mine.get(term, 0.0) for term, weight in total.items()}
-        length = math.sqrt(sum(weight**2 for weight in others.values())) or 1.0
-        likeness.append(sum(weight * others[term] for term, weight in mine.items()) / length)
-    least = ALIKE * median(likeness)
-    return [one for one, alike in zip(tellings, likeness, strict=True) if alike >= least]
+    similarities = []
+    for vector in vectors:
+        rest = {term: weight - vector.get(term, 0.0) for term, weight in total.items()}
+        length = math.sqrt(sum(weight**2 for weight in rest.values())) or 1.0
+        similarities.append(sum(weight * rest[term] for term, weight in vector.items()) / length)
+    threshold = MIN_RELATIVE_SIMILARITY * median(similarities)
+    return [report for report, similarity in zip(reports, similarities, strict=True) if similarity >= threshold]
 
 
-def _votes(originals: Iterable[Telling]) -> Votes:
-    """The stories that have their news from an outlet, by outlet."""
-    votes: Votes = defaultdict(list)
-    for one in originals:
-        for credit in one.sources:
+def _collect_credits(reports: Iterable[OutletReport]) -> Crediting:
+    crediting: Crediting = defaultdict(list)
+    for report in reports:
+        for credit in report.sources:
             if credit.leads:
-                votes[credit.outlet].append(one)
-    return votes
+                crediting[credit.outlet].append(report)
+    return crediting
 
 
-def _leaders(votes: Votes, originals: Sequence[Telling]) -> list[str]:
-    """Whom most credit. One credit alone may be for a detail, unless it is in the first story or in half of them."""
-    enough = {
-        outlet: voters
-        for outlet, voters in votes.items()
-        if len(voters) > 1 or 2 * len(voters) >= len(originals) or voters[0] is originals[0]
+def _most_credited(crediting: Crediting, reports: Sequence[OutletReport]) -> list[str]:
+    """The ids of the outlets with the most credits. In a tie, the earliest that has a story here wins.
+
+    A single credit may be for a detail, so it counts only if it is in the first story or in half of the stories.
+    """
+    counts = {
+        outlet: len(creditors)
+        for outlet, creditors in crediting.items()
+        if len(creditors) > 1 or 2 * len(creditors) >= len(reports) or creditors[0] is reports[0]
     }
-    most = max(map(len, enough.values()), default=0)
-    found = sorted({_end(outlet, votes, originals) for outlet, voters in enough.items() if len(voters) == most})
-    here = [one.outlet for one in originals if one.outlet in found]
-    return here[:1] or found
+    highest = max(counts.values(), default=0)
+    leaders = {_follow_credits(outlet, crediting, reports) for outlet, count in counts.items() if count == highest}
+    with_story = [report.outlet for report in reports if report.outlet in leaders]
+    return with_story[:1] or sorted(leaders)
 
 
-def _end(outlet: str, votes: Votes, originals: Sequence[Telling]) -> str:
-    """Whom the outlet itself has it from, and so on; of outlets that credit each other the one asked about."""
-    passed = [outlet]
+def _follow_credits(outlet: str, crediting: Crediting, reports: Sequence[OutletReport]) -> str:
+    """The outlet at the end of the chain of credits that starts at *outlet*. In a cycle, that outlet itself."""
+    chain = [outlet]
     while True:
-        own = next((one for one in originals if one.outlet == passed[-1]), None)
-        further = [c.outlet for c in own.sources if c.leads and c.outlet in votes] if own and not own.own else []
-        if not further:
-            return passed[-1]
-        if further[0] in passed:
+        report = next((report for report in reports if report.outlet == chain[-1]), None)
+        if report is None or report.own_sources:
+            return chain[-1]
+        source = next((credit.outlet for credit in report.sources if credit.leads and credit.outlet in crediting), None)
+        if source is None:
+            return chain[-1]
+        if source in chain:
             return outlet
-        passed.append(further[0])
+        chain.append(source)
 
 
-def _credited(outlet: str, votes: Votes, originals: Sequence[Telling], zone: tzinfo) -> Origin:
-    """The outlet that is credited, with its own story if that was before those that credit it."""
-    voters = votes[outlet]
-    own = next((one for one in originals if one.outlet == outlet), None)
-    if own and any(voter.moment.is_surely_before(own.moment) for voter in voters):
-        own = None
-    name = own.name if own else _name(outlet, votes)
-    when = _at(own, originals, zone) if own and own is originals[0] else ""
-    return Origin(f"{name} had it first{when}; {_crediting(voters)}", own.id if own else None, outlet, name)
+def _credited_origin(outlet: str, crediting: Crediting, reports: Sequence[OutletReport], zone: tzinfo) -> Origin:
+    """The credited outlet, with its own story unless that was published after one of the credits."""
+    creditors = crediting[outlet]
+    report = next((report for report in reports if report.outlet == outlet), None)
+    if report is None or any(creditor.time.is_surely_before(report.time) for creditor in creditors):
+        name = _credited_name(outlet, crediting)
+        return Origin(f"{name} had it first; {_describe_credits(creditors)}", None, outlet, name)
+    when = _describe_time(report, reports, zone) if report is reports[0] else ""
+    return Origin(f"{report.name} had it first{when}; {_describe_credits(creditors)}", report.id, outlet, report.name)
 
 
-def _doubted(originals: Sequence[Telling], votes: Votes) -> Origin | None:
-    """A single credit, of another outlet than the first. Half of these are for the news, half for a detail."""
-    first = originals[0]
-    for outlet, (voter, *_) in votes.items() if first.outlet not in votes else ():
-        reason = f"{OPEN}{first.name} is the earliest here, but {voter.name} credits {_name(outlet, votes)}"
-        return Origin(reason, rivals=(first.id, *(one.id for one in originals if one.outlet == outlet)))
+def _post_origin(reports: Sequence[OutletReport], zone: tzinfo) -> Origin | None:
+    """The platform, if many stories cite a post on it."""
+    posts = [credit for report in reports for credit in report.credits if credit.is_platform]
+    counts = Counter(credit.outlet for credit in posts)
+    platform, count = max(counts.items(), key=lambda item: (item[1], item[0]), default=("", 0))
+    if count < max(2, MIN_SHARE_CITING_POST * len(reports)):
+        return None
+    name = next(credit.name for credit in posts if credit.outlet == platform)
+    earliest = f"{reports[0].name}{_describe_time(reports[0], reports, zone)}"
+    reason = f"{count} stories cite a post on {name}. Earliest we saw: {earliest}"
+    return Origin(reason, outlet=platform, name=name, is_post=True)
+
+
+def _contested_origin(reports: Sequence[OutletReport], crediting: Crediting) -> Origin | None:
+    """One story credits another outlet than the earliest. Half of such credits are for the news, half for a detail."""
+    earliest = reports[0]
+    if not crediting or earliest.outlet in crediting:
+        return None
+    outlet, creditors = next(iter(crediting.items()))
+    name = _credited_name(outlet, crediting)
+    rivals = (earliest.id, *(report.id for report in reports if report.outlet == outlet))
+    reason = f"{UNCLEAR}{earliest.name} is the earliest we saw, but {creditors[0].name} credits {name}"
+    return Origin(reason, rivals=rivals)
+
+
+def _linked_origin(earliest: OutletReport, reports: Sequence[OutletReport]) -> Origin | None:
+    """The outlet that a canonical link names as the original of the earliest story.
+
+    A reprint of a later story says who wrote that story, not who had the news first.
+    """
+    for reprint in reports:
+        if reprint.original is None or earliest.id not in (reprint.id, reprint.copy_of):
+            continue
+        outlet, name = reprint.original
+        story = next((report for report in reports if report.story.canonical_url == reprint.story.original_url), None)
+        if story:
+            outlet, name = story.outlet, story.name
+        reason = f"{name} had it first; {reprint.name} links to it as the original"
+        return Origin(reason, story.id if story else None, outlet, name)
     return None
 
 
-def _posted(originals: Sequence[Telling], zone: tzinfo) -> Origin | None:
-    """Who told it in a post of their own, if the stories have it from there."""
-    posts = Counter(credit.outlet for one in originals for credit in one.credits if credit.is_platform)
-    platform, count = max(posts.items(), key=lambda each: (each[1], each[0]), default=("", 0))
-    if count < max(2, POSTED * len(originals)):
-        return None
-    citing = [(one, credit.name) for one in originals for credit in one.credits if credit.outlet == platform]
-    where = citing[0][1]
-    who = Counter(name for one, _ in citing for name in _posting(one, where)).most_common(1)
-    told = f"{who[0][0]} told it first, on {where}" if who else f"It was first told on {where}"
-    reason = f"{told}; {originals[0].name} followed{_at(originals[0], originals, zone)}"
-    return Origin(reason, outlet=platform, name=who[0][0] if who else where, is_post=True)
+def _earliest_origin(reports: Sequence[OutletReport], crediting: Crediting, zone: tzinfo) -> Origin:
+    """The earliest story, by its own time or else by when we saw it."""
+    earliest = reports[0]
+    ties = [report for report in reports if report.outlet != earliest.outlet and _is_tied(earliest, report, reports)]
+    if ties:
+        return _tied_origin([earliest, *ties])
+    when = _describe_time(earliest, reports, zone)
+    if earliest.outlet in crediting:
+        reason = f"{earliest.name} had it first{when}; {_describe_credits(crediting[earliest.outlet])}"
+        return Origin(reason, earliest.id, earliest.outlet, earliest.name)
+    return Origin(f"Earliest we saw: {earliest.name}{when}", rivals=(earliest.id,), earliest=earliest.id)
 
 
-def _posting(telling: Telling, platform: str) -> set[str]:
-    """The people who are named right before the words that say that they posted: "Zora Quill took to Instagram"."""
-    story, found = telling.story, set()
-    names = {person.id: person.name for person in story.people}
-    for credit in telling.others:
-        if credit.outlet == platform and credit.cue:
-            text = story.title if credit.field == "title" else story.body
-            cue = text.rfind(credit.cue, 0, credit.start)
-            for mention in story.mentions:
-                if mention.field == credit.field and re.fullmatch(r"[\s,\d]*", text[mention.end : max(cue, 0)] or "."):
-                    found.add(names.get(mention.person, mention.text))
-    return found
+def _tied_origin(reports: Sequence[OutletReport]) -> Origin:
+    names = list(dict.fromkeys(report.name for report in reports))
+    if len(names) > MAX_NAMED_OUTLETS:
+        names[MAX_NAMED_OUTLETS:] = [f"{len(names) - MAX_NAMED_OUTLETS} more"]
+    problem = "published in the same minute" if reports[0].time.is_exact else "give no time of publication"
+    return Origin(f"{UNCLEAR}{join_names(names)} {problem}", rivals=tuple(report.id for report in reports))
 
 
-def _first(originals: Sequence[Telling], votes: Votes, zone: tzinfo) -> Origin:
-    """The first publication, by its own time or, without one, by when it was seen."""
-    first = originals[0]
-    rivals = [one for one in originals if one.outlet != first.outlet and _is_tied(first, one, originals)]
-    if rivals:
-        names = [*dict.fromkeys(one.name for one in (first, *rivals))]
-        names[NAMED:] = [f"{len(names) - NAMED} more"] if len(names) > NAMED else []
-        why = "in the same minute" if first.moment.is_exact else "before they were first seen, nobody knows when"
-        return Origin(f"{OPEN}{listed(names)} told it {why}", rivals=tuple(one.id for one in (first, *rivals)))
-    credited = f"; {_crediting(votes[first.outlet])}" if first.outlet in votes else ""
-    reason = f"{first.name} had it first{_at(first, originals, zone)}{credited}"
-    return Origin(reason, first.id, first.outlet, first.name)
+def _was_followed_up(report: OutletReport, reports: Sequence[OutletReport]) -> bool:
+    """Whether another outlet covered it within a day. If none did, it was different news."""
+    delays = [other.time.latest - report.time.latest for other in reports if other.outlet != report.outlet]
+    return not delays or any(timedelta(0) <= delay <= DAY for delay in delays)
 
 
-def _is_followed(one: Telling, originals: Sequence[Telling]) -> bool:
-    others = [other for other in originals if other.outlet != one.outlet]
-    return not others or any(timedelta(0) <= _out(other) - _out(one) <= FOLLOWED for other in others)
+def _is_tied(earliest: OutletReport, other: OutletReport, reports: Iterable[OutletReport]) -> bool:
+    """Whether the other story may be just as early. A stated time of day outranks the time of a fetch."""
+    gap = other.time.latest - earliest.time.latest
+    if earliest.time.is_exact:
+        return other.time.is_exact and gap < MINUTE
+    if other.time.is_exact:
+        return False
+    times = [report.time for report in reports]
+    delays = sorted(time.seen - time.dated for time in times if time.is_exact and time.dated)
+    was_crawler_late = bool(delays) and delays[len(delays) // 2] > MAX_CRAWL_DELAY
+    return was_crawler_late or gap < CLOCK_TOLERANCE
 
 
-def _is_tied(first: Telling, other: Telling, originals: Iterable[Telling]) -> bool:
-    """Whether another story may have been out as early. A time of day counts more than when we came by."""
-    if first.moment.is_exact:
-        return other.moment.is_exact and _out(other) - _out(first) < MINUTE
-    late = sorted(one.moment.seen - one.moment.dated for one in originals if one.moment.is_exact and one.moment.dated)
-    is_asleep = bool(late) and late[len(late) // 2] > ASLEEP
-    return not other.moment.is_exact and (is_asleep or _out(other) - _out(first) < SLACK)
-
-
-def _out(one: Telling) -> datetime:
-    return one.moment.latest
-
-
-def _at(one: Telling, originals: Sequence[Telling], zone: tzinfo) -> str:
-    """The time of a story in words, with the day if the others are of more than one."""
-    at = _out(one).astimezone(zone)
-    is_long = _out(originals[-1]) - _out(originals[0]) >= FOLLOWED
-    day = f" on {at.day} {at:%B}" if is_long or one.moment.is_day else ""
-    if one.moment.is_day:
+def _describe_time(report: OutletReport, reports: Sequence[OutletReport], zone: tzinfo) -> str:
+    """A phrase such as ", at 14:02". It names the day if the stories span more than one."""
+    local = report.time.latest.astimezone(zone)
+    day = f" on {local.day} {local:%B}"
+    if report.time.is_day:
         return day
-    return f"{day}{'' if day else ','} {'' if one.moment.is_exact else 'seen '}at {at:%H:%M}"
+    clock = f"at {local:%H:%M}" if report.time.is_exact else f"seen at {local:%H:%M}"
+    spans_days = reports[-1].time.latest - reports[0].time.latest >= DAY
+    return f"{day} {clock}" if spans_days else f", {clock}"
 
 
-def _name(outlet: str, votes: Votes) -> str:
-    return next(credit.name for credit in votes[outlet][0].credits if credit.outlet == outlet)
+def _credited_name(outlet: str, crediting: Crediting) -> str:
+    return next(credit.name for credit in crediting[outlet][0].credits if credit.outlet == outlet)
 
 
-def _crediting(voters: Sequence[Telling]) -> str:
-    """Who credits it: "People and 6 others credit it"."""
-    names = [*dict.fromkeys(one.name for one in voters)]
-    if len(names) > 2:
-        names = [names[0], f"{len(names) - 1} others"]
-    return f"{listed(names)} {'credits' if len(names) == 1 else 'credit'} it"
+def _describe_credits(creditors: Sequence[OutletReport]) -> str:
+    """A phrase such as "People and 6 others credit it"."""
+    names = list(dict.fromkeys(report.name for report in creditors))
+    if len(names) == 1:
+        return f"{names[0]} credits it"
+    if len(names) == 2:
+        return f"{names[0]} and {names[1]} credit it"
+    return f"{names[0]} and {len(names) - 1} others credit it"

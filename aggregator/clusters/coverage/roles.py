@@ -1,56 +1,69 @@
-"""What part a story has in its cluster, with the reason."""
+"""Decides what role a story plays in the coverage of its event, and explains it to the reader."""
 
 from collections.abc import Mapping
 
-from aggregator.clusters.coverage.account import Origin, Role
-from aggregator.clusters.coverage.english import listed
+from aggregator.clusters.coverage.cues import join_names
 from aggregator.clusters.coverage.novelty import Novelty
-from aggregator.clusters.coverage.origin import OPEN
-from aggregator.clusters.coverage.telling import Telling
+from aggregator.clusters.coverage.origin import UNCLEAR
+from aggregator.clusters.coverage.reports import OutletReport
+from aggregator.clusters.coverage.results import Origin, Role
 
-TOLD_ANEW = 0.99  # a greater share of new text is not stated: the story may tell the same in other words
+MAX_STATED_SHARE = 0.99  # an entirely new text may be a translation or a rewrite, so we don't call it new
 
 
-def role(telling: Telling, novelty: Novelty, origin: Origin, told: Mapping[str, Telling]) -> tuple[Role, str]:
-    """The part, and why a reader may believe it. told: the stories of the cluster, by id."""
-    if telling.id == origin.story:
+def assign_role(
+    report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
+) -> tuple[Role, str]:
+    """The role and its explanation. reports: all stories of the cluster, by id."""
+    if report.id == origin.story:
         return "broke", origin.reason
-    if telling.copy_of is not None:
-        return _copied(telling, novelty, _whose(told.get(telling.copy_of), telling))
-    if telling.id in origin.rivals:
-        return "undecided", origin.reason.removeprefix(OPEN)
-    whom = listed([credit.name for credit in telling.sources])
-    if telling.own:
-        return "reports", f"has {_own(telling)}" + (f", and credits {whom}" if whom else "")
-    if novelty.is_next_to_nothing:
-        most = told.get(novelty.most or "")
-        stood = f"what it tells stood in {_whose(most, telling)} before" if most else "adds next to nothing"
-        return "repeats", f"credits {whom}, and adds next to nothing" if whom else stood
-    if whom:
-        return "follows", f"credits {whom}; {novelty.share:.0%} of it is new"
+    if report.copy_of is not None:
+        return _duplicate_role(report, novelty, _name_of(reports.get(report.copy_of), report))
+    if report.id == origin.earliest:
+        return "undecided", "is the earliest we saw"
+    if report.id in origin.rivals:
+        return "undecided", origin.reason.removeprefix(UNCLEAR)
+    credited = join_names([credit.name for credit in report.sources])
+    if report.own_sources:
+        own = _describe_own_sources(report)
+        return "reports", f"{own}, and credits {credited}" if credited else own
+    if novelty.is_negligible:
+        return "repeats", _explain_repeat(report, credited, reports.get(novelty.repeated_story or ""))
+    if credited:
+        return "follows", f"credits {credited}; {novelty.share:.0%} of the text is new"
     if novelty.sources:
-        nobody = "" if telling.credits else ", and credits nobody"
-        return "reports", f"has {listed(novelty.sources)} of its own{nobody}"
-    new = f"; {novelty.share:.0%} of it is new" if novelty.share < TOLD_ANEW else ""
-    return "follows", f"came later, without a source of its own{new}"
+        own = f"has {join_names(novelty.sources)} of its own"
+        return "reports", own if report.credits else f"{own}, and credits no other outlet"
+    if novelty.share < MAX_STATED_SHARE:
+        return "follows", f"came later, without a source of its own; {novelty.share:.0%} of the text is new"
+    return "follows", "came later, without a source of its own"
 
 
-def _copied(telling: Telling, novelty: Novelty, whose: str) -> tuple[Role, str]:
-    match telling.story.duplicate_kind:
-        case "update" if not novelty.is_next_to_nothing:
-            return "follows", f"updates {whose}; {novelty.share:.0%} of it is new"
+def _duplicate_role(report: OutletReport, novelty: Novelty, original: str) -> tuple[Role, str]:
+    match report.story.duplicate_kind:
+        case "update" if not novelty.is_negligible:
+            return "follows", f"updates {original}; {novelty.share:.0%} of the text is new"
         case "excerpt":
-            return "repeats", f"is an excerpt of {whose}"
+            return "repeats", f"is an excerpt of {original}"
         case _:
-            return "repeats", f"has the text of {whose}"
+            return "repeats", f"has the same text as {original}"
 
 
-def _whose(other: Telling | None, telling: Telling) -> str:
+def _explain_repeat(report: OutletReport, credited: str, repeated: OutletReport | None) -> str:
+    if credited:
+        return f"credits {credited} and adds little"
+    if repeated:
+        return f"mostly repeats {_name_of(repeated, report)}"
+    return "adds little"
+
+
+def _name_of(other: OutletReport | None, report: OutletReport) -> str:
+    """How an explanation of *report* refers to another story."""
     if other is None:
-        return "a story that is not in the cluster"
-    return "its own earlier story" if other.outlet == telling.outlet else other.name
+        return "a story outside this event"
+    return "its own earlier story" if other.outlet == report.outlet else other.name
 
 
-def _own(telling: Telling) -> str:
-    kinds = [kind.replace("_", " ") for kind in telling.own if kind != "outlet_itself"]
-    return f"its own {listed(kinds)}" if kinds else "found out something itself"
+def _describe_own_sources(report: OutletReport) -> str:
+    kinds = [kind.replace("_", " ") for kind in report.own_sources if kind != "outlet_itself"]
+    return f"cites its own {join_names(kinds)}" if kinds else "cites its own reporting"

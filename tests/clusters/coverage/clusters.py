@@ -31,11 +31,18 @@ class Written:
 
     def told(self, origin: Origin) -> str:
         """An origin as the file has it."""
-        return self.key(origin.story) or (f"outlet:{origin.outlet}" if origin.outlet else "undecided")
+        key = self.key(origin.story or origin.earliest)
+        return key or (
+            f"outlet:{origin.outlet}" if origin.outlet else "undecided"
+        )
 
     def found(self, coverage: Coverage) -> dict[str, str]:
         """The parts that were found, by key."""
-        return {key: entry.role for entry in coverage.timeline if (key := self.key(entry.story))}
+        roles: dict[str | None, str] = {entry.story: entry.role for entry in coverage.timeline}
+        if coverage.origin.earliest:  # the file gives the earliest story the role "broke"; we only say "earliest"
+            assert roles[coverage.origin.earliest] == "undecided"
+            roles[coverage.origin.earliest] = "broke"
+        return {key: role for story, role in roles.items() if (key := self.key(story))}
 
 
 def clusters(attributor: Attributor) -> tuple[Written, ...]:

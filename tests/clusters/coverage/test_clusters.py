@@ -5,8 +5,8 @@ import random
 import pytest
 
 from aggregator.attribution import Attributor, Outlets
-from aggregator.clusters.coverage import cover
-from aggregator.clusters.coverage.origin import OPEN
+from aggregator.clusters.coverage import analyse_coverage
+from aggregator.clusters.coverage.origin import UNCLEAR
 from tests.clusters.coverage.clusters import Written, clusters
 
 
@@ -18,7 +18,7 @@ def written(attributor: Attributor) -> tuple[Written, ...]:
 def test_origins_and_parts_are_those_that_were_labelled(written: tuple[Written, ...], outlets: Outlets) -> None:
     wrong = []
     for one in written:
-        found = cover("c", [*one.stories.values()], outlets)
+        found = analyse_coverage("c", [*one.stories.values()], outlets)
         if (one.told(found.origin), one.found(found)) != (one.origin, one.roles):
             wrong.append(f"{one.name}: {found.origin.reason}: {one.found(found)}")
     assert wrong == []
@@ -34,13 +34,13 @@ def test_the_order_in_which_the_stories_are_given_changes_nothing(
     dice = random.Random(5)
     for one in written:
         stories = [*one.stories.values()]
-        first = cover("c", stories, outlets)
+        first = analyse_coverage("c", stories, outlets)
         dice.shuffle(stories)
-        assert cover("c", stories, outlets) == first
+        assert analyse_coverage("c", stories, outlets) == first
 
 
 def test_every_part_has_a_reason(written: tuple[Written, ...], outlets: Outlets) -> None:
     for one in written:
-        found = cover("c", [*one.stories.values()], outlets)
+        found = analyse_coverage("c", [*one.stories.values()], outlets)
         assert all(entry.reason for entry in found.timeline)
-        assert (found.origin.name is None) is found.origin.reason.startswith(OPEN)
+        assert (found.origin.name is None) is found.origin.reason.startswith((UNCLEAR, "Earliest we saw"))

@@ -1,19 +1,21 @@
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from aggregator.clusters.coverage.moment import Moment
+from aggregator.clusters.coverage.timing import PublicationTime
 from tests.clusters.coverage.clusters import NOON, story
 
 
-def moment(seen: float, dated: float | str | None = None, confidence: float = 0.95) -> Moment:
-    return Moment.of(story("https://a.example/", seen=seen, dated=dated, published_confidence=confidence))
+def moment(seen: float, dated: float | str | None = None, confidence: float = 0.95) -> PublicationTime:
+    return PublicationTime.of(story("https://a.example/", seen=seen, dated=dated, published_confidence=confidence))
 
 
 def test_midnight_sharp_is_a_day_without_a_time_in_utc_and_at_the_publishers() -> None:
     told = replace(story("https://a.example/", seen=60, dated="day"), published_precision="minute")
-    assert Moment.of(told).is_day
-    assert not Moment.of(replace(told, published=told.published and told.published + timedelta(minutes=1))).is_day
-    assert Moment.of(story("https://a.example/", seen=60, dated=0, published_offset=12 * 60)).is_day
+    assert PublicationTime.of(told).is_day
+    assert not PublicationTime.of(
+        replace(told, published=told.published and told.published + timedelta(minutes=1))
+    ).is_day
+    assert PublicationTime.of(story("https://a.example/", seen=60, dated=0, published_offset=12 * 60)).is_day
 
 
 def test_a_date_that_is_a_guess_or_after_the_first_fetch_is_not_believed() -> None:

@@ -1,6 +1,6 @@
 from aggregator.attribution import Attributor, Outlets
-from aggregator.clusters.coverage.novelty import Ledger, Novelty
-from aggregator.clusters.coverage.telling import Telling, tellings
+from aggregator.clusters.coverage.novelty import Novelty, NoveltyTracker
+from aggregator.clusters.coverage.reports import OutletReport, build_reports
 from tests.clusters.coverage.clusters import story
 
 FIRST = (
@@ -9,23 +9,23 @@ FIRST = (
 )
 
 
-def told(body: str, attributor: Attributor, outlets: Outlets, url: str = "https://b.example/") -> Telling:
-    (one,) = tellings([story(url, "", body, attributor)], outlets)
+def told(body: str, attributor: Attributor, outlets: Outlets, url: str = "https://b.example/") -> OutletReport:
+    (one,) = build_reports([story(url, "", body, attributor)], outlets)
     return one
 
 
 def novelty(body: str, attributor: Attributor, outlets: Outlets) -> Novelty:
     """What the body adds to FIRST, which it follows."""
-    ledger, first = Ledger(), told(FIRST, attributor, outlets, "https://a.example/")
-    ledger.enter(first)
-    return ledger.novelty(told(body, attributor, outlets), [first])
+    ledger, first = NoveltyTracker(), told(FIRST, attributor, outlets, "https://a.example/")
+    ledger.add(first)
+    return ledger.measure(told(body, attributor, outlets), [first])
 
 
 def test_sentences_that_stood_before_are_not_fresh(attributor: Attributor, outlets: Outlets) -> None:
     again = novelty(FIRST, attributor, outlets)
     assert (again.fresh, again.share) == (0, 0)
-    assert again.most
-    assert again.is_next_to_nothing
+    assert again.repeated_story
+    assert again.is_negligible
 
 
 def test_the_same_in_the_same_words_of_another_order_is_not_fresh(attributor: Attributor, outlets: Outlets) -> None:
@@ -52,11 +52,11 @@ def test_a_site_a_friend_or_a_report_of_the_storys_own_is_no_credit(attributor: 
 
 
 def test_a_self_credit_is_fresh(attributor: Attributor, outlets: Outlets) -> None:
-    ledger = Ledger()
+    ledger = NoveltyTracker()
     body = "Quill wants to sell jam, an insider tells PEOPLE. Labels were ordered, with a fox on each and a number."
     own = told(body, attributor, outlets, "https://people.com/jam/")
-    assert ledger.novelty(own, []).share == 1
-    assert own.own == ("insider",)
+    assert ledger.measure(own, []).share == 1
+    assert own.own_sources == ("insider",)
 
 
 def test_sources_are_named_only_where_they_are_fresh(attributor: Attributor, outlets: Outlets) -> None:
@@ -71,7 +71,7 @@ def test_sources_are_named_only_where_they_are_fresh(attributor: Attributor, out
 def test_a_text_without_a_word_adds_nothing(attributor: Attributor, outlets: Outlets) -> None:
     for empty in ("", " \n\n ", "… !?"):
         found = novelty(empty, attributor, outlets)
-        assert (found.words, found.share, found.is_next_to_nothing) == (0, 0.0, True)
+        assert (found.words, found.share, found.is_negligible) == (0, 0.0, True)
 
 
 def test_a_page_without_a_stop_and_one_of_ten_thousand_short_sentences_are_weighed_up_to_a_bound(

@@ -9,8 +9,8 @@ import pytest
 
 from aggregator.attribution import Attributor, Outlets
 from aggregator.clusters import profile
-from aggregator.clusters.coverage import Origin, cover
-from aggregator.clusters.coverage.origin import OPEN
+from aggregator.clusters.coverage import Origin, analyse_coverage
+from aggregator.clusters.coverage.origin import UNCLEAR
 from aggregator.model import Attribution, Mention, Story, TaggedPerson
 from tests.clusters.coverage.clusters import story
 from tests.clusters.coverage.test_cover import credit
@@ -30,7 +30,7 @@ def first(outlets: Outlets) -> Asked:
     """Who had it first of some stories."""
 
     def asked(*stories: Story, zone: tzinfo = UTC) -> Origin:
-        return cover("c", stories, outlets, zone).origin
+        return analyse_coverage("c", stories, outlets, zone).origin
 
     return asked
 
@@ -51,9 +51,9 @@ def test_the_time_is_told_where_the_outlets_own_story_was_the_first_and_in_the_z
 
 def test_one_credit_among_many_stories_leaves_it_open(first: Asked) -> None:
     many = [told(f"z{place}", place * 5) for place in range(5)]
-    assert first(*many).reason == "z0 had it first, at 12:00"
+    assert first(*many).reason == "Earliest we saw: z0, at 12:00"
     found = first(*many, told("gab", 60, credit("vogue")))
-    assert found.reason == f"{OPEN}z0 is the earliest here, but gab credits Vogue"
+    assert found.reason == f"{UNCLEAR}z0 is the earliest we saw, but gab credits Vogue"
     assert (found.name, found.outlet, found.rivals) == (None, None, (many[0].id,))
 
 
@@ -75,11 +75,11 @@ def test_a_picture_an_old_interview_and_background_are_no_source(
 ) -> None:
     assert attributor.attributions("", said, "https://gab.example/")
     one = story("https://gab.example/", "", said, attributor, dated=0)
-    assert first(one, told("quay", 9)).name == "gab"
+    assert first(one, told("quay", 9)).reason.startswith("Earliest we saw: gab")
 
 
 def test_a_channel_is_no_source_of_the_news_about_itself_but_of_what_it_reports(first: Asked) -> None:
-    for cue, name in (("announced", "gab"), ("according to", "Netflix")):
+    for cue, name in (("announced", None), ("according to", "Netflix")):
         assert first(told("gab", 0, credit("netflix", cue=cue)), told("quay", 9)).name == name
 
 
@@ -93,14 +93,12 @@ def _posting(name: str, minutes: float) -> Story:
 
 def test_what_a_person_posted_nobody_else_had_first(first: Asked) -> None:
     found = first(_posting("gab", 3), _posting("quay", 9), told("echo", 30))
-    assert found.reason == "Zora Quill told it first, on Instagram; gab followed, at 12:03"
-    assert (found.name, found.outlet, found.story) == ("Zora Quill", "instagram", None)
-    nameless = [replace(_posting(name, 3), mentions=()) for name in ("gab", "quay")]
-    assert first(*nameless).reason.startswith("It was first told on Instagram; ")
+    assert found.reason == "2 stories cite a post on Instagram. Earliest we saw: gab, at 12:03"
+    assert (found.name, found.outlet, found.story) == ("Instagram", "instagram", None)
 
 
 def test_one_post_that_one_of_many_cites_is_a_detail(first: Asked) -> None:
-    assert first(told("gab", 0), _posting("quay", 9), told("echo", 30)).name == "gab"
+    assert first(told("gab", 0), _posting("quay", 9), told("echo", 30)).reason.startswith("Earliest we saw: gab")
 
 
 def test_a_story_that_shares_only_a_name_with_the_others_was_not_the_first_of_them(first: Asked) -> None:
@@ -108,33 +106,56 @@ def test_a_story_that_shares_only_a_name_with_the_others_was_not_the_first_of_th
     baking = "Quill and her sister bake forty rye loaves for the pupils of a school in Lindholm every Friday."
     stories = [told("early", 0, body=baking), *(told(f"z{place}", place * 9, body=rowing) for place in (1, 2, 3))]
     found = first(*(replace(one, profile=profile("", one.body)) for one in stories))
-    assert found.name == "z1"
+    assert found.earliest == stories[1].id
 
 
 def test_a_story_that_nobody_followed_within_a_day_was_other_news(first: Asked) -> None:
     stories = told("early", 0), told("gab", 2 * DAY), told("quay", 2 * DAY + 5)
-    assert first(*stories).reason == "gab had it first, at 12:00"
+    assert first(*stories).reason == "Earliest we saw: gab, at 12:00"
     assert first(told("early", 0), told("gab", 2 * DAY), told("quay", 2 * DAY + 5), told("echo", 4 * DAY)).reason == (
-        "gab had it first on 22 November at 12:00"
+        "Earliest we saw: gab on 22 November at 12:00"
     )
-    assert first(*stories[:2]).reason == f"{OPEN}the stories are more than a day apart"
+    assert first(*stories[:2]).reason == f"{UNCLEAR}the stories are more than a day apart"
 
 
 def test_in_the_same_minute_nobody_was_first_and_of_many_a_few_are_named(first: Asked) -> None:
     found = first(*(told(f"z{number}", 0) for number in range(9)))
-    assert found.reason.startswith(OPEN)
-    assert found.reason.endswith(" and 5 more told it in the same minute")
+    assert found.reason.startswith(UNCLEAR)
+    assert found.reason.endswith(" and 5 more published in the same minute")
     assert len(found.rivals) == 9
 
 
 def test_when_it_was_seen_counts_only_if_the_crawler_was_awake(first: Asked) -> None:
     undated = [story(f"https://{name}.example/", seen=seen) for name, seen in (("gab", 0), ("quay", 40))]
-    assert first(*undated).name == "gab"
-    assert first(*undated, told("echo", 50, seen=55)).name == "gab"
-    assert first(*(replace(one, first_seen=undated[0].first_seen) for one in undated)).name is None
+    assert first(*undated).reason.startswith("Earliest we saw: gab")
+    assert first(*undated, told("echo", 50, seen=55)).reason.startswith("Earliest we saw: gab")
+    assert first(*(replace(one, first_seen=undated[0].first_seen) for one in undated)).reason.startswith(UNCLEAR)
     asleep = [told(f"z{number}", 60 + number, seen=400) for number in range(3)]
-    assert first(*undated, *asleep).reason.startswith(OPEN)
+    assert first(*undated, *asleep).reason.startswith(UNCLEAR)
 
 
 def test_a_time_of_day_counts_more_than_when_a_story_without_one_was_seen(first: Asked) -> None:
-    assert first(told("gab", 10, seen=90), story("https://quay.example/", seen=30)).name == "gab"
+    assert first(told("gab", 10, seen=90), story("https://quay.example/", seen=30)).reason.startswith(
+        "Earliest we saw: gab"
+    )
+
+
+def test_publication_times_alone_make_nobody_first(first: Asked) -> None:
+    early = told("gab", 0)
+    found = first(early, told("quay", 30))
+    assert (found.story, found.outlet, found.name, found.earliest) == (None, None, None, early.id)
+
+
+def test_a_canonical_link_names_the_original_though_the_reprint_was_seen_earlier(first: Asked) -> None:
+    original = told("lantern", 0, seen=60)
+    reprint = replace(told("portal", 0, seen=5), original_url=original.canonical_url)
+    found = first(reprint, replace(original, duplicate_of=reprint.id))
+    assert found.reason == "lantern had it first; portal links to it as the original"
+    assert (found.story, found.name) == (original.id, "lantern")
+    assert (first(reprint).story, first(reprint).name) == (None, "lantern.example")
+
+
+def test_a_reprint_of_a_later_story_does_not_make_that_story_first(first: Asked) -> None:
+    later = told("lantern", 30)
+    reprint = replace(told("portal", 40), original_url=later.canonical_url, duplicate_of=later.id)
+    assert first(told("gab", 0), later, reprint).reason == "Earliest we saw: gab, at 12:00"
