@@ -1,19 +1,17 @@
-"""The reasons for which a page is not indexed. Each is counted by its name."""
+"""The reasons why a page is dropped instead of indexed. Crawl statistics count each by its `reason`."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from aggregator.errors import AggregatorError
-
-if TYPE_CHECKING:
-    from aggregator.model import Story
+from aggregator.model import Story
 
 
 class Drop(AggregatorError):
-    """A page that was read but is not indexed. read: the story that it would have been, if that is known."""
+    """A page that was fetched but is not indexed. read: the story that was extracted from it, if any."""
 
     reason: ClassVar[str] = "dropped"  # the name under which it is counted
     kind: ClassVar[str] = "other"  # what the page is instead of a story
-    read: "Story | None" = None
+    read: Story | None = None
 
 
 class NotHtml(Drop):
@@ -66,7 +64,7 @@ class LoginWall(Drop):
 
 
 class Refused(Drop):
-    """The answer that programs may not read the page (401, 402, 403, 451)."""
+    """The site blocks crawlers from the page (401, 402, 403, 451)."""
 
     reason = "refused_programs"
     kind = "refused"
@@ -79,8 +77,8 @@ class Consent(Drop):
     kind = "consent_wall"
 
 
-class LedHome(Drop):
-    """The home page, to which the request for a story was led."""
+class RedirectedHome(Drop):
+    """The request for a story was redirected to the home page."""
 
     reason = "led_home"
     kind = "listing"
@@ -128,7 +126,7 @@ class NoIndex(Drop):
     kind = "story"
 
 
-class KeptAway(Drop):
+class TakedownRequested(Drop):
     """A page that was taken down with `aggregator forget`."""
 
     reason = "forgotten"
@@ -144,7 +142,7 @@ class TakenDown(SoftError):
 
 
 class Gone(Drop):
-    """The answer that there is no such page (404, 410), at the URL of a story."""
+    """The URL of a story returned 404 or 410."""
 
     reason = "gone"
     kind = "error"

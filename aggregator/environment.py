@@ -1,4 +1,4 @@
-"""Settings in the environment: AGGREGATOR_ and the name of the setting."""
+"""Reads settings from environment variables named AGGREGATOR_<SETTING>."""
 
 import os
 from typing import Final
@@ -6,7 +6,7 @@ from typing import Final
 PREFIX: Final = "AGGREGATOR_"
 
 
-def environment() -> dict[str, str]:
+def read_environment() -> dict[str, str]:
     """The settings in the environment by their upper-case names. Empty variables are left out."""
-    named = ((name.upper(), text) for name, text in os.environ.items() if text)
-    return {name.removeprefix(PREFIX): text for name, text in named if name.startswith(PREFIX)}
+    variables = ((name.upper(), text) for name, text in os.environ.items() if text)
+    return {name.removeprefix(PREFIX): text for name, text in variables if name.startswith(PREFIX)}

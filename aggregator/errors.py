@@ -1,7 +1,7 @@
-"""The errors that a person can fix."""
+"""The errors that a user or operator can fix."""
 
-UNASKED = 0  # stands where a status would: the page was not asked for, since its site had refused others
-REFUSALS = frozenset({UNASKED, 401, 402, 403, 451})  # statuses of pages that programs may not read
+NOT_REQUESTED = 0  # in place of an HTTP status: the page was skipped because its site had blocked other requests
+BLOCKED_STATUSES = frozenset({NOT_REQUESTED, 401, 402, 403, 451})  # of pages that crawlers may not read
 
 
 class AggregatorError(Exception):
@@ -17,7 +17,7 @@ class IndexUnavailable(AggregatorError):
 
 
 class IndexBehind(IndexUnavailable):
-    """Too many stories are not in the inverted index yet, so the answer would lack some."""
+    """Too many stories are not in the inverted index yet, so results would be incomplete."""
 
 
 class IndexVersionError(AggregatorError):

@@ -1,1 +1,1 @@
-"""Text, addresses, days and files, for whoever needs them."""
+"""Helpers for text, URLs, dates and files."""

@@ -1,6 +1,6 @@
 """The names of languages."""
 
-_NAMES = {  # by code: in English, and as they call themselves
+_NAMES = {  # by ISO 639-1 code: the English name and the native name
     "ar": ("Arabic", "العربية"),
     "da": ("Danish", "Dansk"),
     "de": ("German", "Deutsch"),
@@ -26,16 +26,16 @@ _NAMES = {  # by code: in English, and as they call themselves
 _CODES = {name.casefold(): code for code, names in _NAMES.items() for name in names}
 
 
-def own_name(code: str) -> str:
-    """What a language calls itself. Returns the code if that is not known."""
+def native_name(code: str) -> str:
+    """The name of a language in that language, or the code if it is unknown."""
     return _NAMES[code][1] if code in _NAMES else code
 
 
 def english_name(code: str) -> str:
-    """What English calls a language. Returns the code if that is not known."""
+    """The English name of a language, or the code if it is unknown."""
     return _NAMES[code][0] if code in _NAMES else code
 
 
-def code_of(text: str) -> str:
+def language_code(text: str) -> str:
     """The code of a language that is given by its code or by a name."""
     return _CODES.get(text.strip().casefold(), text.lower())

@@ -1,4 +1,4 @@
-"""The sheets of an OpenDocument spreadsheet, as LibreOffice saves it."""
+"""Reads OpenDocument spreadsheets, the format of LibreOffice."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -6,8 +6,8 @@ from zipfile import ZipFile
 
 from lxml import etree
 
-TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
-MOST_REPEATED = 1_000  # equal cells or rows that are read; a sheet ends with up to a million empty ones
+MIME_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
+MAX_REPEATS = 1_000  # of one cell or row; a sheet ends with up to a million empty ones
 _TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 _OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 _TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
@@ -16,33 +16,37 @@ _TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
 def is_spreadsheet(path: Path) -> bool:
     """Whether a ZIP file is such a spreadsheet. Raises BadZipFile."""
     with ZipFile(path) as file:
-        return "mimetype" in file.namelist() and file.read("mimetype").startswith(TYPE)
+        return "mimetype" in file.namelist() and file.read("mimetype").startswith(MIME_TYPE)
 
 
-def sheets(path: Path) -> list[list[list[str]]]:
-    """The rows of each sheet, as text. Raises BadZipFile, KeyError or lxml's XMLSyntaxError for a damaged one."""
+def read_sheets(path: Path) -> list[list[list[str]]]:
+    """The rows of each sheet, as text. Raises BadZipFile, KeyError or lxml's XMLSyntaxError for a damaged file."""
     parser = etree.XMLParser(resolve_entities=False, no_network=True)
     with ZipFile(path) as file:
         content = etree.fromstring(file.read("content.xml"), parser)
-    return [[*_rows(table)] for table in content.iter(f"{_TABLE}table")]
+    return [list(_read_rows(table)) for table in content.iter(f"{_TABLE}table")]
 
 
-def _rows(table: etree._Element) -> Iterator[list[str]]:
+def _read_rows(table: etree._Element) -> Iterator[list[str]]:
     for row in table.iter(f"{_TABLE}table-row"):
-        texts = ((cell, _text(cell)) for cell in row)
-        cells = [text for cell, text in texts for _ in range(_repeated(cell, "columns", text))]
-        yield from [cells] * _repeated(row, "rows", "".join(cells))
+        cells = []
+        for cell in row:
+            text = _cell_text(cell)
+            cells += [text] * _repeat_count(cell, "columns", is_empty=not text)
+        yield from [cells] * _repeat_count(row, "rows", is_empty=not any(cells))
 
 
-def _repeated(element: etree._Element, what: str, text: str) -> int:
-    """How many equal rows or cells an element stands for. Many empty ones are the end of the sheet: one counts."""
-    count = int(element.get(f"{_TABLE}number-{what}-repeated") or 1)
-    return min(count, MOST_REPEATED) if text or count <= MOST_REPEATED else 1
+def _repeat_count(element: etree._Element, direction: str, *, is_empty: bool) -> int:
+    """How many equal rows or cells an element represents. A long run of empty ones only pads the sheet."""
+    count = int(element.get(f"{_TABLE}number-{direction}-repeated") or 1)
+    if is_empty and count > MAX_REPEATS:
+        return 1
+    return min(count, MAX_REPEATS)
 
 
-def _text(cell: etree._Element) -> str:
-    """The text of a cell: a date as YYYY-MM-DD, a number as a program writes it, else its paragraphs."""
+def _cell_text(cell: etree._Element) -> str:
+    """A date as YYYY-MM-DD, a number without formatting, or else the paragraphs of the cell."""
     value = cell.get(f"{_OFFICE}date-value") or cell.get(f"{_OFFICE}value")
     if value:
         return value.replace("T", " ").removesuffix(" 00:00:00").removesuffix(".0")
-    return "\n".join("".join(map(str, line.itertext())) for line in cell.iter(f"{_TEXT}p"))
+    return "\n".join("".join(map(str, paragraph.itertext())) for paragraph in cell.iter(f"{_TEXT}p"))

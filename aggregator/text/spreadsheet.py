@@ -1,61 +1,49 @@
-"""Writes tables for spreadsheets, which take no text for a formula."""
+"""Writes tables for spreadsheets so that no text is run as a formula."""
 
 from collections.abc import Iterable
 from datetime import date, datetime
 from io import BytesIO
-from typing import Any
 
-LONGEST_CELL = 32_767  # characters; Excel calls a workbook with a longer cell damaged
-FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet would run a cell that begins with one of these as a formula
-CUT = " […]"  # at the end of a text that is longer
+MAX_CELL_CHARS = 32_767  # Excel reports a workbook with a longer cell as damaged
+FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet runs a cell that starts with one of these as a formula
+TRUNCATION_MARK = " […]"
 
 
-def workbook(rows: Iterable[Iterable[str | date]]) -> tuple[bytes, int]:
-    """An XLSX file with one sheet of these rows, the first of which has the names; and how many texts were cut.
+def build_workbook(rows: Iterable[Iterable[str | date]]) -> tuple[bytes, int]:
+    """An XLSX file with one sheet, whose first row is the header; and the number of cells that were truncated.
 
-    A date, or a time without a zone, is one for the spreadsheet, too, which can sort and filter by it. Each other cell
-    is text, so that none is run as a formula.
+    Dates and naive datetimes become date cells, which can be sorted and filtered. All other cells are text.
     """
-    from openpyxl import Workbook  # takes longer to import than most commands need
+    from openpyxl import Workbook  # slow to import, and CSV doesn't need it
+    from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE, WriteOnlyCell
 
     book = Workbook(write_only=True)
     sheet = book.create_sheet("stories")
     sheet.freeze_panes = "A2"
-    cut = 0
+    truncated = 0
     for row in rows:
         cells = []
-        for text in row:
-            if isinstance(text, date):
-                cells.append(_moment(sheet, text))
-                continue
-            cut += len(text) > LONGEST_CELL
-            cells.append(_cell(sheet, text if len(text) <= LONGEST_CELL else text[: LONGEST_CELL - len(CUT)] + CUT))
+        for value in row:
+            if isinstance(value, date):
+                cell = WriteOnlyCell(sheet, value)
+                cell.number_format = "yyyy-mm-dd hh:mm" if isinstance(value, datetime) else "yyyy-mm-dd"
+            else:
+                truncated += len(value) > MAX_CELL_CHARS
+                cell = WriteOnlyCell(sheet, ILLEGAL_CHARACTERS_RE.sub("", _truncate(value)))
+                cell.data_type = "s"
+            cells.append(cell)
         sheet.append(cells)
     file = BytesIO()
     book.save(file)
-    return file.getvalue(), cut
+    return file.getvalue(), truncated
 
 
-def cell(text: str) -> str:
-    """A text as it may stand in a CSV file: a spreadsheet runs none."""
+def escape_formula(text: str) -> str:
+    """The text for a CSV cell, with an apostrophe in front if a spreadsheet would run it."""
     return f"'{text}" if text.startswith(FORMULA) else text
 
 
-def _moment(sheet: object, when: date) -> Any:
-    from openpyxl.cell import WriteOnlyCell
-
-    cell = WriteOnlyCell(sheet, when)
-    cell.number_format = "yyyy-mm-dd hh:mm" if isinstance(when, datetime) else "yyyy-mm-dd"
-    return cell
-
-
-def _cell(sheet: object, text: str) -> Any:
-    from openpyxl.cell import WriteOnlyCell
-    from openpyxl.utils.exceptions import IllegalCharacterError
-
-    try:
-        cell = WriteOnlyCell(sheet, text)
-    except IllegalCharacterError:
-        cell = WriteOnlyCell(sheet, "".join(letter for letter in text if letter.isprintable() or letter in "\n\t"))
-    cell.data_type = "s"
-    return cell
+def _truncate(text: str) -> str:
+    if len(text) <= MAX_CELL_CHARS:
+        return text
+    return text[: MAX_CELL_CHARS - len(TRUNCATION_MARK)] + TRUNCATION_MARK

@@ -1,6 +1,6 @@
-"""Reads every table that a user brings: CSV in any dialect, or a workbook, with the columns in any order.
+"""Reads the tables that users import: CSV in any dialect, or a workbook, with the columns in any order.
 
-The header is found by the names of its columns. What stands above it, empty rows and unknown columns are left out.
+The header row is recognised by its column names. Rows above it, empty rows and unknown columns are skipped.
 """
 
 import csv
@@ -15,209 +15,226 @@ from itertools import chain, islice
 from pathlib import Path
 
 from aggregator.errors import BadInput
-from aggregator.text.files import unpacked
-from aggregator.text.saved import encoding
+from aggregator.text.encodings import detect_encoding
+from aggregator.text.files import readable_file
 
-Columns = Mapping[str, Sequence[str]]  # a field: the names that its column may have, the best first
+Columns = Mapping[str, Sequence[str]]  # for each field, the names that its column may have, the preferred one first
+Warn = Callable[[str], object]
+_NumberedRow = tuple[int, list[str]]
+
 SEPARATORS = (",", ";", "\t", "|")
-HEAD_ROWS = 30  # in which the header is looked for
-LONGEST_CELL = 16 << 20  # characters; the text of a story is one cell
-ZIP = b"PK\x03\x04"
-OTHERS = {  # how files begin that are taken for tables, and what they are
-    b"\xd0\xcf\x11\xe0": "of an old Excel",
+HEADER_SEARCH_ROWS = 30
+MAX_CELL_CHARS = 16 << 20  # the whole text of a story may be in one cell
+ZIP_MAGIC = b"PK\x03\x04"
+UNSUPPORTED_FORMATS = {  # by their first bytes
+    b"\xd0\xcf\x11\xe0": "in an old Excel format",
     b"%PDF": "a PDF",
-    b"{\\rtf": "a text of a word processor",
+    b"{\\rtf": "a word processor document",
     b"<": "a web page or XML",
 }
-FORMULA = re.compile(r"'(?=[=+\-@\t])")  # exports put the mark before what a spreadsheet would run
-_FENCE = re.compile(r"\s*```")
-_HINT = re.compile(r"\s*\"?sep=.\"?\s*", re.I)  # with which a CSV tells Excel its separator
-_WHOLE = re.compile(r"([+-]?[0-9]+)(?:[.,]0*)?")
-_GROUPED = re.compile(
-    r"(?P<whole>[+-]?[0-9]{1,3}(?P<mark>[., '’\u202f])[0-9]{3}(?:(?P=mark)[0-9]{3})*)(?:(?!(?P=mark))[.,]0*)?"
+_FORMULA_ESCAPE = re.compile(r"'(?=[=+\-@\t])")  # exports put it before text that a spreadsheet would run
+_MARKDOWN_FENCE = re.compile(r"\s*```")
+_SEPARATOR_HINT = re.compile(r"\s*\"?sep=.\"?\s*", re.I)  # a first line that gives Excel the separator
+_ERROR_PREFIX = "\0"  # marks a row whose only cell is an error message; NUL is removed from real rows
+_INTEGER = re.compile(r"([+-]?[0-9]+)(?:[.,]0*)?")
+_GROUPED_INTEGER = re.compile(
+    r"(?P<digits>[+-]?[0-9]{1,3}(?P<mark>[., '’\u202f])[0-9]{3}(?:(?P=mark)[0-9]{3})*)(?:(?!(?P=mark))[.,]0*)?"
 )
-_POWER = re.compile(r"([0-9])(?:[.,]([0-9]+))?[eE]\+?([0-9]{1,2})")
-
-Told = Callable[[str], object]
+_SCIENTIFIC = re.compile(r"([0-9])(?:[.,]([0-9]+))?[eE]\+?([0-9]{1,2})")
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """line: in the file, from 1; in a workbook that of the sheet. fields: the texts of each field that has any, those
-    of its best column first. fault: why the row cannot be read; empty if it can."""
+    """One row of a table.
+
+    line: its number in the file or sheet, from 1. fields: the non-empty values of each field, that of the preferred
+    column first. error: why the row cannot be read; empty if it can.
+    """
 
     line: int
     fields: Mapping[str, tuple[str, ...]]
-    fault: str = ""
+    error: str = ""
 
     def text(self, field: str) -> str:
-        """The first text of a field; empty if it has none."""
+        """The first value of a field; empty if it has none."""
         return next(iter(self.fields.get(field, ())), "")
 
 
 @dataclass(frozen=True, slots=True)
 class _Header:
-    """names: of the columns, as they are written.
+    """names: as written. matches: by column position, the rank of its name among those of its field, and the field."""
 
-    found: for a column, by its position, how good its name is, and its field.
-    """
-
-    at: int
+    line: int
     names: tuple[str, ...]
-    found: Mapping[int, tuple[int, str]]
+    matches: Mapping[int, tuple[int, str]]
 
     @property
-    def worth(self) -> tuple[int, int, int]:
-        """Fields, then columns; the earlier of equals."""
-        return len({field for _, field in self.found.values()}), len(self.names), -self.at
+    def fields(self) -> set[str]:
+        return {field for _, field in self.matches.values()}
+
+    @property
+    def score(self) -> tuple[int, int, int]:
+        """More fields win, then more columns, then the earlier row."""
+        return len(self.fields), len(self.names), -self.line
 
 
-def read(path: Path, columns: Columns, needed: Sequence[str], told: Told = lambda said: None) -> Iterator[Row]:
-    """The rows of a table, one by one; the file may have any length.
+def read_table(
+    path: Path, columns: Columns, required: Sequence[str], warn: Warn = lambda message: None
+) -> Iterator[Row]:
+    """Stream the rows of a table; the file may have any length.
 
-    needed: fields of which the table must have one. told: is given a sentence about each thing that was assumed.
-    Raises BadInput with what is missing.
+    required: the table must have at least one of these fields, or BadInput is raised.
+    warn: is called with a message for each assumption about the file.
     """
-    with unpacked(path) as path:
-        yield from _read(path, columns, needed, told)
+    with readable_file(path) as path:
+        try:
+            open_table = _open_workbook if _is_workbook(path) else _open_csv
+            with open_table(path, columns, warn) as (header, rows):
+                _check_required_columns(path, header, columns, required)
+                unused = [name for n, name in enumerate(header.names) if name.strip() and n not in header.matches]
+                if unused:
+                    warn(f"columns that are not used: {', '.join(unused[:10])}")
+                yield from _build_rows(header, (row for row in rows if row[0] > header.line))
+        except OSError as error:
+            raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); check the file name") from error
 
 
-def _read(path: Path, columns: Columns, needed: Sequence[str], told: Told) -> Iterator[Row]:
-    try:
-        with path.open("rb") as file:
-            start = file.read(100).removeprefix(BOM_UTF8).lstrip()
-        if what := next((what for mark, what in OTHERS.items() if start.startswith(mark)), ""):
-            raise BadInput(f"{str(path)!r} is {what}; open it in a spreadsheet, and save it as .xlsx or CSV")
-        with (_sheet if start.startswith(ZIP) else _text)(path, columns, told) as (header, rows):
-            _refuse(path, header, columns, needed)
-            unused = [name for at, name in enumerate(header.names) if name.strip() and at not in header.found]
-            if unused:
-                told(f"columns that are not used: {', '.join(unused[:10])}")
-            yield from _rows(header, rows)
-    except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); name a file") from error
+@lru_cache(maxsize=10_000)  # JSON records repeat their names in every row
+def normalize_column_name(name: str) -> str:
+    """The same string for "Other names", "other_names" and "otherNames"."""
+    decomposed = unicodedata.normalize("NFKD", name).casefold()
+    return "".join(character for character in decomposed if character.isalnum())
 
 
-@lru_cache(maxsize=10_000)  # each row is looked through for the columns of all fields
-def folded(name: str) -> str:
-    """What two spellings of a column's name have in common: "Other names", "other_names" and "otherNames"."""
-    plain = unicodedata.normalize("NFKD", name).casefold()
-    return "".join(letter for letter in plain if letter.isalnum())
-
-
-def whole(text: str) -> int | None:
-    """A whole number as people and spreadsheets write it: 1994, 1,994, 1.994, 1994.0 or 1.994E+3. Else None."""
-    plain = unicodedata.normalize("NFKC", text).strip()
-    if found := _GROUPED.fullmatch(plain):
-        return int("".join(letter for letter in found["whole"] if letter in "+-0123456789"))
-    if found := _WHOLE.fullmatch(plain):
-        return int(found[1]) if len(found[1]) < 19 else None
-    if found := _POWER.fullmatch(plain):
-        digits, power = (found[2] or "").rstrip("0"), int(found[3])
-        return int(f"{found[1]}{digits}{'0' * (power - len(digits))}") if len(digits) <= power < 18 else None
+def parse_integer(text: str) -> int | None:
+    """An integer as people and spreadsheets write it: 1994, 1,994, 1.994, 1994.0 or 1.994E+3. Otherwise None."""
+    text = unicodedata.normalize("NFKC", text).strip()
+    if match := _GROUPED_INTEGER.fullmatch(text):
+        return int(match["digits"].replace(match["mark"], ""))
+    if match := _INTEGER.fullmatch(text):
+        return int(match[1]) if len(match[1]) < 19 else None
+    if match := _SCIENTIFIC.fullmatch(text):
+        decimals = (match[2] or "").rstrip("0")
+        exponent = int(match[3])
+        if len(decimals) <= exponent < 18:
+            return int(match[1] + decimals.ljust(exponent, "0"))
     return None
 
 
-def fields(record: Mapping[str, str], columns: Columns) -> dict[str, tuple[str, ...]]:
-    """The texts of a record that has names of its own, by field, as in a `Row`."""
-    header = _header([(1, [*record])], columns)
-    return next(_rows(header, iter([(1, [*record.values()])])), Row(1, {})).fields  # type: ignore[return-value]
+def map_fields(record: Mapping[str, str], columns: Columns) -> dict[str, tuple[str, ...]]:
+    """The values of a record with its own column names, by field, as in `Row.fields`."""
+    header = _find_header([(1, list(record))], columns)
+    row = next(_build_rows(header, [(1, list(record.values()))]), Row(1, {}))
+    return dict(row.fields)
+
+
+def _is_workbook(path: Path) -> bool:
+    """Raises BadInput for a format that is neither a workbook nor CSV."""
+    with path.open("rb") as file:
+        start = file.read(100).removeprefix(BOM_UTF8).lstrip()
+    for magic, description in UNSUPPORTED_FORMATS.items():
+        if start.startswith(magic):
+            raise BadInput(f"{str(path)!r} is {description}; open it in a spreadsheet, and save it as .xlsx or CSV")
+    return start.startswith(ZIP_MAGIC)
 
 
 @contextmanager
-def _text(path: Path, columns: Columns, told: Told) -> Iterator[tuple[_Header, Iterator[tuple[int, list[str]]]]]:
-    """The header of a CSV, and what follows it. The separator is the one with which the header has most columns."""
-    found = encoding(path)
-    if found.doubt:
-        told(found.doubt)
-    csv.field_size_limit(LONGEST_CELL)
-    with path.open(encoding=found.charset, errors=found.errors, newline="") as file:
-        head = [*islice(file, HEAD_ROWS)]
-        made = ((_header(_parsed(head, one), columns), one) for one in SEPARATORS)
-        header, separator = max(made, key=lambda one: one[0].worth)
+def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
+    """The header and all rows, split by the separator that gives the best header."""
+    encoding = detect_encoding(path)
+    if encoding.warning:
+        warn(encoding.warning)
+    csv.field_size_limit(MAX_CELL_CHARS)
+    with path.open(encoding=encoding.charset, errors=encoding.errors, newline="") as file:
+        first_lines = list(islice(file, HEADER_SEARCH_ROWS))
+        headers = {separator: _find_header(_parse_csv(first_lines, separator), columns) for separator in SEPARATORS}
+        best = max(SEPARATORS, key=lambda separator: headers[separator].score)
         file.seek(0)
-        yield header, _after(header, _parsed(file, separator))
+        yield headers[best], _parse_csv(file, best)
 
 
-def _parsed(lines: Iterable[str], separator: str) -> Iterator[tuple[int, list[str]]]:
-    """The rows by the number of their last line. A row that is no CSV has one cell, which says so."""
-    reader = csv.reader(map(_plain, lines), delimiter=separator, skipinitialspace=True)
+def _parse_csv(lines: Iterable[str], separator: str) -> Iterator[_NumberedRow]:
+    """The rows, each with the number of its last line."""
+    reader = csv.reader(map(_clean_line, lines), delimiter=separator, skipinitialspace=True)
     while True:
         try:
             row = next(reader)
         except StopIteration:
             return
         except csv.Error as error:
-            yield reader.line_num, [f"\0is no CSV ({error})"]
+            yield reader.line_num, [f"{_ERROR_PREFIX}is not valid CSV ({error})"]
             continue
-        if len(row) != 1 or not _FENCE.match(row[0]):
+        if len(row) != 1 or not _MARKDOWN_FENCE.match(row[0]):
             yield reader.line_num, row
 
 
-def _plain(line: str) -> str:
-    """The line as the reader takes it: no NUL, and none of what only tells Excel the separator."""
-    return "\n" if line[:4].lower().lstrip('"') in ("sep=", "sep") and _HINT.fullmatch(line) else line.replace("\0", "")
+def _clean_line(line: str) -> str:
+    if _SEPARATOR_HINT.fullmatch(line):
+        return "\n"
+    return line.replace("\0", "")
 
 
 @contextmanager
-def _sheet(path: Path, columns: Columns, told: Told) -> Iterator[tuple[_Header, Iterator[tuple[int, list[str]]]]]:
-    """The same of a workbook, of the sheet whose header has most columns."""
-    from aggregator.text import workbook
+def _open_workbook(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Header, Iterable[_NumberedRow]]]:
+    """The header and all rows of the sheet with the best header."""
+    from aggregator.text.workbook import open_sheets  # openpyxl is slow to import, and CSV doesn't need it
 
-    with workbook.opened(path) as sheets:
-        best = _Header(0, (), {})
-        chosen: Iterable[tuple[int, list[str]]] = ()
+    with open_sheets(path) as sheets:
+        best_header = _Header(0, (), {})
+        best_rows: Iterable[_NumberedRow] = ()
         for sheet in sheets:
             rows = enumerate(sheet, 1)
-            head = [*islice(rows, HEAD_ROWS)]
-            header = _header(head, columns)
-            if header.worth > best.worth:
-                best, chosen = header, chain(head, rows)
-        yield best, _after(best, iter(chosen))
+            first_rows = list(islice(rows, HEADER_SEARCH_ROWS))
+            header = _find_header(first_rows, columns)
+            if header.score > best_header.score:
+                best_header, best_rows = header, chain(first_rows, rows)
+        yield best_header, best_rows
 
 
-def _header(rows: Iterable[tuple[int, list[str]]], columns: Columns) -> _Header:
-    """The row that names most of the fields; the first one of a table that names none."""
-    known = {folded(name): (place, field) for field, names in columns.items() for place, name in enumerate(names)}
+def _find_header(rows: Iterable[_NumberedRow], columns: Columns) -> _Header:
+    """The row that names the most fields; the first row if none names any."""
+    fields_by_name = {
+        normalize_column_name(name): (rank, field)
+        for field, names in columns.items()
+        for rank, name in enumerate(names)
+    }
     best = _Header(0, (), {})
     for line, names in rows:
-        found = {at: known[folded(name)] for at, name in enumerate(names) if folded(name) in known}
-        header = _Header(line, tuple(names), found)
-        if header.worth > best.worth or not best.names:
+        normalized = enumerate(map(normalize_column_name, names))
+        matches = {position: fields_by_name[name] for position, name in normalized if name in fields_by_name}
+        header = _Header(line, tuple(names), matches)
+        if header.score > best.score or not best.names:
             best = header
     return best
 
 
-def _after(header: _Header, rows: Iterator[tuple[int, list[str]]]) -> Iterator[tuple[int, list[str]]]:
-    return (row for row in rows if row[0] > header.at)
-
-
-def _refuse(path: Path, header: _Header, columns: Columns, needed: Sequence[str]) -> None:
-    if {field for _, field in header.found.values()} & {*needed}:
+def _check_required_columns(path: Path, header: _Header, columns: Columns, required: Sequence[str]) -> None:
+    if not header.fields.isdisjoint(required):
         return
-    seen = ", ".join(repr(name.strip()[:40]) for name in header.names[:8] if name.strip()) or "nothing"
+    present = ", ".join(repr(name.strip()[:40]) for name in header.names[:8] if name.strip()) or "nothing"
     raise BadInput(
-        f"{str(path)!r}: column {needed[0]!r} is missing; line {header.at or 1} has {seen}. "
+        f"{str(path)!r}: column {required[0]!r} is missing; line {header.line or 1} has {present}. "
         f"Write a header with {', '.join(names[0] for names in columns.values())}, of which some may be missing"
     )
 
 
-def _rows(header: _Header, rows: Iterator[tuple[int, list[str]]]) -> Iterator[Row]:
+def _build_rows(header: _Header, rows: Iterable[_NumberedRow]) -> Iterator[Row]:
     width = len(header.names)
-    order = sorted(header.found, key=lambda at: (header.found[at][0], at))
+    positions = sorted(header.matches, key=lambda position: (header.matches[position][0], position))
     for line, cells in rows:
-        if cells and cells[0].startswith("\0"):
-            yield Row(line, {}, cells[0][1:])
+        if cells and cells[0].startswith(_ERROR_PREFIX):
+            yield Row(line, {}, cells[0].removeprefix(_ERROR_PREFIX))
         elif any(cell.strip() for cell in cells[width:]):
-            yield Row(line, {}, f"has {len(cells)} columns, not {width}; quote a text that has a separator")
+            yield Row(line, {}, f"has {len(cells)} columns, not {width}; quote any text that contains the separator")
         elif any(cell.strip() for cell in cells):
             fields: dict[str, tuple[str, ...]] = {}
-            for at in order:
-                if at < len(cells) and (text := _cell(cells[at])):
-                    field = header.found[at][1]
+            for position in positions:
+                if position < len(cells) and (text := _clean_cell(cells[position])):
+                    _, field = header.matches[position]
                     fields[field] = (*fields.get(field, ()), text)
             yield Row(line, fields)
 
 
-def _cell(text: str) -> str:
-    return FORMULA.sub("", unicodedata.normalize("NFC", text).replace("\u00a0", " ").strip(), count=1)
+def _clean_cell(text: str) -> str:
+    text = unicodedata.normalize("NFC", text).replace("\u00a0", " ").strip()
+    return _FORMULA_ESCAPE.sub("", text, count=1)

@@ -1,58 +1,61 @@
-"""What an address tells about its page, by general signs that hold on any site."""
+"""Guesses the kind of a page from its URL, with rules that apply to any site."""
 
 import re
-import tomllib
 from pathlib import Path
 from urllib.parse import unquote
 
+from aggregator.text.wordlists import read_sections
+
 WORDS = {
-    kind: frozenset(words.split())
-    for kind, words in tomllib.loads(Path(__file__).with_name("url_words.toml").read_text(encoding="utf-8")).items()
+    kind: frozenset(words) for kind, words in read_sections(Path(__file__).parent / "data" / "url_words.txt").items()
 }
 _WORD = re.compile(r"[^\W_]+")
 _ID = re.compile(r".*\d{5,}.*|[0-9a-f-]{20,}")
-_DATED = re.compile(r"/(?:19|20)\d\d(?:[/-]\d\d?){1,2}(?:/|$)")  # "/2026/11/", "/2026-11-20/"
-_DATE = re.compile(r"(?:19|20)\d\d(?:-\d\d?){0,2}|\d\d?")  # a segment that is a part of a date
-_NUMBERED = re.compile(r"(?:^|&)(?:p|id|\w*(?:article|story|news|post)\w*)=\d+(?:&|$)", re.IGNORECASE)
+_DATE_IN_PATH = re.compile(r"/(?:19|20)\d\d(?:[/-]\d\d?){1,2}(?:/|$)")  # "/2026/11/", "/2026-11-20/"
+_DATE_SEGMENT = re.compile(r"(?:19|20)\d\d(?:-\d\d?){0,2}|\d\d?")  # a segment that is a part of a date
+_STORY_ID_PARAMETER = re.compile(r"(?:^|&)(?:p|id|\w*(?:article|story|news|post)\w*)=\d+(?:&|$)", re.IGNORECASE)
 _NUMBER = re.compile(r"\d{4,}")  # long enough for the id of a story
-_FILES = re.compile(r"\.(?:jpe?g|png|gif|webp|svg|css|js|xml|rss|json|pdf|mp[34]|zip|gz|ico|woff2?)$", re.IGNORECASE)
+_FILE_EXTENSION = re.compile(
+    r"\.(?:jpe?g|png|gif|webp|svg|css|js|xml|rss|json|pdf|mp[34]|zip|gz|ico|woff2?)$", re.IGNORECASE
+)
 
 
 def is_story(path: str) -> bool:
-    """Whether a path looks like a story's: a headline, a number, a file name, a day, or a name that no section has."""
+    """Whether a path looks like a story's: a headline, a number, a file name, a date, or a name that no section has."""
     if is_listing(path):
         return False
     *folders, last = _segments(path)
-    above = folders[-1] if folders else ""
+    parent = folders[-1] if folders else ""
     name, dot, _ = last.partition(".")
     words = _WORD.findall(name)
-    if above in WORDS["story_folders"]:
+    if parent in WORDS["story_folders"]:
         return True
-    if above in WORDS["subject_folders"] and len(words) <= 3 and name.replace("-", "").isalpha():
+    if parent in WORDS["subject_folders"] and len(words) <= 3 and name.replace("-", "").isalpha():
         return False
     return (
-        bool(dot or _DATED.search(path))
+        bool(dot or _DATE_IN_PATH.search(path))
         or _is_headline(name)
-        or _is_headline(above)  # before a number of its page, or its id before its name
+        or _is_headline(parent)  # a headline before a page number, or an id before a name
         or (bool(folders) and bool(re.search(r"\d", name)))
         or (not folders and len(words) > 1)
     )
 
 
-def names_a_page(path: str) -> bool:
-    """Whether a path has a headline or a number: it is not the one path of a program that serves all stories."""
+def identifies_page(path: str) -> bool:
+    """Whether a path has a headline or a number, unlike a script such as "/story.php" that serves all stories."""
     names = [segment.partition(".")[0] for segment in _segments(path)[-2:]]
     return any(_is_headline(name) or re.search(r"\d", name) for name in names)
 
 
-def names_another(path: str, other: str) -> bool:
-    """Whether two paths name different stories.
+def are_different_stories(path: str, other: str) -> bool:
+    """Whether two paths belong to different stories.
 
-    They do if only a number tells them apart, or if their headlines share less than half of their words and no id.
+    They do if they differ only in a number, or if their headlines share less than half of their words and no id.
     """
     if path != other and _NUMBER.sub("", path) == _NUMBER.sub("", other):
         return True
-    if any(len(number) > 4 for number in {*_NUMBER.findall(path)} & {*_NUMBER.findall(other)}):  # longer than a year
+    shared_numbers = set(_NUMBER.findall(path)) & set(_NUMBER.findall(other))
+    if any(len(number) > 4 for number in shared_numbers):  # an id, not a year
         return False
     words, others = _headline_words(path), _headline_words(other)
     return bool(words and others) and 2 * len(words & others) < min(len(words), len(others))
@@ -60,37 +63,37 @@ def names_another(path: str, other: str) -> bool:
 
 def _headline_words(path: str) -> set[str]:
     """The words of the last segment that has more than two; none if there is no such segment."""
-    named = (set(_WORD.findall(name)) for name in reversed(_segments(path)))
-    return next((words for words in named if len(words) > 2), set())
+    word_sets = (set(_WORD.findall(name)) for name in reversed(_segments(path)))
+    return next((words for words in word_sets if len(words) > 2), set())
 
 
 def is_listing(path: str) -> bool:
-    """Whether a path is surely no story's: the home page, a file that is no page, a section, a tag, an account."""
+    """Whether a path is certainly not a story's: the home page, an asset, a section, a tag, an account."""
     segments = _segments(path)
-    if not segments or _FILES.search(path):
+    if not segments or _FILE_EXTENSION.search(path):
         return True
     last = segments[-1].partition(".")[0]
     if WORDS["listing_folders"] & {*segments[:-1], last} or WORDS["topic_folders"] & {*segments[-2:-1], last}:
         return True
-    is_dated = bool(_DATED.search(path))
-    if _DATE.fullmatch(last):  # all of a month or day, unless a headline stands before it
+    is_dated = bool(_DATE_IN_PATH.search(path))
+    if _DATE_SEGMENT.fullmatch(last):  # the archive of a month or day, unless a headline precedes it
         return is_dated and not any(map(_is_headline, segments))
     return not is_dated and WORDS["sections"].issuperset(_WORD.findall(last))
 
 
-def names_story(query: str) -> bool:
-    """Whether the query of a home page chooses a story by its number, as "?p=5031" does."""
-    return bool(_NUMBERED.search(query))
+def has_story_id(query: str) -> bool:
+    """Whether the query of a home page selects a story by its number, as "?p=5031" does."""
+    return bool(_STORY_ID_PARAMETER.search(query))
 
 
 def is_shop(host: str) -> bool:
-    """Whether a host is a site's shop or forum, by its first name."""
+    """Whether a host is a site's shop or forum, by its first label."""
     return host.partition(".")[0] in WORDS["shop_hosts"]
 
 
 def _is_headline(name: str) -> bool:
     """Whether a segment is a headline or has an id, as sections seldom do."""
-    return not _DATE.fullmatch(name) and (len(_WORD.findall(name)) > 2 or bool(_ID.fullmatch(name)))
+    return not _DATE_SEGMENT.fullmatch(name) and (len(_WORD.findall(name)) > 2 or bool(_ID.fullmatch(name)))
 
 
 def _segments(path: str) -> list[str]:

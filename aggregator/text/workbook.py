@@ -1,9 +1,9 @@
-"""The sheets of a workbook that a person saved."""
+"""Reads the sheets of an Excel or OpenDocument workbook."""
 
 import warnings
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import date, datetime, time
+from datetime import datetime, time
 from pathlib import Path
 from zipfile import BadZipFile
 
@@ -18,27 +18,32 @@ Cells = list[str]
 
 
 @contextmanager
-def opened(path: Path) -> Iterator[list[Iterator[Cells]]]:
-    """The rows of each sheet that has any, as text. They are read one by one. Raises BadInput."""
+def open_sheets(path: Path) -> Iterator[list[Iterator[Cells]]]:
+    """For each visible sheet, an iterator over its rows as text. Raises BadInput."""
+    book = None
     try:
-        free = opendocument.sheets(path) if opendocument.is_spreadsheet(path) else None
-        with warnings.catch_warnings():  # of styles and rules that are not read
-            warnings.simplefilter("ignore")
-            book = load_workbook(path, read_only=True, data_only=True) if free is None else None
+        if opendocument.is_spreadsheet(path):
+            sheets = [iter(rows) for rows in opendocument.read_sheets(path)]
+        else:
+            with warnings.catch_warnings(action="ignore"):  # about styles and validation rules, which we don't read
+                book = load_workbook(path, read_only=True, data_only=True)
+            visible = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
+            sheets = [map(_row_text, sheet.iter_rows(values_only=True)) for sheet in visible]
     except (BadZipFile, InvalidFileException, KeyError, ValueError, OSError, XMLSyntaxError) as error:
-        raise BadInput(f"{str(path)!r} is no workbook that can be read; save it as .xlsx or CSV") from error
-    if book is None:
-        yield [iter(sheet) for sheet in free or ()]
-        return
+        raise BadInput(f"{str(path)!r} is not a readable workbook; save it as .xlsx or CSV") from error
     try:
-        sheets = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
-        yield [([_text(value) for value in row] for row in sheet.iter_rows(values_only=True)) for sheet in sheets]
+        yield sheets
     finally:
-        book.close()
+        if book is not None:
+            book.close()
 
 
-def _text(value: object) -> str:
-    """A cell as a person reads it: a whole number without a point, a date as YYYY-MM-DD."""
+def _row_text(values: tuple[object, ...]) -> Cells:
+    return [_cell_text(value) for value in values]
+
+
+def _cell_text(value: object) -> str:
+    """A cell as a spreadsheet displays it: an integer without a decimal point, a date as YYYY-MM-DD."""
     match value:
         case None:
             return ""
@@ -46,6 +51,4 @@ def _text(value: object) -> str:
             return str(int(value))
         case datetime() if value.time() == time():
             return str(value.date())
-        case datetime() | date():
-            return value.isoformat(sep=" ") if isinstance(value, datetime) else str(value)
     return str(value)

@@ -47,7 +47,7 @@ def test_what_is_no_date_is_refused_with_an_example(text: str) -> None:
 
 @pytest.mark.parametrize("text", ["05/12/2026", "5/12", "5-12-26 3pm"])
 def test_a_date_that_may_be_two_days_is_refused_with_both(text: str) -> None:
-    with pytest.raises(BadInput, match="may be two days; write 2026-12-05 or 2026-05-12"):
+    with pytest.raises(BadInput, match="is ambiguous; write 2026-12-05 or 2026-05-12"):
         CLOCK.since(text)
     assert CLOCK.period(text) is None
 
@@ -61,7 +61,7 @@ def test_a_date_that_can_be_only_one_day_is_that(text: str) -> None:
 
 def test_a_longer_time_is_no_day() -> None:
     assert CLOCK.day("last night") == date(2026, 11, 21)
-    with pytest.raises(BadInput, match="'last week' is from 2026-11-09 to 2026-11-15; name one day"):
+    with pytest.raises(BadInput, match="'last week' is from 2026-11-09 to 2026-11-15; give a single day"):
         CLOCK.day("last week")
 
 

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.text.files import STDIN, charset, save, unpacked
+from aggregator.text.files import STDIN, charset, readable_file, save
 
 
 @pytest.mark.parametrize("saved", ["utf-8", "utf-8-sig", "utf-16"])
@@ -47,18 +47,18 @@ def test_a_pipe_is_written_to_and_stays_a_pipe(tmp_path: Path) -> None:
 def test_a_file_is_packed_as_its_name_says_and_unpacked(tmp_path: Path) -> None:
     save(tmp_path / "names.csv.gz", ["Zoë"])
     assert gzip.decompress((tmp_path / "names.csv.gz").read_bytes()) == "Zoë".encode()
-    with unpacked(tmp_path / "names.csv.gz") as path:
+    with readable_file(tmp_path / "names.csv.gz") as path:
         assert (path.name, path.read_text(encoding="utf-8")) == ("names.csv", "Zoë")
     assert not path.exists()
 
 
 def test_a_damaged_file_is_told(tmp_path: Path) -> None:
     (tmp_path / "names.gz").write_bytes(gzip.compress(b"Ada" * 999)[:-9])
-    with pytest.raises(BadInput, match="it is damaged"), unpacked(tmp_path / "names.gz"):
+    with pytest.raises(BadInput, match="it is damaged"), readable_file(tmp_path / "names.gz"):
         pass
 
 
 def test_standard_input_is_a_file(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "stdin", SimpleNamespace(buffer=io.BytesIO(b"Ada")))
-    with unpacked(STDIN) as path:
+    with readable_file(STDIN) as path:
         assert path.read_bytes() == b"Ada"

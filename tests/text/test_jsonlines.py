@@ -37,7 +37,7 @@ def test_a_bad_line_hides_no_other_and_is_numbered() -> None:
     assert [line.fields for line in read] == [{"id": 1}, None, None, None, {"id": 2}]
     assert "line 3 is not JSON" in read[1].error
     assert "line 4 is not UTF-8" in read[2].error
-    assert "line 5 is no JSON object" in read[3].error
+    assert "line 5 is not a JSON object" in read[3].error
 
 
 def test_deep_nesting_is_a_bad_line() -> None:
@@ -53,7 +53,7 @@ def test_a_line_without_end_is_cut_and_the_next_one_is_read(monkeypatch: pytest.
 
 
 def test_a_field_of_text_is_text_or_nothing() -> None:
-    assert jsonlines.text({"url": "x"}, "url") == "x"
-    assert jsonlines.text({"url": None}, "url") == jsonlines.text({}, "url") == ""
-    with pytest.raises(BadInput, match=r"url: \[1\] is no text"):
-        jsonlines.text({"url": [1]}, "url")
+    assert jsonlines.get_text({"url": "x"}, "url") == "x"
+    assert jsonlines.get_text({"url": None}, "url") == jsonlines.get_text({}, "url") == ""
+    with pytest.raises(BadInput, match=r"url: \[1\] is not text"):
+        jsonlines.get_text({"url": [1]}, "url")

@@ -2,8 +2,8 @@ from datetime import datetime
 
 import pytest
 
-from aggregator.text.named_times import ANYWHERE, ASKED
-from aggregator.text.periods import is_time, period
+from aggregator.text.named_times import ANYWHERE, IN_OPTION
+from aggregator.text.periods import is_time_expression, parse_period
 
 HERE = datetime(2026, 3, 31, 15, 30)  # noqa: DTZ001 - a time on the wall, a Tuesday
 
@@ -57,26 +57,26 @@ HERE = datetime(2026, 3, 31, 15, 30)  # noqa: DTZ001 - a time on the wall, a Tue
     ],
 )
 def test_a_time_in_words_is_a_part_of_the_calendar(text: str, start: str, end: str) -> None:
-    assert period(text, HERE) == (datetime.fromisoformat(start), datetime.fromisoformat(end))
+    assert parse_period(text, HERE) == (datetime.fromisoformat(start), datetime.fromisoformat(end))
 
 
 @pytest.mark.parametrize("text", ["may", "sunday", "the weekend", "2025"])
 def test_a_word_with_another_meaning_is_a_time_only_if_something_says_so(text: str) -> None:
-    assert is_time(text)
-    assert not is_time(text, ANYWHERE)
+    assert is_time_expression(text)
+    assert not is_time_expression(text, ANYWHERE)
 
 
 def test_a_length_of_time_is_a_time_only_where_one_is_asked_for() -> None:
-    assert is_time("5 days", ASKED)
-    assert not is_time("5 days")
+    assert is_time_expression("5 days", IN_OPTION)
+    assert not is_time_expression("5 days")
 
 
 @pytest.mark.parametrize("text", ["tuesday last weekend", "last week night", "monday and friday", "yesterday 27:00"])
 def test_a_part_that_a_time_does_not_have_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match="day"):
-        period(text, HERE)
+        parse_period(text, HERE)
 
 
 def test_other_words_are_no_time() -> None:
-    assert period("hours", HERE) is None
-    assert not is_time("a black sunday")
+    assert parse_period("hours", HERE) is None
+    assert not is_time_expression("a black sunday")

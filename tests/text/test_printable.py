@@ -3,26 +3,26 @@ import re
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.text.printable import letters, plain, words
+from aggregator.text.printable import comparison_key, sanitize, split_words
 
 
 @given(st.text() | st.text(alphabet="\x1b\x9b[]m;0J\x07\\P "))
 def test_plain_text_has_no_control_character(text: str) -> None:
-    shown = plain(text)
+    shown = sanitize(text)
     assert all(letter.isprintable() or letter in "\xad" or not letter.isascii() for letter in shown)
     assert not {"\x1b", "\x9b", "\x07", "\n", "\u202e"} & set(shown)
 
 
 def test_escape_sequences_go_as_a_whole() -> None:
-    assert plain("\x1b[1;31mred\x1b[0m and \x1b]8;;http://evil.example\x07link\x1b]8;;\x07") == "red and link"
+    assert sanitize("\x1b[1;31mred\x1b[0m and \x1b]8;;http://evil.example\x07link\x1b]8;;\x07") == "red and link"
 
 
 def test_words_stay_parted_where_a_control_character_stood() -> None:
-    assert plain("one\x07two\nthree\u202efour") == "one two three four"
+    assert sanitize("one\x07two\nthree\u202efour") == "one two three four"
 
 
 def test_names_are_compared_by_their_letters_alone() -> None:
-    assert letters("O’Neill-Ray") == letters("o'neill ray")
+    assert comparison_key("O’Neill-Ray") == comparison_key("o'neill ray")
 
 
 TEXTS = st.text() | st.text(alphabet="aZ9_ -.’…\u00a0\nßİé\u0301½語\ud800")
@@ -30,10 +30,10 @@ TEXTS = st.text() | st.text(alphabet="aZ9_ -.’…\u00a0\nßİé\u0301½語\ud8
 
 @given(TEXTS)
 def test_letters_are_all_that_python_calls_letters_and_digits(text: str) -> None:
-    assert letters(text) == "".join(filter(str.isalnum, text.casefold()))
+    assert comparison_key(text) == "".join(filter(str.isalnum, text.casefold()))
 
 
 @given(TEXTS)
 def test_words_are_those_that_a_pattern_finds(text: str) -> None:
-    assert words(text) == [word.encode() for word in re.findall(r"[^\W_]+", text)]
-    assert words(text, kept=b"_") == [word.encode() for word in re.findall(r"\w+", text)]
+    assert split_words(text) == [word.encode() for word in re.findall(r"[^\W_]+", text)]
+    assert split_words(text, word_characters=b"_") == [word.encode() for word in re.findall(r"\w+", text)]

@@ -8,13 +8,13 @@ import pytest
 from openpyxl import Workbook
 
 from aggregator.errors import BadInput
-from aggregator.text.tables import Row, read, whole
+from aggregator.text.tables import Row, parse_integer, read_table
 
 COLUMNS = {"name": ("name", "who"), "born": ("born", "year of birth")}
 
 
 def rows(path: Path) -> list[Row]:
-    return list(read(path, COLUMNS, ("name",)))
+    return list(read_table(path, COLUMNS, ("name",)))
 
 
 def saved(folder: Path, text: str, charset: str = "utf-8") -> Path:
@@ -42,10 +42,10 @@ def test_one_stray_byte_does_not_change_the_other_letters(tmp_path: Path) -> Non
     assert [row.text("name") for row in rows(path)] == ["Zoë Ümber", "René"]
 
 
-def test_a_row_with_more_cells_than_the_header_is_told_with_its_line(tmp_path: Path) -> None:
+def test_a_row_with_more_cells_than_the_header_is_reported_with_its_line(tmp_path: Path) -> None:
     good, bad = rows(saved(tmp_path, "A title\n\nwho,born\nAda,1990\nAda,Marsh,1990\n"))
     assert (good.line, good.fault) == (4, "")
-    assert (bad.line, bad.fault) == (5, "has 3 columns, not 2; quote a text that has a separator")
+    assert (bad.line, bad.fault) == (5, "has 3 columns, not 2; quote any text that contains the separator")
 
 
 def test_a_workbook_is_read_from_the_sheet_that_has_the_table(tmp_path: Path) -> None:
@@ -82,7 +82,7 @@ def test_a_workbook_that_cannot_be_read_says_how_to_save_it(tmp_path: Path, star
     ],
 )
 def test_a_number_is_whole_or_none(text: str, number: int | None) -> None:
-    assert whole(text) == number
+    assert parse_integer(text) == number
 
 
 def test_an_opendocument_spreadsheet_is_a_workbook(tmp_path: Path) -> None:

@@ -5,7 +5,16 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from aggregator.errors import AggregatorError
-from aggregator.text.urls import BadUrl, canonical, is_story_like, joined, plain, same, site_of, story_id
+from aggregator.text.urls import (
+    BadUrl,
+    canonical,
+    is_same_page,
+    is_story_like,
+    join_url,
+    site_of,
+    story_id,
+    strip_trackers,
+)
 
 STORY = "https://gossip.example.com/celebrity/2026/nova-vale-leaves-the-island"
 CANONICAL = canonical(STORY)
@@ -57,7 +66,7 @@ CANONICAL = canonical(STORY)
 )
 def test_another_address_of_a_story_is_folded_into_the_same_canonical_url(twin: str) -> None:
     assert canonical(twin) == CANONICAL
-    assert same(twin, STORY)
+    assert is_same_page(twin, STORY)
 
 
 @pytest.mark.parametrize(
@@ -98,7 +107,7 @@ def test_another_address_of_a_story_is_folded_into_the_same_canonical_url(twin: 
 )
 def test_addresses_of_two_pages_stay_two(a: str, b: str) -> None:
     assert canonical(a) != canonical(b)
-    assert not same(a, b)
+    assert not is_same_page(a, b)
 
 
 @pytest.mark.parametrize(
@@ -218,8 +227,8 @@ def test_what_is_no_address_of_a_page_raises_the_named_error(url: str) -> None:
     with pytest.raises(BadUrl):
         canonical(url)
     assert issubclass(BadUrl, AggregatorError)
-    assert same(url, url)
-    assert not same(url, STORY)
+    assert is_same_page(url, url)
+    assert not is_same_page(url, STORY)
     assert not is_story_like(url)
 
 
@@ -297,7 +306,7 @@ def test_the_site_of_a_url_is_its_registered_domain_or_its_host_and_port(url: st
     ],
 )
 def test_the_plain_address_keeps_what_it_takes_to_be_answered(url: str, expected: str) -> None:
-    assert plain(url) == expected
+    assert strip_trackers(url) == expected
 
 
 @pytest.mark.parametrize(
@@ -343,4 +352,4 @@ def test_a_story_is_told_from_a_listing_by_its_address(url: str, expected: bool)
     ],
 )
 def test_what_an_address_on_a_page_means_is_a_url_of_the_web_or_nothing(address: str, url: str) -> None:
-    assert joined("https://a.example/2026/story", address) == url
+    assert join_url("https://a.example/2026/story", address) == url
