@@ -1,11 +1,13 @@
-"""The two promises: programs written against the released commit 9409b2a work, and what its users stored opens whole.
+"""The two promises: programs written against a release keep working, and what its users stored opens whole.
 
-`data/` was made by that commit, of the demo's invented outlets:
+`data/` has a folder for each released commit, created by that commit from the demo's invented outlets:
 
-- project.tar.xz: a project of `aggregator init` after a crawl, with its index (embedded schema 3), archive, journal of
-  people, digest, watch, API key, and two stories that were put into other clusters by hand;
-- elasticsearch.json.xz: the same index on Elasticsearch (schema 6), as settings, mappings and documents;
-- expected.jsonl.xz: all stories, pages and entries of the register, as that commit read them;
-- interface.json: commands, options, settings, modules, routes and the fields of the API's answers; also those that
-  later commits offered, up to dd1e539.
+- project.tar.xz: a project after a crawl, with its embedded index, archive, people journal, digest, watch, and stories
+  that were moved to other clusters by hand;
+- elasticsearch.json.xz: the same index on Elasticsearch, as settings, mappings and documents;
+- expected.jsonl.xz: all stories, page records and key-value entries, as that commit read them;
+- interface.json: commands, options, settings, modules, routes and the fields of API responses;
+- python.json.xz (since cdef249): public functions, classes and members, with their parameters.
+
+9409b2a has embedded schema 3 and Elasticsearch schema 6; cdef249 has 4 and 8.
 """

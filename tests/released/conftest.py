@@ -1,4 +1,4 @@
-"""What users of the released commit have."""
+"""What the users of each release have."""
 
 import json
 import lzma
@@ -11,27 +11,32 @@ import pytest
 DATA = Path(__file__).parent / "data"
 
 
+@pytest.fixture(scope="session", params=sorted(folder.name for folder in DATA.iterdir()))
+def release(request: pytest.FixtureRequest) -> Path:
+    """The data folder of one release."""
+    return DATA / request.param
+
+
 @pytest.fixture
-def project(tmp_path: Path) -> Path:
-    """The folder of a project of the released commit, with all that it stored."""
-    with tarfile.open(DATA / "project.tar.xz") as archive:
+def project(release: Path, tmp_path: Path) -> Path:
+    """A project of the release, with everything that it stored."""
+    with tarfile.open(release / "project.tar.xz") as archive:
         archive.extractall(tmp_path / "project", filter="data")
     return tmp_path / "project"
 
 
 @pytest.fixture(scope="session")
-def stored() -> dict[str, dict[str, Any]]:
-    """What was stored, by its kind (story, page, entry) and its key."""
-    found: dict[str, dict[str, Any]] = {"story": {}, "page": {}, "entry": {}}
-    with lzma.open(DATA / "expected.jsonl.xz", "rt", encoding="utf-8") as lines:
+def stored(release: Path) -> dict[str, dict[str, Any]]:
+    """What was stored, by kind (story, page, entry) and key."""
+    records: dict[str, dict[str, Any]] = {"story": {}, "page": {}, "entry": {}}
+    with lzma.open(release / "expected.jsonl.xz", "rt", encoding="utf-8") as lines:
         for line in lines:
             row = json.loads(line)
-            found[row["kind"]][row["id"]] = row["value"]
-    return found
+            records[row["kind"]][row["id"]] = row["value"]
+    return records
 
 
 @pytest.fixture(scope="session")
-def interface() -> dict[str, Any]:
-    """What the released commit and later ones offered."""
-    found: dict[str, Any] = json.loads((DATA / "interface.json").read_text(encoding="utf-8"))
-    return found
+def interface(release: Path) -> dict[str, Any]:
+    """What the release offered."""
+    return json.loads((release / "interface.json").read_text(encoding="utf-8"))

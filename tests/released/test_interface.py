@@ -1,5 +1,6 @@
-"""What the released commit and later ones offered is still there."""
+"""Everything that a release offered is still there."""
 
+import json
 import warnings
 from collections.abc import Iterator
 from importlib import import_module
@@ -8,22 +9,25 @@ from typing import Any
 import settings
 from aggregator.cli.commands import Commands
 from aggregator.index import Index
+from aggregator.moved import REMOVED_NAMES
+from aggregator.pipeline.exports import STORED
 from aggregator.web import feeds, monitor
 from aggregator.web.html import files, pages
 from aggregator.web.views import watched
-from tests.released.described import routes
+from tests.released.conftest import DATA
+from tests.released.openapi import routes
 from tests.web.conftest import API, application, client_of
 
 
-def walked(command: Any, path: str) -> Iterator[tuple[str, Any]]:
+def walk_commands(command: Any, path: str) -> Iterator[tuple[str, Any]]:
     """A command and those below it, by the words that a user types."""
     yield path, command
     for name, inner in getattr(command, "commands", {}).items():
-        yield from walked(inner, f"{path} {name}")
+        yield from walk_commands(inner, f"{path} {name}")
 
 
 def test_every_command_has_the_options_it_had(interface: dict[str, Any]) -> None:
-    now = {path: command for name, top in Commands().items() for path, command in walked(top, name)}
+    now = {path: command for name, top in Commands().items() for path, command in walk_commands(top, name)}
     assert interface["commands"].keys() <= now.keys()
     for path, before in interface["commands"].items():
         options = {name for option in now[path].params for name in (*option.opts, *option.secondary_opts)}
@@ -38,15 +42,22 @@ def test_every_module_can_be_imported(interface: dict[str, Any]) -> None:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)
         for name in interface["modules"]:
-            assert import_module(name)
+            assert name in REMOVED_NAMES or import_module(name)
 
 
-def test_every_page_and_feed_has_its_address(interface: dict[str, Any]) -> None:
-    rooms = (pages, files, feeds, watched, monitor)
-    assert set(interface["pages"]) <= {getattr(route, "path", "") for room in rooms for route in room.router.routes}
+def test_exports_start_with_the_columns_they_had() -> None:
+    released = json.loads((DATA / "cdef249/interface.json").read_text())["export_fields"]
+    assert list(STORED[: len(released)]) == released
 
 
-def test_every_route_of_the_api_takes_and_answers_what_it_did(index: Index, interface: dict[str, Any]) -> None:
+def test_every_page_and_feed_has_its_url(interface: dict[str, Any]) -> None:
+    modules = (pages, files, feeds, watched, monitor)
+    assert set(interface["pages"]) <= {
+        getattr(route, "path", "") for module in modules for route in module.router.routes
+    }
+
+
+def test_every_route_of_the_api_has_its_parameters_and_fields(index: Index, interface: dict[str, Any]) -> None:
     now = routes(client_of(application(index)).get(f"{API}/openapi.json").json())
     assert interface["routes"].keys() <= now.keys()
     for route, before in interface["routes"].items():

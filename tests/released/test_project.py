@@ -1,4 +1,4 @@
-"""A project of the released commit, with its own copies of settings/ and pipelines/, works as it did."""
+"""A project of a release, with its own copies of settings/ and pipelines/, works as it did."""
 
 import json
 import os
@@ -13,9 +13,9 @@ from tests.ports import free_ports
 
 
 def aggregator(project: Path, *arguments: str, **environment: str) -> "subprocess.CompletedProcess[str]":
-    """What a command in the project's folder comes to."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("AGGREGATOR_")}
-    return forked.run(arguments, project, kept | environment | {"PYTHONPATH": str(Path(__file__).parents[2])})
+    """Run a command in the project's folder."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("AGGREGATOR_")}
+    return forked.run(arguments, project, inherited | environment | {"PYTHONPATH": str(Path(__file__).parents[2])})
 
 
 def test_it_crawls_the_demo_outlets_and_searches(project: Path) -> None:
@@ -30,12 +30,12 @@ def test_it_crawls_the_demo_outlets_and_searches(project: Path) -> None:
     found = aggregator(project, "search", "--celebrity", "Odessa Quill", "--format", "jsonl", **fresh)
     stories = [json.loads(line) for line in found.stdout.splitlines()]
     assert len(stories) > 3, found.stderr
-    assert {"rumour", "denied"} & {story["status"] for story in stories}  # though the project has no such stage
+    assert {"rumour", "denied"} & {story["status"] for story in stories}  # even if the project lacks that stage
 
 
 def test_its_people_are_known_and_its_archive_is_replayed(project: Path) -> None:
     assert "perpetua-lindqvist" in aggregator(project, "people", "find", "The Lindqvist").stdout
     replayed = aggregator(project, "replay", "--all", AGGREGATOR_INDEX="embedded:var/again")
     assert replayed.returncode == 0, replayed.stderr
-    told = aggregator(project, "search", "--celebrity", "Odessa Quill", AGGREGATOR_INDEX="embedded:var/again")
-    assert "Odessa Quill" in told.stdout
+    found = aggregator(project, "search", "--celebrity", "Odessa Quill", AGGREGATOR_INDEX="embedded:var/again")
+    assert "Odessa Quill" in found.stdout

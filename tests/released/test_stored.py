@@ -1,7 +1,8 @@
-"""What the released commit stored opens whole."""
+"""What a release stored opens whole."""
 
 import json
 import lzma
+import re
 import shutil
 from collections.abc import Iterator
 from contextlib import closing
@@ -18,17 +19,25 @@ from aggregator.index.elastic.server import Address, Server
 from aggregator.index.queries.nodes import Everything
 from aggregator.model import to_dict
 from tests.index.conftest import emptied
-from tests.released.conftest import DATA
 
 Stored = dict[str, dict[str, Any]]
 
 
 def assert_whole(index: Index, stored: Stored) -> None:
-    """Every story, page and entry is there, and each field that it had has the value that it had."""
+    """Every story, page and entry is there, and its fields have the values that they had.
+
+    The exception is the verdict on a claim, which is recomputed and needs a sentence of the story.
+    """
     stories = {story.id: to_dict(story) for story in index.scan(Everything())}
     assert stories.keys() == stored["story"].keys()
     for id, before in stored["story"].items():
-        assert {name: _stored(stories[id].get(name), value) for name, value in before.items()} == before
+        story = stories[id]
+        unchanged = {name: value for name, value in before.items() if name != "main_claim"}
+        assert {name: _stored(story.get(name), value) for name, value in unchanged.items()} == unchanged
+        if story["main_claim"] and story["main_claim"]["status"] not in (None, "opinion"):
+            assert story["evidence"]["sentence"] in story[story["evidence"]["field"]]
+    had_claims = any(before.get("main_claim") for before in stored["story"].values())
+    assert any(story["evidence"] for story in stories.values()) or not had_claims
     pages = {record.url: to_dict(record) for record in index.noted(None)}
     assert pages.keys() == stored["page"].keys()
     for url, before in stored["page"].items():
@@ -57,13 +66,13 @@ def test_an_embedded_index_opens_whole_without_its_inverted_index(project: Path,
 
 
 @pytest.fixture
-def on_elasticsearch(elasticsearch: str) -> Iterator[str]:
-    """The INDEX on a real server, with the documents, mappings and aliases that the released commit made there."""
+def on_elasticsearch(release: Path, elasticsearch: str) -> Iterator[str]:
+    """The INDEX on a real server, with the documents, mappings and aliases that the release created there."""
     name = f"released-{uuid4().hex[:8]}"
-    with lzma.open(DATA / "elasticsearch.json.xz", "rt", encoding="utf-8") as file:
-        kept = json.loads(file.read().replace("released6", name))
+    with lzma.open(release / "elasticsearch.json.xz", "rt", encoding="utf-8") as file:
+        indexes = json.loads(re.sub(r"released\d", name, file.read()))
     with emptied(elasticsearch, name) as address:
-        for index, was in kept.items():
+        for index, was in indexes.items():
             _send(f"{elasticsearch}/{index}", {key: was[key] for key in ("settings", "mappings", "aliases")}, "PUT")
             lines = "".join(
                 f"{json.dumps({'index': {'_id': one['id'], 'version': one['version'], 'version_type': 'external'}})}\n"
