@@ -2,11 +2,11 @@
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
-unexport PYTHONDONTWRITEBYTECODE  # else each of the hundreds of processes that the tests start compiles everything anew
+unexport PYTHONDONTWRITEBYTECODE  # otherwise every process that the tests start compiles all modules again
 
-.PHONY: help demo crawl test test-quick fuzz lint check docs lock elasticsearch elasticsearch-stop clean
+.PHONY: help demo crawl test test-quick test-read-only fuzz lint check docs lock elasticsearch elasticsearch-stop clean
 
-help:  ## what can be made
+help:  ## list the targets
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/'
 
 demo: $(VENV)/run  ## crawl the bundled demo outlets into an embedded index, search it, and open its web pages
@@ -17,18 +17,18 @@ crawl: $(VENV)/run  ## crawl the real sites
 
 test: $(VENV)/test  ## run all tests, on a real Elasticsearch too; ARGS=--cov measures coverage, in twice the time
 	$(BIN)/python -m tests.elasticsearch_server fetch || test -z "$$CI"
-	$(BIN)/python -m pytest $(SPREAD) $(ARGS)
+	$(BIN)/python -m pytest $(PARALLEL) $(ARGS)
 
 test-quick: $(VENV)/test  ## run the tests that open no socket and start no process
-	$(KEPT) $(BIN)/python -m pytest -p tests.quick -p tests.split -rfE $(ARGS)
+	$(BIN)/python -m pytest -p tests.quick --numprocesses=auto --dist=loadfile -rfE $(ARGS)
 
-# glibc keeps what is freed: to ask Linux for it again and again takes a tenth of the time of tests with an index
-KEPT := MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=33554432 MALLOC_TRIM_THRESHOLD_=268435456
+test-read-only: $(VENV)/test  ## install the wheel read-only for PYTHON, and use it as an unprivileged user
+	.ci/read-only $(PYTHON)
 
-fuzz: $(VENV)/test  ## try new examples on the parsers; SECONDS=600 says for how long
+fuzz: $(VENV)/test  ## run the property tests on new examples; SECONDS=600 sets the duration
 	$(BIN)/python -m tests.fuzz $(SECONDS)
 
-SPREAD := --numprocesses=4 --dist=loadfile --no-loadscope-reorder
+PARALLEL := --numprocesses=4 --dist=loadfile --no-loadscope-reorder
 
 lint: $(VENV)/test  ## style, types, and the gazetteer
 	$(BIN)/ruff check .
@@ -38,10 +38,10 @@ lint: $(VENV)/test  ## style, types, and the gazetteer
 
 check: lint test  ## what must pass before a commit
 
-docs: $(VENV)/run  ## write anew what docs/cli.md and docs/settings.md repeat from the program
+docs: $(VENV)/run  ## regenerate the reference parts of docs/cli.md and docs/settings.md
 	$(BIN)/python -m docs.reference
 
-lock: $(VENV)/test  ## choose the newest versions of all dependencies
+lock: $(VENV)/test  ## lock the newest versions of all dependencies
 	$(BIN)/uv pip compile pyproject.toml --extra build --extra cluster --extra mcp --universal --upgrade $(LOCKING) -o requirements.lock
 	$(BIN)/uv pip compile pyproject.toml --extra build --extra cluster --extra mcp --extra test --universal --upgrade $(LOCKING) -o requirements-test.lock
 LOCKING := --quiet --generate-hashes --no-header --no-emit-index-url --no-emit-find-links --no-annotate

@@ -1,9 +1,9 @@
-"""What every test may ask for."""
+"""Fixtures and hooks for all tests."""
 
 import gc
 import os
 import shutil
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import NoReturn
@@ -18,23 +18,29 @@ from tests.elasticsearch_server import Missing
 from tests.elasticsearch_server.session import server
 
 MEMORY = Path("/dev/shm")
-ROOM_BYTES = 2 << 30  # all tests write 0.3 GB
-if MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > ROOM_BYTES:  # an index waits for the disk at each write
+NEEDED_BYTES = 2 << 30  # all tests write 0.3 GB
+if MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > NEEDED_BYTES:  # an index waits for the disk at each write
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(MEMORY))
 
 
-gc.disable()  # while tests are collected: what is made then stays to the end
-
-
 def pytest_collection_finish() -> None:
-    """Look for garbage from now on, but not among the tests."""
+    """Spare the garbage collector the collected tests, and run it less often. That saves a twentieth of the time."""
     gc.freeze()
-    gc.set_threshold(20_000)  # Python looks after 700 new objects, which takes a twentieth of all the time
-    gc.enable()
+    gc.set_threshold(20_000)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """In CI, a skipped test is a failure."""
+    report = yield
+    if report.skipped and os.environ.get("CI") and not item.config.pluginmanager.has_plugin("tests.quick"):
+        report.outcome = "failed"
+        report.longrepr = f"Nothing may be skipped in CI: {report.longrepr}"
+    return report
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Those that may take longest come first, so that no process is left alone with them at the end."""
+    """Run the slowest tests first, so that no worker is left alone with them at the end."""
     items.sort(key=lambda item: -max((mark.args[0] for mark in item.iter_markers("timeout")), default=0))
 
 
@@ -90,7 +96,7 @@ def index(tmp_path: Path) -> Iterator[Index]:
 
 @contextmanager
 def copied(filled: Path, folder: Path) -> Iterator[Index]:
-    """An index for one test, with what another one holds: to fill it anew takes several times as long."""
+    """An index for one test, as a copy of a filled one: filling it again takes several times as long."""
     opened = open_index(f"embedded:{shutil.copytree(filled, folder)}")
     yield opened
     opened.close()
