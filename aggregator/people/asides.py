@@ -38,7 +38,7 @@ def asides(body: str, rules: Rules) -> tuple[Aside, ...]:
     last = _story_ends(lines)
     found: list[Aside] = []
     vocabulary, small = fold_once(body).vocabulary, body.lower()
-    signs = [sign for sign in rules.CREDITING if sign.lstrip("([") in vocabulary and sign in small]
+    signs = [sign for sign in rules.CREDIT_WORDS if sign.lstrip("([") in vocabulary and sign in small]
     for number, line in enumerate(lines[:last]):
         credits = tuple(_credits(line, signs, rules)) if signs else ()
         why = _kind(line[0], number, last - number, rules) or (credits and _caption(line[0], rules))
@@ -50,7 +50,7 @@ def asides(body: str, rules: Rules) -> tuple[Aside, ...]:
 
 def picture_credits(text: str, rules: Rules) -> tuple[Aside, ...]:
     """Only the picture credits of a text, in text order."""
-    return tuple(credit for line in _LINE.finditer(text) for credit in _credits(line, rules.CREDITING, rules))
+    return tuple(credit for line in _LINE.finditer(text) for credit in _credits(line, rules.CREDIT_WORDS, rules))
 
 
 def _kind(line: str, number: int, left: int, rules: Rules) -> str | None:
@@ -89,7 +89,7 @@ def _is_headline(line: str, rules: Rules) -> bool:
 def _credits(line: re.Match[str], signs: Iterable[str], rules: Rules) -> Iterator[Aside]:
     """The credits in a line. signs: those of CREDITING that the body has."""
     small = line[0].lower()
-    for match in rules.PHOTO.finditer(line[0]) if any(sign in small for sign in signs) else ():
+    for match in rules.PHOTO_CREDIT.finditer(line[0]) if any(sign in small for sign in signs) else ():
         yield Aside(line.start() + match.start(), line.start() + match.end(), "a picture credit")
 
 

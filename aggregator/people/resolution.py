@@ -23,7 +23,7 @@ from aggregator.people.resolving.reading import LONGER, NAMESAKE, STRANGER, Read
 from aggregator.people.resolving.short import occurrences, short_mentions
 from aggregator.people.resolving.strangers import is_stranger
 from aggregator.people.spelling.fold import fold, key
-from aggregator.people.spelling.language import SAMPLE, language_of, rules_of
+from aggregator.people.spelling.language import SAMPLE_CHARS, guess_language, rules_of
 from aggregator.people.spelling.vocabulary import vocabulary
 from aggregator.people.unknown.newcomers import Newcomers
 
@@ -53,7 +53,7 @@ class Resolution:
         authors: names that may stand in the text and are not of the story. is_extra: *body* is `Story.extra_text`,
         in which captions count as well.
         """
-        rules = rules_of(language or language_of(title or body, self._languages(title or body)))
+        rules = rules_of(language or guess_language(title or body, self._languages(title or body)))
         passages = (passage("title", title, rules), passage("body", body, rules))
         if is_extra:
             passages = (passages[0], replace(passages[1], asides=picture_credits(body, rules)))
@@ -81,7 +81,7 @@ class Resolution:
 
     def _languages(self, text: str) -> Iterator[str]:
         """The languages of the names at the beginning of a text, for each name that only the press of some uses."""
-        for hit in self._matcher.hits(fold(text[:SAMPLE])):
+        for hit in self._matcher.hits(fold(text[:SAMPLE_CHARS])):
             yield from self._meanings.languages(hit.name)
 
     def _refuse_strangers(self, found: Iterable[_Found], story: Reading) -> None:

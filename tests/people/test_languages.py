@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Alias, Link
-from aggregator.people.spelling.language import LANGUAGES, language_of
+from aggregator.people.spelling.language import LANGUAGES, guess_language
 from tests.people.conftest import entry
 
 ROMANCE = frozenset({"es", "pt", "fr", "it"})
@@ -47,13 +47,13 @@ def found(tagger: Tagger, title: str, body: str = "", language: str | None = Non
     ],
 )
 def test_the_language_of_a_headline_is_told_by_its_small_words(language: str, headline: str) -> None:
-    assert language_of(headline) == language
+    assert guess_language(headline) == language
 
 
 def test_a_name_that_one_press_uses_tells_languages_with_the_same_words_apart() -> None:
     headline = "Zelda se casa"
-    assert {language_of(headline, [language]) for language in ("es", "pt")} == {"es", "pt"}
-    assert language_of("Zelda was seen in the city", ["pt", "pt"]) == "en"
+    assert {guess_language(headline, [language]) for language in ("es", "pt")} == {"es", "pt"}
+    assert guess_language("Zelda was seen in the city", ["pt", "pt"]) == "en"
 
 
 def test_every_language_has_the_topics_of_english() -> None:

@@ -1,118 +1,153 @@
-"""The rules that belong to English: the words around a name that say who or what it is.
+"""English words and patterns that show whether a name refers to a person, and to which one.
 
-Everything here is folded (lower case, no accents). Another language gets a module of its own beside this one, with
-the names of `language.Rules`.
+All words are folded (lower case, no accents). The lists are in data/words/en.txt. This module implements
+`spelling.language.Rules`, and other languages fall back on it.
 """
 
-from aggregator.people.english.lines import AUTHOR, BIOGRAPHY, CAPTION, CREDITING, PHOTO, TEASER
-from aggregator.people.english.names import FIRST_NAMES, SHORTENED, SURNAMES
-from aggregator.people.english.strangers import (
-    APPOSITION,
-    BELONGS,
-    ENDS_TRADE,
-    ENTERTAINERS,
-    OTHER_TITLES,
-    OTHER_TRADES,
-    PARTY,
-)
-from aggregator.people.english.things import (
-    CALLED,
-    COMPANIES,
-    GOODS,
-    IN_LIST,
-    IN_PLACE,
-    IN_WORK,
-    INSTITUTIONS,
-    NAMED_AFTER,
-    NOT_THE_PERSON,
-    PARTNERS,
-    PLACES,
-    STAR_OF_WORK,
-    STATE,
-    TITLED_WORKS,
-    WEARING,
-    WORKS,
-)
-from aggregator.people.english.topics import CIVIC, FIELDS, GENERIC, SHOW, TOPICS
-from aggregator.people.english.words import (
-    ACTS,
-    AND,
-    ARTICLES,
-    CALLED_SO,
-    COMMON_WORDS,
-    FAMILY,
-    FUNCTION_WORDS,
-    GENERATIONS,
-    GENITIVE,
-    HONORIFICS,
-    KINSHIP,
-    LANGUAGE,
-    MEMBERS,
-    NOUNS_HAVE_CAPITALS,
-    PARTICLES,
-    PEERS,
-    PORTRAYED,
-    THE,
-    TITLES,
-    WEEKDAYS,
-)
+from aggregator.people.english.patterns import TEASER as TEASER
+from aggregator.people.english.patterns import CAPTION as CAPTION
+from aggregator.people.english.patterns import PHOTO_CREDIT as PHOTO_CREDIT
+from aggregator.people.english.patterns import AUTHOR as AUTHOR
+from aggregator.people.english.patterns import BIOGRAPHY as BIOGRAPHY
+from aggregator.people.english.patterns import PARTY as PARTY
+from aggregator.people.english.patterns import APPOSITION as APPOSITION
+from aggregator.people.english.patterns import AFFILIATION as AFFILIATION
+from aggregator.people.english.patterns import STATE_AFTER_TOWN as STATE_AFTER_TOWN
+from aggregator.people.english.patterns import BEFORE_PLACE as BEFORE_PLACE
+from aggregator.people.english.patterns import BEFORE_WORK as BEFORE_WORK
+from aggregator.people.english.patterns import BEFORE_LISTED_WORK as BEFORE_LISTED_WORK
+from aggregator.people.english.patterns import BEFORE_ONE_WORD_WORK as BEFORE_ONE_WORD_WORK
+from aggregator.people.english.patterns import TITLED_COUPLE as TITLED_COUPLE
+from aggregator.people.spelling.word_lists import WordLists
 
-__all__ = [
-    "ACTS",
-    "AND",
-    "APPOSITION",
-    "ARTICLES",
-    "AUTHOR",
-    "BELONGS",
-    "BIOGRAPHY",
-    "CALLED",
-    "CALLED_SO",
-    "CAPTION",
-    "CIVIC",
-    "COMMON_WORDS",
-    "COMPANIES",
-    "CREDITING",
-    "ENDS_TRADE",
-    "ENTERTAINERS",
-    "FAMILY",
-    "FIELDS",
-    "FIRST_NAMES",
-    "FUNCTION_WORDS",
-    "GENERATIONS",
-    "GENERIC",
-    "GENITIVE",
-    "GOODS",
-    "HONORIFICS",
-    "INSTITUTIONS",
-    "IN_LIST",
-    "IN_PLACE",
-    "IN_WORK",
-    "KINSHIP",
-    "LANGUAGE",
-    "MEMBERS",
-    "NAMED_AFTER",
-    "NOT_THE_PERSON",
-    "NOUNS_HAVE_CAPITALS",
-    "OTHER_TITLES",
-    "OTHER_TRADES",
-    "PARTICLES",
-    "PARTNERS",
-    "PARTY",
-    "PEERS",
-    "PHOTO",
-    "PLACES",
-    "PORTRAYED",
-    "SHORTENED",
-    "SHOW",
-    "STAR_OF_WORK",
-    "STATE",
-    "SURNAMES",
-    "TEASER",
-    "THE",
-    "TITLED_WORKS",
-    "TITLES",
-    "TOPICS",
-    "WEARING",
-    "WEEKDAYS",
-    "WORKS",
-]
+_LISTS = WordLists("en")
+
+LANGUAGE = "en"
+
+GENITIVE = ""
+"""The letter that the genitive adds to a name without an apostrophe. English has none."""
+
+NOUNS_HAVE_CAPITALS = False
+
+FAMILY_ARTICLE = "the"
+"""The article before a family name: "the Beckhams"."""
+
+TOPICS = _LISTS.topics()
+"""The words of each topic. One of them near an ambiguous alias decides its meaning."""
+
+OCCUPATION_TOPICS = _LISTS.mapping("OCCUPATION_TOPICS")
+"""The topics that go with each occupation."""
+
+NICKNAMES = _LISTS.mapping("NICKNAMES")
+"""The short forms of each first name."""
+
+OFFICES = _LISTS.words("OFFICES")
+"""Offices and professions by which a story may introduce any politician."""
+
+AND = _LISTS.words("AND")
+"""Words that join the last two names of a list."""
+
+ARTICLES = _LISTS.words("ARTICLES")
+"""Indefinite articles. Before a name they make it an ordinary noun."""
+
+DEFINITE_ARTICLES = _LISTS.words("DEFINITE_ARTICLES")
+"""Definite articles that may precede a surname ("la Loren"). English has none."""
+
+HONORIFICS = _LISTS.words("HONORIFICS")
+"""Words that precede a name without being part of it."""
+
+TITLES = _LISTS.words("TITLES")
+"""First words of a canonical name that are not a first name."""
+
+GENERATIONS = _LISTS.words("GENERATIONS")
+"""Generational suffixes and regnal numbers."""
+
+PARTICLES = _LISTS.words("PARTICLES")
+"""Particles of surnames."""
+
+FUNCTION_WORDS = _LISTS.words("FUNCTION_WORDS")
+"""Words that are never part of a name, even when capitalised."""
+
+COMMON_WORDS = _LISTS.words("COMMON_WORDS")
+"""Ordinary words that are also names. At the start of a sentence their capital proves nothing."""
+
+WEEKDAYS = _LISTS.words("WEEKDAYS")
+"""Capitalised words that may follow a name directly: "Marble Tuesday said"."""
+
+KINSHIP = _LISTS.words("KINSHIP")
+"""Words for relatives and partners."""
+
+PERSON_VERBS = _LISTS.words("PERSON_VERBS")
+"""Verbs that show that the name before them is a person's."""
+
+NAMING_WORDS = _LISTS.words("NAMING_WORDS")
+"""Words before a name that was given to someone else, or to a whole family."""
+
+PORTRAYED = _LISTS.words("PORTRAYED")
+"""Words before the first name of a fictional character."""
+
+BAND_ROLES = _LISTS.words("BAND_ROLES")
+"""Words after a band's name that introduce a member: "Tarns singer Al Fenn"."""
+
+FIRST_NAMES = _LISTS.words("FIRST_NAMES")
+"""Common first names. Alone they identify no one."""
+
+SURNAMES = _LISTS.words("SURNAMES")
+"""Common surnames. With a common first name they are shared by many people."""
+
+OTHER_OCCUPATIONS = _LISTS.words("OTHER_OCCUPATIONS")
+"""Occupations, animals and things that mark a namesake: "Jane Oddlestone, a dentist"."""
+
+ENTERTAINERS = _LISTS.words("ENTERTAINERS")
+"""Occupations in the gazetteer whose people do not hold public office."""
+
+OTHER_TITLES = _LISTS.words("OTHER_TITLES")
+"""Offices that mark a namesake when they precede an entertainer's name."""
+
+APPOSITION_STOP_WORDS = _LISTS.words("APPOSITION_STOP_WORDS")
+"""Words that end an apposition before it names an occupation."""
+
+PLACES = _LISTS.words("PLACES")
+"""Places that are also names of people."""
+
+PLACE_SUFFIXES = _LISTS.words("PLACE_SUFFIXES")
+"""Words after a name that make it a place or an institution."""
+
+INSTITUTIONS = _LISTS.words("INSTITUTIONS")
+"""The place suffixes that are unambiguous even in a Title Case headline."""
+
+PLACE_PREFIXES = _LISTS.words("PLACE_PREFIXES")
+"""Words before a name that make it a place or a prize ("Premio Al Fenn"). English has none."""
+
+GOODS = _LISTS.words("GOODS")
+"""Products. A designer's name before one of them is the brand."""
+
+FIRM_SUFFIXES = _LISTS.words("FIRM_SUFFIXES")
+"""Words that make a name a firm when joined to it by "&"."""
+
+COMPANIES = _LISTS.words("COMPANIES")
+"""Capitalised words after a name that make it a company."""
+
+WEARING = _LISTS.words("WEARING")
+"""Words before a designer's name that make it the brand."""
+
+WORKS = _LISTS.words("WORKS")
+"""Kinds of works. A quoted name near one of them is a title."""
+
+TITLED_WORKS = _LISTS.words("TITLED_WORKS")
+"""Capitalised words after a name that make it a title: "The Al Fenn Musical"."""
+
+STAR_OF_WORK = _LISTS.words("STAR_OF_WORK")
+"""Words between a title and an actor: "TITLE star Al Fenn"."""
+
+GENERIC_TOPIC_WORDS = _LISTS.words("GENERIC_TOPIC_WORDS")
+"""Topic words that have other meanings too, and so count less."""
+
+CIVIC_WORDS = _LISTS.words("CIVIC_WORDS")
+"""Words of politics, business and local government."""
+
+SHOWBIZ_WORDS = _LISTS.words("SHOWBIZ_WORDS")
+"""Words of show business."""
+
+CREDIT_WORDS = _LISTS.words("CREDIT_WORDS")
+"""Every match of PHOTO_CREDIT contains one of these. Lines without any are not searched."""

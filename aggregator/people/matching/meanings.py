@@ -112,4 +112,4 @@ def _meaning(entry: Entry, alias: Alias) -> Meaning:
 
 
 def _fields(occupations: Iterable[str]) -> frozenset[str]:
-    return frozenset[str]().union(*(english.FIELDS.get(trade, frozenset()) for trade in occupations))
+    return frozenset[str]().union(*(english.OCCUPATION_TOPICS.get(trade, frozenset()) for trade in occupations))

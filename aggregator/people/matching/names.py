@@ -63,7 +63,7 @@ def short_forms(entry: Entry, used: frozenset[str], rules: Rules) -> dict[str, s
         elif "story" in alias.needs:
             forms.setdefault(key(alias.text), "nickname")
     first = given(entry.person.name)
-    for short in (*rules.SHORTENED.get(first, ()), *_beginnings(first, rules)):
+    for short in (*rules.NICKNAMES.get(first, ()), *_beginnings(first, rules)):
         forms.setdefault(short, "shortened name")
     return {form: kind for form, kind in forms.items() if len(form) > 1 and form not in rules.FUNCTION_WORDS}
 

@@ -171,6 +171,6 @@ def _called(gazetteer: Gazetteer, known: Iterable[Outline]) -> dict[str, People]
     found: dict[str, list[str]] = {}
     for outline in outlines(gazetteer.entries, sorted(theirs)):
         first = given(outline.names[0])
-        for name in (first, *english.SHORTENED.get(first, ())) if first else ():
+        for name in (first, *english.NICKNAMES.get(first, ())) if first else ():
             found.setdefault(name, []).append(outline.slug)
     return {name: tuple(sorted(slugs)) for name, slugs in found.items()}

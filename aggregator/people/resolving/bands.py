@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from aggregator.model import Field, Mention
-from aggregator.people.english import MEMBERS
+from aggregator.people.english import BAND_ROLES
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND
 from aggregator.people.resolving.passage import Passage
@@ -42,4 +42,4 @@ def _tells_of_somebody(where: Passage, end: int, starts: set[tuple[Field, int]])
     if where.gap(last, begin)[:1] in ("'", "’"):
         begin = where.word_after(stop)[0] if where.text.words[begin:stop] == "s" else begin
         return (where.field, begin) in starts
-    return where.text.words[begin:stop] in MEMBERS and where.gap(last, begin) in (" ", "-")
+    return where.text.words[begin:stop] in BAND_ROLES and where.gap(last, begin) in (" ", "-")

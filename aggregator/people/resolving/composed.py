@@ -62,7 +62,7 @@ def tags(story: Reading, meanings: Meanings) -> None:
 def peers(story: Reading, meanings: Meanings) -> None:
     """Finds the holders of one title who are named together, unless the gazetteer knows them as a couple."""
     for where in story.passages:
-        for match in story.rules.PEERS.finditer(where.text.words) if " of " in where.text.words else ():
+        for match in story.rules.TITLED_COUPLE.finditer(where.text.words) if " of " in where.text.words else ():
             hit = Hit(match.start() + 1, match.end(), match[0][1:])
             titles = (f"{match['he']} of {match['place']}", f"{match['she']} of {match['place']}")
             people = [slug for title in titles for slug in meanings.bearers(title)[:1]]
@@ -132,7 +132,7 @@ def family_names(story: Reading, meanings: Meanings) -> None:
         families = {name: plural(name) for name in story.words if plural(name) in meanings.families}
     for form, family in sorted(families.items()):
         for where in story.passages:
-            for hit in occurrences(where, f"{rules.FAMILY} {form}"):
+            for hit in occurrences(where, f"{rules.FAMILY_ARTICLE} {form}"):
                 name = Hit(hit.end - len(form), hit.end, form)
                 if story.is_free(where, name) and where.is_name(name):
                     story.accept(where, name, meanings.families[family], "family name", 0.75)

@@ -13,7 +13,7 @@ from aggregator.people.resolving.passage import Passage
 from aggregator.people.resolving.reading import TELLING, Reading
 from aggregator.people.resolving.short import occurrences
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.language import is_spoken
+from aggregator.people.spelling.language import is_frequent_word
 from aggregator.people.spelling.vocabulary import vocabulary
 
 _NAMES = vocabulary()
@@ -85,7 +85,7 @@ def _topics(meaning: Meaning, where: Passage, gazetteer: Gazetteer) -> frozenset
     if where.rules.LANGUAGE not in meaning.needs:
         return meaning.needs
     trades = {trade for slug in meaning.people for trade in gazetteer.person(slug).occupations}
-    return meaning.needs.union(*(where.rules.FIELDS.get(trade, ()) for trade in trades))
+    return meaning.needs.union(*(where.rules.OCCUPATION_TOPICS.get(trade, ()) for trade in trades))
 
 
 def _is_called_so(meaning: Meaning, where: Passage, hit: Hit, story: Reading) -> bool:
@@ -104,7 +104,7 @@ def _is_surname(where: Passage, hit: Hit) -> bool:
     """Whether the word in front is a name, as far as its capital and the words of the language tell."""
     begin, end = where.word_before(hit.start)
     is_name = where.style == "sentence" and where.gap(end, hit.start) == " " and where.is_capital(begin)
-    return is_name and not is_spoken(where.text.words[begin:end], where.rules)
+    return is_name and not is_frequent_word(where.text.words[begin:end], where.rules)
 
 
 def _has_relative(meaning: Meaning, story: Reading, gazetteer: Gazetteer) -> bool:
@@ -127,13 +127,13 @@ def topics_near(where: Passage, hit: Hit, needs: Collection[str]) -> float:
     """
     around = where.near(hit.start, hit.end, REACH) - set(hit.name.split())
     told = frozenset[str]().union(*(around.intersection(where.rules.TOPICS.get(need, ())) for need in needs))
-    return len(told) - (1 - GENERIC) * len((told & where.rules.GENERIC).difference(needs))
+    return len(told) - (1 - GENERIC) * len((told & where.rules.GENERIC_TOPIC_WORDS).difference(needs))
 
 
 def is_doing(where: Passage, hit: Hit) -> bool:
     """Whether the name is followed by what people do: "Marble sang"."""
     begin, end = where.word_after(hit.end)
-    return where.text.words[begin:end] in where.rules.ACTS and where.gap(hit.end, begin) == " "
+    return where.text.words[begin:end] in where.rules.PERSON_VERBS and where.gap(hit.end, begin) == " "
 
 
 def _company(meaning: Meaning, where: Passage, hit: Hit, story: Reading, gazetteer: Gazetteer) -> float:
@@ -156,7 +156,7 @@ def _page(meaning: Meaning, where: Passage, story: Reading, gazetteer: Gazetteer
     if meaning.is_common and not story.is_civic and (story.is_headline or story.anchored):
         return 0.5
     trades = {trade for slug in meaning.people for trade in gazetteer.person(slug).occupations}
-    is_show = not story.is_civic and (story.is_headline or bool(story.rules.SHOW & story.words))
+    is_show = not story.is_civic and (story.is_headline or bool(story.rules.SHOWBIZ_WORDS & story.words))
     if fields and is_show and BAND not in trades:
         return 0.25
     known = {trade for slug in story.anchored for trade in gazetteer.person(slug).occupations}

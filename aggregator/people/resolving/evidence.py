@@ -122,7 +122,7 @@ def part_of_name(where: Passage, hit: Hit, first_names: Container[str]) -> str |
         return LONGER  # "Pop-Queen"
     if rules.LANGUAGE != "en" and hit.name in rules.FUNCTION_WORDS:
         return "an ordinary word"
-    if before in rules.CALLED_SO and where.gap(end, hit.start) == " ":
+    if before in rules.NAMING_WORDS and where.gap(end, hit.start) == " ":
         return STRANGER
     is_first = before in rules.FIRST_NAMES or (
         where.style == "sentence" and before in first_names and before not in rules.COMMON_WORDS
@@ -138,7 +138,7 @@ def _is_followed(where: Passage, hit: Hit) -> str | None:
     """Why the word behind a name belongs to it ("Prince Alderney", "Marble & Sons")."""
     rules = where.rules
     begin, end = where.word_after(hit.end)
-    if where.text.words[begin:end] in rules.PARTNERS and where.gap(hit.end, begin) in (" & ", " and "):
+    if where.text.words[begin:end] in rules.FIRM_SUFFIXES and where.gap(hit.end, begin) in (" & ", " and "):
         return LONGER
     if begin == end or where.style != "sentence" or where.gap(hit.end, begin) != " " or not where.is_capital(begin):
         return None
@@ -158,7 +158,7 @@ def _is_thing(where: Passage, hit: Hit, before: str) -> bool:
     is_word = hit.name in where.rules.COMMON_WORDS
     if is_word and where.gap(hit.end, begin).startswith(":"):
         return True  # "Example: ..."
-    if before in where.rules.THE:  # "la Madonna di Raffaello", "el Messi de los Andes", but "la Loren"
+    if before in where.rules.DEFINITE_ARTICLES:  # "la Madonna di Raffaello", "el Messi de los Andes", but "la Loren"
         return is_word or where.text.words[begin:end] in PARTICLES
     return (before in where.rules.ARTICLES and (is_word or is_closed)) or (before == "the" and is_closed)
 
@@ -168,7 +168,7 @@ def is_institution(where: Passage, hit: Hit) -> bool:
     begin, end = where.word_before(hit.start)
     if where.text.words[begin:end] in PARTICLES:  # "Plaza de Al Fenn"
         begin, end = where.word_before(begin)
-    if where.text.words[begin:end] in where.rules.NAMED_AFTER:
+    if where.text.words[begin:end] in where.rules.PLACE_PREFIXES:
         return True
     place = hit.end
     for number in range(INSIDE + 1):
@@ -176,7 +176,7 @@ def is_institution(where: Passage, hit: Hit) -> bool:
         if begin == end or where.gap(place, begin) != " " or not where.is_capital(begin):
             return False
         follower = where.text.words[begin:end]
-        known = where.rules.INSTITUTIONS if number or where.style != "sentence" else where.rules.NOT_THE_PERSON
+        known = where.rules.INSTITUTIONS if number or where.style != "sentence" else where.rules.PLACE_SUFFIXES
         if follower in known:
             return True
         if where.style != "sentence" or " " not in hit.name:
@@ -187,11 +187,11 @@ def is_institution(where: Passage, hit: Hit) -> bool:
 
 def is_place(where: Passage, hit: Hit) -> bool:
     """Whether the name is that of a place, too, and stands where places do ("a flat in Chelsea")."""
-    if where.rules.STATE.match(where.after(hit.end, BEFORE)):
+    if where.rules.STATE_AFTER_TOWN.match(where.after(hit.end, BEFORE)):
         return True
     if hit.name not in where.rules.PLACES:
         return False
-    return bool(where.rules.IN_PLACE.search(where.before(hit.start, BEFORE)))
+    return bool(where.rules.BEFORE_PLACE.search(where.before(hit.start, BEFORE)))
 
 
 def _is_brand(where: Passage, hit: Hit, is_designer: bool) -> bool:
@@ -241,10 +241,10 @@ def _is_work(where: Passage, hit: Hit, first_names: Container[str]) -> bool:
         )
     is_closed = gap != " " or follower in where.rules.FUNCTION_WORDS
     is_owned = where.text.original[last : last + 2] in ("'s", "’s", "s ")
-    if not is_owned and where.rules.IN_LIST.search(where.text.original[max(0, first - LIST) : first]):
+    if not is_owned and where.rules.BEFORE_LISTED_WORK.search(where.text.original[max(0, first - LIST) : first]):
         return True
     before = where.before(hit.start, BEFORE)
-    is_told = where.rules.IN_WORK.search(before) or (" " not in hit.name and where.rules.CALLED.search(before))
+    is_told = where.rules.BEFORE_WORK.search(before) or (" " not in hit.name and where.rules.BEFORE_ONE_WORD_WORK.search(before))
     return is_closed and not is_owned and bool(is_told)
 
 

@@ -64,13 +64,13 @@ def _goes_on(where: Passage, hit: Hit) -> bool:
     """Whether what follows a first name is neither a verb nor a small word, but more likely a surname or a thing."""
     begin, end = where.word_after(hit.end)
     follower = where.text.words[begin:end]
-    if follower in where.rules.PARTNERS and where.gap(hit.end, begin) == " & ":
+    if follower in where.rules.FIRM_SUFFIXES and where.gap(hit.end, begin) == " & ":
         return True
     if begin == end or where.gap(hit.end, begin) != " ":
         return False
-    if follower in where.rules.NOT_THE_PERSON:
+    if follower in where.rules.PLACE_SUFFIXES:
         return True
-    is_small = follower in where.rules.FUNCTION_WORDS or follower in where.rules.ACTS or follower in where.rules.AND
+    is_small = follower in where.rules.FUNCTION_WORDS or follower in where.rules.PERSON_VERBS or follower in where.rules.AND
     return where.is_capital(begin) and not is_small and not follower.endswith(VERB_ENDINGS) and where.style != "caps"
 
 

@@ -97,12 +97,12 @@ class Reading:
     @cached_property
     def is_civic(self) -> bool:
         """Whether the story is on politics, courts or councils, without a word of show business."""
-        return len(self.rules.CIVIC & self.words) >= CIVIC and not self.rules.SHOW & self.words
+        return len(self.rules.CIVIC_WORDS & self.words) >= CIVIC and not self.rules.SHOWBIZ_WORDS & self.words
 
     @cached_property
     def is_off_topic(self) -> bool:
         """Whether the story is long enough to say what it is on, and has no word of show business."""
-        return len(self.words) >= TELLING and not self.rules.SHOW & self.words
+        return len(self.words) >= TELLING and not self.rules.SHOWBIZ_WORDS & self.words
 
     def says(self, name: str) -> bool:
         """Whether the folded *name* stands anywhere in the story."""

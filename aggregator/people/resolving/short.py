@@ -83,7 +83,7 @@ def stranger(where: Passage, hit: Hit, kind: str, meanings: Meanings) -> str | N
         return LONGER
     if kind == "first name" and before in where.rules.PORTRAYED and gap == " ":
         return "a character"
-    if kind == "first name" and before in where.rules.OTHER_TRADES and gap in (" ", ", "):
+    if kind == "first name" and before in where.rules.OTHER_OCCUPATIONS and gap in (" ", ", "):
         return STRANGER
     return _after(where, hit, before if gap in (" ", "-") else "", meanings) or _followed(where, hit, kind, meanings)
 

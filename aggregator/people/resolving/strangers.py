@@ -2,18 +2,12 @@
 
 from collections.abc import Collection
 
-from aggregator.people.english.words import words
+from aggregator.people.english import OFFICES
 from aggregator.people.matching.matcher import Hit
 from aggregator.people.resolving.passage import Passage
 
 HOUSEHOLD = 3  # fame from which a title in front of a name is the celebrity's own: governors have been actors
 REACH = 90  # characters behind a name in which an apposition ends
-_OFFICES = words(
-    """
-        activist administrator attorney chairwoman chancellor commissioner deputy diplomat economist judge justice
-        lawyer mayor minister officer secretary
-        """
-)  # what politicians have been: a story introduces the same one by several
 _GENERATIONS = frozenset({"i", "ii", "iii", "iv", "v", "vi"})
 
 
@@ -23,7 +17,7 @@ def is_stranger(where: Passage, hit: Hit, occupations: Collection[str], fame: in
         _is_titled(where, hit, occupations, fame)
         or _is_numbered(where, hit)
         or _is_told(where, hit, occupations)
-        or bool(" " in hit.name and where.rules.BELONGS.match(where.after(hit.end, REACH)))
+        or bool(" " in hit.name and where.rules.AFFILIATION.match(where.after(hit.end, REACH)))
     )
 
 
@@ -51,13 +45,13 @@ def _is_told(where: Passage, hit: Hit, occupations: Collection[str]) -> bool:
     if not match:
         return False
     own = {
-        trade for occupation in occupations for trade in (*occupation.split(), *where.rules.FIELDS.get(occupation, ()))
+        trade for occupation in occupations for trade in (*occupation.split(), *where.rules.OCCUPATION_TOPICS.get(occupation, ()))
     }
     if "politician" in occupations:
-        own |= _OFFICES
-    for word in match["said"].lower().split():
-        if word in where.rules.ENDS_TRADE or word in own:
+        own |= OFFICES
+    for word in match["description"].lower().split():
+        if word in where.rules.APPOSITION_STOP_WORDS or word in own:
             return False
-        if word in where.rules.OTHER_TRADES:
+        if word in where.rules.OTHER_OCCUPATIONS:
             return True
     return False

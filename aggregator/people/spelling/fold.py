@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 
-from aggregator.text.printable import unmarked
+from aggregator.text.printable import blank_typographic_marks
 
 _STROKES = {"ø": "o", "ł": "l", "đ": "d", "ð": "d", "ß": "s", "æ": "a", "œ": "o", "þ": "t", "ı": "i"}
 _WIDTHLESS = re.compile("[\u0300-\u036f\u00ad\u200b-\u200f\u2060\ufeff]")  # accents of their own, soft hyphens, joiners
@@ -128,7 +128,7 @@ def fold_once(text: str) -> Folded:
 
 def _folded(text: str, hidden: set[int]) -> Folded:
     """*text* folded without the characters at the offsets in *hidden*, and without those that have no width."""
-    visible = unmarked(text)
+    visible = blank_typographic_marks(text)
     if not visible.isascii():
         hidden |= {found.start() for found in _WIDTHLESS.finditer(visible)}
     shown = [place for place in range(len(text)) if place not in hidden] if hidden else None

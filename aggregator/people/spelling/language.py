@@ -1,45 +1,46 @@
-"""What the rules of recognition ask of a language, and which language a text is read in."""
+"""The tagging rules of each supported language, and language detection."""
 
 import re
 from collections import Counter
 from collections.abc import Iterable
 from math import fsum
-from types import ModuleType, SimpleNamespace
-from typing import Protocol, cast
+from types import SimpleNamespace
+from typing import Any, Protocol, cast
 
 from aggregator.people import english
-from aggregator.people.spelling import french, german, italian, portuguese, spanish
 from aggregator.people.spelling.fold import fold, key
 from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.word_lists import WordLists
 
-SAMPLE = 600  # characters of a text by which its language is told
-_PARTS = frozenset("bcdfghjklmnpqrstuvwxz0123456789")  # of a word ("Jane's"), or initials; other letters are words
-_ENGLISH_WORDS = vocabulary()
-_SMALL = re.compile(r"(?<![\w'’])[^\W\d_A-ZÀ-Þ]\w*")  # words that begin with a small letter
+SAMPLE_CHARS = 600  # the language is detected from the start of a text
+HINT_WEIGHT = 0.5  # of weaker evidence than a word: an ending, a letter, an ordinary English word
+NAME_WEIGHT = 0.4  # of a name; less than the smallest difference that words can make
+CONFIRMATION_CHARS = 2_000
+MIN_FUNCTION_WORD_SHARE = 0.3  # most texts have 0.4, and up to 0.3 by the list of a related language
+
+_FRAGMENTS = frozenset("bcdfghjklmnpqrstuvwxz0123456789")  # initials, or the "s" of "Jane's"; other letters are words
+_LOWERCASE_WORD = re.compile(r"(?<![\w'’])[^\W\d_A-ZÀ-Þ]\w*")
+_SHOWBIZ_TOPICS = ("music", "film", "tv", "reality", "royals")
+_ENGLISH_VOCABULARY = vocabulary()
 
 
 class Rules(Protocol):
-    """The words and patterns of one language: a module like `english`, which says what each of them means.
+    """The folded words and the patterns of one language. The module `english` documents each attribute.
 
-    Another language is a module beside this one with some of these names, entered in `LANGUAGES`; what it does not
-    have is read as in English. All words are folded.
-
-    LANGUAGE: its code ("es"), by which the gazetteer marks names that only its press uses. GENITIVE: the letter that
-    a name gets at its end ("Jane Oddlestones Hund"); empty if there is none. NOUNS_HAVE_CAPITALS: a capital does not
-    tell a name from another noun.
+    To add a language, write its file in data/words/ and add its code to `_WORD_LISTS`.
     """
 
     LANGUAGE: str
     GENITIVE: str
     NOUNS_HAVE_CAPITALS: bool
     TOPICS: dict[str, frozenset[str]]
-    GENERIC: frozenset[str]
-    CIVIC: frozenset[str]
-    SHOW: frozenset[str]
-    FIELDS: dict[str, frozenset[str]]
+    GENERIC_TOPIC_WORDS: frozenset[str]
+    CIVIC_WORDS: frozenset[str]
+    SHOWBIZ_WORDS: frozenset[str]
+    OCCUPATION_TOPICS: dict[str, frozenset[str]]
     ARTICLES: frozenset[str]
-    THE: frozenset[str]
-    FAMILY: str
+    DEFINITE_ARTICLES: frozenset[str]
+    FAMILY_ARTICLE: str
     AND: frozenset[str]
     HONORIFICS: frozenset[str]
     TITLES: frozenset[str]
@@ -47,114 +48,153 @@ class Rules(Protocol):
     COMMON_WORDS: frozenset[str]
     FIRST_NAMES: frozenset[str]
     SURNAMES: frozenset[str]
-    SHORTENED: dict[str, frozenset[str]]
+    NICKNAMES: dict[str, frozenset[str]]
     PLACES: frozenset[str]
-    NOT_THE_PERSON: frozenset[str]
+    PLACE_SUFFIXES: frozenset[str]
     INSTITUTIONS: frozenset[str]
-    NAMED_AFTER: frozenset[str]
+    PLACE_PREFIXES: frozenset[str]
     GOODS: frozenset[str]
     WEARING: frozenset[str]
     WORKS: frozenset[str]
     KINSHIP: frozenset[str]
-    OTHER_TRADES: frozenset[str]
+    OTHER_OCCUPATIONS: frozenset[str]
     ENTERTAINERS: frozenset[str]
     OTHER_TITLES: frozenset[str]
     PARTY: re.Pattern[str]
     APPOSITION: re.Pattern[str]
-    BELONGS: re.Pattern[str]
-    ENDS_TRADE: frozenset[str]
-    ACTS: frozenset[str]
+    AFFILIATION: re.Pattern[str]
+    APPOSITION_STOP_WORDS: frozenset[str]
+    PERSON_VERBS: frozenset[str]
     TITLED_WORKS: frozenset[str]
-    PARTNERS: frozenset[str]
+    FIRM_SUFFIXES: frozenset[str]
     COMPANIES: frozenset[str]
-    CALLED_SO: frozenset[str]
+    NAMING_WORDS: frozenset[str]
     WEEKDAYS: frozenset[str]
-    STATE: re.Pattern[str]
-    IN_PLACE: re.Pattern[str]
-    IN_WORK: re.Pattern[str]
-    IN_LIST: re.Pattern[str]
-    CALLED: re.Pattern[str]
+    STATE_AFTER_TOWN: re.Pattern[str]
+    BEFORE_PLACE: re.Pattern[str]
+    BEFORE_WORK: re.Pattern[str]
+    BEFORE_LISTED_WORK: re.Pattern[str]
+    BEFORE_ONE_WORD_WORK: re.Pattern[str]
     STAR_OF_WORK: frozenset[str]
     PORTRAYED: frozenset[str]
-    PEERS: re.Pattern[str]
+    TITLED_COUPLE: re.Pattern[str]
     TEASER: re.Pattern[str]
     CAPTION: re.Pattern[str]
-    CREDITING: frozenset[str]
-    PHOTO: re.Pattern[str]
+    CREDIT_WORDS: frozenset[str]
+    PHOTO_CREDIT: re.Pattern[str]
     AUTHOR: re.Pattern[str]
     BIOGRAPHY: re.Pattern[str]
 
 
-def _complete(own: ModuleType) -> Rules:
-    """The rules of a module, and the English ones for what it does not have.
+def _build_rules(code: str, lists: WordLists) -> Rules:
+    """Combine the lists of a language with the English rules.
 
-    The words of its topics and institutions are added to the English ones: a Spanish headline has "show", too.
+    Topic words and institutions extend the English ones, because a Spanish headline says "show", too. Other lists
+    replace them.
     """
-    rules = {name: getattr(own, name, getattr(english, name)) for name in english.__all__}
-    rules["TOPICS"] = {topic: known | own.TOPICS.get(topic, frozenset()) for topic, known in english.TOPICS.items()}
-    for name in ("INSTITUTIONS", "NOT_THE_PERSON"):
-        rules[name] = getattr(english, name) | getattr(own, "INSTITUTIONS", frozenset())
-    rules["SHOW"] = english.SHOW.union(*(own.TOPICS[topic] for topic in ("music", "film", "tv", "reality", "royals")))
+    rules: dict[str, Any] = {name: getattr(english, name) for name in dir(english) if name.isupper()}
+    for name in rules.keys() & lists.sections.keys():
+        rules[name] = _parse_rule(lists.sections[name], rules[name])
+    topics = lists.topics()
+    institutions = frozenset(lists.sections.get("INSTITUTIONS", ()))
+    rules["LANGUAGE"] = code
+    rules["TOPICS"] = {topic: words.union(topics.get(topic, ())) for topic, words in english.TOPICS.items()}
+    rules["INSTITUTIONS"] = english.INSTITUTIONS | institutions
+    rules["PLACE_SUFFIXES"] = english.PLACE_SUFFIXES | institutions
+    rules["SHOWBIZ_WORDS"] = english.SHOWBIZ_WORDS.union(*(topics[topic] for topic in _SHOWBIZ_TOPICS))
     return cast(Rules, SimpleNamespace(**rules))
 
 
-LANGUAGES: dict[str, Rules] = {
-    "en": english,
-    **{own.LANGUAGE: _complete(own) for own in (spanish, portuguese, french, german, italian)},
-}
-_OWN = {own.LANGUAGE: own for own in (spanish, portuguese, french, german, italian)}
-_SPOKEN = {
-    code: (rules.FUNCTION_WORDS | rules.ACTS | rules.KINSHIP | rules.HONORIFICS).union(
-        *rules.TOPICS.values(), getattr(_OWN.get(code), "OFTEN", ())
-    )
-    for code, rules in LANGUAGES.items()
-}
-_SPEAKERS = Counter(word for spoken in _SPOKEN.values() for word in spoken)  # the number of languages that have a word
-_FOREIGN = _SPEAKERS.keys() - _SPOKEN["en"]
-_ENGLISH = frozenset(word for word in _SPOKEN["en"] if _SPEAKERS[word] == 1)
-HINT = 0.5  # weight of weaker signs than a word: an ending, a letter, a word that English headlines have, too
-NAMED = 0.4  # weight of a name: less than the least difference that words make
+def _parse_rule(entries: tuple[str, ...], english_value: object) -> object:
+    """Convert the entries of a list to the type that the rule has in English."""
+    match english_value:
+        case bool():
+            return entries == ("yes",)
+        case str():
+            return entries[0]
+        case re.Pattern():
+            return re.compile(entries[0])
+    return frozenset(entries)
+
+
+def _frequent_words(rules: Rules) -> frozenset[str]:
+    words = rules.FUNCTION_WORDS.union(rules.PERSON_VERBS, rules.KINSHIP, rules.HONORIFICS, *rules.TOPICS.values())
+    if rules.LANGUAGE == "en":
+        return words
+    return words | _WORD_LISTS[rules.LANGUAGE].words("FREQUENT_WORDS")
+
+
+_WORD_LISTS = {code: WordLists(code) for code in ("es", "pt", "fr", "de", "it")}
+LANGUAGES: dict[str, Rules] = {"en": english} | {code: _build_rules(code, lists) for code, lists in _WORD_LISTS.items()}
+_FREQUENT_WORDS = {code: _frequent_words(rules) for code, rules in LANGUAGES.items()}
+_LANGUAGE_COUNTS = Counter(word for words in _FREQUENT_WORDS.values() for word in words)  # languages that have the word
+_NOT_ENGLISH = _LANGUAGE_COUNTS.keys() - _FREQUENT_WORDS["en"]
+_ONLY_ENGLISH = frozenset(word for word in _FREQUENT_WORDS["en"] if _LANGUAGE_COUNTS[word] == 1)
 
 
 def rules_of(language: str | None) -> Rules:
-    """The rules for a story in *language* ("en", "pt-BR"); the English ones if it has none, or is not known."""
+    """The rules for a language tag such as "en" or "pt-BR". The English ones if it is missing or not supported."""
     return LANGUAGES.get((language or "").lower()[:2], english)
 
 
-def language_of(text: str, named: Iterable[str] = ()) -> str:
-    """The language of a text, by the words at its beginning. It is English unless another language fits better.
+def guess_language(text: str, name_languages: Iterable[str] = ()) -> str:
+    """The code of the supported language that fits the start of a text best. English is the default.
 
-    A word that several languages have counts for each of them, but less. The endings and the letters of words in small
-    letters count, too. named: for each name that the press of only one language uses, that language. It is read only
-    if the text is not English.
+    A word that several languages share counts less for each of them. name_languages: a code for each name in the text
+    that only the press of that language uses. It is consumed only if the text is not English.
     """
-    told = set(fold(text[:SAMPLE]).words.split()) - _PARTS
-    if len(told & _ENGLISH) > len(told & _FOREIGN):
+    sample = text[:SAMPLE_CHARS]
+    words = set(fold(sample).words.split()) - _FRAGMENTS
+    if len(words & _ONLY_ENGLISH) > len(words & _NOT_ENGLISH):
         return "en"
-    ordinary = {word for word in told - _SPOKEN["en"] if _ENGLISH_WORDS.is_ordinary(word)}
-    weights = {word: 1 / (_SPEAKERS[word] + (word in ordinary)) for word in told & _SPEAKERS.keys() | ordinary}
-    known = ordinary | _SPOKEN["en"]
-    small = [word for word in set(_SMALL.findall(text[:SAMPLE])) if key(word) not in known]
-    of_english = fsum(weights[word] for word in told & _SPOKEN["en"]) + HINT * fsum(weights[word] for word in ordinary)
-    counts: dict[str, float] = {code: fsum(weights[word] for word in told & _SPOKEN[code]) for code in _OWN}
-    for code, own in _OWN.items():
-        counts[code] += HINT * sum(word.endswith(own.ENDINGS) + (not own.LETTERS.isdisjoint(word)) for word in small)
-    if max(counts.values()) <= of_english:
+
+    frequent_english = _FREQUENT_WORDS["en"]
+    ordinary_english = {word for word in words - frequent_english if _ENGLISH_VOCABULARY.is_ordinary(word)}
+
+    def weigh(matches: Iterable[str]) -> float:
+        return fsum(1 / (_LANGUAGE_COUNTS[word] + (word in ordinary_english)) for word in matches)
+
+    all_english = ordinary_english | frequent_english
+    other_words = [word for word in set(_LOWERCASE_WORD.findall(sample)) if key(word) not in all_english]
+    english_score = weigh(words & frequent_english) + HINT_WEIGHT * weigh(ordinary_english)
+    scores = {
+        code: weigh(words & _FREQUENT_WORDS[code]) + HINT_WEIGHT * _count_spelling_hints(other_words, lists)
+        for code, lists in _WORD_LISTS.items()
+    }
+    if max(scores.values()) <= english_score:
         return "en"
-    for code in named:
-        counts[code] += NAMED
-    return max(counts, key=lambda code: counts[code])
+    for code in name_languages:
+        scores[code] += NAME_WEIGHT
+    return max(scores, key=lambda code: scores[code])
 
 
-def is_spoken(word: str, rules: Rules) -> bool:
-    """Whether a folded word is one of the language, and so hardly a part of a name."""
-    return word in _SPOKEN.get(rules.LANGUAGE, ())
+def _count_spelling_hints(words: list[str], lists: WordLists) -> int:
+    """Count the words with an ending of the language, and the words with one of its letters."""
+    endings, letters = lists.sections["ENDINGS"], lists.words("LETTERS")
+    return sum(word.endswith(endings) for word in words) + sum(not letters.isdisjoint(word) for word in words)
 
 
-def is_word(word: str, rules: Rules) -> bool:
-    """Whether a folded word is also a place or anything else than a name in a language that is not English.
+def detect_language(text: str) -> str | None:
+    """Like `guess_language`, but None unless the text has enough function words of that language.
 
-    `vocabulary.Vocabulary` has the English words, which need a look at what they are inflections of.
+    Use it where a wrong answer is worse than none, since the text may be in a language that is not supported.
     """
-    known = (rules.COMMON_WORDS, rules.PLACES, _SPOKEN.get(rules.LANGUAGE, ()))
-    return rules.LANGUAGE != "en" and any(word in words for words in known)
+    code = guess_language(text)
+    words = fold(text[:CONFIRMATION_CHARS]).words.split()
+    function_words = sum(word in LANGUAGES[code].FUNCTION_WORDS for word in words)
+    return code if function_words > MIN_FUNCTION_WORD_SHARE * len(words) else None
+
+
+def is_frequent_word(word: str, rules: Rules) -> bool:
+    """Whether a folded word is frequent in the language, and so unlikely to be part of a name."""
+    return word in _FREQUENT_WORDS.get(rules.LANGUAGE, ())
+
+
+def is_foreign_word(word: str, rules: Rules) -> bool:
+    """Whether a folded word is an ordinary word or a place in the language. Always False for English.
+
+    For English use `Vocabulary.is_ordinary`, which knows inflections.
+    """
+    if rules.LANGUAGE == "en":
+        return False
+    return word in rules.COMMON_WORDS or word in rules.PLACES or is_frequent_word(word, rules)

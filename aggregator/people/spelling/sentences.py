@@ -1,32 +1,39 @@
-"""The sentence of a story in which a name stands."""
+"""Finds the sentence of a story that contains a name."""
 
 import re
 
 from aggregator.model import Story
 from aggregator.people.spelling.fold import fold, key
+from aggregator.text.sentences import sentence_starts
 
-LONGEST = 240  # characters; more is quoting, not pointing to
-_END = re.compile(r"[.!?…][\"'”’)]*\s+(?=[\"'“‘(]*[^\W_a-zß-öø-ÿ])|\n+")
+MAX_EXCERPT_CHARS = 240
 
 
 def sentence(name: str, story: Story) -> str:
-    """The first sentence of the body that has the name, on one line; the title if none has."""
+    """The first sentence of the body that contains the name, on one line. The title if there is none."""
     body = fold(story.body)
-    found = re.search(f" {' +'.join(key(name).split())} ", body.words)
-    if found is None:
-        return _short(story.title, 0)
-    return sentence_at(story.body, *body.span(found.start() + 1, found.end() - 1))
+    match = re.search(f" {' +'.join(key(name).split())} ", body.words)
+    if match is None:
+        return _excerpt(story.title, 0)
+    return sentence_around(story.body, *body.span(match.start() + 1, match.end() - 1))
 
 
-def sentence_at(text: str, place: int, end: int) -> str:
-    """The sentence that has text[place:end), on one line."""
-    start = max((one.end() for one in _END.finditer(text) if one.end() <= place), default=0)
-    stop = _END.search(text, end)
-    return _short(text[start : stop.end() if stop else None], place - start)
+def sentence_around(text: str, start: int, end: int) -> str:
+    """The sentence that contains text[start:end], on one line."""
+    sentence_start, sentence_end = 0, len(text)
+    for offset in sentence_starts(text):
+        if offset <= start:
+            sentence_start = offset
+        elif offset >= end:
+            sentence_end = offset
+            break
+    return _excerpt(text[sentence_start:sentence_end], start - sentence_start)
 
 
-def _short(text: str, place: int) -> str:
-    """The text on one line; of a long one what stands around a place in it."""
-    first = max(0, place - LONGEST // 2) if len(text) > LONGEST else 0
-    piece = " ".join(text[first : first + LONGEST].split())
-    return f"{'… ' if first else ''}{piece}{' …' if first + LONGEST < len(text) else ''}"
+def _excerpt(text: str, offset: int) -> str:
+    """The text on one line. A long one is cut down to the part around the offset."""
+    start = max(0, offset - MAX_EXCERPT_CHARS // 2) if len(text) > MAX_EXCERPT_CHARS else 0
+    end = start + MAX_EXCERPT_CHARS
+    prefix = "… " if start else ""
+    suffix = " …" if end < len(text) else ""
+    return prefix + " ".join(text[start:end].split()) + suffix

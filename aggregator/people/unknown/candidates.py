@@ -7,7 +7,7 @@ from typing import NamedTuple
 from aggregator.people import english
 from aggregator.people.resolving.passage import Passage
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.language import Rules, is_spoken
+from aggregator.people.spelling.language import Rules, is_frequent_word
 from aggregator.people.spelling.vocabulary import SHORTEST, Vocabulary
 from aggregator.people.unknown import english_names
 
@@ -24,7 +24,7 @@ _PARTICLE = r"(?:(?:de|del|della|di|da|dos|du|la|le|van|von|der|den|ter|ten|bin|
 _RUN = re.compile(rf"{_FIRST}(?: {_PARTICLE}{{0,2}}{_TOKEN})+(?!\w)")
 _PART = re.compile(_TOKEN)
 _LEADS = english.FUNCTION_WORDS | english.KINSHIP | english_names.OCCUPATIONS | (english.TITLES - english.FIRST_NAMES)
-_NO_PART = english.NOT_THE_PERSON | english.FUNCTION_WORDS
+_NO_PART = english.PLACE_SUFFIXES | english.FUNCTION_WORDS
 
 
 class Candidate(NamedTuple):
@@ -117,7 +117,7 @@ def _is_part(token: _Token, number: int, parts: Sequence[_Token], known: Vocabul
     """Whether a capitalised word can be this part of a name. A surname may be an ordinary word after a given name."""
     if not _is_name_like(token) or token.word in _NO_PART:
         return False
-    if number == 0 and token.word in english_names.HEADS:
+    if number == 0 and token.word in english_names.PLACE_FIRST_WORDS:
         return False
     if number == 0:
         return known.may_be_given(token.word) or not known.is_ordinary(token.word)
@@ -139,7 +139,7 @@ def _in_headline(tokens: Sequence[_Token], known: Vocabulary, rules: Rules) -> I
     """Names between words that surely belong to none: a given name and one more, with an initial or not."""
 
     def is_word(word: str) -> bool:
-        return known.is_ordinary(word) or (rules.NOUNS_HAVE_CAPITALS and is_spoken(word, rules))
+        return known.is_ordinary(word) or (rules.NOUNS_HAVE_CAPITALS and is_frequent_word(word, rules))
 
     def is_given(word: str) -> bool:
         return known.is_given(word) or (rules.LANGUAGE != "en" and word in rules.FIRST_NAMES)

@@ -1,99 +1,51 @@
-"""The English words around the name of somebody unknown that say whether it is a person's. Folded, as in `english`."""
+"""Folded English words that show whether an unknown name belongs to a person."""
 
 from aggregator.people import english
-from aggregator.people.english.words import words
+from aggregator.people.spelling.word_lists import WordLists
 
-OCCUPATIONS = english.HONORIFICS | words(
-    """
-        activist actors agent ambassador anchor artist athlete attorney author bachelor bachelorette ballerina bassist
-        billionaire blogger bodyguard bookmaker boss boxer businessman businesswoman candidate captain castmate ceo
-        champion chef choreographer coach columnist comic commentator composer contestant correspondent costar counselor
-        creator cricketer dancer detective dj doctor driver drummer editor entrepreneur executive expert
-        fighter filmmaker footballer founder golfer governor guitarist gymnast heir heiress historian housewife icon
-        influencer investor jockey journalist judge justice keyboardist lawyer legend manager mayor medium millionaire
-        mogul musicians nanny novelist nurse officer owner painter philanthropist photographer physician pianist
-        playwright podcaster poet politician professor prosecutor psychic psychologist publicist quarterback racer
-        reporter representative restaurateur satirist scientist screenwriter sculptor secretary sergeant sheriff
-        showrunner skater socialite songwriter spokesman spokesperson spokeswoman sprinter starlet streamer striker
-        stylist supermodel surgeon swimmer teammate therapist tiktoker trainer tycoon vlogger vocalist winner wrestler
-        writer youtuber costars admiral adviser advisor archbishop bishop cardinal chairman chairwoman chief colonel
-        commander commissioner congressman congresswoman corporal councillor deputy general imam lieutenant major
-        minister pope rabbi rep rev reverend sheikh speaker
-        """
-)
-"""Words in front of a name that say what the person does."""
+_LISTS = WordLists("en_unknown_names")
 
-RANKS = words(
-    """
-        admiral archbishop bishop captain colonel commissioner congressman congresswoman dame detective dr general
-        governor judge justice king lady lieutenant lord miss mr mrs ms mx officer pope president prince princess
-        professor queen rep rev reverend sen senator sergeant sheikh sheriff sir
-        """
-)
-"""Those of them that are written with a capital in front of a name."""
+OCCUPATIONS = english.HONORIFICS | _LISTS.words("OCCUPATIONS")
+"""Words before a name that say what the person does."""
 
-HEADS = words(
-    """
-        atletico bar cafe camp cape casa castle chateau club dynamo fort hotel inter isle lake los mount palazzo plaza
-        port real rio san santa sporting team the villa
-        """
-)
+RANKS = _LISTS.words("RANKS")
+"""The occupations that are capitalised before a name."""
+
+PLACE_FIRST_WORDS = _LISTS.words("PLACE_FIRST_WORDS")
 """First words of the name of a place or a team."""
 
-PLACED = words("at around from in inside into near on outside through")
-"""Words in front of a place rather than of a person."""
+PLACE_PREPOSITIONS = _LISTS.words("PLACE_PREPOSITIONS")
+"""Words that precede a place more often than a person."""
 
-SPEECH = words(
-    """
-        added adds admits admitted announced asked asks believes claimed claims commented concluded confessed confirmed
-        continued denied exclaimed explained explains insisted insists joked jokes laughed laughs noted quipped recalled
-        recalls remembers replied responded revealed reveals said says shared stated tells thinks told tweeted wrote
-        """
-)
+SPEECH_VERBS = _LISTS.words("SPEECH_VERBS")
+"""Verbs that introduce a quotation."""
 
-APPOSITION = words("who whose a an the his her their aged formerly one")
-"""Words after "Name, " that go on to say who that is."""
+APPOSITION_WORDS = _LISTS.words("APPOSITION_WORDS")
+"""Words after "Name, " that start a description of the person."""
 
-PLAYED = words("play plays played playing portray portrays portrayed portraying character characters named")
-"""Words in front of the name of somebody invented."""
+PORTRAYAL_WORDS = _LISTS.words("PORTRAYAL_WORDS")
+"""Words before the name of a fictional character."""
 
-NAMED_BEFORE = words("born ne nee")
-"""Words in front of the name that somebody of the story had before."""
+BIRTH_NAME_WORDS = _LISTS.words("BIRTH_NAME_WORDS")
+"""Words before a person's former name."""
 
-FICTION = words("recap recaps spoiler spoilers storyline storylines")
-"""Words of a story that retells what is played: its names are those of characters, unless something says otherwise."""
+RECAP_WORDS = _LISTS.words("RECAP_WORDS")
+"""Words of an episode recap, in which most names belong to characters."""
 
-CONTESTS = words(
-    """
-        audition auditions bachelor bachelorette brother challenge contestant contestants eliminated housemate
-        housemates housewives idol judges reality survivor talent
-        """
-)
-"""Words of a story that retells a show in which nobody is a character."""
+REALITY_SHOW_WORDS = _LISTS.words("REALITY_SHOW_WORDS")
+"""Words of a recap of a reality show, in which the names belong to real people."""
 
-CASTING = words(
-    "star stars starred starring cast role roles return returns returned appear appears appeared part played"
-)
-"""Words near "as Name" that make Name a part somebody plays."""
+CASTING_WORDS = _LISTS.words("CASTING_WORDS")
+"""Words near "as Name" that make the name a role."""
 
-CREDITS = words(
-    """
-        photo photos photograph photographs photographed photographer image images picture pictures pic pics credit
-        credits courtesy critic via video getty styled written reporting report story text words edited editing
-        copyright source instagram splash backgrid shutterstock rex reuters wireimage
-        """
-)
-"""Words in front of the name of somebody who made the page and is no part of its story."""
+CREDIT_WORDS = _LISTS.words("CREDIT_WORDS")
+"""Words before the name of a photographer, writer or other contributor to the page."""
 
-UNIONS = words("dated dates dating divorced divorces divorcing married marries marrying wed weds wedding")
-"""Words in front of the name of a partner; also "married to" and the like."""
+PARTNER_VERBS = _LISTS.words("PARTNER_VERBS")
+"""Words directly before a partner's name."""
 
-UNIONS_TO = words("engaged engagement marriage married wed related")
+PARTNER_WORDS_BEFORE_TO = _LISTS.words("PARTNER_WORDS_BEFORE_TO")
+"""Words before "to" and a partner's name: "married to"."""
 
-AGENCIES = words(
-    """
-        getty wireimage splash backgrid shutterstock rex reuters ap afp filmmagic instagram wenn mega pa epa gc images
-        bfa patrickmcmullan twitter nbc abc cbs fox netflix hbo invision redux corbis alamy
-        """
-)
-"""Words after the name of a photographer, with a stroke between."""
+AGENCIES = _LISTS.words("AGENCIES")
+"""Picture agencies, which follow a photographer's name after a slash."""

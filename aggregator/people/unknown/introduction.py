@@ -9,7 +9,7 @@ from aggregator.people.resolving.passage import Passage, passage
 from aggregator.people.resolving.short import occurrences
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import rules_of
-from aggregator.people.spelling.sentences import sentence, sentence_at
+from aggregator.people.spelling.sentences import sentence, sentence_around
 from aggregator.people.unknown.surroundings import evidence, refusal
 
 ENOUGH = 2.0  # points from which nothing is left to say: an age, a trade, a relative
@@ -32,7 +32,7 @@ def introduction(name: str, story: Story) -> Introduction:
     if not places:
         return Introduction(0.0, sentence(name, story))
     where, hit = max(places, key=lambda place: _points(*place))
-    told = sentence_at(where.text.original, *where.text.span(hit.start, hit.end))
+    told = sentence_around(where.text.original, *where.text.span(hit.start, hit.end))
     return Introduction(min(1.0, max(0.0, _points(where, hit) / ENOUGH)), told)
 
 

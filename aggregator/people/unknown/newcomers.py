@@ -14,7 +14,7 @@ from aggregator.people.resolving.passage import Passage
 from aggregator.people.resolving.reading import Reading
 from aggregator.people.resolving.short import occurrences, stranger
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.language import is_word
+from aggregator.people.spelling.language import is_foreign_word
 from aggregator.people.spelling.vocabulary import SHORTEST, vocabulary
 from aggregator.people.unknown import english_names
 from aggregator.people.unknown.candidates import Candidate, candidates
@@ -132,7 +132,7 @@ class Newcomers:
     @staticmethod
     def _is_retold(story: Reading) -> bool:
         """Whether the story retells a series, so that its names are mostly those of characters."""
-        return bool(story.words & english_names.FICTION) and not story.words & english_names.CONTESTS
+        return bool(story.words & english_names.RECAP_WORDS) and not story.words & english_names.REALITY_SHOW_WORDS
 
     def _is_words(self, name: _Name, story: Reading) -> bool:
         """Whether the name is made of words of a language that is not English: "Monte Bianco", "Cruz Roja".
@@ -140,10 +140,10 @@ class Newcomers:
         Many surnames are also words ("Cruz", "Becker"). Behind a given name, such a word is a surname.
         """
         rules, is_known = story.rules, name.surname in self._meanings.surnames
-        if is_word(name.given, rules):
-            return not is_known or is_word(name.surname, rules)
+        if is_foreign_word(name.given, rules):
+            return not is_known or is_foreign_word(name.surname, rules)
         is_surname = is_known and self._vocabulary.is_given(name.given) and name.surname not in rules.PLACES
-        return is_word(name.surname, rules) and not is_surname
+        return is_foreign_word(name.surname, rules) and not is_surname
 
     def _alone(self, name: _Name, story: Reading) -> Iterator[tuple[Passage, Hit]]:
         """Where the surname stands for the person, after the name was given in full."""

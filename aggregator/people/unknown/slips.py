@@ -40,7 +40,7 @@ class Slips:
         named = ((used, slug) for slug in sorted(story.anchored) for used in story.used[slug])
         if slug := _only(slug for used, slug in named if " " in used and is_slip(name, used)):
             return slug
-        is_show = bool(story.anchored or story.rules.SHOW & story.words)
+        is_show = bool(story.anchored or story.rules.SHOWBIZ_WORDS & story.words)
         first, last = name.partition(" ")[0], name.rpartition(" ")[2]
         return _only(self._near(name, first, last)) if is_show else None
 

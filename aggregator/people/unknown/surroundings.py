@@ -26,11 +26,11 @@ def refusal(where: Passage, hit: Hit) -> str | None:
     first, last = text.span(hit.start, hit.end)
     if _CAST.match(text.original, last) and before not in english.STAR_OF_WORK:
         return "a character"
-    if before in english_names.NAMED_BEFORE:
+    if before in english_names.BIRTH_NAME_WORDS:
         return "an earlier name"
     if before in ("a", "an", "the") and gap == " " and after not in english.WORKS:
         return "with an article"
-    if (before in where.rules.NAMED_AFTER and gap == " ") or hit.name.partition(" ")[0] in where.rules.NAMED_AFTER:
+    if (before in where.rules.PLACE_PREFIXES and gap == " ") or hit.name.partition(" ")[0] in where.rules.PLACE_PREFIXES:
         return "a prize or a street"  # "premio Jane Doe"
     is_signed = text.original[first - 1 : first] == "(" and follows == "/"  # "(Jane Doe/The Daily Moor)"
     is_agency = after in english_names.AGENCIES and follows.strip() in ("/", "for", "via", "|")
@@ -50,8 +50,8 @@ def _is_credited(where: Passage, hit: Hit, before: str, gap: str) -> bool:
     if before == "by" and gap == " ":
         begin, _ = where.word_before(hit.start)
         earlier = where.word_before(begin)
-        return where.starts_sentence(begin) or where.text.words[slice(*earlier)] in english_names.CREDITS
-    return before in english_names.CREDITS and (gap.strip() in (":", "/", "©", "-") or gap == " ")
+        return where.starts_sentence(begin) or where.text.words[slice(*earlier)] in english_names.CREDIT_WORDS
+    return before in english_names.CREDIT_WORDS and (gap.strip() in (":", "/", "©", "-") or gap == " ")
 
 
 def evidence(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
@@ -68,11 +68,11 @@ def evidence(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
         yield "a player", 2.0
     if gap == " " and _is_union(where, hit, before):
         yield "a partner", 2.0
-    if follows == ", " and after in english_names.APPOSITION:
+    if follows == ", " and after in english_names.APPOSITION_WORDS:
         yield "apposition", 0.5
-    if (after in english_names.SPEECH and follows == " ") or (before in english_names.SPEECH and gap == " "):
+    if (after in english_names.SPEECH_VERBS and follows == " ") or (before in english_names.SPEECH_VERBS and gap == " "):
         yield "speech", 1.5
-    if where.rules.LANGUAGE != "en" and after in where.rules.ACTS and follows == " ":
+    if where.rules.LANGUAGE != "en" and after in where.rules.PERSON_VERBS and follows == " ":
         yield "what people do", 0.5
     yield from _doubts(where, hit)
 
@@ -81,11 +81,11 @@ def _doubts(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
     """What makes a place, a character, a work or a brand of the name, with its weight."""
     before, gap = _before(where, hit)
     after, follows = _after(where, hit)
-    if before in english_names.PLACED and gap == " ":
+    if before in english_names.PLACE_PREPOSITIONS and gap == " ":
         yield PLACE, -0.5
     is_owner = after == "s" and follows in ("'", "’")
-    is_cast = before == "as" and bool(_near(where, hit) & english_names.CASTING)
-    if is_cast or (before in english_names.PLAYED and not is_owner):
+    is_cast = before == "as" and bool(_near(where, hit) & english_names.CASTING_WORDS)
+    if is_cast or (before in english_names.PORTRAYAL_WORDS and not is_owner):
         yield "a part", -1.5
     is_star = after in english.STAR_OF_WORK and follows == " "
     if is_star and where.is_name(where.name_after(where.word_after(hit.end)[1])):
@@ -115,9 +115,9 @@ def _is_told(where: Passage, hit: Hit, before: str) -> bool:
 def _is_union(where: Passage, hit: Hit, before: str) -> bool:
     """Whether somebody is told to be the partner of the name: "dating Jane Doe", "married to Jane Doe"."""
     if before != "to":
-        return before in english_names.UNIONS
+        return before in english_names.PARTNER_VERBS
     begin, _ = where.word_before(hit.start)
-    return where.text.words[slice(*where.word_before(begin))] in english_names.UNIONS_TO
+    return where.text.words[slice(*where.word_before(begin))] in english_names.PARTNER_WORDS_BEFORE_TO
 
 
 def _near(where: Passage, hit: Hit) -> frozenset[str]:

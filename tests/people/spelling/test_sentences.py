@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.people.spelling.sentences import LONGEST, sentence
+from aggregator.people.spelling.sentences import MAX_EXCERPT_CHARS, sentence
 from tests.index.stories import story
 
 
@@ -21,6 +21,6 @@ def test_the_sentence_that_has_the_name_is_found(body: str, expected: str) -> No
 def test_a_long_sentence_is_cut_around_the_name() -> None:
     found = sentence("Ida Umber", story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
     assert "Ida Umber" in found
-    assert len(found) <= LONGEST + 4
+    assert len(found) <= MAX_EXCERPT_CHARS + 4
     assert found.startswith("… ")
     assert found.endswith(" …")

@@ -14,10 +14,10 @@ from aggregator.people.gazetteer.imports.columns import COLUMNS
 from aggregator.people.gazetteer.imports.occupations import ours
 from aggregator.people.spelling.fold import key
 from aggregator.text import tables
-from aggregator.text.files import unpacked
-from aggregator.text.saved import encoding
+from aggregator.text.encodings import detect_encoding
+from aggregator.text.files import readable_file
 from aggregator.text.tables import Row as TableRow
-from aggregator.text.tables import whole
+from aggregator.text.tables import parse_integer
 
 QUERY = Path(__file__).parent.parent / "wikidata.rq"  # for Wikidata's query service
 CHUNK = 1 << 16  # characters read at once
@@ -77,11 +77,15 @@ def read(path: Path, told: Callable[[str], object] = lambda said: None) -> Itera
 
     told: is given a sentence about each thing that was assumed. Raises BadInput if it cannot be read, or names nobody.
     """
-    with unpacked(path) as path:
+    with readable_file(path) as path:
         try:
             with path.open("rb") as file:
                 start = file.read(4)
-            found = None if start == tables.ZIP or any(map(start.startswith, tables.OTHERS)) else encoding(path)
+            found = (
+                None
+                if start == tables.ZIP_MAGIC or any(map(start.startswith, tables.UNSUPPORTED_FORMATS))
+                else detect_encoding(path)
+            )
             if found is not None:
                 with path.open(encoding=found.charset, errors=found.errors) as text:
                     if _JSON.match(text.read(CHUNK)):
@@ -90,7 +94,7 @@ def read(path: Path, told: Callable[[str], object] = lambda said: None) -> Itera
                         return
         except OSError as error:
             raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); name a file") from error
-        for number, row in enumerate(tables.read(path, COLUMNS, ("name", "last", "person"), told), 1):
+        for number, row in enumerate(tables.read_table(path, COLUMNS, ("name", "last", "person"), told), 1):
             yield Unread(number, row.fault, row.line) if row.fault else _person(number, row)
 
 
@@ -102,7 +106,7 @@ def _json(file: TextIO, path: Path) -> Iterator[Row]:
             yield Unread(number, "is no object")
         else:
             fields = {name: _text(value) for name, value in item.items()}
-            yield _person(number, TableRow(0, tables.fields(fields, COLUMNS)))
+            yield _person(number, TableRow(0, tables.map_fields(fields, COLUMNS)))
 
 
 def _items(file: TextIO, path: Path) -> Iterator[Any]:
@@ -170,7 +174,7 @@ def _person(number: int, row: TableRow) -> Row:
         tuple(other for other in others if other != name and is_name(other))[:MOST_ALIASES],
         ours(row.fields.get("occupations", ())),
         born[0] if born else None,
-        whole(row.text("editions")),
+        parse_integer(row.text("editions")),
         f"{name}: no year of birth can be read in {unread[:40]!r}; write four digits" if unread else "",
     )
 
@@ -201,7 +205,7 @@ def parted(text: str) -> tuple[str, ...]:
 def year(text: str) -> int | None:
     """The year in a date of any country, or in a number as spreadsheets write it. None if it is not certain."""
     plain = unicodedata.normalize("NFKC", text).strip()
-    number = whole(plain)
+    number = parse_integer(plain)
     if number is not None and 10_000 <= number < 60_000:  # the days of a spreadsheet, from 1927 to 2064
         return (FIRST_DAY + timedelta(days=number)).year
     if number is not None:

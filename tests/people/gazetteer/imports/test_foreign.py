@@ -8,7 +8,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.imports import foreign
 from aggregator.people.gazetteer.imports.foreign import QUERY, Found, Unread
-from aggregator.text import saved
+from aggregator.text import encodings
 from tests.people.catalogue import as_csv, as_json, as_results, row
 
 Form = Callable[[Sequence[Mapping[str, str]]], str]
@@ -165,7 +165,7 @@ def test_the_shipped_query_asks_for_the_columns_that_are_read() -> None:
 
 @pytest.mark.parametrize("form", FORMS)
 def test_the_memory_does_not_grow_with_the_file(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in (foreign, saved):
+    for module in (foreign, encodings):
         monkeypatch.setattr(module, "CHUNK", 2_000)
     path = tmp_path / "rows"
     path.write_text(form([row(f"Q9{n:06}", "Perpetua Moss", f"Pet Moss|{'x' * 1_000}") for n in range(300)]))

@@ -1,0 +1,29 @@
+"""Reads the word lists in data/words/."""
+
+from pathlib import Path
+
+from aggregator.text.wordlists import read_sections
+
+WORDS_DIR = Path(__file__).parent.parent / "data" / "words"
+_TOPIC_PREFIX = "topic "
+
+
+class WordLists:
+    """The named lists of one file, such as "en" for en.txt."""
+
+    def __init__(self, name: str) -> None:
+        self.sections = read_sections(WORDS_DIR / f"{name}.txt")
+
+    def words(self, section: str) -> frozenset[str]:
+        """The entries of a list. Raises KeyError if the file has no such list."""
+        return frozenset(self.sections[section])
+
+    def topics(self) -> dict[str, frozenset[str]]:
+        """The lists that are headed "topic NAME", by name."""
+        sections = (section for section in self.sections if section.startswith(_TOPIC_PREFIX))
+        return {section.removeprefix(_TOPIC_PREFIX): self.words(section) for section in sections}
+
+    def mapping(self, section: str) -> dict[str, frozenset[str]]:
+        """A list whose entries have the form "key: word word"."""
+        pairs = (entry.split(":") for entry in self.sections[section])
+        return {key: frozenset(words.split()) for key, words in pairs}
