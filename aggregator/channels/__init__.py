@@ -1,25 +1,7 @@
-"""The ways by which messages leave: mail, webhooks and files. The feed of a watch needs none."""
+"""Delivers messages by mail, webhook or file. A watch's feed needs no delivery, because readers fetch it."""
 
-from typing import TYPE_CHECKING
+from aggregator.channels.address import Channel, parse_channel
+from aggregator.channels.delivery import Sender
+from aggregator.channels.message import ChatItem, Message
 
-if TYPE_CHECKING:
-    from aggregator.channels.address import Channel as Channel
-    from aggregator.channels.address import parse as parse
-    from aggregator.channels.delivery import Sender as Sender
-    from aggregator.channels.message import Headline as Headline
-    from aggregator.channels.message import Message as Message
-else:
-    from aggregator.moved import first_used
-
-    __getattr__ = first_used(
-        __name__,
-        {
-            "Channel": "address",
-            "Headline": "message",
-            "Message": "message",
-            "Sender": "delivery",
-            "parse": "address",
-        },
-    )
-
-__all__ = ["Channel", "Headline", "Message", "Sender", "parse"]
+__all__ = ["Channel", "ChatItem", "Message", "Sender", "parse_channel"]

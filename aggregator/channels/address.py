@@ -11,11 +11,11 @@ import idna
 from aggregator.errors import BadInput
 
 Kind = Literal["mail", "webhook", "file", "feed"]
-LONGEST = 1_000  # characters
-LONGEST_MAIL = 254  # characters, from RFC 5321
-_LOCAL = re.compile(r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+(?:\.[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+)*")
-_NAMED = re.compile(r"(?:mail(?:to)?:)?[^<>:]+<(?P<address>[^<>\s]+@[^<>\s]+)>", re.IGNORECASE)
-_WRITE = "write mail:ada@example.org, https://hooks.example/path, file:DIR or feed"
+MAX_CHARS = 1_000
+MAX_MAIL_CHARS = 254  # RFC 5321
+_LOCAL_PART = re.compile(r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+(?:\.[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+)*")
+_NAME_AND_ADDRESS = re.compile(r"(?:mail(?:to)?:)?[^<>:]+<(?P<address>[^<>\s]+@[^<>\s]+)>", re.IGNORECASE)
+_HINT = "use mail:ada@example.org, https://hooks.example/path, file:DIR or feed"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,20 +27,22 @@ class Channel:
     text: str
 
     @property
-    def shown(self) -> str:
-        """The address without secrets: of the URL of a webhook only the host."""
-        return f"{self.where.split(':')[0]}://{urlsplit(self.where).netloc}/…" if self.kind == "webhook" else self.text
+    def display_name(self) -> str:
+        """The address without secrets. The path of a webhook is a secret."""
+        if self.kind != "webhook":
+            return self.text
+        return f"{self.where.split(':')[0]}://{urlsplit(self.where).netloc}/…"
 
 
-def parse(text: str) -> Channel:
-    """The channel with this address. A mail address and an absolute folder may stand alone. Raises BadInput."""
+def parse_channel(text: str) -> Channel:
+    """A mail address or an absolute folder needs no prefix. Raises BadInput."""
     text = text.strip()
-    if len(text) > LONGEST or not text.isprintable():
+    if len(text) > MAX_CHARS or not text.isprintable():
         raise BadInput(
-            f"{text[:80]!r} is no channel: more than {LONGEST:,} characters, or one that has no shape; {_WRITE}"
+            f"invalid channel {text[:80]!r}: it has unprintable characters or more than {MAX_CHARS:,}; {_HINT}"
         )
-    if named := _NAMED.fullmatch(text):  # "Ada Lind <ada@example.org>"
-        text = named["address"]
+    if match := _NAME_AND_ADDRESS.fullmatch(text):  # "Ada Lind <ada@example.org>"
+        text = match["address"]
     if "@" in text and ":" not in text:
         text = f"mail:{text}"
     elif text.startswith("/"):
@@ -48,42 +50,38 @@ def parse(text: str) -> Channel:
     scheme, _, rest = text.partition(":")
     match scheme.lower():
         case "mail" | "mailto":
-            address = _mailbox(rest)
+            address = _parse_mail_address(rest)
             return Channel("mail", address, f"mail:{address}")
         case "https" | "http":
-            return Channel("webhook", _hook(text), text)
+            _check_webhook_url(text)
+            return Channel("webhook", text, text)
         case "file":
-            return Channel("file", _folder(rest), f"file:{rest}")
+            if not Path(rest).is_absolute():
+                raise BadInput(f"'file:{rest}' is not an absolute path; use for example file:/var/lib/alerts")
+            return Channel("file", rest, f"file:{rest}")
         case "feed" if not rest:
             return Channel("feed", "", "feed")
-    raise BadInput(f"{text!r} is no channel; {_WRITE}")
+    raise BadInput(f"invalid channel {text!r}; {_HINT}")
 
 
-def _mailbox(text: str) -> str:
+def _parse_mail_address(text: str) -> str:
     if text.count("@") > 1 and re.search(r"[,;]", text):
-        raise BadInput(f"{text!r} are several addresses; write each as a channel of its own")
-    local, _, domain = text.rpartition("@")
+        raise BadInput(f"{text!r} contains several addresses; give each as a separate channel")
+    local_part, _, domain = text.rpartition("@")
     try:
         host = idna.encode(domain, uts46=True).decode()
     except (idna.IDNAError, UnicodeError):
         host = ""
-    if not _LOCAL.fullmatch(local) or "." not in host or len(local) + len(host) >= LONGEST_MAIL:
-        raise BadInput(f"{text!r} is no mail address; write for example mail:ada@example.org")
-    return f"{local}@{host}"
+    if not _LOCAL_PART.fullmatch(local_part) or "." not in host or len(local_part) + len(host) >= MAX_MAIL_CHARS:
+        raise BadInput(f"invalid mail address {text!r}; use for example mail:ada@example.org")
+    return f"{local_part}@{host}"
 
 
-def _hook(text: str) -> str:
+def _check_webhook_url(url: str) -> None:
     try:
-        parts = urlsplit(text)
-        is_whole = bool(parts.hostname) and parts.username is None and parts.port != 0 and " " not in text
+        parts = urlsplit(url)
+        is_valid = bool(parts.hostname) and parts.username is None and parts.port != 0 and " " not in url
     except ValueError:
-        is_whole = False
-    if not is_whole:
-        raise BadInput(f"{text!r} is no URL of a webhook; write for example https://hooks.example/path, without a user")
-    return text
-
-
-def _folder(text: str) -> str:
-    if not Path(text).is_absolute():
-        raise BadInput(f"'file:{text}' is not from the root; write for example file:/var/lib/alerts")
-    return text
+        is_valid = False
+    if not is_valid:
+        raise BadInput(f"invalid webhook URL {url!r}; use for example https://hooks.example/path, without a user name")

@@ -1,72 +1,61 @@
-"""Sends messages. Every message leaves through `Sender`."""
+"""Sends a message to a channel of any kind."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from aggregator.channels.address import Channel
 from aggregator.channels.folder import append
-from aggregator.channels.mail import PostOffice
-from aggregator.channels.message import Message, Unsendable
+from aggregator.channels.mail import MailServer
+from aggregator.channels.message import MailUnavailable, Message
+from aggregator.channels.webhook import WebhookClient
 from aggregator.config import Config
 from aggregator.errors import BadSetting
-
-if TYPE_CHECKING:
-    from aggregator.channels.webhook import Poster
+from aggregator.fetch.guarding.targets import allowed_hosts
 
 
 @dataclass
 class Sender:
-    """Sends messages as the settings say. fault: why no mail can be sent; it is set by the first mail that fails."""
+    """Sends messages according to the settings. mail_error: why no mail can be sent, once the server has failed."""
 
     config: Config
-    fault: str = ""
+    mail_error: str = ""
 
     @cached_property
-    def office(self) -> PostOffice:
-        """The mail server. Raises BadSetting."""
-        return PostOffice.of(self.config)
+    def mail_server(self) -> MailServer:
+        """Raises BadSetting."""
+        return MailServer.from_config(self.config)
 
     @cached_property
-    def poster(self) -> "Poster":
-        """Posts webhooks. Raises BadSetting."""
-        from aggregator.channels.webhook import Poster  # takes 0.3 s to import, and most messages do not need it
-        from aggregator.fetch.guarding.targets import allowed_hosts
-
-        return Poster(allowed_hosts(self.config.webhook_private_hosts))
+    def webhook_client(self) -> WebhookClient:
+        """Raises BadSetting."""
+        return WebhookClient(allowed_hosts(self.config.webhook_private_hosts))
 
     def send(self, message: Message, channel: Channel, secret: str, now: datetime) -> None:
-        """Send a message. secret: signs a webhook. Raises NotDelivered; the message may then be sent again.
-
-        Nothing is sent to a feed, because readers fetch it.
-        """
+        """secret: signs a webhook. Does nothing for a feed. Raises NotDelivered; it is then safe to try again."""
         match channel.kind:
             case "mail":
-                self._mail(message, channel.where)
+                self._send_mail(message, channel.where)
             case "webhook":
-                self.poster.post(message, channel.where, secret, now)
+                self.webhook_client.post(message, channel.where, secret, now)
             case "file":
                 append(message, Path(channel.where))
 
-    def _mail(self, message: Message, recipient: str) -> None:
-        """Send a mail. If the server is down, it is tried once and not for each recipient, because that may take half a
-        minute.
-        """
-        if self.fault:
-            raise Unsendable(self.fault)
+    def _send_mail(self, message: Message, recipient: str) -> None:
+        if self.mail_error:  # each attempt at a server that is down can take half a minute
+            raise MailUnavailable(self.mail_error)
         try:
-            self.office.send(message, recipient)
-        except (BadSetting, Unsendable) as error:
-            self.fault = str(error)
-            raise Unsendable(self.fault) from error
+            self.mail_server.send(message, recipient)
+        except (BadSetting, MailUnavailable) as error:
+            self.mail_error = str(error)
+            raise MailUnavailable(self.mail_error) from error
 
     def check(self, channels: Sequence[Channel]) -> None:
-        """Raises BadSetting or NotDelivered if the settings do not allow one of these channels."""
+        """Raises BadSetting or NotDelivered if the settings don't allow one of these channels."""
         for channel in channels:
             if channel.kind == "mail":
-                _ = self.office
+                _ = self.mail_server
             elif channel.kind == "webhook":
-                self.poster.checked(channel.where)
+                self.webhook_client.check_url(channel.where)

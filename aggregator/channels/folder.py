@@ -1,4 +1,4 @@
-"""Writes messages to a folder, with one file for each series and one line for each message."""
+"""Writes messages to a folder as JSON Lines, one file for each series."""
 
 import errno
 import fcntl
@@ -10,32 +10,28 @@ from aggregator.text import jsonlines
 
 
 def append(message: Message, folder: Path) -> None:
-    """Add a message to SERIES.jsonl, completely or not at all. It is on the disk when this returns. Raises
-    NotDelivered.
-
-    If a crash has left a part of a line, that line is ended first.
-    """
+    """Append a message to SERIES.jsonl, completely or not at all, and flush it to disk. Raises NotDelivered."""
     path = folder / f"{message.series}.jsonl"
     line = f"{jsonlines.dump(message.record)}\n".encode()
     try:
         folder.mkdir(parents=True, exist_ok=True)
         with path.open("ab+") as file:
             fcntl.flock(file, fcntl.LOCK_EX)
-            _add(file.fileno(), line)
+            _append_line(file.fileno(), line)
     except OSError as error:
-        is_full = error.errno in (0, errno.ENOSPC, errno.EDQUOT)
-        advice = "see that there is room" if is_full else "name a folder in which this user may write"
+        is_full = error.errno in (errno.ENOSPC, errno.EDQUOT)
+        advice = "free some disk space" if is_full else "choose a folder that this user can write to"
         raise NotDelivered(f"{str(path)!r} cannot be written ({error.strerror}); {advice}") from error
 
 
-def _add(handle: int, line: bytes) -> None:
-    size = os.fstat(handle).st_size
-    torn = size and os.pread(handle, 1, size - 1) != b"\n"
-    whole = b"\n" + line if torn else line
+def _append_line(descriptor: int, line: bytes) -> None:
+    size = os.fstat(descriptor).st_size
+    if size and os.pread(descriptor, 1, size - 1) != b"\n":  # a crash left part of a line
+        line = b"\n" + line
     try:
-        if os.write(handle, whole) != len(whole):
-            raise OSError(0, "there is no room")
-        os.fsync(handle)
+        if os.write(descriptor, line) != len(line):
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+        os.fsync(descriptor)
     except OSError:
-        os.ftruncate(handle, size)
+        os.ftruncate(descriptor, size)
         raise

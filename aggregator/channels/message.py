@@ -1,4 +1,4 @@
-"""The message that a channel delivers."""
+"""The message that a channel delivers, and the ways in which delivery fails."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -7,31 +7,28 @@ from typing import Any
 
 from aggregator.errors import AggregatorError
 
-PICTURE = "picture@digest"  # the id of the part of a mail that is its picture
+PICTURE = "picture@digest"  # the Content-ID of the picture in a mail
 
 
 class NotDelivered(AggregatorError):
-    """A channel did not accept a message. The same message may be sent again.
+    """A channel did not accept a message, which may be sent again. after_s: the receiver's Retry-After."""
 
-    after_s: the receiver asks not to be tried again before so many seconds.
-    """
-
-    def __init__(self, told: str, after_s: float = 0.0) -> None:
-        super().__init__(told)
+    def __init__(self, reason: str, after_s: float = 0.0) -> None:
+        super().__init__(reason)
         self.after_s = after_s
 
 
-class Ended(NotDelivered):
+class Unsubscribed(NotDelivered):
     """The receiver wants no more messages."""
 
 
-class Unsendable(NotDelivered):
-    """Our own mail server or settings are at fault. So the channel is not given up."""
+class MailUnavailable(NotDelivered):
+    """Our own mail server or settings are at fault, so the failure does not count against the recipient."""
 
 
 @dataclass(frozen=True, slots=True)
-class Headline:
-    """A headline with its link, as chats show it. note: a line below it; may be empty."""
+class ChatItem:
+    """A linked headline in a chat message. note: an optional line below it."""
 
     title: str
     url: str
@@ -40,15 +37,15 @@ class Headline:
 
 @dataclass(frozen=True, slots=True)
 class Message:
-    """A message, which is the same at every attempt to deliver it.
+    """A message, identical at every attempt to deliver it.
 
-    id: letters, digits and "-"; a receiver recognises repeated messages by it.
+    id: letters, digits and "-". Receivers use it to recognise a repeated message.
     at: when it was composed.
-    series: the name of a watch, or "digest".
-    text, html: for people.
-    headlines: what chats show in place of the text. heading: what they show above, if that is not the subject.
-    picture: a JPEG or PNG that the HTML shows from "cid:" and PICTURE; empty if there is none.
-    data: the same for programs, as JSON values.
+    series: the name of a watch, "digest" or "health".
+    text, html: the body of a mail.
+    data: the content as JSON values, for webhooks and files.
+    headlines: the content for chats. heading: replaces the subject there.
+    picture: a JPEG or PNG that the HTML refers to by the Content-ID PICTURE; may be empty.
     """
 
     id: str
@@ -58,11 +55,11 @@ class Message:
     text: str
     html: str = ""
     data: Mapping[str, Any] = field(default_factory=dict)
-    headlines: tuple[Headline, ...] = ()
+    headlines: tuple[ChatItem, ...] = ()
     heading: str = ""
     picture: bytes = field(default=b"", repr=False)
 
     @property
     def record(self) -> dict[str, Any]:
-        """The message as JSON values, with its id."""
+        """The JSON object for webhooks and files."""
         return {"id": self.id, "at": self.at.isoformat(), "series": self.series, "subject": self.subject, **self.data}

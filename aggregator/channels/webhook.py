@@ -1,6 +1,6 @@
-"""Sends messages by POST, and only to public addresses.
+"""Posts messages to webhooks, and only to public addresses.
 
-A chat gets what it takes. Everybody else gets JSON that is signed as https://www.standardwebhooks.com describes.
+Chat services get their own format. Other receivers get JSON, signed as https://www.standardwebhooks.com describes.
 """
 
 import asyncio
@@ -8,139 +8,118 @@ import base64
 import hmac
 import json
 import secrets
+import ssl
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
-from typing import TYPE_CHECKING
+from http import HTTPStatus
+
+from yarl import URL
 
 from aggregator.channels import chat
-from aggregator.channels.message import Ended, Message, NotDelivered
+from aggregator.channels.message import Message, NotDelivered, Unsubscribed
 from aggregator.errors import ForbiddenAddress
 from aggregator.fetch.guarding.targets import Target, check
 from aggregator.version import __version__
 
-if TYPE_CHECKING:
-    from ssl import SSLContext
-
-GONE = 410  # by which a receiver ends the subscription
-LONGEST_WAIT_S = 86_400.0
-TIMEOUT_S = 20.0  # seconds for the whole request
-PREFIX = "whsec_"
+MAX_RETRY_AFTER_S = 86_400.0
+TIMEOUT_S = 20.0  # for the whole request
+SECRET_PREFIX = "whsec_"
 SECRET_BYTES = 32
 
 
 def new_secret() -> str:
-    """A new secret in the format that the libraries of receivers expect."""
-    return PREFIX + base64.b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
+    """A random secret in the Standard Webhooks format."""
+    return SECRET_PREFIX + base64.b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
 
 
 def signature(secret: str, id: str, seconds: int, body: bytes) -> str:
-    """The HMAC-SHA256 of id, time and body. Raises ValueError if the secret was not made by `new_secret`."""
-    key = base64.b64decode(secret.removeprefix(PREFIX), validate=True)
-    signed = hmac.digest(key, f"{id}.{seconds}.".encode() + body, "sha256")
-    return f"v1,{base64.b64encode(signed).decode()}"
+    """The HMAC-SHA256 of id, timestamp and body. Raises ValueError if the secret is not from `new_secret`."""
+    key = base64.b64decode(secret.removeprefix(SECRET_PREFIX), validate=True)
+    digest = hmac.digest(key, f"{id}.{seconds}.".encode() + body, "sha256")
+    return f"v1,{base64.b64encode(digest).decode()}"
 
 
 @dataclass(frozen=True)
-class Poster:
-    """Posts messages.
-
-    private: host:port pairs that may be private, and may be asked without TLS. tls: the trusted certificates; None
-    means those of the system.
-    """
+class WebhookClient:
+    """private: the host:port pairs that may be private or use plain http. tls: None trusts the system's CAs."""
 
     private: Collection[str] = ()
-    tls: "SSLContext | None" = None
+    tls: ssl.SSLContext | None = None
 
     def post(self, message: Message, url: str, secret: str, now: datetime) -> None:
-        """Post a message. secret: signs it; without one it is not signed.
-
-        Raises NotDelivered unless the answer has a status of 2xx. Redirects are not followed.
-        """
-        import aiohttp  # takes longer than all that other commands do with a channel
-
-        told = chat.body(url, message) or message.record
-        body = json.dumps(told, ensure_ascii=True, separators=(",", ":")).encode()
-        seconds = int(now.timestamp())
+        """Post a message, signed if there is a secret. Raises NotDelivered unless the status is 2xx."""
+        payload = chat.chat_payload(url, message) or message.record
+        body = json.dumps(payload, ensure_ascii=True, separators=(",", ":")).encode()
+        timestamp = int(now.timestamp())
         headers = {
             "Content-Type": "application/json",
             "User-Agent": f"celebrity-aggregator/{__version__}",
             "Idempotency-Key": message.id,
             "webhook-id": message.id,
-            "webhook-timestamp": str(seconds),
+            "webhook-timestamp": str(timestamp),
         }
         if secret:
-            headers["webhook-signature"] = signature(secret, message.id, seconds, body)
+            headers["webhook-signature"] = signature(secret, message.id, timestamp, body)
         url = chat.endpoint(url)
-        where = self.checked(url)
-        try:
-            asyncio.run(self._post(where, url, headers, body))
-        except TimeoutError as error:
-            raise NotDelivered(f"{where.slot} did not answer in {TIMEOUT_S:.0f} s") from error
-        except ForbiddenAddress as error:
-            raise _private(where) from error
-        except (aiohttp.ClientError, OSError, ValueError) as error:
-            raise NotDelivered(
-                f"{where.slot} cannot be reached ({type(error).__name__}: {str(error)[:200]})"
-            ) from error
+        host = self.check_url(url).slot
+        status, retry_after = asyncio.run(self._request(host, url, headers, body))
+        if status == HTTPStatus.GONE:
+            raise Unsubscribed(f"{host} responded with status {status}: it wants no more messages")
+        if not 200 <= status < 300:
+            after_s = parse_retry_after(retry_after, datetime.now(UTC))
+            raise NotDelivered(f"{host} responded with status {status}", after_s)
 
-    def checked(self, url: str) -> Target:
-        """The target of a URL. Raises NotDelivered if webhooks must not go there.
-
-        The address of a name is checked later, too.
-        """
+    def check_url(self, url: str) -> Target:
+        """Raises NotDelivered if webhooks must not go there. A host name is checked again when it is resolved."""
         try:
-            where = check(url, self.private)
+            target = check(url, self.private)
         except ForbiddenAddress as error:
             raise NotDelivered(
-                "the webhook's URL leads where none may be; use a public https address, "
-                "or add host:port to WEBHOOK_PRIVATE_HOSTS"
+                "the webhook URL is not allowed; use a public https URL, or add host:port to WEBHOOK_PRIVATE_HOSTS"
             ) from error
-        if where.scheme != "https" and where.slot not in self.private:
+        if target.scheme != "https" and target.slot not in self.private:
             raise NotDelivered(
-                f"{where.slot} is to be asked without TLS; use https, or add it to WEBHOOK_PRIVATE_HOSTS"
+                f"{target.slot} would be contacted without TLS; use https, or add it to WEBHOOK_PRIVATE_HOSTS"
             )
-        return where
+        return target
 
-    async def _post(self, where: Target, url: str, headers: Mapping[str, str], body: bytes) -> None:
-        from ssl import create_default_context
-
-        import aiohttp
-        from yarl import URL
+    async def _request(self, host: str, url: str, headers: Mapping[str, str], body: bytes) -> tuple[int, str]:
+        """Returns the status and the Retry-After header. Doesn't follow redirects or read the response body."""
+        import aiohttp  # this and the resolver load Scrapy's networking, which most commands don't need
 
         from aggregator.fetch.guarding.resolver import PublicResolver, public_socket
 
-        tls = self.tls or create_default_context()
-        if where.slot in self.private:
+        tls = self.tls or ssl.create_default_context()
+        if host in self.private:
             connector = aiohttp.TCPConnector(resolver=aiohttp.ThreadedResolver(), ssl=tls)
         else:
             connector = aiohttp.TCPConnector(resolver=PublicResolver(), socket_factory=public_socket, ssl=tls)
-        async with (
-            aiohttp.ClientSession(
-                connector=connector,
-                cookie_jar=aiohttp.DummyCookieJar(),
-                trust_env=False,  # a proxy would resolve names itself, without our check
-                auto_decompress=False,
-                timeout=aiohttp.ClientTimeout(total=TIMEOUT_S),
-            ) as session,
-            session.post(URL(url, encoded=True), data=body, headers=headers, allow_redirects=False) as answer,
-        ):  # the body of the answer is not read
-            if answer.status == GONE:
-                raise Ended(f"{where.slot} answered with status {GONE}: it wants no more messages")
-            if not 200 <= answer.status < 300:
-                after_s = wait_s(answer.headers.get("Retry-After", ""), datetime.now(UTC))
-                raise NotDelivered(f"{where.slot} answered with status {answer.status}", after_s)
+        try:
+            async with (
+                aiohttp.ClientSession(
+                    connector=connector,
+                    cookie_jar=aiohttp.DummyCookieJar(),
+                    trust_env=False,  # a proxy would resolve names itself, bypassing our check
+                    auto_decompress=False,
+                    timeout=aiohttp.ClientTimeout(total=TIMEOUT_S),
+                ) as session,
+                session.post(URL(url, encoded=True), data=body, headers=headers, allow_redirects=False) as response,
+            ):
+                return response.status, response.headers.get("Retry-After", "")
+        except TimeoutError as error:
+            raise NotDelivered(f"{host} did not respond within {TIMEOUT_S:.0f} s") from error
+        except ForbiddenAddress as error:
+            raise NotDelivered(f"{host} resolves to an address that is not public; see WEBHOOK_PRIVATE_HOSTS") from error
+        except (aiohttp.ClientError, OSError, ValueError) as error:
+            raise NotDelivered(f"{host} cannot be reached ({type(error).__name__}: {str(error)[:200]})") from error
 
 
-def wait_s(asked: str, now: datetime) -> float:
-    """The seconds that a Retry-After asks to wait, a day at most; 0 if it says nothing that can be read."""
+def parse_retry_after(header: str, now: datetime) -> float:
+    """The seconds to wait, at most a day. 0 if the header is missing or invalid."""
     try:
-        seconds = float(asked) if asked.strip().isdecimal() else (parsedate_to_datetime(asked) - now).total_seconds()
+        seconds = float(header) if header.strip().isdecimal() else (parsedate_to_datetime(header) - now).total_seconds()
     except (ValueError, TypeError):
         return 0.0
-    return min(max(0.0, seconds), LONGEST_WAIT_S)
-
-
-def _private(where: Target) -> NotDelivered:
-    return NotDelivered(f"{where.slot} leads to an address that is not public; see WEBHOOK_PRIVATE_HOSTS")
+    return min(max(0.0, seconds), MAX_RETRY_AFTER_S)

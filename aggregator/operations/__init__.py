@@ -1,1 +1,1 @@
-"""The work of an operator: accounts of crawls, health, metrics, backups, takedowns, retention."""
+"""Operating the aggregator: crawl statistics, site health, metrics, backups, takedowns and retention."""

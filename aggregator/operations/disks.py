@@ -1,22 +1,25 @@
-"""Which kind of file system a folder is on."""
+"""Detects folders on network file systems."""
 
 from pathlib import Path
 
-MOUNTS = Path("/proc/self/mounts")  # of Linux
-NETWORKS = frozenset({"nfs", "nfs4", "cifs", "smb3", "smbfs", "9p", "afs", "ceph", "glusterfs", "lustre", "fuse.sshfs"})
+MOUNTS = Path("/proc/self/mounts")  # Linux only
+NETWORK_FILESYSTEMS = frozenset(
+    {"nfs", "nfs4", "cifs", "smb3", "smbfs", "9p", "afs", "ceph", "glusterfs", "lustre", "fuse.sshfs"}
+)
 
 
-def network_of(folder: Path, mounts: Path = MOUNTS) -> str:
-    """The kind of network file system that a folder is on. Empty for a disk of this machine, or if nobody knows."""
+def network_filesystem(folder: Path, mounts: Path = MOUNTS) -> str:
+    """The type of the network file system that holds a folder. Empty if it is local or can't be determined."""
     try:
-        lines = [line.split() for line in mounts.read_text(encoding="utf-8", errors="replace").splitlines()]
+        rows = [line.split() for line in mounts.read_text(encoding="utf-8", errors="replace").splitlines()]
     except OSError:
         return ""
-    here = folder.absolute()
-    found = [
-        (len(place.parts), kind)
-        for _, name, kind, *_ in (line for line in lines if len(line) > 2)
-        if here.is_relative_to(place := Path(name.replace("\\040", " ")))
-    ]
-    kind = max(found, default=(0, ""))[1]
-    return kind if kind in NETWORKS else ""
+    candidates = []
+    for row in rows:
+        if len(row) < 3:
+            continue
+        mount_point, filesystem = Path(row[1].replace("\\040", " ")), row[2]
+        if folder.absolute().is_relative_to(mount_point):
+            candidates.append((len(mount_point.parts), filesystem))
+    _, innermost = max(candidates, default=(0, ""))
+    return innermost if innermost in NETWORK_FILESYSTEMS else ""

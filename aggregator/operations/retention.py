@@ -1,4 +1,4 @@
-"""Removes runs and stories that are older than the settings allow."""
+"""Deletes archive files and stories that are older than the settings allow."""
 
 import logging
 from contextlib import suppress
@@ -14,68 +14,70 @@ from aggregator.index.base import Index, Search
 from aggregator.index.queries.nodes import And, Between, Not, Or
 
 log = logging.getLogger(__name__)
-BATCH = 500  # stories deleted at once
-NAME = "%Y%m%dT%H%M%SZ"  # how the name of a run begins
+BATCH = 500  # stories deleted in one call
+RUN_NAME_FORMAT = "%Y%m%dT%H%M%SZ"  # the start of an archive file's name
 
 
 @dataclass(frozen=True, slots=True)
-class Retained:
-    """What was removed, or would be. size_bytes: the size of the runs."""
+class RetentionResult:
+    """What was deleted, or would be. runs: archive files. size_bytes: their total size."""
 
     runs: int = 0
     size_bytes: int = 0
     stories: int = 0
 
 
-def retain(index: Index, config: Config, now: datetime, *, is_dry: bool = False) -> Retained:
-    """Remove the runs and stories that are older than ARCHIVE_DAYS and INDEX_MONTHS allow. Returns how many.
+def apply_retention(index: Index, config: Config, now: datetime, *, dry_run: bool = False) -> RetentionResult:
+    """Delete the archive files older than ARCHIVE_DAYS and the stories older than INDEX_MONTHS.
 
-    is_dry: only count them. Raises IndexUnavailable; the rest is then removed the next time.
+    Raises IndexUnavailable. The next call then deletes the rest.
     """
-    runs, size_bytes = _runs(config, now, is_dry)
-    stories = _stories(index, config.index_months, now, is_dry)
+    runs, size_bytes = _delete_old_runs(config, now, dry_run)
+    stories = _delete_old_stories(index, config.index_months, now, dry_run)
     if runs or stories:
-        log.info("retention dry=%s runs=%d bytes=%d stories=%d", is_dry, runs, size_bytes, stories)
-    return Retained(runs, size_bytes, stories)
+        log.info("retention dry=%s runs=%d bytes=%d stories=%d", dry_run, runs, size_bytes, stories)
+    return RetentionResult(runs, size_bytes, stories)
 
 
-def _runs(config: Config, now: datetime, is_dry: bool) -> tuple[int, int]:
+def _delete_old_runs(config: Config, now: datetime, dry_run: bool) -> tuple[int, int]:
+    """Returns the number of files and their size in bytes."""
     if not config.archive_days:
         return 0, 0
-    border = now - timedelta(days=config.archive_days)
-    runs = size_bytes = 0
+    cutoff = now - timedelta(days=config.archive_days)
+    sizes = []
     for path in archive.files(config.archive_dir, DONE):
-        with suppress(FileNotFoundError):  # another process has removed the file
-            if _began(path) < border:
+        with suppress(FileNotFoundError):  # another process has deleted it
+            if _run_start(path) < cutoff:
                 size = path.stat().st_size
-                if not is_dry:
+                if not dry_run:
                     path.unlink()
-                runs, size_bytes = runs + 1, size_bytes + size
-    return runs, size_bytes
+                sizes.append(size)
+    return len(sizes), sum(sizes)
 
 
-def _began(path: Path) -> datetime:
-    """When a run began, by the name of its file. If the file has another name, when it was last written."""
+def _run_start(path: Path) -> datetime:
+    """The time in the name of an archive file, or else its modification time."""
     try:
-        return datetime.strptime(archive.run_name(path).partition("-")[0], NAME).replace(tzinfo=UTC)
+        return datetime.strptime(archive.run_name(path).partition("-")[0], RUN_NAME_FORMAT).replace(tzinfo=UTC)
     except ValueError:
         return datetime.fromtimestamp(path.stat().st_mtime, UTC)
 
 
-def _stories(index: Index, months: int, now: datetime, is_dry: bool) -> int:
+def _delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool) -> int:
     if not months:
         return 0
     index.refresh()
-    border = _months_before(now, months)
-    published = Or((Between(None, border), Not(Between())))
-    old = And((published, Between(None, border, "fetched")))  # published and last read before the border
-    if is_dry:
-        return index.search(Search(old, limit=0, folded=False)).total
-    ids, gone = (str(one["id"]) for one in index.glance(old, ("id",))), 0
-    while batch := [*islice(ids, BATCH)]:
-        gone += index.delete(batch)
-    index.refresh()  # of the copies of a deleted story, one is the first now
-    return gone
+    cutoff = _months_before(now, months)
+    old_or_undated = Or((Between(None, cutoff), Not(Between())))
+    expired = And((old_or_undated, Between(None, cutoff, "fetched")))
+    if dry_run:
+        return index.search(Search(expired, limit=0, folded=False)).total
+    ids = (str(fields["id"]) for fields in index.glance(expired, ("id",)))
+    deleted = 0
+    while batch := list(islice(ids, BATCH)):
+        deleted += index.delete(batch)
+    index.refresh()  # promotes one duplicate of each deleted story to be the original
+    return deleted
 
 
 def _months_before(now: datetime, months: int) -> datetime:

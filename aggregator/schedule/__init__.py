@@ -1,1 +1,1 @@
-"""When things are done, and which process does them."""
+"""The scheduler: decides when crawls and other jobs are due, and runs them."""

@@ -1,7 +1,4 @@
-"""`aggregator beat` puts due jobs into the queue of the workers.
-
-Any number may run, but only one at a time does the work.
-"""
+"""`aggregator beat` puts due jobs into the workers' queue. Any number may run, but only one is active at a time."""
 
 import logging
 from collections.abc import Callable
@@ -20,83 +17,78 @@ from aggregator.schedule.tasks import BrokerUnavailable
 from aggregator.schedule.timing.plan import Plan
 
 log = logging.getLogger(__name__)
-KEY = "beat"
-LOOK_S = 5.0
+KEY = "beat"  # of the lease that the active beat holds
+POLL_S = 5.0
 
 
 class Beat:
-    """Puts due jobs into the queue while it has the lease.
-
-    opened: opens the index. plan: gives the jobs. send: puts a job into the queue, or raises BrokerUnavailable.
-    """
+    """Queues due jobs while it holds the lease. send: puts a job into the queue, or raises BrokerUnavailable."""
 
     def __init__(
         self,
-        opened: Callable[[], AbstractContextManager[Index]],
-        plan: Callable[[], Plan],
+        open_index: Callable[[], AbstractContextManager[Index]],
+        load_plan: Callable[[], Plan],
         send: Callable[[Job], None],
-        look_s: float = LOOK_S,
+        poll_s: float = POLL_S,
     ) -> None:
-        self._opened = opened
-        self._plan = plan
+        self._open_index = open_index
+        self._load_plan = load_plan
         self._send = send
-        self._look_s = look_s
+        self._poll_s = poll_s
         self._holder = Holder.here()
         self._is_stopping = False
-        self._told = ""
-        self._news: SimpleQueue[None] = SimpleQueue()  # an Event may block for ever if a signal handler sets it
+        self._last_logged = ""
+        self._wakeups: SimpleQueue[None] = SimpleQueue()  # an Event can deadlock if a signal handler sets it
 
     def run(self) -> None:
-        """Work until `stop` is called. If the index or the broker does not answer, wait for it."""
+        """Run until `stop` is called. Waits for an index or a broker that is unavailable."""
         while not self._is_stopping:
             try:
-                with self._opened() as index:
-                    self._beat(index)
-            except AggregatorError as error:  # the index may come back, and a broken spec may be mended
-                self._tell(f"nothing can be queued: {error}")
+                with self._open_index() as index:
+                    self._run_with_lease(index)
+            except AggregatorError as error:  # the index may come back, and a broken spider may be fixed
+                self._log_once(f"cannot queue jobs: {error}")
             self._wait()
 
     def stop(self) -> None:
-        """Queue no more jobs. A signal handler may call this."""
+        """Safe to call from a signal handler."""
         self._is_stopping = True
-        self._news.put(None)
+        self._wakeups.put(None)
 
-    def _beat(self, index: Index) -> None:
-        """Take the lease, and queue jobs as long as it is held."""
-        keeper = Keeper(Leases(index, self._holder), lambda lost: self._tell(str(lost)))
-        try:
-            keeper.take(KEY)
-            self._tell("this is the beat")
-            while keeper.held(KEY) and not self._is_stopping:
-                self.look(index, datetime.now(UTC))
-                self._wait()
-        except Held as other:
-            self._tell(f"standing by: {other}")
-        finally:
-            keeper.close()
-
-    def look(self, index: Index, now: datetime) -> int:
-        """Queue what is due. Returns the number of jobs."""
-        queued = 0
-        for job in self._plan().due(index, now):
-            if not queue.put(index, job.name, now):
+    def queue_due_jobs(self, index: Index, now: datetime) -> int:
+        """Returns the number of jobs queued."""
+        count = 0
+        for job in self._load_plan().due(index, now):
+            if not queue.mark_queued(index, job.name, now):
                 continue
             try:
                 self._send(job)
             except BrokerUnavailable as error:
-                queue.taken(index, job.name)
-                self._tell(str(error))
+                queue.mark_dequeued(index, job.name)
+                self._log_once(str(error))
                 break
-            queued += 1
+            count += 1
             log.info("%s: queued", job.name)
-        return queued
+        return count
+
+    def _run_with_lease(self, index: Index) -> None:
+        keeper = Keeper(Leases(index, self._holder), lambda error: self._log_once(str(error)))
+        try:
+            keeper.take(KEY)
+            self._log_once("this is the active beat")
+            while keeper.held(KEY) and not self._is_stopping:
+                self.queue_due_jobs(index, datetime.now(UTC))
+                self._wait()
+        except Held as error:
+            self._log_once(f"standing by: {error}")
+        finally:
+            keeper.close()
 
     def _wait(self) -> None:
         with suppress(Empty):
-            self._news.get(timeout=self._look_s)
+            self._wakeups.get(timeout=self._poll_s)
 
-    def _tell(self, text: str) -> None:
-        """Log a message unless it was the last one."""
-        if text != self._told:
-            log.warning("%s", text)
-            self._told = text
+    def _log_once(self, message: str) -> None:
+        if message != self._last_logged:
+            log.warning("%s", message)
+            self._last_logged = message

@@ -1,6 +1,7 @@
-"""`aggregator run`: does what is due on one machine until it is stopped."""
+"""`aggregator run`: runs due jobs on one machine until it is stopped."""
 
 import logging
+from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import AbstractContextManager, suppress
@@ -9,88 +10,86 @@ from queue import Empty, SimpleQueue
 
 from aggregator.errors import AggregatorError
 from aggregator.index.base import Index
-from aggregator.schedule.children import Children, Ended
 from aggregator.schedule.job import Job
+from aggregator.schedule.runner import JobExit, JobRunner
 from aggregator.schedule.timing.plan import Plan
 
 log = logging.getLogger(__name__)
-LOOK_S = 5.0
-HELD_OFF = timedelta(minutes=1)  # pause of a job after its process failed; it doubles each time
-MOST_HELD_OFF = 6  # doublings, which give a pause of about an hour
-Opened = Callable[[], AbstractContextManager[Index]]
+POLL_S = 5.0
+FIRST_BACKOFF = timedelta(minutes=1)  # after the process of a job failed; it doubles each time
+MAX_DOUBLINGS = 6  # about an hour
+IndexOpener = Callable[[], AbstractContextManager[Index]]
 
 
 class Daemon:
-    """Asks what is due and has it done. It remembers only what is running now; everything else is in the register.
+    """Polls for due jobs and runs them. What is due follows from the index, so a restart loses nothing."""
 
-    opened: opens the index. plan: gives the jobs; it is called at every look.
-    """
-
-    def __init__(self, opened: Opened, plan: Callable[[], Plan], children: Children, at_once: int) -> None:
-        self._opened = opened
-        self._plan = plan
-        self._children = children
-        self._at_once = at_once
-        self._doing: dict[str, Future[Ended]] = {}
-        self._held_off: dict[str, tuple[int, datetime]] = {}
-        self._trouble = ""
+    def __init__(
+        self, open_index: IndexOpener, load_plan: Callable[[], Plan], runner: JobRunner, concurrency: int
+    ) -> None:
+        self._open_index = open_index
+        self._load_plan = load_plan
+        self._runner = runner
+        self._concurrency = concurrency
+        self._running: dict[str, Future[JobExit]] = {}
+        self._failures: Counter[str] = Counter()
+        self._retry_at: dict[str, datetime] = {}
+        self._last_error = ""
         self._is_stopping = False
-        self._news: SimpleQueue[None] = SimpleQueue()  # an Event may block for ever if a signal handler sets it
+        self._wakeups: SimpleQueue[None] = SimpleQueue()  # an Event can deadlock if a signal handler sets it
 
     def run(self) -> None:
-        """Work until `stop` is called. Then stop the running jobs, and wait for them."""
-        with ThreadPoolExecutor(self._at_once, "job") as pool:
+        """Run until `stop` is called. Then stop the running jobs and wait for them."""
+        with ThreadPoolExecutor(self._concurrency, "job") as pool:
             while not self._is_stopping:
                 try:
-                    self._look(pool)
-                    self._trouble = ""
-                except AggregatorError as error:  # the index may come back, and a broken spec may be mended
-                    self._tell(str(error))
+                    self._start_due_jobs(pool)
+                    self._last_error = ""
+                except AggregatorError as error:  # the index may come back, and a broken spider may be fixed
+                    self._log_once(str(error))
                 with suppress(Empty):
-                    self._news.get(timeout=LOOK_S)
-            self._children.stop()
-        self._collect()
+                    self._wakeups.get(timeout=POLL_S)
+            self._runner.stop()
+        self._collect_finished_jobs()
 
     def stop(self) -> None:
-        """Start no more jobs. A signal handler may call this."""
+        """Safe to call from a signal handler."""
         self._is_stopping = True
-        self._news.put(None)
+        self._wakeups.put(None)
 
-    def _look(self, pool: ThreadPoolExecutor) -> None:
-        self._collect()
-        free = self._at_once - len(self._doing)
-        if free <= 0:
+    def _start_due_jobs(self, pool: ThreadPoolExecutor) -> None:
+        self._collect_finished_jobs()
+        free_slots = self._concurrency - len(self._running)
+        if free_slots <= 0:
             return
         now = datetime.now(UTC)
-        with self._opened() as index:
-            due = self._plan().due(index, now)
-        for job in [job for job in due if self._may_begin(job, now)][:free]:
-            future = pool.submit(self._children.do, job.name)
-            future.add_done_callback(lambda _: self._news.put(None))
-            self._doing[job.name] = future
+        with self._open_index() as index:
+            jobs = [job for job in self._load_plan().due(index, now) if self._can_start(job, now)]
+        for job in jobs[:free_slots]:
+            future = pool.submit(self._runner.run, job.name)
+            future.add_done_callback(lambda _: self._wakeups.put(None))
+            self._running[job.name] = future
 
-    def _tell(self, trouble: str) -> None:
-        """Log a problem unless it was the last one."""
-        if trouble != self._trouble:
-            log.warning("nothing can be begun: %s", trouble)
-            self._trouble = trouble
+    def _log_once(self, error: str) -> None:
+        if error != self._last_error:
+            log.warning("cannot start jobs: %s", error)
+            self._last_error = error
 
-    def _may_begin(self, job: Job, now: datetime) -> bool:
-        return job.name not in self._doing and self._held_off.get(job.name, (0, now))[1] <= now
+    def _can_start(self, job: Job, now: datetime) -> bool:
+        return job.name not in self._running and self._retry_at.get(job.name, now) <= now
 
-    def _collect(self) -> None:
-        """Log each job that has ended."""
-        for name, future in tuple(self._doing.items()):
+    def _collect_finished_jobs(self) -> None:
+        for name, future in tuple(self._running.items()):
             if future.done():
-                del self._doing[name]
-                self._ended(future.result())
+                del self._running[name]
+                self._handle_exit(future.result())
 
-    def _ended(self, ended: Ended) -> None:
-        if ended.is_well or ended.was_stopped:
-            self._held_off.pop(ended.job, None)
-            log.info("%s: %s, in %.0f s", ended.job, ended.account, ended.took_s)
+    def _handle_exit(self, result: JobExit) -> None:
+        if result.is_normal or result.was_stopped:
+            del self._failures[result.job]
+            log.info("%s: %s, in %.0f s", result.job, result.summary, result.took_s)
             return
-        times = self._held_off.get(ended.job, (0, None))[0]
-        pause = HELD_OFF * 2 ** min(times, MOST_HELD_OFF)
-        self._held_off[ended.job] = (times + 1, datetime.now(UTC) + pause)
-        log.warning("%s: failed with status %d, held off for %s", ended.job, ended.status, pause)
+        backoff = FIRST_BACKOFF * 2 ** min(self._failures[result.job], MAX_DOUBLINGS)
+        self._failures[result.job] += 1
+        self._retry_at[result.job] = datetime.now(UTC) + backoff
+        log.warning("%s: failed with status %d, retrying in %s", result.job, result.status, backoff)

@@ -1,14 +1,14 @@
-"""Jobs: the crawl of a site, or a chore that concerns the whole index."""
+"""A job is the crawl of one site, or a maintenance task for the whole index."""
 
 from dataclasses import dataclass
 from datetime import datetime
 
-CRAWL = "crawl "  # the beginning of the name of a site's crawl
+CRAWL = "crawl "  # followed by the site, the name of a crawl job
 
 
 @dataclass(frozen=True, slots=True)
 class Job:
-    """due: since when the job is due, or when it will be. is_hot: its site tells of a hot cluster."""
+    """due: when the job became or will become due. is_hot: its site covers one of the hottest events."""
 
     name: str
     due: datetime
@@ -16,22 +16,20 @@ class Job:
 
     @property
     def site(self) -> str:
-        """The site that the job crawls. Empty if it is no crawl."""
+        """The site to crawl. Empty for other jobs."""
         return self.name.removeprefix(CRAWL) if self.name.startswith(CRAWL) else ""
 
     @property
     def command(self) -> tuple[str, ...]:
-        """The arguments with which `aggregator` does the job."""
         return command(self.name)
 
 
-def crawl_of(site: str) -> str:
-    """The name of the job that crawls a site."""
+def crawl_job_name(site: str) -> str:
     return f"{CRAWL}{site}"
 
 
 def command(name: str) -> tuple[str, ...]:
-    """The arguments with which `aggregator` does the job of this name."""
+    """The arguments to `aggregator` that run a job."""
     if name.startswith(CRAWL):
         return ("crawl", name.removeprefix(CRAWL), "--due", "--format", "json")
     return ("job", name, "--due")

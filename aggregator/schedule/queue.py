@@ -1,34 +1,32 @@
-"""Stores which jobs are in the broker's queue, so that none is queued twice."""
+"""Records in the index which jobs are in the broker's queue, so that none is queued twice."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Entry, Index
 
-KIND = "queue"
-FORGOTTEN = timedelta(minutes=15)  # a job that waits longer was dropped by the workers, or lost with the broker
+KIND = "queue"  # of the entries in the key-value store
+EXPIRY = timedelta(minutes=15)  # a job that has waited longer was dropped by the workers or lost with the broker
 
 
-def put(index: Index, job: str, now: datetime) -> bool:
-    """Store that a job is queued now. Returns False if it is in the queue already."""
-    found = index.entry(KIND, job)
-    if found and _since(found) + FORGOTTEN > now:
+def mark_queued(index: Index, job: str, now: datetime) -> bool:
+    """Returns False if the job is already in the queue."""
+    entry = index.entry(KIND, job)
+    if entry and not _has_expired(entry, now):
         return False
-    value = {"since": now.isoformat()}
-    return index.enter(KIND, job, value, found.version if found else None) is not None
+    return index.enter(KIND, job, {"since": now.isoformat()}, entry.version if entry else None) is not None
 
 
-def taken(index: Index, job: str) -> None:
-    """Store that a job is no longer in the queue, because it was started or could not be queued."""
-    found = index.entry(KIND, job)
-    if found:
-        index.strike(KIND, job, found.version)
+def mark_dequeued(index: Index, job: str) -> None:
+    """Record that a job has started, or could not be sent to the broker."""
+    entry = index.entry(KIND, job)
+    if entry:
+        index.strike(KIND, job, entry.version)
 
 
-def waiting(index: Index, now: datetime) -> Collection[str]:
-    """The names of the jobs in the queue."""
-    return {entry.key for entry in index.entries(KIND) if _since(entry) + FORGOTTEN > now}
+def queued_jobs(index: Index, now: datetime) -> Collection[str]:
+    return {entry.key for entry in index.entries(KIND) if not _has_expired(entry, now)}
 
 
-def _since(entry: Entry) -> datetime:
-    return datetime.fromisoformat(entry.value["since"])
+def _has_expired(entry: Entry, now: datetime) -> bool:
+    return datetime.fromisoformat(entry.value["since"]) + EXPIRY <= now

@@ -1,4 +1,4 @@
-"""Celery: one task is one job, which the worker does in a process of its own, as `aggregator run` does."""
+"""Celery: each task is one job, which the worker runs in a child process, as `aggregator run` does."""
 
 import logging
 import ssl
@@ -6,22 +6,22 @@ from typing import TYPE_CHECKING, Any
 
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadSetting
-from aggregator.schedule.children import DRAIN_S, Children
+from aggregator.schedule.runner import DRAIN_S, JobRunner
 from aggregator.schedule.job import Job
-from aggregator.schedule.queue import FORGOTTEN
+from aggregator.schedule.queue import EXPIRY
 
 if TYPE_CHECKING:
     from celery import Celery
 
 log = logging.getLogger(__name__)
 TASK = "aggregator.do"
-SOON, LATER = 0, 5  # priorities; Redis takes the lower number first
-MOST_RETRIES = 5
+HIGH_PRIORITY, LOW_PRIORITY = 0, 5  # Redis takes the lower number first
+MAX_RETRIES = 5
 FIRST_RETRY_S = 10.0  # it doubles each time
-CHATTY = ("celery.worker.strategy", "celery.app.trace")  # loggers that write two lines for each task, beside our own
-SPARE_S = 60.0  # time after the limit of a job before the broker gives its task to another worker
-CONNECT_S = 5.0
-ANSWER_S = 30.0  # in which Redis must answer; a worker asks it to wait for a task for a second at most
+NOISY_LOGGERS = ("celery.worker.strategy", "celery.app.trace")  # they repeat what we log about each task
+REDELIVERY_MARGIN_S = 60.0  # after a job's time limit, before the broker redelivers its task
+CONNECT_TIMEOUT_S = 5.0
+SOCKET_TIMEOUT_S = 30.0  # a worker blocks on Redis for at most a second at a time
 
 
 class BrokerUnavailable(AggregatorError):
@@ -29,47 +29,44 @@ class BrokerUnavailable(AggregatorError):
 
 
 class Broker:
-    """The queue, and the Celery application that puts jobs into it and takes them out."""
+    """The sending side of the job queue."""
 
     def __init__(self, config: Config) -> None:
-        self.app = application(config)
+        self.app = create_celery_app(config)
 
     def send(self, job: Job) -> None:
         """Put a job into the queue. Raises BrokerUnavailable."""
         from kombu.exceptions import OperationalError
 
-        priority = SOON if job.is_hot else LATER
+        priority = HIGH_PRIORITY if job.is_hot else LOW_PRIORITY
         try:
             self.app.send_task(
-                TASK, (job.name,), priority=priority, expires=FORGOTTEN.total_seconds(), retry=False, ignore_result=True
+                TASK, (job.name,), priority=priority, expires=EXPIRY.total_seconds(), retry=False, ignore_result=True
             )
         except OperationalError as error:
             raise BrokerUnavailable(f"BROKER: the queue cannot be reached ({error}); is Redis up?") from error
 
 
-def application(config: Config) -> "Celery":
-    """The Celery application for the broker of the settings.
-
-    Raises BadSetting if no broker is set, or without Celery.
-    """
+def create_celery_app(config: Config) -> "Celery":
+    """Raises BadSetting if BROKER is not a Redis URL, or Celery is not installed."""
     try:
         from celery import Celery
     except ImportError as error:
         raise BadSetting("BROKER: Celery is not installed; pip install 'celebrity-aggregator[cluster]'") from error
     if not config.broker.startswith(("redis://", "rediss://", "redis+socket://")):
-        raise BadSetting("BROKER is no address of a Redis; write redis://HOST:6379/0 or set AGGREGATOR_BROKER")
+        raise BadSetting("BROKER is not a Redis URL; set it to redis://HOST:6379/0, or set AGGREGATOR_BROKER")
     app = Celery("aggregator", broker=config.broker, set_as_current=False)
-    if config.broker.startswith("rediss://") and "ssl_" not in config.broker:  # else the address says how to check
+    if config.broker.startswith("rediss://") and "ssl_" not in config.broker:  # otherwise the URL sets them
         app.conf.broker_use_ssl = {"ssl_cert_reqs": ssl.CERT_REQUIRED, "ssl_check_hostname": True}
     app.conf.update(
         broker_connection_retry_on_startup=True,
         broker_connection_max_retries=None,
         broker_transport_options={
-            "visibility_timeout": config.crawl_limit_s + DRAIN_S + SPARE_S,
+            "visibility_timeout": config.crawl_limit_s + DRAIN_S + REDELIVERY_MARGIN_S,
             "queue_order_strategy": "priority",
-            "priority_steps": [SOON, LATER],
-            "socket_connect_timeout": CONNECT_S,
-            "socket_timeout": ANSWER_S,
+            "priority_steps": [HIGH_PRIORITY, LOW_PRIORITY],
+            "socket_connect_timeout": CONNECT_TIMEOUT_S,
+            "socket_timeout": SOCKET_TIMEOUT_S,
             "socket_keepalive": True,
             "health_check_interval": 10,
         },
@@ -88,26 +85,26 @@ def application(config: Config) -> "Celery":
     return app
 
 
-def work(config: Config, arguments: tuple[str, ...] = ()) -> None:
-    """Do jobs from the queue until stopped. Running jobs then end within half a minute."""
+def run_worker(config: Config, arguments: tuple[str, ...] = ()) -> None:
+    """Run jobs from the queue until stopped. Running jobs then end within half a minute."""
     from celery.signals import worker_shutting_down
 
-    app, children = application(config), Children(config.crawl_limit_s)
+    app, runner = create_celery_app(config), JobRunner(config.crawl_limit_s)
 
-    def do(task: Any, job: str) -> None:
-        ended = children.do(job)
-        if ended.is_well or ended.was_stopped:  # a job that was stopped is due again soon, for any worker
-            log.info("%s: %s, in %.0f s", job, ended.account, ended.took_s)
+    def run_task(task: Any, job: str) -> None:
+        result = runner.run(job)
+        if result.is_normal or result.was_stopped:  # a job that was stopped is due again soon, for any worker
+            log.info("%s: %s, in %.0f s", job, result.summary, result.took_s)
             return
         pause_s = FIRST_RETRY_S * 2**task.request.retries
-        log.warning("%s: failed with status %d, again in %.0f s at most", job, ended.status, pause_s)
+        log.warning("%s: failed with status %d, retrying within %.0f s", job, result.status, pause_s)
         raise task.retry(countdown=pause_s, throw=False)
 
     def stop(**_: object) -> None:
-        children.stop()
+        runner.stop()
 
-    for name in CHATTY:
+    for name in NOISY_LOGGERS:
         logging.getLogger(name).setLevel(logging.WARNING)
-    app.task(do, name=TASK, bind=True, max_retries=MOST_RETRIES)
+    app.task(run_task, name=TASK, bind=True, max_retries=MAX_RETRIES)
     worker_shutting_down.connect(stop, weak=False)
     app.worker_main(["worker", "--loglevel", "INFO", "--without-mingle", "--without-gossip", *arguments])

@@ -60,7 +60,7 @@ class Doing:
 
 @pytest.fixture(autouse=True)
 def _quick(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(daemons, "LOOK_S", 0.01)
+    monkeypatch.setattr(daemons, "POLL_S", 0.01)
 
 
 def run(

@@ -219,13 +219,13 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
     desk: Desk, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
-    connected = PostOffice._connected
+    connected = PostOffice._connect
 
     def counted(office: PostOffice) -> SMTP:
         asked.append(office.host)
         return connected(office)
 
-    monkeypatch.setattr(PostOffice, "_connected", counted)
+    monkeypatch.setattr(PostOffice, "_connect", counted)
     for name in ("a", "b", "c"):
         desk.watch(name, channels=("mail:ada@example.org",))
     desk.index.put([told("quay")])

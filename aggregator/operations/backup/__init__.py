@@ -1,7 +1,7 @@
-"""Backups of everything that cannot be fetched again, and restoring them. Each is complete and checked."""
+"""Creates, verifies and restores backups of everything that can't be crawled again."""
 
-from aggregator.operations.backup.making import Made, back_up
+from aggregator.operations.backup.creating import BackupResult, create_backup
 from aggregator.operations.backup.manifest import Manifest
-from aggregator.operations.backup.restoring import checked, latest, restore, restore_project
+from aggregator.operations.backup.restoring import find_latest_backup, restore, restore_project, verify_backup
 
-__all__ = ["Made", "Manifest", "back_up", "checked", "latest", "restore", "restore_project"]
+__all__ = ["BackupResult", "Manifest", "create_backup", "find_latest_backup", "restore", "restore_project", "verify_backup"]

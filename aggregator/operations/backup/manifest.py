@@ -1,4 +1,4 @@
-"""The list of the files in a backup, with sizes and hashes, by which damage is found."""
+"""The list of files in a backup, with the sizes and hashes that reveal damage."""
 
 import hashlib
 import json
@@ -12,18 +12,14 @@ from typing import BinaryIO, Literal, Self
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
 
-NAME = "manifest.json"
-VERSION = 1  # raised when the layout of a backup changes
-CHUNK = 1 << 20  # bytes read at once
-TOLD = 5  # faults that a message lists; one is enough to refuse the backup
+MANIFEST_NAME = "manifest.json"
+VERSION = 1  # increase it when the layout of a backup changes
+CHUNK_BYTES = 1 << 20
 
 
 @dataclass(frozen=True, slots=True)
-class Copied:
-    """A file in a backup. mtime_ns: when the original was last written.
-
-    An unchanged file is recognised by this and its size.
-    """
+class BackupFile:
+    """mtime_ns: the modification time of the original. Together with the size it identifies an unchanged file."""
 
     size: int
     sha256: str
@@ -34,62 +30,65 @@ class Copied:
 class Manifest:
     """The contents of a backup.
 
-    program: the version that made it. index: which kind of index it is from. files: by relative path.
+    made: when it was created. program: the version that created it. files: by relative path.
     """
 
     made: datetime
     program: str
     index: Literal["embedded", "elasticsearch"]
-    files: Mapping[str, Copied] = field(default_factory=dict)
+    files: Mapping[str, BackupFile] = field(default_factory=dict)
     version: int = VERSION
 
     @classmethod
     def read(cls, folder: Path) -> Self:
-        """The manifest of a backup. Raises BadInput."""
-        path = folder / NAME
+        """Raises BadInput if the manifest is unreadable, has another version or points outside the folder."""
+        path = folder / MANIFEST_NAME
         try:
-            found = from_dict(cls, json.loads(path.read_bytes()))
+            manifest = from_dict(cls, json.loads(path.read_bytes()))
         except (OSError, ValueError, TypeError) as error:
-            raise BadInput(f"{str(path)!r} cannot be read as a backup's manifest; choose another backup") from error
-        if found.version != VERSION:
-            raise BadInput(f"{str(path)!r} has version {found.version}, this program reads {VERSION}; use its program")
-        for name in found.files:
+            raise BadInput(f"{str(path)!r} is not a readable backup manifest; choose another backup") from error
+        if manifest.version != VERSION:
+            raise BadInput(
+                f"{str(path)!r} has version {manifest.version}, but only version {VERSION} is supported; "
+                "restore it with the release that created it"
+            )
+        for name in manifest.files:
             if PurePosixPath(name).is_absolute() or ".." in PurePosixPath(name).parts:
-                raise BadInput(f"{str(path)!r} names {name!r}, which lies outside of it; choose another backup")
-        return found
+                raise BadInput(f"{str(path)!r} lists {name!r}, which is outside the backup; choose another backup")
+        return manifest
 
     def write(self, folder: Path) -> None:
-        """Write the manifest. It is on the disk when this returns."""
-        with (folder / NAME).open("w", encoding="utf-8") as file:
+        """Write the manifest and flush it to disk."""
+        with (folder / MANIFEST_NAME).open("w", encoding="utf-8") as file:
             json.dump(to_dict(self), file, indent=1)
             file.flush()
             os.fsync(file.fileno())
 
-    def part(self, name: str) -> Iterator[str]:
-        """The paths of the files in one part of the backup."""
+    def files_under(self, name: str) -> Iterator[str]:
+        """The paths of the files in one top-level folder of the backup."""
         return (path for path in self.files if path.startswith(f"{name}/"))
 
-    def faults(self, folder: Path) -> Iterator[str]:
-        """What is wrong with the files of a backup, a sentence each."""
-        for name, copied in self.files.items():
+    def find_damage(self, folder: Path) -> Iterator[str]:
+        """A message for each file that is missing or differs from the manifest."""
+        for name, expected in self.files.items():
             try:
                 with (folder / name).open("rb") as file:
-                    size, sha256 = hashed(file)
+                    size, sha256 = hash_file(file)
             except OSError as error:
                 yield f"{name} cannot be read ({error.strerror})"
                 continue
-            if size != copied.size:
-                yield f"{name} has {size} bytes instead of {copied.size}"
-            elif sha256 != copied.sha256:
-                yield f"{name} is not what was written"
+            if size != expected.size:
+                yield f"{name} has {size} bytes instead of {expected.size}"
+            elif sha256 != expected.sha256:
+                yield f"{name} has the wrong checksum"
 
 
-def hashed(file: BinaryIO, copy: BinaryIO | None = None) -> tuple[int, str]:
-    """(size, SHA-256) of the rest of a file. copy: the bytes are written to this file, too."""
+def hash_file(file: BinaryIO, copy: BinaryIO | None = None) -> tuple[int, str]:
+    """The size and SHA-256 of the rest of a file. copy: a file to which the bytes are also written."""
     size, digest = 0, hashlib.sha256()
-    while some := file.read(CHUNK):
-        size += len(some)
-        digest.update(some)
+    while chunk := file.read(CHUNK_BYTES):
+        size += len(chunk)
+        digest.update(chunk)
         if copy:
-            copy.write(some)
+            copy.write(chunk)
     return size, digest.hexdigest()

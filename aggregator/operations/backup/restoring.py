@@ -1,4 +1,4 @@
-"""Restores a backup into an empty project."""
+"""Verifies a backup and restores it into an empty project."""
 
 import json
 import os
@@ -14,99 +14,102 @@ from aggregator.config import Config
 from aggregator.digest.written import FOLDER
 from aggregator.errors import BadInput
 from aggregator.index import index_of
-from aggregator.operations.backup.making import RECORD, REGISTER, backups
-from aggregator.operations.backup.manifest import NAME, TOLD, Manifest
+from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, list_backups
+from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
+
+MAX_REPORTED_PROBLEMS = 5
 
 
-def latest(folder: Path) -> Path:
-    """The backup in this folder, or the latest of the backups in it. Raises BadInput."""
-    if (folder / NAME).exists():
+def find_latest_backup(folder: Path) -> Path:
+    """The folder itself if it is a backup, otherwise the latest backup in it. Raises BadInput."""
+    if (folder / MANIFEST_NAME).exists():
         return folder
-    found = backups(folder)
-    if not found:
-        raise BadInput(f"{str(folder)!r} is no backup and has none; name a folder that `aggregator backup` wrote to")
-    return found[-1]
+    backups = list_backups(folder)
+    if not backups:
+        raise BadInput(f"no backup found in {str(folder)!r}; pass a folder that `aggregator backup` wrote to")
+    return backups[-1]
 
 
-def checked(folder: Path) -> Manifest:
-    """The manifest of a backup, after every byte was checked. Raises BadInput with what is wrong."""
+def verify_backup(folder: Path) -> Manifest:
+    """Check every byte of a backup and return its manifest. Raises BadInput if it is damaged."""
     manifest = Manifest.read(folder)
-    faults = [*islice(manifest.faults(folder), TOLD)]
-    if not faults and RECORD in manifest.files:
-        faults = [*_faults_of_record(folder / RECORD)]
-    if faults:
-        raise BadInput(f"the backup {str(folder)!r} is damaged: {'; '.join(faults)}; choose another backup")
+    problems = list(islice(manifest.find_damage(folder), MAX_REPORTED_PROBLEMS))
+    if not problems and DATABASE_PATH in manifest.files:
+        problems = _check_database(folder / DATABASE_PATH)
+    if problems:
+        raise BadInput(f"the backup {str(folder)!r} is damaged: {'; '.join(problems)}; choose another backup")
     return manifest
 
 
 def restore_project(folder: Path, manifest: Manifest, home: Path) -> None:
-    """Put the settings, stages and sites of a backup into an empty folder. Raises BadInput if it is not empty."""
+    """Restore the settings, pipelines and spiders into the folder `home`. Raises BadInput if it is not empty."""
     if any(home.iterdir()):
-        raise BadInput(f"{str(home)!r} is no project, and not empty; restore in an empty folder")
-    for name in manifest.part("project"):
-        _put(folder / name, home / name.removeprefix("project/"))
+        raise BadInput(f"{str(home)!r} is neither a project nor empty; restore into an empty folder")
+    for name in manifest.files_under("project"):
+        _copy_file(folder / name, home / name.removeprefix("project/"))
 
 
 def restore(folder: Path, manifest: Manifest, config: Config) -> None:
-    """Put the index, archive, digests and people of a backup where the settings say.
+    """Restore the archive, digests, people and index to the locations in the settings.
 
-    Raises BadInput if one of them exists already. Only the user's own people may exist; they stay as they are. The
-    index comes last, so that it is missing if the work was cut off.
+    Raises BadInput if one of them exists. Only the user's people files may exist, and they are left as they are. The
+    index comes last, so an interrupted restore never looks complete.
     """
-    _refuse_what_is_there(manifest, config)
-    targets = {
-        "archive": config.archive_dir,
-        "digests": config.digest_dir,
-        "people": config.people_file.parent,
-    }
+    _check_targets_are_empty(manifest, config)
+    targets = {"archive": config.archive_dir, "digests": config.digest_dir, "people": config.people_file.parent}
     for part, target in targets.items():
-        for name in manifest.part(part):
+        for name in manifest.files_under(part):
             path = target / name.removeprefix(f"{part}/")
             if part != "people" or not path.exists():
-                _put(folder / name, path)
-    if RECORD in manifest.files:
-        _put(folder / RECORD, _record(config))
-    elif REGISTER in manifest.files:
-        _restore_register(json.loads((folder / REGISTER).read_bytes()), config)
+                _copy_file(folder / name, path)
+    if DATABASE_PATH in manifest.files:
+        _copy_file(folder / DATABASE_PATH, _database_target(config))
+    elif KEY_VALUES_PATH in manifest.files:
+        _restore_key_values(json.loads((folder / KEY_VALUES_PATH).read_bytes()), config)
 
 
-def _refuse_what_is_there(manifest: Manifest, config: Config) -> None:
-    if RECORD in manifest.files and _record(config).exists():
-        raise BadInput(f"INDEX: {config.index} is there already; remove it, or name a new folder")
+def _check_targets_are_empty(manifest: Manifest, config: Config) -> None:
+    if DATABASE_PATH in manifest.files and _database_target(config).exists():
+        raise BadInput(f"INDEX: {config.index} already exists; remove it, or set a new folder")
     if runs.files(config.archive_dir, INCOMING, DONE, QUARANTINE):
-        raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; remove it, or name a new folder")
+        raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; remove it, or set a new folder")
     if (config.digest_dir / FOLDER).exists():
-        raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; remove them, or name a new folder")
+        raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; remove them, or set a new folder")
 
 
-def _record(config: Config) -> Path:
+def _database_target(config: Config) -> Path:
     scheme, _, folder = config.index.partition(":")
     if scheme != "embedded":
-        raise BadInput(f"INDEX: the backup has an embedded index, {config.index!r} is none; set INDEX = embedded:DIR")
-    return Path(folder) / Path(RECORD).name
+        raise BadInput(
+            f"INDEX: the backup has an embedded index, which can't be restored to {config.index!r}; "
+            "set INDEX = embedded:DIR"
+        )
+    return Path(folder) / Path(DATABASE_PATH).name
 
 
-def _restore_register(entries: dict[str, dict[str, dict[str, object]]], config: Config) -> None:
+def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]], config: Config) -> None:
     with closing(index_of(config)) as index:
-        for kind, some in entries.items():
-            for key, value in some.items():
-                index.enter(kind, key, value, None)  # entries that exist stay as they are
+        for kind, values in values_by_kind.items():
+            for key, value in values.items():
+                index.enter(kind, key, value, None)  # does not overwrite an existing entry
 
 
-def _put(source: Path, target: Path) -> None:
+def _copy_file(source: Path, target: Path) -> None:
     try:
         target.parent.mkdir(parents=True, exist_ok=True)
-        scratch = target.with_name(f"{target.name}.part")
-        shutil.copy2(source, scratch)
-        os.replace(scratch, target)
+        partial = target.with_name(f"{target.name}.part")
+        shutil.copy2(source, partial)
+        os.replace(partial, target)
     except OSError as error:
-        raise BadInput(f"{str(target)!r} cannot be written ({error.strerror}); make room, and do it again") from error
+        raise BadInput(
+            f"{str(target)!r} cannot be written ({error.strerror}); free some disk space and try again"
+        ) from error
 
 
-def _faults_of_record(path: Path) -> list[str]:
+def _check_database(path: Path) -> list[str]:
     try:
         with closing(sqlite3.connect(f"file:{path}?mode=ro&immutable=1", uri=True)) as db:
-            found = [str(row[0]) for row in db.execute("PRAGMA quick_check(3)")]
+            results = [str(row[0]) for row in db.execute("PRAGMA quick_check(3)")]
     except sqlite3.Error as error:
-        found = [str(error)]
-    return [f"{RECORD}: {fault}" for fault in found if fault != "ok"]
+        results = [str(error)]
+    return [f"{DATABASE_PATH}: {result}" for result in results if result != "ok"]

@@ -1,8 +1,19 @@
-"""Problems of sites: an incident for each site and cause, with a message when it opens and when it has healed."""
+"""Site health: one incident for each site and cause, with a notification when it opens and when it is resolved."""
 
+from aggregator.operations.health.checks import HealthReport, check_health
 from aggregator.operations.health.failing import failing
-from aggregator.operations.health.incident import CAUSES, Cause, Incident, incidents
-from aggregator.operations.health.round import Looked, look
-from aggregator.operations.health.telling import attend, message, tell
+from aggregator.operations.health.incident import CAUSES, Cause, Incident, load_incidents
+from aggregator.operations.health.notifications import build_notification, check_and_notify, send_notifications
 
-__all__ = ["CAUSES", "Cause", "Incident", "Looked", "attend", "failing", "incidents", "look", "message", "tell"]
+__all__ = [
+    "CAUSES",
+    "Cause",
+    "HealthReport",
+    "Incident",
+    "build_notification",
+    "check_and_notify",
+    "check_health",
+    "failing",
+    "load_incidents",
+    "send_notifications",
+]

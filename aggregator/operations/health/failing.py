@@ -1,31 +1,36 @@
-"""Sites whose latest crawl found a problem that is not yet certain enough for an incident."""
+"""Sites whose latest crawl had a problem that is not yet certain enough for an incident."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from aggregator.index.base import Index
-from aggregator.operations.accounts import accounts
+from aggregator.operations.crawl_history import CrawlHistory, load_histories
 from aggregator.operations.health.incident import Incident
-from aggregator.operations.standing import told
+from aggregator.operations.site_status import format_status
 
-LATELY = timedelta(days=2)  # a site whose last crawl is older is no longer crawled
+RECENT = timedelta(days=2)
 
 
 def failing(index: Index, incidents: Collection[Incident], now: datetime, zone: ZoneInfo) -> tuple[str, ...]:
-    """A sentence on each such site: what its latest crawl found, since when, and why. Raises IndexUnavailable.
+    """One line for each failing site without an open incident: its status, since when, and why.
 
-    incidents: sites with an open one are left out.
+    Raises IndexUnavailable.
     """
-    reported = {one.site for one in incidents if one.is_open}
+    reported_sites = {incident.site for incident in incidents if incident.is_open}
     lines = []
-    for account in accounts(index):
-        if account.standing in (None, "works") or account.site in reported or now - account.total.at > LATELY:
+    for history in load_histories(index):
+        if history.standing in (None, "works") or history.site in reported_sites or _is_old_problem(history, now):
             continue
-        if account.standing == "headlines" and account.since and now - account.since > LATELY:
-            continue  # many sites refuse programs for ever
-        latest = account.recent[-1]
+        line = f"{history.site} {format_status(history.standing, history.since, now, zone)}"
+        latest = history.recent[-1]
         reasons = ", ".join(sorted({*latest.failed, *latest.discovery_failed, *latest.headlines, *latest.dropped}))
-        said = told(account.standing, account.since, now, zone)
-        lines.append(f"{account.site} {said}{f' ({reasons})' if reasons else ''}")
+        lines.append(f"{line} ({reasons})" if reasons else line)
     return tuple(lines)
+
+
+def _is_old_problem(history: CrawlHistory, now: datetime) -> bool:
+    if now - history.total.at > RECENT:  # the site is no longer crawled
+        return True
+    # Many sites block crawlers permanently.
+    return history.standing == "headlines" and history.since is not None and now - history.since > RECENT

@@ -1,6 +1,6 @@
-"""Compares how completely the latest stories of each site were read with earlier ones, to notice a changed layout."""
+"""Compares the completeness of each site's latest stories with that of its earlier ones, to detect a new layout."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -10,28 +10,52 @@ from typing import Any
 
 from aggregator.index import Index, Search
 from aggregator.index.queries.nodes import And, Between, Exact, Node, Or
-from aggregator.model import HEADLINE, PageRecord, Story
+from aggregator.model import HEADLINE, Story
 
 RECENT_DAYS, PAST_DAYS = 1, 14
-MIN_RECENT, MIN_PAST = 5, 15  # least stories by which a share can be told
-MIN_FALL = 0.25  # least fall of a share; smaller changes come from a different mix of stories
-SURE = 3.0  # least fall in standard errors of the difference between the shares
-MIN_RATIO, MAX_RATIO = 0.5, 2.0  # limits for the ratio of the median lengths
-MIN_EXPECTED = 7.0  # stories expected in the recent period; then there is none by chance once in a thousand times
-MIN_PAGES, MAX_DROPPED = 10, 0.6  # least pages of a site, and the share of them that may be dropped
-MAX_LOGGED = 2000  # pages of the log that are read for each site
-LATEST_DUE_DAYS = 30  # days; a page that is due later than this was not read recently
-INDEXED = frozenset({"new", "changed", "unchanged", "quarantined"})  # outcomes of a page that is not dropped
+MIN_RECENT, MIN_PAST = 5, 15  # stories needed in each period for a comparison
+MIN_DECLINE = 0.25  # of a share; smaller changes come from a different mix of stories
+MIN_STANDARD_ERRORS = 3.0  # by which a share must also decline
+MIN_LENGTH_RATIO, MAX_LENGTH_RATIO = 0.5, 2.0  # between the median lengths of the two periods
+MIN_EXPECTED = 7.0  # if this many stories are expected, there are none by chance once in a thousand times
+MIN_PAGES, MAX_DROPPED_SHARE = 10, 0.6
+MAX_LOG_RECORDS = 2000  # read from the page log for each site
+MAX_DUE_DAYS = 30  # a page that is due later than this was not fetched recently
+NOT_DROPPED = frozenset({"new", "changed", "unchanged", "quarantined"})  # outcomes in the page log
 SHARES = ("byline", "date", "image", "text")
 FIELDS = ("site", "fetched", "authors", "published", "image", "body", "kind", "body_doubt")
+
+
+@dataclass(frozen=True, slots=True)
+class StoryFeatures:
+    """What is counted of one story. has: for each name in SHARES, whether the story has it."""
+
+    has: dict[str, bool]
+    words: int
+    has_doubtful_body: bool = False
+
+    @classmethod
+    def from_story(cls, story: Story) -> "StoryFeatures":
+        return cls.from_fields({name: getattr(story, name) for name in FIELDS})
+
+    @classmethod
+    def from_fields(cls, fields: Mapping[str, Any]) -> "StoryFeatures":
+        """fields: the FIELDS of a story."""
+        has = {
+            "byline": bool(fields["authors"]),
+            "date": bool(fields["published"]),
+            "image": bool(fields["image"]),
+            "text": fields["kind"] != HEADLINE,
+        }
+        return cls(has, _count_words(fields["body"].strip()), bool(fields.get("body_doubt")))
 
 
 @dataclass(frozen=True, slots=True)
 class Completeness:
     """How complete the stories of a period are.
 
-    byline, date, image: shares that have one, 0..1. text: the share whose page could be read; of the others there is a
-    headline only. words: the median length. doubtful_bodies: stories whose body the two extractors disagreed about.
+    byline, date, image: the share of stories that have one, 0..1. text: the share with more than a headline.
+    words: the median length. doubtful_bodies: the number of stories whose body the two extractors disagreed about.
     """
 
     stories: int = 0
@@ -43,49 +67,21 @@ class Completeness:
     doubtful_bodies: int = 0
 
     @classmethod
-    def of(cls, seen: Sequence["Seen"]) -> "Completeness":
-        """The completeness of some stories."""
-        if not seen:
+    def from_features(cls, stories: Sequence[StoryFeatures]) -> "Completeness":
+        if not stories:
             return cls()
-        shares = {name: sum(one.has[name] for one in seen) / len(seen) for name in SHARES}
-        words = median_low(one.words for one in seen)
-        doubtful = sum(one.has_doubtful_body for one in seen)
-        return cls(len(seen), shares["byline"], shares["date"], shares["image"], words, shares["text"], doubtful)
-
-
-@dataclass(frozen=True, slots=True)
-class Seen:
-    """What is counted of one story."""
-
-    has: dict[str, bool]
-    words: int
-    has_doubtful_body: bool = False
-
-    @classmethod
-    def of(cls, story: Story) -> "Seen":
-        """The counts of a story."""
-        return cls.glanced({name: getattr(story, name) for name in FIELDS})
-
-    @classmethod
-    def glanced(cls, fields: Mapping[str, Any]) -> "Seen":
-        """The counts of a story with FIELDS. In scripts without blanks between words, two characters are one word."""
-        has = {
-            "byline": bool(fields["authors"]),
-            "date": bool(fields["published"]),
-            "image": bool(fields["image"]),
-            "text": fields["kind"] != HEADLINE,
-        }
-        body = fields["body"].strip()
-        words, letters = body.count(" ") + body.count("\n\n") + bool(body), len(body)  # faster than to split it
-        return cls(has, letters // 2 if letters > 12 * (words + 1) else words, bool(fields.get("body_doubt")))
+        shares = {name: sum(story.has[name] for story in stories) / len(stories) for name in SHARES}
+        words = median_low(story.words for story in stories)
+        doubtful = sum(story.has_doubtful_body for story in stories)
+        return cls(len(stories), shares["byline"], shares["date"], shares["image"], words, shares["text"], doubtful)
 
 
 @dataclass(frozen=True, slots=True)
 class Quality:
-    """The quality of one site.
+    """The extraction quality of one site.
 
-    pages: the recently read pages of the log, including indexed ones. dropped: how many of them were dropped, by
-    reason. drifts: what has become worse, a sentence each.
+    pages: the number of pages fetched in the recent period. dropped: how many of them were dropped, by reason.
+    drifts: a message for each figure that has become worse.
     """
 
     site: str
@@ -96,63 +92,71 @@ class Quality:
     drifts: tuple[str, ...] = ()
 
 
-def quality(
+def measure_quality(
     index: Index, now: datetime, sites: Collection[str] = (), days: float = RECENT_DAYS, past_days: float = PAST_DAYS
 ) -> tuple[Quality, ...]:
-    """The quality of each site with a story in the period or in its past, by name.
+    """Compare the last `days` with the `past_days` before them, for each site. sites: empty means all with stories."""
+    recent_start = now - timedelta(days=days)
+    past_start = recent_start - timedelta(days=past_days)
+    recent_stories: dict[str, list[StoryFeatures]] = defaultdict(list)
+    past_stories: dict[str, list[StoryFeatures]] = defaultdict(list)
+    for fields in index.glance(_fetched_since(past_start, sites), FIELDS):
+        period = recent_stories if datetime.fromisoformat(fields["fetched"]) >= recent_start else past_stories
+        period[fields["site"]].append(StoryFeatures.from_fields(fields))
+    has_crawled_recently = bool(index.search(Search(_fetched_since(recent_start, ()), limit=1)).total)
+    reports = []
+    for site in sorted({*recent_stories, *past_stories, *sites}):
+        recent = Completeness.from_features(recent_stories[site])
+        past = Completeness.from_features(past_stories[site])
+        outcomes = _page_outcomes(index, site, recent_start, now)
+        dropped = Counter(outcome for outcome in outcomes if outcome not in NOT_DROPPED)
+        expected = past.stories * days / past_days if has_crawled_recently else 0.0
+        drifts = (*_describe_declines(recent, past, expected), *_describe_drops(len(outcomes), dropped))
+        reports.append(Quality(site, recent, past, len(outcomes), dict(dropped.most_common()), drifts))
+    return tuple(reports)
 
-    sites: only these; empty means all.
-    """
-    border, start = now - timedelta(days=days), now - timedelta(days=days + past_days)
-    recent: dict[str, list[Seen]] = {}
-    past: dict[str, list[Seen]] = {}
-    for fields in index.glance(_query(start, sites), FIELDS):
-        period = recent if datetime.fromisoformat(fields["fetched"]) >= border else past
-        period.setdefault(fields["site"], []).append(Seen.glanced(fields))
-    is_crawled = bool(index.search(Search(Between(start=border, field="fetched"), limit=1)).total)
-    told = []
-    for site in sorted(recent.keys() | past.keys() | set(sites)):
-        new, old = (Completeness.of(some.get(site, ())) for some in (recent, past))
-        logged = [one for one in _logged(index, site, now) if one.outcome and one.checked and one.checked >= border]
-        dropped = Counter(one.outcome for one in logged if one.outcome and one.outcome not in INDEXED)
-        expected = old.stories * days / past_days if is_crawled else 0.0
-        drifts = (*_drifts(new, old, expected), *_drops(len(logged), dropped))
-        told.append(Quality(site, new, old, len(logged), dict(dropped.most_common()), drifts))
-    return tuple(told)
+
+def _count_words(body: str) -> int:
+    """In scripts without spaces between words, two characters count as one word."""
+    words = body.count(" ") + body.count("\n\n") + bool(body)  # faster than splitting
+    has_no_spaces = len(body) > 12 * (words + 1)
+    return len(body) // 2 if has_no_spaces else words
 
 
-def _query(start: datetime, sites: Collection[str]) -> Node:
+def _fetched_since(start: datetime, sites: Collection[str]) -> Node:
     period = Between(start=start, field="fetched")
-    return And((period, Or(tuple(Exact("site", site) for site in sorted(sites))))) if sites else period
+    if not sites:
+        return period
+    return And((period, Or(tuple(Exact("site", site) for site in sorted(sites)))))
 
 
-def _logged(index: Index, site: str, now: datetime) -> tuple[PageRecord, ...]:
-    """The pages of a site that are due again soon, which are those that were read recently."""
-    return index.due(site, now + timedelta(days=LATEST_DUE_DAYS), MAX_LOGGED)
+def _page_outcomes(index: Index, site: str, start: datetime, now: datetime) -> list[str]:
+    """The outcomes of the pages fetched since `start`. These are the pages that are due again soonest."""
+    records = index.due(site, now + timedelta(days=MAX_DUE_DAYS), MAX_LOG_RECORDS)
+    return [record.outcome for record in records if record.outcome and record.checked and record.checked >= start]
 
 
-def _drifts(recent: Completeness, past: Completeness, expected: float) -> Iterator[str]:
+def _describe_declines(recent: Completeness, past: Completeness, expected: float) -> Iterator[str]:
     if expected >= MIN_EXPECTED and not recent.stories:
-        yield f"no story, where the past has {expected:.0f} in such a time"
+        yield f"no stories, {expected:.0f} expected"
     if recent.stories < MIN_RECENT or past.stories < MIN_PAST:
         return
     for name in SHARES:
         new, old = getattr(recent, name), getattr(past, name)
-        if old - new >= MIN_FALL and old - new > SURE * _error(recent, past, name):
+        if old - new >= MIN_DECLINE and old - new > MIN_STANDARD_ERRORS * _standard_error(recent, past, name):
             yield f"{name} {new:.0%}, was {old:.0%}"
-    ratio = recent.words / max(1, past.words)
-    if not MIN_RATIO <= ratio <= MAX_RATIO:
+    if not MIN_LENGTH_RATIO <= recent.words / max(1, past.words) <= MAX_LENGTH_RATIO:
         yield f"{recent.words} words, were {past.words}"
 
 
-def _error(recent: Completeness, past: Completeness, name: str) -> float:
-    """The standard error of the difference between two shares, if nothing has changed."""
-    both = recent.stories + past.stories
-    share = (getattr(recent, name) * recent.stories + getattr(past, name) * past.stories) / both
-    return sqrt(share * (1 - share) * (1 / recent.stories + 1 / past.stories))
+def _standard_error(recent: Completeness, past: Completeness, name: str) -> float:
+    """Of the difference between the two shares, assuming that nothing has changed."""
+    total = recent.stories + past.stories
+    pooled = (getattr(recent, name) * recent.stories + getattr(past, name) * past.stories) / total
+    return sqrt(pooled * (1 - pooled) * (1 / recent.stories + 1 / past.stories))
 
 
-def _drops(pages: int, dropped: Counter[str]) -> Iterator[str]:
-    if pages >= MIN_PAGES and dropped.total() > MAX_DROPPED * pages:
+def _describe_drops(pages: int, dropped: Counter[str]) -> Iterator[str]:
+    if pages >= MIN_PAGES and dropped.total() > MAX_DROPPED_SHARE * pages:
         reason, count = dropped.most_common(1)[0]
         yield f"{dropped.total()} of {pages} pages dropped, {count} as {reason}"

@@ -1,14 +1,6 @@
-"""Metrics for a monitor: the counts of crawls, as they were stored, and what this process does."""
+"""Prometheus metrics: the stored statistics of all crawls, and measurements of this process."""
 
-from typing import TYPE_CHECKING
+from aggregator.operations.metrics.collector import IndexCollector
+from aggregator.operations.metrics.exporter import CONTENT_TYPE, MetricsExporter, ProcessMetrics, serve_metrics
 
-if TYPE_CHECKING:
-    from aggregator.operations.metrics.exposed import CONTENT_TYPE, Exposed, Process, listen
-    from aggregator.operations.metrics.stored import Stored
-else:  # the schedule needs only `lag`, and does not wait for the library of the others
-    from aggregator.moved import first_used
-
-    _EXPOSED = dict.fromkeys(("CONTENT_TYPE", "Exposed", "Process", "listen"), "exposed")
-    __getattr__ = first_used(__name__, {**_EXPOSED, "Stored": "stored"})
-
-__all__ = ["CONTENT_TYPE", "Exposed", "Process", "Stored", "listen"]
+__all__ = ["CONTENT_TYPE", "IndexCollector", "MetricsExporter", "ProcessMetrics", "serve_metrics"]

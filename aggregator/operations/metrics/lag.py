@@ -1,14 +1,11 @@
-"""How far a job of the schedule is behind."""
+"""How far a scheduled job is overdue."""
 
 from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
 class Lag:
-    """seconds: since the job is due without being done; 0 if it is not due.
-
-    failures: how often in a row it has failed.
-    """
+    """seconds: since the job became due; 0 if it is running or not due. failures: consecutive failed runs."""
 
     job: str
     seconds: float

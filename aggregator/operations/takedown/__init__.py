@@ -1,1 +1,1 @@
-"""Takedowns: a story or a site is removed from everything that is stored, and is not taken in again."""
+"""Takedowns: removing a story or a site from all stored data, and keeping it from being crawled again."""

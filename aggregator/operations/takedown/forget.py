@@ -1,4 +1,4 @@
-"""Carries out a takedown: removes a story or a site from everything that is stored."""
+"""`aggregator forget`: removes a story or a site from the index, the archive, digests and alerts."""
 
 import logging
 from collections.abc import Callable
@@ -11,20 +11,20 @@ from aggregator.config import Config
 from aggregator.digest.redaction import redact
 from aggregator.index.base import Index
 from aggregator.index.queries.nodes import Exact, any_of
-from aggregator.operations.takedown.forgotten import MOST_ADDRESSES, Takedown, enter
-from aggregator.operations.takedown.target import Target, out_of_index, target_of
+from aggregator.operations.takedown.records import MAX_URLS, Takedown, save_takedown
+from aggregator.operations.takedown.target import TakedownTarget, find_target, remove_from_index
 from aggregator.watch import redaction
 
 log = logging.getLogger(__name__)
-PARTS = (INCOMING, QUARANTINE, DONE)  # in the order in which pages move between them
+ARCHIVE_PARTS = (INCOMING, QUARANTINE, DONE)  # the order in which a page moves, so that none is missed
 
 
 @dataclass(frozen=True, slots=True)
-class Removed:
-    """What was removed, or would be. notes: entries of the page log. pages: in the archive. digests, alerts: redacted
-    ones.
+class TakedownResult:
+    """What was removed, or would be.
 
-    copies: stories with nearly the same text at other addresses, which stay.
+    notes: records of the page log. pages: in the archive. digests, alerts: those that were redacted.
+    copies: duplicates at other URLs, which are not removed.
     """
 
     stories: int = 0
@@ -35,34 +35,45 @@ class Removed:
     copies: int = 0
 
 
-def forget(
-    config: Config, index: Index, asked: Takedown, *, is_dry: bool = False, told: Callable[[str], None] = log.debug
-) -> Removed:
-    """Store a takedown in the register, then remove what it means. Returns what was removed.
+def take_down(
+    config: Config,
+    index: Index,
+    takedown: Takedown,
+    *,
+    dry_run: bool = False,
+    progress: Callable[[str], None] = log.debug,
+) -> TakedownResult:
+    """Record a takedown, then remove everything that it covers.
 
-    A file that a running crawl writes is left to that crawl, which removes the pages when it ends. is_dry: only count.
-    Raises IndexUnavailable, ArchiveFull; the takedown is then in force and can be repeated.
+    A running crawl cleans its own archive file when it ends. Raises IndexUnavailable or ArchiveFull; the takedown is
+    then already in force, and repeating it removes the rest.
     """
     index.refresh()
-    target = target_of(index, asked)
-    account = Removed(len(target.stories), len(target.notes), copies=_copies(index, target))
-    if not is_dry:
-        also = sorted(target.urls - {asked.what})[:MOST_ADDRESSES]
-        enter(index, replace(asked, also=() if asked.is_site else tuple(also)))
-        log.warning("forgotten by=%s reason=%s %s", asked.by, asked.reason or "none given", asked.what)
-        out_of_index(index, target)
+    target = find_target(index, takedown)
+    duplicates = _count_duplicates(index, target)
+    if not dry_run:
+        other_urls = () if takedown.is_site else tuple(sorted(target.urls - {takedown.what})[:MAX_URLS])
+        save_takedown(index, replace(takedown, also=other_urls))
+        log.warning("taken down by=%s reason=%s %s", takedown.by, takedown.reason or "none given", takedown.what)
+        remove_from_index(index, target)
     pages = 0
-    for part in PARTS:
+    for part in ARCHIVE_PARTS:
         for path in runs.unlocked(config.archive_dir, part):
-            told(f"{part}/{path.name}")
-            pages += sum(map(target.has, runs.records(path))) if is_dry else excise(path, target.has)
-    digests = redact(config.digest_dir, target.tells, is_dry=is_dry)
-    return replace(account, pages=pages, digests=digests, alerts=redaction.redact(index, target.tells, is_dry=is_dry))
+            progress(f"{part}/{path.name}")
+            if dry_run:
+                pages += sum(map(target.covers_record, runs.records(path)))
+            else:
+                pages += excise(path, target.covers_record)
+    digests = redact(config.digest_dir, target.covers_story, is_dry=dry_run)
+    alerts = redaction.redact(index, target.covers_story, is_dry=dry_run)
+    return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)
 
 
-def _copies(index: Index, target: Target) -> int:
-    clusters = sorted({story.cluster for story in index.get([*target.stories]) if story and story.cluster})
-    if target.site or not clusters:
+def _count_duplicates(index: Index, target: TakedownTarget) -> int:
+    if target.site:
         return 0
-    near = index.scan(any_of(Exact("cluster", cluster) for cluster in clusters))
-    return sum(story.duplicate_of in target.stories and story.id not in target.stories for story in near)
+    clusters = sorted({story.cluster for story in index.get([*target.stories]) if story and story.cluster})
+    if not clusters:
+        return 0
+    related = index.scan(any_of(Exact("cluster", cluster) for cluster in clusters))
+    return sum(story.duplicate_of in target.stories and story.id not in target.stories for story in related)

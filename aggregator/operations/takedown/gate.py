@@ -1,4 +1,4 @@
-"""Keeps taken-down pages out of a run, and removes those that came in before their takedown was known."""
+"""Keeps taken-down pages out of a crawl, and removes those that it fetched before it learned of their takedown."""
 
 import asyncio
 import logging
@@ -6,63 +6,72 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from aggregator.archive.excision import excise
+from aggregator.archive.runs import Kept
 from aggregator.drops import KeptAway
 from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.model import Page, Story
-from aggregator.operations.takedown.forgotten import Forgotten, addresses
-from aggregator.operations.takedown.target import out_of_index, target_of
+from aggregator.operations.takedown.records import TakedownCache, page_urls
+from aggregator.operations.takedown.target import find_target, remove_from_index
 from aggregator.text.urls import story_id
 
 log = logging.getLogger(__name__)
 
 
-class Gate:
-    """Checks the pages of one run. forgotten: the takedowns that the run knows."""
+class TakedownGate:
+    """Checks the pages of one crawl against the takedowns."""
 
     def __init__(self, index: Index) -> None:
-        self.forgotten = Forgotten(index)
+        self.takedowns = TakedownCache(index)
         self._index = index
-        self._strays: set[str] = set()  # canonical URLs of the pages that were refused
+        self._rejected_urls: set[str] = set()  # canonical
 
-    async def page(self, page: Page) -> None:
-        """Raises KeptAway if a page was taken down, by its site or its addresses. Raises IndexUnavailable."""
-        if self.forgotten.is_stale:
-            await asyncio.to_thread(self.forgotten.load)
-        if self.forgotten.has_page(page):
-            raise KeptAway(f"{page.url}: is kept away; `aggregator forget --list` says why")
+    async def check_page(self, page: Page) -> None:
+        """Drop a page whose site or URL was taken down. Raises KeptAway, IndexUnavailable."""
+        if self.takedowns.is_stale:
+            await asyncio.to_thread(self.takedowns.load)
+        if self.takedowns.has_page(page):
+            raise _drop(page.url)
 
-    def story(self, story: Story) -> None:
-        """Raises KeptAway if a story was taken down, by the address that its page declares."""
-        if self.forgotten.has(story.site, story.canonical_url):
-            self._strays.add(story.canonical_url)
-            raise KeptAway(f"{story.url}: is kept away; `aggregator forget --list` says why")
+    def check_story(self, story: Story) -> None:
+        """Drop a story whose declared canonical URL was taken down. Raises KeptAway."""
+        if self.takedowns.has(story.site, story.canonical_url):
+            self._rejected_urls.add(story.canonical_url)
+            raise _drop(story.url)
 
-    def kept_away(self, url: str) -> None:
-        """Remember the canonical URL of a refused page."""
-        self._strays.add(url)
+    def mark_rejected(self, url: str) -> None:
+        """Remember the canonical URL of a dropped page, so that it is removed from the archive."""
+        self._rejected_urls.add(url)
 
-    def take_out(self, path: Path) -> int:
-        """Remove refused pages from a file of the archive. Returns how many. Raises ArchiveFull."""
-        strays = frozenset(self._strays)
-        if not strays:
+    def clean_archive_file(self, path: Path) -> int:
+        """Remove the dropped pages from an archive file. Returns their number. Raises ArchiveFull."""
+        rejected_urls = frozenset(self._rejected_urls)
+        if not rejected_urls:
             return 0
-        return excise(path, lambda one: self.forgotten.has_page(one.page) or not strays.isdisjoint(addresses(one.page)))
+
+        def is_taken_down(record: Kept) -> bool:
+            return self.takedowns.has_page(record.page) or not rejected_urls.isdisjoint(page_urls(record.page))
+
+        return excise(path, is_taken_down)
 
     def close(self, paths: Iterable[Path], *, index_answers: bool) -> None:
-        """Remove the pages of new takedowns from the run's files and, if it answers, from the index."""
+        """Apply the takedowns made during the crawl to its archive files and, if it is available, to the index."""
         try:
             if index_answers:
-                self._out_of_index()
+                self._clean_index()
             for path in paths:
-                self.take_out(path)
+                self.clean_archive_file(path)
         except (ArchiveFull, IndexUnavailable) as error:
-            log.warning("what was forgotten meanwhile may be kept; do it again when this is mended: %s", error)
+            log.warning("a takedown made during this crawl may be incomplete; run `aggregator forget` again: %s", error)
 
-    def _out_of_index(self) -> None:
-        for takedown in self.forgotten.news:
-            target = target_of(self._index, takedown)
-            out_of_index(self._index, target)
-            self._strays |= target.urls
-        if self._strays:  # also pages of an earlier run that was killed before it came here
-            self._index.delete([*map(story_id, self._strays)])
+    def _clean_index(self) -> None:
+        for takedown in self.takedowns.new_takedowns:
+            target = find_target(self._index, takedown)
+            remove_from_index(self._index, target)
+            self._rejected_urls |= target.urls
+        if self._rejected_urls:  # also covers pages of an earlier crawl that was killed before this step
+            self._index.delete([story_id(url) for url in self._rejected_urls])
+
+
+def _drop(url: str) -> KeptAway:
+    return KeptAway(f"{url} was taken down; `aggregator forget --list` shows the reason")

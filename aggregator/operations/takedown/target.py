@@ -1,6 +1,6 @@
-"""Finds everything that a takedown means, in the index, the page log and the archive."""
+"""Finds everything that a takedown covers in the index, the page log and the archive."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from urllib.parse import unquote, urlsplit
@@ -10,91 +10,106 @@ from aggregator.drops import KeptAway
 from aggregator.index.base import Index
 from aggregator.index.queries.nodes import Exact
 from aggregator.model import Page
-from aggregator.operations.takedown.forgotten import Takedown, address, addresses
+from aggregator.operations.takedown.records import Takedown, normalise_url, page_urls
 from aggregator.text.urls import story_id
 
-BATCH = 500  # stories or notes in one call
+BATCH = 500  # stories or page log records in one call
 
 
 @dataclass(frozen=True, slots=True)
-class Target:
-    """What is to be removed. site: the name of a site if all of it is meant, else empty.
+class TakedownTarget:
+    """What a takedown removes.
 
-    stories: the ids of those in the index.
-    notes: URLs in the page log.
+    site: the name of the site if all of it is taken down, otherwise empty.
+    stories: the ids of the stories that are in the index.
+    logged_urls: the URLs that are in the page log.
     urls: the canonical URLs of all pages.
-    told: the ids of all stories that were ever at these URLs.
+    all_story_ids: the ids of all stories that were ever at these URLs.
     """
 
     site: str
     stories: frozenset[str]
-    notes: frozenset[str]
+    logged_urls: frozenset[str]
     urls: frozenset[str]
-    told: frozenset[str]
+    all_story_ids: frozenset[str]
 
-    def has(self, record: Kept) -> bool:
-        """Whether an archived page is meant: by its site, by an address, or by the address that it declares."""
+    def covers_record(self, record: Kept) -> bool:
+        """Whether an archived page matches by its site, its URL, or the canonical URL that it declares."""
         page = record.page
-        return page.site == self.site if self.site else bool(addresses(page) & self.urls) or self._is_declared(page)
+        if self.site:
+            return page.site == self.site
+        return bool(page_urls(page) & self.urls) or self._declares_covered_url(page)
 
-    def tells(self, story: str, url: str) -> bool:
-        """Whether a story in a digest or an alert is meant."""
-        return story in self.told or address(url) in self.urls
+    def covers_story(self, story: str, url: str) -> bool:
+        """Whether a story in a digest or an alert matches by its id or its URL."""
+        return story in self.all_story_ids or normalise_url(url) in self.urls
 
-    def _is_declared(self, page: Page) -> bool:
-        if not any(tail in page.body for url in self.urls for tail in _tails(url)):
+    def _declares_covered_url(self, page: Page) -> bool:
+        if not any(segment in page.body for url in self.urls for segment in _last_segment(url)):
             return False
-        from aggregator.reading import Reading  # takes 0.2 s, which a crawl does not need
+        from aggregator.reading import Reading  # imports trafilatura and dateparser
 
-        with suppress(Exception):  # a page that cannot be read declares nothing
+        with suppress(Exception):  # an unreadable page declares nothing
             return Reading.open(page).story.canonical_url in self.urls
         return False
 
 
-def out_of_index(index: Index, target: Target) -> None:
-    """Remove the stories from the index, and their pages from the page log. Raises IndexUnavailable."""
+def find_target(index: Index, takedown: Takedown) -> TakedownTarget:
+    """For a single story, the target includes every URL that the page log has for it."""
+    if takedown.is_site:
+        return _site_target(index, takedown.what)
+    return _story_target(index, {takedown.what, *takedown.also})
+
+
+def remove_from_index(index: Index, target: TakedownTarget) -> None:
+    """Delete the stories and their page log records. Raises IndexUnavailable."""
     for ids in _batches(target.stories):
         index.delete(ids)
-    for urls in _batches(target.notes):
+    for urls in _batches(target.logged_urls):
         index.unrecord(urls)
     index.refresh()
 
 
-def let_in(index: Index, lifted: Takedown) -> None:
-    """Remove the entries of the page log that keep the pages away, so that crawls find them again."""
-    for urls in _batches(target_of(index, lifted).notes):
-        index.unrecord([note.url for note in index.records(urls) if note and note.outcome == KeptAway.reason])
+def unblock_pages(index: Index, lifted: Takedown) -> None:
+    """Delete the page log records that mark the pages of a lifted takedown as dropped, so they are crawled again."""
+    for urls in _batches(find_target(index, lifted).logged_urls):
+        index.unrecord([record.url for record in index.records(urls) if record and record.outcome == KeptAway.reason])
 
 
-def target_of(index: Index, asked: Takedown) -> Target:
-    """The stories and addresses that a takedown means. For one story, every address that the page log knows for it."""
-    return _site(index, asked.what) if asked.is_site else _story(index, {asked.what, *asked.also})
+def _site_target(index: Index, site: str) -> TakedownTarget:
+    urls_by_id = {story.id: story.canonical_url for story in index.scan(Exact("site", site))}
+    ids_by_logged_url = {record.url: record.story for record in index.noted(site)}
+    return TakedownTarget(
+        site=site,
+        stories=frozenset(urls_by_id),
+        logged_urls=frozenset(ids_by_logged_url),
+        urls=frozenset({*urls_by_id.values(), *ids_by_logged_url}),
+        all_story_ids=frozenset({*urls_by_id, *filter(None, ids_by_logged_url.values())}),
+    )
 
 
-def _site(index: Index, site: str) -> Target:
-    stories = {story.id: story.canonical_url for story in index.scan(Exact("site", site))}
-    notes = {note.url: note.story for note in index.noted(site)}
-    told = {*stories, *filter(None, notes.values())}
-    return Target(site, frozenset(stories), frozenset(notes), frozenset({*stories.values(), *notes}), frozenset(told))
-
-
-def _story(index: Index, urls: set[str]) -> Target:
-    notes = {note.url: note for note in index.records([*urls]) if note}
-    ids = {*map(story_id, urls), *(note.story for note in notes.values() if note.story)}
+def _story_target(index: Index, urls: set[str]) -> TakedownTarget:
+    records = {record.url: record for record in index.records([*urls]) if record}
+    ids = {*map(story_id, urls), *(record.story for record in records.values() if record.story)}
     stories = [story for story in index.get([*ids]) if story]
-    for site in {note.site for note in notes.values()} | {story.site for story in stories}:
-        notes |= {note.url: note for note in index.noted(site) if note.story in ids}
-    urls = {*urls, *notes, *(story.canonical_url for story in stories)}
-    return Target("", frozenset(one.id for one in stories), frozenset(notes), frozenset(urls), frozenset(ids))
+    for site in {record.site for record in records.values()} | {story.site for story in stories}:
+        records |= {record.url: record for record in index.noted(site) if record.story in ids}
+    return TakedownTarget(
+        site="",
+        stories=frozenset(story.id for story in stories),
+        logged_urls=frozenset(records),
+        urls=frozenset({*urls, *records, *(story.canonical_url for story in stories)}),
+        all_story_ids=frozenset(ids),
+    )
 
 
-def _tails(url: str) -> tuple[bytes, ...]:
-    """The end of an address's path. A page that declares the address contains it."""
+def _last_segment(url: str) -> tuple[bytes, bytes]:
+    """The last segment of a URL's path, quoted and unquoted. A page that declares the URL contains one of them."""
     parts = urlsplit(url)
-    tail = parts.path.rstrip("/").rpartition("/")[2] or parts.netloc
-    return tail.encode(), unquote(tail).encode()
+    segment = parts.path.rstrip("/").rpartition("/")[2] or parts.netloc
+    return segment.encode(), unquote(segment).encode()
 
 
-def _batches(some: Iterable[str]) -> Iterable[list[str]]:
-    whole = sorted(some)
-    return (whole[start : start + BATCH] for start in range(0, len(whole), BATCH))
+def _batches(values: Iterable[str]) -> Iterator[list[str]]:
+    ordered = sorted(values)
+    return (ordered[start : start + BATCH] for start in range(0, len(ordered), BATCH))

@@ -1,104 +1,108 @@
-"""Learns when a site publishes: how much a day, at which hours, and on which days of the week."""
+"""Estimates when a site publishes: how many stories a day, at which hours, and on which days of the week."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from math import sqrt
 
-WINDOW = timedelta(days=28)  # age of the stories that are counted
-HALF_LIFE = timedelta(days=10)  # an hour this long ago counts half, so that a change of habits is noticed within a week
-SAMPLE = timedelta(days=2)  # time before the first crawl that counts: for older stories the feeds were incomplete
-USUAL = 8.0  # stories a day of an unknown site; the median of the shipped sites is near it
-USUAL_DAYS = 0.5  # days of counting that outweigh this assumption
-FLAT_HOUR = 1.0  # stories at an hour, and on a weekday, that outweigh the assumption that all are alike
-FLAT_DAY = 10.0
-LATELY_HALF_LIFE = timedelta(hours=2)  # an event brings several stories within an hour or two
-LATELY_HOURS = 12
-LATELY_USUAL = 2.0  # stories that outweigh the assumption that today is like other days
-BESIDE = 0.25  # share of an hour's stories that is also counted for each of the hours beside it
 A_DAY = timedelta(days=1)
 HOUR = timedelta(hours=1)
+WINDOW = timedelta(days=28)  # of the stories that are counted
+HALF_LIFE = timedelta(days=10)  # of their weight, so that a change of habits shows within a week
+BEFORE_FIRST_CRAWL = timedelta(days=2)  # older stories don't count, because the feeds no longer listed all of them
+NEIGHBOUR_SHARE = 0.25  # of an hour's stories, also counted for the hour before and the hour after
+BURST_HOURS = 12
+BURST_HALF_LIFE = timedelta(hours=2)  # an event brings several stories within an hour or two
+# Priors: what is assumed without data, and how much data it takes to outweigh that.
+PRIOR_RATE = 8.0  # stories a day, close to the median of the shipped sites
+PRIOR_DAYS = 0.5
+HOUR_PRIOR_STORIES = 1.0  # all hours are alike
+WEEKDAY_PRIOR_STORIES = 10.0  # all weekdays are alike
+BURST_PRIOR_STORIES = 2.0  # today is like other days
 
 
 @dataclass(frozen=True, slots=True)
 class Rhythm:
-    """rate: stories a day. hours: factors for the 24 hours (UTC). days: factors for Monday to Sunday. Their average is
-    1.
+    """The publishing pattern of a site.
 
-    lately: the number of stories just before it was learnt, divided by the usual number.
-    longest_s: seconds until the next crawl at most, because a feed moved on too quickly lately; None if it did not.
+    rate: stories a day. hours, days: factors for the 24 hours (UTC) and for Monday to Sunday, each averaging 1.
+    lately: the stories of the last few hours, divided by the usual number.
+    longest_s: the maximum time until the next crawl, set if stories dropped out of a feed before they were seen.
     """
 
-    rate: float = USUAL
+    rate: float = PRIOR_RATE
     hours: tuple[float, ...] = (1.0,) * 24
     days: tuple[float, ...] = (1.0,) * 7
     lately: float = 1.0
     longest_s: float | None = None
 
     def at(self, moment: datetime) -> float:
-        """The number of stories a day at the rate of this hour (UTC)."""
+        """The rate at this time (UTC), in stories a day."""
         return self.rate * self.hours[moment.hour] * self.days[moment.weekday()]
 
     @property
     def weight(self) -> float:
-        """The average over a week of the square root of `at`. Crawls are distributed in proportion to it."""
+        """The weekly average of the square root of `at`. Sites get crawls in proportion to it."""
         return sqrt(self.rate) * _mean(map(sqrt, self.hours)) * _mean(map(sqrt, self.days))
 
 
-def learnt(counts: Sequence[int], start: datetime, now: datetime, since: datetime | None = None) -> Rhythm:
-    """The rhythm of a site. counts: its stories in each hour from `start` (UTC) up to `now`.
+def estimate_rhythm(
+    counts: Sequence[int], start: datetime, now: datetime, first_crawl: datetime | None = None
+) -> Rhythm:
+    """counts: a site's stories in each hour from `start` (UTC) to `now`. With few stories, the priors dominate."""
+    samples = list(_weighted_hours(counts, start, now, first_crawl))
+    days = sum(weight for _, _, weight in samples) / 24
+    rate = (sum(count * weight for _, count, weight in samples) + PRIOR_RATE * PRIOR_DAYS) / (days + PRIOR_DAYS)
+    hour_stories, hour_expected = [0.0] * 24, [0.0] * 24
+    day_stories, day_expected = [0.0] * 7, [0.0] * 7
+    for hour, count, weight in samples:
+        hour_stories[hour.hour] += count * weight
+        hour_expected[hour.hour] += rate * weight / 24
+        day_stories[hour.weekday()] += count * weight
+        day_expected[hour.weekday()] += rate * weight / 24
+    rhythm = Rhythm(
+        round(rate, 3),
+        _factors(_smooth(hour_stories), _smooth(hour_expected), HOUR_PRIOR_STORIES),
+        _factors(day_stories, day_expected, WEEKDAY_PRIOR_STORIES),
+    )
+    return replace(rhythm, lately=_burst_factor(rhythm, counts, start, now)) if samples else rhythm
 
-    The fewer stories were seen, the closer each factor is to 1, and the rate to USUAL. since: when the site was first
-    crawled.
-    """
-    seen = list(_seen(counts, start, now, since))
-    days = sum(share for _, _, share in seen) / 24
-    rate = (sum(count * share for _, count, share in seen) + USUAL * USUAL_DAYS) / (days + USUAL_DAYS)
-    by_hour, by_day = [[0.0, 0.0] for _ in range(24)], [[0.0, 0.0] for _ in range(7)]
-    for moment, count, share in seen:
-        for pair in (by_hour[moment.hour], by_day[moment.weekday()]):
-            pair[0] += count * share
-            pair[1] += rate * share / 24
-    beside = [[_smooth(by_hour, hour, part) for part in (0, 1)] for hour in range(24)]
-    rhythm = Rhythm(round(rate, 3), _factors(beside, FLAT_HOUR), _factors(by_day, FLAT_DAY))
-    return replace(rhythm, lately=_lately(rhythm, counts, start, now)) if seen else rhythm
 
-
-def _lately(rhythm: Rhythm, counts: Sequence[int], start: datetime, now: datetime) -> float:
-    stories = expected = LATELY_USUAL
+def _burst_factor(rhythm: Rhythm, counts: Sequence[int], start: datetime, now: datetime) -> float:
+    stories = expected = BURST_PRIOR_STORIES
     last = min((now - start) // HOUR, len(counts) - 1)
-    for place in range(max(0, last - LATELY_HOURS), last + 1):
-        moment = start + place * HOUR
-        passed = min(HOUR, now - moment)
-        share = 0.5 ** ((now - moment - passed / 2) / LATELY_HALF_LIFE)
-        stories += counts[place] * share
-        expected += rhythm.at(moment) * (passed / A_DAY) * share
+    for offset in range(max(0, last - BURST_HOURS), last + 1):
+        hour = start + offset * HOUR
+        elapsed = min(HOUR, now - hour)
+        weight = 0.5 ** ((now - hour - elapsed / 2) / BURST_HALF_LIFE)
+        stories += counts[offset] * weight
+        expected += rhythm.at(hour) * (elapsed / A_DAY) * weight
     return round(stories / expected, 4)
 
 
-def _seen(
-    counts: Sequence[int], start: datetime, now: datetime, since: datetime | None
-) -> Iterable[tuple[datetime, int, float]]:
-    """Each whole hour that counts, as (start, stories, weight)."""
-    first = next((place for place, count in enumerate(counts) if count), len(counts))
-    begin = start + first * HOUR
-    if since:
-        begin = max(begin, since - SAMPLE)
-    for place, count in enumerate(counts):
-        moment = start + place * HOUR
-        if begin <= moment and moment + HOUR <= now:
-            yield moment, count, 0.5 ** ((now - moment) / HALF_LIFE)
+def _weighted_hours(
+    counts: Sequence[int], start: datetime, now: datetime, first_crawl: datetime | None
+) -> Iterator[tuple[datetime, int, float]]:
+    """The start, story count and weight of each complete hour since the first story."""
+    first_offset = next((offset for offset, count in enumerate(counts) if count), len(counts))
+    earliest = start + first_offset * HOUR
+    if first_crawl:
+        earliest = max(earliest, first_crawl - BEFORE_FIRST_CRAWL)
+    for offset, count in enumerate(counts):
+        hour = start + offset * HOUR
+        if earliest <= hour and hour + HOUR <= now:
+            yield hour, count, 0.5 ** ((now - hour) / HALF_LIFE)
 
 
-def _smooth(pairs: Sequence[Sequence[float]], hour: int, part: int) -> float:
-    return pairs[hour][part] + BESIDE * (pairs[hour - 1][part] + pairs[(hour + 1) % 24][part])
+def _smooth(by_hour: Sequence[float]) -> list[float]:
+    return [by_hour[hour] + NEIGHBOUR_SHARE * (by_hour[hour - 1] + by_hour[(hour + 1) % 24]) for hour in range(24)]
 
 
-def _factors(pairs: Sequence[Sequence[float]], flat: float) -> tuple[float, ...]:
-    """Factors with an average of 1. pairs: (stories, expected stories)."""
-    factors = [(stories + flat) / (expected + flat) for stories, expected in pairs]
-    mean = _mean(factors)
-    return tuple(round(factor / mean, 4) for factor in factors)
+def _factors(stories: Sequence[float], expected: Sequence[float], prior: float) -> tuple[float, ...]:
+    """The ratios of actual to expected stories, scaled to average 1."""
+    ratios = [(actual + prior) / (usual + prior) for actual, usual in zip(stories, expected, strict=True)]
+    mean = _mean(ratios)
+    return tuple(round(ratio / mean, 4) for ratio in ratios)
 
 
 def _mean(numbers: Iterable[float]) -> float:

@@ -1,6 +1,5 @@
-"""Files in DIGEST_DIR that are written each morning: the digest of yesterday, and the names that nobody knows."""
+"""Writes the daily files in DIGEST_DIR: yesterday's digest, and the list of new names."""
 
-from collections.abc import Iterator
 from datetime import date, datetime, timedelta
 from itertools import islice
 
@@ -15,60 +14,58 @@ from aggregator.text import jsonlines
 from aggregator.text.files import save
 from aggregator.watch.digests import Digests
 
-LOOKED_BACK = 7  # days for which missing digests are written
-
-FILE = "newcomers.jsonl"
-MOST = 100
+CATCH_UP_DAYS = 7  # for which missing digests are written
+NEWCOMERS_FILE = "newcomers.jsonl"
+MAX_NEWCOMERS = 100
 
 
 class NotSent(AggregatorError):
-    """A channel has not taken its digest. It is sent again later."""
+    """A digest could not be delivered to a channel. It will be retried."""
 
 
 def write_and_send(index: Index, config: Config, now: datetime) -> str:
-    """Write the missing digests, and send those that are due. Returns what was done. Raises NotSent."""
+    """Write the missing digests and send those that are due. Returns a summary. Raises NotSent."""
     index.refresh()
     digests = Digests(index, config, now)
-    written = [_write(digests, day) for day in _missing(digests)]
-    outcomes = list(digests.due())
-    failed = [
-        f"{one.series} of {one.day} not sent to {one.channel}: {one.why}" for one in outcomes if not one.is_delivered
-    ]
-    if failed:
-        raise NotSent("; ".join(failed))
-    sent = [f"{one.series} of {one.day} sent to {one.channel}" for one in outcomes]
-    return ", ".join((*written, *sent)) or "all are written and sent"
+    done = [_write_html(digests, day) for day in _missing_days(digests)]
+    failures = []
+    for outcome in digests.due():
+        if outcome.is_delivered:
+            done.append(f"{outcome.series} of {outcome.day} sent to {outcome.channel}")
+        else:
+            failures.append(f"{outcome.series} of {outcome.day} not sent to {outcome.channel}: {outcome.why}")
+    if failures:
+        raise NotSent("; ".join(failures))
+    return ", ".join(done) or "all are written and sent"
 
 
-def _write(digests: Digests, day: date) -> str:
-    edition = digests.written(day, None).edition
-    path = digests.config.digest_dir / file_name(edition, "html")
+def _write_html(digests: Digests, day: date) -> str:
+    """Returns the name of the file."""
     config = digests.config
+    edition = digests.written(day, None).edition
+    path = config.digest_dir / file_name(edition, "html")
     save(path, [render(edition, "html", images=config.digest_images, web=config.web_address, name=config.web_name)])
     return path.name
 
 
-def _missing(digests: Digests) -> Iterator[date]:
-    """Yesterday, and the days before it back to the last one with a digest. Only yesterday if no day has one.
+def _missing_days(digests: Digests) -> list[date]:
+    """The days since the last stored digest, oldest first. Only yesterday if there is no recent digest.
 
-    Yesterday is missing again if its digest is empty and stories of it have come since.
+    Yesterday also counts as missing if its digest is empty and stories for it have arrived since.
     """
-    shelf = Shelf(digests.config.digest_dir, digests.config.timezone)
+    store = Shelf(digests.config.digest_dir, digests.config.timezone)
     today = digests.now.astimezone(digests.clock(None).zone).date()
-    days = [today - timedelta(days=ago) for ago in range(1, LOOKED_BACK + 1)]
-    written = [shelf.written(day) for day in days]
-    count = next((back for back, one in enumerate(written) if one), 1)
-    if written[0] and written[0].edition.is_empty and not digests.written(days[0], None).edition.is_empty:
+    days = [today - timedelta(days=ago) for ago in range(1, CATCH_UP_DAYS + 1)]
+    stored = [store.written(day) for day in days]
+    count = next((position for position, digest in enumerate(stored) if digest), 1)
+    if stored[0] and stored[0].edition.is_empty and not digests.written(days[0], None).edition.is_empty:
         count = 1
-    return reversed(days[:count])
+    return sorted(days[:count])
 
 
-def gather(index: Index, config: Config) -> int:
-    """Write the names that wait for a decision, as `aggregator people newcomers --format jsonl` does.
-
-    Returns how many.
-    """
+def write_newcomers(index: Index, config: Config) -> int:
+    """Write the output of `aggregator people newcomers --format jsonl` to a file. Returns the number of names."""
     index.refresh()
-    found = list(islice(Proposals(index, load(config.people_file)), MOST))
-    save(config.digest_dir / FILE, (f"{jsonlines.dump(to_dict(one))}\n" for one in found))
-    return len(found)
+    proposals = list(islice(Proposals(index, load(config.people_file)), MAX_NEWCOMERS))
+    save(config.digest_dir / NEWCOMERS_FILE, (f"{jsonlines.dump(to_dict(proposal))}\n" for proposal in proposals))
+    return len(proposals)

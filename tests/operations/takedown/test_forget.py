@@ -190,7 +190,7 @@ def test_a_run_looks_again_from_time_to_time(index: Index, monkeypatch: pytest.M
     known = Forgotten(index)
     forgotten.enter(index, takedown())
     assert (known.is_stale, known.has("news", A)) == (False, False)
-    monkeypatch.setattr("aggregator.operations.takedown.forgotten.REFRESH_S", -1.0)
+    monkeypatch.setattr("aggregator.operations.takedown.records.REFRESH_S", -1.0)
     assert known.is_stale
     known.load()
     assert known.has("news", A)

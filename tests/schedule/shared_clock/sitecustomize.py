@@ -23,7 +23,7 @@ if "SHARED_CLOCK" in os.environ:
 
     time_machine.Traveller.time_ns = _time_ns  # type: ignore[assignment]
     time_machine.travel(0).start()
-    if "aggregator.schedule.leashed" in sys.orig_argv:
+    if "aggregator.schedule.child_process" in sys.orig_argv:
         from tests import forked
 
         os.environ["AGGREGATOR_CONTACT"] = f"process-{os.getpid()}-{time.monotonic_ns()}"

@@ -38,7 +38,7 @@ def test_what_a_job_says_and_how_it_ended_is_told(program: Path) -> None:
     program.write_text("import sys; print(sys.argv[1:]); sys.exit(3)")
     ended = Children(60).do("crawl quill")
     assert (ended.status, ended.is_well) == (3, True)
-    arguments = ["-m", "aggregator.schedule.leashed", str(os.getpid()), "crawl", "quill", "--due", "--format", "json"]
+    arguments = ["-m", "aggregator.schedule.child_process", str(os.getpid()), "crawl", "quill", "--due", "--format", "json"]
     assert ended.account == str(arguments)
 
 
@@ -71,7 +71,7 @@ def test_all_end_when_they_are_asked_to_and_no_other_begins(program: Path, tmp_p
 
 
 def test_a_job_is_asked_to_end_once(program: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(children, "LOOK_S", 0.01)
+    monkeypatch.setattr(children, "POLL_S", 0.01)
     program.write_text(
         "import signal, sys\nsignal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])\n"
         "print('here', file=sys.stderr, flush=True)\nsignal.sigwait([signal.SIGTERM])\n"
@@ -94,7 +94,7 @@ def test_a_child_ends_with_a_parent_that_is_killed(tmp_path: Path) -> None:
     )
     parent = (
         "import os, subprocess, sys\n"
-        "subprocess.Popen([sys.executable, '-m', 'aggregator.schedule.leashed', str(os.getpid()), 'digest'])\n"
+        "subprocess.Popen([sys.executable, '-m', 'aggregator.schedule.child_process', str(os.getpid()), 'digest'])\n"
         "import signal; signal.pause()"
     )
     environment = {**os.environ, "PYTHONPATH": f"{tmp_path}{os.pathsep}{ROOT}"}
@@ -109,7 +109,7 @@ def test_a_child_ends_with_a_parent_that_is_killed(tmp_path: Path) -> None:
 
 def test_a_child_whose_parent_has_ended_does_nothing() -> None:
     done = subprocess.run(
-        [sys.executable, "-m", "aggregator.schedule.leashed", "1", "digest"],
+        [sys.executable, "-m", "aggregator.schedule.child_process", "1", "digest"],
         capture_output=True,
         text=True,
         cwd=ROOT,

@@ -16,7 +16,7 @@ TEXT = " ".join(f"Zora Quill sailed past lighthouse number {number} on her way h
 def test_a_long_crawl_groups_its_stories_when_a_site_ends(
     index: Index, monkeypatch: pytest.MonkeyPatch, group_s: float, first: str | None
 ) -> None:
-    monkeypatch.setattr("aggregator.schedule.turns.GROUP_S", group_s)
+    monkeypatch.setattr("aggregator.schedule.crawl_leases.GROUP_S", group_s)
     turns = Turns(index, lambda lost: None)
     turns.begin("news")
     index.put([replace(story(id, "Zora sails"), body=TEXT, keys=(1,)) for id in "ab"])

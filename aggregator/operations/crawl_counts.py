@@ -1,0 +1,91 @@
+"""Counts what happened to every page of one crawl."""
+
+from collections import Counter
+from dataclasses import dataclass, field
+from typing import Any
+
+COUNTS = (
+    "sources", "discovered", "not_due", "skipped", "fetched", "unchanged", "new", "changed", "quarantined", "doubted",
+    "mistaken", "moved", "unread",
+)  # fmt: skip
+REASONS = ("dropped", "failed", "discovery_failed", "headlines")  # the fields that are counted by reason
+
+
+@dataclass(slots=True)
+class CrawlCounts:
+    """The counts of one site. Each discovered page is in exactly one of not_due, skipped, fetched, failed and unasked.
+
+    sources: feeds, sitemaps and listings that were read or are unchanged.
+    unread: feeds, sitemaps and listings that failed. discovery_failed has the reasons.
+    discovered: distinct pages in the sources, plus earlier pages that are due for another fetch.
+    not_due: earlier pages that are not due yet.
+    skipped: left for the next crawl because of MAX_STORIES_PER_CRAWL.
+    failed: pages that could not be fetched, by reason.
+    fetched: pages with a response. They are divided into:
+        new, changed: stories.
+        unchanged: the server said so, or the text is the same.
+        headlines: stories of which only the headline is stored because the page was unreadable, by reason.
+        dropped: pages that are not stories, by reason.
+        quarantined: pages that caused an error, which are stored with it.
+
+    These pages are also in the counts above:
+    doubted: stories that were missing, but so many at once that it looks like an outage. They are not marked removed.
+    mistaken: complete stories that were served with an error status.
+    moved: stored stories that were found at another URL.
+    """
+
+    sources: int = 0
+    discovered: int = 0
+    not_due: int = 0
+    skipped: int = 0
+    fetched: int = 0
+    unchanged: int = 0
+    new: int = 0
+    changed: int = 0
+    quarantined: int = 0
+    doubted: int = 0
+    mistaken: int = 0
+    moved: int = 0
+    unread: int = 0
+    dropped: Counter[str] = field(default_factory=Counter)
+    failed: Counter[str] = field(default_factory=Counter)
+    headlines: Counter[str] = field(default_factory=Counter)
+    discovery_failed: Counter[str] = field(default_factory=Counter)
+    pause_s: float | None = None  # the maximum wait for the next crawl, set if this one missed stories
+    has_same_source: bool = False  # a source that listed stories before is unchanged
+    held: str = ""  # describes the other process that was crawling the site, so that this crawl skipped it
+
+    @property
+    def pending(self) -> int:
+        """Fetched pages without an outcome: they are still in the pipeline, or it was stopped."""
+        stories = self.unchanged + self.new + self.changed + self.headlines.total()
+        return self.fetched - stories - self.dropped.total() - self.quarantined
+
+    @property
+    def unasked(self) -> int:
+        """Discovered pages that were not requested because the crawl was stopped."""
+        return self.discovered - self.not_due - self.skipped - self.fetched - self.failed.total()
+
+    @property
+    def is_failed(self) -> bool:
+        """Whether every source or every page failed."""
+        return bool(self.discovery_failed and not self.sources) or bool(self.failed and not self.fetched)
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether no request was made, because the site has no feed, sitemap or listing."""
+        if self.sources or self.discovered or self.fetched or self.held:
+            return False
+        return not any(getattr(self, name) for name in REASONS)
+
+    def to_dict(self) -> dict[str, Any]:
+        """All counts by name, including the computed ones."""
+        counts: dict[str, Any] = {name: getattr(self, name) for name in (*COUNTS, "pending", "unasked", "held")}
+        return counts | {name: dict(getattr(self, name)) for name in REASONS}
+
+    def add(self, other: "CrawlCounts") -> None:
+        """Add the counts of another crawl to these."""
+        for name in COUNTS:
+            setattr(self, name, getattr(self, name) + getattr(other, name))
+        for name in REASONS:
+            getattr(self, name).update(getattr(other, name))

@@ -1,0 +1,74 @@
+"""Checks all sites, and opens and resolves their incidents."""
+
+import logging
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from aggregator.index.base import TALLY_SIZE, Index
+from aggregator.index.queries.nodes import Everything
+from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.health.findings import (
+    HealthFinding,
+    check_crawls,
+    check_quality,
+    check_silence,
+    period_boundaries,
+)
+from aggregator.operations.health.incident import Incident, load_incidents, save_incident
+from aggregator.operations.health.quality import measure_quality
+
+log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True)
+class HealthReport:
+    """The incidents that one check opened and resolved, and the number of earlier ones that remain open."""
+
+    opened: tuple[Incident, ...] = ()
+    resolved: tuple[Incident, ...] = ()
+    still_open: int = 0
+
+
+def check_health(index: Index, now: datetime) -> HealthReport:
+    """Check all sites and store their incidents. Safe to run in several processes. Raises IndexUnavailable."""
+    index.refresh()
+    incidents = {incident.key: incident for incident in load_incidents(index)}
+    open_keys = {key for key, incident in incidents.items() if incident.is_open}
+    opened, resolved = [], []
+    for finding in _collect_findings(index, incidents, now):
+        before = incidents.get(f"{finding.cause} {finding.site}")
+        after = _apply_finding(before, finding, now)
+        if after is None or not save_incident(index, before, after):
+            continue
+        if not after.is_open:
+            resolved.append(after)
+            log.warning("incident resolved cause=%s site=%s", after.cause, after.site)
+        elif after.key not in open_keys:
+            opened.append(after)
+            log.warning("incident opened cause=%s site=%s", after.cause, after.site)
+    return HealthReport(tuple(opened), tuple(resolved), len(open_keys) - len(resolved))
+
+
+def _collect_findings(index: Index, incidents: Mapping[str, Incident], now: datetime) -> Iterator[HealthFinding]:
+    earlier_shares = {
+        incident.site: incident.was
+        for incident in incidents.values()
+        if incident.is_open and incident.cause == "layout"
+    }
+    histories = {history.site: history for history in load_histories(index)}
+    yield from check_silence(index.tally(Everything(), "site", TALLY_SIZE, period_boundaries(now)), histories, now)
+    yield from check_quality(measure_quality(index, now), earlier_shares)
+    for history in histories.values():
+        yield from check_crawls(history)
+
+
+def _apply_finding(incident: Incident | None, finding: HealthFinding, now: datetime) -> Incident | None:
+    """The incident to store after a finding. None if there is nothing to store."""
+    if incident and incident.is_open:
+        if finding.is_problem:
+            return replace(incident, seen=now, detail=finding.detail)
+        return replace(incident, healed=now)
+    if finding.is_problem:
+        return Incident(finding.site, finding.cause, finding.detail, now, now, was=finding.earlier_shares)
+    return None

@@ -1,0 +1,167 @@
+"""The health checks of a site. Each says that a problem is present or absent, or says nothing if it can't tell."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+
+from aggregator.index.base import Tally
+from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
+from aggregator.operations.health.incident import Cause
+from aggregator.operations.health.quality import MIN_DECLINE, MIN_RECENT, SHARES, Quality
+
+MAX_CRAWL_AGE = timedelta(days=2)  # a site whose last crawl is older is no longer crawled, so it is not silent
+BLOCKED_CRAWLS = 2  # consecutive crawls that must be blocked; a single one may be an accident
+FAILED_CRAWLS = 3  # consecutive crawls in which sources must fail
+MAX_BLOCKED_SHARE = 0.5  # of the requests
+MIN_REQUESTS = 4  # in a crawl, for its blocked share to mean anything
+BASELINE_DAYS = 28  # from which a site's usual rate of stories is computed
+MIN_MISSING_STORIES = 5.0  # for a silence; by chance that happens once in 150 times
+
+
+@dataclass(frozen=True, slots=True)
+class HealthFinding:
+    """The result of one check of one site.
+
+    detail: what was observed. earlier_shares: for a changed layout, the earlier share of stories with each field.
+    """
+
+    site: str
+    cause: Cause
+    is_problem: bool
+    detail: str = ""
+    earlier_shares: Mapping[str, float] = field(default_factory=dict)
+
+
+def check_silence(
+    story_counts: Iterable[Tally], histories: Mapping[str, CrawlHistory], now: datetime
+) -> Iterator[HealthFinding]:
+    """Find sites that are crawled but yield no stories. story_counts: by site, over `period_boundaries`."""
+    counts_by_site = {counts.value: counts for counts in story_counts}
+    for site, history in histories.items():
+        if site not in counts_by_site and history.standing == "silent" and history.crawls >= FAILED_CRAWLS:
+            yield HealthFinding(site, "silence", True, f"no story was found in {history.crawls} crawls")
+    for site, counts in counts_by_site.items():
+        if site not in histories or now - histories[site].total.at > MAX_CRAWL_AGE:
+            continue
+        silence = silent_for(counts, now)
+        if silence is None:
+            yield HealthFinding(site, "silence", False, "it has stories again")
+        else:
+            detail = f"no story for {_format_duration(silence)}; it usually has {stories_per_day(counts):.1f} a day"
+            yield HealthFinding(site, "silence", True, detail)
+
+
+def check_quality(
+    reports: Iterable[Quality], earlier_shares: Mapping[str, Mapping[str, float]], min_pages: int = MIN_RECENT
+) -> Iterator[HealthFinding]:
+    """Find changed layouts (stories lack fields that they used to have) and paywalls.
+
+    earlier_shares: for each site with an open layout incident, the shares before it. Such a site is compared with
+    these, because its recent past is just as broken as its present.
+    """
+    for report in reports:
+        if report.site in earlier_shares:
+            yield from _check_layout_recovery(report, earlier_shares[report.site])
+        else:
+            yield from _check_layout(report)
+        if report.pages >= min_pages:
+            logins = report.dropped.get("login_wall", 0)
+            is_paywalled = logins > MAX_BLOCKED_SHARE * report.pages
+            detail = f"{logins} of {report.pages} pages ask to sign in"
+            yield HealthFinding(report.site, "paywall", is_paywalled, detail)
+
+
+def check_crawls(history: CrawlHistory) -> Iterator[HealthFinding]:
+    """Find blocking by robots.txt, bad certificates and failing sources in the latest crawls of a site."""
+    crawls = [crawl for crawl in history.recent if _made_requests(crawl)]
+    yield from _check_blocked(history.site, "robots", crawls, "robots", "robots.txt forbids")
+    yield from _check_blocked(history.site, "certificate", crawls, "tls", "TLS verification failed for")
+    yield from _check_all_sources(history.site, crawls[-FAILED_CRAWLS:])
+    crawls_with_sources = [crawl for crawl in crawls if crawl.counts.get("sources")]
+    yield from _check_single_sources(history.site, crawls_with_sources[-FAILED_CRAWLS:])
+
+
+def period_boundaries(now: datetime) -> Sequence[datetime]:
+    """The boundaries of the periods in which a site's stories are counted: four weeks, a week and a day ago, now."""
+    return [now - timedelta(days=days) for days in (BASELINE_DAYS, 7, 1, 0)]
+
+
+def stories_per_day(counts: Tally) -> float:
+    """The average over four weeks. counts: over `period_boundaries`."""
+    return sum(counts.over[:3]) / BASELINE_DAYS
+
+
+def silent_for(tally: Tally, now: datetime) -> timedelta | None:
+    """The time since a site's last story, if that is unusually long. tally: its stories over `period_boundaries`."""
+    if tally.last is None:
+        return None
+    silence = now - tally.last
+    days = silence / timedelta(days=1)
+    is_unusual = stories_per_day(tally) * days >= MIN_MISSING_STORIES or days > BASELINE_DAYS
+    return silence if is_unusual else None
+
+
+def _check_layout(report: Quality) -> Iterator[HealthFinding]:
+    drifts = {name: drift for name in SHARES for drift in report.drifts if drift.startswith(f"{name} ")}
+    if drifts:
+        earlier_shares = {name: getattr(report.past, name) for name in drifts}
+        yield HealthFinding(report.site, "layout", True, "; ".join(drifts.values()), earlier_shares)
+
+
+def _check_layout_recovery(report: Quality, earlier_shares: Mapping[str, float]) -> Iterator[HealthFinding]:
+    if report.recent.stories < MIN_RECENT:
+        return
+    comparisons = [(name, getattr(report.recent, name), earlier) for name, earlier in earlier_shares.items()]
+    is_still_low = any(share < earlier - MIN_DECLINE for _, share, earlier in comparisons)
+    detail = "; ".join(f"{name} {share:.0%}, was {earlier:.0%}" for name, share, earlier in comparisons)
+    yield HealthFinding(report.site, "layout", is_still_low, detail, earlier_shares)
+
+
+def _check_all_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator[HealthFinding]:
+    all_failed = [bool(crawl.discovery_failed) and not crawl.counts.get("sources") for crawl in crawls]
+    if all_failed and not all_failed[-1]:
+        yield HealthFinding(site, "unreachable", False, "its sources can be read again")
+    elif len(all_failed) == FAILED_CRAWLS and all(all_failed):
+        reasons = ", ".join(sorted(crawls[-1].discovery_failed))
+        yield HealthFinding(site, "unreachable", True, f"no feed, sitemap or listing could be read: {reasons}")
+
+
+def _check_single_sources(site: str, crawls: Sequence[CrawlSummary]) -> Iterator[HealthFinding]:
+    failures = [crawl.counts.get("unread", 0) for crawl in crawls]
+    if failures and not failures[-1]:
+        yield HealthFinding(site, "source", False, "all its sources can be read again")
+    elif len(failures) == FAILED_CRAWLS and all(failures):
+        reasons = ", ".join(sorted(crawls[-1].discovery_failed))
+        total = failures[-1] + crawls[-1].counts["sources"]
+        detail = f"{failures[-1]} of its {total} feeds, sitemaps and listings fail: {reasons}"
+        yield HealthFinding(site, "source", True, detail)
+
+
+def _check_blocked(
+    site: str, cause: Cause, crawls: Sequence[CrawlSummary], reason: str, description: str
+) -> Iterator[HealthFinding]:
+    all_shares = (_failed_share(crawl, reason) for crawl in crawls)
+    shares = [share for share in all_shares if share is not None][-BLOCKED_CRAWLS:]
+    if shares and shares[-1] <= MAX_BLOCKED_SHARE:
+        yield HealthFinding(site, cause, False, "it responds again")
+    elif len(shares) == BLOCKED_CRAWLS and min(shares) > MAX_BLOCKED_SHARE:
+        yield HealthFinding(site, cause, True, f"{description} {shares[-1]:.0%} of the requests")
+
+
+def _failed_share(crawl: CrawlSummary, reason: str) -> float | None:
+    """The share of a crawl's requests, sources included, that failed for a reason. None if there were too few."""
+    failures = Counter(crawl.failed) + Counter(crawl.discovery_failed)
+    requests = crawl.counts.get("fetched", 0) + crawl.counts.get("sources", 0) + failures.total()
+    # If a site's only feed is blocked, there are no other requests.
+    has_enough = requests >= MIN_REQUESTS or failures[reason] == requests
+    return failures[reason] / requests if requests and has_enough else None
+
+
+def _made_requests(crawl: CrawlSummary) -> bool:
+    return bool(crawl.counts.get("fetched") or crawl.counts.get("sources") or crawl.failed or crawl.discovery_failed)
+
+
+def _format_duration(duration: timedelta) -> str:
+    days = duration / timedelta(days=1)
+    return f"{days:.0f} days" if days >= 3 else f"{days * 24:.0f} hours"

@@ -1,0 +1,100 @@
+"""Notifies HEALTH_CHANNEL when an incident opens and when it is resolved."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+from hashlib import blake2b
+
+from aggregator.channels.address import Channel, parse_channel
+from aggregator.channels.delivery import Sender
+from aggregator.channels.message import Message
+from aggregator.config import Config
+from aggregator.errors import BadInput, BadSetting
+from aggregator.index.base import Index
+from aggregator.model import to_dict
+from aggregator.operations.health.checks import HealthReport, check_health
+from aggregator.operations.health.incident import Incident, load_incidents, save_incident
+from aggregator.text.printable import plain
+
+SERIES = "health"
+ADVICE = {
+    "silence": "check whether the site has moved its feed or stopped publishing: `aggregator sites check SITE`",
+    "layout": "the site may have a new layout; run `aggregator sites check SITE` and `aggregator quality --site SITE`",
+    "robots": "its robots.txt may have changed, and the crawler obeys it; ask the outlet, or disable the site",
+    "paywall": "check whether its stories have moved behind a paywall",
+    "certificate": "its certificate may have expired; every crawl tries again",
+    "source": "a section may have a new feed; run `aggregator sites check SITE`",
+    "unreachable": "its URLs may have changed; run `aggregator sites check SITE`",
+}
+
+
+def check_and_notify(index: Index, config: Config, now: datetime) -> HealthReport:
+    """The scheduled `health` job. Raises IndexUnavailable, BadSetting, NotDelivered."""
+    report = check_health(index, now)
+    send_notifications(index, config, now)
+    return report
+
+
+def send_notifications(index: Index, config: Config, now: datetime) -> int:
+    """Send one message with all incidents that were opened or resolved since the last one. Returns their number.
+
+    An incident that was resolved before it was reported is skipped. Raises BadSetting, IndexUnavailable, and
+    NotDelivered, after which the next call tries again.
+    """
+    channel = health_channel(config)
+    incidents = [incident for incident in load_incidents(index) if _needs_notification(incident)]
+    if not incidents or not channel:
+        return 0
+    Sender(config).send(build_notification(incidents), channel, "", now)
+    for incident in incidents:
+        save_incident(index, incident, replace(incident, opening_told=True, healing_told=not incident.is_open))
+    return len(incidents)
+
+
+def health_channel(config: Config) -> Channel | None:
+    """The parsed HEALTH_CHANNEL. None if it is not set. Raises BadSetting."""
+    if not config.health_channel:
+        return None
+    try:
+        channel = parse_channel(config.health_channel)
+    except BadInput as error:
+        raise BadSetting(f"HEALTH_CHANNEL: {error}") from error
+    if channel.kind not in ("mail", "file"):
+        raise BadSetting(f"HEALTH_CHANNEL: {channel.display_name} is not supported; use mail:ADDRESS or file:DIR")
+    return channel
+
+
+def build_notification(incidents: Sequence[Incident]) -> Message:
+    """The same incidents always give the same message, with the same id."""
+    identity = "\n".join(f"{incident.key} {incident.opened.isoformat()} {incident.is_open}" for incident in incidents)
+    return Message(
+        id=blake2b(identity.encode(), digest_size=12).hexdigest(),
+        at=max(incident.healed or incident.opened for incident in incidents),
+        series=SERIES,
+        subject=plain(_format_subject(incidents)),
+        text="\n\n".join(plain(_describe(incident)) for incident in incidents) + "\n",
+        data={"incidents": [to_dict(incident) for incident in incidents]},
+    )
+
+
+def _needs_notification(incident: Incident) -> bool:
+    if incident.is_open:
+        return not incident.opening_told
+    return incident.opening_told and not incident.healing_told
+
+
+def _format_subject(incidents: Sequence[Incident]) -> str:
+    first, *others = incidents
+    subject = f"{first.site}: {first.cause} incident {'opened' if first.is_open else 'resolved'}"
+    return f"{subject}, and {len(others)} more" if others else subject
+
+
+def _describe(incident: Incident) -> str:
+    name, opened = f"{incident.site}: {incident.cause} incident", _format_time(incident.opened)
+    if incident.healed:
+        return f"{name} resolved. It lasted from {opened} to {_format_time(incident.healed)}."
+    return f"{name} open since {opened}: {incident.detail}. What to do: {ADVICE[incident.cause]}."
+
+
+def _format_time(timestamp: datetime) -> str:
+    return f"{timestamp:%Y-%m-%d %H:%M} UTC"

@@ -1,0 +1,83 @@
+"""The status of a site after a crawl: whether it serves complete stories, headlines only, or nothing."""
+
+import re
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Final, Literal
+from zoneinfo import ZoneInfo
+
+from aggregator.drops import Consent, EmptyPage, LoginWall, SoftError
+from aggregator.errors import REFUSALS
+from aggregator.operations.crawl_counts import CrawlCounts
+
+SiteStatus = Literal["works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages"]
+NETWORK_FAILURES = frozenset(
+    {"dns", "refused", "timeout", "reset", "tls", "left alone", "no network", "robots unreachable"}
+)
+BLOCKING_FAILURES = frozenset({f"http {status}" for status in REFUSALS} | {"refuses programs", "robots"})
+SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)")
+# Pages that a site may serve in place of every story.
+PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)
+MIN_PLACEHOLDER_PAGES = 3
+STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
+    "works": "works",
+    "headlines": "blocks crawlers{since}: headlines only",
+    "refuses": "blocks crawlers{since}",
+    "silent": "lists no stories{since}",
+    "unreachable": "is unreachable{since}",
+    "busy": "is overloaded or down{since}",
+    "no sources": "has no readable feed, sitemap or listing{since}",
+    "no pages": "has no readable pages{since}",
+}
+ADVICE: Final[Mapping[SiteStatus, str]] = {
+    "headlines": "no action needed: the headlines from their feeds are stored, and the pages will be retried",
+    "refuses": "ask them for access, or disable them",
+    "silent": "check whether their feeds are still updated: `aggregator sites check NAME`",
+    "unreachable": "check that this machine is online and that they have not moved: `aggregator sites check NAME`",
+    "busy": "no action needed: their feeds will be retried",
+    "no sources": "add another feed or listing: `aggregator sites add URL`",
+    "no pages": "no action needed: their pages will be retried",
+}
+
+
+def site_status(counts: CrawlCounts) -> SiteStatus | None:
+    """The status that one crawl shows. None if it made no request, or was stopped too early."""
+    if counts.new or counts.changed or counts.unchanged:
+        return "works"
+    if counts.headlines:
+        return "headlines"
+    if counts.failed and not counts.fetched:
+        return _failure_status(set(counts.failed), "no pages")
+    placeholders = sum(counts.dropped[reason] for reason in PLACEHOLDER_PAGES)
+    if counts.fetched >= MIN_PLACEHOLDER_PAGES and placeholders == counts.fetched:
+        return "no pages"
+    if counts.sources or counts.fetched:
+        return "works" if counts.discovered or counts.has_same_source else "silent"
+    reasons = set(counts.discovery_failed)
+    if not reasons:
+        return None
+    is_overloaded = all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)
+    return _failure_status(reasons, "busy" if is_overloaded else "no sources")
+
+
+def _failure_status(reasons: set[str], default: SiteStatus) -> SiteStatus:
+    if reasons <= NETWORK_FAILURES:
+        return "unreachable"
+    return "refuses" if reasons & BLOCKING_FAILURES else default
+
+
+def format_status(status: SiteStatus, since: datetime | None, now: datetime, zone: ZoneInfo) -> str:
+    """The words that follow the name of the site, such as "blocks crawlers since Tuesday: headlines only"."""
+    suffix = f" since {_format_since(since.astimezone(zone), now.astimezone(zone))}" if since else ""
+    return STATUS_TEXTS[status].format(since=suffix)
+
+
+def _format_since(since: datetime, now: datetime) -> str:
+    days = (now.date() - since.date()).days
+    if days <= 0:
+        return f"{since:%H:%M}"
+    if days == 1:
+        return "yesterday"
+    if now - since < timedelta(days=7):
+        return f"{since:%A}"
+    return f"{since.day} {since:%B}" if since.year == now.year else f"{since.day} {since:%B %Y}"

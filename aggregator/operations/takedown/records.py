@@ -1,0 +1,126 @@
+"""The list of takedowns, kept in the key-value store of the index."""
+
+import time
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Self
+
+from aggregator.errors import BadInput
+from aggregator.index.base import Entry, Index
+from aggregator.index.register import change
+from aggregator.model import Page, from_dict, to_dict
+from aggregator.text.urls import BadUrl, canonical, story_id
+
+KIND = "forgotten"  # of the entries in the key-value store
+REFRESH_S = 30.0  # how often a running crawl reloads the takedowns
+MAX_URLS = 12  # of one story; an entry holds 64 KB, and a URL has up to 4,096 characters
+
+
+@dataclass(frozen=True, slots=True)
+class Takedown:
+    """The takedown of one story or site.
+
+    what: the canonical URL of the story, or the name of the site. also: other URLs of the story.
+    at, by, reason: when it was taken down, by whom, and why.
+    lifted, lifted_by, lifted_why: the same for undoing it. `lifted` is None while the takedown is in force.
+    """
+
+    what: str
+    is_site: bool
+    at: datetime
+    by: str
+    reason: str = ""
+    also: tuple[str, ...] = ()
+    lifted: datetime | None = None
+    lifted_by: str = ""
+    lifted_why: str = ""
+
+    @property
+    def key(self) -> str:
+        """Its key in the key-value store."""
+        return site_key(self.what) if self.is_site else story_id(self.what)
+
+    @property
+    def keys(self) -> frozenset[str]:
+        """The keys that identify its pages. Empty if it was lifted."""
+        if self.lifted:
+            return frozenset()
+        return frozenset({self.key, *map(story_id, self.also)})
+
+    @classmethod
+    def from_entry(cls, entry: Entry) -> Self:
+        return from_dict(cls, entry.value)
+
+
+class TakedownCache:
+    """The takedowns in force, loaded once so that a crawl need not query the index for each page."""
+
+    def __init__(self, index: Index) -> None:
+        self._index = index
+        self._keys: frozenset[str] = frozenset()
+        self.load()
+        self._initial_keys = self._keys
+
+    def load(self) -> None:
+        """Reload the takedowns. Raises IndexUnavailable, and then keeps the previous ones."""
+        self._loaded_at = time.monotonic()
+        self._keys = frozenset(key for takedown in load_takedowns(self._index) for key in takedown.keys)
+
+    @property
+    def is_stale(self) -> bool:
+        return time.monotonic() - self._loaded_at > REFRESH_S
+
+    @property
+    def new_takedowns(self) -> tuple[Takedown, ...]:
+        """Reloads, and returns the takedowns added since this cache was created. Raises IndexUnavailable."""
+        self.load()
+        return tuple(takedown for takedown in load_takedowns(self._index) if takedown.keys - self._initial_keys)
+
+    def has(self, site: str, *urls: str) -> bool:
+        """Whether the site or one of these canonical URLs was taken down."""
+        if not self._keys:
+            return False
+        return site_key(site) in self._keys or any(story_id(url) in self._keys for url in urls)
+
+    def has_page(self, page: Page) -> bool:
+        """Whether a page was taken down, by its site or by its URL before or after redirects."""
+        return bool(self._keys) and self.has(page.site, *page_urls(page))
+
+
+def load_takedowns(index: Index) -> tuple[Takedown, ...]:
+    """All takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
+    takedowns = map(Takedown.from_entry, index.entries(KIND))
+    return tuple(sorted(takedowns, key=lambda takedown: (takedown.at, takedown.what)))
+
+
+def save_takedown(index: Index, takedown: Takedown) -> None:
+    """Replaces an earlier takedown of the same story or site. Raises IndexUnavailable."""
+    change(index, KIND, takedown.key, lambda _: to_dict(takedown))
+
+
+def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason: str) -> Takedown:
+    """Allow a story or site to be crawled again. Raises BadInput if it was not taken down."""
+    for takedown in load_takedowns(index):
+        if url_or_site in (takedown.what, *takedown.also) and not takedown.lifted:
+            lifted = replace(takedown, lifted=now, lifted_by=by, lifted_why=reason)
+            save_takedown(index, lifted)
+            return lifted
+    raise BadInput(f"{url_or_site} has not been taken down; `aggregator forget --list` lists all takedowns")
+
+
+def site_key(site: str) -> str:
+    """The key for all pages of a site. It can't collide with a story id."""
+    return f"site {site}"
+
+
+def page_urls(page: Page) -> frozenset[str]:
+    """The canonical URLs of a page before and after redirects."""
+    return frozenset(map(normalise_url, (page.requested or page.url, page.url)))
+
+
+def normalise_url(url: str) -> str:
+    """The canonical URL. Anything that is not a URL, such as a file name, is returned as it is."""
+    try:
+        return canonical(url)
+    except BadUrl:
+        return url

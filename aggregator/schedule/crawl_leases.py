@@ -1,0 +1,116 @@
+"""Holds a lease for each site that this process crawls, so that no other process crawls it, and records the result."""
+
+import logging
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from aggregator.errors import AggregatorError, IndexUnavailable
+from aggregator.index.base import Index
+from aggregator.index.leases.keeper import Keeper
+from aggregator.index.leases.lease import Held, LeaseLost, Leases
+from aggregator.index.queries.nodes import Exact
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.schedule import queue
+from aggregator.schedule.job import crawl_job_name
+from aggregator.schedule.timing.history import JobHistory
+from aggregator.schedule.timing.rhythm import HOUR, WINDOW, Rhythm, estimate_rhythm
+from aggregator.schedule.work.summary import summarise_crawl
+
+log = logging.getLogger(__name__)
+GROUP_S = 60.0  # during a long crawl, new stories are clustered when a site finishes, at most this often
+
+
+class _FinishedCrawl(NamedTuple):
+    end: datetime
+    first_crawl: datetime
+    token: int
+
+
+class CrawlLeases:
+    """Takes and renews the lease for each site of a crawl.
+
+    on_lost: called in another thread when a lease is lost; the crawl must then stop.
+    due_at: when the sites were found to be due. A site that was crawled since is skipped. None crawls it in any case.
+    """
+
+    def __init__(self, index: Index, on_lost: Callable[[LeaseLost], None], due_at: datetime | None = None) -> None:
+        self._index = index
+        self._due_at = due_at
+        self._history = JobHistory(index)
+        self._keeper = Keeper(Leases(index), on_lost)
+        self._awaiting_rhythm: dict[str, _FinishedCrawl] = {}
+        self._last_clustered_s = time.monotonic()
+
+    def start_site(self, site: str) -> None:
+        """Raises Held if another process is crawling the site or just has. Raises IndexUnavailable."""
+        job = crawl_job_name(site)
+        try:
+            lease = self._keeper.take(job)
+        finally:
+            queue.mark_dequeued(self._index, job)  # after taking the lease, or the job would be queued again
+        record = self._history.get(job)
+        if self._due_at and record and record.began > self._due_at:
+            self._keeper.release(job)
+            raise Held(f"{job}: already run by {record.by} at {record.began:%Y-%m-%d %H:%M:%S} UTC")
+        self._history.record_start(job, lease.since, lease.holder.name, lease.token)
+
+    def finish_site(self, site: str, counts: CrawlCounts, *, is_complete: bool) -> None:
+        """Record the result and release the lease. A site whose crawl is not complete is due again soon."""
+        job = crawl_job_name(site)
+        lease = self._keeper.held(job)
+        if lease is None:
+            return
+        try:
+            if is_complete:
+                self._record_result(site, counts, lease.token)
+        except IndexUnavailable as error:
+            log.warning("could not record the result of a crawl: %s site=%s", error, site)
+        finally:
+            self._keeper.release(job)
+        if time.monotonic() - self._last_clustered_s > GROUP_S:
+            self._cluster_new_stories()
+
+    def update_rhythms(self) -> None:
+        """Estimate when each finished site publishes.
+
+        This searches the index, so call it after the worker processes have exited and freed their memory.
+        """
+        crawls, self._awaiting_rhythm = self._awaiting_rhythm, {}
+        if not crawls:
+            return
+        try:
+            self._index.refresh()
+            for site, crawl in crawls.items():
+                rhythm = measure_rhythm(self._index, site, crawl.end, crawl.first_crawl)
+                self._history.record_rhythm(crawl_job_name(site), crawl.token, rhythm)
+        except AggregatorError as error:
+            log.warning("could not update the crawl intervals; the next crawl will: %s", error)
+
+    def close(self) -> None:
+        """Release all leases."""
+        self._keeper.close()
+
+    def _record_result(self, site: str, counts: CrawlCounts, token: int) -> None:
+        job, now = crawl_job_name(site), datetime.now(UTC)
+        record = self._history.get(job)
+        rhythm = replace(record.rhythm if record and record.rhythm else Rhythm(), longest_s=counts.pause_s)
+        summary = summarise_crawl(counts.to_dict())
+        self._history.record_end(job, now, token, summary, failed=counts.is_failed, rhythm=rhythm)
+        self._awaiting_rhythm[site] = _FinishedCrawl(now, record.since if record else now, token)
+
+    def _cluster_new_stories(self) -> None:
+        self._last_clustered_s = time.monotonic()
+        try:
+            self._index.group()
+        except AggregatorError as error:
+            log.warning("could not cluster the new stories; retrying when the crawl ends: %s", error)
+
+
+def measure_rhythm(index: Index, site: str, now: datetime, first_crawl: datetime) -> Rhythm:
+    """Estimate when a site publishes from its stories in the index."""
+    start = (now - WINDOW).replace(minute=0, second=0, microsecond=0)
+    boundaries = [start + offset * HOUR for offset in range(WINDOW // HOUR + 2)]
+    return estimate_rhythm(index.timeline(Exact("site", site), boundaries), start, now, first_crawl)

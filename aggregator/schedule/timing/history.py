@@ -1,0 +1,97 @@
+"""Records in the key-value store when each job last ran, in which process, and with what result."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Any
+
+from aggregator.index.base import Entry, Index
+from aggregator.index.register import change
+from aggregator.model import from_dict, to_dict
+from aggregator.schedule.timing.rhythm import Rhythm
+
+KIND = "pace"  # of the entries in the key-value store
+
+
+@dataclass(frozen=True, slots=True)
+class JobRecord:
+    """What is stored about one job.
+
+    since: the start of its first run.
+    began, by, token: the start, the process and the lease token of its last run.
+    ended: None while that run is in progress, or if it was interrupted.
+    account: the summary of the last finished run.
+    failures: consecutive runs that failed or were interrupted.
+    rhythm: for a crawl, when the site publishes; None until that is known.
+    """
+
+    since: datetime
+    began: datetime
+    by: str
+    token: int
+    ended: datetime | None = None
+    account: str = ""
+    failures: int = 0
+    rhythm: Rhythm | None = None
+
+
+class JobHistory:
+    """The records of all jobs in an index. A run that has lost its lease can't overwrite the record of a later one."""
+
+    def __init__(self, index: Index) -> None:
+        self._index = index
+
+    def all(self) -> Mapping[str, JobRecord]:
+        """By job name."""
+        return {entry.key: from_dict(JobRecord, entry.value) for entry in self._index.entries(KIND)}
+
+    def get(self, job: str) -> JobRecord | None:
+        """None if the job has never run."""
+        return _parse(self._index.entry(KIND, job))
+
+    def record_start(self, job: str, now: datetime, by: str, token: int) -> None:
+        """The run counts as a failure until its end is recorded."""
+
+        def start(record: JobRecord | None) -> JobRecord:
+            if record is None:
+                return JobRecord(now, now, by, token, failures=1)
+            return replace(record, began=now, by=by, token=token, ended=None, failures=record.failures + 1)
+
+        self._update(job, token, start)
+
+    def record_end(
+        self, job: str, now: datetime, token: int, summary: str, *, failed: bool, rhythm: Rhythm | None
+    ) -> None:
+        """token: that of the run's lease, which may have been renewed since its start."""
+
+        def end(record: JobRecord | None) -> JobRecord:
+            record = record or JobRecord(now, now, "", token, failures=1)
+            failures = record.failures if failed else 0
+            return replace(record, ended=now, account=summary, failures=failures, rhythm=rhythm or record.rhythm)
+
+        self._update(job, token, end)
+
+    def record_rhythm(self, job: str, token: int, rhythm: Rhythm) -> None:
+        """Replace the rhythm of a site, but keep its maximum interval."""
+
+        def set_rhythm(record: JobRecord | None) -> JobRecord | None:
+            if record is None:
+                return None
+            longest_s = record.rhythm.longest_s if record.rhythm else None
+            return replace(record, rhythm=replace(rhythm, longest_s=longest_s))
+
+        self._update(job, token, set_rhythm)
+
+    def _update(self, job: str, token: int, update: Callable[[JobRecord | None], JobRecord | None]) -> None:
+        def edit(entry: Entry | None) -> dict[str, Any] | None:
+            record = _parse(entry)
+            if record and record.token > token:
+                return None
+            updated = update(record)
+            return to_dict(updated) if updated else None
+
+        change(self._index, KIND, job, edit)
+
+
+def _parse(entry: Entry | None) -> JobRecord | None:
+    return from_dict(JobRecord, entry.value) if entry else None

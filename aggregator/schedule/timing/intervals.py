@@ -1,0 +1,69 @@
+"""Decides when a site is crawled next, by spreading a daily budget of crawls over the sites and hours.
+
+If a site is crawled c times a day, a story waits 1/(2c) days on average until it is found. For a fixed number of
+crawls, the total wait is shortest if c is proportional to the square root of the rate of stories, at every hour and
+site. Source: Cho and Garcia-Molina 2003, Effective page refresh policies for web crawlers.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import datetime, timedelta, tzinfo
+from math import sqrt
+from typing import Self
+
+from aggregator.config.times import Quiet
+from aggregator.schedule.timing.rhythm import A_DAY, HOUR, Rhythm
+
+HOT_FACTOR = 2.0  # a site that covers a hot event is crawled this much more often
+MAX_DOUBLINGS = 10  # of the interval after consecutive failures
+
+
+@dataclass(frozen=True, slots=True)
+class IntervalLimits:
+    """minimum, maximum: between two crawls of a site. quiet: the hours without crawls, in the time zone `zone`."""
+
+    minimum: timedelta
+    maximum: timedelta
+    quiet: Quiet
+    zone: tzinfo
+
+
+@dataclass(frozen=True, slots=True)
+class CrawlBudget:
+    """base_rate: the crawls a day of a site that publishes one story a day."""
+
+    base_rate: float
+    limits: IntervalLimits
+
+    @classmethod
+    def from_rhythms(cls, rhythms: Collection[Rhythm], crawls_a_day: float, limits: IntervalLimits) -> Self:
+        """The budget under which these sites are crawled `crawls_a_day` times a day on average."""
+        total_weight = sum(rhythm.weight for rhythm in rhythms)
+        return cls(crawls_a_day * len(rhythms) / total_weight if total_weight else 0.0, limits)
+
+    def next_crawl(self, rhythm: Rhythm, last_start: datetime, failures: int = 0, *, is_hot: bool = False) -> datetime:
+        """When a site is due again. failures: its consecutive failed crawls."""
+        interval = self._time_to_earn(1.0 / HOT_FACTOR if is_hot else 1.0, rhythm, last_start)
+        if rhythm.longest_s is not None:
+            interval = min(interval, timedelta(seconds=rhythm.longest_s))
+        interval = min(max(interval, self.limits.minimum), self.limits.maximum)
+        return self.with_backoff(last_start, interval, failures)
+
+    def with_backoff(self, last_start: datetime, interval: timedelta, failures: int) -> datetime:
+        """The end of an interval, moved out of the quiet hours. Each failure doubles the interval, up to a day."""
+        if failures:
+            interval = min(interval * 2 ** min(failures, MAX_DOUBLINGS), max(interval, A_DAY))
+        return self.limits.quiet.until(last_start + interval, self.limits.zone)
+
+    def _time_to_earn(self, crawls: float, rhythm: Rhythm, start: datetime) -> timedelta:
+        """How long it takes a site to accumulate this many crawls, at a rate that changes every hour."""
+        cursor = start
+        while cursor - start < self.limits.maximum and self.base_rate:
+            hour_end = cursor.replace(minute=0, second=0, microsecond=0) + HOUR
+            crawls_a_day = self.base_rate * sqrt(rhythm.at(cursor) * rhythm.lately)
+            crawls_this_hour = crawls_a_day * ((hour_end - cursor) / A_DAY)
+            if crawls_this_hour >= crawls:
+                return cursor + A_DAY * (crawls / crawls_a_day) - start
+            crawls -= crawls_this_hour
+            cursor = hour_end
+        return cursor - start

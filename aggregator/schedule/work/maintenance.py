@@ -1,0 +1,117 @@
+"""The jobs other than crawls. Each takes the index, the settings and the time, and returns a summary."""
+
+import os
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from aggregator.archive.compaction import compact
+from aggregator.config import Config
+from aggregator.errors import AggregatorError
+from aggregator.index.base import Index
+from aggregator.index.leases.keeper import Keeper
+from aggregator.index.leases.lease import LeaseLost, Leases, Now
+from aggregator.operations.health import check_and_notify
+from aggregator.operations.retention import apply_retention
+from aggregator.schedule import queue
+from aggregator.schedule.timing.heat import update_hot_sites
+from aggregator.schedule.timing.history import JobHistory
+from aggregator.schedule.work.digests import write_and_send, write_newcomers
+from aggregator.watch.rounds import check
+
+JobFunction = Callable[[Index, Config, datetime], str]
+
+
+def heat(index: Index, config: Config, now: datetime) -> str:
+    """Find the sites that cover the hottest events."""
+    return ", ".join(update_hot_sites(index, now)) or "no site covers a hot event"
+
+
+def digest(index: Index, config: Config, now: datetime) -> str:
+    """Write and send yesterday's digest and any missing earlier ones."""
+    return write_and_send(index, config, now)
+
+
+def alerts(index: Index, config: Config, now: datetime) -> str:
+    """Check all watches and send their alerts."""
+    result = check(index, config, now)
+    counts = f"{result.watches} watches, {result.told} alerts, {result.delivered} delivered, {result.failed} failed"
+    return "; ".join((counts, *result.faults, *(f"suspended: {channel}" for channel in result.parked)))
+
+
+def newcomers(index: Index, config: Config, now: datetime) -> str:
+    """List the new names that are waiting for review."""
+    return f"{write_newcomers(index, config)} names are waiting for review"
+
+
+def health(index: Index, config: Config, now: datetime) -> str:
+    """Check all sites, and report opened and resolved incidents."""
+    report = check_and_notify(index, config, now)
+    return f"{len(report.opened)} incidents opened, {len(report.resolved)} resolved, {report.still_open} still open"
+
+
+def compaction(index: Index, config: Config, now: datetime) -> str:
+    """Merge the archive files of each day."""
+    before, after = compact(config.archive_dir, now)
+    return f"{before} archive files merged into {after}"
+
+
+def retention(index: Index, config: Config, now: datetime) -> str:
+    """Delete what is older than the settings allow."""
+    result = apply_retention(index, config, now)
+    return f"{result.runs} runs and {result.stories} stories removed"
+
+
+MAINTENANCE_JOBS: Mapping[str, JobFunction] = {
+    function.__name__: function for function in (heat, alerts, digest, newcomers, health, retention, compaction)
+}
+
+
+@dataclass(frozen=True, slots=True)
+class JobResult:
+    summary: str
+    is_failed: bool = False
+
+
+def run_job(
+    name: str,
+    index: Index,
+    config: Config,
+    now: Now,
+    is_due: Callable[[datetime], bool] = lambda _: True,
+    jobs: Mapping[str, JobFunction] = MAINTENANCE_JOBS,
+) -> JobResult:
+    """Run a job under its lease and record the result. Raises Held if another process is running it.
+
+    is_due: called once the lease is held, because another process may have run the job meanwhile.
+    """
+    function = jobs[name]
+    history = JobHistory(index)
+    keeper = Keeper(Leases(index, now=now), _exit_process)
+    try:
+        lease = keeper.take(name)
+    finally:
+        queue.mark_dequeued(index, name)  # after taking the lease, or the job would be queued again
+    try:
+        if not is_due(now()):
+            return JobResult("already run by another process")
+        history.record_start(name, now(), lease.holder.name, lease.token)
+        result = _call(function, index, config, now())
+        history.record_end(name, now(), lease.token, result.summary, failed=result.is_failed, rhythm=None)
+        return result
+    finally:
+        keeper.close()
+
+
+def _call(function: JobFunction, index: Index, config: Config, now: datetime) -> JobResult:
+    try:
+        index.refresh()  # clusters the stories that crawls have stored meanwhile
+        return JobResult(function(index, config, now))
+    except AggregatorError as error:
+        return JobResult(str(error), is_failed=True)
+
+
+def _exit_process(error: LeaseLost) -> None:
+    """A job that has lost its lease must not continue, and there is no other way to stop it."""
+    os.write(2, f"aggregator: {error}\n".encode())
+    os._exit(1)
