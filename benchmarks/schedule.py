@@ -19,15 +19,15 @@ from heapq import heappop, heappush
 from statistics import median, quantiles
 
 from aggregator.config.times import Quiet
-from aggregator.schedule.timing.pace import Bounds, Pace
-from aggregator.schedule.timing.rhythm import A_DAY, HOUR, WINDOW, Rhythm, learnt
+from aggregator.schedule.timing.intervals import CrawlBudget, IntervalLimits
+from aggregator.schedule.timing.rhythm import A_DAY, HOUR, WINDOW, Rhythm, estimate_rhythm
 from benchmarks.results import Results
 
 SITES = 30
 START = datetime(2026, 3, 2, tzinfo=UTC)  # a Monday
 LEARNING = timedelta(days=7)
 CRAWLS_A_DAY = 24.0
-BOUNDS = Bounds(timedelta(minutes=5), timedelta(hours=4), Quiet(), UTC)  # as shipped
+BOUNDS = IntervalLimits(timedelta(minutes=5), timedelta(hours=4), Quiet(), UTC)  # as shipped
 SHIFTS = ((8, 18), (6, 14), (14, 23), (9, 13), (20, 4), (0, 24))  # hours UTC at which editors work
 
 
@@ -50,7 +50,7 @@ class Site:
         for moment in self.seen(now):
             if moment >= start:
                 counts[(moment - start) // HOUR] += 1
-        return learnt(counts, start, now, self.crawled[0])
+        return estimate_rhythm(counts, start, now, self.crawled[0])
 
     def delays_s(self, start: datetime, end: datetime) -> list[float]:
         """Of the stories published in a time."""
@@ -107,8 +107,8 @@ def at_learnt_pace(sites: Sequence[Site], end: datetime, chance: random.Random) 
         now, number = heappop(queue)
         sites[number].crawled.append(now)
         rhythms[number] = sites[number].rhythm(now)
-        pace = Pace.of(rhythms, CRAWLS_A_DAY, BOUNDS)
-        heappush(queue, (pace.next(rhythms[number], now), number))
+        pace = CrawlBudget.from_rhythms(rhythms, CRAWLS_A_DAY, BOUNDS)
+        heappush(queue, (pace.next_crawl(rhythms[number], now), number))
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +123,7 @@ class Outcome:
 
 def outcome(sites: Sequence[Site], start: datetime, end: datetime) -> Outcome:
     """What came of the crawls of all sites."""
-    delays = sorted(delay / 60 for one in sites for delay in one.delays_s(start, end - BOUNDS.most))
+    delays = sorted(delay / 60 for one in sites for delay in one.delays_s(start, end - BOUNDS.maximum))
     crawls = sum(start <= moment < end for one in sites for moment in one.crawled)
     return Outcome(
         median(delays),

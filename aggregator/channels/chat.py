@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import parse_qs, quote, urlsplit
 
 from aggregator.channels.message import ChatItem, Message
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 Payload = Mapping[str, Any]
 MAX_SLACK_CHARS = 4_000  # as Slack recommends
@@ -33,7 +33,7 @@ class _Markup:
         title = self.escape(item.title)
         if item.url:
             title = self.link.format(url=self.escape_url(_quote_url(item.url)), title=title)
-        return "\n".join(filter(None, (title, self.escape(plain(item.note)))))
+        return "\n".join(filter(None, (title, self.escape(sanitize(item.note)))))
 
 
 _MARKDOWN = _Markup(lambda text: _MARKDOWN_SPECIAL.sub(r"\\\1", text), "[{title}]({url})", "**")
@@ -101,7 +101,7 @@ def _push_notification(_: str, message: Message) -> Payload:
         text = message.headlines[0].note
     else:
         text = _format_text(replace(message, subject="", heading=""), _PLAIN, MAX_PUSH_CHARS)
-    return {"title": plain(message.heading or message.subject), "message": text}
+    return {"title": sanitize(message.heading or message.subject), "message": text}
 
 
 def _ntfy(url: str, message: Message) -> Payload:
@@ -147,9 +147,9 @@ def _format_text(message: Message, markup: _Markup, max_chars: int) -> str:
 
 def _heading(message: Message) -> str:
     if message.heading or not message.headlines:
-        return plain(message.heading or message.subject)
+        return sanitize(message.heading or message.subject)
     first = message.headlines[0]  # it follows with its link, so the heading need not repeat it
-    return plain(message.subject).replace(first.title, "").strip(": ").removesuffix(f": {first.note}")
+    return sanitize(message.subject).replace(first.title, "").strip(": ").removesuffix(f": {first.note}")
 
 
 def _quote_url(url: str) -> str:

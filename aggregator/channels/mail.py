@@ -21,7 +21,7 @@ from aggregator.channels.message import PICTURE, MailUnavailable, Message, NotDe
 from aggregator.config import Config
 from aggregator.errors import BadInput, BadSetting
 from aggregator.fetch.guarding.addresses import literal
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 Security = Literal["starttls", "implicit", "none"]
 SCHEMES: dict[str, tuple[Security, int]] = {  # with their default ports
@@ -78,7 +78,7 @@ class MailServer:
         if security == "none" and config.mail_user and not _LOOPBACK.fullmatch(literal(host) or host):
             raise BadSetting("MAIL_SERVER: a password is not sent without TLS; use smtp://HOST:587, or unset MAIL_USER")
         tls = _load_ca_file(config.mail_ca_certs) if config.mail_ca_certs else None
-        name = plain(parseaddr(config.mail_from)[0]) or DEFAULT_SENDER_NAME
+        name = sanitize(parseaddr(config.mail_from)[0]) or DEFAULT_SENDER_NAME
         return cls(host, port, security, sender, config.mail_user, config.mail_password, name, tls)
 
     def send(self, message: Message, recipient: str) -> None:
@@ -127,7 +127,7 @@ def build_email(message: Message, sender: str, recipient: str, sender_name: str 
     try:
         mail["From"] = Address(sender_name, addr_spec=sender)
         mail["To"] = Address(addr_spec=recipient)
-        mail["Subject"] = _shorten_subject(plain(message.subject))
+        mail["Subject"] = _shorten_subject(sanitize(message.subject))
         mail["Date"] = message.at
         mail["Message-ID"] = f"<{message.id}@{host}>"
         mail["Auto-Submitted"] = "auto-generated"  # RFC 3834: prevents automatic replies
@@ -186,4 +186,4 @@ def _load_ca_file(path: str) -> ssl.SSLContext:
 
 
 def _describe(error: Exception) -> str:
-    return f"{type(error).__name__}: {plain(str(error))[:200]}"
+    return f"{type(error).__name__}: {sanitize(str(error))[:200]}"

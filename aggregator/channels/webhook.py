@@ -111,7 +111,9 @@ class WebhookClient:
         except TimeoutError as error:
             raise NotDelivered(f"{host} did not respond within {TIMEOUT_S:.0f} s") from error
         except ForbiddenAddress as error:
-            raise NotDelivered(f"{host} resolves to an address that is not public; see WEBHOOK_PRIVATE_HOSTS") from error
+            raise NotDelivered(
+                f"{host} resolves to an address that is not public; see WEBHOOK_PRIVATE_HOSTS"
+            ) from error
         except (aiohttp.ClientError, OSError, ValueError) as error:
             raise NotDelivered(f"{host} cannot be reached ({type(error).__name__}: {str(error)[:200]})") from error
 

@@ -7,14 +7,14 @@ from typing import Final, Literal
 from zoneinfo import ZoneInfo
 
 from aggregator.drops import Consent, EmptyPage, LoginWall, SoftError
-from aggregator.errors import REFUSALS
+from aggregator.errors import BLOCKED_STATUSES
 from aggregator.operations.crawl_counts import CrawlCounts
 
 SiteStatus = Literal["works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages"]
 NETWORK_FAILURES = frozenset(
     {"dns", "refused", "timeout", "reset", "tls", "left alone", "no network", "robots unreachable"}
 )
-BLOCKING_FAILURES = frozenset({f"http {status}" for status in REFUSALS} | {"refuses programs", "robots"})
+BLOCKING_FAILURES = frozenset({f"http {status}" for status in BLOCKED_STATUSES} | {"refuses programs", "robots"})
 SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)")
 # Pages that a site may serve in place of every story.
 PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)

@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.channels import parse
+from aggregator.channels import parse_channel
 from aggregator.errors import BadInput
 
 
@@ -20,9 +20,9 @@ from aggregator.errors import BadInput
     ],
 )
 def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, kept: str) -> None:
-    channel = parse(text)
+    channel = parse_channel(text)
     assert (channel.kind, channel.where, channel.text) == (kind, where, kept)
-    assert parse(channel.text) == channel
+    assert parse_channel(channel.text) == channel
 
 
 @pytest.mark.parametrize(
@@ -48,9 +48,9 @@ def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, 
 )
 def test_what_is_no_channel_is_refused_with_what_to_write(text: str) -> None:
     with pytest.raises(BadInput, match=r"write |URL of a webhook"):
-        parse(text)
+        parse_channel(text)
 
 
 def test_what_is_shown_of_a_webhook_has_no_secret_of_its_url() -> None:
-    assert parse("https://hooks.example:8443/T0/secret?key=1").shown == "https://hooks.example:8443/…"
-    assert parse("mail:ada@example.org").shown == "mail:ada@example.org"
+    assert parse_channel("https://hooks.example:8443/T0/secret?key=1").display_name == "https://hooks.example:8443/…"
+    assert parse_channel("mail:ada@example.org").display_name == "mail:ada@example.org"

@@ -4,22 +4,22 @@ from typing import Any
 
 import pytest
 
-from aggregator.channels import Headline, Message
-from aggregator.channels.chat import body, endpoint
-from aggregator.channels.webhook import Poster
+from aggregator.channels import ChatItem, Message
+from aggregator.channels.chat import chat_payload, endpoint
+from aggregator.channels.webhook import WebhookClient
 from tests.channels.conftest import Hook
 from tests.newsroom import NOON
 
 SLACK = "https://hooks.slack.com/services/T00000000/B00000000/invented"
 DISCORD = "https://discord.com/api/webhooks/100000000000000000/in-vented_"
 TEAMS = "https://prod-1.westeurope.logic.azure.com:443/workflows/0a1b/triggers/manual/paths/invoke?sig=x"
-FERRY = Headline("Odalys buys <a> & [b]", "https://quay.example/a_(b)?c=<d>|e", "Quay @everyone")
-MESSAGE = Message("1f", NOON, "harbour", "harbour: 2 events", "text\n", headlines=(FERRY, Headline("A second", "")))
+FERRY = ChatItem("Odalys buys <a> & [b]", "https://quay.example/a_(b)?c=<d>|e", "Quay @everyone")
+MESSAGE = Message("1f", NOON, "harbour", "harbour: 2 events", "text\n", headlines=(FERRY, ChatItem("A second", "")))
 
 
 def shown(url: str, message: Message = MESSAGE) -> str:
     """The text that the chat shows."""
-    told: Any = body(url, message)
+    told: Any = chat_payload(url, message)
     if "attachments" in told:
         (block,) = told["attachments"][0]["content"]["body"]
         return str(block["text"])
@@ -55,13 +55,13 @@ def test_a_headline_in_the_subject_is_not_told_twice(subject: str, told: str) ->
 
 
 def test_discord_calls_nobody() -> None:
-    told = body(DISCORD, MESSAGE)
+    told = chat_payload(DISCORD, MESSAGE)
     assert told is not None
     assert told["allowed_mentions"] == {"parse": []}
 
 
 def test_teams_gets_an_adaptive_card() -> None:
-    told = body(TEAMS, MESSAGE)
+    told = chat_payload(TEAMS, MESSAGE)
     assert told is not None
     assert told["type"] == "message"
     assert told["attachments"][0]["contentType"] == "application/vnd.microsoft.card.adaptive"
@@ -87,13 +87,13 @@ def test_what_is_too_long_for_a_chat_ends_after_a_whole_headline(url: str, most:
     ],
 )
 def test_whoever_is_no_chat_gets_all_values(url: str) -> None:
-    assert body(url, MESSAGE) is None
+    assert chat_payload(url, MESSAGE) is None
 
 
 def test_a_chat_is_found_from_its_address(hook: Hook) -> None:
     base = f"http://{hook.private}"
     for url in (SLACK, DISCORD, TEAMS, "https://hooks.example/path"):
-        Poster((hook.private,)).post(MESSAGE, f"{base}/{url.split('/', 3)[3]}", "", NOON)
+        WebhookClient((hook.private,)).post(MESSAGE, f"{base}/{url.split('/', 3)[3]}", "", NOON)
     assert [sorted(json.loads(told))[0] for _, told in hook.got] == ["text", "allowed_mentions", "attachments", "at"]
 
 
@@ -122,7 +122,7 @@ def test_other_chats_get_their_own_links_and_call_nobody(url: str, told: str) ->
 
 
 def test_telegram_is_told_which_chat_it_is() -> None:
-    told = body("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
+    told = chat_payload("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
     assert told is not None
     assert (told["chat_id"], told["parse_mode"]) == ("-100", "HTML")
 
@@ -131,9 +131,13 @@ def test_a_telephone_gets_a_title_a_text_and_the_address() -> None:
     one = replace(MESSAGE, subject="harbour: Odalys", headlines=(FERRY,))
     url = "https://ntfy.example/our-news"
     told = {"title": "harbour: Odalys", "message": "Quay @everyone"}
-    assert body(url, one) == {"topic": "our-news", **told, "click": "https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce"}
+    assert chat_payload(url, one) == {
+        "topic": "our-news",
+        **told,
+        "click": "https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce",
+    }
     assert endpoint(url) == "https://ntfy.example/"
-    assert body("https://push.example/message?token=A.b", one) == told
+    assert chat_payload("https://push.example/message?token=A.b", one) == told
     assert endpoint("https://push.example/message?token=A.b") == "https://push.example/message?token=A.b"
 
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from aggregator.channels.mail import PostOffice, letter
-from aggregator.channels.message import Message, NotDelivered, Unsendable
+from aggregator.channels.mail import MailServer, build_email
+from aggregator.channels.message import MailUnavailable, Message, NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from tests.channels.conftest import PASSWORD, USER, Mailbox, mail_server
@@ -26,7 +26,7 @@ def config(box: Mailbox, scheme: str = "smtp", **changes: Any) -> Config:
 
 
 def test_a_mail_arrives_over_tls_as_it_was_written(mailbox: Mailbox) -> None:
-    PostOffice.of(config(mailbox)).send(MESSAGE, "ada@example.org")
+    MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
     (mail,) = mailbox.mails
     assert (mailbox.recipients, mailbox.secure) == ([["ada@example.org"]], [True])
     assert (mail["Subject"], mail["To"]) == ("harbour: Été à Paris ☀", "ada@example.org")
@@ -46,7 +46,7 @@ def _lines(part: Any) -> str:
 
 
 def test_the_same_message_is_the_same_bytes(mailbox: Mailbox) -> None:
-    office = PostOffice.of(config(mailbox))
+    office = MailServer.from_config(config(mailbox))
     office.send(MESSAGE, "ada@example.org")
     office.send(MESSAGE, "ada@example.org")
     first, second = mailbox.raw
@@ -56,14 +56,16 @@ def test_the_same_message_is_the_same_bytes(mailbox: Mailbox) -> None:
 
 def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
     with mail_server(tmp_path, implicit=True) as box:
-        PostOffice.of(config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
+            MESSAGE, "ada@example.org"
+        )
         assert (len(box.raw), box.logins) == (1, [(USER, PASSWORD)])
 
 
 def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
-    office = PostOffice.of(config(mailbox, mail_user=USER, mail_password="hunter2"))
-    with pytest.raises(Unsendable, match="takes no mail from us") as told:
+    office = MailServer.from_config(config(mailbox, mail_user=USER, mail_password="hunter2"))
+    with pytest.raises(MailUnavailable, match="takes no mail from us") as told:
         office.send(MESSAGE, "ada@example.org")
     assert "hunter2" not in f"{told.value} {caplog.text} {office!r}"
     assert mailbox.raw == []
@@ -72,44 +74,46 @@ def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.Lo
 def test_a_certificate_that_nobody_vouches_for_is_refused(mailbox: Mailbox) -> None:
     for changes in ({"mail_ca_certs": ""}, {"mail_server": f"smtp://localhost:{mailbox.port}"}):  # another name
         with pytest.raises(NotDelivered, match="CERTIFICATE_VERIFY_FAILED"):
-            PostOffice.of(config(mailbox, **changes)).send(MESSAGE, "ada@example.org")
+            MailServer.from_config(config(mailbox, **changes)).send(MESSAGE, "ada@example.org")
     assert mailbox.raw == []
 
 
 def test_a_server_without_tls_gets_no_mail_unless_that_is_said(tmp_path: Path) -> None:
     with mail_server(tmp_path, plain=True) as box:
         with pytest.raises(NotDelivered, match="STARTTLS"):
-            PostOffice.of(config(box)).send(MESSAGE, "ada@example.org")
-        PostOffice.of(config(box, "plain")).send(MESSAGE, "ada@example.org")
+            MailServer.from_config(config(box)).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(config(box, "plain")).send(MESSAGE, "ada@example.org")
         assert (len(box.raw), box.secure) == (1, [False])
 
 
 def test_what_a_server_refuses_is_not_delivered(mailbox: Mailbox) -> None:
     mailbox.refusing = "552 too much"
     with pytest.raises(NotDelivered, match="too much"):
-        PostOffice.of(config(mailbox)).send(MESSAGE, "ada@example.org")
-    with pytest.raises(Unsendable, match="takes no mail from us"):
-        PostOffice.of(config(mailbox, mail_server="smtp://127.0.0.1:1")).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
+    with pytest.raises(MailUnavailable, match="takes no mail from us"):
+        MailServer.from_config(config(mailbox, mail_server="smtp://127.0.0.1:1")).send(MESSAGE, "ada@example.org")
 
 
 @pytest.mark.parametrize("end", ["\r\n", "\n", "\r", "\x00", "\u2028"])
 def test_no_title_adds_a_header(end: str) -> None:
-    mail = letter(replace(MESSAGE, subject=f"Title{end}Bcc: eve@example.org"), "news@example.org", "ada@example.org")
+    mail = build_email(
+        replace(MESSAGE, subject=f"Title{end}Bcc: eve@example.org"), "news@example.org", "ada@example.org"
+    )
     raw = mail.as_bytes()
     assert b"\nBcc:" not in raw.replace(b"\r", b"\n")
     assert mail.keys().count("Bcc") == 0
 
 
 def test_a_subject_is_not_endless() -> None:
-    mail = letter(replace(MESSAGE, subject="a" * 10_000), "news@example.org", "ada@example.org")
+    mail = build_email(replace(MESSAGE, subject="a" * 10_000), "news@example.org", "ada@example.org")
     assert len(mail["Subject"]) == 200
 
 
 def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
     with pytest.raises(NotDelivered, match="longer than"):
-        letter(replace(MESSAGE, text="a" * 3_000_000), "news@example.org", "ada@example.org")
+        build_email(replace(MESSAGE, text="a" * 3_000_000), "news@example.org", "ada@example.org")
     with pytest.raises(NotDelivered, match="cannot be written to"):
-        letter(MESSAGE, "news@example.org", "ada@example.org\r\nBcc: eve@example.org")
+        build_email(MESSAGE, "news@example.org", "ada@example.org\r\nBcc: eve@example.org")
 
 
 @pytest.mark.parametrize(
@@ -129,7 +133,7 @@ def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
 def test_settings_that_cannot_work_are_told(changes: dict[str, str], told: str) -> None:
     given = {"mail_server": "smtp://mail.example.org", "mail_from": "news@example.org"}
     with pytest.raises(BadSetting, match=told):
-        PostOffice.of(Config.load().model_copy(update={**given, **changes}))
+        MailServer.from_config(Config.load().model_copy(update={**given, **changes}))
 
 
 def test_a_server_that_says_no_goodbye_has_the_mail_and_gets_it_once(
@@ -140,12 +144,12 @@ def test_a_server_that_says_no_goodbye_has_the_mail_and_gets_it_once(
 
     monkeypatch.setattr(smtplib.SMTP, "quit", refused)
     with mail_server(tmp_path, plain=True) as box:
-        PostOffice("127.0.0.1", box.port, "none", "news@example.org").send(MESSAGE, "ada@example.org")
+        MailServer("127.0.0.1", box.port, "none", "news@example.org").send(MESSAGE, "ada@example.org")
     assert len(box.raw) == 1
 
 
 def test_a_long_subject_ends_after_a_word() -> None:
-    mail = letter(replace(MESSAGE, subject="lantern " * 40), "news@example.org", "ada@example.org")
+    mail = build_email(replace(MESSAGE, subject="lantern " * 40), "news@example.org", "ada@example.org")
     assert mail["Subject"].endswith("lantern …")
 
 
@@ -153,7 +157,7 @@ def test_a_long_subject_ends_after_a_word() -> None:
     "subject", ["harbour: ‘It’s over’ – says a friend … " * 4, "Schifffahrtsgesellschaftsfähre" * 6, "港口" * 80]
 )
 def test_a_long_subject_comes_back_letter_by_letter(subject: str) -> None:
-    mail = letter(replace(MESSAGE, subject=subject), "news@example.org", "ada@example.org")
+    mail = build_email(replace(MESSAGE, subject=subject), "news@example.org", "ada@example.org")
     raw = mail.as_bytes()
     assert max(map(len, raw.splitlines())) <= 78
     read = message_from_bytes(raw)["Subject"]

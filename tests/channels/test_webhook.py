@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.channels.message import Message, NotDelivered
-from aggregator.channels.webhook import Poster, new_secret, wait_s
+from aggregator.channels.webhook import WebhookClient, new_secret, parse_retry_after
 from tests.certificate import authority
 from tests.channels.conftest import Hook, hook_server
 from tests.newsroom import NOON
@@ -19,7 +19,7 @@ SECRET = new_secret()
 
 
 def test_a_webhook_gets_json_that_is_signed(hook: Hook) -> None:
-    Poster((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
+    WebhookClient((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
     ((headers, body),) = hook.got
     assert json.loads(body) == {
         "id": "1f2e3d", "at": "2026-11-20T12:00:00+00:00", "series": "harbour", "subject": "Été",
@@ -38,9 +38,9 @@ def test_a_webhook_over_tls_is_verified() -> None:
     with hook_server(server) as hook:
         url = hook.url.replace("http:", "https:")
         with pytest.raises(NotDelivered, match="Certificate"):
-            Poster((hook.private,)).post(MESSAGE, url, SECRET, NOON)
+            WebhookClient((hook.private,)).post(MESSAGE, url, SECRET, NOON)
         trusting = ssl.create_default_context(cadata=public.decode())
-        Poster((hook.private,), trusting).post(MESSAGE, url, SECRET, NOON)
+        WebhookClient((hook.private,), trusting).post(MESSAGE, url, SECRET, NOON)
         assert len(hook.got) == 1
 
 
@@ -48,7 +48,7 @@ def test_a_webhook_over_tls_is_verified() -> None:
 def test_only_2xx_is_delivered_and_no_redirect_followed(hook: Hook, status: int) -> None:
     hook.statuses = [status]
     with pytest.raises(NotDelivered, match=f"answered with status {status}"):
-        Poster((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
+        WebhookClient((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
     assert len(hook.got) == 1
 
 
@@ -67,7 +67,7 @@ def test_only_2xx_is_delivered_and_no_redirect_followed(hook: Hook, status: int)
 )
 def test_where_no_webhook_may_be_is_told_before_anything_is_sent(url: str) -> None:
     with pytest.raises(NotDelivered, match="WEBHOOK_PRIVATE_HOSTS"):
-        Poster().checked(url)
+        WebhookClient().check_url(url)
 
 
 def test_a_name_that_leads_to_a_private_address_is_not_connected_to(
@@ -77,13 +77,13 @@ def test_a_name_that_leads_to_a_private_address_is_not_connected_to(
     private = [(socket.AF_INET, socket.SOCK_STREAM, 6, "", ("127.0.0.1", hook.port))]
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: private)
     with pytest.raises(NotDelivered, match="not public"):
-        Poster().post(MESSAGE, f"https://hooks.example:{hook.port}/", SECRET, NOON)
+        WebhookClient().post(MESSAGE, f"https://hooks.example:{hook.port}/", SECRET, NOON)
     assert hook.got == []
 
 
 def test_a_receiver_that_is_not_there_is_told_without_the_path_of_its_url() -> None:
     with pytest.raises(NotDelivered, match="cannot be reached") as told:
-        Poster(("127.0.0.1:1",)).post(MESSAGE, "http://127.0.0.1:1/T0/secret", SECRET, NOON)
+        WebhookClient(("127.0.0.1:1",)).post(MESSAGE, "http://127.0.0.1:1/T0/secret", SECRET, NOON)
     assert "secret" not in str(told.value)
 
 
@@ -92,7 +92,7 @@ def test_an_answer_without_end_is_not_read(monkeypatch: pytest.MonkeyPatch) -> N
         port = server.getsockname()[1]
         monkeypatch.setattr("aggregator.channels.webhook.TIMEOUT_S", 0.2)
         with pytest.raises(NotDelivered, match="did not answer"):
-            Poster((f"127.0.0.1:{port}",)).post(MESSAGE, f"http://127.0.0.1:{port}/", SECRET, NOON)
+            WebhookClient((f"127.0.0.1:{port}",)).post(MESSAGE, f"http://127.0.0.1:{port}/", SECRET, NOON)
 
 
 def test_secrets_differ_and_are_as_long_as_receivers_want_them() -> None:
@@ -105,4 +105,4 @@ def test_secrets_differ_and_are_as_long_as_receivers_want_them() -> None:
     [("120", 120), ("Fri, 20 Nov 2026 12:30:00 GMT", 1800), ("99999999", 86_400), ("-5", 0), ("soon", 0), ("", 0)],
 )
 def test_a_receiver_says_when_it_may_be_asked_again(asked: str, seconds: float) -> None:
-    assert wait_s(asked, datetime(2026, 11, 20, 12, tzinfo=UTC)) == seconds
+    assert parse_retry_after(asked, datetime(2026, 11, 20, 12, tzinfo=UTC)) == seconds

@@ -2,7 +2,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.operations.disks import network_of
+from aggregator.operations.disks import network_filesystem
 
 MOUNTS = """/dev/vda / ext4 rw 0 0
 server:/data /srv/shared\\040data nfs4 rw 0 0
@@ -16,5 +16,5 @@ tmpfs /srv/shared\\040data/local tmpfs rw 0 0
 )
 def test_a_folder_on_a_network_is_recognised(tmp_path: Path, folder: str, kind: str) -> None:
     (tmp_path / "mounts").write_text(MOUNTS)
-    assert network_of(Path(folder), tmp_path / "mounts") == kind
-    assert network_of(Path(folder), tmp_path / "nowhere") == ""
+    assert network_filesystem(Path(folder), tmp_path / "mounts") == kind
+    assert network_filesystem(Path(folder), tmp_path / "nowhere") == ""

@@ -11,7 +11,7 @@ from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.index.queries.nodes import Everything
-from aggregator.operations.retention import Retained, retain
+from aggregator.operations.retention import RetentionResult, apply_retention
 from tests.newsroom import BODY, NOON, story, told_otherwise
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -45,7 +45,7 @@ def left(index: Index) -> list[str]:
 def test_runs_that_began_too_long_ago_go_from_done_alone(config: Config, index: Index) -> None:
     old = [run(config, part, "20261025T115959Z-aa") for part in (DONE, INCOMING, QUARANTINE)]
     run(config, DONE, "20261025T120000Z-bb")
-    assert retain(index, config, NOW) == Retained(runs=1, size_bytes=100)
+    assert apply_retention(index, config, NOW) == RetentionResult(runs=1, size_bytes=100)
     assert not old[0].exists()
     assert len(runs.files(config.archive_dir, DONE, INCOMING, QUARANTINE)) == 3
 
@@ -53,20 +53,20 @@ def test_runs_that_began_too_long_ago_go_from_done_alone(config: Config, index: 
 def test_a_dry_run_removes_nothing(config: Config, index: Index) -> None:
     run(config, DONE, "20260101T000000Z-aa")
     index.put([story("old", published=NOON - timedelta(days=300), fetched=NOON - timedelta(days=300))])
-    told = retain(index, config, NOW, is_dry=True)
-    assert told == Retained(runs=1, size_bytes=100, stories=1)
+    told = apply_retention(index, config, NOW, dry_run=True)
+    assert told == RetentionResult(runs=1, size_bytes=100, stories=1)
     assert len(runs.files(config.archive_dir, DONE)) == 1
     assert left(index) == ["old"]
-    assert retain(index, config, NOW) == told
+    assert apply_retention(index, config, NOW) == told
     assert left(index) == []
-    assert retain(index, config, NOW) == Retained()
+    assert apply_retention(index, config, NOW) == RetentionResult()
 
 
 def test_without_a_setting_everything_stays(config: Config, index: Index) -> None:
     run(config, DONE, "19990101T000000Z-aa")
     index.put([story("old", published=NOON - timedelta(days=3000), fetched=NOON - timedelta(days=3000))])
     ever = config.model_copy(update={"archive_days": 0, "index_months": 0})
-    assert retain(index, ever, NOW) == Retained()
+    assert apply_retention(index, ever, NOW) == RetentionResult()
 
 
 def test_a_story_that_was_read_lately_or_published_lately_stays(config: Config, index: Index) -> None:
@@ -80,7 +80,7 @@ def test_a_story_that_was_read_lately_or_published_lately_stays(config: Config, 
             story("odd", body=told_otherwise("e"), published=lately, fetched=long_ago),
         ]
     )
-    assert retain(index, config, NOW).stories == 2
+    assert apply_retention(index, config, NOW).stories == 2
     assert left(index) == ["new", "odd", "reread"]
 
 
@@ -88,7 +88,7 @@ def test_a_copy_that_stays_becomes_the_first(config: Config, index: Index) -> No
     border = datetime(2026, 5, 24, 12, tzinfo=UTC)
     for name, at in (("first", border - timedelta(seconds=1)), ("copy", border), ("later", border + timedelta(days=5))):
         index.put([story(name, site=name, body=BODY, published=at, fetched=at)])
-    assert retain(index, config, NOW).stories == 1
+    assert apply_retention(index, config, NOW).stories == 1
     stories = {one.site: one for one in index.scan(Everything())}
     assert (stories["copy"].duplicate_of, stories["later"].duplicate_of) == (None, stories["copy"].id)
 
@@ -97,7 +97,7 @@ def test_more_than_one_batch_goes(config: Config, index: Index, monkeypatch: pyt
     monkeypatch.setattr("aggregator.operations.retention.BATCH", 3)
     old = NOON - timedelta(days=400)
     index.put([story(f"s{n}", body=told_otherwise(f"s{n}x"), published=old, fetched=old) for n in range(8)])
-    assert retain(index, config, NOW).stories == 8
+    assert apply_retention(index, config, NOW).stories == 8
 
 
 @pytest.mark.parametrize(("day", "then"), [(31, "2026-02-28"), (1, "2026-02-01")])
@@ -105,5 +105,5 @@ def test_a_month_without_the_day_counts_from_its_28th(config: Config, index: Ind
     border = datetime.fromisoformat(f"{then}T12:00:00+00:00")
     for name, at in (("before", border - timedelta(seconds=1)), ("after", border)):
         index.put([story(name, body=told_otherwise(name), published=at, fetched=at)])
-    assert retain(index, config, NOW.replace(month=8, day=day)).stories == 1
+    assert apply_retention(index, config, NOW.replace(month=8, day=day)).stories == 1
     assert left(index) == ["after"]

@@ -143,7 +143,7 @@ class Cluster:
             try:
                 now = self.clock()
                 under_way = [key for key in held(index, now) if key != KEY]
-                waiting = queue.waiting(index, now)
+                waiting = queue.queued_jobs(index, now)
                 due = [job for job in self._plan.jobs(index, now) if job.due <= now and job.name.startswith(CRAWL)]
             except IndexUnavailable:
                 assert passed_s < PATIENCE_S, self.logs()[-3000:]
@@ -151,7 +151,7 @@ class Cluster:
             if not (under_way or waiting or due):
                 return
             if waiting and not under_way and passed_s > LOST_S:
-                self.clock.jump_to(now + queue.FORGOTTEN)
+                self.clock.jump_to(now + queue.EXPIRY)
             assert passed_s < PATIENCE_S, self.logs()[-3000:]
             Event().wait(POLL_S)
 

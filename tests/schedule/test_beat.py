@@ -27,7 +27,7 @@ def plan(config: Config) -> Plan:
 def test_what_is_due_is_queued_once(index: Index, plan: Plan, clock: Hand) -> None:
     sent: list[Job] = []
     beats = [Beat(lambda: nullcontext(index), lambda: plan, sent.append) for _ in range(2)]
-    assert [beat.look(index, clock()) for beat in beats] == [2, 0]
+    assert [beat.queue_due_jobs(index, clock()) for beat in beats] == [2, 0]
     assert [job.name for job in sent] == ["crawl a", "crawl b"]
 
 
@@ -37,9 +37,9 @@ def test_what_the_broker_does_not_take_is_queued_when_it_does(index: Index, plan
     def refuse(job: Job) -> None:
         raise BrokerUnavailable("BROKER: the queue cannot be reached")
 
-    assert Beat(lambda: nullcontext(index), lambda: plan, refuse).look(index, clock()) == 0
-    assert not queue.waiting(index, clock())
-    assert Beat(lambda: nullcontext(index), lambda: plan, sent.append).look(index, clock()) == 2
+    assert Beat(lambda: nullcontext(index), lambda: plan, refuse).queue_due_jobs(index, clock()) == 0
+    assert not queue.queued_jobs(index, clock())
+    assert Beat(lambda: nullcontext(index), lambda: plan, sent.append).queue_due_jobs(index, clock()) == 2
 
 
 def test_a_second_beat_stands_by_until_the_first_has_ended(
@@ -55,7 +55,7 @@ def test_a_second_beat_stands_by_until_the_first_has_ended(
         if len(sent) == 2:
             beat.stop()
 
-    beat = Beat(lambda: nullcontext(index), lambda: plan, send, look_s=0.01)
+    beat = Beat(lambda: nullcontext(index), lambda: plan, send, poll_s=0.01)
     thread = Thread(target=beat.run)
     thread.start()
     while not any("standing by: beat: held by" in message for message in caplog.messages):

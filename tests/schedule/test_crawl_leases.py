@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from aggregator.index import Index
-from aggregator.operations.tally import Tally
-from aggregator.schedule.turns import Turns
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.schedule.crawl_leases import CrawlLeases
 from tests.index.stories import story
 
 TEXT = " ".join(f"Zora Quill sailed past lighthouse number {number} on her way home." for number in range(12))
@@ -17,9 +17,9 @@ def test_a_long_crawl_groups_its_stories_when_a_site_ends(
     index: Index, monkeypatch: pytest.MonkeyPatch, group_s: float, first: str | None
 ) -> None:
     monkeypatch.setattr("aggregator.schedule.crawl_leases.GROUP_S", group_s)
-    turns = Turns(index, lambda lost: None)
-    turns.begin("news")
+    turns = CrawlLeases(index, lambda lost: None)
+    turns.start_site("news")
     index.put([replace(story(id, "Zora sails"), body=TEXT, keys=(1,)) for id in "ab"])
-    turns.end("news", Tally(), is_whole=True)
+    turns.finish_site("news", CrawlCounts(), is_complete=True)
     turns.close()
     assert [one and one.duplicate_of for one in index.get(["a", "b"])] == [None, first]

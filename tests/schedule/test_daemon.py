@@ -12,9 +12,9 @@ import pytest
 from aggregator.errors import BadSetting, IndexUnavailable
 from aggregator.index import Index
 from aggregator.schedule import daemon as daemons
-from aggregator.schedule.children import Ended
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.job import Job
+from aggregator.schedule.runner import JobExit
 from tests.schedule.conftest import NOON
 
 WAIT_S = 20.0
@@ -43,7 +43,7 @@ class Doing:
     is_enough: Event = field(default_factory=Event)
     go_on: Event = field(default_factory=Event)
 
-    def do(self, job: str) -> Ended:
+    def do(self, job: str) -> JobExit:
         self.at_once += 1
         self.most_at_once = max(self.most_at_once, self.at_once)
         self.done.append(job)
@@ -52,7 +52,7 @@ class Doing:
         if self.is_held:
             self.go_on.wait(WAIT_S)
         self.at_once -= 1
-        return Ended(job, self.status, "told", 0.0)
+        return JobExit(job, self.status, "told", 0.0)
 
     def stop(self) -> None:
         self.go_on.set()

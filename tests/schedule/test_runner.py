@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.schedule import children
-from aggregator.schedule.children import Children, Ended
+from aggregator.schedule import runner
+from aggregator.schedule.runner import JobExit, JobRunner
 
 ROOT = Path(__file__).parents[2]
 
@@ -26,7 +26,7 @@ def program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "program.py"
 
 
-def until_it_runs(folder: Path, doing: Future[Ended]) -> None:
+def until_it_runs(folder: Path, doing: Future[JobExit]) -> None:
     """Until the program has said "here"."""
     said = folder / "said"
     while not said.exists() or "here" not in said.read_text():
@@ -36,53 +36,62 @@ def until_it_runs(folder: Path, doing: Future[Ended]) -> None:
 
 def test_what_a_job_says_and_how_it_ended_is_told(program: Path) -> None:
     program.write_text("import sys; print(sys.argv[1:]); sys.exit(3)")
-    ended = Children(60).do("crawl quill")
-    assert (ended.status, ended.is_well) == (3, True)
-    arguments = ["-m", "aggregator.schedule.child_process", str(os.getpid()), "crawl", "quill", "--due", "--format", "json"]
-    assert ended.account == str(arguments)
+    ended = JobRunner(60).run("crawl quill")
+    assert (ended.status, ended.is_normal) == (3, True)
+    arguments = [
+        "-m",
+        "aggregator.schedule.child_process",
+        str(os.getpid()),
+        "crawl",
+        "quill",
+        "--due",
+        "--format",
+        "json",
+    ]
+    assert ended.summary == str(arguments)
 
 
 def test_a_job_that_crashes_is_no_error_of_ours(program: Path) -> None:
     program.write_text("import os; os.kill(os.getpid(), 9)")
-    ended = Children(60).do("digest")
-    assert (ended.status, ended.is_well) == (-signal.SIGKILL, False)
+    ended = JobRunner(60).run("digest")
+    assert (ended.status, ended.is_normal) == (-signal.SIGKILL, False)
 
 
 def test_a_job_that_takes_too_long_is_ended_and_killed_if_it_does_not_listen(program: Path) -> None:
     program.write_text("import signal\nwhile True: signal.pause()")
     before = signal.signal(signal.SIGTERM, signal.SIG_IGN)  # which the child inherits
     try:
-        ended = Children(0.1, drain_s=0.1).do("digest")
+        ended = JobRunner(0.1, drain_s=0.1).run("digest")
     finally:
         signal.signal(signal.SIGTERM, before)
     assert (ended.status, ended.was_stopped) == (-signal.SIGKILL, True)
-    assert "CRAWL_LIMIT_S" in ended.account
+    assert "CRAWL_LIMIT_S" in ended.summary
 
 
 def test_all_end_when_they_are_asked_to_and_no_other_begins(program: Path, tmp_path: Path) -> None:
     program.write_text("import signal, sys; print('here', file=sys.stderr, flush=True); signal.pause()")
-    some = Children(60)
+    some = JobRunner(60)
     with ThreadPoolExecutor(1) as pool:
-        doing = pool.submit(some.do, "digest")
+        doing = pool.submit(some.run, "digest")
         until_it_runs(tmp_path, doing)
         some.stop()
         assert doing.result().was_stopped
-    assert some.do("digest").account == "was not begun"
+    assert some.run("digest").summary == "was not begun"
 
 
 def test_a_job_is_asked_to_end_once(program: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(children, "POLL_S", 0.01)
+    monkeypatch.setattr(runner, "POLL_S", 0.01)
     program.write_text(
         "import signal, sys\nsignal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])\n"
         "print('here', file=sys.stderr, flush=True)\nsignal.sigwait([signal.SIGTERM])\n"
         "print('twice' if signal.sigtimedwait([signal.SIGTERM], 0.5) else 'once')"
     )
-    some = Children(60)
+    some = JobRunner(60)
     with ThreadPoolExecutor(1) as pool:
-        doing = pool.submit(some.do, "digest")
+        doing = pool.submit(some.run, "digest")
         until_it_runs(tmp_path, doing)
         some.stop()
-        assert doing.result().account == "once"
+        assert doing.result().summary == "once"
 
 
 def test_a_child_ends_with_a_parent_that_is_killed(tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.schedule.job import Job
-from aggregator.schedule.tasks import Broker, BrokerUnavailable, application
+from aggregator.schedule.tasks import Broker, BrokerUnavailable, create_celery_app
 from tests.ports import free_ports
 from tests.schedule.conftest import NOON
 
@@ -20,13 +20,13 @@ def with_broker(config: Config, broker: str) -> Config:
 @pytest.mark.parametrize("broker", ["", "amqp://guest@127.0.0.1", "127.0.0.1:6379", "memory://"])
 def test_what_is_no_redis_is_refused_with_an_example(config: Config, broker: str) -> None:
     with pytest.raises(BadSetting, match="BROKER is no address of a Redis; write redis://HOST:6379/0"):
-        application(with_broker(config, broker))
+        create_celery_app(with_broker(config, broker))
 
 
 def test_who_has_no_celery_is_told_what_to_install(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "celery", None)
     with pytest.raises(BadSetting, match=r"pip install 'celebrity-aggregator\[cluster\]'"):
-        application(with_broker(config, "redis://127.0.0.1"))
+        create_celery_app(with_broker(config, "redis://127.0.0.1"))
 
 
 def test_a_broker_that_is_away_is_told_without_its_password(config: Config) -> None:
@@ -37,7 +37,7 @@ def test_a_broker_that_is_away_is_told_without_its_password(config: Config) -> N
 
 
 def test_a_task_is_acknowledged_late_and_outlives_its_job(config: Config) -> None:
-    conf = application(with_broker(config, "redis://:hush-hush@127.0.0.1/0")).conf
+    conf = create_celery_app(with_broker(config, "redis://:hush-hush@127.0.0.1/0")).conf
     assert conf.task_acks_late
     assert conf.task_reject_on_worker_lost
     assert conf.worker_prefetch_multiplier == 1
@@ -45,11 +45,11 @@ def test_a_task_is_acknowledged_late_and_outlives_its_job(config: Config) -> Non
 
 
 def test_redis_over_tls_shows_a_certificate_and_must_answer_in_time(config: Config) -> None:
-    with application(with_broker(config, "rediss://redis.example/0")).connection_for_write() as connection:
+    with create_celery_app(with_broker(config, "rediss://redis.example/0")).connection_for_write() as connection:
         asked = connection.ssl
     assert asked["ssl_cert_reqs"] == ssl.CERT_REQUIRED
     assert asked["ssl_check_hostname"] is True
-    conf = application(with_broker(config, "rediss://redis.example/0?ssl_ca_certs=/ca.pem")).conf
+    conf = create_celery_app(with_broker(config, "rediss://redis.example/0?ssl_ca_certs=/ca.pem")).conf
     assert not conf.broker_use_ssl
     assert conf.broker_transport_options["socket_timeout"] == 30
 

@@ -4,4 +4,12 @@ from aggregator.operations.backup.creating import BackupResult, create_backup
 from aggregator.operations.backup.manifest import Manifest
 from aggregator.operations.backup.restoring import find_latest_backup, restore, restore_project, verify_backup
 
-__all__ = ["BackupResult", "Manifest", "create_backup", "find_latest_backup", "restore", "restore_project", "verify_backup"]
+__all__ = [
+    "BackupResult",
+    "Manifest",
+    "create_backup",
+    "find_latest_backup",
+    "restore",
+    "restore_project",
+    "verify_backup",
+]

@@ -14,7 +14,7 @@ from aggregator.index.base import Index
 from aggregator.model import to_dict
 from aggregator.operations.health.checks import HealthReport, check_health
 from aggregator.operations.health.incident import Incident, load_incidents, save_incident
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 SERIES = "health"
 ADVICE = {
@@ -71,8 +71,8 @@ def build_notification(incidents: Sequence[Incident]) -> Message:
         id=blake2b(identity.encode(), digest_size=12).hexdigest(),
         at=max(incident.healed or incident.opened for incident in incidents),
         series=SERIES,
-        subject=plain(_format_subject(incidents)),
-        text="\n\n".join(plain(_describe(incident)) for incident in incidents) + "\n",
+        subject=sanitize(_format_subject(incidents)),
+        text="\n\n".join(sanitize(_describe(incident)) for incident in incidents) + "\n",
         data={"incidents": [to_dict(incident) for incident in incidents]},
     )
 

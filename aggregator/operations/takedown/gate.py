@@ -7,7 +7,7 @@ from pathlib import Path
 
 from aggregator.archive.excision import excise
 from aggregator.archive.runs import Kept
-from aggregator.drops import KeptAway
+from aggregator.drops import TakedownRequested
 from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.model import Page, Story
@@ -73,5 +73,5 @@ class TakedownGate:
             self._index.delete([story_id(url) for url in self._rejected_urls])
 
 
-def _drop(url: str) -> KeptAway:
-    return KeptAway(f"{url} was taken down; `aggregator forget --list` shows the reason")
+def _drop(url: str) -> TakedownRequested:
+    return TakedownRequested(f"{url} was taken down; `aggregator forget --list` shows the reason")

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from urllib.parse import unquote, urlsplit
 
 from aggregator.archive.runs import Kept
-from aggregator.drops import KeptAway
+from aggregator.drops import TakedownRequested
 from aggregator.index.base import Index
 from aggregator.index.queries.nodes import Exact
 from aggregator.model import Page
@@ -73,7 +73,9 @@ def remove_from_index(index: Index, target: TakedownTarget) -> None:
 def unblock_pages(index: Index, lifted: Takedown) -> None:
     """Delete the page log records that mark the pages of a lifted takedown as dropped, so they are crawled again."""
     for urls in _batches(find_target(index, lifted).logged_urls):
-        index.unrecord([record.url for record in index.records(urls) if record and record.outcome == KeptAway.reason])
+        index.unrecord(
+            [record.url for record in index.records(urls) if record and record.outcome == TakedownRequested.reason]
+        )
 
 
 def _site_target(index: Index, site: str) -> TakedownTarget:

@@ -13,22 +13,22 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
 from aggregator.index.queries.nodes import Everything, Words
 from aggregator.model import Story
-from aggregator.operations.backup import Made, back_up, checked, restore, restore_project
+from aggregator.operations.backup import BackupResult, create_backup, restore, restore_project, verify_backup
 from tests.operations.backup.conftest import NOW, configured
 
 
 @pytest.fixture
-def made(house: Path, config: Config, index: Index, tmp_path: Path) -> Made:
-    return back_up(index, config, tmp_path / "backups", NOW)
+def made(house: Path, config: Config, index: Index, tmp_path: Path) -> BackupResult:
+    return create_backup(index, config, tmp_path / "backups", NOW)
 
 
 def told(index: Index) -> dict[str, Story]:
     return {story.id: story for story in index.scan(Everything())}
 
 
-def test_what_is_restored_is_what_was_there(made: Made, index: Index, tmp_path: Path) -> None:
+def test_what_is_restored_is_what_was_there(made: BackupResult, index: Index, tmp_path: Path) -> None:
     other = configured(tmp_path / "other")
-    restore(made.path, checked(made.path), other)
+    restore(made.path, verify_backup(made.path), other)
     restored = open_index(other.index)
     restored.refresh()
     index.refresh()
@@ -59,17 +59,17 @@ def cut(path: Path) -> None:
 )
 @pytest.mark.parametrize("part", ["index/", "archive/done/", "project/settings/crawl.py"])
 def test_a_damaged_backup_is_refused_with_what_is_wrong(
-    made: Made, part: str, damage: Callable[[Path], None], said: str
+    made: BackupResult, part: str, damage: Callable[[Path], None], said: str
 ) -> None:
     name = next(name for name in made.manifest.files if name.startswith(part))
     damage(made.path / name)
     with pytest.raises(BadInput) as refused:
-        checked(made.path)
+        verify_backup(made.path)
     assert f"is damaged: {name}" in str(refused.value)
     assert said in str(refused.value)
 
 
-def test_an_index_that_was_damaged_before_it_was_copied_is_told(made: Made) -> None:
+def test_an_index_that_was_damaged_before_it_was_copied_is_told(made: BackupResult) -> None:
     name = "index/record.sqlite"
     flipped(made.path / name)
     body = (made.path / name).read_bytes()
@@ -78,26 +78,26 @@ def test_an_index_that_was_damaged_before_it_was_copied_is_told(made: Made) -> N
     manifest["files"][name]["sha256"] = sha256((made.path / name).read_bytes()).hexdigest()
     (made.path / "manifest.json").write_text(json.dumps(manifest))
     with pytest.raises(BadInput, match=r"index/record.sqlite: file is not a database"):
-        checked(made.path)
+        verify_backup(made.path)
 
 
 @pytest.mark.parametrize("name", ["../outside", "/etc/outside"])
-def test_a_manifest_that_leads_out_of_the_backup_is_refused(made: Made, name: str) -> None:
+def test_a_manifest_that_leads_out_of_the_backup_is_refused(made: BackupResult, name: str) -> None:
     manifest = json.loads((made.path / "manifest.json").read_text())
     manifest["files"][name] = manifest["files"]["project/scrapy.cfg"]
     (made.path / "manifest.json").write_text(json.dumps(manifest))
     with pytest.raises(BadInput, match="which lies outside of it"):
-        checked(made.path)
+        verify_backup(made.path)
 
 
-def test_a_manifest_of_another_version_is_refused(made: Made) -> None:
+def test_a_manifest_of_another_version_is_refused(made: BackupResult) -> None:
     manifest = json.loads((made.path / "manifest.json").read_text())
     (made.path / "manifest.json").write_text(json.dumps({**manifest, "version": 99}))
     with pytest.raises(BadInput, match="has version 99, this program reads 1"):
-        checked(made.path)
+        verify_backup(made.path)
 
 
-def test_nothing_that_is_there_is_written_over(made: Made, config: Config, tmp_path: Path) -> None:
+def test_nothing_that_is_there_is_written_over(made: BackupResult, config: Config, tmp_path: Path) -> None:
     with pytest.raises(BadInput, match=r"INDEX: .* is there already"):
         restore(made.path, made.manifest, config)
     other = configured(tmp_path / "other")
@@ -108,13 +108,13 @@ def test_nothing_that_is_there_is_written_over(made: Made, config: Config, tmp_p
     assert not (tmp_path / "other").exists()
 
 
-def test_an_embedded_index_is_not_restored_to_a_server(made: Made, tmp_path: Path) -> None:
+def test_an_embedded_index_is_not_restored_to_a_server(made: BackupResult, tmp_path: Path) -> None:
     other = configured(tmp_path / "other").model_copy(update={"index": "https://search.example:9200/stories"})
     with pytest.raises(BadInput, match="set INDEX = embedded:DIR"):
         restore(made.path, made.manifest, other)
 
 
-def test_a_project_is_restored_into_an_empty_folder_only(made: Made, tmp_path: Path) -> None:
+def test_a_project_is_restored_into_an_empty_folder_only(made: BackupResult, tmp_path: Path) -> None:
     home = tmp_path / "home"
     home.mkdir()
     restore_project(made.path, made.manifest, home)
@@ -133,11 +133,11 @@ def test_on_elasticsearch_the_register_is_kept_and_restored(
         far = open_index(address)
         far.enter("key", "reader", {"hash": "x"}, None)
         far.enter("lease", "tattle", {}, None)
-        made = back_up(far, config.model_copy(update={"index": address}), tmp_path / "far", NOW)
+        made = create_backup(far, config.model_copy(update={"index": address}), tmp_path / "far", NOW)
         far.close()
     assert made.manifest.index == "elasticsearch"
     other = configured(tmp_path / "other")
-    restore(made.path, checked(made.path), other)
+    restore(made.path, verify_backup(made.path), other)
     restored = open_index(other.index)
     assert [entry.key for entry in restored.entries("key")] == ["reader"]
     assert restored.entries("lease") == ()

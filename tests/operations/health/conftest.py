@@ -11,12 +11,12 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.operations.accounts import add
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import record_crawl
 from tests.newsroom import story, told_otherwise
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
-WELL = Tally(sources=1, discovered=6, fetched=6, new=6)
+WELL = CrawlCounts(sources=1, discovered=6, fetched=6, new=6)
 Crawled = Callable[..., None]
 
 
@@ -29,14 +29,14 @@ def config(tmp_path: Path) -> Config:
 def crawled(index: Index) -> Crawled:
     """Note crawls of a site that ended with these tallies, the last of them at a moment."""
 
-    def crawl(*tallies: Tally, site: str = "quaystreet", until: datetime = NOW) -> None:
+    def crawl(*tallies: CrawlCounts, site: str = "quaystreet", until: datetime = NOW) -> None:
         for number, tally in enumerate(tallies, 1):
-            add(index, site, tally, until - timedelta(hours=len(tallies) - number))
+            record_crawl(index, site, tally, until - timedelta(hours=len(tallies) - number))
 
     return crawl
 
 
-def refused(reason: str, *, sources: int = 1) -> Tally:
+def refused(reason: str, *, sources: int = 1) -> CrawlCounts:
     """A crawl in which five of six requests for pages were refused."""
     return replace(WELL, sources=sources, fetched=1, new=1, failed=Counter({reason: 5}))
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from aggregator.index import Index
-from aggregator.operations.health.quality import quality
+from aggregator.operations.health.quality import measure_quality
 from tests.index.stories import day, story
 
 
@@ -15,5 +15,7 @@ def test_doubtful_bodies_are_counted_per_site_and_period(index: Index) -> None:
     elsewhere = replace(doubtful("elsewhere", 9.5), site="whisper")
     index.put([sure, doubtful("a", 9.5), doubtful("b", 9.6), doubtful("old", 3), elsewhere])
     index.refresh()
-    counts = {site.site: (site.recent.doubtful_bodies, site.past.doubtful_bodies) for site in quality(index, day(10))}
+    counts = {
+        site.site: (site.recent.doubtful_bodies, site.past.doubtful_bodies) for site in measure_quality(index, day(10))
+    }
     assert counts == {"tattle": (2, 1), "whisper": (1, 0)}

@@ -10,10 +10,10 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from aggregator.archive.runs import QUARANTINE, Archive
 from aggregator.index import Index, open_index
-from aggregator.operations.accounts import Line, Spent, write
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import CallStats, PipelineTimings, record_run
 from aggregator.operations.health import Incident, incident
-from aggregator.operations.metrics import Exposed
-from aggregator.operations.tally import Tally
+from aggregator.operations.metrics import MetricsExporter
 from tests.archive.test_runs import page
 from tests.newsroom import NOON, story
 
@@ -24,23 +24,25 @@ Numbers = Mapping[tuple[str, ...], float]
 def counted(folder: Path) -> Iterator[Index]:
     """An index in the folder, with accounts of crawls in it."""
     opened = open_index(f"embedded:{folder / 'index'}")
-    tally = Tally(discovered=9, fetched=5, new=2, dropped=Counter(listing=3), failed=Counter({"robots": 4, "tls": 1}))
-    line = Line({"read": Spent(5, 2.5)}, {"put": Spent(2, 0.2, 1)})
-    write(opened, {"quaystreet": tally, "odd": Tally(discovery_failed=Counter({"http 404": 1}))}, line, NOON)
-    incident.write(opened, None, Incident("odd", "unreachable", "http 404", NOON, NOON))
-    incident.write(opened, None, Incident("odd", "silence", "no story", NOON, NOON, healed=NOON))
+    tally = CrawlCounts(
+        discovered=9, fetched=5, new=2, dropped=Counter(listing=3), failed=Counter({"robots": 4, "tls": 1})
+    )
+    line = PipelineTimings({"read": CallStats(5, 2.5)}, {"put": CallStats(2, 0.2, 1)})
+    record_run(opened, {"quaystreet": tally, "odd": CrawlCounts(discovery_failed=Counter({"http 404": 1}))}, line, NOON)
+    incident.save_incident(opened, None, Incident("odd", "unreachable", "http 404", NOON, NOON))
+    incident.save_incident(opened, None, Incident("odd", "silence", "no story", NOON, NOON, healed=NOON))
     opened.put([story()])
     opened.refresh()
     yield opened
     opened.close()
 
 
-def exposition(index: Index, folder: Path) -> Exposed:
+def exposition(index: Index, folder: Path) -> MetricsExporter:
     """The numbers of the index, and of an archive in the folder with one page in quarantine."""
     kept = Archive(folder / "archive", QUARANTINE)
     kept.write(page(1), "failed")
     kept.close(is_done=False)
-    return Exposed(index, folder / "archive")
+    return MetricsExporter(index, folder / "archive")
 
 
 @pytest.fixture
@@ -50,7 +52,7 @@ def index(tmp_path: Path) -> Iterator[Index]:
 
 
 @pytest.fixture
-def exposed(index: Index, tmp_path: Path) -> Exposed:
+def exposed(index: Index, tmp_path: Path) -> MetricsExporter:
     return exposition(index, tmp_path)
 
 

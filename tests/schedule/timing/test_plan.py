@@ -12,7 +12,7 @@ from aggregator.index.queries.nodes import Everything
 from aggregator.model import Story
 from aggregator.schedule import queue
 from aggregator.schedule.timing import heat
-from aggregator.schedule.timing.past import Pasts
+from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.timing.plan import Plan
 from aggregator.schedule.timing.rhythm import Rhythm
 from tests.newsroom import story, told_otherwise
@@ -26,8 +26,8 @@ def due(plan: Plan, index: Index, clock: Hand) -> list[str]:
 def done(index: Index, job: str, clock: Hand, *, failed: bool = False, rhythm: Rhythm | None = None) -> None:
     """A turn that ends as soon as it has begun."""
     lease = Leases(index, Holder("somebody"), clock).take(job)
-    Pasts(index).begin(job, clock(), "somebody", lease.token)
-    Pasts(index).end(job, clock(), lease.token, "", failed=failed, rhythm=rhythm)
+    JobHistory(index).record_start(job, clock(), "somebody", lease.token)
+    JobHistory(index).record_end(job, clock(), lease.token, "", failed=failed, rhythm=rhythm)
     Leases(index, Holder("somebody"), clock).release(lease)
 
 
@@ -69,14 +69,14 @@ def test_a_fixed_pace_stays_as_it_is_where_a_site_fails_and_gives_way_to_the_qui
 def test_what_is_held_or_queued_is_not_due_for_another(config: Config, index: Index, clock: Hand) -> None:
     plan = Plan(config, {"held": "", "queued": "", "free": ""})
     Leases(index, Holder("somebody"), clock).take("crawl held")
-    queue.put(index, "crawl queued", clock())
+    queue.mark_queued(index, "crawl queued", clock())
     assert due(plan, index, clock) == ["crawl free"]
 
 
 def test_what_a_dead_holder_left_is_due_again_soon(config: Config, index: Index, clock: Hand) -> None:
     plan = Plan(config, {"a": ""})
     lease = Leases(index, Holder("dead"), clock).take("crawl a")
-    Pasts(index).begin("crawl a", clock(), "dead", lease.token)
+    JobHistory(index).record_start("crawl a", clock(), "dead", lease.token)
     clock.pass_(seconds=LASTS.total_seconds())
     assert due(plan, index, clock) == []
     clock.pass_(minutes=3)
@@ -86,7 +86,7 @@ def test_what_a_dead_holder_left_is_due_again_soon(config: Config, index: Index,
 def test_a_site_that_kills_whoever_crawls_it_comes_ever_later(config: Config, index: Index, clock: Hand) -> None:
     plan, pauses = Plan(config, {"a": ""}), []
     for token in range(1, 5):
-        Pasts(index).begin("crawl a", clock(), "dead", token)
+        JobHistory(index).record_start("crawl a", clock(), "dead", token)
         (job,) = plan.jobs(index, clock())
         pauses.append((job.due - clock()) / timedelta(minutes=1))
     assert pauses == [5, 10, 20, 40]
@@ -136,7 +136,7 @@ def test_sites_of_a_hot_cluster_go_first_if_that_is_allowed(config: Config, inde
     founder, *others = [one.id for one in index.scan(Everything())]
     assert index.regroup(dict.fromkeys(others, founder)) == 2
     index.refresh()
-    assert heat.look(index, clock()) == ("bay", "cove", "dune")
+    assert heat.update_hot_sites(index, clock()) == ("bay", "cove", "dune")
     sites = dict.fromkeys(("axe", "cove"), "")
     for allowed, order in ((False, ["crawl axe", "crawl cove"]), (True, ["crawl cove", "crawl axe"])):
         assert due(Plan(config.model_copy(update={"hot_faster": allowed}), sites), index, clock) == order
@@ -148,4 +148,4 @@ def test_what_three_days_ago_was_hot_is_not(index: Index, clock: Hand) -> None:
     index.put([sunk(site) for site in ("bay", "cove", "dune")])
     index.refresh()
     clock.pass_(days=3)
-    assert heat.look(index, clock()) == ()
+    assert heat.update_hot_sites(index, clock()) == ()

@@ -11,9 +11,9 @@ from aggregator.index import Index
 from aggregator.index.leases.holder import Holder
 from aggregator.index.leases.lease import Held, Leases, held
 from aggregator.schedule import queue
-from aggregator.schedule.timing.past import Pasts
-from aggregator.schedule.work.chores import CHORES, do
-from aggregator.schedule.work.chores import Result as Told
+from aggregator.schedule.timing.history import JobHistory
+from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
+from aggregator.schedule.work.maintenance import JobResult as Told
 from tests.newsroom import story
 from tests.schedule.conftest import NOON, Hand
 
@@ -27,19 +27,19 @@ def ill(index: Index, config: Config, now: datetime) -> str:
 
 
 def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, clock: Hand) -> None:
-    queue.put(index, "well", clock())
-    assert do("well", index, config, clock, chores={"well": well}) == Told("done at 12:00")
-    past = Pasts(index).of("well")
+    queue.mark_queued(index, "well", clock())
+    assert run_job("well", index, config, clock, jobs={"well": well}) == Told("done at 12:00")
+    past = JobHistory(index).get("well")
     assert past is not None
     assert (past.began, past.ended, past.account, past.failures) == (NOON, NOON, "done at 12:00", 0)
     assert "process" in past.by
     assert not held(index, clock())
-    assert not queue.waiting(index, clock())
+    assert not queue.queued_jobs(index, clock())
 
 
 def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clock: Hand) -> None:
-    assert do("ill", index, config, clock, chores={"ill": ill}) == Told("the letter box is full; empty it", True)
-    past = Pasts(index).of("ill")
+    assert run_job("ill", index, config, clock, jobs={"ill": ill}) == Told("the letter box is full; empty it", True)
+    past = JobHistory(index).get("ill")
     assert past is not None
     assert past.failures == 1
 
@@ -47,19 +47,19 @@ def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clo
 def test_nobody_begins_what_somebody_is_at(index: Index, config: Config, clock: Hand) -> None:
     Leases(index, Holder("somebody"), clock).take("well")
     with pytest.raises(Held, match="somebody"):
-        do("well", index, config, clock, chores={"well": well})
+        run_job("well", index, config, clock, jobs={"well": well})
 
 
 def test_what_somebody_else_has_done_meanwhile_is_not_done_again(index: Index, config: Config, clock: Hand) -> None:
-    assert do("ill", index, config, clock, lambda _: False, {"ill": ill}) == Told("was done by somebody else")
-    assert Pasts(index).of("ill") is None
+    assert run_job("ill", index, config, clock, lambda _: False, {"ill": ill}) == Told("was done by somebody else")
+    assert JobHistory(index).get("ill") is None
 
 
 @pytest.mark.usefixtures("few_shipped")
 def test_every_chore_can_be_done_with_an_empty_index_and_with_stories(index: Index, config: Config) -> None:
     for stories in ([], [story()]):
         index.put(stories)
-        for chore in CHORES.values():
+        for chore in MAINTENANCE_JOBS.values():
             assert chore(index, config, NOON)
 
 
@@ -67,21 +67,21 @@ def test_missing_digests_of_the_last_days_are_written_once(index: Index, config:
     def files() -> list[str]:
         return sorted(path.name for path in Path(config.digest_dir).glob("*.html"))
 
-    CHORES["digest"](index, config, clock())
+    MAINTENANCE_JOBS["digest"](index, config, clock())
     assert files() == ["digest-2026-11-24.html"]
     clock.pass_(days=3)
-    CHORES["digest"](index, config, clock())
+    MAINTENANCE_JOBS["digest"](index, config, clock())
     assert files() == [f"digest-2026-11-{day}.html" for day in (24, 25, 26, 27)]
-    assert CHORES["digest"](index, config, clock()) == "all are written and sent"
+    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"
 
 
 def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
     index: Index, config: Config, clock: Hand
 ) -> None:
     file = Path(config.digest_dir, "digest-2026-11-24.html")
-    CHORES["digest"](index, config, clock())
+    MAINTENANCE_JOBS["digest"](index, config, clock())
     assert "No story of this day" in file.read_text(encoding="utf-8")
     index.put([story(published=clock() - timedelta(days=1), fetched=clock())])
-    assert CHORES["digest"](index, config, clock()) == file.name
+    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == file.name
     assert "No story of this day" not in file.read_text(encoding="utf-8")
-    assert CHORES["digest"](index, config, clock()) == "all are written and sent"
+    assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"
