@@ -21,7 +21,7 @@ PASSES = 3  # over the stories in our speed; the quickest counts
 
 BUILD = """
 from time import process_time
-from aggregator.people import Tagger, kept
+from aggregator.people import Tagger, cache
 began = process_time()
 Tagger({load}())
 print(process_time() - began)
@@ -73,7 +73,7 @@ class Systems:
         command = [sys.executable, "-m", "aggregator", "people", "tag"]
         whole = _ran(measured(command, cwd=ROOT, given=self._stories))
         cold = self._cold(command, self._one)
-        build_s, first_build_s = self._build("kept.load"), self._build("kept.loading.load")
+        build_s, first_build_s = self._build("cache.load"), self._build("cache.loading.load")
         tagger = Tagger(load())
         tag_s = min(_timed(lambda: self._tag(tagger))[0] for _ in range(PASSES))
         peak_mib = whole.peak_bytes / 2**20

@@ -9,8 +9,8 @@ from types import ModuleType
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
+    from aggregator.people.cache import load as load
     from aggregator.people.gazetteer import Gazetteer as Gazetteer
-    from aggregator.people.kept import load as load
     from aggregator.people.resolving.reading import Rejected as Rejected
     from aggregator.people.tagger import Tagger as Tagger
     from aggregator.people.tagger import Tagging as Tagging
@@ -25,7 +25,7 @@ else:
             "Rejected": "resolving.reading",
             "Tagger": "tagger",
             "Tagging": "tagger",
-            "load": "kept",
+            "load": "cache",
             "tagger": "tagger",
         },
     )

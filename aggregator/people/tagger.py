@@ -7,9 +7,8 @@ from functools import lru_cache
 from pathlib import Path
 
 from aggregator.model import Mention, Story, TaggedPerson, UnlinkedName
-from aggregator.people import kept
+from aggregator.people import cache
 from aggregator.people.gazetteer import Gazetteer, loading
-from aggregator.people.gazetteer.pause import collector_paused
 from aggregator.people.resolution import Resolution
 from aggregator.people.resolving.reading import Rejected
 from aggregator.people.resolving.roles import SHARE_WEIGHT, weigh
@@ -38,8 +37,7 @@ class Tagger:
 
     def __init__(self, gazetteer: Gazetteer) -> None:
         self.gazetteer = gazetteer
-        with collector_paused():
-            self._resolution = Resolution(gazetteer)
+        self._resolution = Resolution(gazetteer)
 
     def __reduce__(self) -> tuple[type["Tagger"], tuple[Gazetteer]]:
         return Tagger, (self.gazetteer,)
@@ -113,7 +111,7 @@ def _of(own: Path | None, state: Hashable) -> Tagger:
 
 @lru_cache(maxsize=2)
 def _loaded(own: Path | None, state: Hashable) -> Gazetteer:
-    return kept.load(own)
+    return cache.load(own)
 
 
 def _names(mentions: Iterable[Mention], places: tuple[Mention, ...], has_body: bool) -> tuple[UnlinkedName, ...]:

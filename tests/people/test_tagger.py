@@ -88,11 +88,11 @@ def test_people_are_made_ready_once_until_their_files_change(tmp_path: Path) -> 
 def test_no_reader_makes_a_table_that_all_could_share(tmp_path: Path) -> None:
     config = Config.load().model_copy(update={"people_file": tmp_path / "people.toml"})
     people = load()
-    people.__dict__.pop("ties", None)
+    people.derived.ties = None
     People.prepare(config)
     before = set(vars(people))
     made(config.people_file).tag("#EltonJohn", "Elton John, Kim Kardashian and Jane Oddlestone, 34, sang.")
-    assert "ties" in before
+    assert isinstance(people.derived.ties, dict)
     assert set(vars(people)) == before
 
 

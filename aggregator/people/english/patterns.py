@@ -106,7 +106,9 @@ BEFORE_LISTED_WORK = re.compile(
 )
 """The original text before one of several works: "his films include Harbour, Jane Oddlestone"."""
 
-BEFORE_ONE_WORD_WORK = re.compile(r"(?<!\bin the )(?<!\bin his )(?<!\bin her )\b(?:film|movie|musical|documentary|drama|series)$")
+BEFORE_ONE_WORD_WORK = re.compile(
+    r"(?<!\bin the )(?<!\bin his )(?<!\bin her )\b(?:film|movie|musical|documentary|drama|series)$"
+)
 """The folded words before a work with a one-word title: "the film Marble"."""
 
 TITLED_COUPLE = re.compile(

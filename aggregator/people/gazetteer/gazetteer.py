@@ -4,18 +4,37 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import chain, islice
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from rapidfuzz import fuzz, process
+from rapidfuzz.distance import OSA
 
 from aggregator.errors import BadGazetteer, UnknownPerson
 from aggregator.model import Person
 from aggregator.people.gazetteer.contradictions import contradictions, double_ids
 from aggregator.people.gazetteer.entry import KINDS, Couple, Entry, Group, Link
-from aggregator.people.gazetteer.pause import collector_paused
 from aggregator.people.gazetteer.rows import Outline, links, outlines
 from aggregator.people.spelling.fold import folds, key, single_spaced
+
+if TYPE_CHECKING:
+    from aggregator.people.matching.meanings import Meanings
+    from aggregator.people.matching.spellings import Spellings
 
 ALIKE = 70.0  # least likeness, 0..100, of a name that is offered for an unknown spelling
 SHORTEST_SLIP = 4  # least letters of a word in which one may be wrong
 QUERY_LENGTH = 100  # characters of an unknown spelling that are compared; no name is longer
+
+
+@dataclass
+class DerivedTables:
+    """Lookup tables of a gazetteer, built on first use or read from `cache_file`."""
+
+    bearers: Mapping[str, tuple[str, ...]] | None = None
+    ties: Mapping[str, Mapping[str, str]] | None = None
+    spellings: "Spellings | None" = None
+    meanings: "Meanings | None" = None
+    cache_file: Path | None = None
 
 
 @dataclass(frozen=True)
@@ -37,6 +56,7 @@ class Gazetteer:
     rejected: frozenset[str] = frozenset()
     met: frozenset[tuple[str, ...]] = frozenset()
     faults: tuple[str, ...] = ()
+    derived: DerivedTables = field(default_factory=DerivedTables, init=False, compare=False, repr=False)
 
     @classmethod
     def of(
@@ -101,9 +121,6 @@ class Gazetteer:
 
         One word also means those who have a word that differs from it by a letter: "odesa" finds Odessa.
         """
-        from rapidfuzz import fuzz, process  # takes as long as reading the gazetteer, and few names are unknown
-        from rapidfuzz.distance import OSA
-
         wanted = key(name[:QUERY_LENGTH])
         bearers = self._with(wanted)
         if not bearers and wanted.isalpha() and len(wanted) >= SHORTEST_SLIP:
@@ -158,19 +175,23 @@ class Gazetteer:
         """What recognition asks of everybody, by id."""
         return {outline.slug: outline for outline in outlines(self.entries)}
 
-    @cached_property
-    def bearers(self) -> dict[str, tuple[str, ...]]:
-        """Folded name → ids of all who bear it, the best known first."""
+    @property
+    def bearers(self) -> Mapping[str, tuple[str, ...]]:
+        """For each folded name, the ids of the people who have it, best known first."""
+        if self.derived.bearers is None:
+            self.derived.bearers = self._build_bearers()
+        return self.derived.bearers
+
+    def _build_bearers(self) -> dict[str, tuple[str, ...]]:
         found: dict[str, tuple[str, ...]] = {}
-        with collector_paused():
-            known = sorted(self.outlines.values(), key=lambda outline: -outline.fame)
-            forms = iter(folds([name for outline in known for name in outline.names]))
-            for outline in known:
-                bearer = (outline.slug,)
-                for form in map(single_spaced, islice(forms, len(outline.names))):
-                    others = found.setdefault(form, bearer)
-                    if others is not bearer and outline.slug not in others:
-                        found[form] = others + bearer
+        by_fame = sorted(self.outlines.values(), key=lambda outline: -outline.fame)
+        forms = iter(folds([name for outline in by_fame for name in outline.names]))
+        for outline in by_fame:
+            bearer = (outline.slug,)
+            for form in map(single_spaced, islice(forms, len(outline.names))):
+                others = found.setdefault(form, bearer)
+                if outline.slug not in others:
+                    found[form] = others + bearer
         for couple in self.couples:
             found.setdefault(key(couple.name), couple.people)
         for group in self.groups:
@@ -185,14 +206,16 @@ class Gazetteer:
     def _keys(self) -> tuple[str, ...]:
         return tuple(self.bearers)
 
-    @cached_property
-    def ties(self) -> dict[str, dict[str, str]]:
-        """Id → ids of those who belong to it → whose entry says so, of several the last."""
-        both: dict[str, dict[str, str]] = {}
-        for slug, other in links(self.entries):
-            both.setdefault(slug, {})[other] = slug
-            both.setdefault(other, {})[slug] = slug
-        return both
+    @property
+    def ties(self) -> Mapping[str, Mapping[str, str]]:
+        """For each id, the linked ids, each with the id of the entry that declares the link (the last, if both do)."""
+        if self.derived.ties is None:
+            ties: dict[str, dict[str, str]] = {}
+            for slug, other in links(self.entries):
+                ties.setdefault(slug, {})[other] = slug
+                ties.setdefault(other, {})[slug] = slug
+            self.derived.ties = ties
+        return self.derived.ties
 
     @cached_property
     def _met(self) -> dict[str, set[str]]:

@@ -17,7 +17,6 @@ from aggregator.people.gazetteer.changes.roll import Roll, joined, with_aliases
 from aggregator.people.gazetteer.contradictions import contradictions, double_ids
 from aggregator.people.gazetteer.entry import Couple, Entry, Group
 from aggregator.people.gazetteer.gazetteer import Gazetteer, by_id
-from aggregator.people.gazetteer.pause import collector_paused
 from aggregator.people.gazetteer.rows import Rows
 from aggregator.people.spelling.fold import key
 
@@ -26,7 +25,6 @@ DATA = Path(__file__).parent.parent / "data"
 _NOT_PEOPLE = ("couples.csv", "groups.csv", "not_people.csv")
 
 
-@collector_paused()
 def load(own: Path | None = None, folder: Path | None = None) -> Gazetteer:
     """The shipped gazetteer, with the user's file *own* and the journal beside it, where they exist.
 
@@ -79,7 +77,6 @@ def refused(own: Path | None, folder: Path | None = None) -> tuple[str, ...]:
     return _Files.read(own, folder or DATA).refused()  # `shipped` has the first of each id only
 
 
-@collector_paused()
 def examined(own: Path | None) -> tuple[tuple[str, ...], Gazetteer]:
     """All that is to be mended if `load` refuses the files; else nothing, and what `load` finds."""
     read = _Files.read(own, DATA)

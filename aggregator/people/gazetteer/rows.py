@@ -5,8 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from aggregator.model import from_dict
-from aggregator.people.gazetteer import table
+from aggregator.errors import BadGazetteer
+from aggregator.model import from_dict, to_dict
+from aggregator.people.gazetteer import notation, table
 from aggregator.people.gazetteer.entry import BAND, Entry
 
 _FAME = {"1": 1, "2": 2, "3": 3}
@@ -57,16 +58,6 @@ class Rows(Mapping[str, Entry]):
         source, _, line = self._lines[slug].partition("\t")
         return from_dict(Entry, json.loads(line)) if line.startswith("{") else table.entry(table.cells(line), source)
 
-    def plain(self, slug: str) -> tuple[object, object] | None:
-        """What `version` hashes of somebody without conditions and links, and no entry made of it. None for others."""
-        text = self._lines[slug]
-        if "{" in text or not text.endswith(","):
-            return None
-        _, name, aliases, trades, born, qid, fame, _ = table.cells(text[text.index("\t") + 1 :])
-        others = [alias for alias in table.split(aliases) if alias != name]
-        facts = slug, name, table.split(trades), int(born) if born else None, qid or None, int(fame or 1) or 1
-        return facts, ([name, *others], [])
-
     def __iter__(self) -> Iterator[str]:
         return iter(self._lines)
 
@@ -91,8 +82,8 @@ class Rows(Mapping[str, Entry]):
 
     def outlines(self, among: Iterable[str] | None = None) -> Iterator[Outline]:
         """Everybody, or those of the ids, and no entry made of it."""
-        for slug in self._lines if among is None else among:
-            text = self._lines[slug]
+        lines = self._lines.items() if among is None else ((slug, self._lines[slug]) for slug in among)
+        for slug, text in lines:
             line = text[text.index("\t") + 1 :]
             if line.startswith("{"):
                 yield _outline(self[slug])
@@ -120,6 +111,34 @@ def outlines(entries: Mapping[str, Entry], among: Iterable[str] | None = None) -
     if isinstance(entries, Rows):
         return entries.outlines(among)
     return map(_outline, entries.values() if among is None else map(entries.__getitem__, among))
+
+
+def serialize_entries(entries: Mapping[str, Entry], shipped: Mapping[str, Entry] | None = None) -> Mapping[str, str]:
+    """The entries in the form that `Rows.of` takes. The lines of *shipped* are reused for unchanged people."""
+    if isinstance(entries, Rows):
+        return entries.texts()
+    reusable = shipped if isinstance(shipped, Rows) else Rows()
+    lines = reusable.texts()
+    return {slug: lines[slug] if reusable.get(slug) is entry else _serialize(entry) for slug, entry in entries.items()}
+
+
+def _serialize(entry: Entry) -> str:
+    """A CSV line, or JSON if CSV would lose something, after the source and a tab."""
+    person = entry.person
+    aliases = entry.aliases if entry.aliases[0].needs else entry.aliases[1:]
+    alias_cell = "; ".join(map(notation.written_alias, aliases))
+    link_cell = "; ".join(map(notation.written_link, entry.links))
+    occupations = "; ".join(person.occupations)
+    line = table.written(
+        (person.id, person.name, alias_cell, occupations, person.born, person.qid, entry.fame, link_cell)
+    )
+    try:
+        is_lossless = "\n" not in line and table.entry(table.cells(line), entry.source) == entry
+    except BadGazetteer:
+        is_lossless = False
+    if not is_lossless or any(alias.source for alias in entry.aliases):
+        line = json.dumps(to_dict(entry))
+    return f"{entry.source}\t{line}"
 
 
 def _outline(entry: Entry) -> Outline:

@@ -1,9 +1,8 @@
-"""Which gazetteer it is: equal for equal people, whatever the files look like in which they are written."""
+"""The version of a gazetteer: a hash of its content, independent of the files that it was read from."""
 
 from collections.abc import Iterator
 from contextlib import suppress
 from hashlib import sha256
-from pathlib import Path
 
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.entry import Alias, Entry
@@ -16,39 +15,37 @@ DIGITS = 12  # hexadecimal, of SHA-256
 
 
 def version(gazetteer: Gazetteer) -> str:
-    """A hash of all that a gazetteer holds, but for where it was written and why."""
-    path, made_of = vars(gazetteer).get("noted") or (None, "")
-    if path is None:
-        return _hash(gazetteer)
-    with suppress(OSError, ValueError):
-        known, found = path.read_text(encoding="utf-8").split()
-        if known == made_of:
-            return str(found)
-    found = _hash(gazetteer)
-    with suppress(BadInput):  # the folder cannot be written to
-        save(path, [f"{made_of} {found}\n"])
-    return found
-
-
-def note(gazetteer: Gazetteer, path: Path, made_of: str) -> None:
-    """Say where the version may be kept, because making it takes a second. made_of: a hash of the gazetteer's files."""
-    vars(gazetteer)["noted"] = path, made_of
+    """A hash of the people, names, links and groups. It is cached, because it takes a second to compute."""
+    if cached := _read_note(gazetteer, ".version"):
+        return cached
+    digest = _hash(gazetteer)
+    _write_note(gazetteer, ".version", digest)
+    return digest
 
 
 def is_sound(gazetteer: Gazetteer, year: int) -> bool:
-    """Whether `note_sound` was told so of the same files in the same year."""
-    path, made_of = vars(gazetteer).get("noted") or (None, "")
-    with suppress(OSError, ValueError):
-        return path is not None and path.with_suffix(".sound").read_text(encoding="utf-8") == f"{made_of} {year}\n"
-    return False
+    """Whether the same files passed `people check` in this year."""
+    return _read_note(gazetteer, ".checked") == str(year)
 
 
 def note_sound(gazetteer: Gazetteer, year: int) -> None:
-    """Note that a check has found no fault, because it takes two seconds. year: no year of birth may lie after it."""
-    path, made_of = vars(gazetteer).get("noted") or (None, "")
-    if path is not None:
-        with suppress(BadInput):  # the folder cannot be written to
-            save(path.with_suffix(".sound"), [f"{made_of} {year}\n"])
+    """Remember that `people check` found no problem. The year matters, because no birth may lie in the future."""
+    _write_note(gazetteer, ".checked", str(year))
+
+
+def _read_note(gazetteer: Gazetteer, suffix: str) -> str:
+    """The line in a small file beside the gazetteer's cache file. Empty if it is missing or incomplete."""
+    if path := gazetteer.derived.cache_file:
+        with suppress(OSError, ValueError):
+            text = path.with_suffix(suffix).read_text(encoding="utf-8")
+            return text.strip() if text.endswith("\n") else ""
+    return ""
+
+
+def _write_note(gazetteer: Gazetteer, suffix: str, text: str) -> None:
+    if path := gazetteer.derived.cache_file:
+        with suppress(BadInput):  # the cache is read-only
+            save(path.with_suffix(suffix), [f"{text}\n"])
 
 
 def _hash(gazetteer: Gazetteer) -> str:
@@ -61,8 +58,7 @@ def _hash(gazetteer: Gazetteer) -> str:
 def _parts(gazetteer: Gazetteer) -> Iterator[object]:
     entries = gazetteer.entries
     for slug in sorted(entries):
-        plain = entries.plain(slug) if isinstance(entries, Rows) else None
-        yield from plain or _told(slug, entries.once(slug) if isinstance(entries, Rows) else entries[slug])
+        yield from _told(slug, entries.once(slug) if isinstance(entries, Rows) else entries[slug])
     yield sorted((couple.name, couple.people) for couple in gazetteer.couples)
     yield sorted((group.id, group.kind, _written(group.aliases), group.members) for group in gazetteer.groups)
     yield sorted(gazetteer.phrases)

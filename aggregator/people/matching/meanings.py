@@ -94,9 +94,9 @@ class Meanings:
 
 def meanings(gazetteer: Gazetteer) -> Meanings:
     """The meanings of a gazetteer, made once for each."""
-    made: Meanings = vars(gazetteer).get("meanings") or Meanings(gazetteer)
-    vars(gazetteer)["meanings"] = made
-    return made
+    if gazetteer.derived.meanings is None:
+        gazetteer.derived.meanings = Meanings(gazetteer)
+    return gazetteer.derived.meanings
 
 
 def _meaning(entry: Entry, alias: Alias) -> Meaning:

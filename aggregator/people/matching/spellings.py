@@ -8,7 +8,7 @@ from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import IN_TITLE
 from aggregator.people.gazetteer.rows import Outline, outlines
-from aggregator.people.gazetteer.stored import plain
+from aggregator.people.gazetteer.sqlite_table import in_memory
 from aggregator.people.matching.names import given, parts
 from aggregator.people.matching.pairs import WELL_KNOWN, first_names, surnames
 from aggregator.people.matching.variants import lookup
@@ -52,22 +52,26 @@ class Spellings:
 
 def spellings(gazetteer: Gazetteer) -> Spellings:
     """The spellings of everybody, of couples and of phrases that mean nobody; made once for each gazetteer."""
-    made: Spellings = vars(gazetteer).get("spellings") or _spellings(gazetteer)
-    keep(gazetteer, made)
-    return made
-
-
-def keep(gazetteer: Gazetteer, made: Spellings) -> None:
-    """Note with a gazetteer what `spellings` will say of it."""
-    vars(gazetteer)["spellings"] = made
+    if gazetteer.derived.spellings is None:
+        gazetteer.derived.spellings = _spellings(gazetteer)
+    return gazetteer.derived.spellings
 
 
 def load(gazetteer: Gazetteer) -> None:
-    """Read the tables that a tagger needs into memory, if they are looked up in a file: it asks for every word."""
-    made = spellings(gazetteer)
-    made = replace(made, forms=plain(made.forms), others=plain(made.others))
-    keep(gazetteer, replace(made, given=plain(made.given), surnames=plain(made.surnames)))
-    vars(gazetteer)["ties"] = plain(gazetteer.ties)
+    """Read the tables that a tagger queries for every word from the cache file into memory."""
+    tables = spellings(gazetteer)
+    gazetteer.derived.ties = in_memory(gazetteer.ties)
+    gazetteer.derived.spellings = replace(
+        tables,
+        forms=in_memory(tables.forms),
+        others=in_memory(tables.others),
+        given=in_memory(tables.given),
+        surnames=in_memory(tables.surnames),
+        famous=in_memory(tables.famous),
+        household=in_memory(tables.household),
+        called=in_memory(tables.called),
+        families=in_memory(tables.families),
+    )
 
 
 def _spellings(gazetteer: Gazetteer) -> Spellings:

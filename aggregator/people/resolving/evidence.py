@@ -244,7 +244,9 @@ def _is_work(where: Passage, hit: Hit, first_names: Container[str]) -> bool:
     if not is_owned and where.rules.BEFORE_LISTED_WORK.search(where.text.original[max(0, first - LIST) : first]):
         return True
     before = where.before(hit.start, BEFORE)
-    is_told = where.rules.BEFORE_WORK.search(before) or (" " not in hit.name and where.rules.BEFORE_ONE_WORD_WORK.search(before))
+    is_told = where.rules.BEFORE_WORK.search(before) or (
+        " " not in hit.name and where.rules.BEFORE_ONE_WORD_WORK.search(before)
+    )
     return is_closed and not is_owned and bool(is_told)
 
 

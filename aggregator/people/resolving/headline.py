@@ -70,7 +70,9 @@ def _goes_on(where: Passage, hit: Hit) -> bool:
         return False
     if follower in where.rules.PLACE_SUFFIXES:
         return True
-    is_small = follower in where.rules.FUNCTION_WORDS or follower in where.rules.PERSON_VERBS or follower in where.rules.AND
+    is_small = (
+        follower in where.rules.FUNCTION_WORDS or follower in where.rules.PERSON_VERBS or follower in where.rules.AND
+    )
     return where.is_capital(begin) and not is_small and not follower.endswith(VERB_ENDINGS) and where.style != "caps"
 
 

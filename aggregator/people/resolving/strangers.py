@@ -45,7 +45,9 @@ def _is_told(where: Passage, hit: Hit, occupations: Collection[str]) -> bool:
     if not match:
         return False
     own = {
-        trade for occupation in occupations for trade in (*occupation.split(), *where.rules.OCCUPATION_TOPICS.get(occupation, ()))
+        trade
+        for occupation in occupations
+        for trade in (*occupation.split(), *where.rules.OCCUPATION_TOPICS.get(occupation, ()))
     }
     if "politician" in occupations:
         own |= OFFICES

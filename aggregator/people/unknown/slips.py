@@ -3,6 +3,8 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
+from rapidfuzz.distance import OSA
+
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.resolving.reading import Reading
 
@@ -10,13 +12,8 @@ SHORTEST = 9  # letters and spaces of a name: one letter makes another name of a
 
 
 def is_slip(one: str, other: str) -> bool:
-    """Whether one letter too many, too few, another one, or two that changed places tell the texts apart."""
-    if one == other or abs(len(one) - len(other)) > 1:
-        return False
-    begin = next((at for at, (a, b) in enumerate(zip(one, other, strict=False)) if a != b), min(len(one), len(other)))
-    one, other = one[begin:], other[begin:]
-    is_swapped = one[1::-1] == other[:2] and one[2:] == other[2:]
-    return is_swapped or one[1:] == other[1:] or one[1:] == other or one == other[1:]
+    """Whether the texts differ by one inserted, deleted or replaced letter, or by two swapped ones."""
+    return OSA.distance(one, other, score_cutoff=1) == 1
 
 
 class Slips:

@@ -30,7 +30,9 @@ def refusal(where: Passage, hit: Hit) -> str | None:
         return "an earlier name"
     if before in ("a", "an", "the") and gap == " " and after not in english.WORKS:
         return "with an article"
-    if (before in where.rules.PLACE_PREFIXES and gap == " ") or hit.name.partition(" ")[0] in where.rules.PLACE_PREFIXES:
+    if (before in where.rules.PLACE_PREFIXES and gap == " ") or hit.name.partition(" ")[
+        0
+    ] in where.rules.PLACE_PREFIXES:
         return "a prize or a street"  # "premio Jane Doe"
     is_signed = text.original[first - 1 : first] == "(" and follows == "/"  # "(Jane Doe/The Daily Moor)"
     is_agency = after in english_names.AGENCIES and follows.strip() in ("/", "for", "via", "|")
@@ -70,7 +72,9 @@ def evidence(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
         yield "a partner", 2.0
     if follows == ", " and after in english_names.APPOSITION_WORDS:
         yield "apposition", 0.5
-    if (after in english_names.SPEECH_VERBS and follows == " ") or (before in english_names.SPEECH_VERBS and gap == " "):
+    if (after in english_names.SPEECH_VERBS and follows == " ") or (
+        before in english_names.SPEECH_VERBS and gap == " "
+    ):
         yield "speech", 1.5
     if where.rules.LANGUAGE != "en" and after in where.rules.PERSON_VERBS and follows == " ":
         yield "what people do", 0.5

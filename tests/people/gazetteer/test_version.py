@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Link
-from aggregator.people.gazetteer.version import is_sound, note, note_sound, version
+from aggregator.people.gazetteer.version import is_sound, note_sound, version
 from tests.people.conftest import entry
 
 AL = entry("Al Fenn", Alias("Alf", frozenset({"music", "film"})), born=1980, links=(Link("ex", "bo", 2001),))
@@ -42,11 +42,11 @@ def test_couples_groups_and_names_of_nobody_are_part_of_the_version() -> None:
 
 def test_a_version_that_was_kept_is_that_of_the_same_files_only(tmp_path: Path) -> None:
     file, one, other = tmp_path / "people.version", Gazetteer.of([AL, BO]), Gazetteer.of([BO])
-    note(one, file, "abc")
+    one.derived.cache_file = file
     assert version(one) == version(Gazetteer.of([AL, BO]))
-    note(other, file, "abc")
+    other.derived.cache_file = file
     assert version(other) == version(one)
-    note(other, file, "def")
+    other.derived.cache_file = file = tmp_path / "other.version"
     assert version(other) == version(Gazetteer.of([BO]))
     file.write_text("torn")
     assert version(other) == version(Gazetteer.of([BO]))
@@ -56,7 +56,7 @@ def test_a_gazetteer_is_sound_in_the_year_of_its_check_while_its_files_are_the_s
     checked, same, changed = (Gazetteer.of([AL, BO]) for _ in range(3))
     assert not is_sound(checked, 2026)
     for gazetteer, made_of in ((checked, "a"), (same, "a"), (changed, "b")):
-        note(gazetteer, tmp_path / "people.version", made_of)
+        gazetteer.derived.cache_file = tmp_path / f"{made_of}.sqlite"
     note_sound(checked, 2026)
     assert [is_sound(one, 2026) for one in (checked, same, changed)] == [True, True, False]
     assert not is_sound(checked, 2027)

@@ -1,13 +1,14 @@
-"""The copy of the gazetteer."""
+"""The cache of the gazetteer."""
 
-import json
-import shutil
+import gc
+import os
+import pickle
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from aggregator.people import Tagger, kept, load
+from aggregator.people import Gazetteer, Tagger, cache, cache_files, load
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Call, Reject, Retire
 from aggregator.people.gazetteer.journal import Journal
@@ -52,16 +53,22 @@ def own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         with (loading.DATA / name).open(encoding="utf-8") as lines:
             (data / name).write_text(next(lines) + (SHIPPED if name == "film.csv" else ""), "utf-8")
     monkeypatch.setattr(loading, "DATA", data)
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
+    monkeypatch.setattr(cache_files.project, "home", lambda: tmp_path)
     path = tmp_path / "people.toml"
     path.write_text(OWN, "utf-8")
     loading.shipped.cache_clear()
-    kept.shipped.cache_clear()
+    cache.shipped.cache_clear()
     yield path
     loading.shipped.cache_clear()
-    kept.shipped.cache_clear()
+    cache.shipped.cache_clear()
 
 
-def test_the_copy_is_the_gazetteer(own: Path) -> None:
+def cached(own: Path) -> list[Path]:
+    return sorted(own.parent.rglob("*.sqlite"))
+
+
+def test_the_cached_gazetteer_equals_the_original(own: Path) -> None:
     made, copied = load(own), load(own)
     assert made is not copied
     assert dict(copied.entries) == dict(made.entries)
@@ -71,9 +78,11 @@ def test_the_copy_is_the_gazetteer(own: Path) -> None:
     assert copied.link("otto-vanewood", "mara-quillon") == made.link("otto-vanewood", "mara-quillon")
     assert copied.find("fire; ice") == made.find("fire; ice") != ()
     assert Tagger(copied).tag(*STORY) == Tagger(made).tag(*STORY)
+    assert pickle.loads(pickle.dumps(Tagger(load(own)))).tag(*STORY) == Tagger(made).tag(*STORY)
+    assert "\ud800" not in load(own).entries
 
 
-def test_a_changed_file_and_a_changed_journal_are_read_anew(own: Path) -> None:
+def test_a_changed_file_and_a_changed_journal_are_read_again(own: Path) -> None:
     load(own)
     own.write_text(OWN.replace("Otto Vanewood", "Otto Vanewould"), "utf-8")
     assert load(own).find("Otto Vanewould")
@@ -83,9 +92,9 @@ def test_a_changed_file_and_a_changed_journal_are_read_anew(own: Path) -> None:
 
 
 @pytest.mark.parametrize("damage", ["half", "letter", "head", "nothing"])
-def test_a_damaged_copy_is_made_anew(own: Path, damage: str) -> None:
+def test_a_damaged_cache_is_rebuilt(own: Path, damage: str) -> None:
     whole = load(own)
-    path = kept.path_of(own)
+    (path,) = cached(own)
     written = path.read_bytes()
     damaged = {
         "half": written[: len(written) // 2],
@@ -94,29 +103,60 @@ def test_a_damaged_copy_is_made_anew(own: Path, damage: str) -> None:
         "nothing": b"",
     }
     path.write_bytes(damaged[damage])
-    made_of = json.loads(written.partition(b"\n")[0])["made_of"]
-    assert kept.read(own, made_of) is None
     assert dict(load(own).entries) == dict(whole.entries)
-    assert kept.read(own, made_of)
+    assert [b"Quillon" in path.read_bytes() for path in cached(own)] == [True]
+    assert dict(load(own).entries) == dict(whole.entries)
 
 
-def test_without_room_for_a_copy_the_people_are_read_all_the_same(own: Path) -> None:
-    kept.path_of(own).mkdir(parents=True)
+def test_without_a_writable_directory_nothing_is_serialized(own: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (own.parent / "cache").write_text("not a directory")
+    monkeypatch.setattr(cache, "_write_database", lambda *_: pytest.fail("serialized in vain"))
     assert load(own).find("Mara Quillon")
 
 
-def test_shipped_people_have_a_copy_that_all_projects_share(own: Path, tmp_path: Path) -> None:
+def test_the_project_has_the_cache_if_the_user_cannot(own: Path) -> None:
+    for name in ("cache", "scrapy.cfg", "settings", "pipelines"):
+        (own.parent / name).touch()
+    load(own)
+    assert [path.parent for path in cached(own)] == [own.parent / "var/cache/gazetteer"]
+
+
+def test_versions_coexist_until_they_are_old_or_too_large(own: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def load_version(number: int) -> Gazetteer:
+        own.write_text(f"{OWN}# {number}", "utf-8")
+        return load(own)
+
+    load_version(1)
+    (first,) = cached(own)
+    in_use = load_version(1)
+    load_version(2)
+    assert len(cached(own)) == 2
+    os.utime(first, (0, 0))
+    load_version(3)
+    assert first not in cached(own)
+    assert in_use.find("Mara Quillon")
+    monkeypatch.setattr(cache_files, "MAX_TOTAL_BYTES", 1)
+    load_version(4)
+    assert len(cached(own)) == 1
+
+
+def test_tagging_leaves_the_garbage_collector_alone(own: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("freeze", "disable"):
+        monkeypatch.setattr(gc, name, lambda: pytest.fail("the collector was touched"))
+    assert Tagger(load(own)).tag(*STORY).people
+
+
+def test_shipped_people_have_a_cache_that_all_projects_share(own: Path, tmp_path: Path) -> None:
     own.write_text("# nobody yet", "utf-8")
     made = load(own)
-    assert not kept.path_of(own).exists()
     assert load() is made
-    kept.shipped.cache_clear()
+    cache.shipped.cache_clear()
     assert load() is not made
     assert dict(load().entries) == dict(made.entries)
-    assert [path.name for path in (tmp_path / "data" / "__pycache__").iterdir()] == ["shipped.kept"]
+    assert [path.parent for path in cached(own)] == [tmp_path / "cache/celebrity-aggregator/gazetteer"]
 
 
-def test_people_whom_the_journal_changed_are_in_the_copy(own: Path) -> None:
+def test_people_whom_the_journal_changed_are_in_the_cache(own: Path) -> None:
     journal = Journal(own)
     for change in (Call("al-fenn", "The Fenn"), Retire("mara-quillon"), Reject("Beacon Hill")):
         journal.write(change)
@@ -127,21 +167,11 @@ def test_people_whom_the_journal_changed_are_in_the_copy(own: Path) -> None:
     assert copied.settled == made.settled
 
 
-def test_a_copy_of_another_folder_is_not_taken(own: Path, tmp_path: Path) -> None:
-    load(own)
-    other = tmp_path / "other" / "people.toml"
-    other.parent.mkdir()
-    other.write_text(OWN.replace("Quillon", "Quellon"), "utf-8")
-    kept.path_of(other).parent.mkdir()
-    shutil.copy(kept.path_of(own), kept.path_of(other))
-    assert load(other).find("Mara Quellon")
-
-
-def test_people_who_will_change_at_once_leave_no_copy(own: Path) -> None:
+def test_people_who_will_change_at_once_leave_no_cache(own: Path) -> None:
     assert load(own, keeps=False).find("The Quill")
-    assert not kept.path_of(own).exists()
+    assert not cached(own)
     assert load(own).find("The Quill")
-    assert kept.path_of(own).exists()
+    assert cached(own)
 
 
 def test_a_check_of_the_people_and_the_tagger_read_them_once(own: Path) -> None:

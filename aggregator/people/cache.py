@@ -1,0 +1,169 @@
+"""Loads the gazetteer through a cache: one SQLite file with all people and the name tables derived from them."""
+
+import logging
+import sqlite3
+import zlib
+from collections.abc import Callable, Iterable
+from contextlib import closing
+from dataclasses import dataclass
+from functools import cache, partial
+from hashlib import sha256
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from aggregator.people.cache_files import create_cache_file, find_cache_file
+from aggregator.people.gazetteer import loading
+from aggregator.people.gazetteer.changes import imported, record
+from aggregator.people.gazetteer.entry import Couple, Group
+from aggregator.people.gazetteer.gazetteer import Gazetteer
+from aggregator.people.gazetteer.rows import Rows, serialize_entries
+from aggregator.people.gazetteer.sqlite_table import ReadOnlyDatabase, SqliteTable, write_table
+from aggregator.people.matching.spellings import Spellings, spellings
+
+log = logging.getLogger(__name__)
+_PACKAGE = Path(__file__).parent
+
+# The fields of `Spellings` that get a table each, with the type of their values.
+_SPELLING_TABLES: dict[str, Any] = {
+    "forms": str,
+    "others": tuple[str, ...],
+    "given": None,
+    "surnames": None,
+    "joined": str,
+    "known": str,
+    "famous": str,
+    "household": str,
+    "called": tuple[str, ...],
+    "families": tuple[str, ...],
+}
+
+
+@dataclass(frozen=True, slots=True)
+class _SmallFields:
+    """The remaining fields of `Gazetteer` and `Spellings`, which are stored together in one row."""
+
+    couples: tuple[Couple, ...]
+    phrases: tuple[str, ...]
+    groups: tuple[Group, ...]
+    retired: dict[str, str]
+    merged: dict[str, str]
+    rejected: frozenset[str]
+    met: frozenset[tuple[str, ...]]
+    faults: tuple[str, ...]
+    pairs: dict[tuple[str, str], tuple[str, ...]]
+    latest: int
+    single: bytes
+    several: bytes
+
+
+def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = True) -> Gazetteer:
+    """The shipped people, extended by the user's people file *own* and its journal. Raises BadGazetteer.
+
+    folder: replaces the shipped data files, and is never cached. keeps: whether to write a missing cache file. Pass
+    False if the people are about to change.
+    """
+    if folder is not None:
+        return loading.load(own, folder)
+    if own is None or not loading.has_more(own):
+        return shipped(loading.DATA)
+    sources = [*_files_in(loading.DATA), own, record.path_of(own), *_files_in(imported.folder_of(own))]
+    return _load_cached(hash_sources(sources), partial(loading.load, own), write_cache=keeps)
+
+
+@cache
+def shipped(folder: Path) -> Gazetteer:
+    """The gazetteer of the data files in a folder, loaded once per process."""
+    return _load_cached(hash_sources(_files_in(folder)), partial(loading.shipped, folder), write_cache=True)
+
+
+def hash_sources(paths: Iterable[Path]) -> str:
+    """The cache key: a hash of these files, and of the code and word lists that derive the name tables from them."""
+    return sha256((_describe_code() + _describe_files(paths)).encode(errors="replace")).hexdigest()[:32]
+
+
+@cache
+def _describe_code() -> str:
+    return _describe_files(sorted([*_PACKAGE.rglob("*.py"), *_PACKAGE.glob("data/words/*.txt")]))
+
+
+def _describe_files(paths: Iterable[Path]) -> str:
+    lines = []
+    for path in paths:
+        content = path.read_bytes() if path.is_file() else b""
+        lines.append(f"{path.name} {len(content)} {zlib.crc32(content)}\n")  # much faster than hashing the content
+    return "".join(lines)
+
+
+def _files_in(folder: Path) -> list[Path]:
+    return sorted(path for path in folder.glob("*") if path.is_file())
+
+
+def _load_cached(cache_key: str, build: Callable[[], Gazetteer], *, write_cache: bool) -> Gazetteer:
+    if path := find_cache_file(cache_key):
+        try:
+            return _read_database(path)
+        except sqlite3.Error as error:  # another process may just have deleted the file
+            log.info("Could not read the gazetteer cache %s: %s", path, error)
+    gazetteer = build()
+    if write_cache:
+        try:
+            gazetteer.derived.cache_file = create_cache_file(cache_key, partial(_write_database, gazetteer))
+        except (sqlite3.Error, UnicodeEncodeError) as error:  # a full disk, or a name with a lone surrogate
+            log.info("Could not write the gazetteer cache: %s", error)
+    return gazetteer
+
+
+def _write_database(gazetteer: Gazetteer, path: Path) -> None:
+    names = spellings(gazetteer)
+    small = _SmallFields(
+        couples=gazetteer.couples,
+        phrases=gazetteer.phrases,
+        groups=gazetteer.groups,
+        retired=dict(serialize_entries(gazetteer.retired)),
+        merged=dict(gazetteer.merged),
+        rejected=gazetteer.rejected,
+        met=gazetteer.met,
+        faults=gazetteer.faults,
+        pairs=dict(names.pairs),
+        latest=names.latest,
+        single=names.single,
+        several=names.several,
+    )
+    with closing(sqlite3.connect(path)) as connection:
+        connection.executescript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN")
+        write_table(connection, "entries", serialize_entries(gazetteer.entries, loading.shipped(loading.DATA).entries))
+        write_table(connection, "bearers", gazetteer.bearers)
+        write_table(connection, "links", gazetteer.ties)
+        for field in _SPELLING_TABLES:
+            write_table(connection, f"spelling_{field}", getattr(names, field))
+        connection.execute("CREATE TABLE small_fields AS SELECT ? AS value", (msgspec.msgpack.encode(small),))
+        connection.commit()
+
+
+def _read_database(path: Path) -> Gazetteer:
+    database = ReadOnlyDatabase(path)
+    small = msgspec.msgpack.decode(database.fetch_one("SELECT value FROM small_fields")[0], type=_SmallFields)
+    gazetteer = Gazetteer(
+        entries=Rows.of(SqliteTable(database, "entries", str)),
+        couples=small.couples,
+        phrases=small.phrases,
+        groups=small.groups,
+        retired=Rows.of(small.retired),
+        merged=small.merged,
+        rejected=small.rejected,
+        met=small.met,
+        faults=small.faults,
+    )
+    tables: dict[str, Any] = {
+        field: SqliteTable(database, f"spelling_{field}", value_type) for field, value_type in _SPELLING_TABLES.items()
+    }
+    derived = gazetteer.derived
+    derived.cache_file = path
+    derived.bearers = SqliteTable(database, "bearers", tuple[str, ...])
+    derived.ties = SqliteTable(database, "links", dict[str, str])
+    derived.spellings = Spellings(
+        **tables, pairs=small.pairs, latest=small.latest, single=small.single, several=small.several
+    )
+    return gazetteer
