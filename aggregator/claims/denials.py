@@ -20,15 +20,18 @@ _RUMOUR = compile_cues("hearsay", "rumours")
 _OBJECT_WORD = r"(?!(?:over|after|amid|for|as|in|with|who)\b)\S+"
 _DENIAL_VERB = re.compile(
     rf"{cue_pattern('denials', 'verbs')}(?! (?:\S+ ){{0,2}}{cue_pattern('denials', 'refusals')})"
-    rf"|{cue_pattern('denials', 'rebuttals')}(?= (?:{_OBJECT_WORD} ){{0,4}}{_RUMOUR.pattern})"
+    rf"|\bdenied(?= (?:\w+ing\b|{cue_pattern('denials', 'complements')}))"
+    rf"|{cue_pattern('denials', 'rebuttals')}(?= (?:{_OBJECT_WORD} ){{0,4}}{_RUMOUR.pattern}(?! (?:by|with) ))"
     r"|\bissue[sd] (?:\S+ ){0,2}denial\b"
 )
 _FALSEHOOD = compile_cues("denials", "falsehoods")
-_ANY_DISPUTE = compile_cues("denials", "verbs", "falsehoods")
+_ANY_DISPUTE = re.compile(rf"{_DENIAL_VERB.pattern}|{_FALSEHOOD.pattern}|\bdenied by\b")
 _ANY_DENIAL_WORD = compile_cues("denials", "verbs", "rebuttals", "falsehoods")
 _REFERENCE = compile_cues("denials", "references")
 _REPORTING_VERB = compile_cues("speakers", "reporting verbs")
-_NO_COMMENT = re.compile(r"\bcomment|\bconfirm (?:n?or) deny")
+_NEGATION = re.compile(r"\b(?:not|no|never)\b|n't\b")
+_NO_ANSWER = re.compile(r"\b(?:comment\w*|whether|respond\w*)\b")
+_REPRESENTATIVE = compile_cues("speakers", "representatives")
 
 
 def find_denial(article: Article) -> LabelledSentence | None:
@@ -38,10 +41,11 @@ def find_denial(article: Article) -> LabelledSentence | None:
         return _label(headline, subject)
     is_contested = _is_contested(article)
     for position, sentence in enumerate(article.body):
-        if _ANY_DENIAL_WORD.search(sentence.lower) and sentence.is_quotable and not sentence.is_background:
-            subject = _find_denier(sentence, sentence.narration) or _find_speaker_of_falsehood(sentence)
-            if subject and _is_about_main_claim(article, sentence, subject, position, is_contested=is_contested):
-                return _label(sentence, subject)
+        if not _may_report_denial(sentence):
+            continue
+        subject = _find_denier(sentence, sentence.narration) or _find_contradicting_speaker(article, sentence)
+        if subject and _is_about_main_claim(article, sentence, subject, position, is_contested=is_contested):
+            return _label(sentence, subject)
     return None
 
 
@@ -85,12 +89,29 @@ def _find_denier(sentence: Sentence, clause: str) -> Subject | None:
     return None
 
 
-def _find_speaker_of_falsehood(sentence: Sentence) -> Subject | None:
-    """The representative in a sentence such as: "It is not true," her rep told us."""
-    if not _FALSEHOOD.search(sentence.lower) or _NO_COMMENT.search(sentence.narration):
-        return None
+def _may_report_denial(sentence: Sentence) -> bool:
+    if not _ANY_DENIAL_WORD.search(sentence.lower) and not _REPRESENTATIVE.search(sentence.lower):
+        return False
+    if _NO_ANSWER.search(sentence.lower) or credits_unnamed_source(sentence):
+        return False
+    return sentence.is_quotable and not sentence.is_background
+
+
+def _find_contradicting_speaker(article: Article, sentence: Sentence) -> Subject | None:
+    """The speaker of a sentence such as: "It is not true," her rep told us."""
+    calls_it_false = bool(_FALSEHOOD.search(sentence.lower))
+    negates_headline = (
+        bool(_NEGATION.search(sentence.lower))
+        and not _NEGATION.search(article.headline.lower)
+        and article.count_shared_words(sentence) > 0
+        and any(map(is_hearsay, article.body))
+    )
     for verb in _REPORTING_VERB.finditer(sentence.narration):
         subject = find_subject(sentence, verb.start())
-        if subject and subject.kind == "representative":
+        if subject is None or subject.kind not in _DENIERS:
+            continue
+        if subject.kind == "representative" and (calls_it_false or negates_headline):
+            return subject
+        if calls_it_false and _RUMOUR.search(article.headline.narration):
             return subject
     return None

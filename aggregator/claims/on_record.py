@@ -15,6 +15,8 @@ MIN_SHARED_WORDS = 1
 
 _BASES: dict[SubjectKind, ClaimBasis] = {
     "name": "own_word",
+    "pronoun": "own_word",
+    "relative": "witness",
     "representative": "spokesperson",
     "lawyer": "spokesperson",
 }

@@ -11,7 +11,7 @@ from aggregator.model import Field, Span
 from aggregator.text.sentences import sentence_spans
 
 MAX_BODY_CHARS = 8_000  # a story states and disputes its main claim before this
-MAX_SENTENCE_CHARS = 450
+MAX_SENTENCE_CHARS = 500
 MIN_SENTENCE_WORDS = 4
 LEAD_SENTENCES = 3
 STEM_CHARS = 5
@@ -23,6 +23,8 @@ _WORD = re.compile(r"[^\W\d_]{3,}")
 _FINAL_PUNCTUATION = re.compile(r"""[.!?]["'”’)]*$""")
 _CUT_OFF = ("...", "…", "…]")
 _NOT_AN_END = ("...", "…", " E!", " OK!", " Hello!", " HELLO!")
+_EXCLAMATION = re.compile(r"""[!?]["'”’]""")
+_SPEECH_TAG = re.compile(rf" (?:[\w'-]+ ){{1,4}}{cue_pattern('speakers', 'reporting verbs')}[^\":]*$")  # her rep told us.
 _SUBORDINATOR = compile_cues("grammar", "subordinators")
 _BACKGROUND = re.compile(rf"{cue_pattern('grammar', 'background')}|\bin (?:\w+ )?(?:19|20)\d\d\b")
 _STOP_WORDS = frozenset(read_cues("grammar")["stop words"])
@@ -121,7 +123,7 @@ def _join_quotations(body: str) -> Iterator[Span]:
     for span in sentence_spans(body):
         if pending is None:
             pending = span
-        elif _continues(body[pending.start : pending.end], gap=body[pending.end : span.start]):
+        elif _continues(body[pending.start : pending.end], body[pending.end : span.end]):
             pending = Span(pending.start, span.end)
         else:
             yield pending
@@ -130,9 +132,11 @@ def _join_quotations(body: str) -> Iterator[Span]:
         yield pending
 
 
-def _continues(text: str, gap: str) -> bool:
-    if "\n" in gap or len(text) > 2 * MAX_SENTENCE_CHARS:
+def _continues(text: str, following: str) -> bool:
+    if "\n" in following or len(text) > 2 * MAX_SENTENCE_CHARS:
         return False
+    if _EXCLAMATION.search(text[-2:]) and _SPEECH_TAG.match(following.translate(_NORMALISE)):
+        return True
     return text.endswith(_NOT_AN_END) or _has_open_quotation(text)
 
 

@@ -19,7 +19,9 @@ _REPRESENTATIVE = re.compile(rf"{cue_pattern('speakers', 'representatives')}(?!\
 _LAWYER = re.compile(rf"{cue_pattern('speakers', 'lawyers')}(?! general)")
 _RELATIVE = compile_cues("speakers", "relatives", "acquaintances")
 _NOT_A_PERSON = compile_cues("speakers", "not persons", "not names", "sources")
-_PRONOUN = re.compile(r"(?:and |but )?(?:he|she|they|both \w+|the (?:[\w'-]+ ){0,4}[\w'-]+)")
+_PRONOUN = re.compile(
+    rf"(?:and |but )?(?:he|she|they|the (?:\S+ ){{0,6}}(?:{cue_pattern('speakers', 'descriptions')}|\d\d-year-old))"
+)
 _NAME = r"[A-ZÀ-Þ][\w.'’-]*(?: (?:[A-ZÀ-Þ][\w.'’-]*|de|van|von|and|&))*"
 _ENDS_WITH_NAME = re.compile(rf"(?<!\S){_NAME}$")
 _SHORT_NAME = re.compile(r"[A-ZÀ-Þ][\w.'’-]*(?: [A-ZÀ-Þ][\w.'’-]*){0,2}")
@@ -30,7 +32,8 @@ _NAMED_REPRESENTATIVE = re.compile(rf"{_NAME}['’]s? \w+|(?:An?|The|an?|the) \w
 class Subject:
     """Who does what a verb says.
 
-    kind: "pronoun" includes descriptions such as "the singer". text: as printed. start: its offset in the sentence.
+    kind: "pronoun" includes descriptions such as "the singer"; a "relative" is named, as in "her sister Ida".
+    text: as printed. start: its offset in the sentence.
     """
 
     kind: SubjectKind
@@ -71,8 +74,12 @@ def _classify(words: str, text: str) -> SubjectKind:
         return "lawyer"
     if _NOT_A_PERSON.search(words):
         return "other"
-    if _RELATIVE.search(words):
-        return "relative"
-    if _ENDS_WITH_NAME.search(text) and words not in ("he", "she", "they"):
+    if _PRONOUN.fullmatch(words):
+        return "pronoun"
+    if not _ENDS_WITH_NAME.search(text):
+        return "other"
+    relatives = list(_RELATIVE.finditer(words))
+    if not relatives:
         return "name"
-    return "pronoun" if _PRONOUN.fullmatch(words) else "other"
+    is_named = relatives[-1].end() < len(words) and " of " not in words
+    return "relative" if is_named else "other"
