@@ -12,19 +12,23 @@ _CHARGE = re.compile(
 )
 _ACT = compile_cues("accusations", "acts")
 # Without a subject and an object, "murdered" describes a victim: "Murdered singer's family speaks".
-_NO_SUBJECT = re.compile(
-    r"(?:^|[:,] |'s |\b(?:was|were|been|being|is|gets?|got|of|for|the|a|his|her|their|not|never) )$"
-)
+_SUBJECT = re.compile(r"""(?:\b[A-Z][\w.-]*|\d\d,|\b(?:s?he|they))(?: (?:ha[sd]|\w+ly))* ["'“‘]?(?:\w+ly )?$""")
+_PASSIVE = re.compile(r"\b(?:was|were|been|being|is|gets?|got|of|for|the|a|his|her|their|not|never)(?: \w+ly)? $")
 _NO_OBJECT = re.compile(r" (?:in|at|on|by|and|during|outside|aged)\b|\W*$|[,:]")
 _OUTCOME = compile_cues("accusations", "outcomes")
 _WRONG = compile_cues("accusations", "wrongs", "acts")
 _LAWSUIT = re.compile(r"\b(?:sue[sd]|suing|(?:law)?suits?|charged|indicted)\b")
 
 
+def is_accusation(article: Article) -> bool:
+    """Whether the main clause of the headline accuses somebody."""
+    return bool(_CHARGE.search(article.headline.main_clause)) or _states_act(article.headline)
+
+
 def find_allegation(article: Article) -> LabelledSentence | None:
-    """The headline, if its main clause accuses somebody and the matter is still open."""
+    """The headline of a story that `is_accusation`, unless it asks a question or the matter is decided."""
     headline = article.headline
-    if _OUTCOME.search(headline.narration) or not (_CHARGE.search(headline.main_clause) or _states_act(headline)):
+    if headline.is_question or not headline.is_quotable or _OUTCOME.search(headline.narration):
         return None
     return LabelledSentence("allegation", headline, "document" if _LAWSUIT.search(headline.narration) else "none")
 
@@ -35,8 +39,9 @@ def mentions_wrongdoing(sentence: Sentence) -> bool:
 
 
 def _states_act(headline: Sentence) -> bool:
-    clause = headline.lower[: len(headline.main_clause)]
-    return any(
-        not _NO_SUBJECT.search(clause, 0, act.start()) and not _NO_OBJECT.match(clause, act.end())
-        for act in _ACT.finditer(clause)
-    )
+    for act in _ACT.finditer(headline.lower, 0, len(headline.main_clause)):
+        has_subject = _SUBJECT.search(headline.text, 0, act.start())
+        is_passive = _PASSIVE.search(headline.lower, 0, act.start())
+        if has_subject and not is_passive and not _NO_OBJECT.match(headline.lower, act.end()):
+            return True
+    return False

@@ -2,7 +2,7 @@
 
 import re
 
-from aggregator.claims.accusations import find_allegation
+from aggregator.claims.accusations import is_accusation
 from aggregator.claims.cues import compile_cues, cue_pattern
 from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
@@ -12,6 +12,7 @@ from aggregator.model import Denier
 
 _DENIERS: dict[SubjectKind, Denier] = {
     "name": "own_word",
+    "capitalised": "own_word",
     "pronoun": "own_word",
     "representative": "spokesperson",
     "lawyer": "spokesperson",
@@ -37,7 +38,8 @@ _REPRESENTATIVE = compile_cues("speakers", "representatives")
 def find_denial(article: Article) -> LabelledSentence | None:
     """The headline if it reports a denial, otherwise the first sentence that denies what the headline claims."""
     headline = article.headline
-    if not headline.is_question and (subject := _find_denier(headline, headline.main_clause)):
+    subject = _find_denier(headline, headline.main_clause)
+    if subject and headline.is_quotable and not headline.is_question:
         return _label(headline, subject)
     is_contested = _is_contested(article)
     for position, sentence in enumerate(article.body):
@@ -49,12 +51,11 @@ def find_denial(article: Article) -> LabelledSentence | None:
     return None
 
 
-def is_disputed(article: Article) -> bool:
-    """Whether anybody but an unnamed source may be disputing something. Another label could then mislead."""
-    return any(
-        _ANY_DISPUTE.search(sentence.narration) and not credits_unnamed_source(sentence)
-        for sentence in (article.headline, *article.body)
-    )
+def is_disputed(sentence: Sentence) -> bool:
+    """Whether somebody may be disputing something in this sentence. Any label but a denial could then mislead."""
+    if _REPRESENTATIVE.search(sentence.narration) and not _NO_ANSWER.search(sentence.lower):
+        return bool(_NEGATION.search(sentence.lower) or _ANY_DISPUTE.search(sentence.lower))
+    return bool(_ANY_DISPUTE.search(sentence.narration)) and not credits_unnamed_source(sentence)
 
 
 def _label(sentence: Sentence, subject: Subject) -> LabelledSentence:
@@ -64,7 +65,7 @@ def _label(sentence: Sentence, subject: Subject) -> LabelledSentence:
 def _is_contested(article: Article) -> bool:
     """Whether the main claim is a rumour or an accusation, which "denied the claims" can refer to."""
     headline = article.headline
-    if headline.is_question or _RUMOUR.search(headline.narration) or find_allegation(article):
+    if headline.is_question or _RUMOUR.search(headline.narration) or is_accusation(article):
         return True
     return any(map(is_hearsay, (headline, *article.lead)))
 
@@ -92,7 +93,7 @@ def _find_denier(sentence: Sentence, clause: str) -> Subject | None:
 def _may_report_denial(sentence: Sentence) -> bool:
     if not _ANY_DENIAL_WORD.search(sentence.lower) and not _REPRESENTATIVE.search(sentence.lower):
         return False
-    if _NO_ANSWER.search(sentence.lower) or credits_unnamed_source(sentence):
+    if _NO_ANSWER.search(sentence.lower):
         return False
     return sentence.is_quotable and not sentence.is_background
 

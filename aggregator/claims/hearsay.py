@@ -10,7 +10,7 @@ from aggregator.claims.subjects import find_subject
 MAX_SOURCE_POSITION = 14  # sentences; a source that first appears later speaks about something else
 
 _VERB = cue_pattern("speakers", "reporting verbs")
-_SOURCE = rf"(?<!business ){cue_pattern('speakers', 'sources')}(?! ?:| of| material)"
+_SOURCE = rf"(?<!business )(?<!'s ){cue_pattern('speakers', 'sources')}(?! ?:| of| material)"
 _ACQUAINTANCE = (
     rf"(?:^|(?<=, )|\b(?:an?|one|another|the|close|say) )(?:\w+ )?{cue_pattern('speakers', 'acquaintances')}"
 )
@@ -22,44 +22,46 @@ _CREDITED_SOURCE = re.compile(
     rf"|(?:\baccording to|(?<=[,\"] ){_VERB}) {_ACQUAINTANCE}(?=[.,]| of| close)"
     r"|[:(] ?(?:sources?|insiders?)\)?$"
 )
+_CLAUSE_BOUNDARY = re.compile(r'[,:;("]|\.\.\.| [-–—]+ ')
+_SUBORDINATOR = compile_cues("grammar", "subordinators")
 _ANY_SOURCE = compile_cues("speakers", "sources", "acquaintances")
 _HEDGE = compile_cues("hearsay", "hedges")
 _REPORT_TAG = re.compile(r"[:(–—-] ?reports?\)?$|^reports?:")
 _DOUBT = compile_cues("hearsay", "hedges", "doubts")
 _SIGHTING = compile_cues("hearsay", "sightings")
-_HEADLINE_VERB = compile_cues("speakers", "headline verbs")
+_HEADLINE_VERB = compile_cues("speakers", "headline verbs", "criticisms")
 _STATEMENT_VERB = compile_cues("speakers", "statement verbs")
 _OCCASION = compile_cues("speakers", "occasions")
 
 
 def find_unnamed_source(article: Article) -> LabelledSentence | None:
-    """The first sentence that credits an unnamed source, unless somebody speaks on the record before it."""
+    """The first sentence that credits an unnamed source, unless the claim was made on the record before it."""
     headline = article.headline
-    if credits_unnamed_source(headline):
+    if headline.is_quotable and _rests_on_unnamed_source(headline):
         return LabelledSentence("unnamed_source", headline, "insider")
     if _has_firsthand_opening(article):
         return None
     for sentence in article.body[:MAX_SOURCE_POSITION]:
         if sentence.is_background:
             continue
-        if credits_unnamed_source(sentence):
-            if sentence.is_quotable:
-                return LabelledSentence("unnamed_source", sentence, "insider")
-        elif _reports_statement(sentence):
+        if sentence.is_quotable and _rests_on_unnamed_source(sentence):
+            return LabelledSentence("unnamed_source", sentence, "insider")
+        if _reports_statement(article, sentence):
             return None
     return None
 
 
 def find_hedge(article: Article) -> LabelledSentence | None:
-    """The headline or the first sentence, if its main clause says "reportedly" or the like."""
+    """The headline or a sentence that restates it, if its main clause says "reportedly" or the like."""
     headline = article.headline
-    if _HEDGE.search(headline.main_clause) or _REPORT_TAG.search(headline.narration):
+    if headline.is_quotable and (_is_hedged(headline) or _REPORT_TAG.search(headline.narration)):
         return LabelledSentence("reportedly", headline, "outlet")
-    if _has_firsthand_opening(article) or any(map(_reports_statement, article.lead)):
+    if _has_firsthand_opening(article) or any(_reports_statement(article, sentence) for sentence in article.lead):
         return None
-    for sentence in article.body[:2]:
-        is_hedged = _HEDGE.search(sentence.main_clause) and not sentence.is_background
-        if is_hedged and sentence.is_quotable and article.count_shared_words(sentence):
+    for sentence in article.lead:
+        if not sentence.is_quotable or sentence.is_background or sentence.is_question or not article.restates(sentence):
+            continue
+        if _is_hedged(sentence):
             return LabelledSentence("reportedly", sentence, "outlet")
     return None
 
@@ -75,15 +77,38 @@ def is_hearsay(sentence: Sentence) -> bool:
     return bool(_DOUBT.search(narration) or _REPORT_TAG.search(narration)) or credits_unnamed_source(sentence)
 
 
+def _rests_on_unnamed_source(sentence: Sentence) -> bool:
+    """Whether a source is credited in the main clause, or in a clause of its own such as ", insiders say"."""
+    if not _ANY_SOURCE.search(sentence.narration):
+        return False
+    credit = _CREDITED_SOURCE.search(sentence.narration)
+    if credit is None:
+        return False
+    clause = _CLAUSE_BOUNDARY.split(sentence.narration[: credit.start() + 1])[-1]
+    return not _SUBORDINATOR.search(clause)
+
+
+def _is_hedged(sentence: Sentence) -> bool:
+    """Whether the hedge belongs to the main verb, and not to an introductory phrase or to what somebody says."""
+    hedge = _HEDGE.search(sentence.main_clause)
+    if hedge is None:
+        return False
+    before = sentence.narration[: hedge.start()]
+    return not before.startswith("with ") and not _HEADLINE_VERB.search(before)
+
+
 def _has_firsthand_opening(article: Article) -> bool:
-    """Whether the main claim seems to rest on a statement or on pictures, so that a source only adds to it."""
+    """Whether the main claim seems to rest on a statement or on pictures, so that hearsay only adds to it."""
     headline = article.headline
-    if _HEADLINE_VERB.search(headline.main_clause):
+    if _HEADLINE_VERB.search(headline.narration) and not credits_unnamed_source(headline):
         return True
-    return any(_SIGHTING.search(sentence.narration) for sentence in (headline, *article.body[:2]))
+    return any(_SIGHTING.search(sentence.main_clause) for sentence in (headline, *article.body[:1]))
 
 
-def _reports_statement(sentence: Sentence) -> bool:
+def _reports_statement(article: Article, sentence: Sentence) -> bool:
+    """Whether somebody speaks on the record about what the headline says."""
+    if is_hearsay(sentence) or not article.count_shared_words(sentence):
+        return False
     if _OCCASION.search(sentence.narration):
         return True
     subjects = (find_subject(sentence, verb.start()) for verb in _STATEMENT_VERB.finditer(sentence.narration))

@@ -4,7 +4,8 @@ from collections.abc import Iterable
 from functools import cache
 
 from aggregator.attribution import Attributor, load
-from aggregator.claims.accusations import find_allegation
+from aggregator.claims.accusations import find_allegation, is_accusation
+from aggregator.claims.cues import compile_cues
 from aggregator.claims.denials import find_denial, is_disputed
 from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import find_hedge, find_unnamed_source
@@ -13,6 +14,7 @@ from aggregator.claims.quotable import MAX_BODY_CHARS, parse_article
 from aggregator.model import Attribution, Claim, Evidence
 
 NO_EVIDENCE = Claim(None, "none")
+_NOT_NEWS = compile_cues("grammar", "not news")
 
 
 def label_text(title: str, body: str, credits: Iterable[Attribution] | None = None) -> tuple[Evidence | None, Claim]:
@@ -33,14 +35,16 @@ def main_claim(title: str, body: str, scores: object = None, credits: Iterable[A
 
 def _apply_rules(title: str, body: str, credits: Iterable[Attribution] | None) -> LabelledSentence | None:
     article = parse_article(title, body)
-    if not article.headline.is_quotable:
+    if _NOT_NEWS.search(article.headline.narration):
         return None
-    if match := find_denial(article) or find_allegation(article):
+    if match := find_denial(article):
         return match
-    if is_disputed(article):
+    if is_accusation(article):
+        return None if is_disputed(article.headline) else find_allegation(article)
+    if any(map(is_disputed, (article.headline, *article.lead))):
         return None
     if match := find_unnamed_source(article) or find_hedge(article):
-        return match
+        return None if any(map(is_disputed, article.body)) else match
     if credits is None:
         credits = _attributor().attributions(title, body[:MAX_BODY_CHARS])
     return find_statement(article, credits)

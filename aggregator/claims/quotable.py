@@ -13,6 +13,7 @@ from aggregator.text.sentences import sentence_spans
 MAX_BODY_CHARS = 8_000  # a story states and disputes its main claim before this
 MAX_SENTENCE_CHARS = 500
 MIN_SENTENCE_WORDS = 4
+MIN_RESTATED_WORDS = 2
 LEAD_SENTENCES = 3
 STEM_CHARS = 5
 
@@ -24,8 +25,11 @@ _FINAL_PUNCTUATION = re.compile(r"""[.!?]["'”’)]*$""")
 _CUT_OFF = ("...", "…", "…]")
 _NOT_AN_END = ("...", "…", " E!", " OK!", " Hello!", " HELLO!")
 _EXCLAMATION = re.compile(r"""[!?]["'”’]""")
-_SPEECH_TAG = re.compile(rf" (?:[\w'-]+ ){{1,4}}{cue_pattern('speakers', 'reporting verbs')}[^\":]*$")  # her rep told us.
+_SPEECH_TAG = re.compile(
+    rf" (?:[\w'-]+ ){{1,4}}{cue_pattern('speakers', 'reporting verbs')}[^\":]*$"
+)  # her rep told us.
 _SUBORDINATOR = compile_cues("grammar", "subordinators")
+_INSERTED_CLAUSE = re.compile(rf"(?:^{_SUBORDINATOR.pattern}|(?<=, )who\b)[^,]{{1,150}}(?=, )")
 _BACKGROUND = re.compile(rf"{cue_pattern('grammar', 'background')}|\bin (?:\w+ )?(?:19|20)\d\d\b")
 _STOP_WORDS = frozenset(read_cues("grammar")["stop words"])
 
@@ -53,9 +57,10 @@ class Sentence:
 
     @cached_property
     def main_clause(self) -> str:
-        """The narration up to the first word such as "after" or "amid"."""
-        subordinator = _SUBORDINATOR.search(self.narration)
-        return self.narration[: subordinator.start()] if subordinator else self.narration
+        """The narration up to the first word such as "after" or "amid". Clauses set off by commas become "~"."""
+        clause = _INSERTED_CLAUSE.sub(lambda inserted: "~" * len(inserted[0]), self.narration)
+        subordinator = _SUBORDINATOR.search(clause)
+        return clause[: subordinator.start()] if subordinator else clause
 
     @cached_property
     def stems(self) -> frozenset[str]:
@@ -78,7 +83,7 @@ class Sentence:
         if len(self.text) > MAX_SENTENCE_CHARS:
             return False
         if self.field == "title":
-            return True
+            return not self.text.endswith((":", *_CUT_OFF))
         is_complete = _FINAL_PUNCTUATION.search(self.text) and not self.text.endswith(_CUT_OFF)
         if not is_complete or self.text[0].islower() or _has_open_quotation(self.text):
             return False
@@ -99,14 +104,22 @@ class Article:
 
     @cached_property
     def name_stems(self) -> frozenset[str]:
-        """The stems of words that are capitalised inside a sentence of the body and never written in lower case."""
-        words = {word for sentence in self.body for word in _WORD.findall(sentence.text)}
+        """The stems of words that the body capitalises every time. Subheadings don't count."""
+        prose = (sentence for sentence in self.body if sentence.text.endswith((".", '"', "”", "'", "’")))
+        words = {word for sentence in prose for word in _WORD.findall(sentence.text)}
         capitalised = {word.lower() for word in words if word[0].isupper()}
         return frozenset(word[:STEM_CHARS] for word in capitalised - words)
 
     def count_shared_words(self, sentence: Sentence) -> int:
         """How many content words of the headline a sentence repeats. Names don't count: any sentence may have them."""
         return len((sentence.stems & self.headline.stems) - self.name_stems)
+
+    def restates(self, sentence: Sentence) -> bool:
+        """Whether a sentence repeats enough of the headline to be about the same claim."""
+        shared_words = self.count_shared_words(sentence)
+        if sentence is self.body[0] and shared_words:
+            return len(sentence.stems & self.headline.stems) >= MIN_RESTATED_WORDS  # a name will do for the second
+        return shared_words >= MIN_RESTATED_WORDS
 
 
 def parse_article(title: str, body: str) -> Article:

@@ -6,8 +6,10 @@ from typing import Literal
 
 from aggregator.claims.cues import compile_cues, cue_pattern
 from aggregator.claims.quotable import Sentence
+from aggregator.people.spelling.fold import key
+from aggregator.people.spelling.vocabulary import vocabulary
 
-SubjectKind = Literal["name", "pronoun", "representative", "lawyer", "relative", "other"]
+SubjectKind = Literal["name", "pronoun", "representative", "lawyer", "relative", "capitalised", "other"]
 
 MAX_SUBJECT_WORDS = 10
 
@@ -18,13 +20,15 @@ _NEGATED = re.compile(rf"(?:{cue_pattern('grammar', 'negations')}|n't|\b(?:was|w
 _REPRESENTATIVE = re.compile(rf"{cue_pattern('speakers', 'representatives')}(?!\.)")
 _LAWYER = re.compile(rf"{cue_pattern('speakers', 'lawyers')}(?! general)")
 _RELATIVE = compile_cues("speakers", "relatives", "acquaintances")
-_NOT_A_PERSON = compile_cues("speakers", "not persons", "not names", "sources")
+_NEVER_A_SPEAKER = compile_cues("speakers", "outsiders", "not names", "sources")
+_NOT_A_PERSON = compile_cues("speakers", "not persons")
+_FUNCTION_WORDS = ("the", "a", "an", "his", "her", "their", "they")
 _PRONOUN = re.compile(
-    rf"(?:and |but )?(?:he|she|they|the (?:\S+ ){{0,6}}(?:{cue_pattern('speakers', 'descriptions')}|\d\d-year-old))"
+    rf"(?:and |but )?(?:he|she|the (?:\S+ ){{0,6}}(?:{cue_pattern('speakers', 'descriptions')}|\d\d-year-old))"
 )
 _NAME = r"[A-ZÀ-Þ][\w.'’-]*(?: (?:[A-ZÀ-Þ][\w.'’-]*|de|van|von|and|&))*"
-_ENDS_WITH_NAME = re.compile(rf"(?<!\S){_NAME}$")
 _SHORT_NAME = re.compile(r"[A-ZÀ-Þ][\w.'’-]*(?: [A-ZÀ-Þ][\w.'’-]*){0,2}")
+_POSSESSIVE = re.compile(r"['’]s? ")
 _NAMED_REPRESENTATIVE = re.compile(rf"{_NAME}['’]s? \w+|(?:An?|The|an?|the) \w+ (?:for|of) {_NAME}")
 
 
@@ -32,13 +36,13 @@ _NAMED_REPRESENTATIVE = re.compile(rf"{_NAME}['’]s? \w+|(?:An?|The|an?|the) \w
 class Subject:
     """Who does what a verb says.
 
-    kind: "pronoun" includes descriptions such as "the singer"; a "relative" is named, as in "her sister Ida".
-    text: as printed. start: its offset in the sentence.
+    kind: "pronoun" includes descriptions such as "the singer". A "relative" is named, as in "her sister Ida".
+        "capitalised" may be the name of an organisation, or ordinary words in a headline.
+    text: as printed.
     """
 
     kind: SubjectKind
     text: str
-    start: int
 
     @property
     def speaker(self) -> str:
@@ -46,7 +50,7 @@ class Subject:
 
         Part of a longer subject would often be the wrong person: "Husband of Odalys Merrowick".
         """
-        if self.kind == "name" and _SHORT_NAME.fullmatch(self.text):
+        if self.kind == "name" and _SHORT_NAME.fullmatch(self.text) and _is_only_a_name(self.text):
             return self.text
         if self.kind in ("representative", "lawyer") and _NAMED_REPRESENTATIVE.fullmatch(self.text):
             return self.text
@@ -64,7 +68,22 @@ def find_subject(sentence: Sentence, verb_start: int) -> Subject | None:
     if not words or len(words.split()) > MAX_SUBJECT_WORDS:
         return None
     text = sentence.text[start : len(before)]
-    return Subject(_classify(words, text), text, start)
+    return Subject(_classify(words, text), text)
+
+
+def starts_with_name(headline: Sentence) -> bool:
+    """Whether the subject of a headline is a full name, or a single name before a verb: "Umber leaves the series"."""
+    words = headline.text.replace(",", " ").split()[:2]
+    if len(words) == 2 and words[1].islower() and words[1].endswith("s"):
+        return _classify(words[0].lower(), words[0]) == "name" and not _is_ordinary(words[0])
+    return is_full_name(words)
+
+
+def is_full_name(words: list[str]) -> bool:
+    """Whether these are a given name and a surname, and not a possessive as in "Ida Umber's sister"."""
+    if len(words) != 2 or _NOT_A_PERSON.fullmatch(words[1].lower()):
+        return False
+    return _is_given_name(words[0]) and _ends_with_name(" ".join(words))
 
 
 def _classify(words: str, text: str) -> SubjectKind:
@@ -72,14 +91,38 @@ def _classify(words: str, text: str) -> SubjectKind:
         return "representative"
     if _LAWYER.search(words):
         return "lawyer"
-    if _NOT_A_PERSON.search(words):
+    if _NEVER_A_SPEAKER.search(words):
         return "other"
     if _PRONOUN.fullmatch(words):
         return "pronoun"
-    if not _ENDS_WITH_NAME.search(text):
+    if _NOT_A_PERSON.search(words) and (" of " in words or not is_full_name(text.split()[-2:])):
         return "other"
     relatives = list(_RELATIVE.finditer(words))
+    if not _ends_with_name(text):
+        is_proper_noun = all(word[0].isupper() for word in text.split()) and words not in _FUNCTION_WORDS
+        return "capitalised" if is_proper_noun and not relatives else "other"
     if not relatives:
         return "name"
     is_named = relatives[-1].end() < len(words) and " of " not in words
     return "relative" if is_named else "other"
+
+
+def _ends_with_name(text: str) -> bool:
+    """Capitals prove nothing in a headline, so an ordinary word is a name only after a given name: "Ida Swift"."""
+    *others, last = text.split()
+    if not last[0].isupper() or last.endswith(("'s", "’s", "'", "’")):
+        return False
+    return not _is_ordinary(last) or any(map(_is_given_name, [*others[-1:], last]))
+
+
+def _is_only_a_name(text: str) -> bool:
+    first = text.split()[0]
+    return not _POSSESSIVE.search(text) and (_is_given_name(first) or " " not in text or not _is_ordinary(first))
+
+
+def _is_ordinary(word: str) -> bool:
+    return vocabulary().is_ordinary(key(word))
+
+
+def _is_given_name(word: str) -> bool:
+    return vocabulary().may_be_given(key(word))
