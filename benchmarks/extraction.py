@@ -15,7 +15,7 @@ import re
 import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
-from statistics import fmean
+from statistics import fmean, harmonic_mean
 from typing import Any
 
 from benchmarks import labelled
@@ -26,6 +26,7 @@ from tests.written.press import marks, outcome, written
 
 SETS: Mapping[str, tuple[str, ...]] = {
     "news": ("extraction",),
+    "gossip": ("extraction", "gossip"),
     "extra": ("extraction", "extra"),
     "wcxb": ("extraction", "wcxb"),
     "postlight": ("extraction", "postlight"),
@@ -39,6 +40,7 @@ MEASURES = {
 MIDNIGHT = re.compile(r".{10}[T ]00:00(?::00(?:\.0+)?)?")  # in no zone: a label that knows the day alone
 NAMES = {"collection": "listing", "service": "other"}  # what we call the kinds of the labels, where it differs
 MIN_GROUP = 10  # pages; the scores of fewer say little
+POOR_F1 = 0.8
 DRAWS = 2000  # of the bootstrap
 TABLOIDS = frozenset((Path(__file__).parent / "tabloids.txt").read_text().split())
 Scored = tuple[dict[str, Any], dict[str, dict[str, Any]]]  # of all pages; of each by id
@@ -162,6 +164,21 @@ def named(pages: Sequence[LabelledPage], ours: Read) -> None:
         print(f"  {kind:22s}{len(found):4d} pages, {dropped} dropped, {right} as {NAMES.get(kind, kind)}")
 
 
+def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
+    """Print how often trafilatura chose the body of a story, how often it was doubted, and how many are poor."""
+    stories = [page for page in pages if page.truth.get("kind", "article") == "article"]
+    answers = [ours.answers.get(page.id, {}) for page in stories]
+    share = fmean(answer.get("body_source", "").startswith("trafilatura") for answer in answers)
+    doubted = fmean(bool(answer.get("body_doubt")) for answer in answers)
+    by_page = labelled.scorer("extraction")([page.truth for page in stories], ours.answers)[1]
+    bodies = [scores["body"] for scores in by_page.values() if "body" in scores]
+    poor = sum(harmonic_mean(precision_and_recall) < POOR_F1 for precision_and_recall in bodies)
+    results.tell(
+        f"{name}: trafilatura chose {share:.1%} of the bodies; {doubted:.1%} in doubt; {poor} with F1 under {POOR_F1}",
+        **{f"{name}_trafilatura_share": share, f"{name}_poor_bodies": poor},
+    )
+
+
 def costs(results: Results, name: str, count: int, told: Mapping[str, Read]) -> None:
     """What each reader takes."""
     heading(f"{name}: what {count} pages cost", told)
@@ -201,6 +218,7 @@ def main() -> None:
         compare(results, name, pages, told)
         kinds(results, name, pages, told[OURS])
         named(pages, told[OURS])
+        report_body_choice(results, name, pages, told[OURS])
         costs(results, name, len(pages), told)
     fallen = results.fallen("extraction") if options.every == 1 else []
     print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")

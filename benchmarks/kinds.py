@@ -24,8 +24,9 @@ from aggregator.model import Page
 from aggregator.reading import Reading
 from aggregator.reading.extract import extract
 from aggregator.reading.kind import kinds
-from aggregator.reading.kind.signs import signs, visible
-from aggregator.reading.markup.blocks import size
+from aggregator.reading.kind.features import page_features, visible_text
+from aggregator.reading.kind.stubs import MIN_STORY_WORDS
+from aggregator.reading.markup.blocks import count_words
 from benchmarks import labelled
 from benchmarks.environments import python_with
 from benchmarks.labelled import LabelledPage
@@ -66,9 +67,9 @@ def _row(task: tuple[str, LabelledPage]) -> Row | None:
         return None
     story = extract(reading)
     title, body = story.title, story.body
-    if sum(map(size, body.split("\n\n"))) < kinds.MIN_WORDS:
+    if sum(map(count_words, body.split("\n\n"))) < MIN_STORY_WORDS:
         return None
-    found = dict(signs(reading, title, body, visible(reading.body)))
+    found = dict(page_features(reading, title, body, visible_text(reading.body)))
     return Row(name, page.truth.get("kind", "article") == "article", fold(page.publisher), found)
 
 
@@ -79,12 +80,12 @@ def fold(publisher: str) -> int:
 
 def fitted(given: list[Row]) -> dict[str, Any]:
     """What scikit-learn makes of the rows."""
-    names = sorted({name for row in given for name in row.signs} - set(kinds.GIVEN))
+    names = sorted({name for row in given for name in row.signs} - set(kinds.FIXED_WEIGHTS))
     task = {
         "names": names,
         "rows": [[row.signs.get(name, 0.0) for name in names] for row in given],
         "stories": [row.is_story for row in given],
-        "weights": [0.0 if any(map(row.signs.get, kinds.GIVEN)) else SETS[row.set] for row in given],
+        "weights": [0.0 if any(map(row.signs.get, kinds.FIXED_WEIGHTS)) else SETS[row.set] for row in given],
         "folds": [row.fold for row in given],
     }
     with tempfile.TemporaryDirectory() as folder:
@@ -94,7 +95,7 @@ def fitted(given: list[Row]) -> dict[str, Any]:
         subprocess.run([python_with(SCIKIT_LEARN), SCRIPT, source, out], check=True, env=one_thread)
         told: dict[str, Any] = json.loads(out.read_text())
     told["held_out"] = [
-        1 / (1 + exp(-(score + sum(weight * row.signs.get(name, 0.0) for name, weight in kinds.GIVEN.items()))))
+        1 / (1 + exp(-(score + sum(weight * row.signs.get(name, 0.0) for name, weight in kinds.FIXED_WEIGHTS.items()))))
         for row, score in zip(given, told["held_out"], strict=True)
     ]
     return told
@@ -102,7 +103,7 @@ def fitted(given: list[Row]) -> dict[str, Any]:
 
 def report(given: list[Row], held_out: list[float]) -> Iterator[str]:
     """How the models do on publishers that they have not seen."""
-    for threshold in (0.2, 0.3, 0.35, 0.4, 0.5, 0.6, kinds.IS_STORY):
+    for threshold in (0.2, 0.3, 0.35, 0.4, 0.5, 0.6, kinds.STORY_THRESHOLD):
         kept = [row for row, told in zip(given, held_out, strict=True) if told >= threshold and row.set == "wcxb"]
         stories = sum(row.is_story for row in given if row.set == "wcxb")
         hits = sum(row.is_story for row in kept)
@@ -141,8 +142,8 @@ def main() -> None:
     )
     print("\n".join(report(given, told["held_out"])))
     if options.write:
-        kinds.WEIGHTS.write_text(written(told))
-        print(f"written {kinds.WEIGHTS}")
+        kinds.WEIGHTS_FILE.write_text(written(told))
+        print(f"written {kinds.WEIGHTS_FILE}")
 
 
 if __name__ == "__main__":

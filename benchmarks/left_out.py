@@ -20,12 +20,12 @@ from typing import Any
 from aggregator.drops import Drop
 from aggregator.model import Page, Story
 from aggregator.reading import Reading, extract
-from aggregator.reading.body import cleaning, region
+from aggregator.reading.body import cleaning, formatting, pruning, region, selection
 from aggregator.reading.byline import bylines, printed
 from aggregator.reading.dates import datelines, dates, utc_offset
 from aggregator.reading.kind import kinds
-from aggregator.reading.kind.signs import signs, visible
-from aggregator.reading.titles import headline
+from aggregator.reading.kind.features import page_features, visible_text
+from aggregator.reading.titles import find_headline
 from benchmarks import kinds as weights
 from benchmarks import labelled
 from benchmarks.extraction import SETS, TABLOIDS
@@ -59,27 +59,31 @@ def same(first: Any, *_: Any) -> Any:
 
 
 RULES = (
-    Rule("names of parts, and forms", "body", region, "_others", none),
-    Rule("parts of links", "body", region, "_is_linked", lambda *_: False),
-    Rule("lone links and labels", "body", region, "_is_told", lambda *_: True),
-    Rule("appeals", "body", cleaning, "APPEAL", NOTHING),
-    Rule("pointers", "body", cleaning, "POINTER", NOTHING),
-    Rule("furniture", "body", cleaning, "FURNITURE", NOTHING),
-    Rule("credits", "body", cleaning, "CREDIT", NOTHING),
-    Rule("what ends a story", "body", cleaning, "END", NOTHING),
-    Rule("head of a story", "body", cleaning, "_without_head", same),
-    Rule("repeats", "body", cleaning, "_without_repeats", list),
-    Rule("marked bylines", "author", printed, "marked", none),
-    Rule("bylines by their words", "author", printed, "labelled", none),
-    Rule("names by themselves", "author", printed, "alone", none),
-    Rule("names below a story", "author", printed, "closing", none),
-    Rule("owner of the site", "author", bylines, "_own", none),
-    Rule("support by other sources", "author", bylines, "_supported", list),
-    Rule("earlier day that is shown", "day", dates, "_shown_before", none),
-    Rule("day in the address", "day", datelines, "addressed", none),
-    Rule("dates that are shown", "day", datelines, "seen", none),
-    Rule("days of scripts", "day", datelines, "scripted", none),
-    Rule("dates around the story", "day", datelines, "_is_of_others", lambda *_: True),
+    Rule("boilerplate classes", "body", pruning, "_find_named_boilerplate", none),
+    Rule("boxes with forms", "body", pruning, "_find_form_boxes", none),
+    Rule("lists of teaser cards", "body", pruning, "_is_card_list", none),
+    Rule("promoted galleries", "body", pruning, "_find_promoted_galleries", none),
+    Rule("text after the story's end", "body", selection, "_find_story_end", lambda page, *_: len(page.blocks)),
+    Rule("link lists", "body", region, "_is_link_list", none),
+    Rule("bare links and labels", "body", formatting, "_is_story_text", lambda *_: True),
+    Rule("calls to action", "body", cleaning, "CALL_TO_ACTION", NOTHING),
+    Rule("teaser links", "body", cleaning, "TEASER_LINK", NOTHING),
+    Rule("interface labels", "body", cleaning, "UI_LABEL", NOTHING),
+    Rule("photo credits", "body", cleaning, "PHOTO_CREDIT", NOTHING),
+    Rule("end-of-story headings", "body", cleaning, "END_OF_STORY", NOTHING),
+    Rule("repeated header", "body", cleaning, "_remove_header", same),
+    Rule("repeated paragraphs", "body", cleaning, "_remove_repeats", list),
+    Rule("marked bylines", "author", printed, "marked_bylines", none),
+    Rule("labelled bylines", "author", printed, "labelled_bylines", none),
+    Rule("standalone names", "author", printed, "standalone_names", none),
+    Rule("closing signatures", "author", printed, "closing_signatures", none),
+    Rule("owner of the site", "author", bylines, "site_owner_bylines", none),
+    Rule("agreement of sources", "author", bylines, "_reward_agreement", list),
+    Rule("earlier printed date", "day", dates, "_find_earlier_printed", none),
+    Rule("date in the URL", "day", datelines, "dates_in_url", none),
+    Rule("dates in the header", "day", dates, "_header_lines", none),
+    Rule("dates in scripts", "day", datelines, "dates_in_scripts", none),
+    Rule("dates far from the headline", "day", dates, "_distant_lines", none),
 )
 
 
@@ -118,8 +122,8 @@ def judged(task: tuple[str, LabelledPage, Sequence[str]]) -> Judged:
         reading.story = extract.extract(reading)
     readers: Mapping[str, tuple[str, Callable[[], Story]]] = {
         "body": ("body", partial(_body, reading)),
-        "author": ("authors", lambda: replace(reading.story, authors=bylines.byline(reading)[1])),
-        "day": ("date", partial(dates.date, reading)),
+        "author": ("authors", lambda: replace(reading.story, authors=bylines.extract_byline(reading)[1])),
+        "day": ("date", partial(dates.extract_dates, reading)),
     }
     for measure, (field_name, read) in ((measure, readers[measure]) for measure in measures):
         truth = {"id": page.id, **{key: page.truth.get(key) for key in ("body", "body_alt", "authors", "published")}}
@@ -130,7 +134,11 @@ def judged(task: tuple[str, LabelledPage, Sequence[str]]) -> Judged:
             else:
                 with off(rule):
                     story = read()
-            when = utc_offset.told(story.published, story.published_offset).isoformat() if story.published else None
+            when = (
+                utc_offset.to_local_time(story.published, story.published_offset).isoformat()
+                if story.published
+                else None
+            )
             answer = {"body": story.body, "authors": list(story.authors), "published": when}
             if answer != last:  # most rules change nothing on most pages, and a body takes long to be scored
                 told, last = score([truth], {page.id: answer})[1][page.id].get(field_name), answer
@@ -142,21 +150,21 @@ def judged(task: tuple[str, LabelledPage, Sequence[str]]) -> Judged:
 
 
 def _body(reading: Reading) -> Story:
-    lines = cleaning.cleaned(
-        region.read(reading.body, headline(reading))[0], reading.story.title, reading.story.authors
-    )
-    return replace(reading.story, body="\n\n".join(lines) or reading.story.body)
+    story = reading.story
+    topic = selection.topic_words((story.title, *(summary.value for summary in reading.structured.summaries[:1])))
+    lines = selection.select_body(reading.body, find_headline(reading), topic).lines
+    return replace(story, body="\n\n".join(cleaning.clean_lines(lines, story.title, story.authors)) or story.body)
 
 
 def _row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
     """The signs of a page for the weights; None if it is dropped whatever they say."""
-    reading.story = dates.date(reading)
-    with off(Rule("", "", kinds, "chance", lambda *_: 1.0)):
+    reading.story = dates.extract_dates(reading)
+    with off(Rule("", "", kinds, "story_probability", lambda *_: 1.0)):
         try:
-            kinds.kind(reading)
+            kinds.classify_page(reading)
         except Drop:
             return None
-    found = signs(reading, reading.story.title, reading.story.body, visible(reading.body))
+    found = page_features(reading, reading.story.title, reading.story.body, visible_text(reading.body))
     return weights.Row(
         name.replace("news", ""),
         page.truth.get("kind", "article") == "article",
@@ -201,7 +209,9 @@ def story_f1(pages: Sequence[Judged]) -> float:
     """Stories told from other pages, by weights that were fitted without the page's publisher."""
     rows = [page.row for page in pages if page.row]
     chances = weights.fitted(rows)["held_out"]
-    kept = [row for row, chance in zip(rows, chances, strict=True) if row.set == "wcxb" and chance > kinds.IS_STORY]
+    kept = [
+        row for row, chance in zip(rows, chances, strict=True) if row.set == "wcxb" and chance > kinds.STORY_THRESHOLD
+    ]
     stories = sum(page.is_story for page in pages if page.set == "wcxb")
     return 2 * sum(row.is_story for row in kept) / (stories + len(kept))
 

@@ -1,14 +1,14 @@
-"""Finds when the story was published and updated."""
+"""Extracts when the story was published and updated. dateparser parses the printed dates."""
 
 from aggregator.model import Story
 from aggregator.reading import Reading
-from aggregator.reading.dates.dates import date
+from aggregator.reading.dates.dates import extract_dates
 from aggregator.stage import ReadStage
 
 
 class Date(ReadStage):
-    """Date the story, if anything says when it was published."""
+    """Set the story's dates."""
 
     def process(self, reading: Reading) -> Story:
-        """Drops nothing."""
-        return date(reading)
+        """A story without a date is kept."""
+        return extract_dates(reading)

@@ -1,4 +1,4 @@
-"""Reads title, byline and body from the page."""
+"""Extracts title, authors and body with trafilatura."""
 
 from aggregator.model import Story
 from aggregator.reading import Reading
@@ -7,7 +7,7 @@ from aggregator.stage import ReadStage
 
 
 class Extract(ReadStage):
-    """Read the story."""
+    """Extract everything except the dates."""
 
     def process(self, reading: Reading) -> Story:
         """Raises NoIndex."""

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 from aggregator.model import Page, Story
 from aggregator.reading import Reading
-from aggregator.reading.byline.bylines import byline
+from aggregator.reading.byline.bylines import extract_byline
 from aggregator.reading.dates import dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind import kinds
@@ -54,10 +54,10 @@ def read(markup: str | bytes, url: str = URL, **fields: object) -> Story:
     """The story of a page, with its dates."""
     reading = Reading.open(page(markup, url, **fields))
     reading.story = extract(reading)
-    reading.story = dates.date(reading)
-    return replace(reading.story, kind=kinds.kind(reading))
+    reading.story = dates.extract_dates(reading)
+    return replace(reading.story, kind=kinds.classify_page(reading))
 
 
 def by(markup: str) -> tuple[str, ...]:
     """Who wrote a page with this markup."""
-    return byline(Reading.open(page(markup)))[1]
+    return extract_byline(Reading.open(page(markup)))[1]

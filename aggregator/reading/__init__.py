@@ -1,9 +1,9 @@
-"""From the bytes of a page to a story."""
+"""Extraction: turns the bytes of a page into a story."""
 
 import warnings
 from typing import TYPE_CHECKING
 
-# trafilatura looks for a SOCKS proxy when it is imported. Pages are never fetched by it, so nobody needs the warning.
+# Importing trafilatura triggers this warning about SOCKS proxies, but it never downloads anything here.
 warnings.filterwarnings("ignore", message="SOCKS support in urllib3")
 
 if TYPE_CHECKING:

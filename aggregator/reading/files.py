@@ -1,4 +1,4 @@
-"""Pages from files: one by one, or as a manifest lists them."""
+"""Loads pages from local files, singly or from a manifest."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -8,18 +8,20 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from aggregator.errors import AggregatorError, BadInput
+from aggregator.fetch.transfer.decompress import inflate
 from aggregator.model import Page
-from aggregator.reading import charset, mhtml
-from aggregator.reading.markup import paragraphs
-from aggregator.text import jsonlines, saved, urls
+from aggregator.reading import charset
+from aggregator.reading.markup.paragraphs import text_to_html
+from aggregator.reading.mhtml import parse_mhtml
+from aggregator.text import encodings, jsonlines, urls
 
-GZIP = b"\x1f\x8b"
-_SAVED_FROM = re.compile(rb"<!-- saved from url=\(\d{4}\)([!-~]+) -->")  # browsers write it into a page that they save
+GZIP_MAGIC = b"\x1f\x8b"
+_SAVED_FROM = re.compile(rb"<!-- saved from url=\(\d{4}\)([!-~]+) -->")  # browsers add it when they save a page
 
 
 @dataclass(frozen=True, slots=True)
-class Given:
-    """A page that is to be read. id: as the caller calls it. page: None if there is none; `error` then says why."""
+class PageInput:
+    """A page to extract. id: the caller's name for it. page: None if it could not be loaded; `error` says why."""
 
     id: object
     url: str
@@ -27,15 +29,78 @@ class Given:
     error: str = ""
 
 
-def page(body: bytes, url: str, fetched: datetime, headers: Mapping[str, str] | None = None) -> Page:
-    """A page of these bytes. url: its address, or any name if nobody knows; the browser that saved it may."""
-    found = _SAVED_FROM.search(body[:4096])
-    said = found[1].decode("ascii") if found else ""
-    if saved := mhtml.saved(body):
-        body, said, headers = saved.body, saved.url, {**(headers or {}), "content-type": saved.content_type}
-    if not _site(url) and _site(said):
-        url = said
+def page_from_bytes(body: bytes, url: str, fetched: datetime, headers: Mapping[str, str] | None = None) -> Page:
+    """A page from HTML or MHTML. If *url* is only a file name, the URL that the browser saved is used."""
+    comment = _SAVED_FROM.search(body[:4096])
+    saved_url = comment[1].decode("ascii") if comment else ""
+    if mhtml := parse_mhtml(body):
+        body, saved_url = mhtml.body, mhtml.url
+        headers = {**(headers or {}), "content-type": mhtml.content_type}
+    if not _site(url) and _site(saved_url):
+        url = saved_url
     return Page(url=url, body=body, site=_site(url), fetched=fetched, headers=headers or {})
+
+
+def text_page(text: bytes, url: str, fetched: datetime) -> Page:
+    """A page from plain text, in which nothing is treated as markup."""
+    decoded = encodings.decode_text(text)
+    markup = text_to_html(charset.decode(text, {}) if decoded is None else decoded)
+    return page_from_bytes(
+        markup.encode("utf-8", "replace"), url, fetched, {"content-type": "text/html; charset=utf-8"}
+    )
+
+
+def read_page_file(path: Path, limit: int) -> bytes:
+    """The decompressed content of a file. Raises BadInput if it can't be read or has more than *limit* bytes."""
+    try:
+        with path.open("rb") as file:
+            return read_and_inflate(file, limit, str(path))
+    except OSError as error:
+        advice = "give an .html or .html.gz file, or a URL that starts with https://"
+        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); {advice}") from error
+    except ValueError:  # the path has a null character
+        raise BadInput(f"{str(path)!r} is not a valid path; give an .html or .html.gz file") from None
+
+
+def read_and_inflate(file: BinaryIO, limit: int, name: str) -> bytes:
+    """The content of an open file, decompressed if it is gzip. Raises BadInput for more than *limit* bytes."""
+    content = file.read(limit + 1)
+    if len(content) > limit:
+        raise BadInput(f"{name!r} has more than {limit} bytes; see DOWNLOAD_MAXSIZE")
+    return inflate(content, limit) if content.startswith(GZIP_MAGIC) else content
+
+
+def read_manifest(file: BinaryIO, folder: Path, limit: int, now: datetime) -> Iterator[PageInput]:
+    """The pages that a JSON Lines manifest lists. A bad line gives an input with an error.
+
+    A relative path is looked up in *folder* first, then in the working directory.
+    """
+    for line in jsonlines.load(file):
+        if line.fields is None:
+            yield PageInput(None, "", None, line.error)
+            continue
+        page_id, url = line.fields.get("id"), line.fields.get("url")
+        url = url if isinstance(url, str) else ""
+        try:
+            yield PageInput(page_id, url, _load_entry(line.fields, folder, limit, now))
+        except AggregatorError as error:
+            yield PageInput(page_id, url, None, f"line {line.number}: {error}")
+
+
+def _load_entry(fields: Mapping[str, Any], folder: Path, limit: int, now: datetime) -> Page:
+    path = jsonlines.get_text(fields, "path")
+    if not path:
+        raise BadInput("path is missing; write {id, url, path}")
+    headers = fields.get("headers") or {}
+    if not isinstance(headers, Mapping) or not all(isinstance(value, str) for value in headers.values()):
+        raise BadInput('headers must be an object of strings, for example {"content-type": "text/html"}')
+    file = folder / path
+    return page_from_bytes(
+        read_page_file(file if file.exists() else Path(path), limit),
+        jsonlines.get_text(fields, "url") or path,
+        jsonlines.get_datetime(fields, "fetched") or now,
+        {name.lower(): value for name, value in headers.items()},
+    )
 
 
 def _site(url: str) -> str:
@@ -43,67 +108,3 @@ def _site(url: str) -> str:
         return urls.site_of(url)
     except urls.BadUrl:
         return ""
-
-
-def text_page(text: bytes, url: str, fetched: datetime) -> Page:
-    """A page of plain text, in which nothing is taken for markup."""
-    written = saved.decoded(text)
-    markup = paragraphs.markup(charset.decode(text, {}) if written is None else written)
-    return page(markup.encode("utf-8", "replace"), url, fetched, {"content-type": "text/html; charset=utf-8"})
-
-
-def body(path: Path, limit: int) -> bytes:
-    """The bytes of a page's file, inflated. Raises BadInput if it is none, or more than *limit* bytes."""
-    try:
-        with path.open("rb") as file:
-            return inflated(file, limit, str(path))
-    except OSError as error:
-        told = "give an .html or .html.gz file, or an address that begins with https://"
-        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); {told}") from error
-    except ValueError:  # a path with a null character
-        raise BadInput(f"{str(path)!r} is no path of a file; give an .html or .html.gz file") from None
-
-
-def inflated(file: BinaryIO, limit: int, name: str) -> bytes:
-    """The bytes of an open file, never more than *limit*. Raises BadInput."""
-    whole = file.read(limit + 1)
-    if len(whole) > limit:
-        raise BadInput(f"{name!r} has more than {limit} bytes; see DOWNLOAD_MAXSIZE")
-    if not whole.startswith(GZIP):
-        return whole
-    from aggregator.fetch.transfer.decompress import inflate
-
-    return inflate(whole, limit)
-
-
-def of_manifest(file: BinaryIO, folder: Path, limit: int, now: datetime) -> Iterator[Given]:
-    """The pages that a manifest lists, one JSON object a line, in order; a bad line is one with an error.
-
-    folder: where relative paths start, if there is such a file; else where the program runs.
-    """
-    for line in jsonlines.load(file):
-        if line.fields is None:
-            yield Given(None, "", None, line.error)
-            continue
-        page_id, url = line.fields.get("id"), line.fields.get("url")
-        url = url if isinstance(url, str) else ""
-        try:
-            yield Given(page_id, url, _listed(line.fields, folder, limit, now))
-        except AggregatorError as error:
-            yield Given(page_id, url, None, f"line {line.number}: {error}")
-
-
-def _listed(fields: Mapping[str, Any], folder: Path, limit: int, now: datetime) -> Page:
-    path = jsonlines.text(fields, "path")
-    if not path:
-        raise BadInput("path is missing; write {id, url, path}")
-    headers = fields.get("headers") or {}
-    if not isinstance(headers, Mapping) or not all(isinstance(value, str) for value in headers.values()):
-        raise BadInput('headers are no object of strings; write for example {"content-type": "text/html"}')
-    file = folder / path
-    return page(
-        body(file if file.exists() else Path(path), limit),
-        jsonlines.text(fields, "url") or path,
-        jsonlines.moment(fields, "fetched") or now,
-        {name.lower(): value for name, value in headers.items()},
-    )

@@ -1,90 +1,93 @@
-"""Headline stories: what a feed or sitemap says of a page that programs may not read, or that shows no text."""
+"""Builds headline stories from what a feed or sitemap says about a page that is blocked or shows no text."""
 
 import re
 from dataclasses import replace
 from datetime import timedelta
 from html import escape
 
-from aggregator.drops import Consent, Drop, EmptyPage, LedHome, LoginWall, NoText, Refused, SoftError
+from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText, RedirectedHome, Refused, SoftError
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, Headline, Page, Story
 from aggregator.people.spelling.fold import fold
-from aggregator.reading.body import cleaning
-from aggregator.reading.byline.authors import people
+from aggregator.reading.body.cleaning import clean_lines
+from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.extract import text_hash
-from aggregator.reading.markup.blocks import blocks
+from aggregator.reading.markup.blocks import text_blocks
 from aggregator.reading.page import Note, Reading
-from aggregator.text.urls import is_story_like, joined
+from aggregator.text.urls import is_story_like, join_url
 
-HIDDEN = (Refused, LoginWall, Consent, EmptyPage, NoText, LedHome)  # the page may have a story, which it does not show
-LEAST_WORDS = 3  # of a headline by which a page can be judged
-UNTOLD = 0.25  # share of these that any text may have, such as "after" and "their"
-STEM = 5  # letters that the forms of a word have in common
-_WORD = re.compile(r"[^\W\d_]{4,}")
-LONGEST_SUMMARY = 2000  # characters
+# With these drops, the page may have a story that it doesn't show.
+HIDING_DROPS = (Refused, LoginWall, Consent, EmptyPage, NoText, RedirectedHome)
+LONG_WORD = re.compile(r"[^\W\d_]{4,}")
+STEM_LETTERS = 5
+MIN_HEADLINE_WORDS = 3  # to compare a headline with a page
+MAX_CHANCE_SHARE = 0.25  # of a headline's words, such as "after" and "their", may be in any text
+MAX_SUMMARY_CHARS = 2000
+MAX_CLOCK_SKEW = timedelta(days=1)  # a feed may give local time as UTC; a later date is ignored
 HEADERS = {"content-type": "text/html; charset=utf-8"}
-AHEAD = timedelta(days=1)  # a feed may give a local time as UTC; what it dates later than this is not out yet
 
 
-def stands_in(page: Page, drop: Drop) -> bool:
-    """Whether a headline story takes the place of a page that was dropped."""
-    is_hidden = isinstance(drop, HIDDEN) or type(drop) is SoftError  # the others say that there is no story
+def needs_headline_story(page: Page, drop: Drop) -> bool:
+    """Whether a dropped page is to be indexed as a headline story."""
+    is_hidden = isinstance(drop, HIDING_DROPS) or type(drop) is SoftError  # its subclasses mean that there is no story
     return is_hidden and page.headline is not None and bool(page.headline.title.strip())
 
 
-def is_untold(found: Reading, headline: Headline) -> bool:
-    """Whether a page says next to nothing of its headline, and names no day.
+def lacks_headline_words(reading: Reading, headline: Headline) -> bool:
+    """Whether a page has no date and almost none of the words of its headline in the feed.
 
-    Some sites show the same text in place of each story: a choice of cookies, in any language, or a notice.
+    Some sites serve the same text instead of each story, such as a cookie dialog in any language.
     """
-    words = {word[:STEM] for word in _WORD.findall(fold(headline.title).words)}
-    if found.story.published_source not in NOT_OF_THE_PAGE or len(words) < LEAST_WORDS:
+    stems = {word[:STEM_LETTERS] for word in LONG_WORD.findall(fold(headline.title).words)}
+    if reading.story.published_source not in NOT_OF_THE_PAGE or len(stems) < MIN_HEADLINE_WORDS:
         return False
-    text = fold(f"{found.story.title}\n{found.story.body}").words
-    return sum(word in text for word in words) <= UNTOLD * len(words)
+    text = fold(f"{reading.story.title}\n{reading.story.body}").words
+    return sum(stem in text for stem in stems) <= MAX_CHANCE_SHARE * len(stems)
 
 
-def reading(page: Page, headline: Headline) -> Reading:
-    """The headline of a page, to be read by the same stages as a page."""
-    body = _markup(headline.title, headline.summary[:LONGEST_SUMMARY], headline.language)
-    url = page.url if is_story_like(page.url) else page.requested or page.url  # a wall may have an address of its own
-    found = Reading.open(replace(page, url=url, body=body, status=200, headers=HEADERS))
-    found.is_told = True
-    found.story = _story(found, headline)
-    found.notes.append(Note("body", found.story.body, "feed", 0.5, True, "the page shows no text to programs"))
-    return found
+def reading_from_headline(page: Page, headline: Headline) -> Reading:
+    """A prefilled reading of a feed entry, which passes the same stages as a page."""
+    body = _build_page(headline.title, headline.summary[:MAX_SUMMARY_CHARS], headline.language)
+    url = page.url
+    if not is_story_like(url):  # the request was redirected to a wall
+        url = page.requested or url
+    reading = Reading.open(replace(page, url=url, body=body, status=200, headers=HEADERS))
+    reading.is_prefilled = True
+    reading.story = _headline_story(reading, headline)
+    reading.notes.append(Note("body", reading.story.body, "feed", 0.5, True, "the page shows crawlers no text"))
+    return reading
 
 
-def told(story: Story) -> Reading:
-    """A story that another program has read, to pass the stages that look at its text."""
+def reading_from_story(story: Story) -> Reading:
+    """A prefilled reading of an imported story, for the stages that analyse its text."""
     paragraphs = "".join(f"<p>{escape(paragraph)}</p>" for paragraph in story.body.split("\n\n"))
-    body = _markup(story.title, paragraphs, "")
-    found = Reading.open(Page(story.url, body, story.site, story.fetched, headers=HEADERS))
-    found.is_told, found.story = True, replace(story, text_hash=text_hash(story.title, story.body))
-    return found
+    body = _build_page(story.title, paragraphs, "")
+    reading = Reading.open(Page(story.url, body, story.site, story.fetched, headers=HEADERS))
+    reading.is_prefilled = True
+    reading.story = replace(story, text_hash=text_hash(story.title, story.body))
+    return reading
 
 
-def _markup(title: str, text: str, language: str) -> bytes:
-    """A page with this title. text: what stands below it, in HTML."""
+def _build_page(title: str, body_html: str, language: str) -> bytes:
     head = f'<!DOCTYPE html><html lang="{escape(language)}"><title>{escape(title)}</title>'
-    return f"{head}<body><h1>{escape(title)}</h1><div>{text}</div>".encode("utf-8", "replace")
+    return f"{head}<body><h1>{escape(title)}</h1><div>{body_html}</div>".encode("utf-8", "replace")
 
 
-def _story(found: Reading, headline: Headline) -> Story:
+def _headline_story(reading: Reading, headline: Headline) -> Story:
     title = " ".join(headline.title.split())
-    summary = [block.text for block in blocks(found.tree)][1:]  # the first is the title
+    summary = [block.text for block in text_blocks(reading.tree)][1:]  # the first block is the title
     published = headline.published
-    if published and published > found.page.fetched + AHEAD:
+    if published and published > reading.page.fetched + MAX_CLOCK_SKEW:
         published = None
-    authors = tuple(dict.fromkeys(name for line in headline.authors for name in people(line)))
-    body = "\n\n".join(cleaning.cleaned(summary, title, authors))
+    authors = tuple(dict.fromkeys(name for line in headline.authors for name in parse_names(line)))
+    body = "\n\n".join(clean_lines(summary, title, authors))
     return replace(
-        found.story,
+        reading.story,
         kind=HEADLINE,
         title=title,
         authors=authors,
         body=body,
         section=headline.section or None,
-        image=joined(found.page.url, headline.image) or None,
+        image=join_url(reading.page.url, headline.image) or None,
         language=headline.language[:2].lower() or None,
         published=published,
         published_source="feed" if published else None,

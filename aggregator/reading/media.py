@@ -1,4 +1,4 @@
-"""Pictures and videos of a story, with their captions and credits."""
+"""Extracts the images and videos of a story, with their captions and credits."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -8,45 +8,44 @@ from typing import Any, cast
 from lxml import etree, html
 
 from aggregator.model import Media, MediaKind
-from aggregator.reading.markup.names import is_outside
+from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Reading
-from aggregator.reading.surroundings import Ground, ground
-from aggregator.text.urls import joined
+from aggregator.reading.surroundings import PageOutline, page_outline
+from aggregator.text.urls import join_url
 
-MOST = 50  # of a story: a gallery has as many
-MAX_CAPTION, MAX_CREDIT, MAX_URL = 600, 200, 2000  # characters
-AROUND = 3  # elements between a caption and what holds its picture, too
-SHOWN = ("img", "video", "embed", "amp-img", "amp-video", "amp-youtube")
-CAPTIONS = etree.XPath(".//figcaption|.//*[contains(@class, 'aption')]")
-CREDITS = etree.XPath(
+MAX_MEDIA = 50
+MAX_CAPTION_CHARS, MAX_CREDIT_CHARS, MAX_URL_CHARS = 600, 200, 2000
+MAX_CAPTION_DEPTH = 3  # levels between a caption and the element that also holds its image
+MEDIA_TAGS = ("img", "video", "embed", "amp-img", "amp-video", "amp-youtube")
+CAPTION_ELEMENTS = etree.XPath(".//figcaption|.//*[contains(@class, 'aption')]")
+CREDIT_ELEMENTS = etree.XPath(
     ".//*[contains(@class, 'credit') or contains(@class, 'copyright') or contains(@class, 'photographer')"
     " or contains(@itemprop, 'copyrightHolder') or contains(@itemprop, 'creditText') or self::cite]"
 )
-LAZY = re.compile(r"data-(?:.*-)?(?:src|srcset|original)")  # attributes from which a script loads a picture
-# Files that stand in the place of a picture until a script has loaded it.
-STOPGAP = re.compile(
+LAZY_ATTRIBUTE = re.compile(r"data-(?:.*-)?(?:src|srcset|original)")
+# What is shown until a script has loaded the image.
+PLACEHOLDER_URL = re.compile(
     r"^data:|\{\w+\}|\b(?:blank|placeholder|spacer|transparent|pixel|loading|loader|lqip|dummy|gr[ae]y|1x1)\b[^/]*$",
     re.I,
 )
-# The address of a logo or of a picture for any story; of a site, without a file.
-SITES = re.compile(
+# A logo, a site's default image, or a URL without a file.
+GENERIC_IMAGE_URL = re.compile(
     r"/(?:logos?|favicons?)/[^/]*$|/(?:[^\W_]+[-_.]){0,3}(?:logo|favicon|placeholder|blank|apple-touch-icon|no-?image)\d*"
     r"(?:[-_.][^\W_]+){0,3}\.\w{3,4}$|/(?:[^\W_]+[-_.])?default[-_.](?:og|share|social|image|img|thumb)[^/]*$|"
     r"/(?:og|share|social|image|img|thumb)[^/]{0,12}[-_.]default\.\w{3,4}$|"
     r"/(?:og|social|facebook|twitter)[-_](?:share|image|img|card|preview)\.\w{3,4}$|^https?://[^/]*/?$|\.svg$|gravatar\.com/",
     re.I,
 )
-# Classes of small pictures beside a text, and where a face leads.
-FACE = re.compile(r"avatar|author|logo|icon|emoji|pixel|badge|rounded-(?:full|circle)", re.I)
-FILE = re.compile(r"(?:^|(?<=\())['\"]?([^\s'\"()]+\.(?:jpe?g|png|webp|avif)(?:\?[^\s'\"()]*)?)")
-TINY = re.compile(r"\d{1,2}")  # pixels
-UNSEEN = re.compile(r"(?<![\w-])(?:width|height)\s*:\s*\d{1,2}px|display\s*:\s*none")  # in a style
-# An address and its width, in a list of pictures for several screens. It matches from the beginning of a word only. A
-# picture that is written into the page is one word of a million letters, and would else be searched from each letter.
-SIZED = re.compile(r"(?<![^\s,])([^\s,]\S*+)\s+([\d.]+)[wx]\b")
-FRAMED = re.compile(r"youtube|youtu\.be|vimeo|dailymotion|jwplayer|jwplatform|brightcove|/video|player", re.I)
-# How a credit begins, or what it ends with, where a caption has both.
-CREDIT = re.compile(
+# In the class or the link of a small image beside the text.
+DECORATION_HINT = re.compile(r"avatar|author|logo|icon|emoji|pixel|badge|rounded-(?:full|circle)", re.I)
+IMAGE_FILE = re.compile(r"(?:^|(?<=\())['\"]?([^\s'\"()]+\.(?:jpe?g|png|webp|avif)(?:\?[^\s'\"()]*)?)")
+TINY_SIZE = re.compile(r"\d{1,2}")  # in pixels
+TINY_OR_HIDDEN_STYLE = re.compile(r"(?<![\w-])(?:width|height)\s*:\s*\d{1,2}px|display\s*:\s*none")
+# A URL and its width in a srcset. The lookbehind keeps the search linear in a data URL of a million characters.
+SRCSET_ENTRY = re.compile(r"(?<![^\s,])([^\s,]\S*+)\s+([\d.]+)[wx]\b")
+VIDEO_PLAYER_URL = re.compile(r"youtube|youtu\.be|vimeo|dailymotion|jwplayer|jwplatform|brightcove|/video|player", re.I)
+# A credit at the end of a caption: it starts with a label, or names an agency.
+TRAILING_CREDIT = re.compile(
     r"(?:^|(?<=[\s.)”\"]))[(|]?\s*(?:©|\b(?:source|quelle|fuente|fonte)\s*:|"
     r"\b(?:cr[ée]dits?\s+)?(?:photo(?:graph)?|image|picture|pic|video|foto|bild|crédit|credit|courtesy)s?"
     r"(?:\s+(?:credit|courtesy|supplied))?(?:\s*[:/|]\s*|\s+(?:by|of|from|via)\s+)).{2,120}$|"
@@ -54,141 +53,167 @@ CREDIT = re.compile(
     r"wireimage|filmmagic|reuters|rex|mega|ap|afp|dpa)(?:[/ ][\w /-]{0,60})?\W*$",
     re.I,
 )
-LABEL = re.compile(
+CREDIT_LABEL = re.compile(
     r"^\W*(?:(?:photo(?:graph)?|image|picture|pic|video|foto|bild)s?\b[\s:]*)?"
     r"(?:(?:credits?|copyright|courtesy|by|of|source|quelle|crédits?(?:\s+photos?)?)\b[\s:.|]*)*[\s:©(|]*",
     re.I,
 )
 
 
-def base(reading: Reading) -> str:
-    """The address to which relative addresses in the page refer: its own, or that of its `<base>`."""
-    declared = reading.tree.find("head/base")
-    return joined(reading.page.url, "" if declared is None else declared.get("href", "")) or reading.page.url
+def base_url(reading: Reading) -> str:
+    """The URL against which relative URLs are resolved: that of <base>, or else the page's."""
+    base = reading.tree.find("head/base")
+    return join_url(reading.page.url, "" if base is None else base.get("href", "")) or reading.page.url
 
 
-def media(reading: Reading, lines: Collection[str]) -> tuple[Media, ...]:
-    """What is shown in a story, in its order. lines: the text of the story, between which it stands."""
-    known: dict[html.HtmlElement, bool] = {}
-    shown = _figures(_story(ground(reading), set(lines)))
-    figures = {figure: None for figure in shown if not is_outside(figure, known=known)}
-    found: dict[str, Media] = {}
-    start = base(reading)
+def extract_media(reading: Reading, lines: Collection[str]) -> tuple[Media, ...]:
+    """The story's images and videos, in document order. lines: its text, which shows where it ends."""
+    elements = _story_elements(page_outline(reading), set(lines))
+    cache: dict[html.HtmlElement, bool] = {}
+    figures = {figure: None for figure in _find_figures(elements) if not is_outside_story(figure, cache=cache)}
+    base = base_url(reading)
+    by_url: dict[str, Media] = {}
     for figure in figures:
-        if not any(holder in figures for holder in figure.iterancestors()):
-            for one in _media(figure, start):
-                found.setdefault(one.url, one)
-    return tuple(islice(found.values(), MOST))
+        if len(by_url) >= MAX_MEDIA:
+            break
+        if not any(ancestor in figures for ancestor in figure.iterancestors()):
+            for item in _media_in_figure(figure, base):
+                by_url.setdefault(item.url, item)
+    return tuple(islice(by_url.values(), MAX_MEDIA))
 
 
-def _story(around: Ground, lines: Collection[str]) -> Sequence[html.HtmlElement]:
-    """The elements between the beginning of a story and its last paragraph.
+def is_story_image(url: str) -> bool:
+    """Whether an image may belong to the story, and is not the site's logo or default image."""
+    return not GENERIC_IMAGE_URL.search(url.partition("?")[0])
 
-    The story begins with the article that has the headline, else with the headline or the first paragraph. What stands
-    above the headline in the same box belongs to it, if it does not lead to another page as a teaser does.
+
+def split_caption(figure: html.HtmlElement) -> tuple[str, str]:
+    """The caption and the credit in an element."""
+    credits = (_one_line(element.text_content()) for element in cast(list[Any], CREDIT_ELEMENTS(figure)))
+    credit = next((text for text in credits if 1 < len(text) <= MAX_CREDIT_CHARS), "")
+    captions = (_one_line(element.text_content()) for element in cast(list[Any], CAPTION_ELEMENTS(figure)))
+    return separate_credit(next(filter(None, captions), ""), credit)
+
+
+def separate_credit(caption: str, credit: str = "") -> tuple[str, str]:
+    """Return a caption without its credit, and the credit without its label. credit: its text, if that is known."""
+    if credit:
+        caption = caption.removesuffix(credit)
+    elif match := TRAILING_CREDIT.search(caption):
+        caption, credit = caption[: match.start()], match[0]
+    credit = CREDIT_LABEL.sub("", credit).rstrip(" )|")
+    return caption.rstrip(" |-–—:(/")[:MAX_CAPTION_CHARS], credit if len(credit) <= MAX_CREDIT_CHARS else ""
+
+
+def _story_elements(outline: PageOutline, lines: Collection[str]) -> Sequence[html.HtmlElement]:
+    """The elements from the story's start to its last paragraph.
+
+    It starts with its <article>, or else its headline or first paragraph. Images just above the headline count, unless
+    they link to another page.
     """
-    paragraphs = [*around.elements[0].iter("p")]
-    last = next((one for one in reversed(paragraphs) if _text(one.text_content()) in lines), None)
-    for one in around.elements if last is None else ():  # a story without paragraphs
-        last = one if _text(one.text) in lines or _text(one.tail) in lines else last
+    paragraphs = list(outline.elements[0].iter("p"))
+
+    def is_story_paragraph(paragraph: html.HtmlElement) -> bool:
+        return _one_line(paragraph.text_content()) in lines
+
+    def has_story_text(element: html.HtmlElement) -> bool:
+        return _one_line(element.text) in lines or _one_line(element.tail) in lines
+
+    last_candidates = chain(
+        filter(is_story_paragraph, reversed(paragraphs)), filter(has_story_text, reversed(outline.elements))
+    )
+    last = next(last_candidates, None)
     if last is None:
         return ()
-    headline = around.headline
-    if headline is None:
-        headline = next((one for one in paragraphs if _text(one.text_content()) in lines), last)
-    first = next(headline.iterancestors("article"), headline)
-    top, end = around.places[first], around.places[last] + 1
-    above = () if first is not around.headline else around.elements[around.first : top]
-    return [*(one for one in above if _is_picture(one) and not _leads_away(one)), *around.elements[top:end]]
+    first = outline.headline
+    if first is None:
+        first = next(filter(is_story_paragraph, paragraphs), last)
+    first = next(first.iterancestors("article"), first)
+    start, end = outline.positions[first], outline.positions[last] + 1
+    above = outline.elements[outline.header_start : start] if first is outline.headline else ()
+    lead_images = [element for element in above if _shows_media(element) and not _links_to_other_page(element)]
+    return [*lead_images, *outline.elements[start:end]]
 
 
-def _is_picture(element: html.HtmlElement) -> bool:
-    is_ground = "url(" in (element.get("style") or "") or element.get("data-bg") is not None
-    return is_ground or element.tag in SHOWN or element.tag == "figure"
+def _shows_media(element: html.HtmlElement) -> bool:
+    has_background = "url(" in (element.get("style") or "") or element.get("data-bg") is not None
+    return has_background or element.tag in MEDIA_TAGS or element.tag == "figure"
 
 
-def _leads_away(element: html.HtmlElement) -> bool:
-    """Whether a picture is a link to another page, not to its own file."""
-    links = (link for picture in (element, *element.iter("img")) for link in picture.iterancestors("a"))
-    return any(not FILE.search(link.get("href") or "") for link in links)
+def _links_to_other_page(element: html.HtmlElement) -> bool:
+    links = (link for image in (element, *element.iter("img")) for link in image.iterancestors("a"))
+    return any(not IMAGE_FILE.search(link.get("href") or "") for link in links)
 
 
-def _figures(story: Sequence[html.HtmlElement]) -> Iterable[html.HtmlElement]:
-    """The figures of a story; if it has none, what holds a picture with its caption; else what shows a picture."""
-    if figures := [one for one in story if one.tag == "figure"]:
+def _find_figures(elements: Sequence[html.HtmlElement]) -> Iterable[html.HtmlElement]:
+    """The <figure> elements; or else the boxes with an image and a caption; or else the images themselves."""
+    if figures := [element for element in elements if element.tag == "figure"]:
         return figures
-    captions = (one for one in story if "aption" in (one.get("class") or ""))
-    around = (islice((caption, *caption.iterancestors()), AROUND + 1) for caption in captions)
-    holders = [next((one for one in some if next(one.iter(*SHOWN), None) is not None), None) for some in around]
-    if holders := [holder for holder in holders if holder is not None]:
-        return holders
-    return [one for one in story if _is_picture(one) and not _is_beside(one, one.getparent())]
+    captions = (element for element in elements if "aption" in (element.get("class") or ""))
+    if boxes := [box for box in map(_box_with_image, captions) if box is not None]:
+        return boxes
+    return [element for element in elements if _shows_media(element) and not _is_decoration(element)]
 
 
-def _is_beside(picture: html.HtmlElement, around: html.HtmlElement) -> bool:
-    """Whether a picture is a face, a mark, or one that nobody sees."""
-    named = f"{picture.get('class')} {around.get('class')} {around.get('href')}"
-    return FACE.search(named) is not None or UNSEEN.search(picture.get("style") or "") is not None
+def _box_with_image(caption: html.HtmlElement) -> html.HtmlElement | None:
+    for box in (caption, *islice(caption.iterancestors(), MAX_CAPTION_DEPTH)):
+        if next(box.iter(*MEDIA_TAGS), None) is not None:
+            return box
+    return None
 
 
-def _media(figure: html.HtmlElement, base: str) -> Iterator[Media]:
-    caption, credit = _told(figure)
-    shown = list(figure.iter(*SHOWN))
-    written = [] if shown else [FILE.search(value) for element in figure.iter() for value in element.values()]
-    for found in islice(filter(None, written), 1):  # a script makes a picture of it
-        yield Media("image", joined(base, found[1]), caption, credit)
-    for element in shown:
-        if any(TINY.fullmatch(element.get(side) or "") for side in ("width", "height")):
-            continue  # an icon, or a point that counts visits
-        if poster := joined(base, element.get("poster") or ""):
+def _is_decoration(image: html.HtmlElement) -> bool:
+    """Whether an image is an avatar, an icon, or invisible."""
+    parent = image.getparent()
+    hints = f"{image.get('class')} {parent.get('class')} {parent.get('href')}"
+    return bool(DECORATION_HINT.search(hints) or TINY_OR_HIDDEN_STYLE.search(image.get("style") or ""))
+
+
+def _media_in_figure(figure: html.HtmlElement, base: str) -> Iterator[Media]:
+    caption, credit = split_caption(figure)
+    elements = list(figure.iter(*MEDIA_TAGS))
+    if not elements:  # a script or a style loads the image from an attribute
+        files = (IMAGE_FILE.search(value) for element in figure.iter() for value in element.values())
+        if file := next(filter(None, files), None):
+            yield Media("image", join_url(base, file[1]), caption, credit)
+    for element in elements:
+        if any(TINY_SIZE.fullmatch(element.get(side) or "") for side in ("width", "height")):
+            continue  # an icon or a tracking pixel
+        if poster := join_url(base, element.get("poster") or ""):
             yield Media("image", poster, caption, credit)
-        kind: MediaKind = "image" if element.tag in ("img", "amp-img") else "video"
-        url = joined(base, _address(element))
-        is_film = element.tag != "embed" or FRAMED.search(url)
-        is_mark = element is figure and not is_of_story(url)  # in a figure, a drawing is the story's
-        if url and len(url) <= MAX_URL and is_film and not is_mark:
+        url = join_url(base, _source_url(element))
+        is_other_embed = element.tag == "embed" and not VIDEO_PLAYER_URL.search(url)
+        is_logo = element is figure and not is_story_image(url)  # inside a figure, even an SVG is the story's
+        if 0 < len(url) <= MAX_URL_CHARS and not is_other_embed and not is_logo:
+            kind: MediaKind = "image" if element.tag in ("img", "amp-img") else "video"
             yield Media(kind, url, caption, credit)
 
 
-def is_of_story(address: str) -> bool:
-    """Whether a picture may be the story's: not the mark of the site, nor what it shows if there is none."""
-    return not SITES.search(address.partition("?")[0])
+def _source_url(element: html.HtmlElement) -> str:
+    """The URL of an image or video: what a script would load, or else what the element or its <source> shows."""
+    lazy = [value for name, value in element.attrib.items() if LAZY_ATTRIBUTE.fullmatch(name)]
+    other_files = (value for value in element.attrib.values() if "/" in value and IMAGE_FILE.fullmatch(value))
+    values = chain(lazy, (element.get("srcset"), element.get("src")), other_files)
+    own_urls = (url for url in map(_widest_url, values) if url and not PLACEHOLDER_URL.search(url))
+    first = next(own_urls, "")
+    urls = chain((first,), own_urls, map(_source_url, _source_elements(element)))
+    return next((url for url in urls if url and is_story_image(url)), first)  # an SVG may be a placeholder or the image
 
 
-def _address(element: html.HtmlElement) -> str:
-    """The address of a picture or a film: what a script would load, else what the element or its neighbours show."""
-    lazy = [value for name, value in element.attrib.items() if LAZY.fullmatch(name)]
-    others = (value for value in element.attrib.values() if "/" in value and FILE.fullmatch(value))
-    addresses = map(_widest, (*lazy, element.get("srcset"), element.get("src"), *others))
-    own = (address for address in addresses if address and not STOPGAP.search(address))
-    if (first := next(own, "")) and is_of_story(first):
-        return first
-    around = element if element.tag == "video" else next(element.iterancestors("picture"), None)
-    sources = () if around is None or element.tag == "source" else around.iter("source")
-    shown = (address for address in chain(own, map(_address, sources)) if address and is_of_story(address))
-    return next(shown, first)  # a drawing may stand in the place of a picture, or be it
+def _source_elements(element: html.HtmlElement) -> Iterator[html.HtmlElement]:
+    if element.tag == "video":
+        yield from element.iter("source")
+    elif element.tag != "source" and (picture := next(element.iterancestors("picture"), None)) is not None:
+        yield from picture.iter("source")
 
 
-def _widest(value: str | None) -> str:
-    """The address of the widest picture in a list of them, or the only one."""
-    sizes = SIZED.findall(value or "")
-    widest = max(sizes, key=lambda size: float(size[1].strip(".") or 0), default=((value or "").strip(),))
-    return str(widest[0]).replace(" ", "%20")
+def _widest_url(value: str | None) -> str:
+    """The URL of the widest image in a srcset, or the value itself if it is a single URL."""
+    url = (value or "").strip()
+    if entries := SRCSET_ENTRY.findall(url):
+        url = max(entries, key=lambda entry: float(entry[1].strip(".") or 0))[0]
+    return url.replace(" ", "%20")
 
 
-def _told(figure: html.HtmlElement) -> tuple[str, str]:
-    """(caption, credit) of a figure; a caption that ends in a credit is parted from it."""
-    credits = (_text(one.text_content()) for one in cast(list[Any], CREDITS(figure)))
-    credit = next((one for one in credits if 1 < len(one) <= MAX_CREDIT), "")
-    captions = (_text(one.text_content()) for one in cast(list[Any], CAPTIONS(figure)))
-    caption = next(filter(None, captions), "")
-    if credit and caption.endswith(credit):
-        caption = caption.removesuffix(credit)
-    elif not credit and (found := CREDIT.search(caption)):
-        caption, credit = caption[: found.start()], found[0]
-    credit = LABEL.sub("", credit).rstrip(" )|")
-    return caption.rstrip(" |-–—:(/")[:MAX_CAPTION], "" if len(credit) > MAX_CREDIT else credit
-
-
-def _text(value: str | None) -> str:
-    return " ".join((value or "").split())
+def _one_line(text: str | None) -> str:
+    return " ".join((text or "").split())

@@ -1,4 +1,4 @@
-"""The data of which a browser makes a page: the JSON in its scripts, and the story in it."""
+"""Searches the JSON in a page's scripts, from which the browser renders it, for the story."""
 
 import json
 import re
@@ -7,112 +7,133 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice, pairwise
 from typing import Any
 
-from aggregator.text.printable import letters
+from aggregator.text.printable import comparison_key
 
-VALUE = re.compile(r"(?:^|[=(,:])\s*(?=[\[{])")  # what stands before a JSON value in a script, or in a string of one
-FAILURES = 20  # places of one script at which no JSON is found; the rest of it is code
-MAX_VALUES = 50_000  # objects, lists and strings of one page that are looked at
-MAX_NODES, MAX_DEPTH = 50, 30  # objects with the title that are compared; objects in each other, around a text
-MIN_TITLE = 8  # letters; less may be the name of a section
-MAJOR = 0.5  # of an object's text, which one of its fields holds; else the object as a whole is the text
-STOPS = ".!?…"
+BEFORE_JSON = re.compile(r"(?:^|[=(,:])\s*(?=[\[{])")
+MAX_FAILURES = 20  # attempts to parse JSON in one script; the rest of it is code
+MAX_VALUES = 50_000  # that are visited in one JSON document
+MAX_TITLED_OBJECTS = 50
+MAX_DEPTH = 30
+MIN_TITLE_LETTERS = 8  # a shorter title may be the name of a section
 DECODER = json.JSONDecoder(strict=False)
 
 Node = Mapping[str, Any]
 
 
-def decoded(script: str, begins: re.Pattern[str] = VALUE) -> Iterator[Any]:
-    """The JSON values in a script. begins: what stands before each."""
-    failures = place = 0
-    while failures < FAILURES and (start := begins.search(script, place)):
+def scan_json(script: str, start_pattern: re.Pattern[str] = BEFORE_JSON) -> Iterator[Any]:
+    """The JSON values in a script. start_pattern: matches what precedes each."""
+    failures = offset = 0
+    while failures < MAX_FAILURES and (start := start_pattern.search(script, offset)):
         try:
-            value, place = DECODER.raw_decode(script, start.end())
+            value, offset = DECODER.raw_decode(script, start.end())
             yield value
         except (ValueError, RecursionError):
-            failures, place = failures + 1, start.end() + 1
+            failures, offset = failures + 1, start.end() + 1
 
 
-def values(script: str) -> Iterator[Any]:
-    """The JSON values in a script. What Next.js sends in several pieces is put together and read as a script again."""
-    pieces = []
-    for value in decoded(script):
-        if isinstance(value, list) and len(value) == 2 and value[0] == 1 and isinstance(value[1], str):
-            pieces.append(value[1])
+def is_pushed_chunk(value: Any) -> bool:
+    """Whether a value is `[1, "text"]`, the form in which Next.js streams its data."""
+    return isinstance(value, list) and len(value) == 2 and value[0] == 1 and isinstance(value[1], str)
+
+
+def json_values(script: str) -> Iterator[Any]:
+    """The JSON values in a script, including those in the chunks that Next.js streams."""
+    chunks = []
+    for value in scan_json(script):
+        if is_pushed_chunk(value):
+            chunks.append(value[1])
         else:
             yield value
-    if pieces:
-        yield from values("".join(pieces))
+    if chunks:
+        yield from json_values("".join(chunks))
 
 
-def titled(found: Iterable[Any], titles: Iterable[str]) -> list[Node]:
-    """The objects that have one of the titles of a page as a field, that with the most text first."""
-    wanted = {key for key in map(letters, titles) if len(key) >= MIN_TITLE}
-    nodes = (value for one in found for _, value in islice(_walk(one, ""), MAX_VALUES) if isinstance(value, dict))
-    named = [node for node in nodes if any(isinstance(one, str) and letters(one) in wanted for one in node.values())]
-    return sorted(named[:MAX_NODES], key=_extent, reverse=True)
+def find_titled_objects(values: Iterable[Any], titles: Iterable[str]) -> list[Node]:
+    """The objects that have one of the titles as a value. The one with the most text comes first."""
+    title_keys = {key for key in map(comparison_key, titles) if len(key) >= MIN_TITLE_LETTERS}
+
+    def has_title(node: Node) -> bool:
+        return any(isinstance(value, str) and comparison_key(value) in title_keys for value in node.values())
+
+    objects = (value for value in _walk_all(values) if isinstance(value, dict) and has_title(value))
+    return sorted(islice(objects, MAX_TITLED_OBJECTS), key=_text_chars, reverse=True)
 
 
-def marked_up(found: Iterable[Any]) -> list[str]:
-    """The strings with paragraphs of HTML in them."""
-    strings = (value for one in found for _, value in islice(_walk(one, ""), MAX_VALUES) if isinstance(value, str))
-    return [string for string in strings if "<p" in string]
+def html_strings(values: Iterable[Any]) -> list[str]:
+    """The strings that contain HTML paragraphs."""
+    return [value for value in _walk_all(values) if isinstance(value, str) and "<p" in value]
 
 
-def text(value: Any) -> list[str]:
-    """The lines of the longest text in an object: strings, or blocks with their words in pieces."""
+def longest_text(value: Any) -> list[str]:
+    """The lines of the longest text in an object, whether it is one string or a tree of rich-text blocks."""
+    value = _descend_to_text(value)
+    chars_by_key = Counter[str]()
+    for key, inner in _walk(value):
+        chars_by_key[key] += len(inner) if _is_text(inner) else 0
+    return _collect_lines(value, "", chars_by_key.most_common(1)[0][0])
+
+
+def _descend_to_text(value: Any) -> Any:
+    """Follow the child with the most text, for as long as it has most of it."""
     for _ in range(MAX_DEPTH):
-        if isinstance(value, str) and value[:1] in ("{", "["):
-            value = next(values(value), value)
+        if isinstance(value, str) and value.startswith(("{", "[")):
+            value = next(json_values(value), value)
         if not isinstance(value, dict | list) or not value:
             break
-        best = max(value.values() if isinstance(value, dict) else value, key=_extent)
-        is_story = isinstance(value, list) and (isinstance(best, str) or _extent(best) < 0.9 * _extent(value))
-        if is_story or _extent(best) < MAJOR * _extent(value):
+        largest = max(value.values() if isinstance(value, dict) else value, key=_text_chars)
+        min_share = 0.5 if isinstance(value, dict) else 0.9  # the items of a list are usually the paragraphs
+        is_list_of_strings = isinstance(value, list) and isinstance(largest, str)
+        if is_list_of_strings or _text_chars(largest) < min_share * _text_chars(value):
             break
-        value = best
-    sizes = Counter[str]()
-    for name, one in _walk(value, ""):
-        sizes[name] += len(one) if isinstance(one, str) and " " in one else 0
-    return _lines(value, "", sizes.most_common(1)[0][0]) if sizes else []
+        value = largest
+    return value
 
 
-def _lines(value: Any, name: str, wanted: str) -> list[str]:
-    """The strings of the fields called *wanted*, those of one sentence joined."""
+def _collect_lines(value: Any, key: str, text_key: str) -> list[str]:
+    """The strings under *text_key*, with the fragments of a sentence joined. key: that of *value* itself."""
     if isinstance(value, str):
-        return [value] if name == wanted and value.strip() else []
+        return [value] if key == text_key and value.strip() else []
     if isinstance(value, dict):
-        return [line for key, inner in value.items() for line in _lines(inner, key, wanted)]
+        return [line for inner_key, inner in value.items() for line in _collect_lines(inner, inner_key, text_key)]
     if not isinstance(value, list):
         return []
-    lines = [line for inner in _children(value) for line in _lines(inner, name, wanted)]
-    open_ends = sum(_goes_on(one, other) for one, other in pairwise(lines))
-    return ["".join(lines)] if open_ends and 2 * open_ends >= len(lines) - 1 else lines
+    lines = [line for item in _list_items(value) for line in _collect_lines(item, key, text_key)]
+    continued = sum(_continues(line, following) for line, following in pairwise(lines))
+    are_fragments = continued > 0 and 2 * continued >= len(lines) - 1
+    return ["".join(lines)] if are_fragments else lines
 
 
-def _goes_on(line: str, after: str) -> bool:
-    """Whether a sentence goes on in the next string."""
-    first = after[:1]
-    is_joined = line[-1:].isspace() or first.isspace() or first.islower() or first in ",.;:"
-    return is_joined and line.rstrip()[-1:] not in STOPS
+def _continues(line: str, following: str) -> bool:
+    """Whether a sentence continues in the following string."""
+    first = following[:1]
+    is_attached = line[-1:].isspace() or first.isspace() or first.islower() or first in ",.;:"
+    return is_attached and line.rstrip()[-1:] not in ".!?…"
 
 
-def _walk(value: Any, name: str) -> Iterator[tuple[str, Any]]:
-    """A value and all in it, each with the name of its field; of a list's items that of the list."""
-    left = [(name, value)]
-    while left:
-        name, value = left.pop()
-        yield name, value
+def _walk_all(documents: Iterable[Any]) -> Iterator[Any]:
+    return (value for document in documents for _, value in islice(_walk(document), MAX_VALUES))
+
+
+def _walk(root: Any) -> Iterator[tuple[str, Any]]:
+    """A value and all values in it, each with its key. The items of a list have the list's key."""
+    stack = [("", root)]
+    while stack:
+        key, value = stack.pop()
+        yield key, value
         if isinstance(value, dict):
-            left += reversed(value.items())
+            stack += reversed(value.items())
         elif isinstance(value, list):
-            left += ((name, inner) for inner in reversed(_children(value)))
+            stack += ((key, item) for item in reversed(_list_items(value)))
 
 
-def _children(value: list[Any]) -> list[Any]:
-    """The items of a list; of an element of React, ["$", TAG, KEY, FIELDS], its fields."""
+def _list_items(value: list[Any]) -> list[Any]:
+    """The items of a list. For a React element, which is ["$", TAG, KEY, PROPS], only the props."""
     return value[3:] if value[:1] == ["$"] else value
 
 
-def _extent(value: Any) -> int:
-    """The characters of the strings in a value that have several words."""
-    return sum(len(one) for _, one in _walk(value, "") if isinstance(one, str) and " " in one)
+def _is_text(value: Any) -> bool:
+    return isinstance(value, str) and " " in value
+
+
+def _text_chars(root: Any) -> int:
+    return sum(len(value) for _, value in _walk(root) if _is_text(value))

@@ -1,4 +1,4 @@
-"""The shape of a stage that reads."""
+"""The base class of the extraction stages."""
 
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING
@@ -11,19 +11,19 @@ if TYPE_CHECKING:
 
 
 class ReadStage(ABC):
-    """A pure stage, run in the pool: what it finds depends on the page and the settings alone."""
+    """A stage that runs in a worker process. Its result must depend only on the page and the settings."""
 
     def __init__(self, config: "Config") -> None:
         self.config = config
 
-    @classmethod  # noqa: B027 - most stages have nothing to share
+    @classmethod  # noqa: B027 - most stages have nothing to load
     def prepare(cls, config: "Config") -> None:
-        """Load what all reading processes can share, in the one that they are forked from; no thread may begin here."""
+        """Load data that all workers share. Runs once before they are forked, so it must not start a thread."""
 
     @abstractmethod
     def process(self, reading: "Reading") -> Story:
-        """The story so far with what this stage finds. Raises Drop."""
+        """Return `reading.story` with what this stage adds. Raise a Drop to drop the page."""
 
     def retag(self, story: Story) -> Story:
-        """A stored story with what this stage finds in its title and body; as it is, if the stage needs the page."""
+        """Run the stage again on a stored story's text. A stage that needs the page returns the story unchanged."""
         return story

@@ -1,20 +1,20 @@
-"""What a page says about itself for machines: JSON-LD, meta tags, microdata, as candidates with their source."""
+"""Reads the metadata that a page declares: JSON-LD, meta tags, microdata and the data in its scripts."""
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import cast
+from typing import NamedTuple, cast
 
 from lxml import etree, html
 
 from aggregator.reading import jsonld, page_data
-from aggregator.text.printable import letters
+from aggregator.text.printable import comparison_key
 
-# Which field a name stands for, in meta tags and in a page's data, and how much that is worth; the best first.
-# Signs are left out of the name, as each system has its own ("article:published_time", "prism.publicationDate").
-META = (
+# The field and confidence for the name of a meta tag or a key in script data; the first match wins.
+# Names are compared without punctuation, which varies ("article:published_time", "prism.publicationDate").
+META_NAMES = (
     ("titles", 0.8, r"(?:og|twitter|parsely|sailthru|dc|dcterms|citation)title|headline"),
     ("authors", 0.8, r"(?:parsely|sailthru|og|ogarticle|cxenseparse|citation|dable|bc)?authors?(?:names?)?"),
     ("authors", 0.8, r"(?:article|page|post|story)?(?:authors?|bylines?|writers?)(?:names?)?|byl"),
@@ -30,29 +30,32 @@ META = (
     ("published", 0.8, r".*(?:(?<!un)publi[sc](?!her)|pubdate|pubtime|issued|original|sailthrudate).*"),
     ("published", 0.79, r".*(?:created|creation|upload|available|online|postdate|dateposted|livedate|daterelease).*"),
     ("published", 0.79, r"(?:(?:og|article)?(?:release|reg)date|ptime|pdate).*"),
-    ("published", 0.58, r"(?:dc|dcterms|page|content|news|article|story)?date(?:time)?"),  # often of the last change
+    ("published", 0.58, r"(?:dc|dcterms|page|content|news|article|story)?date(?:time)?"),  # often the last update
 )
-DATES = frozenset({"published", "updated"})
-LINKS = {"canonical": "canonicals", "image_src": "images"}
-LABEL, LABELLED = "twitter:label1", "twitter:data1"  # a card of one fact: who wrote it, or something else
-NO_WRITER = re.compile(r"categ|section|rubri|topic|price|time|zeit|temps|tiempo", re.I)
-PAID = frozenset({"false", "no", "0", "locked", "metered"})  # what says that a story is not free for all
-MAX_DATE = 60  # characters
-# Properties of schema.org, in linked data and in microdata.
-SCHEMA = {
+DATE_FIELDS = frozenset({"published", "updated"})
+LINK_FIELDS = {"canonical": "canonicals", "image_src": "images"}
+# twitter:data1 is the author, unless twitter:label1 says that it is something else.
+NON_AUTHOR_LABEL = re.compile(r"categ|section|rubri|topic|price|time|zeit|temps|tiempo", re.I)
+PAYWALL_VALUES = frozenset({"false", "no", "0", "locked", "metered"})
+MAX_DATE_CHARS = 60
+MAX_META_CHARS = 5000
+MAX_VALUE_CHARS = 2000
+MAX_MICRODATA_CHARS = 300
+# The field of each schema.org property, in JSON-LD and microdata.
+SCHEMA_FIELDS = {
     "headline": "titles", "author": "authors", "datePublished": "published", "dateModified": "updated",
     "articleSection": "sections",
 }  # fmt: skip
-ITEMS = etree.XPath("descendant::*/@itemprop/parent::*[not(self::meta)]")
-# Nodes that may speak of the story besides the article's own.
-PAGES = frozenset({"WebPage", "VideoObject", "ItemPage", "HowTo", "Recipe", "CreativeWork"})
+MICRODATA_PROPERTIES = etree.XPath("descendant::*/@itemprop/parent::*[not(self::meta)]")
+# Besides the article, nodes of these types may describe the story.
+PAGE_TYPES = frozenset({"WebPage", "VideoObject", "ItemPage", "HowTo", "Recipe", "CreativeWork"})
 
 
 @dataclass(frozen=True, slots=True)
-class Candidate:
-    """One value for one field. source: "json-ld", "meta og:title", "microdata"...
+class FieldCandidate:
+    """A declared value of a field. source: such as "json-ld", "meta og:title" or "microdata".
 
-    kind: of an author, "Person" or "Organization"; url: of the author's own page.
+    For an author, kind is "Person" or "Organization", and url is that of the profile page.
     """
 
     value: str
@@ -63,190 +66,224 @@ class Candidate:
 
 
 @dataclass(frozen=True, slots=True)
-class Structured:
-    """Candidates of a page by field, the most trustworthy first.
+class StructuredData:
+    """The candidates for each field, the best sources first.
 
-    sites: names of the site or publisher. types: what the page says it is ("NewsArticle", "article", "Product"...).
-    is_free: False if the page says that it is behind a paywall, None if it does not say.
+    sites: names of the site or publisher. types: such as "NewsArticle", "article" or "Product".
+    is_free: False if the page declares a paywall, None if it doesn't say.
     has_noindex: the page asks robots not to index it.
     """
 
-    titles: tuple[Candidate, ...] = ()
-    authors: tuple[Candidate, ...] = ()
-    published: tuple[Candidate, ...] = ()
-    updated: tuple[Candidate, ...] = ()
-    sections: tuple[Candidate, ...] = ()
-    images: tuple[Candidate, ...] = ()
-    languages: tuple[Candidate, ...] = ()
-    sites: tuple[Candidate, ...] = ()
-    summaries: tuple[Candidate, ...] = ()
-    bodies: tuple[Candidate, ...] = ()
-    canonicals: tuple[Candidate, ...] = ()
-    types: tuple[Candidate, ...] = ()
+    titles: tuple[FieldCandidate, ...] = ()
+    authors: tuple[FieldCandidate, ...] = ()
+    published: tuple[FieldCandidate, ...] = ()
+    updated: tuple[FieldCandidate, ...] = ()
+    sections: tuple[FieldCandidate, ...] = ()
+    images: tuple[FieldCandidate, ...] = ()
+    languages: tuple[FieldCandidate, ...] = ()
+    sites: tuple[FieldCandidate, ...] = ()
+    summaries: tuple[FieldCandidate, ...] = ()
+    bodies: tuple[FieldCandidate, ...] = ()
+    canonicals: tuple[FieldCandidate, ...] = ()
+    types: tuple[FieldCandidate, ...] = ()
     is_free: bool | None = None
     has_noindex: bool = False
 
 
-Found = defaultdict[str, list[Candidate]]
+class _MetaName(NamedTuple):
+    field: str
+    confidence: float
+    rank: int
 
 
-def read(tree: html.HtmlElement, scripts: Iterable[str] = ()) -> Structured:
-    """Everything that a page says about itself in its markup, and in the data of its scripts."""
-    parts: defaultdict[str, list[html.HtmlElement]] = defaultdict(list)
-    for element in tree.iter("meta", "script", "link", "h1"):
-        parts[str(element.tag)].append(element)
-    metas = list(_metas(parts["meta"]))
-    linked = jsonld.nodes(one.text or "" for one in parts["script"] if "ld+json" in one.get("type", "").lower())
-    found: Found = defaultdict(list)
+Fields = defaultdict[str, list[FieldCandidate]]
+
+
+def read_structured_data(tree: html.HtmlElement, scripts: Iterable[str] = ()) -> StructuredData:
+    """Collect the metadata of a page. The scripts are only searched if the author or the date is missing."""
+    meta_tags = list(_meta_tags(tree))
+    nodes = jsonld.parse_nodes(json_ld_blocks(tree))
+    headings = [heading.text_content() for heading in tree.iter("h1")]
+    fields: Fields = defaultdict(list)
     if language := tree.get("lang") or tree.get("xml:lang"):
-        found["languages"].append(Candidate(language, "html lang", 0.95))
-    titles = [value for name, value in metas if name == "og:title"]
-    _read_linked(linked, [*titles, *(heading.text_content() for heading in parts["h1"])], found)
-    _read_metas(metas, found)
-    _read_microdata(tree, found)
-    if not (found["authors"] and found["published"]):
-        _read_page_data(tree, scripts, found)
-    for link in parts["link"]:
-        for name in set((link.get("rel") or "").lower().split()) & LINKS.keys() if link.get("href") else ():
-            found[LINKS[name]].append(Candidate(link.get("href", "").strip(), f"link {name}", 0.9))
-    marks = jsonld.marks(linked)
-    found["images"] = [said for said in found["images"] if said.value not in marks]
-    robots = " ".join(value for name, value in metas if name in ("robots", "googlebot"))
-    return Structured(
-        **{field: tuple(candidates) for field, candidates in found.items()},
-        is_free=_is_free(linked, metas),
+        fields["languages"].append(FieldCandidate(language, "html lang", 0.95))
+    _read_json_ld(nodes, [*(value for name, value in meta_tags if name == "og:title"), *headings], fields)
+    _read_meta_tags(meta_tags, fields)
+    _read_microdata(tree, fields)
+    if not (fields["authors"] and fields["published"]):
+        _read_page_data(scripts, headings, fields)
+    _read_links(tree, fields)
+    logos = jsonld.logo_urls(nodes)
+    fields["images"] = [image for image in fields["images"] if image.value not in logos]
+    robots = " ".join(value for name, value in meta_tags if name in ("robots", "googlebot"))
+    return StructuredData(
+        **{field: tuple(candidates) for field, candidates in fields.items()},
+        is_free=_is_free(nodes, meta_tags),
         has_noindex=bool(re.search(r"\b(noindex|none)\b", robots, re.I)),
     )
 
 
-def _metas(elements: Iterable[html.HtmlElement]) -> Iterator[tuple[str, str]]:
-    for meta in elements:
+def json_ld_blocks(tree: html.HtmlElement) -> list[str]:
+    """The source of each JSON-LD script."""
+    return [script.text or "" for script in tree.iter("script") if "ld+json" in script.get("type", "").lower()]
+
+
+def _add(candidates: list[FieldCandidate], value: object, source: str, confidence: float) -> None:
+    text = jsonld.plain_text(value)
+    if 0 < len(text) < MAX_VALUE_CHARS:
+        candidates.append(FieldCandidate(text, source, confidence))
+
+
+def _add_authors(fields: Fields, value: object, nodes: list[jsonld.Node], source: str, confidence: float) -> None:
+    for name, kind, url in jsonld.author_entries(value, nodes):
+        fields["authors"].append(FieldCandidate(name, source, confidence, kind, url))
+
+
+def _meta_tags(tree: html.HtmlElement) -> Iterator[tuple[str, str]]:
+    for meta in tree.iter("meta"):
         name = meta.get("property") or meta.get("name") or meta.get("itemprop") or meta.get("http-equiv")
-        value = jsonld.text(meta.get("content") or meta.get("value"))
-        if name and value and len(value) < 5000:
+        value = jsonld.plain_text(meta.get("content") or meta.get("value"))
+        if name and 0 < len(value) < MAX_META_CHARS:
             yield name.strip().lower(), value
 
 
-def _read_metas(metas: Iterable[tuple[str, str]], found: Found) -> None:
-    """The fields that meta tags give, the most trustworthy first."""
-    is_writer = not any(name == LABEL and NO_WRITER.search(value) for name, value in metas)
-    for name, value in sorted(metas, key=lambda meta: _meant(meta[0])[2]):
-        field, trust, _ = _meant(name)
-        is_odd = not is_writer if name == LABELLED else field in DATES and (len(value) > MAX_DATE or "://" in value)
-        if field and not is_odd:
-            found[field].append(Candidate(value, f"meta {name}", trust))
+def _read_meta_tags(meta_tags: Sequence[tuple[str, str]], fields: Fields) -> None:
+    has_other_label = any(name == "twitter:label1" and NON_AUTHOR_LABEL.search(value) for name, value in meta_tags)
+    for name, value in sorted(meta_tags, key=lambda tag: _look_up(tag[0]).rank):
+        field, confidence, _ = _look_up(name)
+        if not field or (name == "twitter:data1" and has_other_label):
+            continue
+        if field in DATE_FIELDS and (len(value) > MAX_DATE_CHARS or "://" in value):
+            continue
+        fields[field].append(FieldCandidate(value, f"meta {name}", confidence))
 
 
 @lru_cache(maxsize=20_000)
-def _meant(name: str) -> tuple[str, float, int]:
-    """Which field a name stands for, how much that is worth, and its rank; ("", 0, 0) if none."""
-    key = letters(name)
-    found = ((field, trust, rank) for rank, (field, trust, names) in enumerate(META) if re.fullmatch(names, key))
-    return next(found, ("", 0.0, 0))
+def _look_up(name: str) -> _MetaName:
+    """The entry of `META_NAMES` for a name. Its field is empty if there is none."""
+    key = comparison_key(name)
+    for rank, (field, confidence, pattern) in enumerate(META_NAMES):
+        if re.fullmatch(pattern, key):
+            return _MetaName(field, confidence, rank)
+    return _MetaName("", 0.0, 0)
 
 
-def _read_linked(linked: list[jsonld.Node], titles: Iterable[str], found: Found) -> None:
-    """The fields that linked data gives, or the author of the thread that it describes.
-
-    The node of the story itself is the one with a title of the page, else the first.
-    """
-    articles = [node for node in linked if jsonld.is_article(node)]
-    wanted = set(map(letters, titles)) - {""}
-    named = [node for node in articles if letters(jsonld.text(node.get("headline") or node.get("name"))) in wanted]
-    main = next(iter(named or articles), None)
-    for node in linked:
-        _read_node(node, node is main, linked, found)
-    if main is None:
-        threads = (node for node in linked if "author" in node and any(map(jsonld.THREAD.search, jsonld.types(node))))
-        found["authors"].extend(_people(next(threads, {}).get("author"), linked, "json-ld thread", 0.95))
+def _read_links(tree: html.HtmlElement, fields: Fields) -> None:
+    for link in tree.iter("link"):
+        for rel in LINK_FIELDS.keys() & link.get("rel", "").lower().split():
+            if href := link.get("href"):
+                fields[LINK_FIELDS[rel]].append(FieldCandidate(href.strip(), f"link {rel}", 0.9))
 
 
-def _read_node(node: jsonld.Node, is_main: bool, linked: list[jsonld.Node], found: Found) -> None:
-    """Take a node's fields: all of the story's own, the less certain ones of the page's, none of the others'."""
-    names = jsonld.types(node)
-    found["types"].extend(Candidate(name, "json-ld", 0.9) for name in names)
-    if any(name.endswith("Organization") or name == "WebSite" for name in names):
-        _add(found["sites"], node.get("name"), "json-ld", 0.9)
-    if not is_main and PAGES.isdisjoint(names):
-        return
-    source, trust = ("json-ld", 0.95) if is_main else ("json-ld webpage", 0.6)
-    for key, field in SCHEMA.items():
-        if field == "authors":
-            found[field].extend(_people(node.get(key), linked, source, trust))
-        elif is_main or field not in ("titles", "sections"):
-            _add(found[field], node.get(key), source, trust)
-    _add(found["published"], node.get("dateCreated"), f"{source} created", 0.6)
-    _add(found["images"], jsonld.picture(node, linked), source, trust)
-    _add(found["languages"], node.get("inLanguage"), source, trust)
-    if is_main:
-        _add(found["titles"], None if node.get("headline") else node.get("name"), source, trust)
-        if body := jsonld.body(node):
-            found["bodies"].append(Candidate(body, source, trust))
-        _add(found["sites"], node.get("publisher"), source, trust)
-        found["authors"].extend(_people(node.get("creator"), linked, f"{source} creator", 0.7))
+def _read_json_ld(nodes: list[jsonld.Node], titles: Iterable[str], fields: Fields) -> None:
+    """The story's node is the article with one of the page's titles, or else the first article."""
+    articles = [node for node in nodes if jsonld.is_article(node)]
+    title_keys = set(map(comparison_key, titles)) - {""}
+    titled = [
+        node
+        for node in articles
+        if comparison_key(jsonld.plain_text(node.get("headline") or node.get("name"))) in title_keys
+    ]
+    story = next(iter(titled or articles), None)
+    for node in nodes:
+        types = jsonld.node_types(node)
+        fields["types"].extend(FieldCandidate(name, "json-ld", 0.9) for name in types)
+        if any(name.endswith("Organization") or name == "WebSite" for name in types):
+            _add(fields["sites"], node.get("name"), "json-ld", 0.9)
+        if node is story:
+            _read_story_node(node, nodes, fields)
+        elif not PAGE_TYPES.isdisjoint(types):
+            _read_common_properties(node, nodes, fields, "json-ld webpage", 0.6)
+    if story is None:
+        threads = (node for node in nodes if any(map(jsonld.THREAD_TYPE.search, jsonld.node_types(node))))
+        author = next((thread["author"] for thread in threads if "author" in thread), None)
+        _add_authors(fields, author, nodes, "json-ld thread", 0.95)
 
 
-def _add(candidates: list[Candidate], value: object, source: str, confidence: float) -> None:
-    line = jsonld.text(value)
-    if line and len(line) < 2000:
-        candidates.append(Candidate(line, source, confidence))
+def _read_story_node(node: jsonld.Node, nodes: list[jsonld.Node], fields: Fields) -> None:
+    source, confidence = "json-ld", 0.95
+    _read_common_properties(node, nodes, fields, source, confidence)
+    _add(fields["titles"], node.get("headline") or node.get("name"), source, confidence)
+    _add(fields["sections"], node.get("articleSection"), source, confidence)
+    _add(fields["sites"], node.get("publisher"), source, confidence)
+    _add_authors(fields, node.get("creator"), nodes, f"{source} creator", 0.7)
+    if body := jsonld.article_body(node):
+        fields["bodies"].append(FieldCandidate(body, source, confidence))
 
 
-def _people(value: object, linked: list[jsonld.Node], source: str, confidence: float) -> Iterator[Candidate]:
-    """The authors of a node."""
-    for name, kind, url in jsonld.people(value, linked):
-        yield Candidate(name, source, confidence, kind, url)
+def _read_common_properties(
+    node: jsonld.Node, nodes: list[jsonld.Node], fields: Fields, source: str, confidence: float
+) -> None:
+    _add_authors(fields, node.get("author"), nodes, source, confidence)
+    _add(fields["published"], node.get("datePublished"), source, confidence)
+    _add(fields["published"], node.get("dateCreated"), f"{source} created", 0.6)
+    _add(fields["updated"], node.get("dateModified"), source, confidence)
+    _add(fields["images"], jsonld.image_url(node, nodes), source, confidence)
+    _add(fields["languages"], node.get("inLanguage"), source, confidence)
 
 
-def _is_free(linked: Iterable[jsonld.Node], metas: Iterable[tuple[str, str]]) -> bool | None:
-    flags = [str(node["isAccessibleForFree"]) for node in linked if "isAccessibleForFree" in node]
-    flags += [value for name, value in metas if name == "article:content_tier"]
-    return not any(flag.lower() in PAID for flag in flags) if flags else None
+def _is_free(nodes: Iterable[jsonld.Node], meta_tags: Iterable[tuple[str, str]]) -> bool | None:
+    flags = [str(node["isAccessibleForFree"]) for node in nodes if "isAccessibleForFree" in node]
+    flags += [value for name, value in meta_tags if name == "article:content_tier"]
+    if not flags:
+        return None
+    return not any(flag.lower() in PAYWALL_VALUES for flag in flags)
 
 
-def _read_page_data(tree: html.HtmlElement, scripts: Iterable[str], found: Found) -> None:
-    """Who wrote the story and when, out of the data of which a browser makes the page."""
-    titles = [said.value for said in found["titles"]] + [heading.text_content() for heading in tree.iter("h1")]
-    probes = {max(re.split(r"[^\w ]", title), key=len) for title in titles} - {""}
-    told = [script for script in scripts if any(map(script.__contains__, probes))]
-    nodes = page_data.titled((value for script in told for value in page_data.values(script)), titles)
-    for name, value in (field for node in nodes for field in node.items()):
-        field = _meant(name)[0]
-        if field == "authors":
-            found[field].extend(_people(value, [], "page data", 0.8))
-        elif field in DATES and isinstance(value, str | int):
-            _add(found[field], value, "page data", 0.79)
+def _read_page_data(scripts: Iterable[str], headings: list[str], fields: Fields) -> None:
+    """Take authors and dates from the JSON objects in the scripts that have the page's title."""
+    titles = [title.value for title in fields["titles"]] + headings
+    # Only scripts that contain a title are parsed. Its punctuation may be escaped there.
+    fragments = {max(re.split(r"[^\w ]", title), key=len) for title in titles} - {""}
+    relevant = (script for script in scripts if any(map(script.__contains__, fragments)))
+    values = (value for script in relevant for value in page_data.json_values(script))
+    for node in page_data.find_titled_objects(values, titles):
+        for name, value in node.items():
+            field = _look_up(name).field
+            if field == "authors":
+                _add_authors(fields, value, [], "page data", 0.8)
+            elif field in DATE_FIELDS and isinstance(value, str | int):
+                _add(fields[field], value, "page data", 0.79)
 
 
-def _read_microdata(tree: html.HtmlElement, found: Found) -> None:
-    """Fields of the articles in microdata, and who began a thread; those of comments and of other items are left.
+def _read_microdata(tree: html.HtmlElement, fields: Fields) -> None:
+    """Take the properties of the article with an <h1> or the page's title, and the author of a thread's first post."""
+    items = _microdata_items(tree)
+    for item, properties in items.items():
+        authors = [value for field, value in properties if field == "authors"]
+        if authors and jsonld.THREAD_TYPE.search(item.get("itemtype", "")):
+            for author in authors:
+                _add(fields["authors"], author, "microdata thread", 0.95)
+            break
+    articles = [item for item in items if jsonld.ARTICLE_TYPE.search(item.get("itemtype", ""))]
+    window_key = comparison_key(tree.findtext(".//title") or "")
+    for article in articles:
+        title_keys = [comparison_key(value) for field, value in items[article] if field == "titles"]
+        is_story = any(key in window_key for key in title_keys) if title_keys and window_key else len(articles) == 1
+        if is_story or next(article.iter("h1"), None) is not None:
+            for field, value in items[article]:
+                _add(fields[field], value, "microdata", 0.7)
 
-    The story is the article with the first heading, or with the title of the page. The others tell of other pages.
-    """
+
+def _microdata_items(tree: html.HtmlElement) -> dict[html.HtmlElement, list[tuple[str, str]]]:
+    """The (field, value) pairs of each item. Those of a nested person or organisation count for the outer item."""
     items: defaultdict[html.HtmlElement, list[tuple[str, str]]] = defaultdict(list)
-    for element in cast(list[html.HtmlElement], ITEMS(tree)):
-        field = next((SCHEMA[name] for name in element.get("itemprop", "").split() if name in SCHEMA), None)
-        around = ((one, one.get("itemtype")) for one in element.iterancestors() if field)
-        # The innermost item that is no person or organization: a story, a comment, a product.
-        item = next((one for one, kind in around if kind and not kind.endswith(("Person", "Organization"))), None)
-        if field and item is not None:
-            items[item].append((field, _said(element, field)))
-    threads = (told for item, told in items.items() if jsonld.THREAD.search(item.get("itemtype", "")))
-    posts = ([value for field, value in told if field == "authors"] for told in threads)
-    for author in next(filter(None, posts), ()):
-        _add(found["authors"], author, "microdata thread", 0.95)
-    articles = {item: told for item, told in items.items() if jsonld.ARTICLE.search(item.get("itemtype", ""))}
-    head = letters(tree.findtext(".//title") or "")
-    for item, told in articles.items():
-        titles = [letters(value) for field, value in told if field == "titles"]
-        is_titled = any(title in head for title in titles) if titles and head else len(articles) == 1
-        for field, value in told if is_titled or next(item.iter("h1"), None) is not None else ():
-            _add(found[field], value, "microdata", 0.7)
+    for element in cast(list[html.HtmlElement], MICRODATA_PROPERTIES(tree)):
+        names = element.get("itemprop", "").split()
+        field = next((SCHEMA_FIELDS[name] for name in names if name in SCHEMA_FIELDS), None)
+        if field is None:
+            continue
+        for ancestor in element.iterancestors():
+            item_type = ancestor.get("itemtype")
+            if item_type and not item_type.endswith(("Person", "Organization")):
+                items[ancestor].append((field, _microdata_value(element, field)))
+                break
+    return items
 
 
-def _said(element: html.HtmlElement, field: str) -> str:
-    """The value of a field in microdata; empty if it is too long for one."""
-    name = element if field != "authors" else next(iter(element.xpath(".//*[@itemprop='name']")), element)
-    spelled = name.get("title") if name.tag == "abbr" else None
-    value = name.get("content") or name.get("datetime") or spelled or " ".join(name.text_content().split())
-    return value if len(value) < 300 else ""
+def _microdata_value(element: html.HtmlElement, field: str) -> str:
+    if field == "authors":
+        element = next(iter(element.xpath(".//*[@itemprop='name']")), element)
+    expansion = element.get("title") if element.tag == "abbr" else None
+    value = element.get("content") or element.get("datetime") or expansion or " ".join(element.text_content().split())
+    return value if len(value) < MAX_MICRODATA_CHARS else ""

@@ -1,4 +1,4 @@
-"""Tells by the distance from the headline which texts of a page belong to the story."""
+"""Locates the header of a story: the elements around its headline, where the byline and the date are."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -6,78 +6,94 @@ from itertools import islice
 
 from lxml import html
 
-from aggregator.reading import titles
-from aggregator.reading.markup import names
-from aggregator.reading.markup.blocks import line_of
-from aggregator.reading.page import Reading, once
+from aggregator.reading.markup.blocks import short_text
+from aggregator.reading.markup.names import is_outside_story
+from aggregator.reading.page import Reading, cached_per_page
+from aggregator.reading.titles import find_headline
 
-PARAGRAPH = 100  # characters
-STANDFIRST = 1  # paragraphs that may stand between the headline and the lines about the story
-BESIDE = 2  # containers of the headline; a text above the headline and outside of them is not the story's
-ABOVE, NEAR = 20, 100  # elements before and after the headline among which its author and its date stand
-BELOW = 15  # elements after the headline
-CARD, BOX = 3, 300  # elements around a line of another story; characters of it all
-NAME = 3  # spaces in the name of an author, such as "Juan Carlos Muñoz Pérez"; one link with more is a headline
-HEADINGS = frozenset({"h2", "h3"})  # of lists of other stories
-QUOTED = ("blockquote", "figcaption")
-CONTAINERS = ("div", "header", "section", "article", "main")
+MIN_PARAGRAPH_CHARS = 100
+MAX_HEADER_PARAGRAPHS = 1  # the standfirst
+HEADER_CONTAINERS = 2  # ancestors of the headline; what is above the headline and outside them is not the story's
+NEAR_BEFORE, NEAR_AFTER = 20, 100  # elements around the headline that count as near
+MIN_HEADER_ELEMENTS = 15  # after the headline
+MAX_CARD_DEPTH, MAX_CARD_CHARS = 3, 300
+MAX_NAME_WORDS = 4  # "Juan Carlos Muñoz Pérez"; a longer link is a headline
+SECTION_HEADINGS = frozenset({"h2", "h3"})
+QUOTATION_TAGS = ("blockquote", "figcaption")
+CONTAINER_TAGS = ("div", "header", "section", "article", "main")
 
 
 @dataclass(frozen=True)
-class Ground:
-    """All elements of a page's body in order, and the place of the headline among them.
+class PageOutline:
+    """All elements of a page's body in document order, and where the story's header is among them.
 
-    places: the index of each element. first, top and end are indexes, or 0 without a headline. first: where its
-    innermost containers begin. top: the headline. end: where the story's text or a list of other stories begins.
-    story: the elements around the headline, right before it, and to the end.
+    positions: the index of each element. Without a headline, the three indexes are 0.
+    header_start: the index of the headline's containers. text_start: of the story's text, or of the next heading.
+    header_elements: the headline's ancestors, and the elements from just before it to `text_start`.
     """
 
     elements: Sequence[html.HtmlElement]
-    places: Mapping[html.HtmlElement, int]
+    positions: Mapping[html.HtmlElement, int]
     headline: html.HtmlElement | None = None
-    first: int = 0
-    top: int = 0
-    end: int = 0
-    story: frozenset[html.HtmlElement] = frozenset()
-    _known: dict[html.HtmlElement, bool] = field(default_factory=dict)
+    header_start: int = 0
+    headline_at: int = 0
+    text_start: int = 0
+    header_elements: frozenset[html.HtmlElement] = frozenset()
+    _outside_cache: dict[html.HtmlElement, bool] = field(default_factory=dict)
 
     @property
-    def near(self) -> int:
-        """Where the elements end among which author and date mostly stand, even if the story's text begins there."""
-        return max(self.end, self.top + BELOW)
+    def header_end(self) -> int:
+        """The index up to which byline and date are expected, even if the text starts earlier."""
+        return max(self.text_start, self.headline_at + MIN_HEADER_ELEMENTS)
 
     def is_outside(self, element: html.HtmlElement) -> bool:
-        """Whether an element stands in the frame of the page, in a caption, or in the post of somebody else."""
-        is_quoted = element.tag in QUOTED or next(element.iterancestors(*QUOTED), None) is not None
-        return is_quoted or names.is_outside(element, self.story, self._known) or self.is_card(element)
+        """Whether an element is in navigation, comments, a teaser, a caption or a quotation."""
+        if element.tag in QUOTATION_TAGS or next(element.iterancestors(*QUOTATION_TAGS), None) is not None:
+            return True
+        return is_outside_story(element, self.header_elements, self._outside_cache) or self.is_card(element)
 
     def is_card(self, element: html.HtmlElement) -> bool:
-        """Whether an element stands in a small box, below a headline that is a link."""
+        """Whether an element is in a teaser card: a small box in which it follows a linked headline."""
         box = element
-        for around in islice(element.iterancestors(), CARD):
-            if around in self.story or not line_of(around, BOX):
+        for ancestor in islice(element.iterancestors(), MAX_CARD_DEPTH):
+            if ancestor in self.header_elements or not short_text(ancestor, MAX_CARD_CHARS):
                 break
-            box = around
-        above = (link for link in box.iter("a") if self.places[link] < self.places[element])
-        return any(line_of(link, BOX).count(" ") > NAME and element not in link.iter() for link in above)
+            box = ancestor
+        for link in box.iter("a"):
+            precedes = self.positions[link] < self.positions[element] and element not in link.iter()
+            if precedes and len(short_text(link, MAX_CARD_CHARS).split()) > MAX_NAME_WORDS:
+                return True
+        return False
 
 
-@once
-def ground(reading: Reading) -> Ground:
-    """The elements of a page and the place of its headline."""
-    headline, elements = titles.headline(reading), list(reading.body.iter())
-    places = {element: place for place, element in enumerate(elements)}
-    if headline is None or headline not in places:
-        return Ground(elements, places)
-    top = places[headline]
-    first = min(places.get(holder, top) for holder in (headline, *islice(headline.iterancestors(*CONTAINERS), BESIDE)))
-    begin = top + sum(1 for _ in headline.iter())
-    end, paragraphs = begin, 0
-    while end < len(elements) and elements[end].tag not in HEADINGS:
-        texts = (elements[end].text or "", elements[end].tail or "")
-        paragraphs += any(len(" ".join(words.split())) > PARAGRAPH for words in texts)
-        if paragraphs > STANDFIRST:
-            break
-        end += 1
-    story = frozenset((*headline.iterancestors(), *elements[max(first, top - ABOVE) : top], *elements[begin:end]))
-    return Ground(elements, places, headline, first, top, end, story)
+@cached_per_page
+def page_outline(reading: Reading) -> PageOutline:
+    """The outline of a page, computed once."""
+    headline, elements = find_headline(reading), list(reading.body.iter())
+    positions = {element: index for index, element in enumerate(elements)}
+    if headline is None or headline not in positions:
+        return PageOutline(elements, positions)
+    headline_at = positions[headline]
+    containers = islice(headline.iterancestors(*CONTAINER_TAGS), HEADER_CONTAINERS)
+    header_start = min(
+        (positions[container] for container in containers if container in positions), default=headline_at
+    )
+    after_headline = headline_at + sum(1 for _ in headline.iter())
+    text_start = _find_text_start(elements, after_headline)
+    above = elements[max(header_start, headline_at - NEAR_BEFORE) : headline_at]
+    header = frozenset((*headline.iterancestors(), *above, *elements[after_headline:text_start]))
+    return PageOutline(elements, positions, headline, header_start, headline_at, text_start, header)
+
+
+def _find_text_start(elements: Sequence[html.HtmlElement], start: int) -> int:
+    paragraphs = 0
+    for index in range(start, len(elements)):
+        element = elements[index]
+        paragraphs += _is_paragraph(element.text) or _is_paragraph(element.tail)
+        if element.tag in SECTION_HEADINGS or paragraphs > MAX_HEADER_PARAGRAPHS:
+            return index
+    return len(elements)
+
+
+def _is_paragraph(text: str | None) -> bool:
+    return text is not None and len(" ".join(text.split())) > MIN_PARAGRAPH_CHARS

@@ -1,7 +1,7 @@
-"""The title of a story: the headline without the name of the site."""
+"""Extracts the title of a story: its headline, without the name of the site or the section."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations, islice
 from typing import Any, cast
 from unicodedata import normalize
@@ -9,132 +9,198 @@ from urllib.parse import urlsplit
 
 from lxml import etree, html
 
-from aggregator.reading.markup import blocks, names
-from aggregator.reading.page import Note, Reading, once
-from aggregator.reading.structured import Candidate
-from aggregator.text.printable import letters
+from aggregator.reading.markup.blocks import count_words, join_inline
+from aggregator.reading.markup.names import HEADINGS
+from aggregator.reading.page import Note, Reading, cached_per_page
+from aggregator.reading.structured import FieldCandidate
+from aggregator.text.printable import comparison_key
 
-# Between the title and the names of the section and the site. A quotation mark before such a sign is none itself.
-SEPARATOR = re.compile(r"\s+(?:[|·•–—\-:]+|[»«]+(?!\s+[|·•–—\-:]))\s+|\s*[|｜]\s*|(?<=[\u3040-\u9fff])[-_]")
+# Between the title and the names of section and site. A guillemet before a separator is a quotation mark.
+TITLE_SEPARATOR = re.compile(r"\s+(?:[|·•–—\-:]+|[»«]+(?!\s+[|·•–—\-:]))\s+|\s*[|｜]\s*|(?<=[\u3040-\u9fff])[-_]")
 WORD = re.compile(r"\w+")
-UNSEEN = " or ".join(f"contains(@class, '{name}')" for name in ("sr-only", "visually", "screen-reader"))
-PIECES = etree.XPath(f".//text()[not(ancestor::button or ancestor::span[{UNSEEN}])]|.//br")
-EMPHASIS = ("em", "i", "b", "strong", "cite", "q")  # what stands in these is a part of the title
-MAX_TITLE = 400  # characters
-MAX_LINKS = 60  # of a page, among which its name leads to the first page of the site
-MIN_SITE = 8  # characters of a name before a colon, which may else be a word of the title
-MAX_PARTS = 8  # between such signs
+SCREEN_READER_ONLY = " or ".join(f"contains(@class, '{name}')" for name in ("sr-only", "visually", "screen-reader"))
+VISIBLE_PIECES = etree.XPath(f".//text()[not(ancestor::button or ancestor::span[{SCREEN_READER_ONLY}])]|.//br")
+EMPHASIS_TAGS = ("em", "i", "b", "strong", "cite", "q")  # part of the title, never a kicker
+MAX_TITLE_CHARS = 400
+MAX_TITLE_PARTS = 8
+MAX_HOME_LINKS = 60  # the link with the site's name is among the first of a page
+MIN_SITE_PREFIX_CHARS = 8  # a shorter name before a colon may be a word of the title
+MIN_HEADLINE_WORDS = 4  # a shorter heading may be a kicker or a section's name
+MIN_SLUG_SHARE = 0.75  # of a heading's words must be in the URL for it to be the headline
 
 
-def title(reading: Reading) -> str:
-    """The headline: as declared and seen, without the site's name; empty if the page has none."""
-    sites, head = site_names(reading), window_title(reading)
-    seen = _without_kicker(headline(reading), SEPARATOR.split(head)[0])
-    declared = [said for said in reading.structured.titles if not _is_cut(said.value, seen)]
-    told = [said.value for said in declared]
-    is_own = not _words(seen).isdisjoint(_words(" ".join((*told, head))))  # else it is the heading of something else
-    candidates = (*declared, Candidate(head, "title", 0.5), Candidate(seen, "h1", 0.84 if is_own else 0.65))
-    shown, weighed = letters(seen), []
-    for said in candidates:
-        line = without_site(said.value[:MAX_TITLE], sites)
-        ends = (line[: sign.start()] for sign in SEPARATOR.finditer(line))
-        line = next((end for end in ends if letters(end) == shown), line)  # what follows the heading may be the section
-        if line and (key := letters(line)) not in sites:
-            support = 0.2 if key and key == shown else 0.1 if key and key in letters(head) else 0.0
-            weighed.append(Candidate(line, said.source, said.confidence + support))
-    # Of two that are trusted alike, the longer one has the section.
-    best = max(weighed, key=lambda said: (said.confidence, -len(said.value)), default=Candidate("", "", 0.0))
-    same = [said for said in weighed if letters(said.value) == letters(best.value)]  # the first has all its signs
-    best = min(same, key=lambda said: said.value.isupper(), default=best)
-    for said in weighed:
-        reason = "declared and seen" if said is best else "less support"
-        reading.notes.append(Note("title", said.value, said.source, min(1.0, said.confidence), said is best, reason))
-    return normalize("NFC", best.value)  # some systems write an accent as a character of its own
+def extract_title(reading: Reading) -> str:
+    """The headline that the page shows, or else its best declared title. Empty if it has neither."""
+    candidates = _title_candidates(reading)
+    if not candidates:
+        return ""
+    # Of two with equal confidence, the longer has the section's name.
+    best = max(candidates, key=lambda candidate: (candidate.confidence, -len(candidate.value)))
+    # Declared titles come first, and have the original punctuation.
+    variants = [candidate for candidate in candidates if comparison_key(candidate.value) == comparison_key(best.value)]
+    best = min(variants, key=lambda candidate: candidate.value.isupper())
+    for candidate in candidates:
+        reason = "the best supported title" if candidate is best else "less support"
+        confidence = min(1.0, candidate.confidence)
+        reading.notes.append(Note("title", candidate.value, candidate.source, confidence, candidate is best, reason))
+    return normalize("NFC", best.value)
 
 
-@once
+@cached_per_page
 def window_title(reading: Reading) -> str:
-    """What the page calls itself in the browser's window; empty if it says nothing."""
+    """The text of <title>; empty if there is none."""
     return " ".join((reading.tree.findtext(".//title") or "").split())
 
 
-@once
+@cached_per_page
 def site_names(reading: Reading) -> frozenset[str]:
-    """Keys of the names by which the site calls itself: declared, in its address, and in links to its first page."""
-    address = urlsplit(reading.page.url)
-    host = (address.hostname or "").removeprefix("www.")
-    homes = {"/", f"{address.scheme}://{address.netloc}", f"{address.scheme}://{address.netloc}/"}
-    said = [candidate.value for candidate in reading.structured.sites]
-    links = islice(reading.tree.iter("a"), MAX_LINKS)
-    said += [link.text_content() for link in links if link.get("href") in homes]
+    """The site's names as `letters` keys: from the metadata, the host, and the links to the home page."""
+    url = urlsplit(reading.page.url)
+    host = (url.hostname or "").removeprefix("www.")
+    home_urls = {"/", f"{url.scheme}://{url.netloc}", f"{url.scheme}://{url.netloc}/"}
     labels = host.split(".")[:-1]
-    called = (*said, host, *labels, *(label.replace("and", "") for label in labels), reading.page.site)  # "Lamp & Son"
-    return frozenset(letters(name) for name in called if len(name) > 2) - {""}
+    names = [site.value for site in reading.structured.sites]
+    names += [
+        link.text_content() for link in islice(reading.tree.iter("a"), MAX_HOME_LINKS) if link.get("href") in home_urls
+    ]
+    names += [host, reading.page.site, *labels]
+    names += [label.replace("and", "") for label in labels]  # "Lamp & Son" is at lampandson.example
+    return frozenset(comparison_key(name) for name in names if len(name) > 2) - {""}
 
 
-@once
-def headline(reading: Reading) -> html.HtmlElement | None:
-    """The heading of the story itself: the one with the declared title, else the first; None if there is none.
+@cached_per_page
+def find_headline(reading: Reading) -> html.HtmlElement | None:
+    """The element with the story's headline: the <h1> most like the declared title, or else another element."""
+    sites = site_names(reading)
+    declared = [title.value for title in reading.structured.titles]
+    window = strip_site_name(window_title(reading), sites)
+    title_words, title_keys = _words(" ".join((window, *declared))), set(map(comparison_key, declared))
+    h1_texts = {h1: heading_text(h1) for h1 in reading.tree.iter("h1")}
+    story_h1s = {h1: text for h1, text in h1_texts.items() if comparison_key(text) not in sites}
 
-    Where each <h1> has the site's name, or no word of the title, it is what else has a part of the title.
-    """
-    titles = [said.value for said in reading.structured.titles]
-    head = without_site(window_title(reading), sites := site_names(reading))
-    told, wanted = _words(" ".join((head, *titles))), set(map(letters, titles))
-    headings = {heading: text(heading) for heading in reading.tree.iter("h1")}
-    if not any(told & _words(line) and letters(line) not in sites for line in headings.values()):
-        keys = [letters(part) for part in SEPARATOR.split(head)[:MAX_PARTS]]
-        runs = {"".join(keys[first:end]) for first, end in combinations(range(len(keys) + 1), 2)}
-        wanted |= {run for run in runs if run == keys[0] or max(keys, key=len) in run}
-        lines = {one: letters(one.text) for one in reading.body.iter() if one.text and len(one.text) <= MAX_TITLE}
-        found = {one: key for one, key in lines.items() if key and key in wanted and key not in sites}
-        ranks = {one: (one.tag in names.HEADINGS, key.startswith(keys[0]), len(key)) for one, key in found.items()}
-        own = [heading for heading, line in headings.items() if letters(line) not in sites]
-        return max(ranks, key=ranks.__getitem__, default=next(iter((*own, *headings)), None))
+    def similarity(h1: html.HtmlElement) -> tuple[bool, bool, int, bool]:
+        key, words = comparison_key(h1_texts[h1]), _words(h1_texts[h1])
+        length_in_window = len(key) if key in comparison_key(window) else 0
+        return key in title_keys, h1 in story_h1s, length_in_window, 2 * len(words & title_words) > len(words)
 
-    def likeness(heading: html.HtmlElement) -> tuple[bool, bool, int]:
-        key = letters(headings[heading])
-        return key in wanted, key not in sites, len(key) if key in letters(head) else 0
+    if any(title_words & _words(text) for text in story_h1s.values()):
+        return max(h1_texts, key=similarity)
+    headline = _find_element_with_title(reading, window, title_keys)
+    if headline is None:
+        headline = _find_heading_in_url(reading)
+    return headline if headline is not None else next(iter((*story_h1s, *h1_texts)), None)
 
-    return max(headings, key=likeness)
+
+def heading_text(element: html.HtmlElement | None) -> str:
+    """The visible text of a heading, on one line."""
+    pieces = [] if element is None else cast(list[Any], VISIBLE_PIECES(element))
+    return join_inline([piece if isinstance(piece, str) else " " for piece in pieces] or [""])
+
+
+def strip_site_name(line: str, sites: Collection[str]) -> str:
+    """Remove the site's name from both ends of a title. sites: from `site_names`."""
+    line = " ".join(line.split()).strip("|｜ ")
+    prefix, _, rest = line.partition(": ")
+    if rest and len(prefix) > MIN_SITE_PREFIX_CHARS and comparison_key(prefix) in sites:
+        line = rest
+    while separators := list(TITLE_SEPARATOR.finditer(line)):
+        if comparison_key(line[separators[-1].end() :]) in sites:
+            line = line[: separators[-1].start()]
+        elif comparison_key(line[: separators[0].start()]) in sites:
+            line = line[separators[0].end() :]
+        else:
+            break
+    return line
+
+
+def _title_candidates(reading: Reading) -> list[FieldCandidate]:
+    """The declared titles, <title> and the headline. Those that the headline or <title> confirm get a bonus."""
+    sites, window = site_names(reading), window_title(reading)
+    shown = _headline_without_kicker(find_headline(reading), TITLE_SEPARATOR.split(window)[0])
+    declared = [title for title in reading.structured.titles if not _is_truncated(title.value, shown)]
+    shown_confidence = _headline_confidence(shown, [title.value for title in declared], window)
+    shown_key, window_key = comparison_key(shown), comparison_key(window)
+    candidates = []
+    for source in (*declared, FieldCandidate(window, "title", 0.5), FieldCandidate(shown, "h1", shown_confidence)):
+        title = _strip_section(strip_site_name(source.value[:MAX_TITLE_CHARS], sites), shown_key)
+        key = comparison_key(title)
+        if not title or key in sites:
+            continue
+        bonus = 0.0
+        if key and key == shown_key:
+            bonus = 0.2
+        elif key and key in window_key:
+            bonus = 0.1
+        candidates.append(FieldCandidate(title, source.source, source.confidence + bonus))
+    return candidates
+
+
+def _headline_confidence(shown: str, declared: Sequence[str], window: str) -> float:
+    """A headline on the story's topic beats the titles for search engines, unless it is only a part of one."""
+    if _words(shown).isdisjoint(_words(" ".join((*declared, window)))):
+        return 0.65  # probably the heading of something else
+    key, declared_keys = comparison_key(shown), [comparison_key(title) for title in declared]
+    is_fragment = key not in declared_keys and any(key in other or other in key for other in declared_keys)
+    return 0.84 if is_fragment or count_words(shown) < MIN_HEADLINE_WORDS else 0.9
+
+
+def _strip_section(title: str, headline_key: str) -> str:
+    """Cut a title at the separator that follows the headline."""
+    prefixes = (title[: separator.start()] for separator in TITLE_SEPARATOR.finditer(title))
+    return next((prefix for prefix in prefixes if comparison_key(prefix) == headline_key), title)
+
+
+def _find_element_with_title(reading: Reading, window: str, title_keys: set[str]) -> html.HtmlElement | None:
+    """The element whose text is a declared title, or the main parts of <title>. Headings are preferred."""
+    parts = [comparison_key(part) for part in TITLE_SEPARATOR.split(window)[:MAX_TITLE_PARTS]]
+    longest = max(parts, key=len)
+    runs = {"".join(parts[start:end]) for start, end in combinations(range(len(parts) + 1), 2)}
+    wanted = (title_keys | {run for run in runs if run == parts[0] or longest in run}) - site_names(reading) - {""}
+    matches: Mapping[html.HtmlElement, str] = {
+        element: key
+        for element in reading.body.iter()
+        if (text := element.text) and len(text) <= MAX_TITLE_CHARS and not text.isspace()
+        if (key := comparison_key(text)) in wanted
+    }
+
+    def rank(element: html.HtmlElement) -> tuple[bool, bool, int]:
+        return element.tag in HEADINGS, matches[element].startswith(parts[0]), len(matches[element])
+
+    return max(matches, key=rank, default=None)
+
+
+def _find_heading_in_url(reading: Reading) -> html.HtmlElement | None:
+    """The first heading whose words make up the URL's slug, which is usually generated from the headline."""
+    slug_words = _words(urlsplit(reading.page.url).path.replace("_", " "))
+    for heading in reading.body.iter("h1", "h2", "h3"):
+        words = _words(heading.text_content())
+        if len(words) >= MIN_HEADLINE_WORDS and len(words & slug_words) >= MIN_SLUG_SHARE * len(words):
+            return heading
+    return None
 
 
 def _words(line: str) -> set[str]:
     return set(WORD.findall(line.casefold()))
 
 
-def without_site(line: str, sites: Collection[str]) -> str:
-    """A title without the parts that only name the site, at either end."""
-    line = " ".join(line.split()).strip("|｜ ")
-    name, _, rest = line.partition(": ")
-    line = rest if rest and len(name) > MIN_SITE and letters(name) in sites else line
-    while True:
-        breaks = list(SEPARATOR.finditer(line))
-        if breaks and letters(line[breaks[-1].end() :]) in sites:
-            line = line[: breaks[-1].start()]
-        elif breaks and letters(line[: breaks[0].start()]) in sites:
-            line = line[breaks[0].end() :]
-        else:
-            return line
+def _headline_without_kicker(heading: html.HtmlElement | None, window: str) -> str:
+    """The text of a heading, without a child such as "Exclusive" that <title> leaves out."""
+    text = heading_text(heading)
+    if heading is None or not window or not (text.startswith(window) or text.endswith(window)):
+        return text
+    kicker = text.replace(window, "", 1).strip()
+    if not 0 < len(kicker) <= len(window) or kicker.endswith(":"):
+        return text
+    is_own_element = any(heading_text(child) == kicker for child in heading if child.tag not in EMPHASIS_TAGS)
+    return window if is_own_element else text
 
 
-def _without_kicker(heading: html.HtmlElement | None, head: str) -> str:
-    """The text of a heading without the part before or after the title ("Exclusive"), if the window leaves it out."""
-    line = text(heading)
-    other = line.replace(head, "", 1).strip() if line.startswith(head) or line.endswith(head) else ""
-    if heading is None or not head or not 0 < len(other) <= len(head) or other.endswith(":"):
-        return line
-    return head if any(text(part) == other for part in heading if part.tag not in EMPHASIS) else line
-
-
-def _is_cut(line: str, heading: str) -> bool:
-    """Whether a title is the heading cut off: in a word, with dots, or by a quotation mark that ended the attribute."""
-    told = line.rstrip(" .…")
-    rest = heading[len(told) :] if told and heading.startswith(told) else ""
-    return bool(rest) and (line[-1] in ".…" or (told[-1].isalnum() and (rest[0].isalnum() or rest.lstrip()[:1] == '"')))
-
-
-def text(element: html.HtmlElement | None) -> str:
-    """The text of a heading in one line."""
-    pieces = [] if element is None else cast(list[Any], PIECES(element))
-    return blocks.joined([piece if isinstance(piece, str) else " " for piece in pieces] or [""])
+def _is_truncated(title: str, headline: str) -> bool:
+    """Whether a title is the headline cut short: with dots, within a word, or at a quote that ended the attribute."""
+    prefix = title.rstrip(" .…")
+    if not prefix or prefix == headline or not headline.startswith(prefix):
+        return False
+    if title[-1] in ".…":
+        return True
+    rest = headline[len(prefix) :]
+    return prefix[-1].isalnum() and (rest[0].isalnum() or rest.lstrip().startswith('"'))

@@ -36,16 +36,18 @@ def ours() -> Reader:
         except Drop as drop:
             return {"kind": drop.kind, "dropped": drop.reason}
         reading.story = extract(reading)
-        story = reading.story = dates.date(reading)
+        story = reading.story = dates.extract_dates(reading)
         published, updated = (
-            utc_offset.told(moment, story.published_offset).isoformat() if moment else None
+            utc_offset.to_local_time(moment, story.published_offset).isoformat() if moment else None
             for moment in (story.published, story.updated)
         )
         try:
-            kind = {"kind": kinds.kind(reading)}
+            kind = {"kind": kinds.classify_page(reading)}
         except Drop as drop:
             kind = {"kind": drop.kind, "dropped": drop.reason}
+        sources = [note.source for note in reading.notes if note.field == "body" and note.is_chosen]
         return {
+            "body_source": sources[-1] if sources else "", "body_doubt": story.body_doubt,
             **kind, "title": story.title, "authors": list(story.authors), "published": published,
             "updated": updated, "body": story.body,
         }  # fmt: skip

@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.reading import Reading
-from aggregator.reading.byline.bylines import byline
+from aggregator.reading.byline.bylines import extract_byline
 from tests.pages import BODY, article, by, page, read
 
 
@@ -58,7 +58,7 @@ def test_who_reviewed_edited_or_took_the_picture_is_no_author() -> None:
 
 def test_the_box_about_the_author_names_who_wrote_a_page_without_markup() -> None:
     tail = "<p>About NoraWrites</p><p>Check Also</p><p>Leave a Reply</p>"
-    text, names = byline(Reading.open(page(f"<html><body><p>Mira Solano Sails</p>{BODY}{tail}</body></html>")))
+    text, names = extract_byline(Reading.open(page(f"<html><body><p>Mira Solano Sails</p>{BODY}{tail}</body></html>")))
     assert names == ("NoraWrites",)
     assert text == "About NoraWrites"
 
@@ -220,7 +220,7 @@ def test_a_persons_name_right_under_the_headline_is_the_authors_and_other_words_
 def test_a_login_in_a_line_of_the_foot_of_a_post_is_its_author(said: str) -> None:
     foot = f"<div class='post-footer'><div class='post-footer-line'><span class='post-author'>{said}</span></div></div>"
     markup = f"<title>Gulls</title><h1>A Lamp</h1><div class='widget'><h3>Gulls</h3>{BODY}{foot}</div>"
-    assert byline(Reading.open(page(markup)))[1] == ("ida",)
+    assert extract_byline(Reading.open(page(markup)))[1] == ("ida",)
 
 
 def test_a_sentence_that_says_who_wrote_a_post_may_begin_on_a_line_of_its_own() -> None:

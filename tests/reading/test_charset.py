@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.reading import Reading
-from aggregator.reading.charset import Decoded, decode, decoded, mended
+from aggregator.reading.charset import DecodedText, decode, decode_page, repair_mojibake
 from tests.pages import article, page
 
 WORDS = "Zoë Müller trägt Prada – „schön“, sagt sie. "
@@ -48,15 +48,15 @@ def test_a_few_broken_bytes_do_not_change_the_declared_charset() -> None:
     ],
 )
 def test_it_is_told_who_said_the_charset(body: bytes, headers: dict[str, str], charset: str, source: str) -> None:
-    found = decoded(body, headers)
+    found = decode_page(body, headers)
     assert (found.charset, found.source, found.broken) == (charset, source, 0)
 
 
 def test_broken_bytes_and_mended_lines_are_counted() -> None:
     body = (WORDS * 40).encode() + b"\x81" + (WORDS * 40).encode()
-    assert decoded(body, {"content-type": "text/html; charset=utf-8"}).broken == 1
+    assert decode_page(body, {"content-type": "text/html; charset=utf-8"}).broken == 1
     spoilt = WORDS.encode("utf-8").decode("cp1252")
-    assert mended(Decoded(f"{spoilt}\nwhole\n{spoilt}", "utf-8", "header")).mended == 2
+    assert repair_mojibake(DecodedText(f"{spoilt}\nwhole\n{spoilt}", "utf-8", "header")).mended == 2
 
 
 def test_a_reading_notes_its_charset() -> None:
@@ -67,7 +67,7 @@ def test_a_reading_notes_its_charset() -> None:
 
 
 def mend(text: str) -> str:
-    return mended(Decoded(text, "utf-8", "header")).text
+    return repair_mojibake(DecodedText(text, "utf-8", "header")).text
 
 
 def test_evident_mojibake_is_undone_and_nothing_else_is_touched() -> None:

@@ -8,8 +8,8 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.drops import Listing, NotHtml, Refused
-from aggregator.line import Line
 from aggregator.model import Headline, Page, Story
+from aggregator.pipeline import Line
 from tests.newsroom import NOON
 
 SUMMARY = "Odalys Merrowick sold her first loaf on Friday. <b>Tavian Brightwater</b> ate it.<script>x()</script>"

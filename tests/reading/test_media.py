@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.model import Media
 from aggregator.reading import Reading
-from aggregator.reading.media import MOST, media
+from aggregator.reading.media import MAX_MEDIA, extract_media
 from tests.pages import PARAGRAPHS, article, page, read
 
 TEXT = ("Odalys Merrowick opened a bakery.", "It is in the harbour.")
@@ -15,7 +15,7 @@ STAND = "https://glitterpost.example"
 def shown(inside: str, before: str = "", after: str = "", lines: Sequence[str] = TEXT) -> tuple[Media, ...]:
     story = f"<h1>A bakery</h1>{before}<p>{TEXT[0]}</p>{inside}<p>{TEXT[1]}</p>{after}"
     reading = Reading.open(page(f"<body><article>{story}</article></body>", url=f"{STAND}/bakery"))
-    return media(reading, lines)
+    return extract_media(reading, lines)
 
 
 def test_what_stands_between_headline_and_last_paragraph_is_of_the_story_in_its_order() -> None:
@@ -102,7 +102,7 @@ def test_what_has_no_address_on_the_web_is_left_out(markup: str) -> None:
 
 def test_a_page_of_a_thousand_pictures_gives_as_many_as_a_gallery_has() -> None:
     found = shown("".join(f"<figure><img src='{n}.jpg'></figure>" for n in range(1000)))
-    assert len(found) == MOST
+    assert len(found) == MAX_MEDIA
 
 
 def test_a_figure_in_another_is_shown_once() -> None:

@@ -4,7 +4,7 @@ from email.mime.text import MIMEText
 
 import pytest
 
-from aggregator.reading.mhtml import saved
+from aggregator.reading.mhtml import parse_mhtml
 
 URL = "https://www.quaystreet.example/celebrity/zoe-umber"
 PAGE = "<!doctype html><title>Zoë Ümber bakes</title>"
@@ -23,7 +23,7 @@ def file(charset: str = "utf-8", where: str = "Snapshot-Content-Location") -> by
 @pytest.mark.parametrize("charset", ["utf-8", "iso-8859-1"])
 @pytest.mark.parametrize("where", ["Snapshot-Content-Location", "Content-Location"])
 def test_the_page_of_a_single_file_is_found_with_its_address(charset: str, where: str) -> None:
-    found = saved(file(charset, where))
+    found = parse_mhtml(file(charset, where))
     assert found is not None
     assert (found.body, found.url) == (PAGE.encode(charset), URL)
     assert charset in found.content_type
@@ -33,8 +33,11 @@ def test_the_page_of_a_single_file_is_found_with_its_address(charset: str, where
     "other", [b"", PAGE.encode(), b"<pre>\nContent-Type: multipart/related\n</pre>", b"Content-Type: text/html\n\n<p>x"]
 )
 def test_other_files_are_none(other: bytes) -> None:
-    assert saved(other) is None
+    assert parse_mhtml(other) is None
 
 
 def test_a_message_without_a_page_is_none() -> None:
-    assert saved(b"Content-Type: multipart/related; boundary=x\n\n--x\nContent-Type: image/png\n\nx\n--x--\n") is None
+    assert (
+        parse_mhtml(b"Content-Type: multipart/related; boundary=x\n\n--x\nContent-Type: image/png\n\nx\n--x--\n")
+        is None
+    )

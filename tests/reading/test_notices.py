@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.model import Notice, NoticeKind
-from aggregator.reading.notices import LONGEST, MOST, found
+from aggregator.reading.notices import MAX_NOTICE_CHARS, MAX_NOTICES, find_notices
 
 SAID: tuple[tuple[NoticeKind, str], ...] = (
     ("correction", "Correction: The bakery opened on Friday, not on Thursday."),
@@ -52,20 +52,20 @@ NOT_SAID = (
 
 @pytest.mark.parametrize(("kind", "line"), SAID)
 def test_a_notice_is_found_with_its_kind(kind: NoticeKind, line: str) -> None:
-    assert found(["She sang.", f"  {line} "]) == (Notice(kind, line),)
+    assert find_notices(["She sang.", f"  {line} "]) == (Notice(kind, line),)
 
 
 @pytest.mark.parametrize("line", NOT_SAID)
 def test_what_only_sounds_like_a_notice_is_none(line: str) -> None:
-    assert found([line]) == ()
+    assert find_notices([line]) == ()
 
 
 def test_a_notice_counts_once_and_a_page_has_no_more_than_so_many() -> None:
-    assert len(found(["Correction: It was Friday."] * 3)) == 1
-    assert len(found(f"Update: {number} came." for number in range(MOST + 5))) == MOST
+    assert len(find_notices(["Correction: It was Friday."] * 3)) == 1
+    assert len(find_notices(f"Update: {number} came." for number in range(MAX_NOTICES + 5))) == MAX_NOTICES
 
 
 def test_only_the_beginning_of_a_line_is_looked_at() -> None:
-    (notice,) = found(["Correction: " + "x" * 1_000_000])
-    assert len(notice.text) == LONGEST
-    assert found(["word " * LONGEST + "This article has been retracted."]) == ()
+    (notice,) = find_notices(["Correction: " + "x" * 1_000_000])
+    assert len(notice.text) == MAX_NOTICE_CHARS
+    assert find_notices(["word " * MAX_NOTICE_CHARS + "This article has been retracted."]) == ()

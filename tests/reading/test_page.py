@@ -3,7 +3,15 @@ from weakref import ref
 import pytest
 
 from aggregator.drops import EmptyPage, NotHtml
-from aggregator.reading.page import MAX_CHARS, MAX_ELEMENTS, Reading, bounded, is_binary, once, writable
+from aggregator.reading.page import (
+    MAX_CHARS,
+    MAX_ELEMENTS,
+    Reading,
+    cached_per_page,
+    is_binary,
+    replace_invalid_characters,
+    strip_and_truncate,
+)
 from tests.pages import BODY, PARAGRAPHS, TITLE, URL, article, page, read
 
 
@@ -72,7 +80,7 @@ def test_a_file_takes_the_address_that_it_declares_or_keeps_its_name() -> None:
 
 def test_scripts_and_styles_of_a_long_page_leave_before_it_is_cut() -> None:
     padding = "<script>" + "x" * MAX_CHARS + "</script><style>" + "y" * 1000 + "</style>"
-    text, _ = bounded(f"<html><script type='application/ld+json'>{{}}</script>{padding}<p>The story</p>")
+    text, _ = strip_and_truncate(f"<html><script type='application/ld+json'>{{}}</script>{padding}<p>The story</p>")
     assert "The story" in text
     assert "ld+json" in text
     assert len(text) < 1000
@@ -80,7 +88,7 @@ def test_scripts_and_styles_of_a_long_page_leave_before_it_is_cut() -> None:
 
 @pytest.mark.parametrize("padding", ["<!--{}-->", "<img src='data:image/png;base64,{}'>", '<input value="{}">'])
 def test_notes_and_files_in_a_long_page_leave_before_it_is_cut(padding: str) -> None:
-    assert "The story" in bounded(f"<html>{padding.format('x' * MAX_CHARS)}<p>The story</p>")[0]
+    assert "The story" in strip_and_truncate(f"<html>{padding.format('x' * MAX_CHARS)}<p>The story</p>")[0]
 
 
 def test_a_page_in_xml_may_have_its_text_in_sections_of_characters() -> None:
@@ -112,16 +120,33 @@ def test_a_story_with_a_character_that_no_tree_may_hold_is_read_whole(junk: str)
 
 @pytest.mark.parametrize("written", ["&#8217;", "&#x2019;", "&#160;", "&#10;", "&#x9;", "&#14750;", "&#x1F600;"])
 def test_other_characters_that_are_written_by_number_stay(written: str) -> None:
-    assert writable(f"a{written}b".encode()) == f"a{written}b".encode()
+    assert replace_invalid_characters(f"a{written}b".encode()) == f"a{written}b".encode()
 
 
 def test_what_was_found_in_a_page_is_found_once_and_leaves_the_memory_with_it() -> None:
     class Found:
         """Something that a reader finds."""
 
-    find = once(lambda _: Found())
+    find = cached_per_page(lambda _: Found())
     one, other = (Reading.open(page("<h1>Zora sails</h1>")) for _ in range(2))
     assert find(one) is find(one) is not find(other)
     kept = ref(find(one))
     del one
     assert kept() is None
+
+
+@pytest.mark.parametrize(
+    ("href", "original"),
+    [
+        (
+            "https://www.harbour.example/news/mira-buys-a-lighthouse",
+            "https://www.harbour.example/news/mira-buys-a-lighthouse",
+        ),
+        ("https://www.harbour.example/", ""),
+        ("https://www.glitterpost.example/news/mira-buys-a-lighthouse", ""),
+        ("/news/mira-buys-a-lighthouse", ""),
+    ],
+)
+def test_a_canonical_link_to_a_story_on_another_site_names_the_original(href: str, original: str) -> None:
+    markup = f"<html><head><link rel='canonical' href='{href}'></head><body><p>Mira sails.</p></body></html>"
+    assert Reading.open(page(markup)).story.original_url == original

@@ -1,12 +1,12 @@
 import pytest
 from lxml import html
 
-from aggregator.reading.structured import Structured, read
+from aggregator.reading.structured import StructuredData, read_structured_data
 from tests.pages import TITLE, article
 
 
-def of(head: str, body: str = "") -> Structured:
-    return read(
+def of(head: str, body: str = "") -> StructuredData:
+    return read_structured_data(
         html.document_fromstring(f"<html lang='en-GB'><head>{head}</head><body>{body}<p>Words</p></body></html>")
     )
 
@@ -125,7 +125,7 @@ def test_language_canonical_paywall_and_robots_are_read() -> None:
 
 
 def test_a_silent_page_claims_nothing() -> None:
-    found = read(html.document_fromstring("<p>Words</p>"))
+    found = read_structured_data(html.document_fromstring("<p>Words</p>"))
     assert found.is_free is None
     assert not found.has_noindex
     assert found.titles == found.authors == found.published == ()
@@ -153,6 +153,6 @@ def test_an_image_that_stands_in_a_node_of_its_own_is_found_by_its_reference() -
 
 
 def test_the_test_page_names_its_site() -> None:
-    found = read(html.document_fromstring(article()))
+    found = read_structured_data(html.document_fromstring(article()))
     assert found.sites[0].value == "Glitter Post"
     assert TITLE

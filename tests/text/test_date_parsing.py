@@ -2,8 +2,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from aggregator.text import date_parsing
-from aggregator.text.date_parsing import moment_of
+from aggregator.text.date_parsing import parse_date
 from tests.pages import FETCHED
 
 
@@ -12,7 +11,7 @@ def at(*parts: int) -> datetime:
 
 
 def meant(text: str, prefer: str = "past") -> datetime | None:
-    moment = moment_of(text, FETCHED, prefer=prefer)
+    moment = parse_date(text, FETCHED, prefer=prefer)
     return moment.when if moment else None
 
 
@@ -71,7 +70,7 @@ def test_a_bare_weekday_is_the_last_one_or_the_next_as_asked() -> None:
     [("5 novembre 2020 à 15h45", "fr"), ("5. November 2020, 15:45", "de"), ("5 de noviembre de 2020 15:45", "es")],
 )
 def test_dates_of_other_languages_are_read(text: str, language: str) -> None:
-    moment = moment_of(text, FETCHED, languages=(language,))
+    moment = parse_date(text, FETCHED, languages=(language,))
     assert moment is not None
     assert moment.when == at(2020, 11, 5, 15, 45)
     assert moment.has_time
@@ -86,27 +85,27 @@ def test_the_months_of_common_languages_are_known_whatever_the_language_is_said_
 
 
 def test_a_name_that_means_different_months_is_read_in_the_language_of_the_page() -> None:
-    polish, croatian = (moment_of("5 listopad 2020", FETCHED, languages=(code,)) for code in ("pl", "hr"))
+    polish, croatian = (parse_date("5 listopad 2020", FETCHED, languages=(code,)) for code in ("pl", "hr"))
     assert polish is not None
     assert croatian is not None
     assert (polish.when, croatian.when) == (at(2020, 11, 5), at(2020, 10, 5))
 
 
 def test_an_unknown_language_falls_back_to_english() -> None:
-    moment = moment_of("5 November 2020", FETCHED, languages=("tlh",))
+    moment = parse_date("5 November 2020", FETCHED, languages=("tlh",))
     assert moment is not None
     assert moment.when == at(2020, 11, 5)
 
 
 def test_the_order_of_day_and_month_follows_the_country() -> None:
-    british, american = (moment_of("05/11/2020", FETCHED, is_day_first=first) for first in (True, None))
+    british, american = (parse_date("05/11/2020", FETCHED, is_day_first=first) for first in (True, None))
     assert british is not None
     assert american is not None
     assert (british.when, american.when) == (at(2020, 11, 5), at(2020, 5, 11))
 
 
 def test_a_day_with_points_has_no_time() -> None:
-    moment = moment_of("05.11.2026", FETCHED, is_day_first=True)
+    moment = parse_date("05.11.2026", FETCHED, is_day_first=True)
     assert moment is not None
     assert not moment.has_time
 
@@ -126,20 +125,20 @@ def test_a_day_with_points_has_no_time() -> None:
     ],
 )
 def test_the_time_is_known_where_it_is_written_in_any_language(text: str, language: str, has_time: bool) -> None:
-    moment = moment_of(text, FETCHED, languages=(language,))
+    moment = parse_date(text, FETCHED, languages=(language,))
     assert moment is not None
     assert moment.has_time == has_time
 
 
 def test_a_moment_without_a_time_is_midnight_in_utc() -> None:
-    moment = moment_of("yesterday", FETCHED)
+    moment = parse_date("yesterday", FETCHED)
     assert moment is not None
     assert (moment.when, moment.has_time) == (at(2026, 11, 22), False)
 
 
 @pytest.mark.parametrize("text", ["05.11.2020", "5.11.20", "05. 11. 2020"])
 def test_a_month_with_a_point_before_it_stands_after_the_day(text: str) -> None:
-    moment = moment_of(text, FETCHED)
+    moment = parse_date(text, FETCHED)
     assert moment is not None
     assert moment.when == at(2020, 11, 5)
 
@@ -154,7 +153,7 @@ def test_a_month_with_a_point_before_it_stands_after_the_day(text: str) -> None:
     ],
 )
 def test_the_clock_by_which_it_was_written_is_kept(text: str, hours: int) -> None:
-    moment = moment_of(text, FETCHED)
+    moment = parse_date(text, FETCHED)
     assert moment is not None
     assert moment.offset == timedelta(hours=hours)
 
@@ -163,28 +162,13 @@ def test_the_clock_by_which_it_was_written_is_kept(text: str, hours: int) -> Non
     "text", ["2020-11-05T15:45:00Z", "2020-11-05T15:45:00+00:00", "2020-11-05T15:45", "2020-11-05", "1604591100"]
 )
 def test_utc_is_no_ones_clock(text: str) -> None:
-    moment = moment_of(text, FETCHED)
+    moment = parse_date(text, FETCHED)
     assert moment is not None
     assert moment.offset is None
 
 
 @pytest.mark.parametrize("text", ["2020", "November 2020", "3 months ago", "a year ago"])
 def test_a_month_or_a_year_is_no_day(text: str) -> None:
-    moment = moment_of(text, FETCHED)
+    moment = parse_date(text, FETCHED)
     assert moment is not None
     assert not moment.has_day
-
-
-@pytest.mark.parametrize("is_day_first", [True, False, None])
-@pytest.mark.parametrize("clock", ["", " 9:05", ", 09:05", " at 9:05 pm", " 12:00 AM", " 23:59:59", " 24:00", " 3 ET"])
-@pytest.mark.parametrize(
-    "day", ["March 2nd, 2024", "2 Sep 2024", "05/06/2024", "20.06.2024", "2-13-2024", "May 32 2024"]
-)
-def test_a_day_that_is_read_quickly_is_the_one_that_dateparser_reads(
-    day: str, clock: str, is_day_first: bool | None, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    moment_of.cache_clear()
-    quick = moment_of(day + clock, FETCHED, is_day_first=is_day_first)
-    monkeypatch.setattr(date_parsing, "_plain", lambda *_: None)
-    moment_of.cache_clear()
-    assert moment_of(day + clock, FETCHED, is_day_first=is_day_first) == quick

@@ -67,8 +67,8 @@ def outcome(page: Page) -> Outcome:
     try:
         reading = Reading.open(page)
         reading.story = extract(reading)
-        reading.story = dates.date(reading)
-        kind = kinds.kind(reading)
+        reading.story = dates.extract_dates(reading)
+        kind = kinds.classify_page(reading)
     except Drop as drop:
         return Outcome(drop.kind, None)
     return Outcome(kind, reading.story)

@@ -1,1 +1,1 @@
-"""The body of a story: what is missing comes back, what is none of it goes."""
+"""Extracts the body of a story: prunes the page, lets trafilatura choose, checks the choice and cleans the lines."""

@@ -1,4 +1,4 @@
-"""The body of a story: what is cut from its lines after they are read."""
+"""Removes boilerplate lines from a body by their wording."""
 
 import re
 import unicodedata
@@ -6,122 +6,152 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import lru_cache
 from itertools import groupby
 
-from aggregator.reading.markup.blocks import is_closed, size
+from aggregator.reading.markup.blocks import count_words, ends_sentence
 from aggregator.text import printable
-from aggregator.text.boilerplate import APPEAL, CAPTIONED, CREDIT, DATELINE, END, FURNITURE, POINTER
+from aggregator.text.boilerplate import (
+    CALL_TO_ACTION,
+    CAPTION_ENDING,
+    DATELINE,
+    END_OF_STORY,
+    PHOTO_CREDIT,
+    TEASER_LINK,
+    UI_LABEL,
+)
 
-TAIL_SHARE = 0.5  # of a body's words that must come before a line that ends it
-PROSE_WORDS = 25  # of a paragraph that is more than a teaser
-PROSE_SHARE = 0.05  # of a body's words in such paragraphs; with as many, the story goes on after a list of others
-LABEL_WORDS = 14  # a longer line is a sentence, not a label
-TOLD = 5  # the same of a line that ends as a sentence: "Photos from the wedding show the couple on a boat."
-LEAD_WORDS = 20  # of a byline with role, date and counts
-REPEATED = 40  # letters of a line that nobody says twice
-APPEAL_WORDS = 35  # a longer line is a paragraph of the story, whatever is in it
-LAST_WORDS = 90  # of a last line that tells of the author, or asks for something
-QUOTES = "\"“„«‘'"
-KICKER_WORDS = 4
-LEAD_LINES = 8  # lines at the beginning in which title, byline and date line may stand once more
+MIN_SHARE_BEFORE_END = 0.5  # of the words must precede a line that ends the story
+MAX_PROSE_SHARE_AFTER_END = 0.05  # with more in long paragraphs after that line, the story continues
+MIN_PROSE_WORDS = 25  # of such a paragraph
+MAX_LABEL_WORDS = 14
+MAX_LABEL_SENTENCE_WORDS = 5  # if it ends with a full stop; "Photos from the wedding show the couple." is no label
+MAX_BYLINE_WORDS = 20  # with job title, date and counters
+MAX_CALL_TO_ACTION_WORDS = 35
+MAX_CLOSING_WORDS = 90  # of an author's bio or a call to action at the very end
+MAX_KICKER_WORDS = 4
+MIN_PARAGRAPH_LETTERS = 40  # shorter lines may repeat by chance
+HEADER_LINES = 8  # at the start, which may repeat title, byline and date
+OPENING_QUOTES = "\"“„«‘'"
+CLOSING_QUOTE = re.compile('["”“»’]')
 
 
-def cleaned(lines: Sequence[str], title: str, authors: Iterable[str] = ()) -> list[str]:
-    """The lines of a body without what is not the story: furniture, pointers, appeals, credits, repeats, the tail.
+def clean_lines(lines: Sequence[str], title: str, authors: Iterable[str] = ()) -> list[str]:
+    """Remove the repeated header, labels, teaser links, calls to action, credits, repeats and what follows the story.
 
-    authors: their names; one on a line of its own heads a life of the author, which is below the story.
+    authors: their names, which mark the byline and the author's bio.
     """
-    kept = [line.strip() for line in lines if any(map(str.isalnum, line))]
-    names = set(filter(None, map(_letters, authors)))
-    kept = _without_tail(kept, names)
-    kept = _without_head(kept, title, names)
-    kept = [line for line in kept if not _is_boilerplate(line)]
-    return _without_last_words(_without_repeats(kept), names)
+    author_keys = set(filter(None, map(_key, authors)))
+    body = [line.strip() for line in lines if any(map(str.isalnum, line))]
+    body = _cut_at_end_of_story(body, author_keys)
+    body = _remove_header(body, title, author_keys)
+    body = [line for line in body if not _is_boilerplate(line)]
+    body = _remove_repeats(body)
+    return _remove_closing_lines(body, author_keys)
 
 
-def _without_tail(lines: list[str], authors: Collection[str]) -> list[str]:
-    """Lines up to the first that ends a story, if enough words come before it and the story does not go on after it."""
-    sizes = list(map(size, lines))
-    total, before = sum(sizes), 0
-    for place, line in enumerate(lines):
-        is_late = before > TAIL_SHARE * total and sizes[place] <= LABEL_WORDS
-        is_end = is_late and (END.match(line.lstrip("-# ")) or (line[0].isalnum() and _letters(line) in authors))
-        if is_end and sum(words for words in sizes[place:] if words >= PROSE_WORDS) <= PROSE_SHARE * total:
-            return lines[:place]
-        before += sizes[place]
+def _cut_at_end_of_story(lines: list[str], author_keys: Collection[str]) -> list[str]:
+    """Cut at a late line such as "Related stories" or the author's name, unless the story continues after it."""
+    word_counts = list(map(count_words, lines))
+    total, preceding = sum(word_counts), 0
+    for index, line in enumerate(lines):
+        is_late_label = preceding > MIN_SHARE_BEFORE_END * total and word_counts[index] <= MAX_LABEL_WORDS
+        if is_late_label and _ends_story(line, author_keys):
+            following_prose = sum(words for words in word_counts[index:] if words >= MIN_PROSE_WORDS)
+            if following_prose <= MAX_PROSE_SHARE_AFTER_END * total:
+                return lines[:index]
+        preceding += word_counts[index]
     return lines
 
 
-def _without_head(lines: list[str], title: str, authors: Collection[str]) -> list[str]:
-    """Lines without the title, byline, date line and label that stand before the first sentence."""
-    letters = _letters(title)
-    lead = [line for line in lines[:LEAD_LINES] if not (letters and _is_title(line, letters))]
-    kept = [line for line in lead if size(line) > LEAD_WORDS or not (DATELINE.match(line) or _is_signed(line, authors))]
-    kept += lines[LEAD_LINES:]
-    is_alone = len(kept) > 3 and _is_kicker(kept[0]) and not any(map(_is_kicker, kept[1:]))
-    return kept[1:] if is_alone else kept  # of several labels, each is the heading of what follows
+def _ends_story(line: str, author_keys: Collection[str]) -> bool:
+    is_author_name = line[0].isalnum() and _key(line) in author_keys
+    return is_author_name or END_OF_STORY.match(line.lstrip("-# ")) is not None
 
 
-def _is_kicker(line: str) -> bool:
-    """Whether a line names a subject and says nothing of it."""
-    return size(line) <= KICKER_WORDS and not line.startswith("-") and not is_closed(line)
+def _remove_header(lines: list[str], title: str, author_keys: Collection[str]) -> list[str]:
+    """Remove title, byline, date and kicker from the first lines."""
+    title_key = _key(title)
+    header = lines[:HEADER_LINES]
+    body = [line for line in header if not _is_title(line, title_key) and not _is_byline_or_date(line, author_keys)]
+    body += lines[HEADER_LINES:]
+    # If there are several short lines, they are section headings.
+    has_kicker = len(body) > 3 and _may_be_kicker(body[0]) and not any(map(_may_be_kicker, body[1:]))
+    return body[1:] if has_kicker else body
 
 
-def _is_title(line: str, title: str) -> bool:
-    """Whether a line is the title, alone or below a label; a sentence may have the same words."""
-    letters = _letters(line)
-    return letters == title or (title in letters and not is_closed(line) and len(letters) < 1.5 * len(title))
+def _may_be_kicker(line: str) -> bool:
+    return count_words(line) <= MAX_KICKER_WORDS and not line.startswith("-") and not ends_sentence(line)
+
+
+def _is_title(line: str, title_key: str) -> bool:
+    """Whether a line is the title, perhaps with a kicker. A sentence that contains the title is not."""
+    if not title_key:
+        return False
+    key = _key(line)
+    return key == title_key or (title_key in key and not ends_sentence(line) and len(key) < 1.5 * len(title_key))
+
+
+def _is_byline_or_date(line: str, author_keys: Collection[str]) -> bool:
+    if count_words(line) > MAX_BYLINE_WORDS:
+        return False
+    if DATELINE.match(line):
+        return True
+    key = _key(line)
+    if ends_sentence(line):
+        return any(key.startswith(f"by{author}") for author in author_keys)
+    return any(author in key for author in author_keys)
 
 
 def _is_boilerplate(line: str) -> bool:
-    bare = line.lstrip("-#>• ")
-    words = size(bare)
-    if words <= (TOLD if is_closed(bare) else LABEL_WORDS) and (FURNITURE.match(bare) or CREDIT.match(bare)):
+    text = line.lstrip("-#>• ")
+    words = count_words(text)
+    max_label_words = MAX_LABEL_SENTENCE_WORDS if ends_sentence(text) else MAX_LABEL_WORDS
+    if words <= max_label_words and (UI_LABEL.match(text) or PHOTO_CREDIT.match(text)):
         return True
-    return words <= APPEAL_WORDS and bool(POINTER.match(bare) or _is_appeal(bare) or CAPTIONED.search(bare))
+    if words > MAX_CALL_TO_ACTION_WORDS:
+        return False
+    return bool(TEASER_LINK.match(text) or _is_call_to_action(text) or CAPTION_ENDING.search(text))
 
 
-def _is_appeal(line: str) -> bool:
-    """Whether a line asks something of the reader; what stands in quotation marks was asked of somebody else."""
-    found = APPEAL.search(line.lower())
-    is_quoted = found and line[0] in QUOTES and not re.search('["”“»’]', line[1 : found.start()])
-    return bool(found) and not is_quoted
+def _is_call_to_action(line: str) -> bool:
+    """Whether a line asks the reader to do something. A request inside a quotation doesn't."""
+    match = CALL_TO_ACTION.search(line.lower())
+    if match is None:
+        return False
+    is_quoted = line[0] in OPENING_QUOTES and not CLOSING_QUOTE.search(line, 1, match.start())
+    return not is_quoted
 
 
-def _without_repeats(lines: Sequence[str]) -> list[str]:
-    """Lines without the paragraphs said before in the same words; if there are more, without all said beside them, too.
-
-    Labels, items of lists and rows of tables alone may repeat.
-    """
-    kept: list[str] = []
-    keys = [_letters(line) for line in lines]
-    first = {key: at for at, key in reversed([*enumerate(keys)])}
-    for is_repeated, run in groupby(range(len(lines)), lambda at: first[keys[at]] < at):
-        some = [lines[at] for at in run]
-        if not is_repeated:
-            kept += some
-        elif sum(map(_is_paragraph, some)) < 2:
-            kept += [line for line in some if not _is_paragraph(line)]
-    return kept
+def _remove_repeats(lines: Sequence[str]) -> list[str]:
+    """Remove repeated paragraphs. Short lines, items and rows may repeat, except within a repeated section."""
+    keys = [_key(line) for line in lines]
+    first_index: dict[str, int] = {}
+    for index, key in enumerate(keys):
+        first_index.setdefault(key, index)
+    body: list[str] = []
+    for is_repeat, indexes in groupby(range(len(lines)), lambda index: first_index[keys[index]] < index):
+        run = [lines[index] for index in indexes]
+        if not is_repeat:
+            body += run
+        elif sum(map(_is_paragraph, run)) < 2:
+            body += [line for line in run if not _is_paragraph(line)]
+    return body
 
 
 def _is_paragraph(line: str) -> bool:
-    return not line.startswith(("-", "|")) and len(_letters(line)) >= REPEATED
+    return not line.startswith(("-", "|")) and len(_key(line)) >= MIN_PARAGRAPH_LETTERS
 
 
-def _is_signed(line: str, authors: Collection[str]) -> bool:
-    """Whether a short line names an author and tells nothing else; a sentence may name them, too."""
-    return not is_closed(line) and any(name in _letters(line) for name in authors)
-
-
-def _without_last_words(lines: list[str], authors: Collection[str]) -> list[str]:
-    """Lines without the author's life and the appeals that stand at the end."""
-    kept = list(lines)
-    while len(kept) > 3 and size(kept[-1]) < LAST_WORDS:
-        if not (_letters(kept[-1]).startswith(tuple(authors)) or _is_appeal(kept[-1])):
+def _remove_closing_lines(lines: list[str], author_keys: Collection[str]) -> list[str]:
+    """Remove the author's bio and calls to action from the end."""
+    body = list(lines)
+    while len(body) > 3 and count_words(body[-1]) < MAX_CLOSING_WORDS:
+        is_bio = _key(body[-1]).startswith(tuple(author_keys))
+        if not is_bio and not _is_call_to_action(body[-1]):
             break
-        kept.pop()
-    return kept
+        body.pop()
+    return body
 
 
 @lru_cache(maxsize=1000)  # each line is compared several times
-def _letters(line: str) -> str:
-    return printable.letters(unicodedata.normalize("NFKC", line))
+def _key(line: str) -> str:
+    """A line's letters and digits, in lower case."""
+    return printable.comparison_key(unicodedata.normalize("NFKC", line))

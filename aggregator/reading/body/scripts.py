@@ -1,93 +1,127 @@
-"""The body of a story that stands only in the data of its page, of which a browser makes the page."""
+"""Finds the body of a page that is rendered in the browser, in its JSON-LD or in the data of its scripts."""
 
-import html as entities
 import re
 from collections.abc import Collection, Iterable, Iterator
+from html import unescape
 from typing import Any, cast
 
 from lxml import etree, html
 from lxml.etree import ParserError
 
+from aggregator.drops import EmptyPage
 from aggregator.reading import page_data, titles
-from aggregator.reading.body import region
-from aggregator.reading.kind.signs import is_declared
-from aggregator.reading.markup import paragraphs
-from aggregator.reading.page import PARSER, Note, Reading
+from aggregator.reading.body.nextjs import render_pushed_data
+from aggregator.reading.body.region import extract_region
+from aggregator.reading.body.selection import select_body, topic_words
+from aggregator.reading.kind.features import is_declared_story
+from aggregator.reading.markup.paragraphs import split_paragraphs
+from aggregator.reading.page import PARSER, Note, Reading, parse_html
+from aggregator.text.printable import comparison_key
 
-MIN_PARAGRAPHS = 3  # of a text that is not under the page's title; what has fewer is a caption or a summary
-ALONE = 2  # times as long as the next text that is no part of it; else the page carries several stories
-LEAST = 300  # characters of a text
-QUOTE = re.compile('(?=")')
-DATA = etree.XPath(
+MIN_TEXT_CHARS = 300
+MIN_UNTITLED_PARAGRAPHS = 3  # a shorter text without the page's title is a caption or a summary
+MIN_LENGTH_RATIO = 2  # of an untitled text to the next longest; below it, the data holds several stories
+STRING_START = re.compile('(?=")')
+DATA_IN_MARKUP = etree.XPath(
     "//@*[string-length(.) > 300 and (starts-with(., '{') or contains(., '</p>'))]"
     "|//textarea/text()[contains(., '</p>')]"
 )
-MARKUP = re.compile(r"</?\w+[^<>]*>|&\w+;")
+HTML_MARKUP = re.compile(r"</?\w+[^<>]*>|&\w+;")
 
 
-def lines(reading: Reading) -> list[str]:
-    """The paragraphs that a page carries as its story; none if it is behind a paywall, or carries several texts."""
+def extract_script_body(reading: Reading) -> list[str]:
+    """The story's paragraphs from the page's data. Empty behind a paywall, or if it is unclear which text is meant."""
     if reading.structured.is_free is False:
         return []
-    for said in reading.structured.bodies:
-        if told := _told(entities.unescape(said.value)):
-            return _noted(reading, told, said.source)
-    told = [*(said.value for said in reading.structured.titles), titles.text(titles.headline(reading))]
-    scripts = (*map(str, cast(list[Any], DATA(reading.tree))), *reading.scripts)  # and other elements that hold data
+    paragraphs, source = _find_body(reading)
+    if paragraphs:
+        note = Note("body", f"{len(paragraphs)} paragraphs", source, 0.5, True, "the HTML has little text")
+        reading.notes.append(note)
+    return paragraphs
+
+
+def _find_body(reading: Reading) -> tuple[list[str], str]:
+    """The paragraphs, and their source."""
+    for candidate in reading.structured.bodies:
+        if paragraphs := _to_paragraphs(unescape(candidate.value)):
+            return paragraphs, candidate.source
+    page_titles = [candidate.value for candidate in reading.structured.titles]
+    page_titles.append(titles.heading_text(titles.find_headline(reading)))
+    if paragraphs := _find_nextjs_body(reading, page_titles):
+        return paragraphs, "next.js"
+    scripts = (*map(str, cast(list[Any], DATA_IN_MARKUP(reading.tree))), *reading.scripts)
     try:
-        for read in (page_data.values, _in_strings):  # the last takes longer, and few pages need it
-            found = [value for script in scripts for value in read(script)]
-            if text := _carried(reading, found, told):
-                return _noted(reading, text, "page data")
-    except RecursionError:  # objects in each other a thousand times are no story's
+        for read_values in (page_data.json_values, _values_in_strings):  # the second is slower and rarely needed
+            values = [value for script in scripts for value in read_values(script)]
+            if paragraphs := _find_in_values(reading, values, page_titles):
+                return paragraphs, "page data"
+    except RecursionError:  # data that is nested so deeply is not a story
         pass
-    return []
+    return [], ""
 
 
-def _carried(reading: Reading, found: Collection[Any], told: Iterable[str]) -> list[str]:
-    """The paragraphs of the object that has a title of the page, or of the one long text in its data."""
-    nodes = page_data.titled(found, told)
-    text = [line for part in page_data.text(nodes[0]) for line in _told(part)] if nodes else []
-    if _size(text) >= LEAST:
-        return text
-    return _alone(page_data.marked_up(found)) if is_declared(reading) else []
+def _find_nextjs_body(reading: Reading, page_titles: Iterable[str]) -> list[str]:
+    """Render the pushed components, and extract from them as from any page."""
+    markup = render_pushed_data(reading.scripts)
+    if len(markup) < MIN_TEXT_CHARS:
+        return []
+    try:
+        tree = parse_html(f"<body>{markup}</body>", reading.page.url)
+    except EmptyPage:
+        return []
+    etree.strip_elements(tree, "script", "style", with_tail=False)
+    page_titles = [*page_titles, titles.window_title(reading)]
+    title_keys = [comparison_key(title) for title in page_titles]
+    headings = ((heading, comparison_key(heading.text_content())) for heading in tree.iter("h1"))
+    headline = next((heading for heading, key in headings if key and any(key in title for title in title_keys)), None)
+    if headline is None and not is_declared_story(reading):
+        return []
+    lines = select_body(tree, headline, topic_words(page_titles)).lines
+    return lines if _count_chars(lines) >= MIN_TEXT_CHARS else []
 
 
-def _in_strings(script: str) -> Iterator[Any]:
-    """The long strings of a script that is code, and the JSON in them; and the whole script, if it is markup."""
+def _find_in_values(reading: Reading, values: Collection[Any], page_titles: Iterable[str]) -> list[str]:
+    """The text of the object that has the page's title, or else the only long HTML string."""
+    if objects := page_data.find_titled_objects(values, page_titles):
+        paragraphs = [line for text in page_data.longest_text(objects[0]) for line in _to_paragraphs(text)]
+        if _count_chars(paragraphs) >= MIN_TEXT_CHARS:
+            return paragraphs
+    return _find_only_long_text(page_data.html_strings(values)) if is_declared_story(reading) else []
+
+
+def _values_in_strings(script: str) -> Iterator[Any]:
+    """The long string literals of a script and the JSON in them; also the script itself, if it is a template."""
     if script.lstrip().startswith("<"):
         yield script
-    for text in page_data.decoded(script, QUOTE):
-        if len(text) >= LEAST:
-            yield from page_data.values(text) if text[:1] in ("{", "[") else (text,)
+    for text in page_data.scan_json(script, STRING_START):
+        if len(text) < MIN_TEXT_CHARS:
+            continue
+        if text[0] in "{[":
+            yield from page_data.json_values(text)
+        else:
+            yield text
 
 
-def _noted(reading: Reading, told: list[str], source: str) -> list[str]:
-    if told:
-        reading.notes.append(Note("body", f"{len(told)} paragraphs", source, 0.5, True, "the page itself shows less"))
-    return told
+def _find_only_long_text(fragments: Iterable[str]) -> list[str]:
+    texts = [_html_to_paragraphs(fragment) for fragment in fragments]
+    longest = max(texts, key=_count_chars, default=[])
+    if len(longest) < MIN_UNTITLED_PARAGRAPHS:
+        return []
+    other_lengths = (_count_chars(text) for text in texts if not set(text) <= set(longest))
+    return longest if _count_chars(longest) >= MIN_LENGTH_RATIO * max(other_lengths, default=0) else []
 
 
-def _alone(texts: Iterable[str]) -> list[str]:
-    """The paragraphs of the one long text among several."""
-    found = sorted(map(_paragraphs, texts), key=_size, reverse=True)
-    best = found[0] if found else []
-    others = (_size(other) for other in found if not set(other) <= set(best))
-    return best if len(best) >= MIN_PARAGRAPHS and _size(best) >= ALONE * max(others, default=0) else []
+def _to_paragraphs(text: str) -> list[str]:
+    return _html_to_paragraphs(text) if HTML_MARKUP.search(text) else split_paragraphs(text)
 
 
-def _told(text: str) -> list[str]:
-    """The paragraphs of a text, which may be markup."""
-    return _paragraphs(text) if MARKUP.search(text) else paragraphs.paragraphs(text)
-
-
-def _paragraphs(markup: str) -> list[str]:
+def _html_to_paragraphs(fragment: str) -> list[str]:
     try:
-        tree = html.fragment_fromstring(markup, create_parent="div", parser=PARSER)
+        tree = html.fragment_fromstring(fragment, create_parent="div", parser=PARSER)
     except (ParserError, ValueError):
         return []
-    return region.read(tree)[0]
+    return extract_region(tree)[0]
 
 
-def _size(told: list[str]) -> int:
-    return sum(map(len, told))
+def _count_chars(paragraphs: list[str]) -> int:
+    return sum(map(len, paragraphs))

@@ -1,5 +1,5 @@
-"""Author lines that a reader sees: where they stand on a page, and the names in them."""
+"""Extracts the authors of a story."""
 
-from aggregator.reading.byline.printed import SOURCES, Line, seen
+from aggregator.reading.byline.printed import PRINTED_SOURCES, BylineCandidate, printed_bylines
 
-__all__ = ["SOURCES", "Line", "seen"]
+__all__ = ["PRINTED_SOURCES", "BylineCandidate", "printed_bylines"]

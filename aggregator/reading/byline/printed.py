@@ -1,286 +1,231 @@
-"""Author lines that a reader sees: marked in the markup, begun by a label such as "By", or a name beside the date."""
+"""Finds the bylines that a reader sees: those marked in the HTML, and those with a label such as "By"."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from functools import cache
 from itertools import islice
-from operator import itemgetter
-from typing import Any, NamedTuple, cast
+from typing import Any, cast
 
 from lxml import etree, html
 
-from aggregator.people.english.words import words as word_set
-from aggregator.people.spelling import fold
-from aggregator.reading import surroundings, titles
-from aggregator.reading.byline import authors, name_kinds
-from aggregator.reading.dates.expressions import expressions
-from aggregator.reading.markup.blocks import INLINE, line_of
-from aggregator.reading.markup.names import FRAMES
-from aggregator.reading.page import Reading
-from aggregator.reading.surroundings import ABOVE, NEAR, PARAGRAPH, Ground
-
-SOURCES = frozenset({"byline", "text", "alone"})
-MAX_LINE = 160  # characters of a printed author line
-MAX_NAMES = 60  # characters of a line of names alone
-MAX_TEXT = 200  # characters of a text that may begin an author line, with the blanks of the markup
-MAX_BOX = 1000  # characters of a box that begins with the author's name
-TRUST, STEP = 0.35, 0.1  # confidence of a line, and what its label and its markup add each; its place twice as much
-ALONE = 0.45  # confidence of a name that stands alone
-FAR = (60, 800)  # elements before and after the headline that may be about the story
-AROUND = 3  # elements around a name of which one may be marked
-NEXT = 20  # elements after a label among which the names stand
-BESIDE = 2  # texts between a name and the date
-# In an attribute of an author line.
-MARKS = ("uthor", "yline", "autor", "auteur", "olumnist", "journalist", "username", "/profile", "/staff/")
-WRITER = re.compile(r"writers?\b")
-SUBJECT = re.compile("/(?:tags?|topics?|categor(?:y|ies)|sections?|thema)/")  # leads to stories about somebody
-# A label has one of these words. They are looked for first: to parse a line takes fifty times as long.
-HINTS = word_set(
-    "about af auteur auteure author authors autor autore autoren autorin av by contributor contributors da di door "
-    "haber interview opr. par penulis por protokoll reporter story szerzo tekst teksto text texte texto told vom von "
-    "words writer yazan yazar συντάκτης автор текст 작성자"
+from aggregator.reading import titles
+from aggregator.reading.byline.authors import parse_names
+from aggregator.reading.byline.labels import strip_labels
+from aggregator.reading.byline.name_kinds import has_given_name, has_sentence_words, is_person, is_staff_credit
+from aggregator.reading.byline.standalone import MAX_LINE_CHARS, closing_signatures, standalone_names
+from aggregator.reading.byline.text_runs import (
+    MAX_NAMES_CHARS,
+    NAME_JOINERS,
+    TOPIC_URL,
+    TextRun,
+    collect_runs,
+    may_be_byline,
 )
-JOINTS = frozenset({",", "and", "&", "und", "et", "y", "e", ", and", "/", "|"})  # between two names
-SIGNS, LABEL_ENDS = frozenset("•·–—-"), frozenset("：／・")  # between texts; in scripts without blanks
-BOLD = frozenset({"strong", "b", "em", "i"})
-DIGIT = re.compile(r"\d")
-CAMEL = re.compile(r"[A-Z][a-z]+[A-Z][a-z]+$")  # a login made of a name
-BLOCKS = ("a", "br", "div", "p", "li", "dd", "dt", "h2", "h3", "h4", "h5")
-PIECES = etree.XPath("|".join(("descendant::text()", *(f"descendant::{tag}" for tag in BLOCKS))))
+from aggregator.reading.byline.text_runs import BylineCandidate as BylineCandidate
+from aggregator.reading.markup.blocks import INLINE, short_text
+from aggregator.reading.page import Reading
+from aggregator.reading.surroundings import NEAR_AFTER, NEAR_BEFORE, PageOutline, page_outline
+
+PRINTED_SOURCES = frozenset({"byline", "text", "alone"})  # marked, labelled and standalone
+BASE_CONFIDENCE = 0.35
+BONUS = 0.1  # for a label and for markup; twice for being near the headline
+FAR_BEFORE, FAR_AFTER = 60, 800  # elements around the headline that are searched at all
+MAX_AUTHOR_BOX_CHARS = 1000
+MAX_MARKED_ANCESTORS = 3  # of a name far from the headline
+MAX_ELEMENTS_AFTER_LABEL = 20
+# Parts of attribute values. Some lack their first letter, to match in either case.
+AUTHOR_MARKERS = ("uthor", "yline", "autor", "auteur", "olumnist", "journalist", "username", "/profile", "/staff/")
+WRITER_MARKER = re.compile(r"writers?\b")
+LINE_BREAKING_TAGS = ("a", "br", "div", "p", "li", "dd", "dt", "h2", "h3", "h4", "h5")
+TEXTS_AND_BREAKS = etree.XPath("|".join(("descendant::text()", *(f"descendant::{tag}" for tag in LINE_BREAKING_TAGS))))
 
 
-class Text(NamedTuple):
-    """A short text of a page: the innermost element that holds it, its words in one line, its place on the page."""
+def printed_bylines(reading: Reading) -> Iterator[tuple[BylineCandidate, ...]]:
+    """Yield three groups of candidates, each searched only when it is requested.
 
-    holder: html.HtmlElement
-    words: str
-    place: int
-
-
-@dataclass(frozen=True, slots=True)
-class Line:
-    """A candidate for the byline: the line as printed, its names, where it was found and how much that is worth."""
-
-    text: str
-    names: tuple[str, ...]
-    source: str
-    confidence: float
-
-
-def seen(reading: Reading) -> Iterator[tuple[Line, ...]]:
-    """Marked lines beside the headline; then all others near it; then those of the rest of the page.
-
-    One group after the other, as each is looked for only when it is asked for.
+    These are the marked bylines in the story's header, all others near the headline, and those further away.
     """
-    ground = surroundings.ground(reading)
-    elements, top = ground.elements, ground.top
-    first, last = max(0, top - ABOVE), top + NEAR
-    near = min(last, ground.near)
-    yield tuple(marked((*elements[top + 1 : near], *elements[first : top + 1][::-1]), ground))
-    texts = _texts(elements[first:last], first)
-    title = f"{titles.window_title(reading)} {titles.text(ground.headline)}"
-    yield (*marked(elements[near:last], ground), *labelled(texts, ground), *alone(texts, ground, title))
-    start, end = max(0, top - FAR[0]), top + FAR[1]
-    far = (*_texts(elements[start:first], start, is_far=True), *_texts(elements[last:end], last, is_far=True))
-    named = (text.holder for text in far if len(text.words) <= MAX_NAMES)
-    paths = ((*[*islice(holder.iterancestors(), AROUND)][::-1], holder) for holder in named)
+    outline = page_outline(reading)
+    elements, headline_at = outline.elements, outline.headline_at
+    near_start, near_end = max(0, headline_at - NEAR_BEFORE), headline_at + NEAR_AFTER
+    header_end = min(near_end, outline.header_end)
+    below, above = elements[headline_at + 1 : header_end], elements[near_start : headline_at + 1]
+    yield tuple(marked_bylines((*below, *reversed(above)), outline))
+
+    near_runs = collect_runs(elements[near_start:near_end], near_start)
+    title = f"{titles.window_title(reading)} {titles.heading_text(outline.headline)}"
     yield (
-        *marked(dict.fromkeys(one for path in paths for one in path), ground, is_near=False),
-        *labelled(far, ground, is_near=False),
-        *closing((*texts, *far), ground),
+        *marked_bylines(elements[header_end:near_end], outline),
+        *labelled_bylines(near_runs, outline),
+        *standalone_names(near_runs, outline, title),
+    )
+
+    far_start, far_end = max(0, headline_at - FAR_BEFORE), headline_at + FAR_AFTER
+    far_runs = collect_runs(elements[far_start:near_start], far_start, is_far=True)
+    far_runs += collect_runs(elements[near_end:far_end], near_end, is_far=True)
+    yield (
+        *marked_bylines(_elements_around_names(far_runs), outline, is_near=False),
+        *labelled_bylines(far_runs, outline, is_near=False),
+        *closing_signatures((*near_runs, *far_runs), outline),
     )
 
 
-@cache
-def _starts() -> frozenset[str]:
-    """Words of which an author line has one: of a label, or a given name."""
-    known = name_kinds.known()
-    return HINTS.union(filter(known.is_given, known.given))
-
-
-def _texts(elements: Sequence[html.HtmlElement], first: int, *, is_far: bool = False) -> list[Text]:
-    """The short texts of elements in the order in which they are read; of far ones, those that may name an author.
-
-    first: the place of the first element.
-    """
-    found: list[tuple[float, int, Text]] = []
-    end = 0
-    for place, element in enumerate(elements, first):
-        if is_far and element.tag in FRAMES and next(element.iterancestors("article"), None) is None:
-            end = place + sum(1 for _ in element.iter())  # nothing in it is about the story
-        for words, is_tail in ((element.text, False), (element.tail, True)) if place >= end else ():
-            line = " ".join(words.split()) if words and len(words) < MAX_TEXT else ""
-            if line and line not in SIGNS and (not is_far or _has(line, _starts())):
-                last = place + (sum(1 for _ in element.iterdescendants()) if is_tail and len(element) else 0)
-                text = Text(element.getparent() if is_tail else element, line, last)
-                found.append((last + 0.5 * is_tail, -place, text))
-    return [text for *_, text in sorted(found, key=itemgetter(0, 1))]
-
-
-def _has(words: str, wanted: frozenset[str]) -> bool:
-    """Whether a text begins with a label or has one of these words. To parse it takes fifty times as long."""
-    start = words[:MAX_NAMES]
-    folded = start.lower().replace(":", " ") if start.isascii() else fold.fold(start).words
-    return start[0] in SIGNS or not LABEL_ENDS.isdisjoint(start) or not wanted.isdisjoint(folded.split())
-
-
-def marked(elements: Iterable[html.HtmlElement], ground: Ground, *, is_near: bool = True) -> Iterator[Line]:
-    """Lines that the markup calls the author's."""
-    done: set[html.HtmlElement] = set()
+def marked_bylines(
+    elements: Iterable[html.HtmlElement], outline: PageOutline, *, is_near: bool = True
+) -> Iterator[BylineCandidate]:
+    """The bylines in those elements whose attributes mark them as the author's."""
+    covered: set[html.HtmlElement] = set()
     for element in elements:
-        if element in done or not is_marked(element):
+        if element in covered or not is_author_markup(element):
             continue
-        line = _line(_row(element), "byline", is_near)
-        is_subject = any(SUBJECT.search(link.get("href") or "") for link in element.iter("a"))
-        if line and not is_subject and not ground.is_outside(element):
-            done.update(element.iter() if any(map(name_kinds.is_person, line.names)) else ())
-            yield line
+        candidate = _to_candidate(_byline_text(element), "byline", is_near)
+        if candidate is None or outline.is_outside(element):
+            continue
+        if any(TOPIC_URL.search(link.get("href") or "") for link in element.iter("a")):
+            continue
+        if any(map(is_person, candidate.names)):
+            covered.update(element.iter())
+        yield candidate
 
 
-def is_marked(element: html.HtmlElement) -> bool:
-    """Whether an attribute of an element says that it is an author line, or leads to an author."""
-    said = " ".join(element.values())
-    return said != "" and (any(map(said.__contains__, MARKS)) or WRITER.search(said) is not None)
+def labelled_bylines(
+    runs: Iterable[TextRun], outline: PageOutline, *, is_near: bool = True
+) -> Iterator[BylineCandidate]:
+    """The bylines that start with a label such as "By" or "Words:"."""
+    for run in runs:
+        if not may_be_byline(run.words):
+            continue
+        authors, has_label = strip_labels(run.words)
+        if not has_label or _is_about_subject(run, authors, outline):
+            continue
+        if outline.is_outside(run.holder) or _continues_sentence(run.holder):
+            continue
+        line = _line_starting_with(run) if authors else _label_with_next_names(run, outline)
+        if candidate := _to_candidate(line, "text", is_near):
+            yield candidate
 
 
-def _row(element: html.HtmlElement) -> str:
-    """The text of an element, or of all links to authors that stand together."""
-    around = element.getparent() if element.tag == "a" else None
-    is_row = around is not None and any(link is not element and is_marked(link) for link in around.iterchildren("a"))
-    return (_lines(around) if is_row and around is not None else "") or _lines(element)
+def is_author_markup(element: html.HtmlElement) -> bool:
+    """Whether an attribute marks an element as a byline, or links to an author's page."""
+    values = " ".join(element.values())
+    return values != "" and (any(map(values.__contains__, AUTHOR_MARKERS)) or WRITER_MARKER.search(values) is not None)
 
 
-def _lines(element: html.HtmlElement) -> str:
-    """The text of an element: a line for each of its blocks, and a tab before each link to an author.
+def _elements_around_names(runs: Iterable[TextRun]) -> Iterable[html.HtmlElement]:
+    """The elements of the short runs, each after its nearest ancestors."""
+    elements = []
+    for run in runs:
+        if len(run.words) <= MAX_NAMES_CHARS:
+            elements += reversed([run.holder, *islice(run.holder.iterancestors(), MAX_MARKED_ANCESTORS)])
+    return dict.fromkeys(elements)
 
-    Of a box that tells more of an author, only the beginning.
+
+def _byline_text(element: html.HtmlElement) -> str:
+    """The text of a marked element. For one of several adjacent links to authors, the text of them all."""
+    parent = element.getparent()
+    if element.tag == "a" and parent is not None:
+        has_coauthors = any(link is not element and is_author_markup(link) for link in parent.iterchildren("a"))
+        if has_coauthors and (text := _multiline_text(parent)):
+            return text
+    return _multiline_text(element)
+
+
+def _multiline_text(element: html.HtmlElement) -> str:
+    """The text of an element, with a line for each block and a tab before each link to an author.
+
+    Of an author's box with a bio, only the first lines are returned, and only if they start with a name.
     """
-    pieces = cast(list[Any], PIECES(element)) if line_of(element, MAX_BOX) else []
-    others = (one if isinstance(one, str) or one.tag != "a" or is_marked(one) else "" for one in pieces)
-    signs = (" ".join(one.split()) if isinstance(one, str) else "\t" if one.tag == "a" else "\n" for one in others)
-    row = ""
-    for line in " ".join(signs).split("\n"):
-        line = "\t".join(filter(None, map(str.strip, line.split("\t"))))
-        if len(row) + len(line) > MAX_LINE:
-            return row if name_kinds.is_given(row) else ""
-        row += f"\n{line}" if row and line else line
-    return row
+    if not short_text(element, MAX_AUTHOR_BOX_CHARS):
+        return ""
+    flattened = " ".join(map(_text_or_separator, cast(list[Any], TEXTS_AND_BREAKS(element))))
+    text = ""
+    for raw_line in flattened.split("\n"):
+        line = "\t".join(filter(None, map(str.strip, raw_line.split("\t"))))
+        if len(text) + len(line) > MAX_LINE_CHARS:
+            return text if has_given_name(text) else ""
+        text += f"\n{line}" if text and line else line
+    return text
 
 
-def _line(row: str, source: str, is_near: bool) -> Line | None:
-    """A line that names people, or nothing but a desk, an agency or a login; None if it does neither."""
-    text = " ".join(row.split())
-    if not 3 <= len(text) <= MAX_LINE:
-        return None
-    names, (rest, is_said) = authors.people(row), authors.said(row)
-    if source == "text" and not is_said:
-        return None
-    are_people, is_marked = [*map(name_kinds.is_person, names)], source == "byline"
-    if not is_near and not any(are_people) and not (is_marked and is_said):
-        return None  # so far off it may be a word of the page
-    # A name has the capitals of one. A sentence that goes on after "by" has not.
-    printed = [name for name in names[:1] if name in text or name.upper() in text]
-    is_printed = bool(printed) and all(are_people[: 1 if is_said else None])
-    if not is_printed and not (is_marked and is_said and any(are_people)):
-        names = (rest,) if name_kinds.is_unsigned(rest) else names
-        is_sentence = rest.islower() and rest.count(" ") > 1
-        is_all = len(names) == 1 and len(text) <= MAX_NAMES and len(rest) <= len(names[0]) + 4 and not is_sentence
-        if not is_all or not (is_said or (is_near and not name_kinds.is_told(text))):
-            return None
-    return Line(text, names, source, TRUST + STEP * (2 * is_near + is_marked + is_said))
+def _text_or_separator(piece: str | html.HtmlElement) -> str:
+    if isinstance(piece, str):
+        return " ".join(piece.split())
+    if piece.tag != "a":
+        return "\n"
+    return "\t" if is_author_markup(piece) else ""
 
 
-def labelled(texts: Iterable[Text], ground: Ground, *, is_near: bool = True) -> Iterator[Line]:
-    """Lines that begin with a label such as "By" or "Words:". A "by" inside a sentence begins none.
-
-    Nor does "About" in a link, or with a name from the headline: the story is about that person.
-    """
-    for text in texts:
-        rest, is_said = authors.said(text.words) if _has(text.words, HINTS) else ("", False)
-        is_about = text.words.startswith("About") and (rest in titles.text(ground.headline) or text.holder.tag == "a")
-        if is_said and not is_about and not ground.is_outside(text.holder):
-            before, around = text.holder.getprevious(), text.holder.getparent()
-            words = before.tail if before is not None else around.text if around is not None else ""
-            is_inside = text.holder.tag in INLINE and (words or "").rstrip()[-1:].isalpha()
-            if not is_inside and (line := _line(_whole(text, ground), "text", is_near)):
-                yield line
+def _is_about_subject(run: TextRun, authors: str, outline: PageOutline) -> bool:
+    """Whether "About NAME" is a link or names somebody in the headline, and so is not the author's box."""
+    return run.words.startswith("About") and (run.holder.tag == "a" or authors in titles.heading_text(outline.headline))
 
 
-def _whole(text: Text, ground: Ground) -> str:
-    """The line that begins with a label. If the label stands alone, the names in the next texts belong to the line."""
-    if authors.said(text.words)[0]:
-        lines = (line for line in _lines(text.holder).split("\n") if line.startswith(text.words))
-        starts = (text.holder.text, *(one.tail for one in text.holder.iterchildren("br")))  # of lines in a long text
-        is_line = len(starts) > 1 and text.words in (" ".join((start or "").split()) for start in starts)
-        return next(lines, text.words if is_line else "")
-    first = text.place + (ground.elements[text.place] is not text.holder)  # it may follow the element in this place
-    names = [one.words for one in _texts(ground.elements[first : first + NEXT], first) if one != text]
+def _continues_sentence(element: html.HtmlElement) -> bool:
+    if element.tag not in INLINE:
+        return False
+    previous = element.getprevious()
+    preceding_text = element.getparent().text if previous is None else previous.tail
+    return (preceding_text or "").rstrip()[-1:].isalpha()
+
+
+def _line_starting_with(run: TextRun) -> str:
+    """The whole line that starts with this run; empty if the run is in the middle of one."""
+    for line in _multiline_text(run.holder).split("\n"):
+        if line.startswith(run.words):
+            return line
+    # The element may be a long text whose lines are separated by <br>.
+    line_starts = [run.holder.text, *(br.tail for br in run.holder.iterchildren("br"))]
+    is_line = len(line_starts) > 1 and run.words in (" ".join((start or "").split()) for start in line_starts)
+    return run.words if is_line else ""
+
+
+def _label_with_next_names(label: TextRun, outline: PageOutline) -> str:
+    """A label that is a run of its own, followed by the next run and those joined to it by "and" or a comma."""
+    is_tail = outline.elements[label.place] is not label.holder
+    start = label.place + 1 if is_tail else label.place
+    runs = collect_runs(outline.elements[start : start + MAX_ELEMENTS_AFTER_LABEL], start)
+    texts = [run.words for run in runs if run != label]
     end = 1
-    while end + 1 < len(names) and names[end] in JOINTS:
+    while end + 1 < len(texts) and texts[end] in NAME_JOINERS:
         end += 2
-    return " ".join((text.words, *names[:end]))
+    return " ".join((label.words, *texts[:end]))
 
 
-def alone(texts: Sequence[Text], ground: Ground, title: str) -> Iterator[Line]:
-    """Names alone beside the date, or the only ones between headline and story. Those in the title do not count."""
-    told = {word.removesuffix("s") for word in name_kinds.WORD.findall(title.lower())}
-    named: dict[int, tuple[str, ...]] = {}
-    for at, text in enumerate(texts):
-        if text.place >= ground.end:  # there is none without a headline
-            break
-        is_label = at > 0 and texts[at - 1].words[-1] in authors.COLONS  # of who did something else
-        names = () if is_label or SUBJECT.search(text.holder.get("href", "")) else _only_names(text.words)
-        if names and not any(name in title or name.lower().split()[-1].removesuffix("s") in told for name in names):
-            named[at] = names
-    numbers = (at for at, text in enumerate(texts if named else ()) if DIGIT.search(text.words))
-    dated = [at for at in numbers if texts[at].holder.tag == "time" or any(expressions(texts[at].words))]
-    plain = [at for at in named if texts[at].place > ground.top and texts[at].holder.tag not in {"a", *BOLD}]
-    for at, names in named.items():
-        is_only = _is_bold(texts, at) if at not in plain else plain == [at] and any(map(name_kinds.is_given, names))
-        distance = 1 if is_only else min((abs(at - other) for other in dated), default=BESIDE + 1)
-        are_people = all(map(name_kinds.is_person, names))
-        is_plain = not any(name.count(" ") > 1 or name_kinds.is_ordinary(name) for name in names)
-        is_near = distance <= 1 and is_plain and (are_people or len(names) == 1)
-        is_given = are_people and any(map(name_kinds.is_given, names))
-        if distance <= BESIDE and (is_near or is_given) and not ground.is_outside(texts[at].holder):
-            yield Line(texts[at].words, names, "alone", ALONE + 0.05 * is_only)
+def _to_candidate(line: str, source: str, is_near: bool) -> BylineCandidate | None:
+    """A candidate, if the line names people or consists of one agency, news desk or login."""
+    text = " ".join(line.split())
+    if not 3 <= len(text) <= MAX_LINE_CHARS:
+        return None
+    names = parse_names(line)
+    authors, has_label = strip_labels(line)
+    is_marked = source == "byline"
+    if not is_marked and not has_label:
+        return None
+    is_explicit = is_marked and has_label
+    has_person = any(map(is_person, names))
+    if not is_near and not has_person and not is_explicit:
+        return None
+    if not (is_explicit and has_person) and not _starts_with_person(names, text, has_label):
+        if is_staff_credit(authors):
+            names = (authors,)
+        is_credit = has_label or (is_near and not has_sentence_words(text))
+        if not is_credit or not _is_single_credit(names, authors, text):
+            return None
+    return BylineCandidate(text, names, source, BASE_CONFIDENCE + BONUS * (2 * is_near + is_marked + has_label))
 
 
-def _is_bold(texts: Sequence[Text], at: int) -> bool:
-    """Whether a name is alone on its line, in bold. If there are several of them, the story is about these people."""
-    bold = (text for text in texts[at:] if text.holder.tag in BOLD)
-    alone = (text for text in bold if line_of(text.holder.getparent(), MAX_LINE) == text.words)
-    return [text for text in alone if any(map(name_kinds.is_person, _only_names(text.words)))] == [texts[at]]
+def _starts_with_person(names: Sequence[str], text: str, has_label: bool) -> bool:
+    """Whether the first name is a person's and is printed with capitals, unlike a sentence that continues after "by".
+
+    Without a label, all names must be people's.
+    """
+    if not names or (names[0] not in text and names[0].upper() not in text):
+        return False
+    return all(map(is_person, names[:1] if has_label else names))
 
 
-def closing(texts: Iterable[Text], ground: Ground) -> Iterator[Line]:
-    """The name below the last paragraph: "— Ida Falk, New Quay". It stands only there, and not behind a quotation."""
-    for holder, words, _ in texts:
-        signed = words.lstrip("—–- ")
-        block = next(one for one in (holder, *holder.iterancestors()) if one.tag not in INLINE)
-        before = block.getprevious() if signed != words or name_kinds.is_given(words) else None
-        is_below = before is not None and before.tag == "p" and len(before.text or "") > PARAGRAPH
-        names = _only_names(signed.partition(",")[0]) if is_below and not ground.is_outside(block) else ()
-        if before is not None and names and (signed != words or all(map(name_kinds.is_given, names))):
-            body, after = ground.elements[0].text_content(), block.getnext()
-            is_last = after is None or len(after.text_content().strip()) <= PARAGRAPH
-            is_quoted = before.text_content().rstrip().endswith(("”", "“", '"', "»", "«"))
-            if is_last and not is_quoted and all(body.count(name.split()[-1]) == 1 for name in names):
-                yield Line(words, names, "alone", ALONE)
-
-
-def _only_names(words: str) -> tuple[str, ...]:
-    """The names in a text that holds nothing else but a date, and what people do."""
-    is_dated = DIGIT.search(words) is not None
-    is_titled = is_dated or not any(word[0].islower() for word in {*words.split()} - name_kinds.PARTICLES - JOINTS)
-    is_word = " " not in words and not CAMEL.match(words) and not name_kinds.is_given(words)
-    is_name = is_dated or not (is_word or ":" in words or name_kinds.is_ordinary(words))
-    is_aged = words[-4:-2] == ", " and words[-2:].isdecimal()  # "Ann Lee, 41" is told of
-    if not 3 <= len(words) <= MAX_NAMES * (1 + is_dated) or not is_titled or not is_name or is_aged:
-        return ()
-    rest, is_said = authors.said(words := words.strip(" |•·–—-"))
-    first = rest.partition("|")[0].strip()
-    names = () if is_said or not first[:1].isupper() else authors.people(first)
-    is_sure = first == words or all(name_kinds.is_person(name) and name_kinds.is_given(name) for name in names)
-    return names if is_sure and sum(map(len, names)) + 5 * len(names) >= len(first) else ()
+def _is_single_credit(names: Sequence[str], authors: str, text: str) -> bool:
+    """Whether a short line has one name and next to nothing else. authors: the line without its label."""
+    if len(names) != 1 or len(text) > MAX_NAMES_CHARS:
+        return False
+    is_sentence = authors.islower() and authors.count(" ") > 1
+    return len(authors) <= len(names[0]) + 4 and not is_sentence

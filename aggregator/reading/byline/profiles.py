@@ -1,40 +1,51 @@
-"""The pages that a story's authors have at their outlet."""
+"""Finds the URLs of the authors' profile pages."""
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
 from urllib.parse import urlsplit
 
-from aggregator.reading.byline import authors
-from aggregator.reading.byline.bylines import PROFILE
-from aggregator.reading.byline.printed import is_marked
+from aggregator.reading.byline.authors import parse_names
+from aggregator.reading.byline.declared import PROFILE_URL
+from aggregator.reading.byline.printed import is_author_markup
 from aggregator.reading.page import Reading
-from aggregator.text import printable
-from aggregator.text.urls import joined, site_of
+from aggregator.text.printable import comparison_key
+from aggregator.text.urls import join_url, site_of
 
-MAX_URL = 2000  # characters
+MAX_URL_CHARS = 2000
 
 
-def profiles(reading: Reading, names: Collection[str]) -> Mapping[str, str]:
-    """The URL of each author who has one: as declared, else as the page links the name; at the same site only."""
-    wanted = {printable.letters(name): name for name in names} if "://" in reading.page.url else {}
-    found: dict[str, str] = {}
-    declared = ((said.url, authors.people(said.value)) for said in reading.structured.authors if said.url)
-    told = ((printable.letters(name), url) for url, people in declared for name in people)
-    for key, address in chain(told, _linked(reading, {*wanted})) if wanted else ():
-        url = joined(reading.page.url, address).partition("#")[0] if key in wanted else ""
-        is_page = urlsplit(url).path.strip("/") != "" and url != reading.page.url and len(url) <= MAX_URL
-        if is_page and site_of(url) == site_of(reading.page.url):
-            found[wanted.pop(key)] = url
-            if not wanted:
+def find_profile_urls(reading: Reading, names: Collection[str]) -> Mapping[str, str]:
+    """The profile URL of each author who has one on the story's site. A declared URL wins over a link."""
+    page_url = reading.page.url
+    if not names or "://" not in page_url:
+        return {}
+    remaining = {comparison_key(name): name for name in names}
+    urls: dict[str, str] = {}
+    for key, href in chain(_declared_profiles(reading), _linked_profiles(reading, set(remaining))):
+        if key not in remaining:
+            continue
+        url = join_url(page_url, href).partition("#")[0]
+        is_own_page = urlsplit(url).path.strip("/") != "" and url != page_url and len(url) <= MAX_URL_CHARS
+        if is_own_page and site_of(url) == site_of(page_url):
+            urls[remaining.pop(key)] = url
+            if not remaining:
                 break
-    return found
+    return urls
 
 
-def _linked(reading: Reading, wanted: Collection[str]) -> Iterator[tuple[str, str]]:
-    """The links to pages of authors of which the text is a name."""
-    initials = {key[:1] for key in wanted}  # most links begin with another letter
+def _declared_profiles(reading: Reading) -> Iterator[tuple[str, str]]:
+    for author in reading.structured.authors:
+        if author.url:
+            yield from ((comparison_key(name), author.url) for name in parse_names(author.value))
+
+
+def _linked_profiles(reading: Reading, name_keys: Collection[str]) -> Iterator[tuple[str, str]]:
+    """The name key and href of each link to an author's page whose text is one of the names."""
+    initials = {key[:1] for key in name_keys}  # rules out most links cheaply
     for link in reading.tree.iter("a"):
         text = (link.text_content() if len(link) else link.text or "").lstrip()
-        key = printable.letters(text) if text[:1].lower() in initials else ""
-        if key in wanted and (PROFILE.search(address := link.get("href") or "") or is_marked(link)):
-            yield key, address
+        if text[:1].lower() not in initials or (key := comparison_key(text)) not in name_keys:
+            continue
+        href = link.get("href") or ""
+        if PROFILE_URL.search(href) or is_author_markup(link):
+            yield key, href

@@ -1,1 +1,1 @@
-"""When a story was published and updated."""
+"""Extracts when a story was published and updated."""

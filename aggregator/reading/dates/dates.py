@@ -1,186 +1,232 @@
-"""When a story was published and updated."""
+"""Chooses when a story was published and updated, among the dates of its metadata, text, URL and feed."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
-from functools import partial
-from itertools import chain, islice, tee
+from itertools import chain, islice
 from typing import NamedTuple
-from urllib.parse import urlsplit
 
 from aggregator.model import Story
-from aggregator.reading import structured
 from aggregator.reading.dates import datelines, utc_offset
-from aggregator.reading.dates.datelines import DOUBT, MARKED, PRINTED, DateLine
-from aggregator.reading.dates.expressions import RELATIVE
-from aggregator.reading.page import Note, Reading, once
-from aggregator.reading.surroundings import ground
-from aggregator.text.date_parsing import Moment, moment_of, utc
+from aggregator.reading.dates.datelines import MARKED_CONFIDENCE, PENALTY, PRINTED_CONFIDENCE, DateLine
+from aggregator.reading.dates.day_order import MAX_CLOCK_SKEW, parse_page_date
+from aggregator.reading.dates.expressions import RELATIVE_DATE
+from aggregator.reading.page import Note, Reading, cached_per_page
+from aggregator.reading.structured import FieldCandidate
+from aggregator.reading.surroundings import page_outline
+from aggregator.text.date_parsing import ParsedDate, to_utc
 
-WEB_BEGAN = datetime(1991, 8, 6, tzinfo=UTC)
-SLACK = timedelta(hours=26)  # a local time read as UTC may seem to lie that far ahead
-EARLIEST, LATEST = timedelta(hours=-14), timedelta(hours=36)  # where a day lies of any zone, from its midnight in UTC
-NEW = timedelta(days=7)  # if "05/11" may be that new as a day of November, it is not in May
-ADDRESSED = 0.7  # confidence of the day in an address; only what is declared has more
-FEED = 0.54  # confidence; below that of a date that the page shows, as some feeds date their old stories anew
-PICTURED = 0.41  # confidence of the day in the address of the story's picture
-MOST_LINES = 8  # dates read of those that a page shows; most are shown several times
-# In every date for machines, and not in an hour without a day.
-DATED = re.compile(r"(?<!\d)(?:19|20)\d\d|\d[./-]\d\d?[./-]\d|^\s*1\d{9}")
-# What may not stand before the first digit is checked after it. So the search stops at digits only: ten times faster.
-SLASHED = re.compile(r"(\d(?<![\d/.-].)\d?)([/.-])(\d{1,2})\2(?:(?:19|20)\d\d|\d\d)(?![\d/])")
-# How the domain or the language of a page ("en-GB") ends in countries that write the day first, also in English. The
-# first three excluded endings are those of countries that do not. Sites of any country have the others.
-DAY_FIRST = re.compile(r"[.-](?!us|ca|ph|ai|cc|co|fm|gg|io|ly|me|to|tv)[a-z]{2}$")
+START_OF_THE_WEB = datetime(1991, 8, 6, tzinfo=UTC)
+# The times that belong to a day in some time zone, relative to that day's midnight in UTC.
+DAY_START, DAY_END = timedelta(hours=-14), timedelta(hours=36)
+URL_CONFIDENCE = 0.7  # only metadata has more
+FEED_CONFIDENCE = 0.54  # less than a printed date, because some feeds give old stories new dates
+IMAGE_URL_CONFIDENCE = 0.41
+MAX_PRINTED_DATES = 8
+HAS_DAY = re.compile(r"(?<!\d)(?:19|20)\d\d|\d[./-]\d\d?[./-]\d|^\s*1\d{9}")  # unlike a bare time
 
 
-class Candidate(NamedTuple):
-    """A moment that may be that of the publication, and the line that gives it."""
+class DateCandidate(NamedTuple):
+    """A parsed date, and where it was found."""
 
-    moment: Moment
+    moment: ParsedDate
     line: DateLine
 
 
-def date(reading: Reading) -> Story:
-    """The reading's story with published and updated, both None if nothing on the page can be believed."""
-    if reading.is_told:
+def extract_dates(reading: Reading) -> Story:
+    """The story with `published` and `updated`. Each is None if the page has no credible date for it."""
+    if reading.is_prefilled:
         return reading.story
-    best, candidates = _best(reading)
-    chosen = _sharpened(best, candidates) if best else None
-    for found in candidates:
-        reason = "the most trusted possible date" if found is chosen else "less trusted, or less precise"
-        when, line = found.moment.when.isoformat(), found.line
-        reading.notes.append(Note("published", when, line.source, line.confidence, found is chosen, reason))
-    if chosen is None:
-        return replace(reading.story, updated=_updated(reading, None, candidates))
-    # The day of the visit may stand in the head of the site.
-    is_of_visit = not chosen.moment.has_time and chosen.moment.when.date() == utc(reading.page.fetched).date()
+    candidates = _collect_candidates(reading)
+    if not candidates:
+        return replace(reading.story, updated=_choose_updated(reading, None, candidates))
+    best = max(candidates, key=lambda candidate: candidate.line.confidence)
+    reason = "the highest confidence"
+    if correction := _find_correction(best, reading):
+        best, reason = correction
+        if best not in candidates:
+            candidates.append(best)
+    chosen = _most_precise(best, candidates)
+    for candidate in candidates:
+        is_chosen, line = candidate == chosen, candidate.line
+        why = reason if is_chosen else "less support, or less precise"
+        reading.notes.append(
+            Note("published", candidate.moment.when.isoformat(), line.source, line.confidence, is_chosen, why)
+        )
+    published = chosen.moment
+    # A site's masthead may show the current date.
+    may_be_masthead = not published.has_time and published.when.date() == to_utc(reading.page.fetched).date()
     return replace(
         reading.story,
-        published=chosen.moment.when,
+        published=published.when,
         published_source=chosen.line.source,
-        published_confidence=round(chosen.line.confidence - DOUBT * is_of_visit, 2),
-        published_precision="minute" if chosen.moment.has_time else "day",
-        published_offset=_offset(chosen.moment, candidates, reading.text),
-        updated=_updated(reading, chosen.moment.when, candidates),
+        published_confidence=round(chosen.line.confidence - PENALTY * may_be_masthead, 2),
+        published_precision="minute" if published.has_time else "day",
+        published_offset=_find_offset_minutes(published, candidates, reading.text),
+        updated=_choose_updated(reading, published.when, candidates),
     )
 
 
-def _best(reading: Reading) -> tuple[Candidate | None, list[Candidate]]:
-    """The most trusted candidate for the publication, and all candidates."""
-    around, page = ground(reading), reading.page
-    # Each part is searched when its first date is asked for. Above the headline, there may be the day of the visit.
-    seen = partial(datelines.seen, around)
-    near, shown = tee(islice(chain(seen(around.top, around.near), seen(around.first, around.top)), MOST_LINES))
-    far = chain(seen(0, around.first), seen(around.near, len(around.elements)))
-    feed = [DateLine(str(utc(page.listed)), "feed", FEED)] if page.listed else []
-    pictured = datelines.addressed("".join(said.value for said in reading.structured.images[:1]), PICTURED)
-    candidates: list[Candidate] = []
-    best = None
-    for worth, lines in (  # searched one after the other, until one has a date that is worth more than the next ones
-        (1.0, _declared(reading.structured.published)),
-        (ADDRESSED, chain(datelines.addressed(page.url, ADDRESSED), feed, near)),
-        (MARKED - DOUBT, chain(islice(far, MOST_LINES), datelines.scripted(reading.text), pictured)),
-    ):
-        if best is None or best.line.confidence <= worth:
-            candidates += _candidates(lines, reading)
-            best = max(candidates, key=lambda found: found.line.confidence, default=None)
-    if best and (earlier := _shown_before(best, shown, reading)):
-        return earlier, [*candidates, earlier]
-    return best, candidates
+def _collect_candidates(reading: Reading) -> list[DateCandidate]:
+    """Parse one group of sources after the other, until the next group can't beat the best candidate."""
+    candidates = list(_parse(_declared_lines(reading.structured.published), reading))
+
+    def can_win(max_confidence: float) -> bool:
+        return all(candidate.line.confidence <= max_confidence for candidate in candidates)
+
+    if can_win(URL_CONFIDENCE):
+        candidates += _parse((*_url_and_feed_lines(reading), *_header_lines(reading)), reading)
+    if can_win(MARKED_CONFIDENCE - PENALTY):
+        candidates += _parse(_distant_lines(reading), reading)
+    return candidates
 
 
-def _declared(found: Iterable[structured.Candidate]) -> Iterator[DateLine]:
-    """The dates that the page gives for machines."""
-    return (DateLine(said.value, said.source, said.confidence) for said in found if DATED.search(said.value))
+def _declared_lines(declared: Iterable[FieldCandidate]) -> Iterator[DateLine]:
+    return (DateLine(date.value, date.source, date.confidence) for date in declared if HAS_DAY.search(date.value))
 
 
-def _candidates(lines: Iterable[DateLine], reading: Reading) -> Iterator[Candidate]:
-    """The moments that may be that of the publication or of a change."""
-    visit = utc(reading.page.fetched)
-    for said in lines:
-        moment, is_sure = _read(said.expression, reading)
-        if moment and moment.has_day and WEB_BEGAN < moment.when < visit + SLACK:
-            line = said if is_sure else replace(said, confidence=said.confidence - DOUBT)
-            # Pages show the day of the visit whatever their story is.
-            is_doubtful = line.confidence <= PRINTED - DOUBT and line.source != "url"
-            if line.is_updated or not is_doubtful or moment.when.date() != visit.date():
-                yield Candidate(moment, line)
+def _url_and_feed_lines(reading: Reading) -> Iterator[DateLine]:
+    yield from datelines.dates_in_url(reading.page.url, URL_CONFIDENCE)
+    if reading.page.listed:
+        yield DateLine(str(to_utc(reading.page.listed)), "feed", FEED_CONFIDENCE)
 
 
-def _shown_before(found: Candidate, beside: Iterable[DateLine], reading: Reading) -> Candidate | None:
-    """The day beside the headline, if it is the only one there and earlier than the one found.
+@cached_per_page
+def _header_lines(reading: Reading) -> list[DateLine]:
+    """The dates around the headline. Those below it come first, because a masthead above it may show today's."""
+    outline = page_outline(reading)
+    below = datelines.printed_dates(outline, outline.headline_at, outline.header_end)
+    above = datelines.printed_dates(outline, outline.header_start, outline.headline_at)
+    return list(islice(chain(below, above), MAX_PRINTED_DATES))
 
-    Some systems declare the last change as the publication, or the moment at which the page was built.
-    """
-    when, is_declared = found.moment.when, found.line.confidence > ADDRESSED
-    days: dict[str, Candidate] = {}
-    for line in beside:
-        # A declared story may have changed later. Without a declared day, those that are no change were weighed before.
-        is_fit = line.is_sole and line.confidence >= PRINTED if is_declared else line.is_updated
-        if not is_fit or RELATIVE.search(line.expression):
+
+def _distant_lines(reading: Reading) -> Iterator[DateLine]:
+    outline = page_outline(reading)
+    before = datelines.printed_dates(outline, 0, outline.header_start)
+    after = datelines.printed_dates(outline, outline.header_end, len(outline.elements))
+    yield from islice(chain(before, after), MAX_PRINTED_DATES)
+    yield from datelines.dates_in_scripts(reading.text)
+    for image in reading.structured.images[:1]:
+        yield from datelines.dates_in_url(image.value, IMAGE_URL_CONFIDENCE)
+
+
+def _parse(lines: Iterable[DateLine], reading: Reading) -> Iterator[DateCandidate]:
+    """Parse the lines. Skips impossible dates, and doubtful ones that are the day of the fetch."""
+    fetched = to_utc(reading.page.fetched)
+    for line in lines:
+        date, is_order_certain = parse_page_date(line.expression, reading)
+        if date is None or not date.has_day or not START_OF_THE_WEB < date.when < fetched + MAX_CLOCK_SKEW:
             continue
-        if {when.day, when.year} <= set(map(int, re.findall(r"\d+", line.expression)[:3])):  # the same day
+        rated = line if is_order_certain else replace(line, confidence=line.confidence - PENALTY)
+        is_doubtful = rated.confidence <= PRINTED_CONFIDENCE - PENALTY and line.source != "url" and not line.is_updated
+        if not (is_doubtful and date.when.date() == fetched.date()):
+            yield DateCandidate(date, rated)
+
+
+def _find_correction(best: DateCandidate, reading: Reading) -> tuple[DateCandidate, str] | None:
+    """A date that beats the one with the highest confidence, and the reason."""
+    external = list(_parse(_url_and_feed_lines(reading), reading))
+    if majority := _find_majority(best, external, reading):
+        return majority, "more sources agree on it"
+    confirming = {other.line.source for other in external if _is_same_day(best, other)} - {best.line.source}
+    if "url" in confirming or ("feed" in confirming and not _is_modification_date(best, reading)):
+        return None
+    if earlier := _find_earlier_printed(best, reading):
+        return earlier, "printed beside the headline, and earlier"
+    return None
+
+
+def _find_majority(best: DateCandidate, external: Sequence[DateCandidate], reading: Reading) -> DateCandidate | None:
+    """The best candidate of another day on which more kinds of source agree: metadata, text, URL and feed."""
+    if best.line.source not in ("time", "text") and all(_is_same_day(best, other) for other in external):
+        return None  # the usual case, which needs no printed date to be parsed
+    printed = (line for line in _header_lines(reading) if not line.is_updated and line.confidence >= PRINTED_CONFIDENCE)
+    voters = [*_parse(_declared_lines(reading.structured.published), reading), *external, *_parse(printed, reading)]
+
+    def count_votes(candidate: DateCandidate) -> int:
+        return len({_source_kind(voter.line) for voter in (candidate, *voters) if _is_same_day(candidate, voter)})
+
+    # A feed and an unlabelled date may both give the last update.
+    rivals = [voter for voter in voters if not _is_same_day(best, voter) and not _is_later_update(voter, best, reading)]
+    rival = max(rivals, key=lambda rival: (count_votes(rival), rival.line.confidence), default=None)
+    return rival if rival and count_votes(rival) > count_votes(best) else None
+
+
+def _source_kind(line: DateLine) -> str:
+    if line.source in ("time", "text"):
+        return "printed"
+    return line.source if line.source in ("url", "feed") else "metadata"
+
+
+def _is_same_day(first: DateCandidate, second: DateCandidate) -> bool:
+    """Whether two dates may be the same day in some time zone."""
+    return abs(first.moment.when - second.moment.when) < DAY_END
+
+
+def _is_modification_date(candidate: DateCandidate, reading: Reading) -> bool:
+    return any(_is_same_day(candidate, update) for update in _declared_updates(reading))
+
+
+def _is_later_update(candidate: DateCandidate, best: DateCandidate, reading: Reading) -> bool:
+    return candidate.moment.when > best.moment.when and _is_modification_date(candidate, reading)
+
+
+def _find_earlier_printed(best: DateCandidate, reading: Reading) -> DateCandidate | None:
+    """The date beside the headline, if it is the only one there and is earlier than *best*.
+
+    Some systems declare the last update, or the time at which the page was rendered, as the publication date.
+    """
+    when, is_declared = best.moment.when, best.line.confidence > URL_CONFIDENCE
+    by_day = {}
+    for line in _header_lines(reading):
+        # Without a declared date, the other printed dates have been compared already.
+        is_relevant = line.is_sole and line.confidence >= PRINTED_CONFIDENCE if is_declared else line.is_updated
+        if not is_relevant or RELATIVE_DATE.search(line.expression):
+            continue
+        numbers = {int(number) for number in re.findall(r"\d+", line.expression)[:3]}
+        if {when.day, when.year} <= numbers:  # the same day, which saves parsing it
             return None
-        days |= {str(shown.moment.when.date()): shown for shown in _candidates([line], reading)}
-    return next((shown for shown in days.values() if len(days) == 1 and shown.moment.when < when + EARLIEST), None)
+        by_day.update({candidate.moment.when.date(): candidate for candidate in _parse([line], reading)})
+    if len(by_day) != 1:
+        return None
+    (printed,) = by_day.values()
+    return printed if printed.moment.when < when + DAY_START else None
 
 
-def _offset(chosen: Moment, candidates: Iterable[Candidate], markup: str) -> int | None:
-    """Minutes that the publisher's clock is ahead of UTC; None if nothing says that."""
-    ahead = chosen.offset
-    if ahead is None and chosen.has_time and chosen.has_zone:
-        others = (found.moment for found in candidates if not found.line.is_updated)
-        ahead = utc_offset.offset(chosen, others) or utc_offset.spelled(chosen, markup)
-    return round(ahead.total_seconds() / 60) if ahead is not None else None
-
-
-def _read(text: str, reading: Reading) -> tuple[Moment | None, bool]:
-    """The moment of a text, and whether its day cannot be its month."""
-    language, visit = (reading.story.language or "en").lower(), reading.page.fetched
-    read = partial(moment_of, text, visit, languages=(language,))
-    if not SLASHED.search(text):
-        return read(), True
-    if (is_day_first := _is_day_first(language, reading)) is not None:
-        return read(is_day_first=is_day_first), True
-    found = [moment for moment in (read(is_day_first=True), read(is_day_first=False)) if moment]
-    told = [moment for moment in found if f"{moment.when:%Y-%m-%d}" in reading.text]
-    new = [moment for moment in found if -SLACK < utc(visit) - moment.when < NEW]  # as most that is read
-    best = next((some for some in (told, new, found) if len({moment.when for moment in some}) == 1), [])
-    return next(reversed(best or found), None), bool(best)
-
-
-def _is_day_first(language: str, reading: Reading) -> bool | None:
-    """Whether the page writes the day before the month; None if its English may be American, as much is."""
-    if said := _leaning(reading):
-        return said > 0
-    places = [urlsplit(reading.page.url).hostname or "", *(said.value.lower() for said in reading.structured.languages)]
-    return language != "en" or any(map(DAY_FIRST.search, places)) or None
-
-
-@once
-def _leaning(reading: Reading) -> int:
-    """How many more dates of a page can only have the day first than can only have the month first."""
-    return sum((int(first) > 12) - (int(second) > 12) for first, _, second in SLASHED.findall(reading.text))
-
-
-def _sharpened(best: Candidate, candidates: Iterable[Candidate]) -> Candidate:
-    """The best candidate, or one of the same day with a time, or of the same local time with an offset."""
+def _most_precise(best: DateCandidate, candidates: Iterable[DateCandidate]) -> DateCandidate:
+    """The first candidate of the same day that adds a time or a zone, or else *best*. An update's time is not used."""
+    precision = best.moment.has_time, best.moment.has_zone
     for other in candidates:
-        is_near = EARLIEST <= other.moment.when - best.moment.when < LATEST and other.line.confidence >= FEED
-        if is_near and (other.moment.has_time, other.moment.has_zone) > (best.moment.has_time, best.moment.has_zone):
+        if other.line.is_updated or other.line.confidence < FEED_CONFIDENCE:
+            continue
+        is_same_day = DAY_START <= other.moment.when - best.moment.when < DAY_END
+        if is_same_day and (other.moment.has_time, other.moment.has_zone) > precision:
             return other
     return best
 
 
-def _updated(reading: Reading, published: datetime | None, candidates: Iterable[Candidate]) -> datetime | None:
-    """The last change that the page declares, else shows, if it is not before its publication."""
-    declared = _candidates(_declared(reading.structured.updated), reading)
-    changes = [*declared, *(found for found in candidates if found.line.is_updated)]
-    chosen = next((found for found in changes if published is None or found.moment.when >= published), None)
-    for found in changes:
-        reason = "the first that can be" if found is chosen else "not the first, or before the publication"
-        when = found.moment.when.isoformat()
-        reading.notes.append(Note("updated", when, found.line.source, found.line.confidence, found is chosen, reason))
+def _find_offset_minutes(published: ParsedDate, candidates: Iterable[DateCandidate], markup: str) -> int | None:
+    offset = published.offset
+    if offset is None and published.has_time and published.has_zone:
+        others = (candidate.moment for candidate in candidates if not candidate.line.is_updated)
+        offset = utc_offset.infer_offset(published, others) or utc_offset.find_offset_in_markup(published, markup)
+    return None if offset is None else round(offset.total_seconds() / 60)
+
+
+@cached_per_page
+def _declared_updates(reading: Reading) -> list[DateCandidate]:
+    return list(_parse(_declared_lines(reading.structured.updated), reading))
+
+
+def _choose_updated(
+    reading: Reading, published: datetime | None, candidates: Iterable[DateCandidate]
+) -> datetime | None:
+    """The first declared or printed update that is not before the publication."""
+    updates = [*_declared_updates(reading), *(candidate for candidate in candidates if candidate.line.is_updated)]
+    chosen = next((update for update in updates if published is None or update.moment.when >= published), None)
+    for update in updates:
+        reason = "the first possible date" if update is chosen else "not the first, or before the publication"
+        when, line = update.moment.when.isoformat(), update.line
+        reading.notes.append(Note("updated", when, line.source, line.confidence, update is chosen, reason))
     return chosen.moment.when if chosen else None

@@ -1,4 +1,4 @@
-"""How far the publisher's clock is ahead of UTC. It decides on which day a story was published for its readers."""
+"""Finds the publisher's UTC offset, which decides on which local day a story was published."""
 
 import re
 from collections.abc import Iterable
@@ -6,43 +6,45 @@ from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from aggregator.text.date_parsing import Moment  # loads dateparser, which those who only tell a moment do without
+    from aggregator.text.date_parsing import ParsedDate  # imports dateparser, which `to_local_time` doesn't need
 
-BEHIND, AHEAD = timedelta(hours=-12), timedelta(hours=14)  # where clocks are
-STEP = timedelta(minutes=15)  # what all of them are a multiple of
+MIN_OFFSET, MAX_OFFSET = timedelta(hours=-12), timedelta(hours=14)
+OFFSET_STEP = timedelta(minutes=15)
 MINUTE = timedelta(minutes=1)
-SPELLED = re.compile(r"T(\d\d):?(\d\d)(?::?\d\d(?:[.,]\d{1,9})?)?([+-])(\d\d):?(\d\d)")
-MOST = 200  # times that a day is looked up in a page
+TIME_WITH_OFFSET = re.compile(r"T(\d\d):?(\d\d)(?::?\d\d(?:[.,]\d{1,9})?)?([+-])(\d\d):?(\d\d)")
+MAX_OCCURRENCES = 200  # of a day in the markup
 
 
-def offset(moment: "Moment", others: "Iterable[Moment]") -> timedelta | None:
-    """The clock by which others of a page give the same moment; None if none of them does.
+def infer_offset(date: "ParsedDate", others: "Iterable[ParsedDate]") -> timedelta | None:
+    """The offset with which another date on the page gives the same instant; None if none does.
 
-    One without a zone is the same if it is off by what a clock may be, to the minute.
+    A time without a zone counts if it differs by a possible offset, to the minute.
     """
     for other in others:
-        ahead = other.when - moment.when
-        if other.offset is not None and abs(ahead) < MINUTE:
+        difference = other.when - date.when
+        if other.offset is not None and abs(difference) < MINUTE:
             return other.offset
-        if other.has_time and not other.has_zone and BEHIND <= ahead <= AHEAD:
-            steps = round(ahead / STEP)
-            if abs(ahead - steps * STEP) < MINUTE:
-                return steps * STEP
+        if other.has_time and not other.has_zone and MIN_OFFSET <= difference <= MAX_OFFSET:
+            offset = round(difference / OFFSET_STEP) * OFFSET_STEP
+            if abs(difference - offset) < MINUTE:
+                return offset
     return None
 
 
-def spelled(moment: "Moment", markup: str) -> timedelta | None:
-    """The clock by which a script or an attribute of a page gives the same moment in ISO 8601; None if none does."""
+def find_offset_in_markup(date: "ParsedDate", markup: str) -> timedelta | None:
+    """The offset of an ISO 8601 timestamp anywhere in the page that gives the same instant; None if there is none."""
+    utc_time = timedelta(hours=date.when.hour, minutes=date.when.minute)
     for days in (0, -1, 1):
-        day = (moment.when + timedelta(days=days)).strftime("%Y-%m-%d")
-        for match in filter(None, map(SPELLED.match, markup.split(day, MOST)[1:])):
-            ahead = timedelta(hours=int(match[4]), minutes=int(match[5])) * (1 if match[3] == "+" else -1)
-            local = timedelta(days=days, hours=int(match[1]), minutes=int(match[2]))
-            if ahead and local - ahead == timedelta(hours=moment.when.hour, minutes=moment.when.minute):
-                return ahead
+        day = (date.when + timedelta(days=days)).strftime("%Y-%m-%d")
+        for match in filter(None, map(TIME_WITH_OFFSET.match, markup.split(day, MAX_OCCURRENCES)[1:])):
+            sign = 1 if match[3] == "+" else -1
+            offset = sign * timedelta(hours=int(match[4]), minutes=int(match[5]))
+            local_time = timedelta(days=days, hours=int(match[1]), minutes=int(match[2]))
+            if offset and local_time - offset == utc_time:
+                return offset
     return None
 
 
-def told(moment: datetime, minutes: int | None) -> datetime:
-    """The same moment by a clock that is so many minutes ahead of UTC; as it is if that is not known."""
+def to_local_time(moment: datetime, minutes: int | None) -> datetime:
+    """The same instant at a UTC offset in minutes; unchanged if that is None."""
     return moment if minutes is None else moment.astimezone(timezone(timedelta(minutes=minutes)))

@@ -1,1 +1,1 @@
-"""What a page is: a story, or something else."""
+"""Classifies pages: stories, and the kinds of page that are dropped."""

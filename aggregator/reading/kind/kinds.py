@@ -1,4 +1,4 @@
-"""What a page is: a story, or one of the kinds that are dropped."""
+"""Decides whether a page is a story, and of which kind."""
 
 import re
 import tomllib
@@ -8,207 +8,166 @@ from math import exp
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from lxml import html
+
 from aggregator import drops
 from aggregator.fetch import robots_tag
-from aggregator.reading.kind.signs import HEADLINE_GAPS, is_declared, others, signs, types, visible
-from aggregator.reading.markup.blocks import line_of, size
-from aggregator.reading.markup.names import is_outside
-from aggregator.reading.notices import HAS_BEEN
+from aggregator.reading.kind.features import (
+    MIN_HEADLINE_SPACES,
+    declared_types,
+    is_declared_story,
+    non_story_markers,
+    page_features,
+    visible_text,
+)
+from aggregator.reading.kind.stubs import MAX_STUB_PAGE_CHARS, MAX_STUB_WORDS, MIN_STORY_WORDS, reject_stub
+from aggregator.reading.markup.blocks import count_words, short_text
+from aggregator.reading.markup.names import is_outside_story
 from aggregator.reading.page import Note, Reading
-from aggregator.reading.titles import window_title
 
-WEIGHTS = Path(__file__).with_suffix(".toml")
-IS_STORY = 0.4  # chance; on publishers that the weights have not seen, F1 .962, with .987 of the stories kept
-# Weights that the labelled pages are too few for.
-GIVEN = {"in a feed": 1.5, "linked headlines": -3.0, "another kind": -4.5, "profile": -6.0}
-TOLD = 6  # signs in the note, the weightiest
-BRIEF = 15  # words of a news item that the page declares as one, with its day
-MIN_WORDS = 40  # of a body; less is a caption, a notice or a teaser
-STUB = 150  # words; up to it, the words of an error page or a wall decide
-STUB_PAGE = 3000  # characters of a page; what it says counts up to it, though it is not in its body
-BROKEN_OFF = re.compile(r".{20}(?:\.\.\.|…)$", re.M)  # the end of a paragraph of which the rest is not shown
-AFTER = 300  # characters after it, which may ask for a subscription
-TAKEN_DOWN = re.compile(
-    rf"\b(?:this (?:article|story|report) (?:has (?:now )?been|was|is)|{HAS_BEEN}) (?:\w+ ){{0,2}}"
-    r"(?:removed|deleted|retracted|withdrawn|unpublished|taken down|eliminad[oa]|retirad[oa]|borrad[oa]|gelöscht|"
-    r"entfernt|zurückgezogen|supprimé|retiré|rimosso|eliminato|ritirato)\b",
-    re.I,
-)
-NOT_FOUND = re.compile(
-    r"^\W*(?:error\s*)?(?:404|410)\b|^\W*not found\W*(?:[|\n]|$)|"
-    r"we can(?:no|')t (?:seem to )?find (?:the|that|this) page|"
-    r"\b(?:page|article|story|content|url|link|seite|p[aá]gina)\b[^.]{0,60}\b(?:not found|could ?n[o']t be found|"
-    r"can(?:no|')t be found|no longer (?:available|exists?|here)|does ?n[o']t exist|nicht gefunden|"
-    r"n(?:o|ão) encontrad[oa]|introuvable|non trovat[oa])",
-    re.I,
-)
-ERROR = re.compile(
-    r"^\W*(?:error\s*)?(?:403|50[0-3])\b|^\W*(?:access denied|forbidden|just a moment|attention required|"
-    r"service unavailable|temporarily unavailable|site maintenance)\W*(?:[|\n]|$)|"
-    r"^\W*(?:are you a (?:robot|human)|verify you are human)|"
-    r"^\W*(?:oops|sorry|whoops|uh[- ]oh)\W*(?:\n|$|.{0,20}\b(?:page|error|went wrong|we can)\b)|"
-    r"\b(?:page|article|story|content|url|link)\b[^.]{0,60} has (?:been )?(?:moved|removed|deleted|expired)|"
-    r"enable javascript and cookies to continue|checking your browser|unusual traffic",
-    re.I,
-)
-# It speaks to the reader, so that its verb begins a sentence.
-WALL = re.compile(
-    r"(?:^|[.!?:\n]\W*|\b(?:please|or|and|must|need to|have to) )(?:subscribe|sign in|log ?in|register|"
-    r"create (?:a free |an )?account|become a (?:member|subscriber))[^.]{0,40} "
-    r"(?:to|and) (?:continue|keep|read|unlock|access|view|get)|(?:already|existing) (?:a )?(?:subscriber|member)|"
-    r"this (?:article|story|content) is (?:for|only|exclusive|reserved|available)[^.]{0,30}(?:subscribers?|"
-    r"members?)|you(?:'ve| have) (?:reached|read|used)[^.]{0,40}(?:limit|free (?:articles|stories))|"
-    r"jetzt (?:abonnieren|weiterlesen)|weiterlesen mit|dieser artikel ist (?:nur )?für abonnenten|réservé (?:aux|"
-    r"à nos) abonnés|solo para suscriptores",
-    re.I,
-)
-CONSENT = re.compile(
-    r"(?:accept|agree|consent)[^.]{0,60}(?:cookies|tracking|advertising)[^.]{0,60}(?:continue|proceed)|"
-    r"(?:we|our partners)[^.]{0,80}use cookies.{0,160}(?:accept|agree|consent)|"
-    r"(?:mit werbung|mit tracking|zustimmen|akzeptieren)[^.]{0,80}(?:cookies|weiterlesen|fortfahren)|"
-    r"(?:accepter|aceptar|accettare?)[^.]{0,60}cookies[^.]{0,60}(?:continuer|continuar|continuare|proseguire)",
-    re.I,
-)
-# What a page of few words says instead of a story. A page that names its writer or its day is a story all the same if
-# it has as many words as the number says.
-NOTICES: tuple[tuple[type[drops.Drop], re.Pattern[str], int, str], ...] = (
-    (drops.TakenDown, TAKEN_DOWN, STUB + 1, "the page says that its story was taken away; nothing to do"),
-    (drops.NotFound, NOT_FOUND, 0, "an error page with status 200: it is not found; nothing to do"),
-    (drops.SoftError, ERROR, 0, "an error page with status 200; nothing to do unless it lasts"),
-    (drops.Consent, CONSENT, MIN_WORDS, "a page that asks for consent instead of the story; it is not evaded"),
-    (drops.LoginWall, WALL, STUB + 1, "the story is behind a sign-in or a subscription; it is not evaded"),
-)
-OTHERS: Mapping[str, tuple[type[drops.Drop], str]] = {
-    "forum": (drops.Forum, "a thread of a forum"),
-    "product": (drops.Product, "a product"),
+WEIGHTS_FILE = Path(__file__).with_suffix(".toml")
+STORY_THRESHOLD = 0.4
+# Too few labelled pages have these features to fit their weights.
+FIXED_WEIGHTS = {"in a feed": 1.5, "linked headlines": -3.0, "another kind": -4.5, "profile": -6.0}
+MAX_NOTED_FEATURES = 6
+MIN_BRIEF_WORDS = 15  # of a page that declares that it is an article, with a date
+MIN_GALLERY_FIGURES = 5
+MIN_LISTING_LINKS = 4
+MIN_LIVE_ENTRIES = 4
+MAX_TIMESTAMP_CHARS = 30
+# The drop and its description, by the first word of a marker's name.
+MARKER_DROPS: Mapping[str, tuple[type[drops.Drop], str]] = {
+    "forum": (drops.Forum, "a forum thread"),
+    "product": (drops.Product, "a product page"),
     "documentation": (drops.Documentation, "documentation"),
     "home": (drops.Listing, "a home page"),
-    "listing": (drops.Listing, "a section, a tag or an author"),
+    "listing": (drops.Listing, "a section, tag or author page"),
 }
-"""The drop of a page that is no story, and how it is called, by the first word of its sign."""
-GALLERY_TYPE = frozenset({"ImageGallery", "MediaGallery"})
-PICTURES = 5  # figures on a page without text: a gallery
-LINKS = 4  # on a page without text, each as long as a headline: a section
-FILM_TYPE = frozenset({"VideoObject", "video", "video.other", "video.movie", "video.episode", "VideoGallery"})
-# In an address or a title.
-LIVE = re.compile(
+GALLERY_TYPES = frozenset({"ImageGallery", "MediaGallery"})
+VIDEO_TYPES = frozenset({"VideoObject", "video", "video.other", "video.movie", "video.episode", "VideoGallery"})
+LIVE_BLOG = re.compile(
     r"\blive[- ]?(?:blog|updates|ticker)\b|^live\s*[:|]|\b(?:as[- ]it[- ]happen(?:ed|s)|minute[- ]by[- ]minute)\b", re.I
 )
-CLOCK = re.compile(r"\b\d?\d(?:[:h][0-5]\d\b|\.[0-5]\d ?(?:[ap]m|uhr|[A-Z]{3})\b)")  # no price
-STAMP = 30  # characters of an element that only says when
-ENTRIES = 4  # paragraphs of a story, each with a time of its own, of a live blog
-# Words of a title that ask the reader; "quiz" alone may be the subject of a story.
+TIME_OF_DAY = re.compile(r"\b\d?\d(?:[:h][0-5]\d\b|\.[0-5]\d ?(?:[ap]m|uhr|[A-Z]{3})\b)")  # but not a price
+# A title that addresses the reader. The word "quiz" alone may be the subject of a story.
 QUIZ = re.compile(
     r"\bwhich .{3,60} are you\?|\bquiz\s*[:?!|–-]|[:|–-]\s*(?:the |a )?quiz\b|\b(?:our|this|your) quiz\b", re.I
 )
 HOROSCOPE = re.compile(r"\bhor[oó]scop|\boroscop|\bstar signs?\b|\bsternzeichen\b|星座|星占い", re.I)
 
 
-def before(reading: Reading, honours_noindex: bool) -> None:
-    """Look at a page before it is read. Raises NoIndex if it asks robots not to index it and that is honoured."""
-    tag = reading.page.headers.get(robots_tag.NAME, "")
-    if honours_noindex and (reading.structured.has_noindex or robots_tag.forbids_index(tag)):
-        raise drops.NoIndex(f"{reading.page.url}: it asks not to be indexed; set OBEY_NOINDEX to False to keep it")
+def check_noindex(reading: Reading, honours_noindex: bool) -> None:
+    """Raise NoIndex if the page asks robots not to index it, and that is to be honoured."""
+    header = reading.page.headers.get(robots_tag.NAME, "")
+    if honours_noindex and (reading.structured.has_noindex or robots_tag.forbids_index(header)):
+        raise drops.NoIndex(f"{reading.page.url}: the page is marked noindex; set OBEY_NOINDEX to False to keep it")
 
 
-def kind(reading: Reading) -> str:
-    """The kind of a story: "story", "live", "gallery", "quiz" or "horoscope".
+def classify_page(reading: Reading) -> str:
+    """Return "story", "live", "gallery", "quiz" or "horoscope".
 
-    Raises the Drop of any other kind of page: an error page, a wall, a listing, pictures only, too little text.
+    Raises a Drop for any other page, such as an error page, a paywall, a listing or one with too little text.
     """
-    if reading.is_told:
-        return reading.story.kind
-    title, body = reading.story.title, reading.story.body
-    words, text = sum(map(size, body.split("\n\n"))), visible(reading.body)
-    found = signs(reading, title, body, text)
-    if words <= STUB or found["linked headlines"]:
-        _refuse_notice(reading, words, text)
-    is_story = chance(found, reading) > IS_STORY
-    is_brief = is_story and words >= BRIEF and bool(reading.structured.published) and is_declared(reading)
-    if words < MIN_WORDS and not is_brief:
-        raise _without_text(reading, found, is_story)
+    story = reading.story
+    if reading.is_prefilled:
+        return story.kind
+    words, page_text = _count_paragraph_words(story.body), visible_text(reading.body)
+    text = story.body
+    if words < MIN_STORY_WORDS and story.extra_text:  # the story is told in captions or an embedded post
+        text = f"{story.body}\n\n{story.extra_text}".strip()
+    features = page_features(reading, story.title, text, page_text)
+    if words <= MAX_STUB_WORDS or features["linked headlines"]:
+        reject_stub(reading, words, page_text)
+    is_story = story_probability(features, reading) > STORY_THRESHOLD
+    is_declared = is_story and bool(reading.structured.published) and is_declared_story(reading)
+    if _count_paragraph_words(text) < (MIN_BRIEF_WORDS if is_declared else MIN_STORY_WORDS):
+        raise _drop_without_text(reading, features, is_story)
     if not is_story:
-        raise _other(reading, found)
-    return _kind(reading, title)
+        raise _drop_non_story(reading, features)
+    return _story_kind(reading)
 
 
-def chance(found: Mapping[str, float], reading: Reading) -> float:
-    """How likely a page with these signs is a story, 0..1; noted with the weightiest of them."""
-    bias, weights = _weights()
-    said = {**found, "in a feed": float(reading.page.listed is not None)}
-    votes = {name: weights[name] * value for name, value in said.items() if value}
-    told = 1 / (1 + exp(-(bias + sum(votes.values()))))
-    weightiest = sorted(votes.items(), key=lambda vote: -abs(vote[1]))[:TOLD]
-    named = ", ".join(f"{name} {vote:+.1f}" for name, vote in weightiest)
-    reading.notes.append(Note("kind", named, "signs", told, told > IS_STORY, f"a chance above {IS_STORY} is a story"))
-    return told
+def story_probability(features: Mapping[str, float], reading: Reading) -> float:
+    """The probability that a page with these features is a story. Adds a note with the strongest of them."""
+    bias, weights = _load_weights()
+    values = {**features, "in a feed": float(reading.page.listed is not None)}
+    terms = {name: weights[name] * value for name, value in values.items() if value}
+    probability = 1 / (1 + exp(-(bias + sum(terms.values()))))
+    strongest = sorted(terms.items(), key=lambda term: -abs(term[1]))[:MAX_NOTED_FEATURES]
+    summary = ", ".join(f"{name} {term:+.1f}" for name, term in strongest)
+    reason = f"a story if the probability is above {STORY_THRESHOLD}"
+    reading.notes.append(Note("kind", summary, "signs", probability, probability > STORY_THRESHOLD, reason))
+    return probability
 
 
 @cache
-def _weights() -> tuple[float, Mapping[str, float]]:
-    read = tomllib.loads(WEIGHTS.read_text(encoding="utf-8"))
-    return read["bias"], read["weights"] | GIVEN
+def _load_weights() -> tuple[float, Mapping[str, float]]:
+    model = tomllib.loads(WEIGHTS_FILE.read_text(encoding="utf-8"))
+    return model["bias"], model["weights"] | FIXED_WEIGHTS
 
 
-def _kind(reading: Reading, title: str) -> str:
-    """Which kind of story."""
-    said = types(reading)
-    named = f"{title}\n{urlsplit(reading.page.url).path}"
-    if "LiveBlogPosting" in said or LIVE.search(named) or _has_entries(reading):
+def _count_paragraph_words(text: str) -> int:
+    return sum(map(count_words, text.split("\n\n")))
+
+
+def _story_kind(reading: Reading) -> str:
+    types, title = declared_types(reading), reading.story.title
+    title_and_path = f"{title}\n{urlsplit(reading.page.url).path}"
+    if "LiveBlogPosting" in types or LIVE_BLOG.search(title_and_path) or _has_timed_entries(reading):
         return "live"
-    if said & GALLERY_TYPE:
+    if types & GALLERY_TYPES:
         return "gallery"
-    if "Quiz" in said or QUIZ.search(title):
+    if "Quiz" in types or QUIZ.search(title):
         return "quiz"
     return "horoscope" if HOROSCOPE.search(title) else "story"
 
 
-def _has_entries(reading: Reading) -> bool:
-    """Whether several paragraphs of a story have each the time of day at which they were written."""
-    short = (one for one in reading.tree.iter("time", "span", "p") if one.text and len(one.text) <= STAMP)
-    clocks = (one for one in short if CLOCK.search(one.text))
-    near = (next((told for box in time.iterancestors() for told in box.iter("p")), time) for time in clocks)
-    lines = {line_of(paragraph, STUB_PAGE) for paragraph in near}
-    return sum(line in reading.story.body for line in lines if line) >= ENTRIES
+def _has_timed_entries(reading: Reading) -> bool:
+    """Whether several paragraphs of the body each have their own time of day."""
+    timestamps = [
+        element
+        for element in reading.tree.iter("time", "span", "p")
+        if (text := element.text) and len(text) <= MAX_TIMESTAMP_CHARS and TIME_OF_DAY.search(text)
+    ]
+    if len(timestamps) < MIN_LIVE_ENTRIES:
+        return False
+    entries = {short_text(_nearest_paragraph(timestamp), MAX_STUB_PAGE_CHARS) for timestamp in timestamps}
+    return sum(entry in reading.story.body for entry in entries if entry) >= MIN_LIVE_ENTRIES
 
 
-def _refuse_notice(reading: Reading, words: int, text: str) -> None:
-    """Raise the drop of a page that says something else than a story. words: of its body; text: all that is seen."""
-    story, structured = reading.story, reading.structured
-    said = [window_title(reading), story.title, story.body]
-    if words <= STUB and (structured.is_free is False or (words < MIN_WORDS and len(text) <= STUB_PAGE)):
-        said.append(text[:STUB_PAGE])
-    elif words <= STUB and (end := BROKEN_OFF.search(story.body)):
-        said.append(text.partition(end[0])[2][:AFTER])
-    notice = "\n".join(said).replace("’", "'")
-    is_signed = bool(structured.published or (story.byline and story.published))
-    for drop, pattern, least, told in NOTICES:
-        if not (is_signed and words >= least) and pattern.search(notice):
-            raise drop(f"{reading.page.url}: {told}")
+def _nearest_paragraph(element: html.HtmlElement) -> html.HtmlElement:
+    return next((paragraph for ancestor in element.iterancestors() for paragraph in ancestor.iter("p")), element)
 
 
-def _without_text(reading: Reading, found: Mapping[str, float], is_story: bool) -> drops.Drop:
-    """The drop of a page without enough text for a story."""
-    url, said = reading.page.url, types(reading)
-    if said & GALLERY_TYPE or len(reading.tree.findall(".//figure")) >= PICTURES:
-        return drops.Gallery(f"{url}: pictures without a story; nothing to do")
-    if said & FILM_TYPE or reading.tree.find(".//video") is not None:
-        return drops.Video(f"{url}: a video with fewer than {MIN_WORDS} words of text; nothing to do")
-    links = [link for link in reading.tree.iter("a") if link.text_content().count(" ") >= HEADLINE_GAPS]
-    if found["short name"] and not reading.page.headline and sum(not is_outside(link) for link in links) >= LINKS:
-        return drops.Listing(f"{url}: headlines that lead to stories, none of them told here; nothing to do")
-    other = _other(reading, found)
-    if type(other) is not drops.NotAStory or not (is_story or reading.page.headline):  # a feed calls it a story
-        return other
-    return drops.NoText(f"{url}: fewer than {MIN_WORDS} words of text (an embedded post, a caption); nothing to do")
+def _drop_without_text(reading: Reading, features: Mapping[str, float], is_story: bool) -> drops.Drop:
+    url, types = reading.page.url, declared_types(reading)
+    is_in_feed = reading.page.headline is not None
+    if types & GALLERY_TYPES or len(reading.tree.findall(".//figure")) >= MIN_GALLERY_FIGURES:
+        return drops.Gallery(f"{url}: a gallery without text")
+    if types & VIDEO_TYPES or reading.tree.find(".//video") is not None:
+        return drops.Video(f"{url}: a video with fewer than {MIN_STORY_WORDS} words of text")
+    if features["short slug"] and not is_in_feed and _count_headline_links(reading) >= MIN_LISTING_LINKS:
+        return _drop_listing(url)
+    drop = _drop_non_story(reading, features)
+    if type(drop) is drops.NotAStory and (is_story or is_in_feed):
+        return drops.NoText(f"{url}: the page has fewer than {MIN_STORY_WORDS} words of text")
+    return drop
 
 
-def _other(reading: Reading, found: Mapping[str, float]) -> drops.Drop:
-    """The drop of a page that is no story."""
+def _count_headline_links(reading: Reading) -> int:
+    links = (link for link in reading.tree.iter("a") if link.text_content().count(" ") >= MIN_HEADLINE_SPACES)
+    return sum(not is_outside_story(link) for link in links)
+
+
+def _drop_non_story(reading: Reading, features: Mapping[str, float]) -> drops.Drop:
     url = reading.page.url
-    for name in others(reading):
-        drop, said = OTHERS.get(name.split()[0], (drops.NotAStory, "an event, or a page of the site about itself"))
-        return drop(f"{url}: {said}, no story (its {name}); nothing to do")
-    if found["linked headlines"]:
-        return drops.Listing(f"{url}: headlines that lead to stories, none of them told here; nothing to do")
-    return drops.NotAStory(f"{url}: a page of another kind, no story; nothing to do")
+    if markers := non_story_markers(reading):
+        drop, description = MARKER_DROPS.get(markers[0].split()[0], (drops.NotAStory, "an event or a service page"))
+        return drop(f"{url}: {description}, not a story (it has a {markers[0]})")
+    if features["linked headlines"]:
+        return _drop_listing(url)
+    return drops.NotAStory(f"{url}: the page does not look like a story")
+
+
+def _drop_listing(url: str) -> drops.Drop:
+    return drops.Listing(f"{url}: a list of links to stories, not a story")

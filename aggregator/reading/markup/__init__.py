@@ -1,1 +1,1 @@
-"""The tree of a page: mended, pruned, and cut into blocks."""
+"""Repairs a page's HTML and splits it into text blocks."""

@@ -1,194 +1,205 @@
-"""The blocks of a page, in its order: each run of words that stands for itself, and the place that it stands in."""
+"""Splits a page into text blocks: runs of text that a browser starts on a new line."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from typing import NamedTuple
 
 from lxml import etree, html
 from lxml.html import defs
 
-from aggregator.reading.markup import names
+from aggregator.reading.markup.names import HEADINGS, boilerplate_name
 
 INLINE = defs.phrase_tags | defs.font_style_tags | {
     "a", "bdi", "bdo", "data", "font", "mark", "nobr", "q", "rb", "ruby", "span", "sub", "sup", "wbr",
 }  # fmt: skip
-CONTROLS = frozenset({"button", "label", "time"})  # they are words of a sentence if it goes on after them
-SPANS = INLINE | CONTROLS
-# Elements that no story stands in: the frame of a page, its controls, and what is not for readers.
-FRAME = frozenset((
+CONTROL_TAGS = frozenset({"button", "label", "time"})  # part of a sentence only if text follows them
+INLINE_OR_CONTROL = INLINE | CONTROL_TAGS
+# Elements whose text is never part of a story.
+SKIPPED_TAGS = frozenset((
     "head", "script", "style", "noscript", "svg", "template", "iframe", "math", "aside", "embed", "footer", "menu",
     "object", "audio", "canvas", "map", "picture", "video", "datalist", "dialog", "fieldset", "link", "input", "legend",
     "nav", "noindex", "output", "progress", "rp", "rt", "rtc", "select", "textarea", "img", "amp-img",
 ))  # fmt: skip
-KNOWN = defs.tags | SPANS | FRAME | {"main"}  # the elements of HTML; a page may have others of its own
-START = 40  # letters at the beginning of a line that show its script
-UNSPACED = re.compile("[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3000-\u9fff]")  # Thai to Khmer, Chinese, Japanese
-NOTE = etree.XPath("boolean(a[starts-with(@href, '#')])")  # the number of a footnote, which is a link
-TWICE = 12  # letters; a shorter text may be a name that consists of the same word twice
-PHRASES = SPANS | names.HEADINGS | {"p"}  # elements that hold only a sentence or a part of one
-STOPS = frozenset(".!?…。！？")
-FIELDS = frozenset({"email", "radio", "tel", "text"})  # types of fields in which a reader answers
-PICTURES = frozenset({"amp-img", "img", "picture"})
-MAX_INLINE = 300  # characters; a span with more may hold a story
-# Two words of neighbours in the markup that only a style keeps apart: "Exclusive", "Solano buys a boat".
-GLUED = re.compile("\0(?<=[a-zß-ÿ][a-zß-ÿ.:!?]\0)(?=[A-ZÀ-Þ])")
+HTML_TAGS = defs.tags | INLINE_OR_CONTROL | SKIPPED_TAGS | {"main"}
+PHRASE_TAGS = INLINE_OR_CONTROL | HEADINGS | {"p"}
+IMAGE_TAGS = frozenset({"amp-img", "img", "picture"})
+FORM_FIELD_TYPES = frozenset({"email", "radio", "tel", "text"})
+SENTENCE_ENDS = frozenset(".!?…。！？")
+UNSPACED_LETTER = re.compile("[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3000-\u9fff]")  # Thai to Khmer, CJK
+SCRIPT_SAMPLE_CHARS = 40  # at the start of a line, which show its writing system
+IS_FOOTNOTE_MARK = etree.XPath("boolean(a[starts-with(@href, '#')])")
+MIN_DOUBLED_CHARS = 12  # a shorter text may be a name that repeats a word
+MAX_INLINE_CHARS = 300  # a longer <span> may hold the story, whatever its class
+# The boundary of two elements that only CSS keeps apart: "Exclusive", "Solano buys a boat".
+MISSING_SPACE = re.compile("\0(?<=[a-zß-ÿ][a-zß-ÿ.:!?]\0)(?=[A-ZÀ-Þ])")
 
 
-@dataclass(slots=True, eq=False)
-class Place:
-    """An element that is no mere span.
+class DomNode:
+    """A block-level element, with the totals of the text blocks in it.
 
-    around: the place that it stands in. has_picture: directly, beside its words. has_form: it is one, or has a field to
-    fill in, directly. size, linked, blocks: the words in it, those of them in links, its blocks.
+    has_picture: an image is directly in it. has_form: it is a form, or a field is directly in it.
     """
 
-    element: html.HtmlElement
-    tag: str
-    around: "Place | None"
-    has_picture: bool = False
-    has_form: bool = False
-    size: int = 0
-    linked: float = 0.0
-    blocks: int = 0
+    __slots__ = ("block_count", "element", "has_form", "has_picture", "link_words", "parent", "tag", "words")
 
-    def path(self) -> Iterator["Place"]:
-        """The place, and those around it."""
-        place: Place | None = self
-        while place:
-            yield place
-            place = place.around
+    def __init__(
+        self,
+        element: html.HtmlElement,
+        tag: str,
+        around: "DomNode | None",
+        has_picture: bool = False,
+        has_form: bool = False,
+        size: int = 0,
+        linked: float = 0.0,
+        blocks: int = 0,
+    ) -> None:
+        self.element = element
+        self.tag = tag
+        self.parent = around
+        self.has_picture = has_picture
+        self.has_form = has_form
+        self.words = size
+        self.link_words = linked
+        self.block_count = blocks
 
-
-class Block(NamedTuple):
-    """A run of words. size: how many. links: the share of its characters that is in links, 0..1."""
-
-    text: str
-    size: int
-    links: float
-    place: Place
-
-
-def is_closed(line: str) -> bool:
-    """Whether a line ends as a sentence does."""
-    return line.rstrip("”’'\"»“)")[-1:] in STOPS
-
-
-def size(text: str) -> int:
-    """Words of a line; of a script without spaces, half its letters."""
-    spaced = text.count(" ") + 1
-    if text.isascii() or not UNSPACED.search(text, 0, START):
-        return spaced
-    return max(spaced, len(UNSPACED.findall(text)) // 2)
+    def path(self) -> Iterator["DomNode"]:
+        """This node and its ancestors, innermost first."""
+        node: DomNode | None = self
+        while node:
+            yield node
+            node = node.parent
 
 
-def joined(pieces: Sequence[str]) -> str:
-    """The text of neighbouring elements in one line. A text that is repeated for narrow screens is given once."""
+class Block:
+    """A run of text. link_density: the share of its characters that are in links, 0..1."""
+
+    __slots__ = ("link_density", "node", "text", "words")
+
+    def __init__(self, text: str, size: int, links: float, place: DomNode) -> None:
+        self.text = text
+        self.words = size
+        self.link_density = links
+        self.node = place
+
+
+def ends_sentence(line: str) -> bool:
+    """Whether a line ends with sentence punctuation, before any closing quotes."""
+    return line.rstrip("”’'\"»“)")[-1:] in SENTENCE_ENDS
+
+
+def count_words(text: str) -> int:
+    """The number of words in a line. In scripts without spaces, two letters count as a word."""
+    words = text.count(" ") + 1
+    if text.isascii() or not UNSPACED_LETTER.search(text, 0, SCRIPT_SAMPLE_CHARS):
+        return words
+    return max(words, len(UNSPACED_LETTER.findall(text)) // 2)
+
+
+def join_inline(pieces: Sequence[str]) -> str:
+    """Join the texts of adjacent inline elements. A text that is repeated for narrow screens is kept once."""
     if len(pieces) == 1:
         return " ".join(pieces[0].split())
-    line = " ".join(GLUED.sub(" ", "\0".join(pieces)).replace("\0", "").split())
+    line = " ".join(MISSING_SPACE.sub(" ", "\0".join(pieces)).replace("\0", "").split())
     half = line[: len(line) // 2].rstrip()
-    return half if len(half) >= TWICE and line in (half * 2, f"{half} {half}") else line
+    is_doubled = len(half) >= MIN_DOUBLED_CHARS and line in (half * 2, f"{half} {half}")
+    return half if is_doubled else line
 
 
-def line_of(element: html.HtmlElement, most: int) -> str:
-    """The text of an element in one line; empty if it has more characters."""
+def short_text(element: html.HtmlElement, max_chars: int) -> str:
+    """The text of an element on one line; empty if it is longer than *max_chars*."""
     pieces: list[str] = []
     for piece in element.itertext():
         pieces.append(piece)
-        most -= len(piece)
-        if most < 0:
+        max_chars -= len(piece)
+        if max_chars < 0:
             return ""
     return " ".join(" ".join(pieces).split())
 
 
-def blocks(root: html.HtmlElement) -> list[Block]:
-    """The blocks below an element; a line break parts two of them."""
-    return walked(root)[0]
+def text_blocks(root: html.HtmlElement) -> list[Block]:
+    """The text blocks under an element. A <br> starts a new one."""
+    return split_into_blocks(root)[0]
 
 
-def walked(root: html.HtmlElement) -> tuple[list[Block], list[Place]]:
-    """The blocks below an element, and their places, each after the one that it stands in."""
-    found: list[Block] = []
-    places: list[Place] = []
-    for place, pieces, linked in _runs(root, places):
-        line = joined(pieces)
-        found.append(Block(line, size(line), min(1.0, linked / len(line)), place))
-    measure(found, places)
-    return found, places
+def split_into_blocks(root: html.HtmlElement) -> tuple[list[Block], list[DomNode]]:
+    """The text blocks and the block-level nodes under an element, both in document order."""
+    blocks: list[Block] = []
+    nodes: list[DomNode] = []
+    for node, pieces, link_chars in _walk(root, nodes):
+        line = join_inline(pieces)
+        blocks.append(Block(line, count_words(line), min(1.0, link_chars / len(line)), node))
+    update_totals(blocks, nodes)
+    return blocks, nodes
 
 
-def _runs(root: html.HtmlElement, places: list[Place]) -> Iterator[tuple[Place, list[str], int]]:
-    """The texts of each block below an element, with its place and how many of its characters are in links.
+def update_totals(blocks: Iterable[Block], nodes: Sequence[DomNode]) -> None:
+    """Recompute the word and block counts of all nodes from these blocks."""
+    for node in nodes:
+        node.words, node.link_words, node.block_count = 0, 0.0, 0
+    for block in blocks:
+        node = block.node
+        node.words += block.words
+        node.link_words += block.words * block.link_density
+        node.block_count += 1
+    for node in reversed(nodes):
+        if node.block_count and (parent := node.parent) is not None:
+            parent.words += node.words
+            parent.link_words += node.link_words
+            parent.block_count += node.block_count
 
-    places: to be filled with the places that are passed.
-    """
-    path: list[tuple[Place | None, bool]] = []  # of each open element: the place around it, and whether that is a link
-    place: Place | None = None
+
+def _walk(root: html.HtmlElement, nodes: list[DomNode]) -> Iterator[tuple[DomNode, list[str], int]]:
+    """Yield the node, text pieces and linked characters of each block. Appends the nodes that it passes to *nodes*."""
+    stack: list[tuple[DomNode | None, bool]] = []  # `node` and `is_in_link` outside each open element
+    node: DomNode | None = None
     pieces: list[str] = []
-    is_linked, linked = False, 0
+    is_in_link, link_chars = False, 0
     events = etree.iterwalk(root, events=("start", "end"))
     for event, element in events:
-        before = place
+        previous = node
         if event == "end":
-            (place, is_linked), text = path.pop(), element.tail
+            (node, is_in_link), text = stack.pop(), element.tail
         else:
-            path.append((place, is_linked))
+            stack.append((node, is_in_link))
             tag, text = element.tag, element.text
-            tag = tag if tag in KNOWN else _unknown(element)
-            if place and (tag in FRAME or tag == "br" or (tag in SPANS and _is_aside(element, tag))):
-                text = _passed(element, tag, place)
+            tag = tag if tag in HTML_TAGS else _custom_tag(element)
+            is_in_link = is_in_link or tag == "a"
+            if node is None or not (tag in INLINE_OR_CONTROL or tag in SKIPPED_TAGS or tag == "br"):
+                node = DomNode(element, tag, node, False, tag == "form")
+                nodes.append(node)
+            elif tag == "br":
+                text = " " if node.tag in HEADINGS else ""  # the empty string ends the block
+            elif tag in SKIPPED_TAGS or _is_inline_boilerplate(element, tag):
+                text = None
+                _record_skipped(element, tag, node)
                 events.skip_subtree()
-            elif place is None or tag not in SPANS:
-                place = Place(element, tag, place, False, tag == "form")
-                places.append(place)
-            is_linked = is_linked or tag == "a"
-        if pieces and before and (place is not before or text == ""):
-            yield before, pieces, linked
-            pieces, linked = [], 0
+        if pieces and previous and (node is not previous or text == ""):
+            yield previous, pieces, link_chars
+            pieces, link_chars = [], 0
         if text and (pieces or not text.isspace()):
             pieces.append(text)
-            linked += len(text.strip()) if is_linked else 0
+            if is_in_link:
+                link_chars += len(text.strip())
 
 
-def _passed(element: html.HtmlElement, tag: str, place: Place) -> str | None:
-    """Note what is no text: a picture, or a field. Of a line break, give what stands for it."""
-    if tag in PICTURES:
-        place.has_picture = True
-    elif tag == "label" or (tag == "input" and element.get("type", "text") in FIELDS):
-        place.has_form = True
-    return None if tag != "br" else " " if place.tag in names.HEADINGS else ""
+def _record_skipped(element: html.HtmlElement, tag: str, node: DomNode) -> None:
+    if tag in IMAGE_TAGS:
+        node.has_picture = True
+    elif tag == "label" or (tag == "input" and element.get("type", "text") in FORM_FIELD_TYPES):
+        node.has_form = True
 
 
-def _unknown(element: html.HtmlElement) -> str:
-    """The tag of an element that HTML does not know, such as `<x-name>`; of one that stands in a sentence "span"."""
-    around = next((one for one in element.iterancestors() if one.tag in KNOWN), None)
-    return "span" if around is not None and around.tag in PHRASES else str(element.tag)
+def _custom_tag(element: html.HtmlElement) -> str:
+    """Treat an element such as <x-name> as a <span> inside a sentence, and as a block elsewhere."""
+    parent = next((ancestor for ancestor in element.iterancestors() if ancestor.tag in HTML_TAGS), None)
+    return "span" if parent is not None and parent.tag in PHRASE_TAGS else str(element.tag)
 
 
-def _is_aside(element: html.HtmlElement, tag: str) -> bool:
-    """Whether a span is no part of the text around it. The first letter of a word is a part, though drawn large."""
-    if tag == "sup" and NOTE(element):
+def _is_inline_boilerplate(element: html.HtmlElement, tag: str) -> bool:
+    if tag == "sup" and IS_FOOTNOTE_MARK(element):
         return True
-    if tag in CONTROLS:  # a heading may be a button that opens what stands below it
-        return not (element.tail or "").strip() and element.getparent().tag not in names.HEADINGS
-    if tag == "a" or not names.name(element):
+    if tag in CONTROL_TAGS:  # a heading may be a button that expands its section
+        return not (element.tail or "").strip() and element.getparent().tag not in HEADINGS
+    if tag == "a" or not boilerplate_name(element):
         return False
-    is_initial = len(element.text or "") == 1 and (element.tail or "")[:1].isalpha()
-    return not is_initial and len(element.text_content()) <= MAX_INLINE
-
-
-def measure(found: Iterable[Block], places: Sequence[Place]) -> None:
-    """Count in each place what these blocks have."""
-    for place in places:
-        place.size, place.linked, place.blocks = 0, 0.0, 0
-    for block in found:
-        place = block.place
-        place.size += block.size
-        place.linked += block.size * block.links
-        place.blocks += 1
-    for place in reversed(places):
-        if (around := place.around) is not None:
-            around.size += place.size
-            around.linked += place.linked
-            around.blocks += place.blocks
+    is_drop_cap = len(element.text or "") == 1 and (element.tail or "")[:1].isalpha()
+    return not is_drop_cap and len(element.text_content()) <= MAX_INLINE_CHARS

@@ -1,90 +1,102 @@
-"""The markup of a page as its readers see it: without what is not for them, and with broken parts mended."""
+"""Removes what readers don't see from a page, and repairs what broken templates do to its tree."""
 
 import re
 from itertools import islice
 
 from lxml import etree, html
 
-from aggregator.reading.markup import paragraphs
+from aggregator.reading.markup.paragraphs import split_paragraphs
 
-# They leave before the parser, for which they are half of the work.
-UNSEEN = re.compile(r"<(?:!--|script|style)")
-ENDS = {"<!--": "-->", "<script": "</script", "<style": "</style"}
-TOLD = 3  # paragraphs; a <noscript> with as many has the story, one with fewer asks to turn scripts on
-SILENT = ("script", "style", "noscript", "svg", "template", "iframe")
-DECLARING = frozenset({"base", "link", "meta", "noscript", "script", "style", "template", "title"})  # in a <head>
-FRAMES = ("aside", "button", "dialog", "fieldset", "footer", "label", "menu", "nav")
-PRE_SHARE = 0.5  # of a page's characters that stand in fixed text: an e-mail, a print view, a wire's text
-SWALLOWED = 0.5  # of a page's characters; no closed frame of 1,473 real pages holds a headline and more than .42
-LONG = 300  # characters of the paragraphs of a story
-MAX_PARAGRAPHS = 5000  # of a fixed text; the rest is nobody's story
-
-
-def parted(markup: str) -> tuple[str, list[str]]:
-    """The markup without scripts, styles and comments, and what the scripts say. Structured data stays."""
-    markup = markup.replace("</SCRIPT", "</script")  # some pages begin and end one in different letters
-    kept, scripts, place = [], [], 0
-    while (found := UNSEEN.search(markup, place)) and (end := markup.find(ENDS[found[0]], found.start())) >= 0:
-        begin, after = markup.find(">", found.end()) + 1, markup.find(">", end) + 1 or len(markup)
-        is_linked = "ld+json" in markup[found.end() : begin]
-        kept.append(markup[place : after if is_linked else found.start()])
-        if found[0] == "<script" and not is_linked:
-            scripts.append(markup[begin:end])
-        place = after
-    return "".join((*kept, markup[place:])), scripts
+CODE_START = re.compile(r"<(?:!--|script|style)")
+CODE_END = {"<!--": "-->", "<script": "</script", "<style": "</style"}
+INVISIBLE_TAGS = ("script", "style", "noscript", "svg", "template", "iframe")
+HEAD_TAGS = frozenset({"base", "link", "meta", "noscript", "script", "style", "template", "title"})
+FRAME_TAGS = ("aside", "button", "dialog", "fieldset", "footer", "label", "menu", "nav")
+MIN_NOSCRIPT_PARAGRAPHS = 3  # a <noscript> with fewer only asks to enable JavaScript
+MIN_PREFORMATTED_SHARE = 0.5  # of the text is in one <pre> on an e-mail, a print view or a wire story
+MAX_FRAME_SHARE = 0.5  # of the text; on 1,473 real pages, no closed frame with a headline holds more than .42
+MIN_STORY_CHARS = 300
+MAX_PARAGRAPHS = 5000  # taken from one <pre>
 
 
-def silence(tree: html.HtmlElement) -> None:
-    """Take out of a tree what is not for readers."""
-    for frame in tree.iter("iframe"):
-        if next(frame.iterancestors("figure"), None) is not None:
-            frame.tag, frame.text = "embed", None  # a video of the story; what is written in it is not for readers
-            frame[:] = []
-    for hidden in list(tree.iter("noscript")):
-        if len(hidden.findall(".//p")) >= TOLD:
-            hidden.tag = "div"
-        elif hidden.find(".//img") is not None and not hidden.text_content().strip():
-            hidden.drop_tag()  # a picture that a script loads into the element before it
-    for shadow in tree.iter("template"):
-        if shadow.get("shadowrootmode") is not None:
-            shadow.tag = "div"  # browsers show it in the place of the element around it
-    etree.strip_elements(tree, *SILENT, with_tail=False)
+def split_scripts(markup: str) -> tuple[str, list[str]]:
+    """Return the HTML without scripts, styles and comments, and the code of the scripts. JSON-LD stays in the HTML.
 
-
-def rejoin(tree: html.HtmlElement) -> None:
-    """Put into the body of a page, in place, what stands after its end: a template may close a page too early.
-
-    If a page has no <body>, the parser leaves an <article> in the <head>. Then that gets one.
+    Doing this before parsing halves the parser's work.
     """
+    markup = markup.replace("</SCRIPT", "</script")  # some pages open and close the tag in different case
+    pieces, scripts, offset = [], [], 0
+    while opening := CODE_START.search(markup, offset):
+        closing = markup.find(CODE_END[opening[0]], opening.start())
+        if closing < 0:
+            break
+        code_start = markup.find(">", opening.end()) + 1
+        end = markup.find(">", closing) + 1 or len(markup)
+        if "ld+json" in markup[opening.end() : code_start]:
+            pieces.append(markup[offset:end])
+        else:
+            pieces.append(markup[offset : opening.start()])
+            if opening[0] == "<script":
+                scripts.append(markup[code_start:closing])
+        offset = end
+    return "".join((*pieces, markup[offset:])), scripts
+
+
+def remove_invisible(tree: html.HtmlElement) -> None:
+    """Remove the elements whose text a browser doesn't show."""
+    for iframe in tree.iter("iframe"):
+        if next(iframe.iterancestors("figure"), None) is not None:
+            iframe.tag, iframe.text = "embed", None  # keep the story's video, but not its fallback text
+            iframe[:] = []
+    for noscript in list(tree.iter("noscript")):
+        if len(noscript.findall(".//p")) >= MIN_NOSCRIPT_PARAGRAPHS:
+            noscript.tag = "div"
+        elif noscript.find(".//img") is not None and not noscript.text_content().strip():
+            noscript.drop_tag()  # the fallback of a lazily loaded image
+    for template in tree.iter("template"):
+        if template.get("shadowrootmode") is not None:
+            template.tag = "div"  # browsers render a declarative shadow root
+    etree.strip_elements(tree, *INVISIBLE_TAGS, with_tail=False)
+
+
+def repair_body(tree: html.HtmlElement) -> None:
+    """Move content into <body> that follows an early </html>, or that the parser left in <head>."""
     body = tree.find("body")
     if body is None:
         body = etree.SubElement(tree, "body")
-        body.extend([one for one in tree.iterfind("head/*") if one.tag not in DECLARING])
-    for rest in list(tree.itersiblings()):
-        body.extend(list(rest))
+        body.extend([element for element in tree.iterfind("head/*") if element.tag not in HEAD_TAGS])
+    for sibling in list(tree.itersiblings()):
+        body.extend(list(sibling))
 
 
-def unclose(tree: html.HtmlElement) -> None:
-    """Make blocks, in place, of parts of the frame that hold most of the page's text, and of its paragraphs.
+def repair_unclosed_frames(tree: html.HtmlElement) -> None:
+    """Turn a <nav>, <aside> or the like into a <div> if it holds most of the page's text and paragraphs.
 
-    Such a menu or button was never closed. Some templates have the story in an <aside> or a <fieldset>.
+    Either it was never closed, or the template puts the story there.
     """
-    long = {frame: size for frame in tree.iter(*FRAMES) if (size := _told(frame)) > LONG}
-    of_page = _told(tree) if long else 0
-    for frame, size in long.items():
-        if size > SWALLOWED * of_page and len(frame.text_content()) > SWALLOWED * len(tree.text_content()):
+    long_frames = {
+        frame: chars for frame in tree.iter(*FRAME_TAGS) if (chars := _paragraph_chars(frame)) > MIN_STORY_CHARS
+    }
+    if not long_frames:
+        return
+    page_chars = _paragraph_chars(tree)
+    for frame, chars in long_frames.items():
+        has_most_paragraphs = chars > MAX_FRAME_SHARE * page_chars
+        if has_most_paragraphs and len(frame.text_content()) > MAX_FRAME_SHARE * len(tree.text_content()):
             frame.tag = "div"
 
 
-def _told(part: html.HtmlElement) -> int:
-    """The characters of the paragraphs in a part of a page."""
-    return sum(len(paragraph.text_content()) for paragraph in part.iter("p"))
+def _paragraph_chars(element: html.HtmlElement) -> int:
+    return sum(len(paragraph.text_content()) for paragraph in element.iter("p"))
 
 
-def flatten(tree: html.HtmlElement) -> None:
-    """Make paragraphs, in place, of a page that is one fixed text."""
-    fixed = next(tree.iter("pre"), None)
-    if fixed is not None and len(fixed) == 0 and len(fixed.text or "") > PRE_SHARE * len(tree.text_content()):
-        for paragraph in islice(paragraphs.paragraphs(fixed.text or ""), MAX_PARAGRAPHS):
-            etree.SubElement(fixed, "p").text = paragraph
-        fixed.tag, fixed.text = "div", None
+def split_preformatted(tree: html.HtmlElement) -> None:
+    """If most of the page is one <pre>, replace its text with paragraphs."""
+    pre = next(tree.iter("pre"), None)
+    if pre is None or len(pre) > 0:
+        return
+    text = pre.text or ""
+    if len(text) > MIN_PREFORMATTED_SHARE * len(tree.text_content()):
+        for paragraph in islice(split_paragraphs(text), MAX_PARAGRAPHS):
+            etree.SubElement(pre, "p").text = paragraph
+        pre.tag, pre.text = "div", None

@@ -1,27 +1,29 @@
-"""Plain text as the markup of a page: a paragraph each."""
+"""Splits plain text into paragraphs."""
 
 import re
 from html import escape
 from itertools import pairwise
 
-WRAP = 100  # characters; a longer line was not broken by hand
-WRAPPED_SHARE = 0.5  # of the lines that another line follows at once: the text is broken into lines of one width
-GAP = re.compile(r"\n[ \t]*(?:\n[ \t]*)+")
+MAX_WRAPPED_CHARS = 100  # a longer line is not hard-wrapped
+MIN_WRAPPED_SHARE = 0.5  # of the lines of hard-wrapped text are directly followed by another line
+BLANK_LINES = re.compile(r"\n[ \t]*(?:\n[ \t]*)+")
 
 
-def markup(text: str) -> str:
-    """The text as paragraphs of HTML; nothing in it is taken for markup."""
-    return "".join(f"<p>{escape(paragraph, quote=False)}</p>\n" for paragraph in paragraphs(text))
+def text_to_html(text: str) -> str:
+    """One escaped <p> for each paragraph."""
+    return "".join(f"<p>{escape(paragraph, quote=False)}</p>\n" for paragraph in split_paragraphs(text))
 
 
-def paragraphs(text: str) -> list[str]:
-    """The paragraphs of a text: parted by blank lines where lines are broken by hand, else a line each."""
+def split_paragraphs(text: str) -> list[str]:
+    """Split hard-wrapped text at blank lines, and other text at every line break."""
     text = text.replace("\r\n", "\n").replace("\r", "\n")
-    apart = GAP.split(text) if _is_wrapped(text) else text.split("\n")
-    return [" ".join(paragraph.split()) for paragraph in apart if not paragraph.isspace() and paragraph]
+    paragraphs = BLANK_LINES.split(text) if _is_hard_wrapped(text) else text.split("\n")
+    return [" ".join(paragraph.split()) for paragraph in paragraphs if paragraph.strip()]
 
 
-def _is_wrapped(text: str) -> bool:
+def _is_hard_wrapped(text: str) -> bool:
     lines = [line.strip() for line in text.strip().split("\n")]
-    followed = sum(1 for line, after in pairwise(lines) if line and after)
-    return "" in lines and max(map(len, lines)) <= WRAP and followed > WRAPPED_SHARE * sum(map(bool, lines))
+    if "" not in lines or max(map(len, lines)) > MAX_WRAPPED_CHARS:
+        return False
+    continued = sum(1 for line, next_line in pairwise(lines) if line and next_line)
+    return continued > MIN_WRAPPED_SHARE * sum(map(bool, lines))

@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.reading.body.cleaning import cleaned
+from aggregator.reading.body.cleaning import clean_lines
 from tests.pages import PARAGRAPHS, TITLE
 
 WHOLE = "\n\n".join(PARAGRAPHS)
@@ -67,7 +67,7 @@ WHOLE = "\n\n".join(PARAGRAPHS)
 )
 def test_furniture_pointers_appeals_and_credits_are_not_the_story(line: str) -> None:
     lines = [*PARAGRAPHS[:3], line, *PARAGRAPHS[3:]]
-    assert cleaned(lines, TITLE) == list(PARAGRAPHS)
+    assert clean_lines(lines, TITLE) == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_furniture_pointers_appeals_and_credits_are_not_the_story(line: str) -> 
 )
 def test_sentences_with_the_same_words_stay(line: str) -> None:
     lines = [*PARAGRAPHS[:3], line, *PARAGRAPHS[3:]]
-    assert line in cleaned(lines, TITLE)
+    assert line in clean_lines(lines, TITLE)
 
 
 @pytest.mark.parametrize(
@@ -109,22 +109,22 @@ def test_sentences_with_the_same_words_stay(line: str) -> None:
 )
 def test_title_byline_and_date_are_not_repeated_at_the_top(date: str) -> None:
     head = [TITLE, "By Ida Falk", date, "5 min read"]
-    assert cleaned([*head, *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
+    assert clean_lines([*head, *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
 
 
 def test_a_first_sentence_with_a_date_and_a_time_stays() -> None:
     first = "It was 5 November 2026 at 06:00 when she left the house."
-    assert cleaned([first, *PARAGRAPHS], TITLE)[0] == first
+    assert clean_lines([first, *PARAGRAPHS], TITLE)[0] == first
 
 
 def test_a_label_before_the_first_sentence_is_not_the_story() -> None:
-    assert cleaned(["Harbour news", *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
-    assert cleaned(["She has done it.", *PARAGRAPHS], TITLE)[0] == "She has done it."
+    assert clean_lines(["Harbour news", *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
+    assert clean_lines(["She has done it.", *PARAGRAPHS], TITLE)[0] == "She has done it."
 
 
 def test_a_label_before_the_first_sentence_is_a_heading_if_others_follow() -> None:
     lines = ["The house", *PARAGRAPHS[:2], "The boat", *PARAGRAPHS[2:]]
-    assert cleaned(lines, TITLE) == lines
+    assert clean_lines(lines, TITLE) == lines
 
 
 @pytest.mark.parametrize(
@@ -135,12 +135,12 @@ def test_a_label_before_the_first_sentence_is_a_heading_if_others_follow() -> No
     ],
 )
 def test_an_author_s_life_leaves_the_end_in_other_words(life: str) -> None:
-    assert cleaned([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+    assert clean_lines([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
 def test_a_byline_with_a_shortened_month_is_not_the_story() -> None:
     head = "By Ida Falk, Showbiz Reporter | Nov. 5, 2026 3:45 PM EST | 35 comments"
-    assert cleaned([head, *PARAGRAPHS], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+    assert clean_lines([head, *PARAGRAPHS], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize(
@@ -161,13 +161,13 @@ def test_a_byline_with_a_shortened_month_is_not_the_story() -> None:
 )
 def test_what_stands_after_the_story_is_cut_from_its_heading_on(end: str) -> None:
     teaser = "Somebody else entirely has been seen in another town with a very long name and a dog."
-    assert cleaned([*PARAGRAPHS, end, "Another title", teaser], TITLE) == list(PARAGRAPHS)
+    assert clean_lines([*PARAGRAPHS, end, "Another title", teaser], TITLE) == list(PARAGRAPHS)
 
 
 def test_the_author_s_name_on_a_line_of_its_own_ends_the_story() -> None:
     lines = [*PARAGRAPHS, "Ida Falk", "Reporter", "She lives in a lighthouse with two dogs and a boat."]
-    assert cleaned(lines, TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
-    assert "Reporter" in cleaned(lines, TITLE, ["Ann Example"])
+    assert clean_lines(lines, TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+    assert "Reporter" in clean_lines(lines, TITLE, ["Ann Example"])
 
 
 def test_a_story_that_goes_on_after_a_list_of_others_is_not_cut_there() -> None:
@@ -179,16 +179,16 @@ def test_a_story_that_goes_on_after_a_list_of_others_is_not_cut_there() -> None:
         *PARAGRAPHS[2:],
     ]
     more = [f"{line} And so on." for line in PARAGRAPHS[:4]]
-    assert cleaned([*lines, *more], TITLE)[-4:] == more
+    assert clean_lines([*lines, *more], TITLE)[-4:] == more
 
 
 def test_an_end_word_at_the_beginning_ends_nothing() -> None:
-    assert cleaned(["Related articles", *PARAGRAPHS], TITLE)[-1] == PARAGRAPHS[-1]
+    assert clean_lines(["Related articles", *PARAGRAPHS], TITLE)[-1] == PARAGRAPHS[-1]
 
 
 def test_the_author_s_life_leaves_the_end() -> None:
     life = "Ida Falk is a senior reporter at Glitter Post, where she covers music and the sea."
-    assert cleaned([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+    assert clean_lines([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize(
@@ -203,12 +203,12 @@ def test_the_author_s_life_leaves_the_end() -> None:
     ],
 )
 def test_a_last_sentence_about_somebody_else_than_the_author_or_the_reader_stays(last: str) -> None:
-    assert cleaned([*PARAGRAPHS, last], TITLE, ["Ida Falk"])[-1] == last
+    assert clean_lines([*PARAGRAPHS, last], TITLE, ["Ida Falk"])[-1] == last
 
 
 def test_a_part_that_the_page_has_twice_is_kept_once_with_its_labels_and_lists() -> None:
     part = [PARAGRAPHS[1], "What to bring", "- A lamp", "- Warm clothes", PARAGRAPHS[2]]
-    assert cleaned([PARAGRAPHS[0], *part, PARAGRAPHS[3], *part, PARAGRAPHS[4]], TITLE) == [
+    assert clean_lines([PARAGRAPHS[0], *part, PARAGRAPHS[3], *part, PARAGRAPHS[4]], TITLE) == [
         PARAGRAPHS[0],
         *part,
         *PARAGRAPHS[3:5],
@@ -224,7 +224,7 @@ def test_a_long_line_said_twice_is_kept_once_and_a_label_twice() -> None:
         "Where to see it and what to bring",
         "The end of it all came soon.",
     ]
-    kept = cleaned(lines, TITLE)
+    kept = clean_lines(lines, TITLE)
     assert kept.count(PARAGRAPHS[0]) == 1
     assert kept.count("Where to see it and what to bring") == 2
 
@@ -232,7 +232,7 @@ def test_a_long_line_said_twice_is_kept_once_and_a_label_twice() -> None:
 def test_a_script_without_spaces_is_measured_by_its_letters() -> None:
     line = "歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。" * 3
     lines = [f"{line}一", f"{line}続き", f"{line}さらに"]
-    assert cleaned(lines, "灯台") == lines
+    assert clean_lines(lines, "灯台") == lines
 
 
 @pytest.mark.parametrize(
@@ -252,4 +252,22 @@ def test_a_sentence_of_the_story_stays_though_it_begins_like_something_else(line
         "The gulls were heard by all who came.",
         "It rained until four.",
     ]
-    assert cleaned([line, *rest], "Mira Solano Buys a Lighthouse on the Coast", ["Ida Falk"]) == [line, *rest]
+    assert clean_lines([line, *rest], "Mira Solano Buys a Lighthouse on the Coast", ["Ida Falk"]) == [line, *rest]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Written by Solano, the song was a hit.",
+        "Edited by her brother, the film opens in May.",
+        "More in the village agree.",
+    ],
+)
+def test_a_sentence_that_starts_like_a_closing_credit_does_not_end_the_story(sentence: str) -> None:
+    lines = [*PARAGRAPHS, sentence, "She has not sung it since."]
+    assert clean_lines(lines, TITLE) == lines
+
+
+@pytest.mark.parametrize("counter", ["2 of 57", "Slide 3 of 12", "4/20", "Bild 2 von 9"])
+def test_a_slide_counter_is_removed(counter: str) -> None:
+    assert clean_lines([*PARAGRAPHS[:3], counter, *PARAGRAPHS[3:]], TITLE) == list(PARAGRAPHS)

@@ -98,7 +98,7 @@ def test_the_text_under_the_title_is_found_in_whatever_pieces_it_lies(blocks: ob
 
 def test_a_text_may_be_written_in_the_data_as_data() -> None:
     blocks = json.dumps({"root": {"children": [{"text": paragraph} for paragraph in PARAGRAPHS]}})
-    assert page_data.text({"title": TITLE, "content": blocks}) == list(PARAGRAPHS)
+    assert page_data.longest_text({"title": TITLE, "content": blocks}) == list(PARAGRAPHS)
 
 
 def test_data_that_is_sent_in_pieces_is_put_together() -> None:

@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.reading.byline.authors import cased, people
+from aggregator.reading.byline.authors import normalise_case, parse_names
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ from aggregator.reading.byline.authors import cased, people
     ],
 )
 def test_an_author_line_becomes_names(line: str, names: tuple[str, ...]) -> None:
-    assert people(line) == names
+    assert parse_names(line) == names
 
 
 @pytest.mark.parametrize(
@@ -146,11 +146,11 @@ def test_an_author_line_becomes_names(line: str, names: tuple[str, ...]) -> None
     ],
 )
 def test_a_line_that_names_no_author_gives_none(line: str) -> None:
-    assert people(line) == ()
+    assert parse_names(line) == ()
 
 
 def test_a_name_in_capitals_is_written_as_a_person_would_and_others_are_kept() -> None:
-    assert cased("ANN O'DAY") == "Ann O'Day"
-    assert cased("bo lind") == "Bo Lind"
-    assert cased("RaquelX") == "RaquelX"
-    assert cased("JD") == "JD"
+    assert normalise_case("ANN O'DAY") == "Ann O'Day"
+    assert normalise_case("bo lind") == "Bo Lind"
+    assert normalise_case("RaquelX") == "RaquelX"
+    assert normalise_case("JD") == "JD"

@@ -1,7 +1,7 @@
 from collections.abc import Mapping
 
 from aggregator.reading import Reading
-from aggregator.reading.byline.profiles import profiles
+from aggregator.reading.byline.profiles import find_profile_urls
 from tests.pages import article, page
 
 NAMES = ("Ida Falk", "Bo Lind")
@@ -9,7 +9,7 @@ STAND = "https://glitterpost.example"
 
 
 def found(before: str = "", head: str = "", url: str = f"{STAND}/bakery") -> Mapping[str, str]:
-    return profiles(Reading.open(page(article(head=head, before=before), url=url)), NAMES)
+    return find_profile_urls(Reading.open(page(article(head=head, before=before), url=url)), NAMES)
 
 
 def declared(url: str) -> str:

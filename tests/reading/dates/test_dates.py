@@ -99,7 +99,7 @@ def test_what_was_weighed_for_the_last_change_is_noted() -> None:
         "<meta property='og:updated_time' content='2026-11-06T10:00:00Z'>"
     )
     reading = Reading.open(page(article(head=head)))
-    dates.date(reading)
+    dates.extract_dates(reading)
     weighed = [(note.value[:10], note.is_chosen) for note in reading.notes if note.field == "updated"]
     assert weighed == [("2026-11-04", False), ("2026-11-06", True)]
 

@@ -9,6 +9,8 @@ from aggregator.reading import Reading
 from aggregator.reading.dates import dates
 from tests.pages import BODY, FETCHED, article, at, page, read
 
+UNDATED_URL = "https://www.glitterpost.example/news/mira-solano-buys-a-lighthouse"
+
 
 def test_a_relative_date_counts_from_the_fetch() -> None:
     assert read(article(before="<span class='posted-on'>2 hours ago</span>")).published == FETCHED - timedelta(hours=2)
@@ -37,7 +39,7 @@ def test_published_wins_over_updated_in_one_line() -> None:
 )
 def test_the_language_of_a_page_says_whether_its_day_comes_first(language: str, line: str, published: datetime) -> None:
     markup = f"<html lang='{language}'><body><h1>Mira Sails</h1><p class='date'>{line}</p>{BODY}</body></html>"
-    assert read(markup).published == published
+    assert read(markup, UNDATED_URL).published == published
 
 
 def test_an_abbreviated_date_is_read_in_full() -> None:
@@ -100,7 +102,7 @@ def test_a_date_line_of_another_language_is_read(language: str, line: str, publi
 )
 def test_the_order_of_day_and_month_is_that_of_the_page(language: str, after: str, published: datetime) -> None:
     markup = article(before="<p class='date'>05/11/2026</p>", after=after, language=language)
-    assert read(markup).published == published
+    assert read(markup, UNDATED_URL).published == published
 
 
 @pytest.mark.parametrize(
@@ -109,7 +111,7 @@ def test_the_order_of_day_and_month_is_that_of_the_page(language: str, after: st
 )
 def test_a_day_that_may_be_a_month_is_one_of_the_last_week_if_it_can_be(line: str, published: datetime) -> None:
     visited = replace(page(article(before=f"<p>{line}</p>")), fetched=at(2026, 11, 8))
-    assert dates.date(Reading.open(visited)).published == published
+    assert dates.extract_dates(Reading.open(visited)).published == published
 
 
 @pytest.mark.parametrize("word", ["Aktualisiert", "Letzte Änderung:", "Actualizada el", "Güncelleme:", "Обновлено"])
@@ -201,6 +203,6 @@ def test_the_day_of_the_week_tells_the_day_from_the_month(line: str) -> None:
 
 def test_a_day_that_may_be_a_month_is_a_guess_unless_the_page_has_it_in_another_form() -> None:
     line = "<p class='date'>05/11/2026</p>"
-    assert read(article(before=line)).published_confidence <= 0.5
-    told = read(article(before=line, after="<a href='/archive/2026-11-05'>More of this day</a>"))
+    assert read(article(before=line), UNDATED_URL).published_confidence <= 0.5
+    told = read(article(before=line, after="<a href='/archive/2026-11-05'>More of this day</a>"), UNDATED_URL)
     assert (told.published, told.published_confidence) == (at(2026, 11, 5), 0.65)

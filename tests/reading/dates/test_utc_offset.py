@@ -3,14 +3,14 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.reading.dates import utc_offset
-from aggregator.text.date_parsing import Moment
+from aggregator.text.date_parsing import ParsedDate
 
-NIGHT = Moment(datetime(2026, 11, 6, 2, 24, tzinfo=UTC), True, True)
+NIGHT = ParsedDate(datetime(2026, 11, 6, 2, 24, tzinfo=UTC), True, True)
 
 
-def at(hours: float, *, has_time: bool = True, offset: float | None = None) -> Moment:
+def at(hours: float, *, has_time: bool = True, offset: float | None = None) -> ParsedDate:
     ahead = None if offset is None else timedelta(hours=offset)
-    return Moment(NIGHT.when + timedelta(hours=hours), has_time, ahead is not None, ahead)
+    return ParsedDate(NIGHT.when + timedelta(hours=hours), has_time, ahead is not None, ahead)
 
 
 @pytest.mark.parametrize(
@@ -25,8 +25,8 @@ def at(hours: float, *, has_time: bool = True, offset: float | None = None) -> M
         (at(-5, has_time=False), None),
     ],
 )
-def test_the_same_moment_by_another_clock_tells_that_clock(other: Moment, hours: float | None) -> None:
-    found = utc_offset.offset(NIGHT, [other])
+def test_the_same_moment_by_another_clock_tells_that_clock(other: ParsedDate, hours: float | None) -> None:
+    found = utc_offset.infer_offset(NIGHT, [other])
     assert found == (None if hours is None else timedelta(hours=hours))
 
 
@@ -41,10 +41,10 @@ def test_the_same_moment_by_another_clock_tells_that_clock(other: Moment, hours:
     ],
 )
 def test_a_clock_is_read_from_the_same_moment_in_a_script(markup: str, hours: int | None) -> None:
-    found = utc_offset.spelled(NIGHT, markup)
+    found = utc_offset.find_offset_in_markup(NIGHT, markup)
     assert found == (None if hours is None else timedelta(hours=hours))
 
 
 def test_a_moment_is_told_by_a_clock() -> None:
-    assert utc_offset.told(NIGHT.when, -300).isoformat() == "2026-11-05T21:24:00-05:00"
-    assert utc_offset.told(NIGHT.when, None).isoformat() == "2026-11-06T02:24:00+00:00"
+    assert utc_offset.to_local_time(NIGHT.when, -300).isoformat() == "2026-11-05T21:24:00-05:00"
+    assert utc_offset.to_local_time(NIGHT.when, None).isoformat() == "2026-11-06T02:24:00+00:00"

@@ -21,11 +21,12 @@ from aggregator.drops import (
 )
 from aggregator.reading import Reading
 from aggregator.reading.extract import extract
-from aggregator.reading.kind.kinds import ERROR, GIVEN, IS_STORY, NOT_FOUND, TAKEN_DOWN, WEIGHTS, chance, kind
-from aggregator.reading.kind.signs import signs
+from aggregator.reading.kind.features import page_features
+from aggregator.reading.kind.kinds import FIXED_WEIGHTS, STORY_THRESHOLD, WEIGHTS_FILE, classify_page, story_probability
+from aggregator.reading.kind.stubs import NOT_FOUND, SERVER_ERROR, TAKEN_DOWN
 from tests.pages import BODY, FETCHED, PARAGRAPHS, TITLE, article, page, read
 
-WEIGHED = tomllib.loads(WEIGHTS.read_text(encoding="utf-8"))["weights"]
+WEIGHED = tomllib.loads(WEIGHTS_FILE.read_text(encoding="utf-8"))["weights"]
 HOST = "https://www.glitterpost.example"
 TEASERS = "".join(
     f"<div><h2><a href='/{n}'>Teaser number {n} about a singer and her {n} boats in the harbour</a></h2>"
@@ -216,22 +217,22 @@ def test_a_quiz_and_a_horoscope_are_stories_of_their_kind() -> None:
 def test_the_signs_that_weigh_most_are_noted() -> None:
     reading = Reading.open(page(article()))
     reading.story = extract(reading)
-    kind(reading)
+    classify_page(reading)
     note = next(note for note in reading.notes if note.field == "kind")
     assert note.is_chosen
-    assert note.confidence > IS_STORY
+    assert note.confidence > STORY_THRESHOLD
     assert "story path +" in note.value
 
 
 def test_a_page_that_a_feed_lists_is_a_story_in_doubt() -> None:
-    found = dict.fromkeys(("other path", "short name", "website type"), 1.0)
+    found = dict.fromkeys(("other path", "short slug", "website type"), 1.0)
     unlisted, listed = (Reading.open(page(article(), listed=when)) for when in (None, FETCHED))
-    assert chance(found, listed) > chance(found, unlisted)
+    assert story_probability(found, listed) > story_probability(found, unlisted)
 
 
 def test_every_sign_has_a_weight_and_every_weight_a_sign() -> None:
     reading = Reading.open(page(article()))
-    assert set(signs(reading, TITLE, BODY, "")) == set(WEIGHED) | (set(GIVEN) - {"in a feed"})
+    assert set(page_features(reading, TITLE, BODY, "")) == set(WEIGHED) | (set(FIXED_WEIGHTS) - {"in a feed"})
 
 
 def test_a_brief_is_a_story_if_the_page_declares_it_with_its_day() -> None:
@@ -270,7 +271,7 @@ def test_a_story_taken_away_on_purpose_is_told_from_a_page_that_is_lost(text: st
 )
 def test_a_page_that_is_lost_is_told_from_a_site_that_will_not_answer(text: str, expected: bool) -> None:
     assert bool(NOT_FOUND.search(text)) is expected
-    assert expected or ERROR.search(text)
+    assert expected or SERVER_ERROR.search(text)
 
 
 def test_the_review_of_a_film_is_a_story_though_the_page_is_marked_as_the_film() -> None:

@@ -1,11 +1,11 @@
 import pytest
 from lxml import html
 
-from aggregator.reading.markup.blocks import blocks, size
+from aggregator.reading.markup.blocks import count_words, text_blocks
 
 
 def found(markup: str) -> list[tuple[str, str]]:
-    return [(block.place.tag, block.text) for block in blocks(html.fromstring(f"<body>{markup}</body>"))]
+    return [(block.node.tag, block.text) for block in text_blocks(html.fromstring(f"<body>{markup}</body>"))]
 
 
 def test_each_run_of_words_is_a_block_with_its_element() -> None:
@@ -20,36 +20,36 @@ def test_each_run_of_words_is_a_block_with_its_element() -> None:
 
 
 def test_a_block_knows_its_size_and_how_much_of_it_is_linked() -> None:
-    (block,) = blocks(html.fromstring("<body><p>half <a href='/x'>of it</a></p></body>"))
-    assert (block.size, block.links) == (3, 0.5)
-    (card,) = blocks(html.fromstring("<body><a href='/x'><div>all of it</div></a></body>"))
-    assert card.links == 1.0
+    (block,) = text_blocks(html.fromstring("<body><p>half <a href='/x'>of it</a></p></body>"))
+    assert (block.words, block.link_density) == (3, 0.5)
+    (card,) = text_blocks(html.fromstring("<body><a href='/x'><div>all of it</div></a></body>"))
+    assert card.link_density == 1.0
 
 
 @pytest.mark.parametrize(
     "text", ["歌手は北の海岸にある灯台を買い", "“听不见。”歌手买了海边的灯塔", "นักร้องซื้อประภาคารริมทะเล"]
 )
 def test_a_script_without_spaces_is_measured_by_its_letters(text: str) -> None:
-    assert size(text) >= len(text) // 2 - 1
-    assert size("a singer buys") == 3
+    assert count_words(text) >= len(text) // 2 - 1
+    assert count_words("a singer buys") == 3
 
 
 def test_words_that_only_a_style_keeps_apart_are_parted_and_a_word_in_two_pieces_is_not() -> None:
-    (block,) = blocks(html.fromstring("<p><b>Exclusive</b><span>Mira Solano</span> buys a light<i>house</i>.</p>"))
+    (block,) = text_blocks(html.fromstring("<p><b>Exclusive</b><span>Mira Solano</span> buys a light<i>house</i>.</p>"))
     assert block.text == "Exclusive Mira Solano buys a lighthouse."
 
 
 def test_an_element_of_the_page_s_own_or_a_gloss_does_not_part_a_sentence() -> None:
     sentence = "<p>The <st1:person><x-name>singer</x-name></st1:person> <ruby>buys<rt>bys</rt></ruby> a lighthouse.</p>"
-    assert [block.text for block in blocks(html.fromstring(sentence))] == ["The singer buys a lighthouse."]
+    assert [block.text for block in text_blocks(html.fromstring(sentence))] == ["The singer buys a lighthouse."]
 
 
 def test_a_sentence_for_wide_and_for_narrow_screens_is_read_once() -> None:
     sentence = "<p><span class='wide'>She buys a boat.</span><span class='narrow'>She buys a boat.</span></p>"
-    assert [block.text for block in blocks(html.fromstring(sentence))] == ["She buys a boat."]
+    assert [block.text for block in text_blocks(html.fromstring(sentence))] == ["She buys a boat."]
 
 
 def test_a_heading_in_two_lines_is_one_block() -> None:
-    assert [block.text for block in blocks(html.fromstring("<h2>The boat<br>and the house</h2>"))] == [
+    assert [block.text for block in text_blocks(html.fromstring("<h2>The boat<br>and the house</h2>"))] == [
         "The boat and the house"
     ]

@@ -1,7 +1,7 @@
 import pytest
 from lxml import html
 
-from aggregator.reading.markup.layout import MAX_PARAGRAPHS, flatten, unclose
+from aggregator.reading.markup.layout import MAX_PARAGRAPHS, repair_unclosed_frames, split_preformatted
 from tests.pages import BODY, PARAGRAPHS, TITLE, read
 
 LINES = (TITLE, *PARAGRAPHS, "About MiraWatcher", "Check Also", "Teo Brandt and the ladder", "Leave a Reply")
@@ -9,7 +9,7 @@ LINES = (TITLE, *PARAGRAPHS, "About MiraWatcher", "Check Also", "Teo Brandt and 
 
 def flat(markup: str) -> html.HtmlElement:
     tree = html.document_fromstring(markup)
-    flatten(tree)
+    split_preformatted(tree)
     return tree
 
 
@@ -58,7 +58,7 @@ def test_a_part_of_the_frame_that_was_never_closed_does_not_take_the_story_with_
 
 def test_a_frame_with_a_headline_of_its_own_stays_one() -> None:
     tree = flat(f"<nav><h1>MiraWatcher</h1></nav><p>{PARAGRAPHS[0]}</p>")
-    unclose(tree)
+    repair_unclosed_frames(tree)
     assert tree.find(".//nav") is not None
 
 

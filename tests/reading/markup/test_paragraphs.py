@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.reading.markup.paragraphs import markup, paragraphs
+from aggregator.reading.markup.paragraphs import split_paragraphs, text_to_html
 
 WRAPPED = """Mira Solano has bought a lighthouse on the northern coast,
 and the singer says that she will learn to sail before the
@@ -12,7 +12,7 @@ with a pot of paint on the gallery.
 
 
 def test_a_line_is_a_paragraph() -> None:
-    assert paragraphs("One line.\nAnother  line.\n\n\nA third.\r\nA fourth.") == [
+    assert split_paragraphs("One line.\nAnother  line.\n\n\nA third.\r\nA fourth.") == [
         "One line.",
         "Another line.",
         "A third.",
@@ -21,7 +21,7 @@ def test_a_line_is_a_paragraph() -> None:
 
 
 def test_lines_broken_by_hand_are_joined_between_blank_lines() -> None:
-    first, second = paragraphs(WRAPPED)
+    first, second = split_paragraphs(WRAPPED)
     assert first.endswith("before the winter is over.")
     assert second.startswith("Friends say")
     assert second.endswith("on the gallery.")
@@ -31,13 +31,13 @@ def test_lines_broken_by_hand_are_joined_between_blank_lines() -> None:
     "text", [WRAPPED.replace("\n\n", "\n"), WRAPPED.replace("coast,", "coast, " + "and so on " * 9)]
 )
 def test_lines_that_nobody_broke_by_hand_are_not_joined(text: str) -> None:
-    assert len(paragraphs(text)) == 5
+    assert len(split_paragraphs(text)) == 5
 
 
 def test_nothing_in_a_text_is_markup() -> None:
-    assert markup("a <b>bold</b> & brave line") == "<p>a &lt;b&gt;bold&lt;/b&gt; &amp; brave line</p>\n"
+    assert text_to_html("a <b>bold</b> & brave line") == "<p>a &lt;b&gt;bold&lt;/b&gt; &amp; brave line</p>\n"
 
 
 @pytest.mark.parametrize("text", ["", "\n \n\t\n"])
 def test_no_text_has_no_paragraphs(text: str) -> None:
-    assert paragraphs(text) == []
+    assert split_paragraphs(text) == []

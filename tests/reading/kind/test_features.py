@@ -1,8 +1,8 @@
 import pytest
 
 from aggregator.reading import Reading
-from aggregator.reading.kind.signs import others, signs, visible
-from aggregator.reading.markup.blocks import size
+from aggregator.reading.kind.features import non_story_markers, page_features, visible_text
+from aggregator.reading.markup.blocks import count_words
 from tests.pages import PARAGRAPHS, TITLE, article, page
 
 TEXT = "\n\n".join(PARAGRAPHS)
@@ -13,7 +13,9 @@ def found(
 ) -> dict[str, float]:
     """The signs of a page that has not the value 0."""
     reading = Reading.open(page(markup or article(), url=url))
-    return {name: value for name, value in signs(reading, title, body, visible(reading.tree)).items() if value}
+    return {
+        name: value for name, value in page_features(reading, title, body, visible_text(reading.tree)).items() if value
+    }
 
 
 @pytest.mark.parametrize(
@@ -30,15 +32,15 @@ def found(
     ],
 )
 def test_an_address_says_what_its_page_is(path: str, name: str) -> None:
-    assert others(Reading.open(page(article(), url=f"https://www.glitterpost.example{path}"))) == [name]
+    assert non_story_markers(Reading.open(page(article(), url=f"https://www.glitterpost.example{path}"))) == [name]
 
 
 def test_the_name_of_a_story_has_several_words_or_a_number() -> None:
     assert found(url="https://www.glitterpost.example/2026/11/a")["story path"] == 1.0
     for path in ("/showbiz/", "/showbiz?from=home"):
-        assert found(url=f"https://www.glitterpost.example{path}")["short name"] == 1.0
+        assert found(url=f"https://www.glitterpost.example{path}")["short slug"] == 1.0
     for path in ("/mira-solano-buys-a-lighthouse", "/p/88123", "/view.php?id=88123"):
-        assert "short name" not in found(url=f"https://www.glitterpost.example{path}")
+        assert "short slug" not in found(url=f"https://www.glitterpost.example{path}")
 
 
 @pytest.mark.parametrize(
@@ -55,7 +57,7 @@ def test_a_story_below_a_section_is_no_listing(path: str) -> None:
 
 
 def test_a_file_has_no_address() -> None:
-    assert not {"short name", "other path", "other host"} & set(found(url="index.html"))
+    assert not {"short slug", "other path", "other host"} & set(found(url="index.html"))
 
 
 def test_what_a_page_calls_itself_is_read() -> None:
@@ -66,14 +68,14 @@ def test_what_a_page_calls_itself_is_read() -> None:
 
 def test_who_speaks_is_counted() -> None:
     told = found(body="I think that you should see our boats. " * 20)
-    assert told["speaks to the reader"] == 1.0
-    assert told["says I"] == 0.3
-    assert not {"speaks to the reader", "says I"} & set(found(body="The boat was seen again. " * 20))
+    assert told["addresses the reader"] == 1.0
+    assert told["first person"] == 0.3
+    assert not {"addresses the reader", "first person"} & set(found(body="The boat was seen again. " * 20))
 
 
 def test_a_text_without_spaces_has_a_size() -> None:
-    assert size("歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。") == 18
-    assert size("four words are here") == 4
+    assert count_words("歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。") == 18
+    assert count_words("four words are here") == 4
 
 
 def test_a_list_of_stories_is_known_though_each_link_holds_a_headline_and_its_summary() -> None:

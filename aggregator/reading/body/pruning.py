@@ -1,0 +1,143 @@
+"""Removes the parts of a page that are clearly boilerplate, before the body is chosen from the rest."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from itertools import pairwise, takewhile
+
+from lxml import html
+
+from aggregator.reading.body.other_stories import MAX_BOX_WORDS, MAX_CARD_WORDS, is_gallery_title, is_linked_heading
+from aggregator.reading.markup.blocks import Block, DomNode, ends_sentence, split_into_blocks, update_totals
+from aggregator.reading.markup.names import HEADINGS, ITEMS, STORY_CONTAINERS, boilerplate_name
+from aggregator.text.boilerplate import END_OF_STORY
+
+MAX_PRUNED_SHARE = 0.4  # of the page's words; elements of one name that hold more are the story
+MAX_HIDDEN_SHARE = 0.16  # the same for hidden elements; more may be the rest of the story, behind "Show more"
+MAX_LABEL_WORDS = 6
+MAX_CAPTION_WORDS = 15  # more may be a paragraph beside the image
+MIN_TEASER_CARDS = 3
+STRUCTURE_TAGS = ITEMS | HEADINGS | {"pre"}  # never a caption or a pull quote
+COMMENTS_HEADING = re.compile("comment|guest ?book|repl[yi]|respon[ds]|kommentar|comentario|reactie", re.I)
+
+
+@dataclass(frozen=True, slots=True)
+class PrunedPage:
+    """The remaining blocks, all nodes (the root first) with totals of those blocks, and the headline's node."""
+
+    blocks: list[Block]
+    nodes: list[DomNode]
+    headline: DomNode | None
+
+
+def prune(root: html.HtmlElement, heading: html.HtmlElement | None) -> PrunedPage:
+    """Split the tree under *root* into blocks, and drop the boilerplate. heading: the element with the headline."""
+    blocks, nodes = split_into_blocks(root)
+    headline = next((node for node in nodes if node.element is heading), None)
+    headline_path = set(headline.path()) if headline else set()
+    boilerplate = (
+        _find_named_boilerplate(blocks, nodes, headline_path)
+        | _find_form_boxes(nodes)
+        | _find_comments(blocks)
+        | _find_promoted_galleries(blocks, headline_path)
+    )
+    boilerplate = with_descendants(boilerplate, nodes)
+    blocks = [block for block in blocks if block.node not in boilerplate]
+    update_totals(blocks, nodes)
+    return PrunedPage(blocks, nodes, headline if headline and headline.block_count else None)
+
+
+def with_descendants(roots: Iterable[DomNode], nodes: Iterable[DomNode]) -> set[DomNode]:
+    """The roots and everything under them. *nodes* must be in document order."""
+    subtrees = set(roots)
+    for node in nodes:
+        if node.parent in subtrees:
+            subtrees.add(node)
+    return subtrees
+
+
+def unlinked_words(node: DomNode) -> float:
+    """The number of a node's words that are not in links."""
+    return node.words - node.link_words
+
+
+def _find_named_boilerplate(
+    blocks: Sequence[Block], nodes: Sequence[DomNode], headline_path: set[DomNode]
+) -> set[DomNode]:
+    """The nodes whose class marks them as boilerplate, unless they hold so much text that the class must be wrong."""
+    page_words = unlinked_words(nodes[0])
+    card_counts = Counter(node for block in blocks if is_linked_heading(block) for node in block.node.path())
+    boilerplate: set[DomNode] = set()
+    by_name: defaultdict[str, set[DomNode]] = defaultdict(set)  # of nested nodes, only the outermost
+    for previous, node in pairwise((nodes[0], *nodes)):
+        name = _node_name(node, previous) if node.block_count else ""
+        if not name:
+            continue
+        if name == "never" or (headline_path and node not in headline_path and _is_card_list(node, card_counts[node])):
+            boilerplate.add(node)
+        elif unlinked_words(node) <= MAX_PRUNED_SHARE * page_words and by_name[name].isdisjoint(node.path()):
+            by_name[name].add(node)
+    for name, group in by_name.items():
+        max_share = MAX_HIDDEN_SHARE if name == "hidden" else MAX_PRUNED_SHARE
+        if sum(map(unlinked_words, group)) <= max_share * page_words:
+            boilerplate |= group
+    return boilerplate
+
+
+def _is_card_list(node: DomNode, linked_headings: int) -> bool:
+    """Whether a node consists of linked headlines, each with at most an excerpt."""
+    return linked_headings >= MIN_TEASER_CARDS and node.words <= MAX_CARD_WORDS * linked_headings
+
+
+def _node_name(node: DomNode, previous: DomNode) -> str:
+    """The node's `boilerplate_name`, or "caption" for an unmarked caption. previous: the node before it."""
+    name = boilerplate_name(node.element)
+    if not name:
+        return "caption" if _is_unmarked_caption(node, previous) else ""
+    is_lead = name == "teaser"
+    is_subscriber_text = name.startswith("subscri") and node.words > MAX_BOX_WORDS
+    return "" if node.link_words == 0 and (is_lead or is_subscriber_text) else name
+
+
+def _is_unmarked_caption(node: DomNode, previous: DomNode) -> bool:
+    """Whether a node is a few words with an image, or a phrase that follows an image."""
+    if node.block_count > 1 or node.words > MAX_CAPTION_WORDS or node.tag in STRUCTURE_TAGS:
+        return False
+    if node.has_picture:
+        return True
+    follows_image = previous.has_picture and not previous.block_count and previous.parent is node.parent
+    if not follows_image or node.words <= MAX_LABEL_WORDS:
+        return False
+    text = node.element.text_content().strip()
+    return not ends_sentence(text) and ":" not in text
+
+
+def _find_form_boxes(nodes: Iterable[DomNode]) -> set[DomNode]:
+    """Forms with the few words around them. A large form may wrap the whole story."""
+
+    def is_small(node: DomNode) -> bool:
+        return node.words <= MAX_BOX_WORDS and node.tag not in STORY_CONTAINERS
+
+    return {box for node in nodes if node.has_form for box in takewhile(is_small, node.path())}
+
+
+def _find_comments(blocks: Sequence[Block]) -> set[DomNode]:
+    """Everything from a heading such as "12 Comments" to the end of its container."""
+    comments: set[DomNode] = set()
+    for index, (previous, block) in enumerate(pairwise(blocks), 1):
+        container = block.node.parent
+        if container is None or block.words > MAX_CAPTION_WORDS or not block.text[:1].isalnum():
+            continue
+        is_title = block.node.tag in HEADINGS or container not in previous.node.path()
+        if is_title and COMMENTS_HEADING.search(block.text) and END_OF_STORY.match(block.text):
+            comments.update(later.node for later in blocks[index:] if container in later.node.path())
+    return comments
+
+
+def _find_promoted_galleries(blocks: Iterable[Block], headline_path: set[DomNode]) -> set[DomNode]:
+    """The galleries that have their own title, and so are not the story's."""
+    if not headline_path:
+        return set()
+    titles = (block.node for block in blocks if block.node.tag in HEADINGS and is_gallery_title(block.node.element))
+    return {title.parent for title in titles if title.parent and title.parent not in headline_path}

@@ -1,0 +1,150 @@
+"""Lets trafilatura choose the body from the pruned page, and checks its choice against a second opinion."""
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from lxml import html
+
+from aggregator.reading import trafilatura_adapter
+from aggregator.reading.body.formatting import format_lines
+from aggregator.reading.body.other_stories import find_appended_headlines, is_linked_heading
+from aggregator.reading.body.pruning import MAX_CAPTION_WORDS, MAX_LABEL_WORDS, PrunedPage, prune
+from aggregator.reading.body.region import find_region
+from aggregator.reading.markup.blocks import Block, DomNode, count_words, ends_sentence
+from aggregator.reading.markup.names import HEADINGS
+from aggregator.reading.page import Note, Reading
+
+MAX_DIFFERENCE = 0.2  # of the prose of one opinion; if the other lacks more, they disagree
+OVERRULE_RATIO = 2  # a region with this many times the prose shows that trafilatura took one box of several
+MIN_UNPRUNED_PARAGRAPHS = 2
+MIN_UNPRUNED_TOPIC_SHARE = 0.5
+TOPIC_WORD = re.compile(r"\w{4,}")
+
+# Values of Story.body_doubt.
+OVERRULED = "trafilatura missed the main text; the second opinion was used"
+SHORTER = "trafilatura found less text than the second opinion"
+LONGER = "trafilatura found more text than the second opinion"
+UNPRUNED = "pruning left no text; trafilatura read the whole page"
+
+
+@dataclass(frozen=True, slots=True)
+class BodySelection:
+    """A body before cleaning.
+
+    doubt: how the two opinions disagreed; empty if they agreed. notes: the candidates. last_element: where the body
+    ends in the tree. page_texts: all blocks that survived pruning, also outside the body.
+    """
+
+    lines: list[str] = field(default_factory=list)
+    doubt: str = ""
+    notes: Sequence[Note] = ()
+    last_element: html.HtmlElement | None = None
+    page_texts: Sequence[str] = ()
+
+
+def topic_words(texts: Iterable[str]) -> set[str]:
+    """The longer words of some texts, in lower case."""
+    return set(TOPIC_WORD.findall(" ".join(texts).lower()))
+
+
+def select_body(root: html.HtmlElement, heading: html.HtmlElement | None, topic: set[str]) -> BodySelection:
+    """Choose the body under *root*. heading: the headline's element. topic: words of the title and description."""
+    page = prune(root, heading)
+    blocks = page.blocks
+    if not blocks:
+        return BodySelection()
+    # Both opinions are sets of indexes into `blocks`.
+    region_nodes = find_region(page)
+    region = {index for index, block in enumerate(blocks) if block.node in region_nodes}
+    region_first = sorted(range(len(blocks)), key=lambda index: index not in region)
+    extracted = trafilatura_adapter.choose_blocks(blocks, region_first)
+    extracted = _remove_other_stories(page, extracted, region, region_nodes)
+
+    doubt = _compare(page, extracted, region, topic)
+    if doubt == OVERRULED:
+        chosen = region
+    else:  # a line that is not a sentence needs both votes
+        chosen = {index for index in extracted if index in region or _is_paragraph(blocks[index].text)}
+    body = [blocks[index] for index in sorted(chosen)]
+    confidence, reason = (0.5, doubt) if doubt else (0.9, "both opinions agree")
+    notes = (
+        Note(
+            "body", f"{_prose_words(blocks, extracted)} words", "trafilatura", confidence, chosen is not region, reason
+        ),
+        Note("body", f"{_prose_words(blocks, region)} words", "region", confidence, chosen is region, reason),
+    )
+    last_element = body[-1].node.element if body else None
+    return BodySelection(format_lines(body), doubt, notes, last_element, [block.text for block in blocks])
+
+
+def select_unpruned(reading: Reading, topic: set[str]) -> BodySelection:
+    """Let trafilatura read the whole page, in case pruning removed the story. Empty unless the text is on topic."""
+    lines = trafilatura_adapter.extract_unpruned(reading.page, reading.tree)
+    paragraphs = [line for line in lines if _is_paragraph(line)]
+    is_on_topic = len(topic & topic_words(paragraphs)) > MIN_UNPRUNED_TOPIC_SHARE * len(topic)
+    if len(paragraphs) < MIN_UNPRUNED_PARAGRAPHS or not is_on_topic:
+        return BodySelection()
+    note = Note("body", f"{len(lines)} lines", "trafilatura, whole page", 0.5, True, UNPRUNED)
+    return BodySelection(lines, UNPRUNED, (note,))
+
+
+def _compare(page: PrunedPage, extracted: set[int], region: set[int], topic: set[str]) -> str:
+    """How trafilatura's blocks disagree with the region's; empty if they agree."""
+    blocks, shared = page.blocks, extracted & region
+    extracted_words, shared_words = _prose_words(blocks, extracted), _prose_words(blocks, shared)
+    # Many teasers after a short story can outweigh it, so the excerpt under a linked heading doesn't count.
+    excerpts = {index for index in region - extracted if index > 0 and is_linked_heading(blocks[index - 1])}
+    region_words = _prose_words(blocks, region - excerpts)
+    if shared and region_words - shared_words <= MAX_DIFFERENCE * region_words:
+        return LONGER if extracted_words - shared_words > MAX_DIFFERENCE * extracted_words else ""
+    if region_words >= OVERRULE_RATIO * extracted_words:
+        return OVERRULED
+    is_region_closer = _count_topic_words(page, region - excerpts, topic) > _count_topic_words(page, extracted, topic)
+    return OVERRULED if is_region_closer else SHORTER
+
+
+def _remove_other_stories(
+    page: PrunedPage, extracted: set[int], region: set[int], region_nodes: set[DomNode]
+) -> set[int]:
+    """Drop from trafilatura's blocks the promotional boxes within the region, and what follows the story's end."""
+    extra = extracted - region
+    if not extra or not region:
+        return extracted
+    end = _find_story_end(page, region, region_nodes)
+    foreign = {index for index in extra if index >= end or not region_nodes.isdisjoint(page.blocks[index].node.path())}
+    return extracted - foreign
+
+
+def _find_story_end(page: PrunedPage, region: set[int], region_nodes: set[DomNode]) -> int:
+    """The index of the heading with which another text starts, or else the number of blocks.
+
+    That is the headline of an appended story, or a heading right after the box that holds headline and region.
+    """
+    blocks = page.blocks
+    if page.headline is None:
+        return len(blocks)
+    appended = set(find_appended_headlines(blocks, page.headline)) - region_nodes
+    for index in range(min(region) + 1, len(blocks)):
+        if blocks[index].node in appended:
+            return index
+    following = max(region) + 1
+    if page.headline in region_nodes and following < len(blocks) and blocks[following].node.tag in HEADINGS:
+        return following
+    return len(blocks)
+
+
+def _prose_words(blocks: Sequence[Block], indexes: Iterable[int]) -> int:
+    """The words of those blocks that are neither labels nor links."""
+    selected = (blocks[index] for index in indexes)
+    return sum(block.words for block in selected if block.words > MAX_LABEL_WORDS and block.link_density < 0.5)
+
+
+def _count_topic_words(page: PrunedPage, indexes: Iterable[int], topic: set[str]) -> int:
+    selected = (page.blocks[index] for index in indexes)
+    sentences = (block.text for block in selected if block.node is not page.headline and ends_sentence(block.text))
+    return len(topic & topic_words(sentences))
+
+
+def _is_paragraph(text: str) -> bool:
+    return count_words(text) > MAX_CAPTION_WORDS and ends_sentence(text)

@@ -1,0 +1,103 @@
+"""Recognises short pages that show an error, a consent request or a paywall instead of the story."""
+
+import re
+from typing import NamedTuple
+
+from aggregator import drops
+from aggregator.reading.notices import THIS_STORY_HAS_BEEN
+from aggregator.reading.page import Reading
+from aggregator.reading.titles import window_title
+
+MIN_STORY_WORDS = 40  # a shorter body is a caption, a notice or a teaser
+MAX_STUB_WORDS = 150
+MAX_STUB_PAGE_CHARS = 3000  # on a page this short, the text outside the body is searched too
+TRUNCATED_PARAGRAPH = re.compile(r".{20}(?:\.\.\.|…)$", re.M)
+CHARS_AFTER_TRUNCATION = 300  # which may ask for a subscription
+TAKEN_DOWN = re.compile(
+    rf"\b(?:this (?:article|story|report) (?:has (?:now )?been|was|is)|{THIS_STORY_HAS_BEEN}) (?:\w+ ){{0,2}}"
+    r"(?:removed|deleted|retracted|withdrawn|unpublished|taken down|eliminad[oa]|retirad[oa]|borrad[oa]|gelöscht|"
+    r"entfernt|zurückgezogen|supprimé|retiré|rimosso|eliminato|ritirato)\b",
+    re.I,
+)
+NOT_FOUND = re.compile(
+    r"^\W*(?:error\s*)?(?:404|410)\b|^\W*not found\W*(?:[|\n]|$)|"
+    r"we can(?:no|')t (?:seem to )?find (?:the|that|this) page|"
+    r"\b(?:page|article|story|content|url|link|seite|p[aá]gina)\b[^.]{0,60}\b(?:not found|could ?n[o']t be found|"
+    r"can(?:no|')t be found|no longer (?:available|exists?|here)|does ?n[o']t exist|nicht gefunden|"
+    r"n(?:o|ão) encontrad[oa]|introuvable|non trovat[oa])",
+    re.I,
+)
+SERVER_ERROR = re.compile(
+    r"^\W*(?:error\s*)?(?:403|50[0-3])\b|^\W*(?:access denied|forbidden|just a moment|attention required|"
+    r"service unavailable|temporarily unavailable|site maintenance)\W*(?:[|\n]|$)|"
+    r"^\W*(?:are you a (?:robot|human)|verify you are human)|"
+    r"^\W*(?:oops|sorry|whoops|uh[- ]oh)\W*(?:\n|$|.{0,20}\b(?:page|error|went wrong|we can)\b)|"
+    r"\b(?:page|article|story|content|url|link)\b[^.]{0,60} has (?:been )?(?:moved|removed|deleted|expired)|"
+    r"enable javascript and cookies to continue|checking your browser|unusual traffic",
+    re.I,
+)
+# A paywall addresses the reader, so its verb starts a sentence.
+PAYWALL = re.compile(
+    r"(?:^|[.!?:\n]\W*|\b(?:please|or|and|must|need to|have to) )(?:subscribe|sign in|log ?in|register|"
+    r"create (?:a free |an )?account|become a (?:member|subscriber))[^.]{0,40} "
+    r"(?:to|and) (?:continue|keep|read|unlock|access|view|get)|(?:already|existing) (?:a )?(?:subscriber|member)|"
+    r"this (?:article|story|content) is (?:for|only|exclusive|reserved|available)[^.]{0,30}(?:subscribers?|"
+    r"members?)|you(?:'ve| have) (?:reached|read|used)[^.]{0,40}(?:limit|free (?:articles|stories))|"
+    r"jetzt (?:abonnieren|weiterlesen)|weiterlesen mit|dieser artikel ist (?:nur )?für abonnenten|réservé (?:aux|"
+    r"à nos) abonnés|solo para suscriptores",
+    re.I,
+)
+CONSENT = re.compile(
+    r"(?:accept|agree|consent)[^.]{0,60}(?:cookies|tracking|advertising)[^.]{0,60}(?:continue|proceed)|"
+    r"(?:we|our partners)[^.]{0,80}use cookies.{0,160}(?:accept|agree|consent)|"
+    r"(?:mit werbung|mit tracking|zustimmen|akzeptieren)[^.]{0,80}(?:cookies|weiterlesen|fortfahren)|"
+    r"(?:accepter|aceptar|accettare?)[^.]{0,60}cookies[^.]{0,60}(?:continuer|continuar|continuare|proseguire)",
+    re.I,
+)
+
+
+class _StubRule(NamedTuple):
+    drop: type[drops.Drop]
+    pattern: re.Pattern[str]
+    story_words: int  # with this many words and a date, the page is a story although the pattern matches
+    message: str
+
+
+RULES = (
+    _StubRule(drops.TakenDown, TAKEN_DOWN, MAX_STUB_WORDS + 1, "the page says that the story was removed"),
+    _StubRule(drops.NotFound, NOT_FOUND, 0, "the page says 'not found', although its status is 200"),
+    _StubRule(drops.SoftError, SERVER_ERROR, 0, "an error page with status 200; check the site if this persists"),
+    _StubRule(
+        drops.Consent, CONSENT, MIN_STORY_WORDS, "the page only asks for consent; consent walls are not bypassed"
+    ),
+    _StubRule(
+        drops.LoginWall,
+        PAYWALL,
+        MAX_STUB_WORDS + 1,
+        "the story needs a sign-in or a subscription; paywalls are not bypassed",
+    ),
+)
+
+
+def reject_stub(reading: Reading, body_words: int, page_text: str) -> None:
+    """Raise the matching Drop if the page is an error page or a wall. page_text: all its visible text."""
+    story = reading.story
+    texts = (window_title(reading), story.title, story.body, _text_outside_body(reading, body_words, page_text))
+    text = "\n".join(filter(None, texts)).replace("’", "'")
+    is_dated = bool(reading.structured.published or (story.byline and story.published))
+    for rule in RULES:
+        is_story = is_dated and body_words >= rule.story_words
+        if not is_story and rule.pattern.search(text):
+            raise rule.drop(f"{reading.page.url}: {rule.message}")
+
+
+def _text_outside_body(reading: Reading, body_words: int, page_text: str) -> str:
+    """The part of the page in which the message of a wall may be, if cleaning removed it from the body."""
+    if body_words > MAX_STUB_WORDS:
+        return ""
+    is_nearly_empty = body_words < MIN_STORY_WORDS and len(page_text) <= MAX_STUB_PAGE_CHARS
+    if is_nearly_empty or reading.structured.is_free is False:
+        return page_text[:MAX_STUB_PAGE_CHARS]
+    if truncated := TRUNCATED_PARAGRAPH.search(reading.story.body):
+        return page_text.partition(truncated[0])[2][:CHARS_AFTER_TRUNCATION]
+    return ""

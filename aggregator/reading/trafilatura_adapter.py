@@ -1,0 +1,136 @@
+"""All calls of trafilatura. It gets small trees built from the parsed page, so that nothing is parsed twice."""
+
+import logging
+import re
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from functools import cache
+from html import unescape
+from itertools import takewhile
+from typing import Any
+
+from lxml import etree, html
+
+from aggregator.model import Page
+from aggregator.reading.markup.blocks import Block, DomNode
+from aggregator.reading.markup.names import HEADINGS, ITEMS, is_heading_anchor
+from aggregator.reading.page import PARSER, Reading
+from aggregator.text.printable import comparison_key
+
+NAMING_ATTRIBUTES = ("class", "id", "itemprop", "role")  # what trafilatura's rules look at
+SECTION_TAGS = frozenset({"article", "main", "section"})
+LINE_TAGS = ITEMS | HEADINGS | {"p", "blockquote", "pre"}
+MAX_DEPTH = 50  # deeper containers are flattened; trafilatura takes seconds for a thousand levels
+MAX_JSON_LD_CHARS = 50_000  # a block of 840,000 took trafilatura 1.8 s
+AUTHOR_META = re.compile("author|creator|byl", re.I)
+# Dates are not taken from trafilatura. It has no option to skip them, so ask for the shortest search.
+DATE_OPTIONS = {"extensive_search": False}
+
+
+@cache
+def _trafilatura() -> Any:
+    import trafilatura  # takes 0.4 s and 30 MB, and only the processes that extract need it
+
+    for name in ("trafilatura", "justext", "readability", "htmldate"):
+        logging.getLogger(name).setLevel(logging.CRITICAL)  # they log every odd page as an error
+    return trafilatura
+
+
+@cache
+def _body_options() -> Any:
+    return _trafilatura().settings.Extractor(output_format="python", fast=True, comments=False)
+
+
+def choose_blocks(blocks: Sequence[Block], preference: Iterable[int]) -> set[int]:
+    """The indexes of the blocks that trafilatura extracts as the main text.
+
+    preference: all indexes. Of several blocks with the same text, the earlier in this order is taken.
+    """
+    document = _trafilatura().bare_extraction(_build_tree(blocks), options=_body_options())
+    if document is None:
+        return set()
+    unmatched = Counter(map(comparison_key, document.text.split("\n")))
+    chosen = set()
+    for index in preference:
+        key = comparison_key(unescape(blocks[index].text))
+        if unmatched[key]:
+            unmatched[key] -= 1
+            chosen.add(index)
+    return chosen
+
+
+def extract_authors(reading: Reading) -> list[str]:
+    """The authors that trafilatura finds in the page's meta tags and JSON-LD."""
+    tree = PARSER.makeelement("html")
+    head = etree.SubElement(tree, "head")
+    for meta in reading.tree.iter("meta"):
+        if AUTHOR_META.search(meta.get("name") or meta.get("property") or meta.get("itemprop") or ""):
+            etree.SubElement(head, "meta", {name: value for name, value in meta.items() if name.isalpha()})
+    for block in reading.json_ld:
+        if len(block) <= MAX_JSON_LD_CHARS and ("author" in block or "Person" in block):
+            etree.SubElement(head, "script", type="application/ld+json").text = block
+    if len(head) == 0:
+        return []
+    author = _trafilatura().extract_metadata(tree, date_config=DATE_OPTIONS).author
+    return author.split("; ") if author else []
+
+
+def extract_unpruned(page: Page, tree: html.HtmlElement | None = None) -> list[str]:
+    """The lines that trafilatura extracts from the whole page, with its defaults. tree: the page, if it is parsed."""
+    source = page.body if tree is None else tree
+    document = _trafilatura().bare_extraction(source, url=page.url, include_comments=False)
+    text = getattr(document, "text", None) or ""
+    return [line for line in text.split("\n") if line.strip()]
+
+
+def _build_tree(blocks: Iterable[Block]) -> html.HtmlElement:
+    """A page with only these blocks, each as a paragraph or heading in its containers, with the same link density.
+
+    trafilatura reads it in a third of the time that the whole page takes, and keeps text that was in no <p>.
+    """
+    tree = PARSER.makeelement("html")
+    root = etree.SubElement(etree.SubElement(tree, "body"), "main")  # without a known container, it drops headings
+    copies: dict[DomNode, tuple[html.HtmlElement, int]] = {}
+    for block in blocks:
+        node = block.node
+        if node.block_count == 1 and node.tag in LINE_TAGS and node.parent is not None:
+            tag = node.tag if node.tag in HEADINGS else "p"
+            line = etree.SubElement(_copy_container(node.parent, copies, root), tag, _naming_attributes(node))
+        else:
+            line = etree.SubElement(_copy_container(node, copies, root), "p")
+        if link_chars := round(block.link_density * len(block.text)):
+            link = etree.SubElement(line, "a")
+            link.text, link.tail = block.text[:link_chars], block.text[link_chars:]
+        else:
+            line.text = block.text
+    return tree
+
+
+def _copy_container(
+    container: DomNode, copies: dict[DomNode, tuple[html.HtmlElement, int]], root: html.HtmlElement
+) -> html.HtmlElement:
+    """The copy of a container, created with its ancestors if necessary. copies: each node's copy and its depth."""
+    missing = list(takewhile(lambda node: node not in copies, container.path()))
+    for node in reversed(missing):
+        if node.parent is None:
+            copies[node] = root, 0
+            continue
+        parent, depth = copies[node.parent]
+        if depth >= MAX_DEPTH:
+            copies[node] = parent, depth
+            continue
+        if node.tag == "main":
+            root.tag = "div"  # the page has its own
+        tag = node.tag if node.tag in SECTION_TAGS else "div"
+        copies[node] = etree.SubElement(parent, tag, _naming_attributes(node)), depth + 1
+    return copies[container][0]
+
+
+def _naming_attributes(node: DomNode) -> dict[str, str]:
+    """The node's class, id and role, except those that mislead: a heading's anchor, and "teaser" on a lead."""
+    attributes = {name: value for name, value in node.element.items() if name in NAMING_ATTRIBUTES}
+    if not node.link_words and "teaser" in attributes.get("class", ""):
+        return {}
+    if "id" in attributes and is_heading_anchor(node.element, attributes["id"]):
+        del attributes["id"]
+    return attributes

@@ -1,0 +1,76 @@
+"""trafilatura chooses the body, and the region is only a second opinion."""
+
+import pytest
+import trafilatura
+
+from aggregator.config import Config, project
+from aggregator.model import Story
+from aggregator.reading import Reading, trafilatura_adapter
+from aggregator.reading.body import selection
+from tests.pages import BODY, PARAGRAPHS, TITLE, article, page, read
+
+
+def run_default_stages(markup: str) -> Story:
+    config, reading = Config.load(), Reading.open(page(markup))
+    for path in config.read_stages:
+        reading.story = project.load(path, "READ_STAGES")(config).process(reading)
+    return reading.story
+
+
+def extract_only(monkeypatch: pytest.MonkeyPatch, paragraphs: tuple[str, ...]) -> None:
+    document = trafilatura.settings.Document(text="\n".join(paragraphs))
+    monkeypatch.setattr(trafilatura, "bare_extraction", lambda *_, **__: document)
+
+
+def test_the_default_pipeline_takes_the_body_from_trafilatura(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert run_default_stages(article()).body == "\n\n".join(PARAGRAPHS)
+    extract_only(monkeypatch, PARAGRAPHS[:4])
+    assert run_default_stages(article()).body == "\n\n".join(PARAGRAPHS[:4])
+
+
+def test_the_default_pipeline_takes_the_author_from_trafilatura(monkeypatch: pytest.MonkeyPatch) -> None:
+    markup = article(head="<meta name='author' content='Ida Falk'>")
+    assert run_default_stages(markup).authors == ("Ida Falk",)
+    monkeypatch.setattr(
+        trafilatura, "extract_metadata", lambda *_, **__: trafilatura.settings.Document(author="Ann Lind")
+    )
+    assert run_default_stages(markup).authors == ("Ann Lind",)
+
+
+def test_there_is_no_doubt_when_both_opinions_agree() -> None:
+    assert read(article()).body_doubt == ""
+
+
+def test_a_disagreement_is_stored_with_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
+    extract_only(monkeypatch, PARAGRAPHS[:3])
+    story = read(article())
+    assert (story.body, story.body_doubt) == ("\n\n".join(PARAGRAPHS[:3]), selection.SHORTER)
+
+
+def test_the_region_is_used_when_trafilatura_misses_most_of_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
+    extract_only(monkeypatch, PARAGRAPHS[:1])
+    story = read(article())
+    assert (story.body, story.body_doubt) == ("\n\n".join(PARAGRAPHS), selection.OVERRULED)
+
+
+def test_trafilatura_gets_a_tree_of_bounded_depth(monkeypatch: pytest.MonkeyPatch) -> None:
+    depths, original = [], trafilatura.bare_extraction
+
+    def measure(tree, **options):
+        depths.append(max(len(list(element.iterancestors())) for element in tree.iter()))
+        return original(tree, **options)
+
+    monkeypatch.setattr(trafilatura, "bare_extraction", measure)
+    assert read(article(body="<div class='box'>" * 1500 + BODY)).body == "\n\n".join(PARAGRAPHS)
+    assert 0 < max(depths) <= trafilatura_adapter.MAX_DEPTH + 4
+
+
+def test_a_list_of_teasers_is_dropped_even_if_it_outweighs_the_story() -> None:
+    excerpt = (
+        "Teo Brandt has painted wall {0} of the harbour, and says that the gulls on it were no help to him at all."
+    )
+    card = f"<li><h3><a href='/{{0}}'>Brandt paints wall {{0}}</a></h3><p>{excerpt} {excerpt}</p></li>"
+    teasers = "".join(card.format(number) for number in range(12))
+    story = f"<title>{TITLE}</title><div><h1>{TITLE}</h1>{BODY}</div>"
+    markup = f"{story}<section class='more-from'><ul>{teasers}</ul></section>"
+    assert read(markup).body == "\n\n".join(PARAGRAPHS)
