@@ -9,7 +9,7 @@ from types import ModuleType
 from typing import TYPE_CHECKING
 
 from aggregator.errors import BadSetting
-from aggregator.line import specs as written
+from aggregator.pipeline import specs as written
 from aggregator.search.sites import title
 
 if TYPE_CHECKING:

@@ -8,14 +8,14 @@ from urllib.parse import urljoin
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
-from aggregator.line import Line
 from aggregator.model import Page, Story
+from aggregator.pipeline import Line
 from aggregator.sites.found import Found, discover, is_feed, stories, usual
 from aggregator.spiders import visit
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.feeds import successor
 from aggregator.spiders.discovery.links import Link
-from aggregator.text.urls import canonical, plain
+from aggregator.text.urls import canonical, strip_trackers
 
 MAX_TRIES = 3  # links tried until one is a story
 NEEDED = ("title", "published", "body")  # without one of these a story is not read well enough
@@ -185,7 +185,7 @@ class _Visitor:
         for link in self._links[:MAX_TRIES]:
             try:
                 listed = link.headline.published if link.headline else None
-                page = replace(await ask(plain(link.url)), listed=listed)
+                page = replace(await ask(strip_trackers(link.url)), listed=listed)
                 self.result.story = await asyncio.to_thread(self._read, page)
             except Drop as drop:
                 why = f"{drop.reason} {link.url}"

@@ -8,7 +8,7 @@ from aggregator.errors import BadInput
 from aggregator.sites.opml import MAX_FEEDS, Subscription, key_of
 from aggregator.sites.pasted import Pasted, pasted
 from aggregator.text import tables, workbook
-from aggregator.text.saved import encoding
+from aggregator.text.encodings import detect_encoding
 
 COLUMNS = {
     "feed": ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom", "url", "address", "link", "web"),
@@ -39,7 +39,7 @@ def read_list(path: Path, told: Callable[[str], object]) -> tuple[Subscription, 
 def _rows(path: Path, told: Callable[[str], object]) -> Iterator[tuple[int, str, Pasted | None]]:
     """The line, its text, and an address in it; None if it has none."""
     try:
-        for row in tables.read(path, COLUMNS, ("feed",), told):
+        for row in tables.read_table(path, COLUMNS, ("feed",), told):
             address, title = row.text("feed"), " ".join(row.text("title").split())
             found = next(pasted(address), None)
             yield row.line, address, found and Pasted(found.address, title or found.name)
@@ -58,11 +58,11 @@ def _rows(path: Path, told: Callable[[str], object]) -> Iterator[tuple[int, str,
 def _lines(path: Path) -> Iterator[tuple[int, str]]:
     """The lines that say something, by their number. The cells of a row are one line."""
     with path.open("rb") as file:
-        is_workbook = file.read(4) == tables.ZIP
+        is_workbook = file.read(4) == tables.ZIP_MAGIC
     if is_workbook:
-        with workbook.opened(path) as sheets:
+        with workbook.open_sheets(path) as sheets:
             lines = [(number, " | ".join(filter(None, row))) for sheet in sheets for number, row in enumerate(sheet, 1)]
     else:
-        found = encoding(path)
+        found = detect_encoding(path)
         lines = [*enumerate(path.read_text(found.charset, found.errors).splitlines(), 1)]
     yield from ((number, line.strip()) for number, line in lines if line.strip() and line.strip()[0] != "#")

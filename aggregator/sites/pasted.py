@@ -7,8 +7,8 @@ from urllib.parse import unquote
 
 from aggregator.errors import BadInput
 from aggregator.spiders.discovery.links import absolute
-from aggregator.text.suffixes import registered
-from aggregator.text.urls import plain
+from aggregator.text.suffixes import registered_domain
+from aggregator.text.urls import strip_trackers
 
 _WHOLE = re.compile(r"""(?:feed:(?://)?)?(?:https?|feed)://[^\s<>"“”„«»|\\^`{}]+""", re.IGNORECASE)
 _BARE = re.compile(
@@ -54,12 +54,12 @@ def page_of(text: str) -> str:
     found = next(pasted(text), None)
     if found is None:
         raise BadInput(f"{text[:200]!r} has no address of a web page; write https://HOST/PATH")
-    return plain(found.address)
+    return strip_trackers(found.address)
 
 
 def _is_host(name: str) -> bool:
     """Whether a name is that of a host: "news.example.com" is, "Mr.Smith" is not."""
-    return name.lower().startswith("www.") or bool(registered(name))
+    return name.lower().startswith("www.") or bool(registered_domain(name))
 
 
 def _ended(address: str) -> str:

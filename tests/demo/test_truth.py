@@ -16,9 +16,9 @@ from aggregator.demo import glimmer
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.demo.outlets import PRINTERS, Outlets
 from aggregator.drops import Drop
-from aggregator.line import Line
 from aggregator.model import Page, Story, TaggedPerson
 from aggregator.people import Tagger, load
+from aggregator.pipeline import Line
 from tests.demo.press import ADDRESS, NOW
 
 PEOPLE = Path(str(files("aggregator.demo") / "people.toml"))
