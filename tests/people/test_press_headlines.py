@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.people import Tagger
-from aggregator.people.resolution import language_of
+from aggregator.people.spelling.language import guess_language
 
 LINES = (Path(__file__).parent / "press_headlines.txt").read_text("utf-8").splitlines()
 HEADLINES = [
@@ -25,5 +25,5 @@ def test_nearly_everybody_is_found_and_hardly_anybody_else(shipped: Tagger, lang
 
 
 def test_the_language_of_nineteen_headlines_in_twenty_is_told() -> None:
-    told = [language_of(headline) == language for language, headline, _ in HEADLINES]
+    told = [guess_language(headline) == language for language, headline, _ in HEADLINES]
     assert sum(told) >= 0.95 * len(told)
