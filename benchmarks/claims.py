@@ -20,9 +20,10 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any
 
-from aggregator.attribution import Attributor, load
-from aggregator.claims import judge, main_claim
 from aggregator.claims.signs import signs
+
+from aggregator.attribution import Attributor, load
+from aggregator.claims import labeller, main_claim
 from benchmarks import labelled
 from benchmarks.environments import python_with
 from benchmarks.kinds import SCIKIT_LEARN
@@ -88,7 +89,7 @@ def units(given: Sequence[Row]) -> float:
 
 def fitted(given: Sequence[Row]) -> tuple[dict[str, dict[str, float]], list[Row]]:
     """(weights by sign and evidence, the answers of weights that have not seen the story)."""
-    found = [signs(row["title"], *judge.read(row["title"], row["text"])) for row in given]
+    found = [signs(row["title"], *labeller.read(row["title"], row["text"])) for row in given]
     names = sorted({name for one in found for name in one})
     task = {
         "rows": [[one.get(name, 0.0) for name in names] for one in found],
@@ -113,11 +114,11 @@ def fitted(given: Sequence[Row]) -> tuple[dict[str, dict[str, float]], list[Row]
 
 def write(weights: Mapping[str, Mapping[str, float]]) -> None:
     """Put the weights into the package."""
-    with judge.WEIGHTS.open("w", encoding="utf-8", newline="") as file:
+    with labeller.WEIGHTS.open("w", encoding="utf-8", newline="") as file:
         lines = csv.writer(file, lineterminator="\n")
         lines.writerow(["sign", *weights[""]])
         lines.writerows([name, *(f"{weight:+.2f}" for weight in one.values())] for name, one in weights.items())
-    print(f"written {judge.WEIGHTS}")
+    print(f"written {labeller.WEIGHTS}")
 
 
 def told(name: str, figures: Mapping[str, float]) -> None:

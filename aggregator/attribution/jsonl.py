@@ -29,7 +29,7 @@ def attribute_lines(
         story_id = None
         try:
             story_id = _read_id(line)
-            title, text, url = (jsonlines.text(line.fields or {}, name) for name in ("title", "text", "url"))
+            title, text, url = (jsonlines.get_text(line.fields or {}, name) for name in ("title", "text", "url"))
         except BadInput as error:
             yield jsonlines.dump({"id": story_id, "line": line.number, "error": str(error)})
             continue

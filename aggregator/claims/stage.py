@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from aggregator.claims.labeller import label_text
 from aggregator.model import Claim, Story
-from aggregator.people.spelling.language import language_of
+from aggregator.people.spelling.language import guess_language
 from aggregator.reading import Reading
 from aggregator.reading.stage import ReadStage
 
@@ -35,4 +35,4 @@ def label_story(story: Story) -> Story:
 
 def _is_english(story: Story) -> bool:
     is_declared_english = (story.language or "en").startswith("en")
-    return is_declared_english and language_of(f"{story.title}\n{story.body}") == "en"
+    return is_declared_english and guess_language(f"{story.title}\n{story.body}") == "en"

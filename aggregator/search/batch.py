@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.people import Tagger
 from aggregator.text import jsonlines
-from aggregator.text.days import instant
+from aggregator.text.days import parse_iso_datetime
 from aggregator.text.jsonlines import Line
 
 BATCH = 500  # stories in one write
@@ -46,7 +46,7 @@ def queries(lines: Iterable[Line]) -> Iterator[Asked]:
     for line in lines:
         try:
             fields = _fields(line, "qid")
-            yield Asked(fields["qid"], jsonlines.text(fields, "query"))
+            yield Asked(fields["qid"], jsonlines.get_text(fields, "query"))
         except BadInput as error:
             yield Asked(None, error=str(error))
 
@@ -61,7 +61,10 @@ def _stories(lines: Iterable[Line], tagger: Tagger, faults: list[str]) -> Iterat
 
 def _story(line: Line, tagger: Tagger) -> Story:
     fields = _fields(line, "id")
-    title, body = jsonlines.text(fields, "title"), jsonlines.text(fields, "text" if "text" in fields else "body")
+    title, body = (
+        jsonlines.get_text(fields, "title"),
+        jsonlines.get_text(fields, "text" if "text" in fields else "body"),
+    )
     key, read = str(fields["id"]), datetime.now(UTC)
     tagging = tagger.tag(title, body)
     return Story(
@@ -72,7 +75,7 @@ def _story(line: Line, tagger: Tagger) -> Story:
         fetched=read,
         first_seen=read,
         title=title,
-        published=_published(line, jsonlines.text(fields, "published")),
+        published=_published(line, jsonlines.get_text(fields, "published")),
         body=body,
         people=tagging.people,
         mentions=tagging.mentions,
@@ -93,6 +96,6 @@ def _published(line: Line, text: str) -> datetime | None:
     if not text:
         return None
     try:
-        return instant(text)
+        return parse_iso_datetime(text)
     except ValueError:
         raise BadInput(f"line {line.number}: published: {text[:80]!r} is no date; write it as 2026-11-05") from None

@@ -13,7 +13,7 @@ from aggregator.search.saying import Speaker
 from aggregator.search.sites import authors, called, is_name, kept
 from aggregator.search.sites import outlets as outlets
 from aggregator.text.days import Clock
-from aggregator.text.languages import code_of
+from aggregator.text.languages import language_code
 
 if TYPE_CHECKING:
     from aggregator.people import Gazetteer
@@ -108,5 +108,5 @@ def _stored(field: ExactField, value: str, index: Index | None) -> tuple[str, ..
     if field == "author" and index:
         return authors(index, value) or (value,)
     if field == "language":
-        return (code_of(value),)
+        return (language_code(value),)
     return (value.lower() if field == "site" else value,)

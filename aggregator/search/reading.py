@@ -24,7 +24,7 @@ from aggregator.index.queries.typed import MOST_TYPED, QUOTES
 from aggregator.search.address import at_address
 from aggregator.search.sites import form
 from aggregator.search.times import doubtful, parted
-from aggregator.text.languages import code_of
+from aggregator.text.languages import language_code
 
 HEADLINE = 5  # least words of a headline that somebody pasted
 ITSELF = 40.0  # added to the score of the story with this headline; more than any words give
@@ -139,7 +139,7 @@ def written_in(parsed: Parsed) -> Parsed | None:
     """The query with the language at the end of its words as a condition: "ferry in spanish". None if it has none."""
     node, others = _parted(parsed)
     found = _LANGUAGE.fullmatch(node.text) if node else None
-    if found is None or (code := code_of(found[2])) == found[2].lower():
+    if found is None or (code := language_code(found[2])) == found[2].lower():
         return None
     note = f"{found[2]!r} was taken for the language of the stories; in quotes it is looked for as a word."
     return replace(parsed, node=both(Words(found[1]), Exact("language", code), *others), notes=(*parsed.notes, note))

@@ -21,7 +21,7 @@ from aggregator.search.ranking import word
 from aggregator.search.reading import placed, read, sided, signed, timely, typed, written_in
 from aggregator.search.sites import by_name
 from aggregator.search.times import parted
-from aggregator.text.named_times import ASKED
+from aggregator.text.named_times import IN_OPTION
 
 if TYPE_CHECKING:
     from aggregator.people import Gazetteer
@@ -184,7 +184,7 @@ class Searcher:
     def _dated(self, text: str) -> Parsed | None:
         """The query with its last words as a time, even if they may mean something else: "friday", "2025"."""
         when = self._lookup.when
-        found = None if parted(text, when) else parted(text, when, ASKED)
+        found = None if parted(text, when) else parted(text, when, IN_OPTION)
         return found.narrowed(typed(found.rest, self._lookup)) if found else None
 
     def _otherwise(self, parsed: Parsed, text: str) -> Parsed | None:

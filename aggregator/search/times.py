@@ -12,9 +12,9 @@ from aggregator.index.queries.nodes import Between, both, conditions
 from aggregator.index.queries.query import Parsed
 from aggregator.index.queries.typed import QUOTES
 from aggregator.search.instructions import is_everything
-from aggregator.text.days import doubt
-from aggregator.text.named_times import ANYWHERE, ASKED, SAID
-from aggregator.text.periods import is_time
+from aggregator.text.days import describe_ambiguity
+from aggregator.text.named_times import AFTER_PREPOSITION, ANYWHERE, IN_OPTION
+from aggregator.text.periods import is_time_expression
 
 When = Callable[[str], Period | None]
 
@@ -86,7 +86,7 @@ def doubtful(text: str, when: When | None) -> tuple[str, ...]:
     """A sentence on a date at the end of the query, if it can be read as two days, as 5/11 can."""
     found = _IN_FIGURES.search(text) if when else None
     now = when("now") if when and found else None
-    told = doubt(found[1], now[0]) if found and now else ""
+    told = describe_ambiguity(found[1], now[0]) if found and now else ""
     return (f"{told}.",) if told else ()
 
 
@@ -111,7 +111,7 @@ def _translated(sure: int) -> Mapping[str, str]:
     table: dict[str, str] = {}
     for line in DATA.read_text(encoding="utf-8").splitlines():
         english, *others = line.split("; ")
-        spelt = [one.rstrip("?") for one in others if sure == ASKED or not one.endswith("?")]
+        spelt = [one.rstrip("?") for one in others if sure == IN_OPTION or not one.endswith("?")]
         table.update((form, english) for one in spelt for form in _forms(one))
     return table
 
@@ -123,20 +123,20 @@ def _forms(said: str) -> tuple[str, ...]:
 
 def _since(said: str, when: When) -> Between | None:
     found = _SINCE.fullmatch(said)
-    period = found and _meant(found[2], when, ASKED if found[1] in _LENGTHS else SAID)
+    period = found and _meant(found[2], when, IN_OPTION if found[1] in _LENGTHS else AFTER_PREPOSITION)
     return Between(period[found[1] == "after"], None) if found and period else None
 
 
 def _until(said: str, when: When) -> Between | None:
     found = _UNTIL.fullmatch(said)
-    period = found and _meant(found[2], when, ASKED if found[1] in _LENGTHS else SAID)
+    period = found and _meant(found[2], when, IN_OPTION if found[1] in _LENGTHS else AFTER_PREPOSITION)
     return Between(None, period[found[1] in ("until", "till", "up to")]) if found and period else None
 
 
 def _in(said: str, when: When, sure: int) -> Between | None:
     found = _IN.fullmatch(said)
     words = found[1] if found else said
-    period = when(words) if is_time(words, SAID if found else sure) else None
+    period = when(words) if is_time_expression(words, AFTER_PREPOSITION if found else sure) else None
     if period is None:
         return None
     return Between(period[0], None) if period[0] == period[1] else Between(*period)  # "3 hours ago" has no end
@@ -144,8 +144,8 @@ def _in(said: str, when: When, sure: int) -> Between | None:
 
 def _meant(words: str, when: When, sure: int) -> Period | None:
     """The time that the words name. An hour without a day is that of today or, if it is still to come, of yesterday."""
-    if is_time(words, sure):
+    if is_time_expression(words, sure):
         return when(words)
     now = when("now")
-    hours = (when(f"{day} {words}") for day in ("today", "yesterday") if is_time(f"{day} {words}"))
+    hours = (when(f"{day} {words}") for day in ("today", "yesterday") if is_time_expression(f"{day} {words}"))
     return next((hour for hour in hours if hour and now and hour[0] == hour[1] <= now[0]), None)

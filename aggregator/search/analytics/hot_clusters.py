@@ -76,10 +76,10 @@ def described(id: str, stories: Sequence[Story], now: datetime) -> Cluster:
 
 def _first(stories: Sequence[Story]) -> str:
     """The outlet that had it first; empty if that is open, or if the person told it in a post."""
-    from aggregator.clusters.coverage.origin import origin  # takes as long to import as all that a search needs
-    from aggregator.clusters.coverage.telling import tellings
+    from aggregator.clusters.coverage.origin import find_origin  # takes as long to import as all that a search needs
+    from aggregator.clusters.coverage.reports import build_reports
 
-    found = origin(tellings(stories, outlets()))
+    found = find_origin(build_reports(stories, outlets()))
     return "" if found.is_post else found.name or ""
 
 
