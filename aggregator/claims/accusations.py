@@ -16,7 +16,8 @@ _SUBJECT = re.compile(r"""(?:\b[A-Z][\w.-]*|\d\d,|\b(?:s?he|they))(?: (?:ha[sd]|
 _PASSIVE = re.compile(r"\b(?:was|were|been|being|is|gets?|got|of|for|the|a|his|her|their|not|never)(?: \w+ly)? $")
 _NO_OBJECT = re.compile(r" (?:in|at|on|by|and|during|outside|aged)\b|\W*$|[,:]")
 _OUTCOME = compile_cues("accusations", "outcomes")
-_WRONG = compile_cues("accusations", "wrongs", "acts")
+_WRONG = compile_cues("accusations", "wrongs", "crimes", "acts")
+_CRIME = compile_cues("accusations", "crimes")
 _LAWSUIT = re.compile(r"\b(?:sue[sd]|suing|(?:law)?suits?|charged|indicted)\b")
 
 
@@ -36,6 +37,11 @@ def find_allegation(article: Article) -> LabelledSentence | None:
 def mentions_wrongdoing(sentence: Sentence) -> bool:
     """Whether a sentence might accuse somebody, inside or outside quotation marks. It errs towards yes."""
     return bool(_WRONG.search(sentence.lower))
+
+
+def mentions_crime(sentence: Sentence) -> bool:
+    """Whether the main clause has a word for a serious offence, inside or outside quotation marks."""
+    return bool(_CRIME.search(sentence.lower, 0, len(sentence.main_clause)))
 
 
 def _states_act(headline: Sentence) -> bool:

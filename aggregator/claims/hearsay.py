@@ -7,7 +7,7 @@ from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.quotable import Article, Sentence
 from aggregator.claims.subjects import find_subject
 
-MAX_SOURCE_POSITION = 14  # sentences; a source that first appears later speaks about something else
+MAX_SOURCE_POSITION = 20  # sentences; a source that first appears later speaks about something else
 
 _VERB = cue_pattern("speakers", "reporting verbs")
 _SOURCE = rf"(?<!business )(?<!'s ){cue_pattern('speakers', 'sources')}(?! ?:| of| material)"

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from functools import cache
 
 from aggregator.attribution import Attributor, load
-from aggregator.claims.accusations import find_allegation, is_accusation
+from aggregator.claims.accusations import find_allegation, is_accusation, mentions_crime
 from aggregator.claims.cues import compile_cues
 from aggregator.claims.denials import find_denial, is_disputed
 from aggregator.claims.finding import LabelledSentence
@@ -44,7 +44,8 @@ def _apply_rules(title: str, body: str, credits: Iterable[Attribution] | None) -
     if any(map(is_disputed, (article.headline, *article.lead))):
         return None
     if match := find_unnamed_source(article) or find_hedge(article):
-        return None if any(map(is_disputed, article.body)) else match
+        may_mislead = mentions_crime(article.headline) or any(map(is_disputed, article.body))
+        return None if may_mislead else match
     if credits is None:
         credits = _attributor().attributions(title, body[:MAX_BODY_CHARS])
     return find_statement(article, credits)

@@ -35,6 +35,8 @@ _PICTURES = re.compile(r" (?:\S+ ){0,2}(?:photos?|pics?|pictures?)\b")  # to "re
 _LATER_STATEMENT = re.compile(rf"\b(?:as s?he|and) {cue_pattern('speakers', 'headline verbs')}")
 # Ida Umber leaves the series: "I had to"
 _FIRST_PERSON_QUOTATION = re.compile(r""": ["'].*\b(?:i|my|me)\b.*["']$""")
+# The headline is about how others react, so the person's own words are not its claim.
+_REACTION = re.compile(r"\bfans\b(?! (?:to|that)\b) \w+|\b(?:gets?|is|was) \w+ed (?:over|for|by)\b")
 # Ida Umber on leaving the series; Ida Umber: "I had to"
 _INTERVIEW = re.compile(
     r"""(?<= )on (?:being|\w{3,}ing (?:an?|the|his|her|with)|why|how)\b|: ["'][^:]*\b(?:i|my|me)\b"""
@@ -80,6 +82,8 @@ def _find_speaker(sentence: Sentence) -> Subject | None:
 def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -> bool:
     if sentence is article.headline:
         return subject.kind != "pronoun"
+    if _REACTION.search(article.headline.narration):
+        return False
     if sentence.is_background or _RUMOUR.search(sentence.narration) or is_hearsay(sentence):
         return False
     is_in_headline = (
@@ -87,13 +91,14 @@ def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -
     )
     if not is_in_headline:  # a single capitalised word may just be the start of the sentence
         return " " in subject.text and article.count_shared_words(sentence) >= MIN_RESTATED_WORDS
-    opens_with_quotation = sentence is article.body[0] and sentence.narration.startswith('"')
-    return opens_with_quotation or article.restates(sentence)
+    if sentence.narration.startswith('"'):  # a quotation has fewer words of the headline than a summary has
+        return sentence is article.body[0] or article.count_shared_words(sentence) > 0
+    return article.restates(sentence)
 
 
 def _quotes_its_subject(headline: Sentence) -> bool:
     """Whether a headline names a person who then speaks in it."""
-    if not headline.is_quotable:
+    if not headline.is_quotable or _REACTION.search(headline.narration):
         return False
     if interview := _INTERVIEW.search(headline.lower, 0, len(headline.main_clause)):
         subject = find_subject(headline, interview.start())

@@ -7,7 +7,6 @@ from typing import Literal
 
 from aggregator.people import Gazetteer, english
 from aggregator.people.gazetteer.entry import IN_TITLE, Alias
-from aggregator.people.gazetteer.pause import collector_paused
 from aggregator.people.matching.meanings import HOUSEHOLD, Meanings, meanings
 from aggregator.people.spelling.fold import key
 from aggregator.search.name_words import Slips, is_given, is_ordinary, stands_apart, windows
@@ -80,8 +79,7 @@ class Names:
 
     @cached_property
     def _meanings(self) -> Meanings:
-        with collector_paused():
-            return meanings(self._gazetteer)
+        return meanings(self._gazetteer)
 
     def _longest(self, words: Sequence[str], forms: Sequence[str], at: int) -> tuple[int, Named | None]:
         for end in range(min(at + LONGEST, len(words)), at, -1):

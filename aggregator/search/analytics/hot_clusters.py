@@ -7,9 +7,8 @@ from itertools import islice
 
 from aggregator.clusters import Member, describe
 from aggregator.index.base import Index, Spread
-from aggregator.index.places import told_at
 from aggregator.index.queries.nodes import Between, Exact, Node, any_of
-from aggregator.model import Cluster, Profile, Story
+from aggregator.model import Cluster, Story
 from aggregator.search.lookup import outlets
 
 MOST_COMPARED = 60  # of a cluster that are compared to find who had it first, the first by date
@@ -101,8 +100,4 @@ def regroup(index: Index, query: Node) -> tuple[int, int]:
 
 def member(story: Story) -> Member:
     """A story as one of a cluster."""
-    profile = story.profile or Profile({}, (), (), ())
-    return Member(
-        story.id, story.title, story.site, told_at(story), profile, story.people, story.language,
-        story.main_claim, story.attributions, story.duplicate_of is not None,
-    )  # fmt: skip
+    return Member.from_story(story)
