@@ -31,6 +31,7 @@ _ANY_DENIAL_WORD = compile_cues("denials", "verbs", "rebuttals", "falsehoods")
 _REFERENCE = compile_cues("denials", "references")
 _REPORTING_VERB = compile_cues("speakers", "reporting verbs")
 _NEGATION = re.compile(r"\b(?:not|no|never)\b|n't\b")
+_GUESS = re.compile(r"\b(?:seemingly|apparently|subtly)\b")
 _NO_ANSWER = re.compile(r"\b(?:comment\w*|whether|respond\w*)\b")
 _REPRESENTATIVE = compile_cues("speakers", "representatives")
 
@@ -39,7 +40,7 @@ def find_denial(article: Article) -> LabelledSentence | None:
     """The headline if it reports a denial, otherwise the first sentence that denies what the headline claims."""
     headline = article.headline
     subject = _find_denier(headline, headline.main_clause)
-    if subject and headline.is_quotable and not headline.is_question:
+    if subject and headline.is_quotable and not headline.is_question and not _GUESS.search(headline.narration):
         return _label(headline, subject)
     is_contested = _is_contested(article)
     for position, sentence in enumerate(article.body):
@@ -93,7 +94,7 @@ def _find_denier(sentence: Sentence, clause: str) -> Subject | None:
 def _may_report_denial(sentence: Sentence) -> bool:
     if not _ANY_DENIAL_WORD.search(sentence.lower) and not _REPRESENTATIVE.search(sentence.lower):
         return False
-    if _NO_ANSWER.search(sentence.lower):
+    if _NO_ANSWER.search(sentence.lower) or _GUESS.search(sentence.narration):
         return False
     return sentence.is_quotable and not sentence.is_background
 

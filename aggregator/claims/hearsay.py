@@ -7,7 +7,7 @@ from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.quotable import Article, Sentence
 from aggregator.claims.subjects import find_subject
 
-MAX_SOURCE_POSITION = 20  # sentences; a source that first appears later speaks about something else
+MAX_SOURCE_POSITION = 14  # sentences; a source that first appears later speaks about something else
 
 _VERB = cue_pattern("speakers", "reporting verbs")
 _SOURCE = rf"(?<!business )(?<!'s ){cue_pattern('speakers', 'sources')}(?! ?:| of| material)"
@@ -24,6 +24,7 @@ _CREDITED_SOURCE = re.compile(
 )
 _CLAUSE_BOUNDARY = re.compile(r'[,:;("]|\.\.\.| [-–—]+ ')
 _SUBORDINATOR = compile_cues("grammar", "subordinators")
+_SOURCE_NOUN = re.compile(_SOURCE)
 _ANY_SOURCE = compile_cues("speakers", "sources", "acquaintances")
 _HEDGE = compile_cues("hearsay", "hedges")
 _REPORT_TAG = re.compile(r"[:(–—-] ?reports?\)?$|^reports?:")
@@ -44,7 +45,7 @@ def find_unnamed_source(article: Article) -> LabelledSentence | None:
     for sentence in article.body[:MAX_SOURCE_POSITION]:
         if sentence.is_background:
             continue
-        if sentence.is_quotable and _rests_on_unnamed_source(sentence):
+        if sentence.is_quotable and _rests_on_unnamed_source(sentence) and _is_on_topic(article, sentence):
             return LabelledSentence("unnamed_source", sentence, "insider")
         if _reports_statement(article, sentence):
             return None
@@ -86,6 +87,13 @@ def _rests_on_unnamed_source(sentence: Sentence) -> bool:
         return False
     clause = _CLAUSE_BOUNDARY.split(sentence.narration[: credit.start() + 1])[-1]
     return not _SUBORDINATOR.search(clause)
+
+
+def _is_on_topic(article: Article, sentence: Sentence) -> bool:
+    """A story has its sources for the main claim, but "friends said" may be about anything."""
+    return bool(
+        _SOURCE_NOUN.search(sentence.narration) or sentence.stems & article.headline.stems or '"' in sentence.lower
+    )
 
 
 def _is_hedged(sentence: Sentence) -> bool:

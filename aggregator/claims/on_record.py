@@ -8,7 +8,7 @@ from aggregator.claims.cues import compile_cues, cue_pattern
 from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
 from aggregator.claims.quotable import MIN_RESTATED_WORDS, Article, Sentence
-from aggregator.claims.subjects import Subject, SubjectKind, find_subject, is_full_name, starts_with_name
+from aggregator.claims.subjects import Subject, SubjectKind, find_subject, starts_with_name
 from aggregator.model import Attribution, ClaimBasis
 
 _BASES: dict[SubjectKind, ClaimBasis] = {
@@ -21,7 +21,7 @@ _BASES: dict[SubjectKind, ClaimBasis] = {
 _HEADLINE_VERB = re.compile(
     rf"{cue_pattern('speakers', 'headline verbs')}"
     r'|\b(?:calls|brands)(?= (?:\S+ ){1,4}")'  # calls the series "a mess"
-    rf"|{cue_pattern('speakers', 'criticisms')}(?!.* (?:for|over|out|off|it) )"
+    rf"|{cue_pattern('speakers', 'criticisms')}(?!.*(?: (?:for|over|out|off|it) |: \"))"
 )
 _STATEMENT_VERB = compile_cues("speakers", "statement verbs", "headline verbs")
 _COLUMNIST = re.compile(r"\b[A-Z]{3,} [A-Z]{3,}(?:: | [a-z]+s\b)")  # tabloids print their columnists in capitals
@@ -30,7 +30,7 @@ _RUMOUR = compile_cues("hearsay", "rumours")
 _ACT_OF_ANOTHER = re.compile(
     r" (?:that )?(?!(?:s?he|they|why|how|what)\b)(?:\S+ ){1,5}?(?:\w+ed|made|left|took) (?:him|her|them|me|his)\b"
 )
-_PICTURES = re.compile(r" (?:\S+ ){0,2}(?:photos?|pics?|pictures?)\b")  # to "reveal" these is not to speak
+_PICTURES = re.compile(rf" (?!s?he\b|they\b)(?:\S+ ){{0,4}}{cue_pattern('speakers', 'things shown')}")
 # Ida Umber wows in red as she admits ...
 _LATER_STATEMENT = re.compile(rf"\b(?:as s?he|and) {cue_pattern('speakers', 'headline verbs')}")
 # Ida Umber leaves the series: "I had to"
@@ -56,7 +56,7 @@ def find_statement(article: Article, credits: Iterable[Attribution]) -> Labelled
         return None
     if any(mentions_wrongdoing(sentence) or credits_unnamed_source(sentence) for sentence in opening):
         return None
-    if any(map(is_hearsay, opening[:2])):
+    if any(map(is_hearsay, opening[:2])) or _reports_act_of_another(headline):
         return None
     outlets = {credit.text for credit in credits if credit.kind == "outlet_itself"}
     for sentence in opening:
@@ -79,6 +79,10 @@ def _find_speaker(sentence: Sentence) -> Subject | None:
     return subject if subject and subject.kind in _BASES else None
 
 
+def _reports_act_of_another(headline: Sentence) -> bool:
+    return any(_ACT_OF_ANOTHER.match(headline.lower, verb.end()) for verb in _HEADLINE_VERB.finditer(headline.lower))
+
+
 def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -> bool:
     if sentence is article.headline:
         return subject.kind != "pronoun"
@@ -91,9 +95,8 @@ def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -
     )
     if not is_in_headline:  # a single capitalised word may just be the start of the sentence
         return " " in subject.text and article.count_shared_words(sentence) >= MIN_RESTATED_WORDS
-    if sentence.narration.startswith('"'):  # a quotation has fewer words of the headline than a summary has
-        return sentence is article.body[0] or article.count_shared_words(sentence) > 0
-    return article.restates(sentence)
+    opens_with_quotation = sentence is article.body[0] and sentence.narration.startswith('"')
+    return opens_with_quotation or article.restates(sentence)
 
 
 def _quotes_its_subject(headline: Sentence) -> bool:
@@ -102,7 +105,7 @@ def _quotes_its_subject(headline: Sentence) -> bool:
         return False
     if interview := _INTERVIEW.search(headline.lower, 0, len(headline.main_clause)):
         subject = find_subject(headline, interview.start())
-        if subject and is_full_name(subject.text.split()[-2:]) and subject.kind == "name":
+        if subject and subject.kind in ("name", "relative") and " " in subject.text:
             return True
     if not starts_with_name(headline):
         return False

@@ -110,14 +110,18 @@ def _classify(words: str, text: str) -> SubjectKind:
 def _ends_with_name(text: str) -> bool:
     """Capitals prove nothing in a headline, so an ordinary word is a name only after a given name: "Ida Swift"."""
     *others, last = text.split()
-    if not last[0].isupper() or last.endswith(("'s", "’s", "'", "’")):
+    if len(text) == 1 or not last[0].isupper() or last.endswith(("'s", "’s", "'", "’")):
         return False
     return not _is_ordinary(last) or any(map(_is_given_name, [*others[-1:], last]))
 
 
 def _is_only_a_name(text: str) -> bool:
-    first = text.split()[0]
-    return not _POSSESSIVE.search(text) and (_is_given_name(first) or " " not in text or not _is_ordinary(first))
+    first, *others = text.split()
+    if _POSSESSIVE.search(text):
+        return False
+    if not others or _is_given_name(first):
+        return True
+    return not _is_ordinary(first) and not is_full_name(others)  # "Tearful Ida Umber"
 
 
 def _is_ordinary(word: str) -> bool:
