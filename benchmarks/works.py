@@ -15,8 +15,8 @@ from aggregator.errors import AggregatorError
 from aggregator.index import Index, Search, open_index
 from aggregator.index.queries.nodes import And, Exact, Words
 from aggregator.model import Story
-from aggregator.operations.backup import back_up, checked
-from aggregator.operations.backup.making import backups
+from aggregator.operations.backup import create_backup, verify_backup
+from aggregator.operations.backup.creating import list_backups
 from aggregator.text.days import Clock
 from tests.index.migrators import migration
 from tests.index.stories import day, wire
@@ -97,7 +97,7 @@ class Work:
                 case "digest":
                     self._digest(index)
                 case "backup":
-                    back_up(index, self._config, self._case.folder / "backups", day(self._start + 3 + self._turn))
+                    create_backup(index, self._config, self._case.folder / "backups", day(self._start + 3 + self._turn))
             say("")
             index.refresh()
 
@@ -167,8 +167,8 @@ class Work:
         folder = self._case.folder / "backups"
         if left := [*folder.glob("*.part")]:
             yield f"{len(left)} parts of a backup stay"
-        for one in backups(folder) if folder.exists() else ():
-            if "index/record.sqlite" in checked(one).files:
+        for one in list_backups(folder) if folder.exists() else ():
+            if "index/record.sqlite" in verify_backup(one).files:
                 with closing(sqlite3.connect(one / "index/record.sqlite")) as record:
                     ((count,),) = record.execute("SELECT count(*) FROM stories")
                 if count < STORIES:

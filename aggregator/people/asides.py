@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from aggregator.people.spelling.fold import fold_once
 from aggregator.people.spelling.language import Rules
-from aggregator.text.boilerplate import END, POINTER
+from aggregator.text.boilerplate import END_OF_STORY, TEASER_LINK
 
 TEASER_WORDS = 40  # a longer line is a paragraph, whatever it begins with
 CAPTION_WORDS = 60  # captions of agencies tell who, where, when, and whose picture it is
@@ -58,7 +58,7 @@ def _kind(line: str, number: int, left: int, rules: Rules) -> str | None:
     if len(line) > LONGEST:
         return None
     words = line.count(" ") + 1
-    if words <= TEASER_WORDS and (rules.TEASER.match(line) or POINTER.match(line)):
+    if words <= TEASER_WORDS and (rules.TEASER.match(line) or TEASER_LINK.match(line)):
         return "a teaser"
     if number and words >= HEADLINE_WORDS and not _NUMBERED.match(line) and _is_headline(line, rules):
         return "a teaser"
@@ -96,7 +96,12 @@ def _credits(line: re.Match[str], signs: Iterable[str], rules: Rules) -> Iterato
 def _story_ends(lines: list[re.Match[str]]) -> int:
     """The number of the line from which on no line is the story."""
     for number, line in enumerate(lines):
-        if number and len(line[0]) <= LONGEST and END.match(line[0].strip()) and not _goes_on(lines[number + 1 :]):
+        if (
+            number
+            and len(line[0]) <= LONGEST
+            and END_OF_STORY.match(line[0].strip())
+            and not _goes_on(lines[number + 1 :])
+        ):
             return number
     last = len(lines)
     while last > 1 and _is_link(lines[last - 1][0]):

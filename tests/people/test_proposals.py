@@ -18,7 +18,7 @@ NAMED = (UnlinkedName(IDA, "about", 0.5),)
 
 def told(key: str, *names: str, role: Role = "about", **fields: Any) -> Story:
     """A story that names these unknown people."""
-    sentences = " ".join(f"{name} sang of {key}." for name in names)
+    sentences = " ".join(f"{name} sang of {key} today." for name in names)
     body = f"It rains. {sentences} It rains."
     return story(key, f"Of {names[0]}", body, names=tuple(UnlinkedName(name, role, 0.5) for name in names), **fields)
 
@@ -47,9 +47,9 @@ def test_a_name_of_three_stories_and_two_outlets_is_proposed(index: Index, inven
     assert (found.name, found.stories, found.about, found.outlets) == (IDA, 3, 2, ("tattle", "gab"))
     assert (found.first, found.last, found.people, found.guess) == (day(1), day(3), ("zelda-quarrymoor", "ib"), None)
     assert found.contexts == (
-        Context("IDA UMBER sang of c.", "gab", "https://news.example/c"),
-        Context("Ida Umber sang of b.", "tattle", "https://news.example/b"),
-        Context("Ida Umber sang of a.", "tattle", "https://news.example/a"),
+        Context("IDA UMBER sang of c today.", "gab", "https://news.example/c"),
+        Context("Ida Umber sang of b today.", "tattle", "https://news.example/b"),
+        Context("Ida Umber sang of a today.", "tattle", "https://news.example/a"),
     )
 
 

@@ -18,7 +18,7 @@ def test_an_unknown_language_is_read_by_the_english_rules() -> None:
 
 
 def test_a_story_is_read_by_the_rules_of_its_language(tagger: Tagger, monkeypatch: pytest.MonkeyPatch) -> None:
-    invented = {name: getattr(english, name) for name in english.__all__}
+    invented = {name: getattr(english, name) for name in dir(english) if name.isupper()}
     rules = SimpleNamespace(**{**invented, "KINSHIP": frozenset({"frouzo"})})
     monkeypatch.setitem(LANGUAGES, "zz", cast(Rules, rules))
     body = "Jane Oddlestone ul frouzo Peter."

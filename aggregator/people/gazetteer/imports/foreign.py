@@ -95,7 +95,7 @@ def read(path: Path, told: Callable[[str], object] = lambda said: None) -> Itera
         except OSError as error:
             raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); name a file") from error
         for number, row in enumerate(tables.read_table(path, COLUMNS, ("name", "last", "person"), told), 1):
-            yield Unread(number, row.fault, row.line) if row.fault else _person(number, row)
+            yield Unread(number, row.error, row.line) if row.error else _person(number, row)
 
 
 def _json(file: TextIO, path: Path) -> Iterator[Row]:

@@ -165,8 +165,8 @@ def test_the_shipped_query_asks_for_the_columns_that_are_read() -> None:
 
 @pytest.mark.parametrize("form", FORMS)
 def test_the_memory_does_not_grow_with_the_file(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
-    for module in (foreign, encodings):
-        monkeypatch.setattr(module, "CHUNK", 2_000)
+    monkeypatch.setattr(foreign, "CHUNK", 2_000)
+    monkeypatch.setattr(encodings, "CHUNK_BYTES", 2_000)
     path = tmp_path / "rows"
     path.write_text(form([row(f"Q9{n:06}", "Perpetua Moss", f"Pet Moss|{'x' * 1_000}") for n in range(300)]))
     assert next(foreign.read(path))  # now all is there that is made once
