@@ -1,6 +1,6 @@
-"""The values of this project; Scrapy and `aggregator` read them from here.
+"""Project settings, read by both Scrapy and the `aggregator` command.
 
-Every name can be overridden by an environment variable: AGGREGATOR_ and the name.
+To override a setting NAME, set the environment variable AGGREGATOR_NAME.
 """
 
 # ruff: noqa: F403

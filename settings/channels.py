@@ -1,11 +1,11 @@
-"""How messages are sent: the mail server and webhooks of watches and digests."""
+"""The mail server and webhooks that deliver alerts and digests."""
 
-# `smtp://HOST:587` (STARTTLS is required) or `smtps://HOST:465`. `plain://HOST:25` has no TLS, and is given a password
-# on this machine only.
+# `smtp://HOST:587` (requires STARTTLS) or `smtps://HOST:465`. `plain://HOST:25` does not use TLS, so the password is
+# only sent if the server is on this machine.
 MAIL_SERVER = ""
-MAIL_USER = ""  # name to log in with; empty: no login
-MAIL_PASSWORD = ""  # its password; better in the environment than in a file
-MAIL_FROM = ""  # address of the sender; readers who want no more mail write there
-MAIL_CA_CERTS = ""  # file with the authority that signed the server's certificate; empty: those of the system
-# `host:port` pairs of webhooks that may have private addresses and no TLS. Every other such address is refused.
+MAIL_USER = ""  # SMTP user name. If empty, no authentication is attempted.
+MAIL_PASSWORD = ""  # SMTP password. Prefer the environment variable to this file.
+MAIL_FROM = ""  # Sender address. Unsubscribe requests go here.
+MAIL_CA_CERTS = ""  # CA bundle for verifying the mail server. If empty, the system's certificates are used.
+# Webhooks (`host:port`) that may have a private address and use plain HTTP. All other such webhooks are blocked.
 WEBHOOK_PRIVATE_HOSTS: tuple[str, ...] = ()

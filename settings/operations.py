@@ -1,8 +1,8 @@
-"""The log, reports about sites, and how long things are kept."""
+"""Logging, data retention and health notifications."""
 
-LOG_STYLE = "text"  # `text` for people; `json` for programs: one object a line
-ARCHIVE_DAYS = 0  # days that fetched pages are kept after they were indexed; 0: for ever
-INDEX_MONTHS = 0  # months that a story is kept after it was published and last read; 0: for ever
-# Where incidents of sites are reported: `mail:ada@example.org` (by `MAIL_SERVER`), or `file:DIR` for lines in
-# `health.jsonl`; empty: nowhere.
+LOG_STYLE = "text"  # Log format: `text`, or `json` for one object per line.
+ARCHIVE_DAYS = 0  # Days to keep fetched pages after they were indexed. 0 keeps them forever.
+INDEX_MONTHS = 0  # Months to keep a story after it was published and last fetched. 0 keeps it forever.
+# Where to report site incidents: `mail:ada@example.org` (through `MAIL_SERVER`), or `file:DIR` to append to
+# `health.jsonl`. If empty, no notifications are sent.
 HEALTH_CHANNEL = ""

@@ -1,12 +1,12 @@
 """The web pages, the API and the feeds."""
 
-# Requests a second of one client, on average. Ten times as many may come at once; more are answered with 429.
+# Rate limit per client, in requests per second. Bursts may be ten times as large; further requests get status 429.
 WEB_RATE = 10.0
-# The proxies before the pages, as addresses or networks: ("10.0.0.0/8",). They say who asks, so that each of their
-# readers has a WEB_RATE of its own. Empty: one on this machine.
+# Trusted reverse proxies, as IP addresses or networks: `("10.0.0.0/8",)`. The rate limit applies to the client address
+# that they forward. If empty, only a proxy on this machine is trusted.
 WEB_PROXIES = ()
-# Whole texts of stories in `stories/{id}` of the API, for readers whom the outlets have allowed them. Pages, lists and
-# feeds have excerpts either way.
+# Whether the API's `stories/{id}` returns the full text. Enable it only if the outlets permit that. Pages, lists and
+# feeds always show excerpts.
 WEB_FULL_TEXT = False
-WEB_NAME = "Celebrity news"  # the name on the pages and digests; its last word is marked
-WEB_ADDRESS = ""  # where readers reach the pages, as `https://news.example`; empty: no message links to them
+WEB_NAME = "Celebrity news"  # Site name on pages and digests. Its last word is highlighted.
+WEB_ADDRESS = ""  # Public URL of the pages, such as `https://news.example`. If empty, messages do not link to them.

@@ -1,10 +1,9 @@
-"""The checked settings, and the project that they come from."""
+"""Validated settings, and the project that they come from."""
 
 from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from aggregator.config.settings import Config as Config
-else:
-    from aggregator.moved import names_of
+from aggregator.config.settings import Config as Config
+from aggregator.moved import names_of
 
-    __getattr__ = names_of("aggregator.config.settings")
+if not TYPE_CHECKING:
+    __getattr__ = names_of("aggregator.config.settings")  # this package used to be that module

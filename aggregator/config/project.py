@@ -1,4 +1,4 @@
-"""Finds the project whose settings and pipelines are used, and writes new projects."""
+"""Finds the project whose settings and pipelines are in use, and creates new projects."""
 
 import importlib
 import os
@@ -11,64 +11,72 @@ from typing import Any
 
 from aggregator.errors import BadInput, BadSetting
 
-PARTS = ("scrapy.cfg", "settings", "pipelines")
-HERE = Path(__file__).parent.parent
-SHIPPED = HERE / "_project" if (HERE / "_project").is_dir() else HERE.parent  # in the wheel, or the checkout
+PARTS = ("scrapy.cfg", "settings", "pipelines")  # what makes a directory a project
+PACKAGE_DIR = Path(__file__).parent.parent
+_WHEEL_PROJECT = PACKAGE_DIR / "_project"
+SHIPPED = _WHEEL_PROJECT if _WHEEL_PROJECT.is_dir() else PACKAGE_DIR.parent  # the default project
+SITES = ("aggregator.spiders",)  # the package of the built-in spiders
 
-SITES = ("aggregator.spiders",)  # the package of the shipped sites
-SPIDER_MODULES = re.compile(r"^SPIDER_MODULES = .*?(?=  #|$)", re.MULTILINE)
-SPIDERS = """'''Your own sites, one file each; `aggregator sites add URL` writes one.
+_SPIDER_MODULES_LINE = re.compile(r"^SPIDER_MODULES = .*?(?=  #|$)", re.MULTILINE)
+_MAX_MODULES_ON_ONE_LINE = 3
+_SPIDERS_INIT = """'''Your own spiders, one file per site. `aggregator sites add URL` generates one.
 
-For example spiders/example.py, which `aggregator crawl example` then crawls:
+For example, `aggregator crawl example` runs this spiders/example.py:
 
     from aggregator.spiders.base import NewsSpider
 
 
     class Example(NewsSpider):
-        "Example News: celebrity desk, English, US."
+        "Example News: celebrity section, English, US."
 
         name = "example"
         feeds = ("https://news.example/celebrity/rss",)
 '''
 """
-README = """# A celebrity-news aggregator
+_README = """# A celebrity-news aggregator
 
     aggregator sites add https://news.example/celebrity/   # writes spiders/NAME.py
     aggregator crawl                                        # all sites; or: aggregator crawl NAME
     aggregator search --celebrity "Kim Kardashian"
     aggregator digest
 
-- `settings/` holds the values; each has a comment. Set CONTACT in `settings/crawl.py` first: sites see it.
-- `settings/people.toml` adds people of your own.
-- `spiders/` holds your own sites; take "aggregator.spiders" out of SPIDER_MODULES to crawl only these.
-- `pipelines/` decides what happens to a story.
-- `var/` (made by the first crawl) holds the index, the archive and the digests.
+- `settings/` contains the settings. Set CONTACT in `settings/crawl.py` first: it is sent to the sites you crawl.
+- `settings/people.toml` adds your own people to the gazetteer.
+- `spiders/` contains your own spiders. To crawl only these, remove "aggregator.spiders" from SPIDER_MODULES.
+- `pipelines/` contains the stages that each page goes through.
+- `var/` is created by the first crawl. It contains the index, the archive and the digests.
 
-`aggregator doctor` says what is missing.
+Run `aggregator doctor` to check the setup.
 """
 
 
 def find(start: Path) -> Path:
-    """The nearest project at `start` or above it. The shipped one if there is none."""
+    """The nearest project at or above *start*, or the default project if there is none."""
     return next((folder for folder in (start, *start.parents) if is_project(folder)), SHIPPED)
 
 
 def is_project(folder: Path) -> bool:
-    """Whether a folder is a project."""
+    """Whether the directory has scrapy.cfg, settings/ and pipelines/."""
     return all((folder / part).exists() for part in PARTS)
 
 
+def is_inside_project(folder: Path) -> bool:
+    """Whether the directory or one of its parents is a project."""
+    return any(is_project(candidate) for candidate in (folder, *folder.parents))
+
+
 def home(start: Path | None = None) -> Path:
-    """The folder from which relative paths in settings start: the project or, if a wheel's own project is used,
-    `start`.
+    """The base directory for relative paths in settings.
+
+    This is the project. For the default project of a wheel it is *start*, so nothing is written into the package.
     """
     start = (start or Path.cwd()).resolve()
     folder = find(start)
-    return start if folder == SHIPPED and folder.name == "_project" else folder
+    return start if folder == SHIPPED and folder.name == _WHEEL_PROJECT.name else folder
 
 
 def activate(start: Path | None = None) -> Path:
-    """Make the `settings` and `pipelines` of the project importable, as Scrapy does."""
+    """Make the project's `settings` and `pipelines` importable, as Scrapy does. Returns its directory."""
     folder = find((start or Path.cwd()).resolve())
     if str(folder) not in sys.path[:1]:
         sys.path.insert(0, str(folder))
@@ -77,44 +85,55 @@ def activate(start: Path | None = None) -> Path:
 
 
 def load(path: str, setting: str) -> Any:
-    """The class at "module.Class". Raises BadSetting if it cannot be imported. setting: the one that names it."""
+    """Import the class at "module.Class". Raises BadSetting, which names the *setting* that the path came from."""
     module, _, name = path.rpartition(".")
     try:
         return getattr(importlib.import_module(module), name)
     except (ImportError, AttributeError, ValueError, SyntaxError) as error:
-        raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); write module.Class") from error
+        raise BadSetting(f"{setting}: {path!r} cannot be imported ({error}); use the form module.Class") from error
 
 
 def write(folder: Path, sites: Sequence[str] = SITES) -> tuple[Path, ...]:
-    """Write a project into a new or empty folder: copies of the shipped settings and stages, and a folder for own
-    sites.
+    """Create a project in a new or empty directory, and return its files, sorted. Raises BadInput.
 
-    sites: modules of the sites that it crawls besides its own. Returns the files, sorted. Raises BadInput if the folder
-    is not empty.
+    sites: the spider modules that it crawls in addition to its own `spiders` package.
     """
     try:
         if folder.exists() and any(folder.iterdir()):
-            raise BadInput(f"{str(folder)!r} is not empty; name a new folder")
+            raise BadInput(f"{str(folder)!r} is not empty; choose a new directory")
         folder.mkdir(parents=True, exist_ok=True)
-        _write(folder, sites)
+        _write_files(folder, sites)
     except OSError as error:
-        raise BadInput(f"{str(folder)!r} cannot be written ({error.strerror}); name another folder") from error
+        raise BadInput(f"{str(folder)!r} cannot be written ({error.strerror}); choose another directory") from error
     return tuple(sorted(path for path in folder.rglob("*") if path.is_file()))
 
 
-def _write(folder: Path, sites: Sequence[str]) -> None:
+def _write_files(folder: Path, sites: Sequence[str]) -> None:
     for part in PARTS:
-        source, target = SHIPPED / part, folder / part
-        if source.is_dir():
-            shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", ".*"))
-        else:
-            shutil.copyfile(source, target)
-    crawl = folder / "settings" / "crawl.py"
-    modules = [f'"{module}"' for module in (*sites, "spiders")]
-    listed = ", ".join(modules) if len(modules) < 4 else "".join(f"\n    {module}," for module in modules) + "\n"
-    chosen = f"SPIDER_MODULES = [{listed}]"
-    crawl.write_text(SPIDER_MODULES.sub(chosen, crawl.read_text(encoding="utf-8")), encoding="utf-8")
+        _copy_contents(SHIPPED / part, folder / part)
+    _set_spider_modules(folder / "settings" / "crawl.py", (*sites, "spiders"))
     (folder / "spiders").mkdir()
-    (folder / "spiders" / "__init__.py").write_text(SPIDERS, encoding="utf-8")
-    (folder / "README.md").write_text(README, encoding="utf-8")
+    (folder / "spiders" / "__init__.py").write_text(_SPIDERS_INIT, encoding="utf-8")
+    (folder / "README.md").write_text(_README, encoding="utf-8")
     (folder / ".gitignore").write_text("var/\n__pycache__/\n", encoding="utf-8")
+
+
+def _copy_contents(source: Path, target: Path) -> None:
+    """Copy a file or a tree without its permissions. `shutil.copytree` would copy those of a read-only installation."""
+    if not source.is_dir():
+        shutil.copyfile(source, target)
+        return
+    target.mkdir()
+    for child in source.iterdir():
+        if child.name != "__pycache__" and not child.name.startswith("."):
+            _copy_contents(child, target / child.name)
+
+
+def _set_spider_modules(settings_file: Path, modules: Sequence[str]) -> None:
+    quoted = [f'"{module}"' for module in modules]
+    if len(quoted) <= _MAX_MODULES_ON_ONE_LINE:
+        items = ", ".join(quoted)
+    else:
+        items = "".join(f"\n    {module}," for module in quoted) + "\n"
+    source = settings_file.read_text(encoding="utf-8")
+    settings_file.write_text(_SPIDER_MODULES_LINE.sub(f"SPIDER_MODULES = [{items}]", source), encoding="utf-8")

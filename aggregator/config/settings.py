@@ -1,4 +1,4 @@
-"""Reads and checks the settings, first from the project's modules, then from the environment."""
+"""Loads and validates the project's settings. Environment variables override the settings modules."""
 
 import importlib
 import json
@@ -11,8 +11,13 @@ from zoneinfo import ZoneInfo
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, field_validator, model_validator
 
 from aggregator.config import project
-from aggregator.config.mistakes import lost, refuse_misspelt, told, warn
-from aggregator.config.times import Every, Quiet, length
+from aggregator.config.diagnostics import (
+    find_misspelled_settings,
+    format_validation_error,
+    reject_misspelled_variables,
+    warn_misspelled,
+)
+from aggregator.config.times import QuietHours, Recurrence, parse_duration
 from aggregator.environment import environment
 from aggregator.errors import BadSetting
 
@@ -21,9 +26,9 @@ Hours = tuple[float, ...]
 
 
 class Config(BaseModel):
-    """Every setting that this project reads. A field has the name of its setting in lower case.
+    """The validated settings. Each field is named after its setting, in lower case.
 
-    The meaning of each stands beside its value in the settings modules. Paths are absolute once loaded.
+    The settings modules document each one. Paths are absolute after loading.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -106,138 +111,138 @@ class Config(BaseModel):
         mode="before",
     )
     @classmethod
-    def _listed(cls, value: Any) -> Any:
-        """A list from the environment, as JSON or separated by commas."""
+    def _parse_list(cls, value: Any) -> Any:
+        """Environment variables give lists as JSON or as comma-separated values."""
         if not isinstance(value, str):
             return value
         if value.lstrip().startswith("["):
-            return _json(value, '["one", "two"]')
+            return _parse_json(value, '["one", "two"]')
         return tuple(part.strip() for part in value.split(",") if part.strip())
 
     @field_validator("item_pipelines", "every", "jobs", mode="before")
     @classmethod
-    def _mapped(cls, value: Any) -> Any:
-        """A mapping from the environment, as JSON."""
-        return _json(value, '{"digest": "6h"}') if isinstance(value, str) else value
+    def _parse_mapping(cls, value: Any) -> Any:
+        """Environment variables give mappings as JSON."""
+        return _parse_json(value, '{"digest": "6h"}') if isinstance(value, str) else value
 
     @field_validator("allowed_private_hosts", "webhook_private_hosts")
     @classmethod
-    def _with_ports(cls, hosts: tuple[str, ...]) -> tuple[str, ...]:
+    def _require_ports(cls, hosts: tuple[str, ...]) -> tuple[str, ...]:
         for host in hosts:
             name, _, port = host.rpartition(":")
             if not name or not port.isdigit():
-                raise ValueError(f"{host!r} is not host:port; write for example 127.0.0.1:8901")
+                raise ValueError(f"{host!r} is not host:port; use a value such as 127.0.0.1:8901")
         return hosts
 
     @field_validator("web_proxies")
     @classmethod
-    def _are_networks(cls, proxies: tuple[str, ...]) -> tuple[str, ...]:
+    def _validate_networks(cls, proxies: tuple[str, ...]) -> tuple[str, ...]:
         for proxy in proxies:
             try:
                 ip_network(proxy)
             except ValueError:
-                raise ValueError(f"{proxy!r} is no address or network; write for example 10.0.0.0/8") from None
+                raise ValueError(f"{proxy!r} is not an IP address or network, such as 10.0.0.0/8") from None
         return proxies
 
     @field_validator("log_level", mode="before")
     @classmethod
-    def _in_capitals(cls, level: Any) -> Any:
-        """Python's logging and Scrapy expect capitals."""
-        return {"WARN": "WARNING"}.get(level.upper(), level.upper()) if isinstance(level, str) else level
+    def _normalize_log_level(cls, level: Any) -> Any:
+        if not isinstance(level, str):
+            return level
+        return "WARNING" if level.upper() == "WARN" else level.upper()
 
     @field_validator("timezone")
     @classmethod
-    def _known_timezone(cls, name: str) -> str:
+    def _validate_timezone(cls, name: str) -> str:
         try:
             ZoneInfo(name)
         except (KeyError, ValueError, OSError) as error:
-            raise ValueError(f"{name!r} is no time zone; write for example Europe/London") from error
+            raise ValueError(f"unknown time zone {name!r}; use a name such as Europe/London") from error
         return name
 
     @field_validator("pace_min", "pace_max")
     @classmethod
-    def _is_length(cls, text: str) -> str:
-        length(text)
+    def _validate_duration(cls, text: str) -> str:
+        parse_duration(text)
         return text
 
     @model_validator(mode="after")
-    def _least_is_not_most(self) -> Self:
-        if length(self.pace_min) > length(self.pace_max):
+    def _validate_interval_range(self) -> Self:
+        if parse_duration(self.pace_min) > parse_duration(self.pace_max):
             raise ValueError(f"PACE_MIN {self.pace_min!r} is longer than PACE_MAX {self.pace_max!r}")
         return self
 
     @field_validator("every", "jobs")
     @classmethod
-    def _are_paces(cls, named: Mapping[str, str]) -> Mapping[str, str]:
-        for text in filter(None, named.values()):
-            Every.of(text)
-        return named
+    def _validate_schedules(cls, schedules: Mapping[str, str]) -> Mapping[str, str]:
+        for text in filter(None, schedules.values()):
+            Recurrence.parse(text)
+        return schedules
 
     @field_validator("quiet_hours")
     @classmethod
-    def _are_hours(cls, text: str) -> str:
-        Quiet.of(text)
+    def _validate_quiet_hours(cls, text: str) -> str:
+        QuietHours.parse(text)
         return text
 
     @classmethod
     def load(cls, settings: Mapping[str, Any] | None = None) -> Self:
-        """The settings of the project, or those given in `settings` with upper-case names. The environment overrides
-        both.
+        """Load the project's settings, or *settings* (with upper-case names). Environment variables override either.
 
-        Raises BadSetting naming each setting that is missing or malformed.
+        Raises BadSetting, which names every missing or invalid setting.
         """
-        given, known = environment(), [name.upper() for name in cls.model_fields]
+        overrides = environment()
+        valid_names = [name.upper() for name in cls.model_fields]
         if settings is None:
-            settings = _settings_module()
-            for name, meant in lost(settings, known).items():
-                warn(name, meant)
-        refuse_misspelt(given, known)
-        return cls.checked({**settings, **given})
+            settings = _import_project_settings()
+            for name, intended in find_misspelled_settings(settings, valid_names).items():
+                warn_misspelled(name, intended)
+        reject_misspelled_variables(overrides, valid_names)
+        return cls.from_settings({**settings, **overrides})
 
     @classmethod
-    def checked(cls, settings: Mapping[str, Any]) -> Self:
-        """These settings and no others, with upper-case names. Raises BadSetting as `load` does."""
+    def from_settings(cls, settings: Mapping[str, Any]) -> Self:
+        """Validate exactly these settings (with upper-case names), ignoring the environment. Raises BadSetting."""
         try:
             config = cls(**{name: settings[name.upper()] for name in cls.model_fields if name.upper() in settings})
         except ValidationError as error:
-            raise BadSetting("\n".join(told(problem) for problem in error.errors())) from None
-        return config._anchored(project.home())
+            raise BadSetting("\n".join(map(format_validation_error, error.errors()))) from None
+        return config._with_absolute_paths(project.home())
 
-    def _anchored(self, home: Path) -> Self:
-        """The same settings with absolute paths."""
-        paths = {name: home / getattr(self, name).expanduser() for name in ("archive_dir", "digest_dir", "people_file")}
+    def _with_absolute_paths(self, base: Path) -> Self:
+        paths = {name: base / getattr(self, name).expanduser() for name in ("archive_dir", "digest_dir", "people_file")}
         scheme, _, folder = self.index.partition(":")
-        index = f"{scheme}:{home / Path(folder).expanduser()}" if scheme == "embedded" and folder else self.index
+        index = f"{scheme}:{base / Path(folder).expanduser()}" if scheme == "embedded" and folder else self.index
         return self.model_copy(update={**paths, "index": index})
 
 
-def _json(text: str, example: str) -> Any:
-    """The value of a text. Raises ValueError with an example."""
+def _parse_json(text: str, example: str) -> Any:
     try:
         return json.loads(text)
     except ValueError:
-        raise ValueError(f"{text!r} is no JSON; write for example {example}") from None
+        raise ValueError(f"{text!r} is not valid JSON; use a value such as {example}") from None
 
 
-def _settings_module() -> dict[str, Any]:
+def _import_project_settings() -> dict[str, Any]:
     folder = project.activate()
     try:
         module = importlib.import_module("settings")
     except Exception as error:
-        raise BadSetting(f"the settings of {str(folder)!r} cannot be imported: {error}; mend settings/") from error
+        raise BadSetting(f"the settings of {str(folder)!r} cannot be imported: {error}; fix settings/") from error
     return {name: value for name, value in vars(module).items() if name.isupper()}
 
 
 def from_environment(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """The settings in the environment by their upper-case names, checked beside all the others.
+    """The overrides in the environment by their upper-case names, converted to the types of `Config`.
 
-    What only Scrapy knows is text. So is everything in a project that does not have the settings of this one.
+    Settings that only Scrapy has remain strings. So do all of them if *settings* is not a valid configuration, as in a
+    Scrapy project that only uses the add-on.
     """
-    given = environment()
-    if not given:
+    overrides = environment()
+    if not overrides:
         return {}
     try:
-        config: Config | None = Config.checked({**settings, **given})
+        config = Config.from_settings({**settings, **overrides})
     except BadSetting:
-        config = None
-    return {name: getattr(config, name.lower(), text) for name, text in given.items()}
+        return {**overrides}
+    return {name: getattr(config, name.lower(), text) for name, text in overrides.items()}

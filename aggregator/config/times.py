@@ -1,4 +1,4 @@
-"""Times in settings: lengths such as "30m", lines of cron, and hours of the day."""
+"""Parses the time values of settings: durations such as "30m", cron expressions and quiet hours."""
 
 import re
 from dataclasses import dataclass
@@ -7,68 +7,75 @@ from typing import Self
 
 from cronsim import CronSim, CronSimError
 
-_LENGTH = re.compile(r"(\d{1,5}) ?([smhd])")
+_DURATION = re.compile(r"(\d{1,5}) ?([smhd])")
 _UNITS = {"s": "seconds", "m": "minutes", "h": "hours", "d": "days"}
+_CRON_FIELDS = 5
+_HOUR_RANGE = re.compile(r"([01]?\d|2[0-3])(?::([0-5]\d))? ?- ?([01]?\d|2[0-3])(?::([0-5]\d))?")
 
-_HOURS = re.compile(r"([01]?\d|2[0-3])(?::([0-5]\d))? ?- ?([01]?\d|2[0-3])(?::([0-5]\d))?")
 
-
-def length(text: str) -> timedelta:
-    """A length of time, written as a number with s, m, h or d. Raises ValueError."""
-    found = _LENGTH.fullmatch(text.strip())
-    if found is None or not int(found[1]):
-        raise ValueError(f"{text!r} is no length of time; write for example 90s, 30m, 2h or 1d")
-    return timedelta(**{_UNITS[found[2]]: int(found[1])})
+def parse_duration(text: str) -> timedelta:
+    """Parse a positive number followed by s, m, h or d. Raises ValueError."""
+    match = _DURATION.fullmatch(text.strip())
+    if match is None or int(match[1]) == 0:
+        raise ValueError(f"{text!r} is not a valid duration; use a value such as 90s, 30m, 2h or 1d")
+    return timedelta(**{_UNITS[match[2]]: int(match[1])})
 
 
 @dataclass(frozen=True, slots=True)
-class Every:
-    """A fixed pace. pause: the time from one turn to the next; None if `cron` gives the times."""
+class Recurrence:
+    """When a job repeats: after a fixed interval or, if `interval` is None, by a cron expression."""
 
-    pause: timedelta | None
+    interval: timedelta | None
     cron: str = ""
 
     @classmethod
-    def of(cls, text: str) -> Self:
-        """The pace in a setting. Raises ValueError."""
-        if len(text.split()) != 5:
-            return cls(length(text))
+    def parse(cls, text: str) -> Self:
+        """Parse a duration or a cron expression. Raises ValueError."""
+        if len(text.split()) != _CRON_FIELDS:
+            return cls(parse_duration(text))
         try:
             CronSim(text, datetime.now(UTC))
         except CronSimError as error:
-            raise ValueError(f"{text!r} is no line of cron ({error}); write for example */15 6-22 * * *") from error
+            problem = f"{text!r} is not a valid cron expression ({error})"
+            raise ValueError(f"{problem}; use a value such as */15 6-22 * * *") from error
         return cls(None, text)
 
-    def after(self, moment: datetime, zone: tzinfo) -> datetime:
-        """The next time after a moment. Cron uses the clocks of the zone, also when they change."""
-        if self.pause:
-            return moment + self.pause
-        return next(CronSim(self.cron, moment.astimezone(zone))).astimezone(UTC)
+    def next_after(self, timestamp: datetime, zone: tzinfo) -> datetime:
+        """The next run. A cron expression follows local time in *zone*, including daylight saving changes."""
+        if self.interval:
+            return timestamp + self.interval
+        return next(CronSim(self.cron, timestamp.astimezone(zone))).astimezone(UTC)
 
 
 @dataclass(frozen=True, slots=True)
-class Quiet:
-    """A part of the day. It may go past midnight. If start and end are the same, it is empty."""
+class QuietHours:
+    """A daily time range, which may cross midnight. It is empty if `start` equals `end`."""
 
     start: time = time()
     end: time = time()
 
     @classmethod
-    def of(cls, text: str) -> Self:
-        """The hours in a setting, such as "01-06" or "23:30-06". An empty text means none. Raises ValueError."""
+    def parse(cls, text: str) -> Self:
+        """Parse a range such as "01-06" or "23:30-06". A blank string gives an empty range. Raises ValueError."""
         if not text.strip():
             return cls()
-        found = _HOURS.fullmatch(text.strip())
-        if found is None:
-            raise ValueError(f"{text!r} are no hours of the day; write for example 01-06 or 23:30-06")
-        return cls(time(int(found[1]), int(found[2] or 0)), time(int(found[3]), int(found[4] or 0)))
+        match = _HOUR_RANGE.fullmatch(text.strip())
+        if match is None:
+            raise ValueError(f"{text!r} is not a valid range of hours; use a value such as 01-06 or 23:30-06")
+        start_hour, start_minute, end_hour, end_minute = map(int, match.groups("0"))
+        return cls(time(start_hour, start_minute), time(end_hour, end_minute))
 
-    def until(self, moment: datetime, zone: tzinfo) -> datetime:
-        """The end of the quiet hours if `moment` is in them, by the clocks of the zone. Else `moment` itself."""
-        here = moment.astimezone(zone)
-        clock = here.time()
-        begun, over = clock >= self.start, clock >= self.end
-        if not (begun and not over if self.start <= self.end else begun or not over):
-            return moment
-        day = here.date() + timedelta(days=over)
+    def postpone(self, timestamp: datetime, zone: tzinfo) -> datetime:
+        """Move a timestamp within the range, in local time, to the end of the range. Others are returned unchanged."""
+        local = timestamp.astimezone(zone)
+        if not self._contains(local.time()):
+            return timestamp
+        day = local.date()
+        if local.time() >= self.end:
+            day += timedelta(days=1)
         return datetime.combine(day, self.end, zone).astimezone(UTC)
+
+    def _contains(self, local_time: time) -> bool:
+        if self.start <= self.end:
+            return self.start <= local_time < self.end
+        return local_time >= self.start or local_time < self.end

@@ -1,4 +1,4 @@
-"""Settings: checked once, with a sentence for each mistake."""
+"""Loading and validating settings."""
 
 from pathlib import Path
 
@@ -7,7 +7,7 @@ from scrapy.settings import default_settings
 
 import settings
 from aggregator.config import Config
-from aggregator.config.mistakes import lost
+from aggregator.config.diagnostics import find_misspelled_settings
 from aggregator.errors import BadSetting
 
 
@@ -53,24 +53,24 @@ def test_a_list_in_the_environment_is_json_or_parted_by_commas(monkeypatch: pyte
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "said"),
+    ("name", "value", "message"),
     [
         ("DOWNLOAD_DELAY", "-1", "DOWNLOAD_DELAY: .*greater than or equal to 0.*'-1'"),
         ("DOWNLOAD_DELAY", "soon", "DOWNLOAD_DELAY: .*'soon'"),
-        ("TIMEZONE", "Mars/Olympus", "'Mars/Olympus' is no time zone; write for example Europe/London"),
+        ("TIMEZONE", "Mars/Olympus", "unknown time zone 'Mars/Olympus'; use a name such as Europe/London"),
         ("ALLOWED_PRIVATE_HOSTS", "localhost", "'localhost' is not host:port"),
         ("ALLOWED_PRIVATE_HOSTS", "[broken", "cannot be read|ALLOWED_PRIVATE_HOSTS"),
         ("READ_PROCESSES", "1.5", "READ_PROCESSES"),
         ("ITEM_PIPELINES", "{broken", "ITEM_PIPELINES: .*'{broken'"),
-        ("ARCHIVE_DAYS", "30d", "ARCHIVE_DAYS: it needs a whole number without a unit .it is '30d'.; change it"),
-        ("WEB_ADDRESS", "news.example", "WEB_ADDRESS: write for example https://news.example"),
+        ("ARCHIVE_DAYS", "30d", "ARCHIVE_DAYS: expected a whole number without a unit .got '30d'.; change it"),
+        ("WEB_ADDRESS", "news.example", "WEB_ADDRESS: expected a URL such as https://news.example"),
     ],
 )
 def test_a_malformed_setting_is_named_with_what_to_do(
-    monkeypatch: pytest.MonkeyPatch, name: str, value: str, said: str
+    monkeypatch: pytest.MonkeyPatch, name: str, value: str, message: str
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{name}", value)
-    with pytest.raises(BadSetting, match=said):
+    with pytest.raises(BadSetting, match=message):
         Config.load()
 
 
@@ -81,7 +81,7 @@ def test_a_misspelt_setting_of_the_environment_is_refused(
     monkeypatch: pytest.MonkeyPatch, written: str, meant: str
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{written}", "var/other")
-    with pytest.raises(BadSetting, match=f"AGGREGATOR_{written} is no setting; did you mean AGGREGATOR_{meant}"):
+    with pytest.raises(BadSetting, match=f"unknown setting AGGREGATOR_{written}; did you mean AGGREGATOR_{meant}"):
         Config.load()
 
 
@@ -105,17 +105,17 @@ def test_a_key_is_never_shown(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_no_setting_of_scrapy_is_taken_for_a_misspelt_one() -> None:
     known = {name.upper() for name in Config.model_fields}
-    assert not lost({name for name in vars(default_settings) if name.isupper()} - known, known)
+    assert not find_misspelled_settings({name for name in vars(default_settings) if name.isupper()} - known, known)
 
 
 def test_a_misspelt_setting_of_a_project_is_named(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     given = {name: value for name, value in vars(settings).items() if name.isupper()}
-    monkeypatch.setattr("aggregator.config.settings._settings_module", lambda: given)
+    monkeypatch.setattr("aggregator.config.settings._import_project_settings", lambda: given)
     given["TIMEZON"] = given.pop("TIMEZONE")
     assert Config.load().timezone == Config.model_fields["timezone"].default
-    assert "TIMEZON in settings/ is no setting; did you mean TIMEZONE?" in caplog.text
+    assert "Unknown setting TIMEZON in settings/; did you mean TIMEZONE?" in caplog.text
 
 
 def test_settings_that_cannot_be_imported_say_which_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
