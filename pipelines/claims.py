@@ -1,4 +1,4 @@
-"""Judges on whose word the story rests."""
+"""Labels the main claim of a story, with the sentence that justifies the label."""
 
 from aggregator.claims.stage import Claims
 

@@ -3,7 +3,7 @@
 import re
 
 from aggregator.claims.cues import compile_cues, cue_pattern
-from aggregator.claims.finding import LabelledSentence
+from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.quotable import Article, Sentence
 
 _CHARGE = re.compile(

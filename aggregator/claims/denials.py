@@ -4,8 +4,8 @@ import re
 
 from aggregator.claims.accusations import is_accusation
 from aggregator.claims.cues import compile_cues, cue_pattern
-from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
+from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.quotable import Article, Sentence
 from aggregator.claims.subjects import Subject, SubjectKind, find_subject
 from aggregator.model import Denier
@@ -32,7 +32,7 @@ _REFERENCE = compile_cues("denials", "references")
 _REPORTING_VERB = compile_cues("speakers", "reporting verbs")
 _NEGATION = re.compile(r"\b(?:not|no|never)\b|n't\b")
 _GUESS = re.compile(r"\b(?:seemingly|apparently|subtly)\b")
-_NO_ANSWER = re.compile(r"\b(?:comment\w*|whether|respond\w*)\b")
+_NO_ANSWER = re.compile(r"\b(?:comment\w*|whether|respond\w*|get back)\b")
 _REPRESENTATIVE = compile_cues("speakers", "representatives")
 
 

@@ -3,7 +3,7 @@
 import re
 
 from aggregator.claims.cues import compile_cues, cue_pattern
-from aggregator.claims.finding import LabelledSentence
+from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.quotable import Article, Sentence
 from aggregator.claims.subjects import find_subject
 
@@ -14,22 +14,22 @@ _SOURCE = rf"(?<!business )(?<!'s ){cue_pattern('speakers', 'sources')}(?! ?:| o
 _ACQUAINTANCE = (
     rf"(?:^|(?<=, )|\b(?:an?|one|another|the|close|say) )(?:\w+ )?{cue_pattern('speakers', 'acquaintances')}"
 )
-_CONNECTION = r"(?: (?:close|near|at|with|in|inside|on|of|from|familiar|connected|who)\b[^.,\"]{0,60}?)?"
+_CONNECTION = r"(?: (?:close|near|at|with|in|inside|on|of|from|familiar|connected|who)\b[^.,]{0,60}?)?"
 _ADVERBS = r"(?: (?:\w+ly|has|have|had|is|are|now|also|then|went on to)){0,2}"
 _CREDITED_SOURCE = re.compile(
     rf"(?:{_SOURCE}|{_ACQUAINTANCE}){_CONNECTION}{_ADVERBS} {_VERB}"  # a source close to her tells us
     rf"|(?:\baccording to|\bper|\bciting|(?<=[,\"] ){_VERB}) (?:[\w!'.-]+ ){{0,3}}?{_SOURCE}"  # says one insider
     rf"|(?:\baccording to|(?<=[,\"] ){_VERB}) {_ACQUAINTANCE}(?=[.,]| of| close)"
-    r"|[:(] ?(?:sources?|insiders?)\)?$"
+    r"|[:(] ?(?:sources?|insiders?)\)?$|, we're told\.$"
 )
 _CLAUSE_BOUNDARY = re.compile(r'[,:;("]|\.\.\.| [-–—]+ ')
 _SUBORDINATOR = compile_cues("grammar", "subordinators")
 _SOURCE_NOUN = re.compile(_SOURCE)
-_ANY_SOURCE = compile_cues("speakers", "sources", "acquaintances")
+_ANY_SOURCE = re.compile(rf"{cue_pattern('speakers', 'sources', 'acquaintances')}|we're told")
 _HEDGE = compile_cues("hearsay", "hedges")
 _REPORT_TAG = re.compile(r"[:(–—-] ?reports?\)?$|^reports?:")
 _DOUBT = compile_cues("hearsay", "hedges", "doubts")
-_SIGHTING = compile_cues("hearsay", "sightings")
+_SIGHTING = re.compile(rf"(?<!n't )(?<!not ){cue_pattern('hearsay', 'sightings')}")
 _HEADLINE_VERB = compile_cues("speakers", "headline verbs", "criticisms")
 _STATEMENT_VERB = compile_cues("speakers", "statement verbs")
 _OCCASION = compile_cues("speakers", "occasions")

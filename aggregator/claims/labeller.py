@@ -7,8 +7,8 @@ from aggregator.attribution import Attributor, load
 from aggregator.claims.accusations import find_allegation, is_accusation, mentions_crime
 from aggregator.claims.cues import compile_cues
 from aggregator.claims.denials import find_denial, is_disputed
-from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import find_hedge, find_unnamed_source
+from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.on_record import find_statement
 from aggregator.claims.quotable import MAX_BODY_CHARS, parse_article
 from aggregator.model import Attribution, Claim, Evidence

@@ -5,8 +5,8 @@ from collections.abc import Iterable
 
 from aggregator.claims.accusations import mentions_wrongdoing
 from aggregator.claims.cues import compile_cues, cue_pattern
-from aggregator.claims.finding import LabelledSentence
 from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
+from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.quotable import MIN_RESTATED_WORDS, Article, Sentence
 from aggregator.claims.subjects import Subject, SubjectKind, find_subject, starts_with_name
 from aggregator.model import Attribution, ClaimBasis
@@ -25,6 +25,7 @@ _HEADLINE_VERB = re.compile(
 )
 _STATEMENT_VERB = compile_cues("speakers", "statement verbs", "headline verbs")
 _COLUMNIST = re.compile(r"\b[A-Z]{3,} [A-Z]{3,}(?:: | [a-z]+s\b)")  # tabloids print their columnists in capitals
+_POSSIBLE_DENIAL = re.compile(r"""["']no, |\b(?:i|s?he) (?:hasn't|haven't|has not|have not) (?:had|been)\b""")
 _RUMOUR = compile_cues("hearsay", "rumours")
 # "A says B locked her out" may accuse B, whatever the verb is.
 _ACT_OF_ANOTHER = re.compile(
@@ -52,7 +53,7 @@ def find_statement(article: Article, credits: Iterable[Attribution]) -> Labelled
     opening = (headline, *article.lead)
     if headline.is_question or _COLUMNIST.search(headline.text):
         return None
-    if _RUMOUR.search(headline.lower, 0, len(headline.main_clause)):
+    if _RUMOUR.search(headline.lower, 0, len(headline.main_clause)) or _POSSIBLE_DENIAL.search(headline.lower):
         return None
     if any(mentions_wrongdoing(sentence) or credits_unnamed_source(sentence) for sentence in opening):
         return None

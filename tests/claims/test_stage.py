@@ -1,26 +1,43 @@
+from aggregator.claims.refresh import refresh_claim
 from aggregator.claims.stage import Claims
+from aggregator.claims.wording import in_words
 from aggregator.config import Config
-from aggregator.model import Claim, Story
+from aggregator.model import Claim, Evidence, Story
 from tests.index.stories import story
 
 ENGLISH = "Odalys Merrowick is leaving the series, and a source told the magazine that she had enough of it."
 GERMAN = "Odalys Merrowick verlässt die Serie, und eine Quelle sagte dem Magazin, dass sie davon genug hat."
 
 
-def judged(one: Story) -> Claim | None:
+def labelled(one: Story) -> Claim | None:
     return Claims(Config.load()).retag(one).main_claim
 
 
-def test_a_story_in_english_is_judged() -> None:
-    claim = judged(story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
+def test_a_story_in_english_is_labelled() -> None:
+    claim = labelled(story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
     assert claim
     assert (claim.status, claim.basis) == ("rumour", "insider")
 
 
-def test_a_story_in_another_language_is_not_judged_whatever_its_page_declares() -> None:
-    assert judged(story("a", "Odalys Merrowick geht", GERMAN)) is None
-    assert judged(story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
+def test_a_story_in_another_language_is_not_labelled_whatever_its_page_declares() -> None:
+    assert labelled(story("a", "Odalys Merrowick geht", GERMAN)) is None
+    assert labelled(story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
 
 
 def test_a_horoscope_claims_nothing() -> None:
-    assert judged(story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
+    assert labelled(story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
+
+
+def test_a_verdict_without_a_sentence_is_recomputed() -> None:
+    title = "Otto Vane Murdered His Gardener"
+    old = story("a", title, "Otto Vane murdered his gardener in the spring.", main_claim=Claim("confirmed", "seen"))
+    refreshed = refresh_claim(old)
+    assert refreshed.main_claim == Claim(None, "none")
+    assert refreshed.evidence == Evidence("allegation", title, "title")
+    assert refresh_claim(refreshed) is refreshed
+
+
+def test_a_status_is_worded_as_a_label_and_never_as_a_verdict() -> None:
+    assert in_words(Claim("denied", "none", "spokesperson")) == "Denial reported"
+    assert in_words(Claim("confirmed", "own_word")) == "On the record"
+    assert in_words(Claim("confirmed", "seen")) == in_words(Claim(None, "none")) == in_words(None) == ""
