@@ -1,6 +1,7 @@
-"""The index: stories, page log and register behind one protocol, with two backends."""
+"""The index: stories, the page log and a key-value store behind one protocol, with two backends."""
 
-from aggregator.index.base import Answer, Entry, Facet, Hit, Index, Search
-from aggregator.index.open import index_of, open_index
+from aggregator.index.base import Facet, Hit, Index, IndexResponse, Search
+from aggregator.index.open import open_configured_index, open_index
+from aggregator.store.entries import StoreEntry
 
-__all__ = ["Answer", "Entry", "Facet", "Hit", "Index", "Search", "index_of", "open_index"]
+__all__ = ["Facet", "Hit", "Index", "IndexResponse", "Search", "StoreEntry", "open_configured_index", "open_index"]

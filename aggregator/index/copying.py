@@ -1,142 +1,148 @@
-"""What one index has, in another one, on whichever backend either is."""
+"""Copies the contents of one index into another. Either can use either backend."""
 
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from itertools import islice
 from typing import TypeVar
 
+from aggregator.dedupe.clusterer import CACHE_MARKER
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index.base import Counts, Index
-from aggregator.index.desk import MEMORY
-from aggregator.index.queries.nodes import Everything
-from aggregator.model import PageRecord, Story
+from aggregator.index.base import Index
+from aggregator.model import Story
+from aggregator.query.nodes import Everything
+from aggregator.store.lease import KIND as LEASE_KIND
 
-BATCH = 500  # stories or notes a write
-WRITERS = 2  # while the server works on what one has sent, the other prepares more
+BATCH_SIZE = 500
+WRITER_THREADS = 2  # one prepares a batch while the server processes the other's
 
-_MARK = "copy"  # kind of the register: from where the target is being filled
-OF_ITS_OWN = (_MARK, "lease", MEMORY)  # what is about the index itself, and who works on it now
+_UNFINISHED_COPY = "copy"  # kind of the entry that names the source while the target is being filled
+INTERNAL_KINDS = (_UNFINISHED_COPY, LEASE_KIND, CACHE_MARKER)  # entries that only make sense in their own index
 
 T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
-class Copied:
-    """What was copied."""
+class CopyCounts:
+    """How many stories, page records and key-value entries were copied."""
 
     stories: int = 0
     pages: int = 0
     entries: int = 0
 
 
-class Copying:
-    """From one index to another, which is empty, or was being filled from the same one when that was broken off.
+class IndexCopier:
+    """source_name: identifies the source when an interrupted copy is resumed. on_progress: gets status messages."""
 
-    name: of the source, by which it is known again. told: is given a sentence now and then.
-    """
+    def __init__(self, source: Index, target: Index, source_name: str, on_progress: Callable[[str], None]) -> None:
+        self._source = source
+        self._target = target
+        self._source_name = source_name
+        self._on_progress = on_progress
 
-    def __init__(self, source: Index, target: Index, name: str, told: Callable[[str], None]) -> None:
-        self._source, self._target, self._name, self._told = source, target, name, told
+    def fill(self) -> CopyCounts:
+        """Make an exact copy in an empty target, or resume one that was interrupted.
 
-    def fill(self) -> Copied:
-        """Stories with their revisions and places, page log and register, as they are.
-
-        Raises BadInput if the target has something else, IndexUnavailable if both are not the same in the end.
+        Raises BadInput if the target has other data, and IndexUnavailable if the counts differ at the end.
         """
-        mark = self._target.entry(_MARK, self._name)
-        if mark is None:
-            held = self._target.counts()
-            if held.stories or held.pages:
-                raise BadInput(
-                    f"the target has {held.stories} stories and {held.pages} pages already; "
-                    "name an empty one, or add --into-existing"
-                )
-            mark = self._target.enter(_MARK, self._name, {}, None)
-            write = self._target.load
+        marker = self._target.get_entry(_UNFINISHED_COPY, self._source_name)
+        if marker is None:
+            self._require_empty_target()
+            marker = self._target.put_entry(_UNFINISHED_COPY, self._source_name, {}, None)
+            story_count = self._copy_stories(self._target.load)
         else:
-            write = self._load_rest
-        done = Copied(self._stories(write), self._pages(), self._register(is_merged=False))
-        self._compare()
-        if mark:
-            self._target.strike(_MARK, self._name, mark.version)
-        return done
+            story_count = self._copy_stories(self._load_missing)
+        counts = CopyCounts(story_count, self._copy_pages(), self._copy_entries(overwrite=True))
+        self._verify_counts()
+        if marker:
+            self._target.delete_entry(_UNFINISHED_COPY, self._source_name, marker.version)
+        return counts
 
-    def merge(self) -> Copied:
-        """The same into an index that has stories.
+    def merge(self) -> CopyCounts:
+        """Add the source to a target that already has stories.
 
-        A story that both have is merged by `put`; one that is new there comes with its revisions, and is grouped with
-        the stories that are there. Of the register, what the target has stays.
+        A story that both have is merged like a new fetch. A new story keeps its revisions and is clustered with the
+        target's stories. Existing key-value entries are not changed.
         """
-        copied = Copied(self._stories(self._merge), self._pages(), self._register(is_merged=True))
+        story_count = self._copy_stories(self._merge_stories)
+        counts = CopyCounts(story_count, self._copy_pages(), self._copy_entries(overwrite=False))
         self._target.refresh()
-        return copied
+        return counts
 
-    def _load_rest(self, stories: Sequence[Story]) -> None:
-        there = self._target.get([one.id for one in stories])
-        self._target.load([one for one, found in zip(stories, there, strict=True) if one != found])
+    def _require_empty_target(self) -> None:
+        counts = self._target.counts()
+        if counts.stories or counts.pages:
+            raise BadInput(
+                f"the target already has {counts.stories} stories and {counts.pages} pages; "
+                "choose an empty index, or add --into-existing"
+            )
 
-    def _merge(self, stories: Sequence[Story]) -> None:
-        there = self._target.get([one.id for one in stories])
-        new = [one for one, found in zip(stories, there, strict=True) if found is None]
-        self._target.load(
-            [replace(one, duplicate_of=None, duplicate_kind=None, cluster=None, joined="") for one in new]
-        )
+    def _load_missing(self, stories: Sequence[Story]) -> None:
+        existing = self._target.get([story.id for story in stories])
+        self._target.load([story for story, stored in zip(stories, existing, strict=True) if story != stored])
+
+    def _merge_stories(self, stories: Sequence[Story]) -> None:
+        existing = self._target.get([story.id for story in stories])
+        new_stories = [
+            replace(story, duplicate_of=None, duplicate_kind=None, cluster=None, joined="")
+            for story, stored in zip(stories, existing, strict=True)
+            if stored is None
+        ]
+        self._target.load(new_stories)
         self._target.put(stories)
 
-    def _stories(self, write: Callable[[Sequence[Story]], object]) -> int:
+    def _copy_stories(self, write: Callable[[Sequence[Story]], object]) -> int:
         self._source.refresh()
         total = self._source.counts().stories
-        return self._written(self._source.scan(Everything()), write, f"of {total} stories")
+        return self._write_batches(self._source.scan(Everything()), write, f"of {total} stories")
 
-    def _pages(self) -> int:
-        def write(records: Sequence[PageRecord]) -> None:
-            self._target.record(records)
+    def _copy_pages(self) -> int:
+        return self._write_batches(self._source.scan_pages(None), self._target.put_pages, "pages")
 
-        return self._written(self._source.noted(None), write, "pages")
+    def _write_batches(self, items: Iterable[T], write: Callable[[Sequence[T]], object], unit: str) -> int:
+        """Write with a bounded number of batches in flight. Returns the number of items."""
+        count = 0
+        in_flight: deque[tuple[int, Future[object]]] = deque()
+        with ThreadPoolExecutor(WRITER_THREADS) as pool:
+            for batch in _batches(items):
+                in_flight.append((len(batch), pool.submit(write, batch)))
+                if len(in_flight) > WRITER_THREADS:
+                    size, future = in_flight.popleft()
+                    future.result()
+                    count += size
+                    self._on_progress(f"{count} {unit}")
+            for size, future in in_flight:
+                future.result()
+                count += size
+        return count
 
-    def _written(self, things: Iterable[T], write: Callable[[Sequence[T]], object], what: str) -> int:
-        """How many; a few batches at once are under way, never more."""
-        done = 0
-        with ThreadPoolExecutor(WRITERS) as pool:
-            under_way = []
-            for batch in _batches(things):
-                under_way.append((len(batch), pool.submit(write, batch)))
-                while len(under_way) > WRITERS:
-                    size, first = under_way.pop(0)
-                    first.result()
-                    done += size
-                    self._told(f"{done} {what}")
-            for size, last in under_way:
-                last.result()
-                done += size
-        return done
+    def _copy_entries(self, *, overwrite: bool) -> int:
+        count = 0
+        for kind in self._source.entry_kinds():
+            if kind in INTERNAL_KINDS:
+                continue
+            for entry in self._source.list_entries(kind):
+                existing = self._target.get_entry(kind, entry.key)
+                if existing is None:
+                    self._target.put_entry(kind, entry.key, entry.value, None)
+                elif overwrite and existing.value != entry.value:
+                    self._target.put_entry(kind, entry.key, entry.value, existing.version)
+                count += 1
+        return count
 
-    def _register(self, *, is_merged: bool) -> int:
-        done = 0
-        for kind in self._source.kinds():
-            for entry in self._source.entries(kind) if kind not in OF_ITS_OWN else ():
-                there = self._target.entry(kind, entry.key)
-                if there is None or (not is_merged and there.value != entry.value):
-                    self._target.enter(kind, entry.key, entry.value, there.version if there else None)
-                done += 1
-        return done
-
-    def _compare(self) -> None:
+    def _verify_counts(self) -> None:
         self._target.refresh()
-        before, after = map(_held, (self._source.counts(), self._target.counts()))
-        if before != after:
+        source, target = self._source.counts(), self._target.counts()
+        if (source.stories, source.duplicates, source.pages) != (target.stories, target.duplicates, target.pages):
             raise IndexUnavailable(
-                f"{self._name} has {before[0]} stories, {before[1]} of them duplicates, and {before[2]} pages, and its "
-                f"copy {after[0]}, {after[1]} and {after[2]}: one of them is being written to; end that, and copy again"
+                f"{self._source_name} has {source.stories} stories, {source.duplicates} duplicates and {source.pages} "
+                f"pages, but the copy has {target.stories}, {target.duplicates} and {target.pages}: one of them is "
+                "being written to; stop the writer and copy again"
             )
 
 
-def _held(counts: Counts) -> tuple[int, int, int]:
-    return counts.stories, counts.duplicates, counts.pages
-
-
-def _batches(things: Iterable[T]) -> Iterator[list[T]]:
-    left = iter(things)
-    while batch := list(islice(left, BATCH)):
+def _batches(items: Iterable[T]) -> Iterator[list[T]]:
+    iterator = iter(items)
+    while batch := list(islice(iterator, BATCH_SIZE)):
         yield batch

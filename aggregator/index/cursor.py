@@ -1,4 +1,4 @@
-"""The cursor of a search: where its next page begins, opaque to the caller."""
+"""Opaque pagination cursors. A cursor holds the sort key of the last hit and a hash of its search."""
 
 import base64
 import binascii
@@ -7,33 +7,30 @@ import json
 import re
 
 from aggregator.errors import BadInput
-from aggregator.index.base import Place, Search
+from aggregator.index.base import Search, SortKey
 
-_MOMENT = re.compile(r"datetime\.datetime\([^()]*\)")
-
-
-def cursor(search: Search, place: Place) -> str:
-    """The cursor of the page that begins after *place*."""
-    return base64.urlsafe_b64encode(json.dumps([_digest(search), *place]).encode()).decode()
+_DATETIME_REPR = re.compile(r"datetime\.datetime\([^()]*\)")
 
 
-def place(search: Search) -> Place | None:
-    """What `cursor` was given for the page before; None on the first page.
+def encode_cursor(search: Search, sort_key: SortKey) -> str:
+    """Return the cursor of the page that starts after *sort_key*."""
+    return base64.urlsafe_b64encode(json.dumps([_hash_search(search), *sort_key]).encode()).decode()
 
-    Raises BadInput if the cursor is not of this search.
-    """
+
+def decode_cursor(search: Search) -> SortKey | None:
+    """Return the sort key in `search.after`, or None on the first page. Raises BadInput for a wrong cursor."""
     if search.after is None:
         return None
     try:
-        digest, *values = json.loads(base64.b64decode(search.after.encode("ascii"), b"-_", validate=True))
+        search_hash, *sort_key = json.loads(base64.b64decode(search.after.encode("ascii"), b"-_", validate=True))
     except (ValueError, TypeError, RecursionError, binascii.Error):
-        raise BadInput(f"{search.after[:80]!r} is no cursor; take `next` of the page before") from None
-    if digest != _digest(search):
-        raise BadInput("the cursor belongs to another search; ask for the first page of this one")
-    return tuple(values)
+        raise BadInput(f"{search.after[:80]!r} is not a valid cursor; use `next` from the previous page") from None
+    if search_hash != _hash_search(search):
+        raise BadInput("the cursor belongs to another search; start again at the first page")
+    return tuple(sort_key)
 
 
-def _digest(search: Search) -> str:
-    """Of what decides the order; page size, facets and marks may differ from page to page, and so does "now"."""
-    question = _MOMENT.sub("", repr((search.query, search.sort, search.folded)))
-    return hashlib.blake2b(question.encode(errors="replace"), digest_size=9).hexdigest()
+def _hash_search(search: Search) -> str:
+    """Hash what determines the order. Datetimes are left out, because "now" moves between pages."""
+    description = _DATETIME_REPR.sub("", repr((search.query, search.sort, search.deduplicated)))
+    return hashlib.blake2b(description.encode(errors="replace"), digest_size=9).hexdigest()

@@ -1,20 +1,20 @@
-"""Moments as whole microseconds of the epoch, as the indexes keep them: exact, and in the same order everywhere."""
+"""Converts datetimes to and from microseconds since 1970, which both backends store and sort exactly."""
 
 from datetime import UTC, datetime, timedelta
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
-def microseconds(moment: datetime) -> int:
-    """Of the epoch, exact."""
-    return (moment - EPOCH) // timedelta(microseconds=1)
+def to_microseconds(timestamp: datetime) -> int:
+    """Uses integer arithmetic; `datetime.timestamp` would round."""
+    return (timestamp - EPOCH) // timedelta(microseconds=1)
 
 
-def at(since_epoch: int) -> datetime:
-    """The moment that has that many microseconds of the epoch."""
-    return EPOCH + timedelta(microseconds=since_epoch)
+def from_microseconds(microseconds: int) -> datetime:
+    """Return an aware datetime in UTC."""
+    return EPOCH + timedelta(microseconds=microseconds)
 
 
-def moment(since_epoch: float | None) -> datetime | None:
-    """The same for a number as an engine's sums give it, or none."""
-    return None if since_epoch is None else at(int(since_epoch))
+def optional_datetime(microseconds: float | None) -> datetime | None:
+    """Convert the result of a min or max aggregation, which is a float, or None if nothing matched."""
+    return None if microseconds is None else from_microseconds(int(microseconds))

@@ -1,201 +1,204 @@
-"""The words that a query found, marked in the text of a story; the same for every backend."""
+"""Marks the matches of a query in the text of a story. Both backends use this, so their excerpts are identical."""
 
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from itertools import chain
 from operator import attrgetter
 
 from aggregator.index.base import Hit
-from aggregator.index.queries.analysis import Term, near, stems, words
-from aggregator.index.queries.nodes import (
-    And,
-    Best,
-    Constant,
-    Exact,
-    Fuzzy,
-    Node,
-    Or,
-    Phrase,
-    Preferring,
-    Prefix,
-    Weighted,
-    Words,
-)
-from aggregator.model import Field, Story
+from aggregator.model import Field, Mention, Story
+from aggregator.query.analysis import Term, fuzzy_matches, stems, words
+from aggregator.query.nodes import And, Best, Constant, Exact, Fuzzy, Node, Or, Phrase, Preferring, Prefix, Weighted, Words
 
 START, END = "\x02", "\x03"
-EXCERPTS = 3
+MAX_EXCERPTS = 3
 EXCERPT_CHARS = 160  # two lines of a terminal
-_PLACES = 500  # where an excerpt or a phrase may begin that are looked at, the first ones
-_READ_CHARS = 30_000  # of a body, 5,000 words; what stands later is not marked
+_MAX_START_POSITIONS = 500  # only this many matches are tried as the start of an excerpt or a phrase
+_MAX_TEXT_CHARS = 30_000  # about 5,000 words; later matches are not marked
+_MAX_WORD_CHARS = 40  # an excerpt may cut through a longer word
 
 Span = tuple[int, int]
 
 
 def highlight(story: Story, node: Node) -> tuple[str, tuple[str, ...]]:
-    """The title and up to EXCERPTS excerpts of the body, with what the query looked for between START and END.
+    """Return the title and up to MAX_EXCERPTS excerpts, with each match between START and END.
 
-    A person searched for is marked where mentioned. If the body has none of it, its opening is the one excerpt.
+    A filter on a person marks that person's mentions. Excerpts come from the body, or from the extra text if only that
+    matches. Without any match, the one excerpt is the start of the body.
     """
-    sought = _Sought.of(node)
-    title = _Text(story, "title", _plain(story.title), sought)
-    body = _Text(story, "body", _plain(story.body[:_READ_CHARS]), sought)
-    in_title, in_body = title.spans(sought.leaves), body.spans(sought.leaves)
-    if not in_body and story.extra_text:
-        extra = _Text(replace(story, mentions=()), "body", _plain(story.extra_text[:_READ_CHARS]), sought)
-        if in_extra := extra.spans(sought.leaves):
-            body, in_body = extra, in_extra
-    excerpts = tuple(_excerpt(body.text, in_body, window) for window in _windows(body.text, in_body))
-    return _marked(title.text, in_title), excerpts
+    query = _analyze_query(node)
+    title = _FieldMatcher("title", story.title, story.mentions, query)
+    body = _FieldMatcher("body", story.body[:_MAX_TEXT_CHARS], story.mentions, query)
+    text, spans = body.text, body.find_spans()
+    if not spans and story.extra_text:
+        extra = _FieldMatcher("body", story.extra_text[:_MAX_TEXT_CHARS], (), query)
+        if extra_spans := extra.find_spans():
+            text, spans = extra.text, extra_spans
+    excerpts = tuple(_format_excerpt(text, spans, window) for window in _choose_windows(text, spans))
+    return _insert_markers(title.text, title.find_spans()), excerpts
 
 
-def highlighted(hit: Hit, node: Node) -> Hit:
-    """The hit with what the query looked for marked."""
+def highlight_hit(hit: Hit, node: Node) -> Hit:
+    """Return the hit with `title` and `excerpts` filled in."""
     title, excerpts = highlight(hit.story, node)
     return replace(hit, title=title, excerpts=excerpts)
 
 
-def _plain(text: str) -> str:
-    """The text without marks of its own."""
-    return text.replace(START, " ").replace(END, " ")
+@dataclass(frozen=True, slots=True)
+class _HighlightQuery:
+    """leaves: the conditions that are not negated. stems: of all their words, so that a text is scanned only once."""
+
+    leaves: tuple[Node, ...]
+    stems: frozenset[str]
 
 
-class _Text:
-    """A field of a story, and where the terms are in it that somebody looks for."""
+@lru_cache(maxsize=64)  # all hits of a page share one query
+def _analyze_query(node: Node) -> _HighlightQuery:
+    leaves = tuple(dict.fromkeys(_positive_leaves(node)))
+    texts = (leaf.text for leaf in leaves if isinstance(leaf, Words | Phrase))
+    return _HighlightQuery(leaves, frozenset(term.text for text in texts for term in _query_stems(text)))
 
-    def __init__(self, story: Story, name: Field, text: str, sought: "_Sought") -> None:
-        self.name, self.text = name, text
-        self._mentions = [mention for mention in story.mentions if mention.field == name]
-        self._stems: defaultdict[str, list[Term]] = defaultdict(list)
-        for term in stems(text, sought.stems) if sought.stems else ():
-            self._stems[term.text].append(term)
 
-    def spans(self, leaves: Iterable[Node]) -> list[Span]:
-        """What is to be marked, in order, without overlaps."""
+@lru_cache(maxsize=1024)  # the texts of stories would evict a query from the small cache of `stems`
+def _query_stems(text: str) -> tuple[Term, ...]:
+    return stems(text)
+
+
+def _positive_leaves(node: Node) -> Iterator[Node]:
+    match node:
+        case And(parts) | Or(parts) | Best(parts):
+            for part in parts:
+                yield from _positive_leaves(part)
+        case Weighted(part) | Constant(part) | Preferring(part):
+            yield from _positive_leaves(part)
+        case _:
+            yield node
+
+
+class _FieldMatcher:
+    """Finds the matches of a query in one field of a story."""
+
+    def __init__(self, field: Field, text: str, mentions: Sequence[Mention], query: _HighlightQuery) -> None:
+        self.text = text.replace(START, " ").replace(END, " ")
+        self._field = field
+        self._leaves = query.leaves
+        self._mentions = [mention for mention in mentions if mention.field == field]
+        self._terms_by_stem: defaultdict[str, list[Term]] = defaultdict(list)
+        if query.stems:
+            for term in stems(self.text, query.stems):
+                self._terms_by_stem[term.text].append(term)
+
+    def find_spans(self) -> list[Span]:
+        """Return the matches in order, with overlapping ones merged."""
         spans: list[Span] = []
-        for start, end in sorted(set(chain.from_iterable(map(self._found, leaves)))):
+        for start, end in sorted(set(chain.from_iterable(map(self._match_leaf, self._leaves)))):
             if spans and start < spans[-1][1]:
                 spans[-1] = (spans[-1][0], max(end, spans[-1][1]))
             else:
                 spans.append((start, end))
         return spans
 
-    def _found(self, leaf: Node) -> Iterable[Span]:
+    def _match_leaf(self, leaf: Node) -> Iterable[Span]:
         match leaf:
             case Exact("celebrity" | "about", person):
-                return self._mentioned(person)
-            case Words() | Phrase() | Prefix() | Fuzzy() if leaf.field in (None, self.name):
-                return ((term.start, term.end) for term in self._terms(leaf))
+                return self._match_person(person)
+            case Words() | Phrase() | Prefix() | Fuzzy() if leaf.field in (None, self._field):
+                return ((term.start, term.end) for term in self._match_text(leaf))
         return ()
 
-    def _mentioned(self, person: str) -> Iterator[Span]:
+    def _match_person(self, person: str) -> Iterator[Span]:
         for mention in self._mentions:
             if mention.person == person and 0 <= mention.start < mention.end <= len(self.text):
                 yield mention.start, mention.end
 
-    def _terms(self, leaf: Words | Phrase | Prefix | Fuzzy) -> Iterable[Term]:
-        """The terms of the text that the leaf looks for."""
+    def _match_text(self, leaf: Words | Phrase | Prefix | Fuzzy) -> Iterable[Term]:
         match leaf:
             case Phrase(text, 0):
-                return self._in_order(_stemmed(text))
+                return self._match_phrase(_query_stems(text))
             case Words(text) | Phrase(text):
-                return chain.from_iterable(self._stems.get(term.text, ()) for term in _stemmed(text))
+                return chain.from_iterable(self._terms_by_stem.get(term.text, ()) for term in _query_stems(text))
             case Prefix(text):
-                *whole, beginning = [term.text for term in words(text)] or [" "]
-                return [term for term in self._words if term.text in whole or term.text.startswith(beginning)]
+                *full_words, prefix = [term.text for term in words(text)] or [" "]
+                return [term for term in self._words if term.text in full_words or term.text.startswith(prefix)]
             case Fuzzy(text, edits):
                 vocabulary = sorted({term.text for term in self._words})
-                alike = set(chain.from_iterable(near(term.text, vocabulary, edits) for term in words(text)))
-                return [term for term in self._words if term.text in alike]
+                similar = {word for term in words(text) for word in fuzzy_matches(term.text, vocabulary, edits)}
+                return [term for term in self._words if term.text in similar]
 
     @cached_property
     def _words(self) -> tuple[Term, ...]:
         return words(self.text)
 
-    def _in_order(self, phrase: tuple[Term, ...]) -> Iterator[Term]:
-        for first in self._stems.get(phrase[0].text, [])[:_PLACES] if phrase else ():
-            run = [self._at(first.position + term.position - phrase[0].position, term.text) for term in phrase]
-            if all(run):
-                yield from filter(None, run)
+    def _match_phrase(self, phrase: tuple[Term, ...]) -> Iterator[Term]:
+        if not phrase:
+            return
+        for first in self._terms_by_stem.get(phrase[0].text, [])[:_MAX_START_POSITIONS]:
+            offset = first.position - phrase[0].position
+            terms = [self._term_at(offset + term.position, term.text) for term in phrase]
+            if all(terms):
+                yield from filter(None, terms)
 
-    def _at(self, position: int, stem: str) -> Term | None:
-        here = self._stems.get(stem, [])
-        at = bisect_left(here, position, key=attrgetter("position"))
-        return here[at] if at < len(here) and here[at].position == position else None
-
-
-@dataclass(frozen=True, slots=True)
-class _Sought:
-    """What a query looks for. stems: all of them, so that a text is searched once."""
-
-    leaves: tuple[Node, ...]
-    stems: frozenset[str]
-
-    @classmethod
-    @lru_cache(maxsize=64)  # the stories of a page have one query
-    def of(cls, node: Node) -> "_Sought":
-        leaves = tuple(dict.fromkeys(_leaves(node)))
-        texts = (leaf.text for leaf in leaves if isinstance(leaf, Words | Phrase))
-        return cls(leaves, frozenset(term.text for text in texts for term in _stemmed(text)))
+    def _term_at(self, position: int, stem: str) -> Term | None:
+        terms = self._terms_by_stem.get(stem, [])
+        index = bisect_left(terms, position, key=attrgetter("position"))
+        if index < len(terms) and terms[index].position == position:
+            return terms[index]
+        return None
 
 
-@lru_cache(maxsize=1024)
-def _stemmed(text: str) -> tuple[Term, ...]:
-    return stems(text)
-
-
-def _leaves(node: Node) -> Iterator[Node]:
-    """What a found story has, not what it must lack."""
-    match node:
-        case And(parts) | Or(parts) | Best(parts):
-            for part in parts:
-                yield from _leaves(part)
-        case Weighted(part) | Constant(part) | Preferring(part):
-            yield from _leaves(part)
-        case _:
-            yield node
-
-
-def _windows(text: str, spans: list[Span]) -> list[Span]:
-    """Where to cut: the places with the most different found words, the earlier ones of equals, in order."""
+def _choose_windows(text: str, spans: list[Span]) -> list[Span]:
+    """Choose non-overlapping excerpts with the most distinct matches, preferring earlier ones. Sorted by position."""
     if not spans:
-        return [_bordered(text, 0, EXCERPT_CHARS)] if text.strip() else []
-    rated = []
-    for i, (start, _) in enumerate(spans[:_PLACES]):
-        inside = [span for span in spans[i : i + EXCERPT_CHARS] if span[1] <= start + EXCERPT_CHARS] or [spans[i]]
-        variety = len({text[a:b].casefold() for a, b in inside})
-        room = max(0, EXCERPT_CHARS - (inside[-1][1] - start)) // 2
-        rated.append((-variety, start, _bordered(text, start - room, inside[-1][1] + room)))
-    chosen: list[Span] = []
-    for *_, window in sorted(rated):
-        if len(chosen) < EXCERPTS and all(window[1] <= other[0] or window[0] >= other[1] for other in chosen):
-            chosen.append(window)
-    return sorted(chosen)
+        return [_trim_to_words(text, 0, EXCERPT_CHARS)] if text.strip() else []
+    candidates = []
+    for index, (start, _) in enumerate(spans[:_MAX_START_POSITIONS]):
+        following = spans[index : index + EXCERPT_CHARS]
+        covered = [span for span in following if span[1] <= start + EXCERPT_CHARS] or [spans[index]]
+        distinct_matches = len({text[left:right].casefold() for left, right in covered})
+        end = covered[-1][1]
+        padding = max(0, EXCERPT_CHARS - (end - start)) // 2
+        candidates.append((-distinct_matches, start, _trim_to_words(text, start - padding, end + padding)))
+    windows: list[Span] = []
+    for _, _, (start, end) in sorted(candidates):
+        if all(end <= other_start or start >= other_end for other_start, other_end in windows):
+            windows.append((start, end))
+            if len(windows) == MAX_EXCERPTS:
+                break
+    return sorted(windows)
 
 
-def _bordered(text: str, start: int, end: int) -> Span:
-    """The window without the words at its ends that it would cut; a very long word is cut."""
+def _trim_to_words(text: str, start: int, end: int) -> Span:
+    """Shrink a window so that it does not start or end inside a word."""
     start, end = max(0, start), min(len(text), end)
     if start > 0 and not text[start - 1].isspace():
-        start = next((i for i in range(start, min(start + 40, end)) if text[i].isspace()), start)
+        start = _find_space(text, range(start, min(start + _MAX_WORD_CHARS, end)), default=start)
     if end < len(text) and not text[end].isspace():
-        end = next((i for i in range(end, max(end - 40, start), -1) if text[i].isspace()), end)
+        end = _find_space(text, range(end, max(end - _MAX_WORD_CHARS, start), -1), default=end)
     return start, end
 
 
-def _excerpt(text: str, spans: list[Span], window: Span) -> str:
+def _find_space(text: str, offsets: range, default: int) -> int:
+    return next((offset for offset in offsets if text[offset].isspace()), default)
+
+
+def _format_excerpt(text: str, spans: list[Span], window: Span) -> str:
     start, end = window
-    inside = [(max(a, start) - start, min(b, end) - start) for a, b in spans if a < end and b > start]
-    marked = " ".join(_marked(text[start:end], inside).split())
-    return f"{'… ' if text[:start].strip() else ''}{marked}{' …' if text[end:].strip() else ''}"
+    clipped = [(max(left, start) - start, min(right, end) - start) for left, right in spans if left < end and right > start]
+    excerpt = " ".join(_insert_markers(text[start:end], clipped).split())
+    if text[:start].strip():
+        excerpt = f"… {excerpt}"
+    if text[end:].strip():
+        excerpt = f"{excerpt} …"
+    return excerpt
 
 
-def _marked(text: str, spans: list[Span]) -> str:
-    parts, at = [], 0
+def _insert_markers(text: str, spans: list[Span]) -> str:
+    parts = []
+    offset = 0
     for start, end in spans:
-        parts += [text[at:start], START, text[start:end], END]
-        at = end
-    return "".join([*parts, text[at:]])
+        parts += [text[offset:start], START, text[start:end], END]
+        offset = end
+    return "".join([*parts, text[offset:]])

@@ -1,4 +1,4 @@
-"""Which backend an INDEX setting names."""
+"""Opens the backend that an INDEX setting names."""
 
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -6,9 +6,10 @@ from urllib.parse import urlsplit
 
 from aggregator.errors import BadSetting
 from aggregator.index.base import Index
+from aggregator.index.embedded.index import EmbeddedIndex
 
 if TYPE_CHECKING:
-    from aggregator.config import Config  # which needs pydantic, and that takes a while
+    from aggregator.config import Config
 
 
 def open_index(
@@ -21,18 +22,16 @@ def open_index(
     shards: int = 1,
     replicas: int | None = None,
 ) -> Index:
-    """The index at *address*: "embedded:DIR" or "https://HOST:PORT/NAME" (NAME: "stories" if left out).
+    """Open "embedded:DIR" or "https://HOST:PORT/NAME" (NAME defaults to "stories"), creating the index if needed.
 
-    The folder or the Elasticsearch index is set up if it is new. All else is only for Elasticsearch, as `ElasticIndex`
-    tells it. Raises BadSetting, IndexUnavailable, IndexVersionError.
+    The keyword arguments apply only to Elasticsearch; `ElasticIndex` describes them. Raises BadSetting,
+    IndexUnavailable, IndexVersionError.
     """
-    scheme, _, rest = address.partition(":")
-    if scheme == "embedded" and rest:
-        from aggregator.index.embedded import EmbeddedIndex
-
-        return EmbeddedIndex(Path(rest))
+    scheme, _, path = address.partition(":")
+    if scheme == "embedded" and path:
+        return EmbeddedIndex(Path(path))
     if scheme in ("http", "https") and urlsplit(address).hostname:
-        from aggregator.index.elastic import ElasticIndex
+        from aggregator.index.elastic.index import ElasticIndex  # the Elasticsearch client is slow to import
 
         return ElasticIndex(
             address,
@@ -43,11 +42,11 @@ def open_index(
             shards=shards,
             replicas=replicas,
         )
-    raise BadSetting(f"INDEX: {address!r} names no index; write embedded:DIR or https://HOST:9200/NAME")
+    raise BadSetting(f"INDEX: {address!r} is not a valid index; use embedded:DIR or https://HOST:9200/NAME")
 
 
-def index_of(config: "Config", address: str = "") -> Index:
-    """The index that the settings name, or another one, reached in the same way."""
+def open_configured_index(config: "Config", address: str = "") -> Index:
+    """Open the index of the INDEX setting, or the one at *address*, with the INDEX_* connection settings."""
     return open_index(
         address or config.index,
         api_key=config.index_api_key,

@@ -1,34 +1,30 @@
-"""The notes on URLs: two on the same one made one, and the story that is known at an address."""
+"""Helpers for the page log, which records what is known about each requested URL."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from aggregator.index.texts.removal import joined
+from aggregator.index.base import Index
 from aggregator.model import PageRecord, Story
+from aggregator.revisions.removal import merge_absences
 from aggregator.text.urls import canonical, story_id
 
-if TYPE_CHECKING:
-    from aggregator.index.base import Index
 
-
-def merge(stored: PageRecord | None, new: PageRecord) -> PageRecord:
-    """The note of the later check, with the earlier first sight and the absences of both.
-
-    Of two of the same moment the new one.
-    """
+def merge_page_record(stored: PageRecord | None, new: PageRecord) -> PageRecord:
+    """Keep the record that was checked later (*new* in a tie), the earlier `first_seen`, and the absences of both."""
     if stored is None:
         return new
     is_newer = stored.checked is None or (new.checked is not None and new.checked >= stored.checked)
     return replace(
         new if is_newer else stored,
         first_seen=min(stored.first_seen, new.first_seen),
-        absences=joined(stored.absences, new.absences),
+        absences=merge_absences(stored.absences, new.absences),
     )
 
 
-def story_at(url: str, index: "Index") -> Story | None:
-    """The story at an address, also at a former one or at one whose page declares another. Raises BadUrl."""
-    address = canonical(url)
-    (note,) = index.records([address])
-    ids = [story_id(address), *([note.story] if note and note.story else ())]
-    return next((story for story in index.get(ids) if story), None)
+def story_at(url: str, index: Index) -> Story | None:
+    """Find the story at a URL, even if it has moved or its page declares another canonical URL. Raises BadUrl."""
+    canonical_url = canonical(url)
+    ids = [story_id(canonical_url)]
+    (record,) = index.get_pages([canonical_url])
+    if record and record.story:
+        ids.append(record.story)
+    return next(filter(None, index.get(ids)), None)

@@ -43,24 +43,24 @@ def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
 def test_a_glance_gives_the_fields_that_are_asked_for(index: Index) -> None:
     index.put([story("a", "Zora", "A lamp.", authors=("Ann Ode",)), story("b", "Milo", site="quay", at=None)])
     index.refresh()
-    found = sorted(index.glance(Everything(), ("title", "authors", "published")), key=str)
+    found = sorted(index.scan_fields(Everything(), ("title", "authors", "published")), key=str)
     assert [dict(one) for one in found] == [
         {"title": "Milo", "authors": [], "published": None},
         {"title": "Zora", "authors": ["Ann Ode"], "published": "2026-11-01T12:00:00Z"},
     ]
-    assert [dict(one) for one in index.glance(Exact("site", "quay"), ("id", "title"))] == [{"id": "b", "title": "Milo"}]
+    assert [dict(one) for one in index.scan_fields(Exact("site", "quay"), ("id", "title"))] == [{"id": "b", "title": "Milo"}]
 
 
 def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
     index.put([story("a")])
-    index.record([page("https://news.example/1")])
+    index.put_pages([page("https://news.example/1")])
     first, none, again = index.get(["a", "nobody", "a"])
     assert (first, none) == (again, None)
-    assert [note and note.url for note in index.records(["no", "https://news.example/1"])] == [
+    assert [note and note.url for note in index.get_pages(["no", "https://news.example/1"])] == [
         None,
         "https://news.example/1",
     ]
-    assert [index.get([]), index.records([]), index.put([])] == [()] * 3
+    assert [index.get([]), index.get_pages([]), index.put([])] == [()] * 3
 
 
 def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> None:
@@ -128,7 +128,7 @@ def test_a_copy_is_linked_to_the_story_that_was_seen_first(index: Index) -> None
     index.refresh()
     assert index.counts().duplicates == 1
     assert {hit.story.id for hit in index.search(Search()).hits} == {"first", "o"}
-    assert [hit.story.id for hit in index.search(Search(Exact("duplicate_of", "first"), folded=False)).hits] == ["copy"]
+    assert [hit.story.id for hit in index.search(Search(Exact("duplicate_of", "first"), deduplicated=False)).hits] == ["copy"]
 
 
 def test_the_earliest_is_the_first_also_when_it_comes_last(index: Index) -> None:
@@ -138,7 +138,7 @@ def test_the_earliest_is_the_first_also_when_it_comes_last(index: Index) -> None
     assert [one and one.cluster for one in index.get(["a", "b", "c"])] == ["a"] * 3
     index.refresh()
     assert [hit.story.id for hit in index.search(Search()).hits] == ["a"]
-    assert index.search(Search(Exact("duplicate_of", "a"), folded=False)).total == 2
+    assert index.search(Search(Exact("duplicate_of", "a"), deduplicated=False)).total == 2
 
 
 def test_a_copy_that_turns_out_to_have_been_seen_first_is_the_first(index: Index) -> None:
@@ -248,19 +248,19 @@ def _without_run(run: int, *values: object) -> str:
 
 def test_the_later_check_of_a_page_wins_and_the_first_sight_is_kept(index: Index) -> None:
     url = "https://news.example/1"
-    index.record([page(url, checked=2, etag='"two"', first_seen=day(1))])
-    index.record([page(url, checked=1, etag='"one"', first_seen=day(0)), page("https://news.example/2")])
-    (note,) = index.records([url])
+    index.put_pages([page(url, checked=2, etag='"two"', first_seen=day(1))])
+    index.put_pages([page(url, checked=1, etag='"one"', first_seen=day(0)), page("https://news.example/2")])
+    (note,) = index.get_pages([url])
     assert note
     assert (note.etag, note.checked, note.first_seen) == ('"two"', day(2), day(0))
-    index.record([page(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
-    (note,) = index.records([url])
+    index.put_pages([page(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
+    (note,) = index.get_pages([url])
     assert note == page(url, checked=3, outcome="unchanged")
     assert index.counts().pages == 2
 
 
 def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Index) -> None:
-    index.record(
+    index.put_pages(
         [
             page("b", next_due=day(2)),
             page("a", next_due=day(2)),
@@ -271,9 +271,9 @@ def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Inde
             page("elsewhere", next_due=day(1), site="other"),
         ]
     )
-    assert [note.url for note in index.due("tattle", day(2), 10)] == ["first", "a", "b"]
-    assert [note.url for note in index.due("tattle", day(2), 2)] == ["first", "a"]
-    assert index.due("nowhere", day(2), 10) == ()
+    assert [note.url for note in index.due_pages("tattle", day(2), 10)] == ["first", "a", "b"]
+    assert [note.url for note in index.due_pages("tattle", day(2), 2)] == ["first", "a"]
+    assert index.due_pages("nowhere", day(2), 10) == ()
 
 
 def test_counts_say_what_there_is(index: Index) -> None:
@@ -311,7 +311,7 @@ def test_odd_characters_do_no_harm(index: Index) -> None:
     index.refresh()
     assert index.search(Search(facets=("author", "celebrity"), highlighted=True)).total == 1
     assert index.get([odd, "\ud800"]) == (None, None)
-    assert index.records([odd, "\ud800"]) == (None, None)
+    assert index.get_pages([odd, "\ud800"]) == (None, None)
     assert index.delete([odd]) == 0
 
 

@@ -183,7 +183,7 @@ def test_an_unfinished_migration_shows_no_old_verdict_and_is_resumed(address: st
             assert stored_statuses(address) == {"confirmed"}
             assert list(index.scan(Everything())) == expected
             assert [hit.story for hit in index.search(Search(limit=5)).hits] == expected[::-1]
-            assert {row["main_claim"]["status"] for row in index.glance(Everything(), ["main_claim"])} == {"rumour"}
+            assert {row["main_claim"]["status"] for row in index.scan_fields(Everything(), ["main_claim"])} == {"rumour"}
             assert find(index, "is:confirmed") == []
     open_index(address).close()
     assert stored_statuses(address) == {"rumour"}

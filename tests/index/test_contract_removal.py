@@ -52,9 +52,9 @@ def test_edits_and_notices_come_back_and_are_searched_by(index: Index) -> None:
 def test_a_removed_story_is_kept_marked_and_found_and_its_mark_goes_when_it_comes_back(index: Index) -> None:
     here = published("a")
     index.put([here, published("b")])
-    index.record([page(here.canonical_url, checked=1, story=here.id)])
+    index.put_pages([page(here.canonical_url, checked=1, story=here.id)])
     assert found_gone(index, here) == {}
-    (stored,), (record,) = index.get([here.id]), index.records([here.canonical_url])
+    (stored,), (record,) = index.get([here.id]), index.get_pages([here.canonical_url])
     assert stored
     assert record
     assert (stored.removed, stored.body, stored.revision) == (day(1), here.body, 1)
@@ -70,7 +70,7 @@ def test_a_removed_story_is_kept_marked_and_found_and_its_mark_goes_when_it_come
 def test_an_absence_that_comes_before_its_story_waits_in_the_page_log(index: Index) -> None:
     here = published("a")
     found_gone(index, here)
-    (record,) = index.records([here.canonical_url])
+    (record,) = index.get_pages([here.canonical_url])
     assert record
     assert index.get([here.id]) == (None,)
     index.put([replace(here, absences=record.absences)])
@@ -79,14 +79,14 @@ def test_an_absence_that_comes_before_its_story_waits_in_the_page_log(index: Ind
 
 def test_an_absence_that_leaves_it_open_has_the_page_asked_once_more(index: Index) -> None:
     here = published("a")
-    index.record([page(here.canonical_url, checked=1, story=here.id)])
+    index.put_pages([page(here.canonical_url, checked=1, story=here.id)])
     found_gone(index, here, reason="not found")
-    (record,) = index.records([here.canonical_url])
+    (record,) = index.get_pages([here.canonical_url])
     assert record
     assert record.next_due == day(1 + 1 / 24)
-    index.record([replace(record, checked=day(2), next_due=None)])
+    index.put_pages([replace(record, checked=day(2), next_due=None)])
     found_gone(index, here, at=2, reason="not found")
-    (again,) = index.records([here.canonical_url])
+    (again,) = index.get_pages([here.canonical_url])
     assert again
     assert again.next_due is None
 
@@ -96,7 +96,7 @@ def test_of_many_stories_gone_at_once_none_is_believed(index: Index) -> None:
     index.put(stories)
     assert found_gone(index, *stories) == {"tattle": FEW + 1}
     assert marked(index, "removed") == set()
-    assert index.records([stories[0].canonical_url]) == (None,)
+    assert index.get_pages([stories[0].canonical_url]) == (None,)
     assert found_gone(index, *stories[1:]) == {}
     assert marked(index, "removed") == {one.id for one in stories[1:]}
 
@@ -115,7 +115,7 @@ def test_the_end_does_not_depend_on_the_order_of_texts_and_absences(
             if act == "!":
                 found_gone(index, one, at=at)
                 continue
-            (record,) = index.records([one.canonical_url])
+            (record,) = index.get_pages([one.canonical_url])
             index.put([replace(one, absences=record.absences if record else ())])
         (stored,) = index.get([published(name).id])
         assert stored

@@ -120,16 +120,16 @@ def test_a_query_finds_exactly_the_stories_that_it_means(filled: Index, query: N
 def test_the_state_changes_when_a_story_arrives_and_not_when_somebody_searches(index: Index) -> None:
     index.put([story("one", "A marathon")])
     index.refresh()
-    before = index.state()
+    before = index.change_token()
     index.search(Search())
-    assert index.state() == before
+    assert index.change_token() == before
     index.put([story("two", "A regatta", at=2)])
     index.refresh()
-    assert index.state() != before
+    assert index.change_token() != before
 
 
 def test_duplicates_are_shown_when_asked_for(filled: Index) -> None:
-    answer = filled.search(Search(Words("zora"), folded=False))
+    answer = filled.search(Search(Words("zora"), deduplicated=False))
     assert {hit.story.id for hit in answer.hits} == {"divorce", "wedding", "copy"}
 
 
@@ -191,13 +191,13 @@ def test_a_copy_is_found_as_one_and_an_updated_story_as_one(index: Index) -> Non
     index.put([wire("first", "zora"), wire("second", "zora", at=1, site="gab")])
     index.put([story("told", "Zora", "Quill said no.", at=2), story("told", "Zora", "Quill said yes.", at=3)])
     index.refresh()
-    copies = index.search(Search(Exact("is", "copy"), folded=False))
+    copies = index.search(Search(Exact("is", "copy"), deduplicated=False))
     assert [hit.story.id for hit in copies.hits] == ["second"]
     assert _found(index, Not(Exact("is", "copy"))) == {"first", "told"}
     assert _found(index, Exact("is", "updated")) == {"told"}
     index.delete(["first"])
     index.refresh()
-    assert index.search(Search(Exact("is", "copy"), folded=False)).total == 0
+    assert index.search(Search(Exact("is", "copy"), deduplicated=False)).total == 0
 
 
 _HOSTILE = (

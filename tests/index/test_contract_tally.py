@@ -53,11 +53,11 @@ def test_names_come_back_as_they_were_put(filled: Index) -> None:
 
 def test_a_tally_counts_stories_without_their_copies_and_by_period(filled: Index) -> None:
     periods = (day(0), day(3), day(8), day(9))
-    assert filled.tally(Everything(), "celebrity", 10, periods) == (
+    assert filled.top_values(Everything(), "celebrity", 10, periods) == (
         Tally("milo-vance", 3, day(1.5), day(8), (1, 0, 1)),
         Tally("zora-quill", 3, day(1.5), day(8), (1, 1, 1)),
     )
-    assert filled.tally(Everything(), "name", 10) == (
+    assert filled.top_values(Everything(), "name", 10) == (
         Tally("ida umber-ode", 2, day(1.5), day(3)),
         Tally("ole fenn", 2, day(3), day(3)),
     )
@@ -72,16 +72,16 @@ def test_a_tally_counts_stories_without_their_copies_and_by_period(filled: Index
     ],
 )
 def test_a_tally_is_of_the_stories_that_match(filled: Index, query: Node, values: list[tuple[str, int]]) -> None:
-    assert [(tally.value, tally.stories) for tally in filled.tally(query, "celebrity", 10)] == values
+    assert [(tally.value, tally.stories) for tally in filled.top_values(query, "celebrity", 10)] == values
 
 
 def test_a_tally_has_as_many_values_as_asked_for(filled: Index) -> None:
-    assert [tally.value for tally in filled.tally(Everything(), "celebrity", 1)] == ["milo-vance"]
-    assert filled.tally(Everything(), "celebrity", 0) == ()
+    assert [tally.value for tally in filled.top_values(Everything(), "celebrity", 1)] == ["milo-vance"]
+    assert filled.top_values(Everything(), "celebrity", 0) == ()
 
 
 def test_sites_are_tallied_too(filled: Index) -> None:
-    (tattle,) = filled.tally(Everything(), "site", 10, (day(0), day(2), day(4)))
+    (tattle,) = filled.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
     assert tattle == Tally("tattle", 4, day(1.5), day(8), (1, 1))
 
 
@@ -96,7 +96,7 @@ def test_a_timeline_counts_what_matches_without_copies_and_without_what_has_no_d
 def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
     index.put([story("a", at=None, people=(ZORA,))])
     index.refresh()
-    assert index.tally(Everything(), "celebrity", 5, (day(0), day(1))) == (Tally("zora-quill", 1, None, None, (0,)),)
+    assert index.top_values(Everything(), "celebrity", 5, (day(0), day(1))) == (Tally("zora-quill", 1, None, None, (0,)),)
 
 
 def _corpus() -> list[Story]:
@@ -122,7 +122,7 @@ def test_both_backends_give_the_same_tallies(tmp_path: Path, elasticsearch: str)
             index.refresh()
         for query in (Everything(), Exact("celebrity", "p3"), Exact("name", "una amber4"), Between(day(5), day(20))):
             here, there = (
-                [index.tally(query, field, 12, [day(n) for n in range(0, 45, 5)]) for field in ("celebrity", "name")]
+                [index.top_values(query, field, 12, [day(n) for n in range(0, 45, 5)]) for field in ("celebrity", "name")]
                 for index in indexes
             )
             assert here == there
@@ -137,7 +137,7 @@ def test_clusters_are_told_by_how_many_sites_and_stories_have_them(index: Index)
     index.regroup({"b": "a", "c": "a", "f": "d"})
     index.refresh()
     wide = (Spread("a", 3, 2), Spread("d", 2, 1), Spread("e", 1, 1))
-    assert index.spread(Everything(), 10) == wide
-    assert index.spread(Everything(), 2) == wide[:2]
-    assert index.spread(Exact("site", "two"), 10) == (Spread("a", 1, 1),)
-    assert index.spread(Everything(), 0) == index.spread(Exact("site", "nowhere"), 5) == ()
+    assert index.top_clusters(Everything(), 10) == wide
+    assert index.top_clusters(Everything(), 2) == wide[:2]
+    assert index.top_clusters(Exact("site", "two"), 10) == (Spread("a", 1, 1),)
+    assert index.top_clusters(Everything(), 0) == index.top_clusters(Exact("site", "nowhere"), 5) == ()

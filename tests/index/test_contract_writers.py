@@ -46,7 +46,7 @@ def test_writers_at_once_end_as_writers_in_turn(index: Index, address: str, run:
 def test_one_index_object_serves_many_threads(index: Index) -> None:
     def work(n: int) -> int:
         (stored,) = index.put([wire(f"s{n}", "told", at=n, title="Zora")])
-        index.record([page(f"https://news.example/{n}", checked=n)])
+        index.put_pages([page(f"https://news.example/{n}", checked=n)])
         index.refresh()
         assert index.search(Search(Words("zora"))).total >= 1
         return stored.revision
@@ -54,7 +54,7 @@ def test_one_index_object_serves_many_threads(index: Index) -> None:
     with ThreadPoolExecutor(6) as pool:
         assert list(pool.map(work, range(24))) == [1] * 24
     index.refresh()
-    assert index.search(Search(Words("zora"), folded=False)).total == 24
+    assert index.search(Search(Words("zora"), deduplicated=False)).total == 24
     assert [one and one.duplicate_of for one in index.get([f"s{n}" for n in range(24)])] == [None] + ["s0"] * 23
     assert index.counts().pages == 24
 

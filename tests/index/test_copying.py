@@ -33,9 +33,9 @@ def stocked(index: Index) -> Index:
     index.put([story("told", "First", "Zora left.", at=1), story("told", "Second", "Zora came.", at=2)])
     index.put([story("named", "Else", at=3, names=(UnlinkedName("Ida Umber", "about", 1.0),))])
     index.regroup({"w1": "told"})
-    index.record([page(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)])
+    index.put_pages([page(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)])
     for kind, key, value in (("watch", "zora", {"pace": 1}), ("key", "é", {"a": [1, None]}), ("lease", "x", {"by": 1})):
-        index.enter(kind, key, value, None)
+        index.put_entry(kind, key, value, None)
     index.refresh()
     return index
 
@@ -49,27 +49,27 @@ def asked(index: Index) -> list[Any]:
 
     By relevance without order: what was written over still counts in the scores of the source, until it is merged away.
     """
-    searches = (Search(Exact("cluster", "told"), "newest", folded=False), Search(sort="newest", limit=7))
+    searches = (Search(Exact("cluster", "told"), "newest", deduplicated=False), Search(sort="newest", limit=7))
     newest = [index.search(one) for one in searches]
     facets: tuple[FacetField, ...] = ("celebrity", "site", "author", "language", "kind")
     best = index.search(
-        Search(Words("milo vance zora"), "relevance", 60, facets=facets, folded=False, highlighted=True)
+        Search(Words("milo vance zora"), "relevance", 60, facets=facets, deduplicated=False, highlighted=True)
     )
     found = sorted((hit.story.id, hit.title, hit.excerpts) for hit in best.hits)
-    tallies = index.tally(Everything(), "cluster", 50, folded=False), index.tally(Everything(), "name", 10)
+    tallies = index.top_values(Everything(), "cluster", 50, deduplicated=False), index.top_values(Everything(), "name", 10)
     return [[(one.total, [hit.story for hit in one.hits]) for one in newest], best.total, best.facets, found, *tallies]
 
 
 def test_a_copy_has_all_that_its_source_has_and_answers_the_same(stocked: Index, target: Index) -> None:
     done = copied(stocked, target)
     assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
-    assert [*target.noted(None)] == [*stocked.noted(None)]
+    assert [*target.scan_pages(None)] == [*stocked.scan_pages(None)]
     assert done == Copied(len([*stocked.scan(Everything())]), 1200, 2)
-    assert [one.value for one in target.entries("watch")] == [{"pace": 1}]
-    assert [(one.key, one.value) for one in target.entries("key")] == [("é", {"a": [1, None]})]
-    assert target.kinds() == ("key", "watch")
+    assert [one.value for one in target.list_entries("watch")] == [{"pace": 1}]
+    assert [(one.key, one.value) for one in target.list_entries("key")] == [("é", {"a": [1, None]})]
+    assert target.entry_kinds() == ("key", "watch")
     assert asked(target) == asked(stocked)
-    assert target.due("site1", day(5000), 5) == stocked.due("site1", day(5000), 5)
+    assert target.due_pages("site1", day(5000), 5) == stocked.due_pages("site1", day(5000), 5)
 
 
 def test_a_copy_grows_as_its_source_does(stocked: Index, target: Index) -> None:
@@ -118,14 +118,14 @@ def test_a_source_that_is_written_to_meanwhile_is_told(stocked: Index, target: I
 
 def test_into_an_existing_index_stories_are_merged_and_grouped_anew(stocked: Index, target: Index) -> None:
     target.put([wire("earliest", "wire2of", at=-1), story("told", "Zeroth", at=0), story("own", people=(person("z"),))])
-    target.enter("watch", "zora", {"pace": 9}, None)
+    target.put_entry("watch", "zora", {"pace": 9}, None)
     Copying(stocked, target, "the source", lambda said: None).merge()
     found = dict(zip(("told", "w2", "w9", "own"), target.get(["told", "w2", "w9", "own"]), strict=True))
     assert (one := found["told"])
     assert (one.title, [text.title for text in one.revisions]) == ("Second", ["Zeroth"])
     assert [one and one.duplicate_of for one in (found["w2"], found["w9"])] == ["earliest", "earliest"]
     assert found["own"]
-    assert [one.value for one in target.entries("watch")] == [{"pace": 9}]
+    assert [one.value for one in target.list_entries("watch")] == [{"pace": 9}]
     target.refresh()
     assert target.counts().stories == stocked.counts().stories + 2
 

@@ -110,12 +110,12 @@ def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded:
     with closing(guarded.index(name, api_key=guarded.key(name, "crawl"))) as index:
         index.put([wire("a", "told", at=0, title="Zora"), wire("b", "told", at=1), story("c")])
         index.put([story("c", "Changed", at=1)])
-        index.record([page("https://news.example/1", checked=1, next_due=day(2))])
-        assert index.enter("lease", "tattle", {"by": 1}, None)
+        index.put_pages([page("https://news.example/1", checked=1, next_due=day(2))])
+        assert index.put_entry("lease", "tattle", {"by": 1}, None)
         assert index.regroup({"c": "a"}) == 1
         index.refresh()
         assert index.search(Search(Words("zora"))).total == 1
-        assert len(index.due("tattle", day(3), 5)) == 1
+        assert len(index.due_pages("tattle", day(3), 5)) == 1
         assert index.counts().duplicates == 1
         assert index.delete(["c"]) == 1
         with index._server.reached() as client:
@@ -136,21 +136,21 @@ def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded:
 def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded, name: str) -> None:
     with closing(guarded.index(name, api_key=guarded.key(name))) as index:
         index.put([wire("a", "told", at=0, title="Zora"), wire("b", "told", at=1, title="Zora")])
-        index.enter("watch", "zora", {}, None)
+        index.put_entry("watch", "zora", {}, None)
         index.refresh()
         with closing(guarded.index(name, api_key=guarded.key(name, "read"))) as reader:
-            first = reader.search(Search(Words("zora"), limit=1, folded=False, facets=("site",)))
-            second = reader.search(Search(Words("zora"), limit=1, folded=False, facets=("site",), after=first.next))
+            first = reader.search(Search(Words("zora"), limit=1, deduplicated=False, facets=("site",)))
+            second = reader.search(Search(Words("zora"), limit=1, deduplicated=False, facets=("site",), after=first.next))
             assert [hit.story.id for hit in (*first.hits, *second.hits)] == ["b", "a"]
             assert [one.id for one in reader.scan(Everything())] == ["a", "b"]
             assert reader.counts().stories == 2
-            assert len(reader.entries("watch")) == 1
+            assert len(reader.list_entries("watch")) == 1
             assert all(reader.get(["a", "b"]))
             for write in (
                 lambda: reader.put([story("c")]),
                 lambda: reader.delete(["a"]),
-                lambda: reader.record([page("https://news.example/1", checked=1)]),
-                lambda: reader.enter("watch", "milo", {}, None),
+                lambda: reader.put_pages([page("https://news.example/1", checked=1)]),
+                lambda: reader.put_entry("watch", "milo", {}, None),
             ):
                 assert _refused(write)
         with closing(guarded.server(api_key=guarded.key(name, "read"))) as server:

@@ -109,18 +109,18 @@ def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: 
 
     def note(mine: ElasticIndex, turn: int) -> None:
         url = f"https://news.example/{turn % 5}"
-        mine.record([page(url, checked=turn)])
+        mine.put_pages([page(url, checked=turn)])
         noted[url] = turn
 
     def add(mine: ElasticIndex, turn: int) -> None:
-        entry = mine.entry("lease", "sum")
-        if mine.enter(
+        entry = mine.get_entry("lease", "sum")
+        if mine.put_entry(
             "lease", "sum", {"sum": entry.value["sum"] + 1 if entry else 1}, entry.version if entry else None
         ):
             counted.append(1)
 
     def read(mine: ElasticIndex, turn: int) -> None:
-        search = Search(Exact("site", "stays"), limit=50, sort="newest" if turn % 2 else "relevance", folded=False)
+        search = Search(Exact("site", "stays"), limit=50, sort="newest" if turn % 2 else "relevance", deduplicated=False)
         answer = mine.search(search)
         ids = [hit.story.id for hit in answer.hits]
         while answer.next:
@@ -145,13 +145,13 @@ def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: 
     assert not any(index.get(deleted))
     titles = {one.id: one.title for one in index.get(sorted(latest)) if one}
     assert titles == {key: f"Text {turn}" for key, turn in latest.items()}
-    notes = {one.url: one.checked for one in index.records(sorted(noted)) if one}
+    notes = {one.url: one.checked for one in index.get_pages(sorted(noted)) if one}
     assert notes == {url: day(turn) for url, turn in noted.items()}
-    entry = index.entry("lease", "sum")
+    entry = index.get_entry("lease", "sum")
     assert entry
     assert entry.value == {"sum": len(counted)}
     assert index.counts().stories == STAYING + len(written) + len(latest)
-    assert index.search(Search(Words("milo"), limit=0, folded=False)).total == len(set(written))
+    assert index.search(Search(Words("milo"), limit=0, deduplicated=False)).total == len(set(written))
 
 
 def test_what_was_read_before_the_switch_is_not_written_over_what_is_there_after_it(
@@ -212,8 +212,8 @@ def test_a_write_waits_no_longer_than_that(index: ElasticIndex, place: str, monk
 def test_a_migration_that_was_killed_is_ended_by_the_next(index: ElasticIndex, place: str, where: str) -> None:
     index.put([story(f"s{n}", "Zora", at=n) for n in range(20)])
     index.put([wire("copy", "told", at=1), wire("source", "told", at=0)])
-    index.record([page("https://news.example/1", checked=1)])
-    index.enter("watch", "zora", {"pace": 1}, None)
+    index.put_pages([page("https://news.example/1", checked=1)])
+    index.put_entry("watch", "zora", {"pace": 1}, None)
     index.refresh()
     killed = subprocess.run([sys.executable, "-m", "tests.index.migrators", place, where], check=False, timeout=120)
     assert killed.returncode == -9
@@ -227,7 +227,7 @@ def test_a_migration_that_was_killed_is_ended_by_the_next(index: ElasticIndex, p
     assert index.search(Search(Words("zora"))).total == 20
     assert [one and one.duplicate_of for one in index.get(["copy"])] == ["source"]
     assert index.counts().pages == 1
-    assert [entry.value for entry in index.entries("watch")] == [{"pace": 1}]
+    assert [entry.value for entry in index.list_entries("watch")] == [{"pace": 1}]
     assert not used(place) & set(done.left)
 
 

@@ -83,7 +83,7 @@ def test_pages_that_are_dropped_are_counted_by_reason_and_too_many_are_a_drift(i
         page(f"https://news.example/{number}", checked=9.5, next_due=day(11), outcome=outcome)
         for number, outcome in enumerate(outcomes)
     ]
-    index.record([*records, page("https://news.example/feed", checked=9.5, next_due=day(11))])
+    index.put_pages([*records, page("https://news.example/feed", checked=9.5, next_due=day(11))])
     one = told(index)
     assert (one.pages, one.dropped) == (12, {"listing": 8, "no_text": 2})
     assert one.drifts == ("10 of 12 pages dropped, 8 as listing",)

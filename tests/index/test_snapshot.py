@@ -30,8 +30,8 @@ def test_a_snapshot_brings_back_stories_pages_register_and_names(elasticsearch: 
     with emptied(elasticsearch, name) as place, closing(ElasticIndex(place)) as index:
         index.put([wire("first", "told", at=0, title="Zora"), wire("copy", "told", at=1), story("else")])
         index.refresh()  # a desk finds the copy
-        index.record([page("https://news.example/1", checked=1)])
-        index.enter("watch", "zora", {"pace": 1}, None)
+        index.put_pages([page("https://news.example/1", checked=1)])
+        index.put_entry("watch", "zora", {"pace": 1}, None)
         taken = ask(f"{repository}/one?wait_for_completion=true", "PUT", wanted)
         assert taken["snapshot"]["state"] == "SUCCESS"
         index.put([story("after")])
@@ -43,7 +43,7 @@ def test_a_snapshot_brings_back_stories_pages_register_and_names(elasticsearch: 
         assert found[2] is None
         assert index.search(Search(Words("zora"))).total == 1
         assert index.counts().pages == 1
-        assert [one.value for one in index.entries("watch")] == [{"pace": 1}]
+        assert [one.value for one in index.list_entries("watch")] == [{"pace": 1}]
         index.put([story("later")])
         with closing(Server(Address.parse(place))) as server:
             assert [*Check(server, name).run()] == []

@@ -38,7 +38,7 @@ def write_until_killed(address: str, name: str) -> None:
 def win(address: str, name: str) -> int:
     """Try to be the first under each of some keys; how many were won."""
     index = open_index(address)
-    won = [index.enter("race", f"{n:03}", {"by": name, "round": n}, None) for n in range(ROUNDS)]
+    won = [index.put_entry("race", f"{n:03}", {"by": name, "round": n}, None) for n in range(ROUNDS)]
     index.close()
     return sum(entry is not None for entry in won)
 

@@ -59,14 +59,14 @@ class ElasticIndex:
         pages = Pages(self._server, self._names["pages"])
         register = Register(self._server, self._names["register"])
         self._desk = Desk(self, self._stories.places)
-        self.group = self._desk.group
+        self.cluster_pending = self._desk.cluster_pending
         self.put, self.retag, self.get = self._stories.put, self._stories.retag, self._stories.get
-        self.search, self.tally, self.spread = searches.search, searches.tally, searches.spread
-        self.timeline, self.scan, self.glance = searches.timeline, searches.scan, searches.glance
-        self.records, self.record, self.unrecord = pages.records, pages.record, pages.unrecord
-        self.due, self.noted = pages.due, pages.noted
-        self.kinds, self.entries, self.entry = register.kinds, register.entries, register.entry
-        self.enter, self.strike = register.enter, register.strike
+        self.search, self.top_values, self.top_clusters = searches.search, searches.top_values, searches.top_clusters
+        self.timeline, self.scan, self.scan_fields = searches.timeline, searches.scan, searches.scan_fields
+        self.get_pages, self.put_pages, self.delete_pages = pages.get_pages, pages.put_pages, pages.delete_pages
+        self.due_pages, self.scan_pages = pages.due_pages, pages.scan_pages
+        self.entry_kinds, self.list_entries, self.get_entry = register.entry_kinds, register.list_entries, register.get_entry
+        self.put_entry, self.delete_entry = register.put_entry, register.delete_entry
         self._claim_migration = ClaimMigration(self._server, self._names["stories"], self._stories)
         self._claim_migration.start()
 
@@ -131,21 +131,21 @@ class ElasticIndex:
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
         self._stories.load(stories)
-        self._desk.forget()
+        self._desk.invalidate_caches()
 
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
         changed = self._stories.places.regroup(clusters, by)
-        self._desk.forget()
+        self._desk.invalidate_caches()
         return changed
 
     def delete(self, ids: Collection[str]) -> int:
         """See `Index.delete`."""
         deleted = self._stories.delete(ids)
-        self._desk.forget()
+        self._desk.invalidate_caches()
         return deleted
 
-    def state(self) -> str:
+    def change_token(self) -> str:
         """See `Index.state`. It does not change when stories are only put into other clusters."""
         latest = {"latest": {"max": {"field": "fetched_us"}}}
         found = self._server.search({"size": 0, "track_total_hits": True, "aggs": latest}, self._names["stories"])
@@ -176,7 +176,7 @@ class ElasticIndex:
 
     def refresh(self) -> None:
         """See `Index.refresh`."""
-        self._desk.group()
+        self._desk.cluster_pending()
         self._show()
 
     def _show(self) -> None:

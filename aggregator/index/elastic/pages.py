@@ -21,12 +21,12 @@ class Pages:
         self._server = server
         self._index = index
 
-    def records(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
+    def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
         """As in the protocol."""
         documents = read(self._server, [(self._index, hashed(url)) for url in urls])
         return tuple(None if one.fields is None else page_record(one.fields) for one in documents)
 
-    def record(self, records: Collection[PageRecord]) -> None:
+    def put_pages(self, records: Collection[PageRecord]) -> None:
         """As in the protocol; a batch is one read and one write if nobody else writes the same."""
         try:
             self._record(records)
@@ -58,21 +58,21 @@ class Pages:
         versions = write(self._server, writes)
         return [url for url, version in zip(urls, versions, strict=True) if version is None]
 
-    def due(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
+    def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
         """As in the protocol; also what was noted a moment ago."""
         self._server.refresh(self._index)
         wanted = [{"term": {"site": encodable(site)}}, {"range": {"next_due_us": {"lte": microseconds(now)}}}]
         body = {"query": {"bool": {"filter": wanted}}, "sort": ["next_due_us", "url"]}
         return tuple(page_record(hit["_source"]) for hit in self._server.walk(body, self._index, limit))
 
-    def noted(self, site: str | None) -> Iterator[PageRecord]:
+    def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
         """As in the protocol; also what was noted a moment ago."""
         self._server.refresh(self._index)
         wanted = [] if site is None else [{"term": {"site": encodable(site)}}]
         body = {"query": {"bool": {"filter": wanted}}, "sort": ["url"]}
         return (page_record(hit["_source"]) for hit in self._server.walk(body, self._index))
 
-    def unrecord(self, urls: Collection[str]) -> int:
+    def delete_pages(self, urls: Collection[str]) -> int:
         """As in the protocol."""
         gone = sorted({hashed(url) for url in urls})
         deleted = write(self._server, [Write(f"{self._index}-write", key, None) for key in gone])

@@ -22,7 +22,7 @@ class ElasticPlaces:
         self._server = server
         self._index = index
 
-    def waiting(self, limit: int) -> dict[str, Version]:
+    def pending(self, limit: int) -> dict[str, Version]:
         """See `Places.waiting`."""
         self._server.refresh(self._index)
         body = {
@@ -36,7 +36,7 @@ class ElasticPlaces:
         hits = self._server.search(body, self._index)["hits"]["hits"]
         return {hit["_id"]: Version(hit["_seq_no"], hit["_primary_term"], hit["_index"]) for hit in hits}
 
-    def told(self, since: datetime, until: datetime) -> Iterator[Grouped]:
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[Grouped]:
         """See `Places.told`."""
         self._server.refresh(self._index)  # else a story that was moved just now still seems to wait, and is left out
         window = {"gte": microseconds(since), "lt": microseconds(until)}
@@ -52,7 +52,7 @@ class ElasticPlaces:
             seen = datetime.fromisoformat(fields["first_seen"])
             yield _place(hit["_id"], fields), compared, at(fields["told_us"]), seen
 
-    def move(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def save(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
         """See `Places.move`."""
         moved = {one.id: one for one in places}
 
@@ -72,7 +72,7 @@ class ElasticPlaces:
 
         changed = self._change(clusters, change)
         copies = self._copies(changed)
-        self.move(
+        self.save(
             [replace(one, cluster=clusters[one.duplicate_of or ""] or one.duplicate_of or "") for one in copies], {}
         )
         return len(changed) + len(copies)

@@ -24,31 +24,31 @@ class Register:
         self._server = server
         self._index = index
 
-    def kinds(self) -> tuple[str, ...]:
+    def entry_kinds(self) -> tuple[str, ...]:
         """As in the protocol; also what was entered a moment ago."""
         self._server.refresh(self._index)
         asked = {"kinds": {"terms": {"field": "kind", "size": KINDS, "order": {"_key": "asc"}}}}
         found = self._server.search({"size": 0, "aggs": asked}, self._index)
         return tuple(one["key"] for one in found["aggregations"]["kinds"]["buckets"])
 
-    def entries(self, kind: str) -> tuple[Entry, ...]:
+    def list_entries(self, kind: str) -> tuple[Entry, ...]:
         """As in the protocol; also what was entered a moment ago."""
         self._server.refresh(self._index)
         body = {"query": {"bool": {"filter": [{"term": {"kind": kind}}]}}, "sort": ["key"]}
         return tuple(_entry(hit["_source"]) for hit in self._server.walk(body, self._index))
 
-    def entry(self, kind: str, key: str) -> Entry | None:
+    def get_entry(self, kind: str, key: str) -> Entry | None:
         """As in the protocol."""
         fields = self._document(kind, key).fields if is_key(key) else None
         return None if fields is None or "key" not in fields else _entry(fields)
 
-    def enter(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
         """As in the protocol."""
         text = written(kind, key, value)
         fields = self._written(kind, key, version, {"kind": kind, "key": key, "value": text})
         return None if fields is None else _entry(fields)
 
-    def strike(self, kind: str, key: str, version: int) -> bool:
+    def delete_entry(self, kind: str, key: str, version: int) -> bool:
         """As in the protocol."""
         return is_key(key) and self._written(kind, key, version, {}) is not None
 

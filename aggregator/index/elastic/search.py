@@ -83,13 +83,13 @@ class Searches:
         elif _is_by_score(search) and search.limit > 0:
             state = self._states.begin()
         found = self._found(body, state)
-        if state and _from_here(search, found) <= search.limit - search.spare:
+        if state and _from_here(search, found) <= search.limit - search.lookahead:
             self._states.end(state)
             return _answer(search, found, "")
         return _answer(search, found, found.get("pit_id", ""))  # the server may give the same state another id
 
-    def tally(
-        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, folded: bool = True
+    def top_values(
+        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, deduplicated: bool = True
     ) -> tuple[Tally, ...]:
         """As in the protocol."""
         size = min(limit, TALLY_SIZE)
@@ -101,11 +101,11 @@ class Searches:
             **_over(periods),
         }
         asked = {"tally": _facet("authors" if field == "author" else field, size) | {"aggs": each}}
-        counted = without_copies(compiled(query)) if folded else compiled(query)
+        counted = without_copies(compiled(query)) if deduplicated else compiled(query)
         found = self._server.search({"query": counted, "size": 0, "aggs": asked}, self._index)
         return tuple(map(_tally, found["aggregations"]["tally"]["buckets"]))
 
-    def spread(self, query: Node, limit: int) -> tuple[Spread, ...]:
+    def top_clusters(self, query: Node, limit: int) -> tuple[Spread, ...]:
         """As in the protocol."""
         sites = {"cardinality": {"field": "site", "precision_threshold": _EXACT}}
         asked = {"clusters": _facet("cluster", TALLY_SIZE) | {"aggs": {"sites": sites}}}
@@ -127,7 +127,7 @@ class Searches:
         body = {"query": compiled(query), "sort": _ORDER["oldest"], "size": SLICE, "track_total_hits": False}
         return map(mapping.story, self._sources(body))
 
-    def glance(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
+    def scan_fields(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         """As in the protocol."""
         if CLAIM_FIELDS.intersection(fields):
             return select_fields(self.scan(query), fields)
@@ -164,7 +164,7 @@ class Searches:
 def _body(search: Search) -> dict[str, Any]:
     query = compiled(search.query)
     counted = {
-        "query": without_copies(query) if search.folded else query,
+        "query": without_copies(query) if search.deduplicated else query,
         "size": 0,
         "track_total_hits": True,
         "aggs": {field: _facet(_FACETS[field]) for field in search.facets},
@@ -175,7 +175,7 @@ def _body(search: Search) -> dict[str, Any]:
         "sort": _ORDER["relevance" if _is_by_score(search) else "newest"],
         "size": search.limit + (search.after is not None),  # one more tells whether there is another page
     }
-    if search.folded and not search.facets:  # of which a later filter would count the copies, too
+    if search.deduplicated and not search.facets:  # of which a later filter would count the copies, too
         return ordered | {"query": query, "post_filter": NO_COPY}  # takes a third less time if thousands match
     return ordered
 
@@ -242,12 +242,12 @@ def _answer(search: Search, found: Found, state: str) -> Answer:
     )
     is_by_score = _is_by_score(search)
     given = tuple(_hit(search, hit, state, is_by_score=is_by_score) for hit in shown)
-    following = cursor(search, given[-1].place) if given and _from_here(search, found) > search.limit else None
+    following = cursor(search, given[-1].sort_key) if given and _from_here(search, found) > search.limit else None
     return Answer(found["hits"]["total"]["value"], given, facets, following)
 
 
 def _hit(search: Search, hit: Found, state: str, *, is_by_score: bool) -> Hit:
     score, *values = hit["sort"][:3] if is_by_score else (0.0, *hit["sort"][:2])
     place = (score, *values, state) if search.sort == "relevance" else (*values, state)
-    found = Hit(mapping.story(hit["_source"]), score, place=place)
+    found = Hit(mapping.story(hit["_source"]), score, sort_key=place)
     return highlighted(found, search.query) if search.highlighted else found

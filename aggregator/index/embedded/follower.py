@@ -12,7 +12,6 @@ from threading import Event, Lock, RLock, Thread
 from uuid import uuid4
 
 from aggregator.errors import AggregatorError, IndexUnavailable
-from aggregator.heap import give_back
 from aggregator.index.embedded.fulltext import SCHEMA, Busy, Fulltext, Snapshot, Writer, sound
 from aggregator.index.embedded.record import Record
 
@@ -233,7 +232,6 @@ class Follower:
             if not rows:
                 return True
             writer.follow(self._record.parts(rows))
-            give_back()
             self._written += len(rows)
             if not self._record.followed(seq, name):
                 return False

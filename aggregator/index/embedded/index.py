@@ -64,13 +64,13 @@ class EmbeddedIndex:
         self._whole = Whole(self._record, self._follower)
         self._snapshots = Snapshots()
         self._desk = Desk(self, self._record.places)
-        self.group = self._desk.group
+        self.cluster_pending = self._desk.cluster_pending
         self.get = self._record.get
         pages, register = self._record.pages, self._record.register
-        self.records, self.record, self.unrecord = pages.records, pages.record, pages.unrecord
-        self.due, self.noted = pages.due, pages.noted
-        self.kinds, self.entries, self.entry = register.kinds, register.entries, register.entry
-        self.enter, self.strike = register.enter, register.strike
+        self.get_pages, self.put_pages, self.delete_pages = pages.get_pages, pages.put_pages, pages.delete_pages
+        self.due_pages, self.scan_pages = pages.due_pages, pages.scan_pages
+        self.entry_kinds, self.list_entries, self.get_entry = register.entry_kinds, register.list_entries, register.get_entry
+        self.put_entry, self.delete_entry = register.put_entry, register.delete_entry
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         """See `Index.put`."""
@@ -81,7 +81,7 @@ class EmbeddedIndex:
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
         self._record.load(stories)
-        self._desk.forget()
+        self._desk.invalidate_caches()
         self._follower.wake_if_behind()
 
     def retag(self, stories: Sequence[Story]) -> int:
@@ -93,14 +93,14 @@ class EmbeddedIndex:
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
         changed = self._record.regroup(clusters, by)
-        self._desk.forget()
+        self._desk.invalidate_caches()
         self._follower.wake_if_behind()
         return changed
 
     def delete(self, ids: Collection[str]) -> int:
         """See `Index.delete`."""
         deleted = self._record.delete(ids)
-        self._desk.forget()
+        self._desk.invalidate_caches()
         self._follower.wake_if_behind()
         return deleted
 
@@ -110,16 +110,16 @@ class EmbeddedIndex:
         kept = self._snapshots.get(state)
         return self._asked(search.query, lambda snapshot: self._answer(search, kept or snapshot, after))
 
-    def tally(
-        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, folded: bool = True
+    def top_values(
+        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, deduplicated: bool = True
     ) -> tuple[Tally, ...]:
         """See `Index.tally`."""
         borders = [microseconds(moment) for moment in periods]
         return self._asked(
-            query, lambda snapshot: tuple(_tallies(query, field, limit, borders, snapshot, folded=folded))
+            query, lambda snapshot: tuple(_tallies(query, field, limit, borders, snapshot, deduplicated=deduplicated))
         )
 
-    def spread(self, query: Node, limit: int) -> tuple[Spread, ...]:
+    def top_clusters(self, query: Node, limit: int) -> tuple[Spread, ...]:
         """See `Index.spread`."""
         return self._asked(query, lambda snapshot: _spread(query, limit, snapshot))
 
@@ -135,7 +135,7 @@ class EmbeddedIndex:
         """See `Index.scan`."""
         return self._record.walk(self._rows(query))
 
-    def glance(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
+    def scan_fields(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
         """See `Index.glance`."""
         if CLAIM_FIELDS.intersection(fields):
             return select_fields(self.scan(query), fields)
@@ -145,7 +145,7 @@ class EmbeddedIndex:
         rows = self._whole.rows(query)
         return self._asked(query, lambda now: now.rows(compiled(query, now))) if rows is None else rows
 
-    def state(self) -> str:
+    def change_token(self) -> str:
         """See `Index.state`."""
         self._follower.wake_if_behind()
         return " ".join(map(str, self._record.fulltext()))
@@ -160,7 +160,7 @@ class EmbeddedIndex:
 
     def refresh(self) -> None:
         """See `Index.refresh`."""
-        self._desk.group()
+        self._desk.cluster_pending()
         self._follower.refresh()
 
     def close(self) -> None:
@@ -183,7 +183,7 @@ class EmbeddedIndex:
     def _answer(self, search: Search, snapshot: Snapshot, after: _Order | None) -> Answer:
         """New stories change all scores, so the pages of a search by them are of the state that the first one saw."""
         query = compiled(search.query, snapshot)
-        query = unfolded(query) if search.folded else query
+        query = unfolded(query) if search.deduplicated else query
         if search.limit <= 0 and not search.facets:
             return Answer(snapshot.total(query), ())
         total, page = self._page(search, query, snapshot, after)
@@ -234,14 +234,14 @@ class EmbeddedIndex:
 
 def _hits(search: Search, ranked: list[_Ranked], state: str) -> tuple[Hit, ...]:
     stories = decode_stories([text for *_, text in ranked])
-    hits = (Hit(one, score, place=(*order, state)) for one, (order, score, _) in zip(stories, ranked, strict=True))
+    hits = (Hit(one, score, sort_key=(*order, state)) for one, (order, score, _) in zip(stories, ranked, strict=True))
     return tuple(highlighted(hit, search.query) if search.highlighted else hit for hit in hits)
 
 
 def _tallies(
-    query: Node, field: TallyField, limit: int, borders: Sequence[int], snapshot: Snapshot, *, folded: bool
+    query: Node, field: TallyField, limit: int, borders: Sequence[int], snapshot: Snapshot, *, deduplicated: bool
 ) -> Iterator[Tally]:
-    counted = unfolded(compiled(query, snapshot)) if folded else compiled(query, snapshot)
+    counted = unfolded(compiled(query, snapshot)) if deduplicated else compiled(query, snapshot)
     for value, stories, first, last, over in snapshot.tallies(counted, field, min(limit, TALLY_SIZE), borders):
         earliest = moment(first)
         yield Tally(value, stories, earliest, earliest if last == first else moment(last), over)

@@ -25,14 +25,14 @@ class Pages:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    def records(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
+    def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
         """See `Index.records`."""
         wanted = [encodable(url) for url in urls]
         with self._database.reading() as db:
             known = _known(db, wanted)
         return tuple(known.get(url) for url in wanted)
 
-    def record(self, records: Collection[PageRecord]) -> None:
+    def put_pages(self, records: Collection[PageRecord]) -> None:
         """See `Index.record`."""
         with self._database.writing() as db:
             known = _known(db, [encodable(page.url) for page in records])
@@ -41,14 +41,14 @@ class Pages:
                 known[url] = merge(known.get(url), page)
             db.executemany(_NOTE_PAGE, (_page_columns(url, page) for url, page in known.items()))
 
-    def due(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
+    def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
         """See `Index.due`."""
         asked = "SELECT record FROM pages WHERE site = ? AND next_due <= ? ORDER BY next_due, url LIMIT ?"
         with self._database.reading() as db:
             found = db.execute(asked, (encodable(site), microseconds(now), max(0, limit))).fetchall()
         return tuple(read(PageRecord, (text for (text,) in found)))
 
-    def noted(self, site: str | None) -> Iterator[PageRecord]:
+    def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
         """See `Index.noted`."""
         which = "" if site is None else "AND site = ?"
         given = () if site is None else (encodable(site),)
@@ -62,7 +62,7 @@ class Pages:
                 return
             last = found[-1][0]
 
-    def unrecord(self, urls: Collection[str]) -> int:
+    def delete_pages(self, urls: Collection[str]) -> int:
         """See `Index.unrecord`."""
         gone = json.dumps([*{encodable(url) for url in urls}])
         with self._database.writing() as db:

@@ -26,19 +26,19 @@ class RecordPlaces:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    def waiting(self, limit: int) -> dict[str, int]:
+    def pending(self, limit: int) -> dict[str, int]:
         """See `Places.waiting`."""
         with self._database.reading() as db:
             return dict(db.execute(_WAITING, (limit,)))
 
-    def told(self, since: datetime, until: datetime) -> Iterator[Grouped]:
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[Grouped]:
         """See `Places.told`."""
         with self._database.reading() as db:
             found = db.execute(_TOLD, (microseconds(since), microseconds(until)))
             for told, first_seen, profile, *place in found:
                 yield Place(*place), profile_of(json.loads(profile)), at(told), at(first_seen)
 
-    def move(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def save(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
         """See `Places.move`."""
         with self._database.writing() as db:
             before = {one.id: one for one in _places(db, [one.id for one in places])}

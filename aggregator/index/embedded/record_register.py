@@ -18,24 +18,24 @@ class Register:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    def kinds(self) -> tuple[str, ...]:
+    def entry_kinds(self) -> tuple[str, ...]:
         """See `Index.kinds`."""
         with self._database.reading() as db:
             return tuple(kind for (kind,) in db.execute("SELECT DISTINCT kind FROM register ORDER BY kind"))
 
-    def entries(self, kind: str) -> tuple[Entry, ...]:
+    def list_entries(self, kind: str) -> tuple[Entry, ...]:
         """See `Index.entries`."""
         with self._database.reading() as db:
             return tuple(_entry(row) for row in db.execute(f"{_FOUND} ORDER BY key", (kind,)))
 
-    def entry(self, kind: str, key: str) -> Entry | None:
+    def get_entry(self, kind: str, key: str) -> Entry | None:
         """See `Index.entry`."""
         if not is_key(key):
             return None
         with self._database.reading() as db:
             return _found(db, kind, key)
 
-    def enter(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
         """See `Index.enter`."""
         text = written(kind, key, value)
         with self._database.writing() as db:
@@ -46,7 +46,7 @@ class Register:
             made = db.execute("INSERT INTO register (kind, key, value) VALUES (?, ?, ?)", (kind, key, text))
         return _entry((key, text, made.lastrowid))
 
-    def strike(self, kind: str, key: str, version: int) -> bool:
+    def delete_entry(self, kind: str, key: str, version: int) -> bool:
         """See `Index.strike`."""
         if not is_key(key):
             return False

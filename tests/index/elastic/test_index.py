@@ -199,12 +199,12 @@ def test_what_one_writer_does_between_read_and_write_of_another_is_not_lost(inde
         late = ElasticIndex(between.address)
         between.before_bulk = [
             lambda: other.put([story("a", "Second", at=2)]),
-            lambda: other.record([page("https://news.example/1", checked=2)]),
+            lambda: other.put_pages([page("https://news.example/1", checked=2)]),
         ]
         late.put([story("a", "First", at=1)])
-        late.record([page("https://news.example/1", checked=1)])
+        late.put_pages([page("https://news.example/1", checked=1)])
         late.close()
-    (stored,), (note,) = index.get(["a"]), index.records(["https://news.example/1"])
+    (stored,), (note,) = index.get(["a"]), index.get_pages(["https://news.example/1"])
     assert stored
     assert note
     assert (stored.title, [text.title for text in stored.revisions]) == ("Second", ["First"])
@@ -245,7 +245,7 @@ def test_an_index_from_before_there_was_a_register_gets_one(place: str) -> None:
     first.close()
     ask(f"{server}/{name}-register-v{SCHEMA}", "DELETE")
     index = ElasticIndex(place)
-    assert index.enter("watch", "a", {}, None) == index.entry("watch", "a")
+    assert index.put_entry("watch", "a", {}, None) == index.get_entry("watch", "a")
     assert [one and one.title for one in index.get(["a"])] == ["Kept"]
     index.close()
 
@@ -254,20 +254,20 @@ def test_an_entry_whose_first_answer_was_lost_is_still_won(index: ElasticIndex, 
     with Middleman(place) as between:
         late = ElasticIndex(between.address)
         between.spoilt = ["unanswered"]
-        made = late.enter("lease", "site", {"by": "ann"}, None)
+        made = late.put_entry("lease", "site", {"by": "ann"}, None)
         assert between.spoilt == []
         assert made
-        assert made == index.entry("lease", "site")
+        assert made == index.get_entry("lease", "site")
         late.close()
 
 
 def test_who_is_overtaken_between_read_and_write_has_not_won(index: ElasticIndex, place: str) -> None:
     with Middleman(place) as between:
         late = ElasticIndex(between.address)
-        between.before_bulk = [lambda: index.enter("lease", "site", {"by": "bo"}, None)]
-        assert late.enter("lease", "site", {"by": "ann"}, None) is None
+        between.before_bulk = [lambda: index.put_entry("lease", "site", {"by": "bo"}, None)]
+        assert late.put_entry("lease", "site", {"by": "ann"}, None) is None
         late.close()
-    entry = index.entry("lease", "site")
+    entry = index.get_entry("lease", "site")
     assert entry
     assert entry.value == {"by": "bo"}
 

@@ -191,8 +191,8 @@ def test_a_record_without_a_register_gets_one_and_keeps_its_stories(tmp_path: Pa
     for _ in range(2):
         index = EmbeddedIndex(tmp_path)
         assert index.get(["a"]) != (None,)
-        entry = index.entry("watch", "a")
-        assert index.enter("watch", "a", {}, entry.version if entry else None)
+        entry = index.get_entry("watch", "a")
+        assert index.put_entry("watch", "a", {}, entry.version if entry else None)
         index.close()
     assert _found(tmp_path) == ["a", "b"]
 
@@ -202,13 +202,13 @@ def test_many_that_open_an_older_record_at_once_give_it_one_register(tmp_path: P
 
     def enter(number: int) -> None:
         index = EmbeddedIndex(tmp_path)
-        assert index.enter("watch", f"{number}", {}, None)
+        assert index.put_entry("watch", f"{number}", {}, None)
         index.close()
 
     with ThreadPoolExecutor(6) as pool:
         list(pool.map(enter, range(6)))
     index = EmbeddedIndex(tmp_path)
-    assert len(index.entries("watch")) == 6
+    assert len(index.list_entries("watch")) == 6
     index.close()
 
 
@@ -385,11 +385,11 @@ def test_a_tally_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pyt
     )
     index.refresh()
     periods = [day(1), day(3), day(9)]
-    few = [index.tally(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)]
+    few = [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)]
     monkeypatch.setattr("aggregator.index.embedded.fulltext._FEW_STORIES", 0)
-    assert [index.tally(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)] == few
+    assert [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)] == few
     assert [(one.value, one.stories, sum(one.over)) for one in few[2]] == [("s0", 7, 7), ("s1", 7, 7), ("s2", 6, 6)]
-    assert index.tally(Words("nobody"), "site", 9) == ()
+    assert index.top_values(Words("nobody"), "site", 9) == ()
     index.close()
 
 

@@ -76,7 +76,7 @@ def test_words_are_refused_with_how_far_it_is(left: EmbeddedIndex) -> None:
     with pytest.raises(IndexBehind, match="has 0 of 40 stories, the latest first"):
         left.search(Search(Words("zora")))
     with pytest.raises(IndexBehind):
-        left.tally(Everything(), "site", 10)
+        left.top_values(Everything(), "site", 10)
 
 
 def test_the_last_days_are_found_at_once(left: EmbeddedIndex) -> None:

@@ -162,7 +162,7 @@ def test_searches_and_writes_go_on_while_the_inverted_index_is_made_anew(folder:
         assert reading.result(timeout=60)
     with closing(EmbeddedIndex(folder)) as index:
         index.refresh()
-        assert index.search(Search(Words("zora"), limit=0, folded=False)).total == 29 + len(written)
+        assert index.search(Search(Words("zora"), limit=0, deduplicated=False)).total == 29 + len(written)
         assert index.search(Search(Words(f"milo {written[-1]}"), limit=0)).total == 1
     assert told(folder) == []
     assert len([*folder.glob("fulltext-*")]) == 1

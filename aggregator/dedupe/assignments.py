@@ -1,0 +1,105 @@
+"""The cluster and duplicate link of a stored story, and what an index must provide to have them computed."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import lru_cache
+from typing import Any, Protocol
+
+from aggregator.clusters import profile
+from aggregator.model import CopyKind, Profile, Story
+
+MANUAL_PREFIX = "put here by "  # starts `joined` when a user chose the cluster
+
+
+@dataclass(frozen=True, slots=True)
+class Assignment:
+    """The fields of a `Story` that deduplication and clustering set. joined: why the story is in its cluster."""
+
+    id: str
+    cluster: str
+    joined: str = ""
+    duplicate_of: str | None = None
+    duplicate_kind: CopyKind | None = None
+
+    @property
+    def is_manual(self) -> bool:
+        """Whether a user chose the cluster."""
+        return self.joined.startswith(MANUAL_PREFIX)
+
+    def replaces(self, stored: "Assignment") -> bool:
+        """Whether this computed assignment should be written. It overrides a manual one only for a duplicate."""
+        may_override = not stored.is_manual or self.joined == stored.joined or self.duplicate_of is not None
+        return self != stored and may_override
+
+
+ClusteredStory = tuple[Assignment, Profile, datetime, datetime]
+"""The assignment of a stored story, its profile, its `story_time` and its `first_seen`."""
+
+
+class AssignmentStore(Protocol):
+    """The part of an index that the clusterer uses. A story is pending from when it changes until it is assigned."""
+
+    def pending(self, limit: int) -> Mapping[str, object]:
+        """Map the ids of pending stories, earliest seen first, to version tokens that change when the story does."""
+        ...
+
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
+        """Yield the stories with a `story_time` in [since, until) that are not pending, newest first."""
+        ...
+
+    def save(self, assignments: Collection[Assignment], processed: Mapping[str, object]) -> None:
+        """Write assignments, except over manual ones (see `Assignment.replaces`).
+
+        processed: ids and tokens from `pending`. Each of these stories stops being pending if its token is current.
+        """
+        ...
+
+
+def story_time(story: Story) -> datetime:
+    """Return the publication time, or the time of the first fetch if that is earlier or the other is unknown."""
+    if story.published is not None and story.published <= story.first_seen:
+        return story.published
+    return story.first_seen
+
+
+def clustering_inputs(story: Story) -> tuple[object, ...]:
+    """Return the values that clustering depends on. When they change, the story becomes pending again."""
+    return story.keys, story.profile, story_time(story)
+
+
+def profile_from_dict(fields: Mapping[str, Any]) -> Profile:
+    """Decode a stored profile without validation, which would take longer than clustering the story."""
+    term_lists = (tuple(fields.get(name, ())) for name in ("names", "people", "lookup", "subjects"))
+    return Profile(fields["terms"], *term_lists)
+
+
+@lru_cache(maxsize=500)  # one batch: the index calls this when it stores a story, and the clusterer soon after
+def fallback_profile(title: str, body: str) -> Profile:
+    """Build a profile for a story that was stored without one. It finds duplicates, but never an event."""
+    return replace(profile(title, body), lookup=())
+
+
+def assignment_of(story: Story) -> Assignment:
+    """A story without a cluster counts as being in one of its own."""
+    return Assignment(story.id, story.cluster or story.id, story.joined, story.duplicate_of, story.duplicate_kind)
+
+
+def reassign(current: Sequence[Assignment], clusters: Mapping[str, str], by: str) -> list[Assignment]:
+    """Return the assignments that change when stories are moved. Duplicates are left out: they follow their original.
+
+    clusters: the new cluster by story id; empty for a cluster of its own. by: the user who decides, or empty.
+    """
+    reason = f"{MANUAL_PREFIX}{by}" if by else ""
+    return [
+        replace(assignment, cluster=clusters[assignment.id] or assignment.id, joined=reason)
+        for assignment in current
+        if assignment.duplicate_of is None and _should_move(assignment, clusters[assignment.id], by)
+    ]
+
+
+def _should_move(assignment: Assignment, cluster: str, by: str) -> bool:
+    is_other_cluster = assignment.cluster != cluster
+    if assignment.is_manual:
+        return is_other_cluster and bool(by)  # only a user overrides a user
+    return is_other_cluster or bool(by)  # a user may also pin a story where it is

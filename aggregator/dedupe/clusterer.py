@@ -1,0 +1,199 @@
+"""Assigns stored stories to their originals and their clusters.
+
+Crawlers only store stories, which are then pending. One process at a time, holding a lease, takes the pending stories
+in the order in which they were first seen and saves their assignments. It caches the stories of the surrounding weeks.
+If it is killed, the unsaved stories are still pending, and the next process gets the same result.
+"""
+
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from itertools import groupby, islice
+from typing import Protocol
+
+from aggregator.clusters.events import Events
+from aggregator.clusters.window import SPAN, Told
+from aggregator.dedupe.assignments import Assignment, AssignmentStore, assignment_of, fallback_profile, story_time
+from aggregator.dedupe.duplicates import CHUNK_SIZE, DuplicateFinder, read_in_chunks
+from aggregator.model import Story
+from aggregator.store.entries import KeyValueStore
+from aggregator.store.lease import Lease, LeaseHeld, LeaseManager
+
+BATCH_SIZE = 500  # pending stories per request
+MAX_LOADED_STORIES = 50_000  # three weeks of more than a hundred sites, in 150 MB
+MAX_ADDED_STORIES = 10_000  # after this many new stories, the cache is reloaded
+LEASE_POLL_S = 0.05
+CACHE_MARKER = "desk"  # kind and key of an entry whose version changes when cached stories become stale
+WEEK = timedelta(days=7)
+
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+_LEASE_KEY = "clusters"
+
+
+class ClusteredIndex(KeyValueStore, Protocol):
+    """What the clusterer needs from an index, apart from the assignments."""
+
+    def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
+        """Return the stories with these ids, and None for each unknown id."""
+        ...
+
+
+class Clusterer:
+    """Each open index has one. *assignments* must belong to the same index."""
+
+    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore) -> None:
+        self._index = index
+        self._assignments = assignments
+        self._cache: _WeekCache | None = None
+        self._marker_version: int | None = None  # of CACHE_MARKER, when this clusterer last finished
+
+    def cluster_pending(self) -> None:
+        """Return once this or another process has assigned all pending stories. Raises IndexUnavailable, LeaseLost."""
+        leases = LeaseManager(self._index)
+        while pending := self._assignments.pending(BATCH_SIZE):
+            try:
+                lease = leases.acquire(_LEASE_KEY)
+            except LeaseHeld:
+                time.sleep(LEASE_POLL_S)
+                continue
+            try:
+                self._process(leases, lease, pending)
+            finally:
+                leases.release(lease)
+            return
+
+    def invalidate_caches(self) -> None:
+        """Make every process reload its cache. Call this after deleting or moving stories."""
+        marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
+        if marker:
+            self._index.delete_entry(CACHE_MARKER, CACHE_MARKER, marker.version)
+
+    def _process(self, leases: LeaseManager, lease: Lease, pending: Mapping[str, object]) -> None:
+        marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
+        if marker is None or marker.version != self._marker_version:
+            self._cache = None
+            marker = self._index.put_entry(CACHE_MARKER, CACHE_MARKER, {}, marker.version if marker else None)
+        self._marker_version = None  # after a failure the cache holds unsaved assignments, and must be reloaded
+        while pending:
+            for week, stories in self._read_by_week(list(pending)):
+                lease = leases.renew_if_due(lease)
+                assignments = self._cache_for(week).assign(stories)
+                self._assignments.save(assignments, {story.id: pending[story.id] for story in stories})
+            if len(pending) < BATCH_SIZE:
+                break
+            pending = self._assignments.pending(BATCH_SIZE)
+        self._marker_version = marker.version if marker else None
+
+    def _read_by_week(self, ids: Sequence[str]) -> Iterator[tuple[int, list[Story]]]:
+        """Yield chunks of stories that were first seen in the same week, with the number of that week."""
+        stories = read_in_chunks(self._index.get, ids)
+        for week, group in groupby(stories, key=lambda story: _week_number(story.first_seen)):
+            while chunk := list(islice(group, CHUNK_SIZE)):
+                yield week, chunk
+
+    def _cache_for(self, week: int) -> "_WeekCache":
+        """Term weights depend only on the stories before the week, so that all processes compute the same ones."""
+        if self._cache is None or self._cache.week != week or self._cache.is_full:
+            self._cache = None  # free the old cache before the new one is loaded
+            self._cache = _WeekCache(self._index, self._assignments, week)
+        return self._cache
+
+
+class _WeekCache:
+    """The events and duplicates among the stories around one week."""
+
+    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore, week: int) -> None:
+        self.week = week
+        self._index = index
+        self._assignments = assignments
+        self._duplicates = DuplicateFinder(index.get)
+        week_start = _EPOCH + week * WEEK
+        self._loaded_weeks = _weeks_around([week_start])
+        self._events = Events(self._read_weeks(self._loaded_weeks), week_start.date())
+        self._max_size = len(self._events.window.stories) + MAX_ADDED_STORIES
+
+    @property
+    def is_full(self) -> bool:
+        return len(self._events.window.stories) > self._max_size
+
+    def assign(self, stories: Sequence[Story]) -> list[Assignment]:
+        """Return the assignments of new or changed stories, and of other stories that move as a result."""
+        stories = self._with_their_duplicates(stories)
+        self._load_weeks([story_time(story) for story in stories])
+        for story in stories:
+            self._duplicates.discard(story.id)
+            self._events.add(_window_entry(story))
+
+        duplicate_ids = self._duplicates.deduplicate(stories, self._events.window)
+        for duplicate_id in duplicate_ids:
+            self._events.let_go(duplicate_id)
+
+        originals = {story.id: assignment_of(story) for story in stories if story.id not in duplicate_ids}
+        entries = self._events.window.stories
+        moves = self._events.judge(entries[story.id] for story in stories if story.profile and story.id in originals)
+        assignments = [  # stories without terms stay in their cluster
+            replace(assignment, duplicate_of=None, duplicate_kind=None)
+            for story_id, assignment in originals.items()
+            if story_id not in moves
+        ]
+        for story_id, move in moves.items():
+            is_manual = story_id in originals and originals[story_id].is_manual
+            assignments.append(Assignment(story_id, move.event, originals[story_id].joined if is_manual else move.reason))
+        assignments += map(self._follow_original, duplicate_ids | self._duplicates.duplicates_of(moves))
+        return assignments
+
+    def _with_their_duplicates(self, stories: Sequence[Story]) -> list[Story]:
+        """When an original changes, its duplicates must be compared again."""
+        ids = {story.id for story in stories}
+        duplicate_ids = self._duplicates.duplicates_of(ids) - ids
+        return [*stories, *filter(None, self._index.get(sorted(duplicate_ids)))]
+
+    def _follow_original(self, duplicate_id: str) -> Assignment:
+        """Put a duplicate into the cluster of its original."""
+        assignment = self._duplicates[duplicate_id]
+        cluster = self._events.id(self._duplicates.original_of(duplicate_id))
+        return replace(assignment, cluster=cluster or assignment.cluster)
+
+    def _load_weeks(self, timestamps: Iterable[datetime]) -> None:
+        """Load the stories published near these timestamps."""
+        missing_weeks = _weeks_around(timestamps) - self._loaded_weeks
+        self._loaded_weeks |= missing_weeks
+        self._events.know(self._read_weeks(missing_weeks))
+
+    def _read_weeks(self, weeks: Iterable[int]) -> Iterator[Told]:
+        for first_week, last_week in _consecutive_runs(weeks):
+            stories = self._assignments.clustered_between(_EPOCH + first_week * WEEK, _EPOCH + (last_week + 1) * WEEK)
+            for assignment, profile, at, first_seen in islice(stories, MAX_LOADED_STORIES):
+                if assignment.duplicate_of:
+                    self._duplicates.add(assignment)
+                has_event = not assignment.duplicate_of and bool(profile.lookup)
+                event = assignment.cluster if has_event else ""
+                yield Told(assignment.id, profile, at, first_seen, event, has_event and assignment.is_manual)
+
+
+def _week_number(timestamp: datetime) -> int:
+    return (timestamp - _EPOCH) // WEEK
+
+
+def _weeks_around(timestamps: Iterable[datetime]) -> set[int]:
+    """Return the weeks whose stories can share an event with stories of these times."""
+    return {week for at in timestamps for week in range(_week_number(at - SPAN), _week_number(at + SPAN) + 1)}
+
+
+def _consecutive_runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
+    """Return (first, last) of each run: {1, 2, 5} gives [(1, 2), (5, 5)]."""
+    runs: list[tuple[int, int]] = []
+    for number in sorted(numbers):
+        if runs and runs[-1][1] == number - 1:
+            runs[-1] = (runs[-1][0], number)
+        else:
+            runs.append((number, number))
+    return runs
+
+
+def _window_entry(story: Story) -> Told:
+    assignment = assignment_of(story)
+    event = assignment.cluster if assignment.is_manual else ""
+    profile = story.profile or fallback_profile(story.title, story.body)
+    return Told(story.id, profile, story_time(story), story.first_seen, event, assignment.is_manual)

@@ -1,0 +1,149 @@
+"""Finds stories whose text is nearly the same as that of an earlier story, their original."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import lru_cache
+
+from aggregator.clusters.copies import NEAR_DUPLICATE, Text, copy_kind, likeness
+from aggregator.clusters.window import Window
+from aggregator.dedupe.assignments import Assignment
+from aggregator.model import Story
+
+MIN_PROFILE_SIMILARITY = 0.5  # of a duplicate and its original; the lowest among 632 labelled duplicates is .58
+MAX_CANDIDATES = 10  # each text is compared with the stories that have the most similar profiles
+CACHED_STORIES = 500  # hundreds of consecutive stories may be about one event
+CACHED_TEXTS = 50  # a text prepared for comparison takes 40 kB, a long one 400 kB
+CHUNK_SIZE = 100  # full stories that are in memory at once
+
+
+@dataclass(frozen=True, slots=True)
+class _ComparedStory:
+    """The fields of a story that the comparison needs, in a quarter of the memory."""
+
+    id: str
+    site: str
+    first_seen: datetime
+    cluster: str
+    body: str
+    is_long_enough: bool
+
+
+class DuplicateFinder:
+    """Tracks the duplicates among the stories of a few weeks. get_stories: reads stored stories by id."""
+
+    def __init__(self, get_stories: Callable[[Sequence[str]], Sequence[Story | None]]) -> None:
+        self._get_stories = get_stories
+        self._assignments: dict[str, Assignment] = {}  # by the id of the duplicate
+        self._duplicates: dict[str, set[str]] = defaultdict(set)  # by the id of the original
+        self._stories: dict[str, _ComparedStory] = {}
+        self._prepare_text = lru_cache(CACHED_TEXTS)(Text.of)
+        self._pair_results: dict[frozenset[str], bool] = {}  # valid for one call of `deduplicate`
+
+    def __getitem__(self, duplicate_id: str) -> Assignment:
+        return self._assignments[duplicate_id]
+
+    def add(self, duplicate: Assignment) -> None:
+        """Record that a story is a duplicate of `duplicate.duplicate_of`."""
+        self.discard(duplicate.id)
+        self._assignments[duplicate.id] = duplicate
+        self._duplicates[duplicate.duplicate_of or ""].add(duplicate.id)
+
+    def discard(self, story_id: str) -> None:
+        """Stop treating the story as a duplicate."""
+        assignment = self._assignments.pop(story_id, None)
+        if assignment:
+            self._duplicates[assignment.duplicate_of or ""].discard(story_id)
+
+    def original_of(self, story_id: str) -> str:
+        """Return the id of the story's original, or its own id if it is not a duplicate."""
+        assignment = self._assignments.get(story_id)
+        if assignment and assignment.duplicate_of:
+            return assignment.duplicate_of
+        return story_id
+
+    def duplicates_of(self, original_ids: Iterable[str]) -> set[str]:
+        """Return the ids of all duplicates of these stories."""
+        return {duplicate for original in original_ids for duplicate in self._duplicates.get(original, ())}
+
+    def deduplicate(self, stories: Collection[Story], window: Window) -> set[str]:
+        """Compare new stories with the others in *window*, which must already contain them.
+
+        Returns the ids of all stories that became duplicates. These can be older entries, if a new story was seen
+        earlier than they were.
+        """
+        self._stories = dict(list(self._stories.items())[-CACHED_STORIES:])
+        self._pair_results = {}
+        self._cache(stories)
+        candidates = {story.id: _find_candidates(story.id, window) for story in stories if story.keys}
+        self._load({other for others in candidates.values() for other in others})
+        duplicate_ids: set[str] = set()
+        for story_id in sorted(candidates, key=self._seen_order):
+            if originals := self._matching_originals(story_id, candidates[story_id]):
+                duplicate_ids.update(self._link(story_id, originals))
+        return duplicate_ids
+
+    def _matching_originals(self, story_id: str, candidates: dict[str, float]) -> list[str]:
+        """Return the originals of the candidates that have the story's text, earliest seen first."""
+        originals = {
+            self.original_of(other)
+            for other, similarity in candidates.items()
+            if self._has_same_text(story_id, other, similarity)
+        }
+        originals.discard(story_id)
+        self._load(originals)
+        return sorted(originals & self._stories.keys(), key=self._seen_order)
+
+    def _link(self, story_id: str, originals: list[str]) -> list[str]:
+        """Make the earliest of these stories the original. Returns the ids of those that now point to it."""
+        if self._seen_order(story_id) < self._seen_order(originals[0]):
+            original_id, later_ids = story_id, originals
+        else:
+            original_id, later_ids = originals[0], [story_id]
+        later_ids = [*later_ids, *sorted(self.duplicates_of(later_ids))]
+        self._load(later_ids)
+        linked_ids = [later_id for later_id in later_ids if later_id in self._stories]
+        original = self._stories[original_id]
+        for later_id in linked_ids:
+            later = self._stories[later_id]
+            kind = copy_kind(original.body, later.body, is_same_site=original.site == later.site)
+            self.add(Assignment(later.id, original.cluster, f"{kind} of {original.id}", original.id, kind))
+        return linked_ids
+
+    def _load(self, ids: Collection[str]) -> None:
+        self._cache(read_in_chunks(self._get_stories, sorted(set(ids) - self._stories.keys())))
+
+    def _cache(self, stories: Iterable[Story]) -> None:
+        for story in stories:
+            self._stories[story.id] = _ComparedStory(
+                story.id, story.site, story.first_seen, story.cluster or story.id, story.body, bool(story.keys)
+            )
+
+    def _text(self, story_id: str) -> Text:
+        return self._prepare_text(self._stories[story_id].body)
+
+    def _seen_order(self, story_id: str) -> tuple[datetime, str]:
+        return self._stories[story_id].first_seen, story_id
+
+    def _has_same_text(self, story_id: str, other_id: str, profile_similarity: float) -> bool:
+        if other_id not in self._stories or not self._stories[other_id].is_long_enough:
+            return False
+        pair = frozenset((story_id, other_id))
+        if pair not in self._pair_results:
+            text_similarity = likeness(self._text(story_id), self._text(other_id), profile_similarity)
+            self._pair_results[pair] = text_similarity >= NEAR_DUPLICATE
+        return self._pair_results[pair]
+
+
+def read_in_chunks(get_stories: Callable[[Sequence[str]], Iterable[Story | None]], ids: Sequence[str]) -> Iterator[Story]:
+    """Yield the stories that still exist, in order, reading CHUNK_SIZE at a time."""
+    for start in range(0, len(ids), CHUNK_SIZE):
+        yield from filter(None, get_stories(ids[start : start + CHUNK_SIZE]))
+
+
+def _find_candidates(story_id: str, window: Window) -> dict[str, float]:
+    """Map the ids of possible duplicates to the similarity of their profile."""
+    similarities = window.alike(window.stories[story_id])
+    best = sorted(similarities.items(), key=lambda pair: pair[1], reverse=True)[:MAX_CANDIDATES]
+    return {other.id: similarity for other, similarity in best if similarity >= MIN_PROFILE_SIMILARITY}

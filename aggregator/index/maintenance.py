@@ -1,0 +1,110 @@
+"""The operations behind `aggregator index`: check, copy, migrate, rebuild and compact.
+
+Each `on_progress` callback gets short status messages. The Elasticsearch modules are imported only when they are
+needed, because the client is slow to import.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.index.copying import CopyCounts, IndexCopier
+from aggregator.index.embedded.upkeep import EmbeddedUpkeep
+from aggregator.index.open import open_configured_index
+from aggregator.index.problem import IndexProblem
+
+if TYPE_CHECKING:
+    from aggregator.index.elastic.migration import Migrated, Migration
+    from aggregator.index.elastic.server import Server
+
+MIN_TIMEOUT_S = 60.0  # blocking an index during a migration waits for all writes in flight
+_EMBEDDED = "embedded:"
+
+
+def _ignore_progress(message: str) -> None:
+    pass
+
+
+@contextmanager
+def open_migration(config: Config, on_progress: Callable[[str], None]) -> Iterator["Migration"]:
+    """Prepare a migration of the configured Elasticsearch index. Raises BadInput if the index is embedded."""
+    if config.index.startswith(_EMBEDDED):
+        raise BadInput(f"INDEX: {config.index!r} is embedded and needs no migration; see `aggregator index rebuild`")
+    from aggregator.index.elastic.migration import Migration
+
+    with _connect(config) as (server, name):
+        yield Migration(server, name, on_progress)
+
+
+def migrate_index(config: Config, on_progress: Callable[[str], None]) -> "Migrated":
+    """Replace the Elasticsearch index with a new one that has INDEX_SHARDS and INDEX_REPLICAS."""
+    with open_migration(config, on_progress) as migration:
+        return migration.run(config.index_shards, config.index_replicas)
+
+
+def drop_old(config: Config) -> tuple[str, ...]:
+    """Delete the indices that earlier migrations replaced. Returns their names."""
+    with open_migration(config, _ignore_progress) as migration:
+        return migration.drop_old()
+
+
+def check_index(config: Config, on_progress: Callable[[str], None] = _ignore_progress) -> Iterator[IndexProblem]:
+    """Yield the problems of the configured index. Raises BadInput if it does not exist, and IndexUnavailable."""
+    if config.index.startswith(_EMBEDDED):
+        yield from embedded_maintenance(config).check(on_progress)
+        return
+    from aggregator.index.elastic.check import Check
+
+    with _connect(config) as (server, name):
+        yield from Check(server, name).run()
+
+
+def embedded_maintenance(config: Config) -> EmbeddedUpkeep:
+    """Raises BadInput if the configured index is on Elasticsearch or does not exist."""
+    if not config.index.startswith(_EMBEDDED):
+        raise BadInput(
+            f"INDEX: {_without_credentials(config.index)!r} is Elasticsearch, which compacts itself; "
+            "use `aggregator index migrate` to rebuild it"
+        )
+    return EmbeddedUpkeep(Path(config.index.removeprefix(_EMBEDDED)))
+
+
+def copy_index(
+    config: Config, source: str, target: str, on_progress: Callable[[str], None], *, merge: bool
+) -> CopyCounts:
+    """Copy between two INDEX addresses. merge: the target may already have stories. Raises BadInput, IndexUnavailable."""
+    if source == target:
+        raise BadInput(f"{source!r} is both the source and the target; give two different indexes")
+    if source.startswith(_EMBEDDED):
+        EmbeddedUpkeep(Path(source.removeprefix(_EMBEDDED)))  # raises if it is missing; opening would create it
+    with (
+        closing(open_configured_index(config, source)) as source_index,
+        closing(open_configured_index(config, target)) as target_index,
+    ):
+        copier = IndexCopier(source_index, target_index, _without_credentials(source), on_progress)
+        return copier.merge() if merge else copier.fill()
+
+
+@contextmanager
+def _connect(config: Config) -> Iterator[tuple["Server", str]]:
+    """Yield the Elasticsearch server and the name of the index."""
+    from aggregator.index.elastic.server import Address, Server
+
+    address = Address.parse(config.index)
+    server = Server(
+        address,
+        api_key=config.index_api_key,
+        ca_certs=config.index_ca_certs,
+        ca_fingerprint=config.index_ca_fingerprint,
+        timeout_s=max(config.index_timeout_s, MIN_TIMEOUT_S),
+    )
+    with closing(server):
+        yield server, address.name
+
+
+def _without_credentials(address: str) -> str:
+    scheme, _, location = address.partition("://")
+    return f"{scheme}://{location.rpartition('@')[2]}" if location else address

@@ -1,0 +1,151 @@
+"""Text analysis that matches Elasticsearch's, so that both backends find and rank the same stories.
+
+A text is indexed in two forms. *Words* are split at Unicode word boundaries (UAX #29) and have no case, accents or
+possessive; they serve prefix and fuzzy queries. *Stems* are the Snowball English stems of those words, without stop
+words, which leave a gap in the positions.
+"""
+
+import re
+import unicodedata
+from collections.abc import Callable, Container, Iterable, Iterator
+from dataclasses import dataclass
+from functools import cache, lru_cache
+from pathlib import Path
+
+from rapidfuzz.distance import OSA
+from tantivy import Filter, TextAnalyzer, TextAnalyzerBuilder, Tokenizer
+
+from aggregator.text.wordlists import read_list
+
+STOP_WORDS = read_list(Path(__file__).parent / "data" / "stop_words.txt")
+MAX_TERM_BYTES = 255
+
+# tantivy's simple tokenizer is ten times as fast as its regex tokenizer, but splits at all punctuation. So a joiner
+# inside a word ("o'brien", "u.s", "2,000") is escaped as a modifier letter that ordinary text does not contain.
+_JOINER_ESCAPES = {"'": "\u02b9", ".": "\u02d1", ",": "\u02d0", ";": "\u02bb", ":": "\u02bc", "·": "\u02bd"}
+_ESCAPE_JOINERS = str.maketrans(_JOINER_ESCAPES)
+_UNESCAPE_JOINERS = str.maketrans({escape: joiner for joiner, escape in _JOINER_ESCAPES.items()})
+_JOINER = re.compile(r"[.',;:·](?:(?<=[^\W\d_][.':·])(?=[^\W\d_])|(?<=\d[.',;])(?=\d))")
+_POSSESSIVE = re.compile(r"'[sS](?<=[^\W\d_]'.)(?!\w)")  # after a digit, the "s" is a separate word
+_IDEOGRAPHS = "\u3041-\u309f\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003134f"
+_IDEOGRAPH = re.compile(f"[{_IDEOGRAPHS}]")
+_MAYBE_IDEOGRAPH = re.compile("[\u3041-\U0003134f]")  # a single range is 20 times as fast to scan for
+_NUMERALS = re.compile(
+    "["
+    "\u00b2-\u00b3\u00b9\u00bc-\u00be\u09f4-\u09f9\u0b72-\u0b77\u0bf0-\u0bf2\u0c78-\u0c7e\u0d58-\u0d5e"
+    "\u0d70-\u0d78\u0f2a-\u0f33\u1369-\u137c\u17f0-\u17f9\u19da\u2070\u2074-\u2079\u2080-\u2089"
+    "\u2150-\u215f\u2189\u2460-\u249b\u24ea-\u24ff\u2776-\u2793\u2cfd\u3192-\u3195\u3220-\u3229"
+    "\u3248-\u324f\u3251-\u325f\u3280-\u3289\u32b1-\u32bf\ua830-\ua835"
+    "]"
+)  # "²", "½", "①": not part of a word in Unicode, but digits to tantivy's tokenizer
+_TOKEN = re.compile(
+    rf"[{_IDEOGRAPHS}]|[^\W_{_IDEOGRAPHS}]+(?:(?:[.'’‘＇:·](?<=[^\W\d_].)(?=[^\W\d_])|[.'’‘＇,;](?<=\d.)(?=\d))"
+    rf"[^\W_{_IDEOGRAPHS}]+)*"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Term:
+    """A word or stem. position: its index among all words of the text. start, end: its character offsets."""
+
+    text: str
+    position: int
+    start: int
+    end: int
+
+
+def prepare_text(text: str) -> str:
+    """Rewrite a text so that `word_analyzer` and `stem_analyzer` split it at Unicode word boundaries."""
+    text = replace_surrogates(text)
+    if not text.isascii():
+        text = _NUMERALS.sub(" ", unicodedata.normalize("NFC", text))
+        text = text.replace("’", "'").replace("‘", "'").replace("＇", "'")
+        if _MAYBE_IDEOGRAPH.search(text):
+            text = _IDEOGRAPH.sub(r" \g<0> ", text)
+    text = _POSSESSIVE.sub("", text)
+    return _JOINER.sub(lambda match: _JOINER_ESCAPES[match[0]], text)
+
+
+def escape_joiners(term: str) -> str:
+    """Return a term in the form in which tantivy stores it."""
+    return term.translate(_ESCAPE_JOINERS)
+
+
+@cache
+def word_analyzer() -> TextAnalyzer:
+    """Its input must come from `prepare_text`."""
+    return _base_analyzer().build()
+
+
+@cache
+def stem_analyzer() -> TextAnalyzer:
+    """Its input must come from `prepare_text`."""
+    return _base_analyzer().filter(Filter.custom_stopword(list(STOP_WORDS))).filter(Filter.stemmer("english")).build()
+
+
+def _base_analyzer() -> TextAnalyzerBuilder:
+    builder = TextAnalyzerBuilder(Tokenizer.simple()).filter(Filter.remove_long(MAX_TERM_BYTES + 1))
+    return builder.filter(Filter.lowercase()).filter(Filter.ascii_fold())
+
+
+@lru_cache(maxsize=64)  # one search analyses its query about ten times
+def words(text: str) -> tuple[Term, ...]:
+    """Split a text into normalised words, including stop words."""
+    return tuple(_tokenize(text, normalize_word))
+
+
+@lru_cache(maxsize=64)
+def stems(text: str, wanted: Container[str] | None = None) -> tuple[Term, ...]:
+    """Split a text into stems. Stop words are left out but keep their positions. wanted: return only these stems."""
+    return tuple(_tokenize(text, stem, wanted))
+
+
+def _tokenize(text: str, normalize: Callable[[str], str], wanted: Container[str] | None = None) -> Iterator[Term]:
+    if not text.isascii():
+        text = _NUMERALS.sub(" ", text)
+    for position, match in enumerate(_TOKEN.finditer(text)):
+        term = normalize(match[0])
+        if term and (wanted is None or term in wanted):
+            yield Term(term, position, match.start(), match.end())
+
+
+@lru_cache(maxsize=65_536)
+def normalize_word(token: str) -> str:
+    """Remove case, accents and the possessive. Returns "" for a token that is too long."""
+    return "".join(word_analyzer().analyze(prepare_text(token))).translate(_UNESCAPE_JOINERS)
+
+
+@lru_cache(maxsize=65_536)
+def stem(token: str) -> str:
+    """Returns "" for a stop word, or a token that is too long."""
+    return "".join(stem_analyzer().analyze(prepare_text(token))).translate(_UNESCAPE_JOINERS)
+
+
+def normalize_name(text: str) -> str:
+    """Remove case, accents and repeated white space. Authors and unlinked names are compared in this form."""
+    return " ".join(_name_analyzer().analyze(replace_surrogates(" ".join(text.split()))))
+
+
+@cache
+def _name_analyzer() -> TextAnalyzer:
+    builder = TextAnalyzerBuilder(Tokenizer.whitespace())
+    return builder.filter(Filter.lowercase()).filter(Filter.ascii_fold()).build()
+
+
+def replace_surrogates(text: str) -> str:
+    """Replace each lone surrogate, which cannot be encoded as UTF-8, with a question mark."""
+    try:
+        text.encode()
+    except UnicodeEncodeError:
+        return text.encode(errors="replace").decode()
+    return text
+
+
+def fuzzy_matches(pattern: str, vocabulary: Iterable[str], edits: int) -> Iterator[str]:
+    """Yield the words that have the pattern's first letter and are at most *edits* edits away from it.
+
+    An insertion, a deletion, a substitution and a swap of adjacent letters each count as one edit.
+    """
+    for candidate in vocabulary:
+        if candidate[:1] == pattern[:1] and OSA.distance(pattern, candidate, score_cutoff=edits) <= edits:
+            yield candidate

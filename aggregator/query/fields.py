@@ -1,0 +1,139 @@
+"""The fields of the query language, and how their values become query nodes."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+from difflib import get_close_matches
+
+from aggregator.query.nodes import Exact, ExactField, Node, Not, Phrase, TextField, Words, any_of
+from aggregator.query.states import COPY, STATES
+from aggregator.text.languages import code_of
+
+TEXT_FIELDS: tuple[TextField, ...] = ("title", "body")
+PERSON_FIELDS = ("celebrity", "about", "with")
+KEYWORD_FIELDS = ("site", "author", "cites", "cluster", "language", "kind", "is", "name", "section")
+FIELDS = (*TEXT_FIELDS, *PERSON_FIELDS, *KEYWORD_FIELDS, "published")
+FIELD_ALIASES = {  # the names that other search engines use
+    **dict.fromkeys(("intitle", "headline"), "title"),
+    **dict.fromkeys(("intext", "text", "content"), "body"),
+    **dict.fromkeys(("source", "outlet", "publisher", "domain"), "site"),
+    **dict.fromkeys(("by", "writer"), "author"),
+    **dict.fromkeys(("person", "people", "who"), "celebrity"),
+    **dict.fromkeys(("date", "pubdate", "when"), "published"),
+    "lang": "language",
+    "category": "section",
+}
+FIELDS_AND_ALIASES = (*FIELDS, *FIELD_ALIASES)
+SINGLE_WORD_FIELDS = ("site", "language", "kind", "is", "cluster")  # `site:(a b)` means a OR b, not the name "a b"
+ORIGINAL = "original"  # `is:original` is the opposite of `is:copy`
+STATE_ALIASES = {"rumor": "rumour"}
+
+Period = tuple[datetime, datetime]
+
+
+@dataclass(frozen=True, slots=True)
+class Lookup:
+    """Functions that resolve the names and times in a query. Where one is None, the text is used as written.
+
+    people: the ids of the people that a name can refer to.
+    nearest: known names that resemble an unknown one, the most similar first.
+    outlet: the id of the outlet with this name.
+    when: [start, end) of a time in words, or None. For an instant, start and end are equal.
+    sites: the sites of the outlet with this name.
+    is_site: whether the words are the name of an outlet.
+    authors: the authors whose name is, or contains, these words.
+    """
+
+    people: Callable[[str], tuple[str, ...]] | None = None
+    nearest: Callable[[str], tuple[str, ...]] | None = None
+    outlet: Callable[[str], str | None] | None = None
+    when: Callable[[str], Period | None] | None = None
+    sites: Callable[[str], tuple[str, ...]] | None = None
+    is_site: Callable[[str], bool] | None = None
+    authors: Callable[[str], tuple[str, ...]] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ResolvedValue:
+    """node: None if the value is ignored. size: how many terms it adds to the query. note: a message for the user."""
+
+    node: Node | None
+    size: int = 1
+    note: str = ""
+
+
+def resolve_value(field: str, text: str, lookup: Lookup) -> ResolvedValue:
+    """Turn the value of one of PERSON_FIELDS or KEYWORD_FIELDS into a query node."""
+    text = " ".join(text.split())
+    if not text:
+        return ResolvedValue(None)
+    match field:
+        case "celebrity" | "with":
+            return _resolve_person("celebrity", text, lookup)
+        case "about":
+            return _resolve_person("about", text, lookup)
+        case "author" if lookup.authors:
+            return _any_value("author", lookup.authors(text) or (text,))
+        case "author" | "name" | "section" | "cluster":
+            return ResolvedValue(Exact(field, text))
+        case "cites":
+            return _resolve_outlet(text, lookup)
+        case "is":
+            return _resolve_state(text.lower())
+        case "site" if lookup.sites:
+            return _any_value("site", lookup.sites(text))
+        case "language":
+            return ResolvedValue(Exact(field, code_of(text)))
+        case "site" | "kind":
+            return ResolvedValue(Exact(field, text.lower()))
+    return ResolvedValue(None)
+
+
+def unknown_field_message(name: str) -> str:
+    """Suggest the closest field, or list them all."""
+    if suggestions := get_close_matches(name.lower(), FIELDS, 1):
+        return f"there is no field {name!r}, did you mean {suggestions[0]}:"
+    return f"there is no field {name!r}, the fields are {', '.join(FIELDS)}"
+
+
+def _any_value(field: ExactField, values: tuple[str, ...]) -> ResolvedValue:
+    if not values:
+        return ResolvedValue(None)
+    return ResolvedValue(any_of(Exact(field, value) for value in values), len(values))
+
+
+def _resolve_person(field: ExactField, name: str, lookup: Lookup) -> ResolvedValue:
+    ids = (name,) if lookup.people is None else lookup.people(name)
+    if ids:
+        return _any_value(field, ids)
+    suggestions = lookup.nearest(name) if lookup.nearest else ()
+    if suggestions:
+        hint = f"did you mean {' or '.join(suggestions)}?"
+    else:
+        hint = "check the spelling, or add it with `aggregator people add`."
+    note = f"No celebrity called {name!r} is known, so the name was searched for as text; {hint}"
+    return ResolvedValue(any_of([Exact("name", name), _as_text(name)]), 1 + len(name.split()), note)
+
+
+def _resolve_outlet(name: str, lookup: Lookup) -> ResolvedValue:
+    outlet_id = name.lower() if lookup.outlet is None else lookup.outlet(name)
+    if outlet_id is not None:
+        return ResolvedValue(Exact("cites", outlet_id))
+    note = f"No outlet called {name!r} is known, so its words were searched for."
+    return ResolvedValue(_as_text(name), len(name.split()), note)
+
+
+def _resolve_state(name: str) -> ResolvedValue:
+    name = STATE_ALIASES.get(name, name)
+    if name == ORIGINAL:
+        return ResolvedValue(Not(Exact("is", COPY)))
+    if name in STATES:
+        return ResolvedValue(Exact("is", name))
+    choices = (ORIGINAL, *STATES)
+    suggestions = get_close_matches(name, choices, 1)
+    hint = f"did you mean is:{suggestions[0]}?" if suggestions else f"use one of: {', '.join(choices)}."
+    return ResolvedValue(None, 1, f"'is:{name}' was left out; {hint}")
+
+
+def _as_text(name: str) -> Node:
+    return Phrase(name) if " " in name else Words(name)

@@ -1,0 +1,187 @@
+"""The nodes of a query tree. Each backend compiles the tree into its own query language."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+TextField = Literal["title", "body"]
+ExactField = Literal[
+    "id",
+    "site",
+    "celebrity",
+    "about",
+    "salience",
+    "name",
+    "author",
+    "language",
+    "kind",
+    "section",
+    "duplicate_of",
+    "cites",
+    "cluster",
+    "is",
+]
+
+
+@dataclass(frozen=True, slots=True)
+class Everything:
+    """Matches every story."""
+
+
+@dataclass(frozen=True, slots=True)
+class Words:
+    """Matches all words of the text, stemmed and in any order. With no field, each word may be in the title or the body.
+
+    The score of a word is summed over the fields. A text that has only stop words matches everything.
+    """
+
+    text: str
+    field: TextField | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Phrase:
+    """Matches the words in this order, or up to `slop` moves away from it. With a slop it scores like `Words`."""
+
+    text: str
+    slop: int = 0
+    field: TextField | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Prefix:
+    """Matches unstemmed words that start with the text, and scores 1 for each field that has one.
+
+    If the text has several words, only the last is a prefix.
+    """
+
+    text: str
+    field: TextField | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Fuzzy:
+    """Matches words with the same first letter within `edits` (1 or 2) edits, and scores 1 for each field that has one.
+
+    Swapping two adjacent letters is one edit.
+    """
+
+    text: str
+    edits: int = 2
+    field: TextField | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Exact:
+    """Matches one value of a keyword field.
+
+    celebrity: the id of a person, in any role. about: the same, but only if the story is about that person.
+    salience: a `states.salience_term`. cites: the id of an outlet. is: one of `states.STATES`.
+    author, and name (of a person who is not in the gazetteer): compared without case and accents.
+    """
+
+    field: ExactField
+    value: str
+
+
+@dataclass(frozen=True, slots=True)
+class Between:
+    """Matches start <= field < end, where None is an open bound. A story without the field never matches."""
+
+    start: datetime | None = None
+    end: datetime | None = None
+    field: Literal["published", "fetched"] = "published"
+
+
+@dataclass(frozen=True, slots=True)
+class And:
+    parts: tuple["Node", ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Or:
+    parts: tuple["Node", ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Not:
+    part: "Node"
+
+
+@dataclass(frozen=True, slots=True)
+class Best:
+    """Matches like `Or`, but takes the highest score of the parts instead of their sum."""
+
+    parts: tuple["Node", ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Weighted:
+    """Multiplies the score of the part by a positive factor."""
+
+    part: "Node"
+    factor: float
+
+
+@dataclass(frozen=True, slots=True)
+class Constant:
+    """Gives every match of the part the same score. With a score of 0 it is a filter."""
+
+    part: "Node"
+    score: float
+
+
+@dataclass(frozen=True, slots=True)
+class Preferring:
+    """Matches the part, and adds the score of each node in `better` that also matches."""
+
+    part: "Node"
+    better: tuple["Node", ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Salient:
+    """Matches stories that name any of these people (ids). The score is `max_score` times the salience, in tenths."""
+
+    people: tuple[str, ...]
+    max_score: float
+
+
+Scored = Best | Weighted | Constant | Preferring | Salient
+Node = Everything | Words | Phrase | Prefix | Fuzzy | Exact | Between | And | Or | Not | Scored
+
+
+def all_of(*nodes: Node) -> Node:
+    """Combine nodes with AND, leaving out those that match everything."""
+    parts = tuple(node for node in nodes if not isinstance(node, Everything))
+    if not parts:
+        return Everything()
+    return parts[0] if len(parts) == 1 else And(parts)
+
+
+def conditions(node: Node) -> tuple[Node, ...]:
+    """Return the parts of an `And`, or else the node itself."""
+    return node.parts if isinstance(node, And) else (node,)
+
+
+def any_of(nodes: Iterable[Node]) -> Node:
+    """Combine one or more nodes with OR."""
+    parts = tuple(nodes)
+    return parts[0] if len(parts) == 1 else Or(parts)
+
+
+def has_scores(node: Node) -> bool:
+    """Whether the query ranks stories, as opposed to only filtering them."""
+    match node:
+        case And(parts) | Or(parts) | Best(parts):
+            return any(map(has_scores, parts))
+        case Weighted(part):
+            return has_scores(part)
+        case Constant(_, score):
+            return score > 0
+        case Preferring(part, better):
+            return any(map(has_scores, (part, *better)))
+        case Words() | Phrase() | Prefix() | Fuzzy() | Salient():
+            return True
+    return False

@@ -1,0 +1,78 @@
+"""Rewrites what people type into strict Lucene syntax."""
+
+import re
+import unicodedata
+
+from aggregator.query.fields import FIELD_ALIASES, FIELDS_AND_ALIASES
+
+QUOTES = str.maketrans(dict.fromkeys("“”„‟«»‹›「」『』〝〞＂", '"') | dict.fromkeys("`´ʼ′", "'"))
+MAX_KEYWORD_QUERY_WORDS = 10  # a longer text is treated as a pasted sentence
+
+_FIELD_ALIAS = re.compile(rf"(?<![\w:/.\"])({'|'.join(FIELD_ALIASES)}):(?=\S)", re.IGNORECASE)
+_DATE_LIMIT = re.compile(r"(?<![\w:/.\"])(since|after|before|until):(?:\"([^\"]+)\"|([^\s()\"]+))", re.IGNORECASE)
+_DATE_RANGES = {"since": '["{}" TO *]', "after": '{{"{}" TO *]', "before": '[* TO "{}"}}', "until": '[* TO "{}"]'}
+# "published:[last week to today]": Lucene needs TO, and quotes around several words.
+_INFORMAL_RANGE = re.compile(
+    r"(?<=published:)([\[{])\s*([^\"\]}]+?)(?: to |,)\s*([^\"\]}]+?)\s*([\]}])", re.IGNORECASE
+)
+_NEGATION_SIGN = re.compile(r'(?<!\S)[–−!](?=["(]?\w)')  # a typographic minus or "!" before a word
+_SITE_URL = re.compile(r"(?<=site:)https?://[^\s\"()]+", re.IGNORECASE)
+_SINGLE_QUOTED_VALUE = re.compile(r"(?<=:)['‘‚]([^'’‘\"]+)['’‘]")  # author:'Ada Lind'
+# Punctuation that Lucene would read as syntax: "?", a dash between spaces, and a slash or apostrophe before a word.
+_PUNCTUATION = re.compile(r"\?|(?<!\S)[-+–—]+(?!\S)|(?<![\w.])[/']")
+# "ferry but not dogs" excludes dogs, whereas "but not only" excludes nothing.
+_BUT_NOT = re.compile(
+    r"(?<=\w) (?:(?:and|but) not|except|excluding) (?!(?:just|only|as|an?|the|for|passing|mention\w*)\b)(?=\w)",
+    re.IGNORECASE,
+)
+_PHRASE_OR_LOWERCASE_OR = re.compile(r'"[^"]*"|(?<=[^\s(:] )or(?= [^\s)])')
+_COMMA_BEFORE_OR = re.compile(r",(?= [^,]+(?:, [^,]+)*,? or )")  # "boat, horse or ferry"
+# A pasted headline can start with the name of a field: "Body: a sculptor returns".
+_HEADLINE_PREFIX = re.compile(rf"\s*({'|'.join(FIELDS_AND_ALIASES)}):(?= +\S+ +\S+ +\S)", re.IGNORECASE)
+
+
+def normalize_query(text: str) -> str:
+    """Return the query with the characters, field names and operators that the parser understands."""
+    text = _normalize_characters(text)
+    text = _SITE_URL.sub(r'"\g<0>"', text)
+    text = _SINGLE_QUOTED_VALUE.sub(r'"\1"', text)
+    text = _NEGATION_SIGN.sub("-", text)
+    text = _PUNCTUATION.sub(" ", text)
+    text = _HEADLINE_PREFIX.sub(r"\1 ", text)
+    return _normalize_operators(_normalize_fields(text))
+
+
+def _normalize_characters(text: str) -> str:
+    text = text.replace("\N{SOFT HYPHEN}", "")
+    if not text.isprintable():
+        text = "".join(" " if unicodedata.category(char).startswith("C") else char for char in text)
+    text = unicodedata.normalize("NFC", text).translate(QUOTES)
+    return text.replace(" && ", " AND ").replace(" || ", " OR ")
+
+
+def _normalize_fields(text: str) -> str:
+    text = _FIELD_ALIAS.sub(lambda match: f"{FIELD_ALIASES[match[1].lower()]}:", text)
+    text = _DATE_LIMIT.sub(_rewrite_date_limit, text)
+    return _INFORMAL_RANGE.sub(_rewrite_range, text)
+
+
+def _rewrite_date_limit(match: re.Match[str]) -> str:
+    keyword, quoted_date, bare_date = match.groups()
+    return "published:" + _DATE_RANGES[keyword.lower()].format(quoted_date or bare_date)
+
+
+def _rewrite_range(match: re.Match[str]) -> str:
+    opening, low, high, closing = match.groups()
+    return f"{opening}{_quote_if_needed(low)} TO {_quote_if_needed(high)}{closing}"
+
+
+def _quote_if_needed(text: str) -> str:
+    return f'"{text}"' if " " in text else text
+
+
+def _normalize_operators(text: str) -> str:
+    if '"' not in text:
+        text = _COMMA_BEFORE_OR.sub(" or", text).replace(", or ", " or ")
+        if len(text.split()) <= MAX_KEYWORD_QUERY_WORDS:
+            text = _BUT_NOT.sub(" -", text)
+    return _PHRASE_OR_LOWERCASE_OR.sub(lambda match: "OR" if match[0] == "or" else match[0], text)

@@ -1,0 +1,1 @@
+"""How a story changes over time: revisions, edits, corrections and removal."""

@@ -1,0 +1,207 @@
+"""Merges a newly fetched story into the stored one, and keeps the history of its texts."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from enum import IntEnum
+from itertools import pairwise
+from math import ceil
+from urllib.parse import urlsplit
+
+from aggregator.model import HEADLINE, Edit, EditKind, Fetch, Notice, NoticeKind, Revision, Story
+from aggregator.revisions.removal import merge_absences, removal_time
+from aggregator.revisions.worddiff import measure_change
+
+MAX_REVISIONS = 50  # the first and the latest ones are stored; a live blog may change hundreds of times
+
+# A paywall often leaves only the start of a text that was free before. That is not a revision.
+MIN_FULL_TEXT_CHARS = 600
+MAX_TEASER_SHARE = 0.5  # of the full text's length
+TEASER_PREFIX_SHARE = 0.8  # of the teaser must match the start of the full text; the rest is the paywall's message
+
+_AMP_PARAMETER = re.compile(r"\bamp\b", re.IGNORECASE)  # ?amp, ?amp=1, ?outputType=amp
+_EDIT_KINDS: Mapping[NoticeKind, EditKind] = {  # the most serious first
+    "retraction": "retracted",
+    "correction": "corrected",
+    "update": "updated",
+}
+
+_Fetches = Mapping[datetime, Fetch]  # by time
+_Texts = Mapping[str, Revision]  # by text hash
+
+
+class _SourceRank(IntEnum):
+    """Where a text came from. A higher rank replaces a lower one, whichever was fetched first."""
+
+    FEED = 0
+    ALTERNATE_PAGE = 1  # AMP or mobile
+    CANONICAL_PAGE = 2
+
+
+def merge_story(stored: Story | None, new: Story) -> Story:
+    """Merge a fetched story into the stored one. The order and the repetition of fetches do not change the result.
+
+    The latest fetch supplies the fields, and each change of the text starts a revision. A fetch that is processed again
+    replaces its own text. The cluster and the duplicate link stay as stored, unless the text of a duplicate changed.
+    """
+    merged = _merge_history(stored, new)
+    if stored is None or (stored.duplicate_of and stored.keys != merged.keys):
+        return replace(merged, duplicate_of=None, duplicate_kind=None, cluster=merged.id, joined="")
+    return replace(
+        merged,
+        duplicate_of=stored.duplicate_of,
+        duplicate_kind=stored.duplicate_kind,
+        cluster=stored.cluster or merged.id,
+        joined=stored.joined,
+    )
+
+
+def combine_stories(stored: Story, other: Story) -> Story:
+    """Combine two stories that turned out to be one story at two URLs. The result has the id and cluster of *stored*.
+
+    The one fetched last supplies the fields and the URL, and the histories are joined. A story from a lower-ranked
+    source contributes only its `first_seen`.
+    """
+    best_rank = max(_source_rank(stored), _source_rank(other))
+    stories = [story for story in (stored, other) if _source_rank(story) == best_rank]
+    texts = {text.text_hash: text for story in stories for text in (*story.revisions, _as_revision(story))}
+    fetches = _ignore_teasers({fetch.at: fetch for story in stories for fetch in story.fetches}, texts)
+    first_seen = min(stored.first_seen, other.first_seen)
+    latest = replace(_latest_story(stories, fetches), id=stored.id, first_seen=first_seen)
+    return replace(
+        _with_history(latest, fetches, texts),
+        duplicate_of=stored.duplicate_of,
+        duplicate_kind=stored.duplicate_kind,
+        cluster=stored.cluster,
+        joined=stored.joined,
+    )
+
+
+def retag(stored: Story, tagged: Story) -> Story:
+    """Copy the people and the claim of *tagged* into the stored story, unless its text has changed meanwhile."""
+    if (stored.title, stored.body, stored.extra_text) != (tagged.title, tagged.body, tagged.extra_text):
+        return stored
+    return replace(
+        stored,
+        people=tagged.people,
+        mentions=tagged.mentions,
+        names=tagged.names,
+        main_claim=tagged.main_claim,
+        evidence=tagged.evidence,
+    )
+
+
+def _merge_history(stored: Story | None, new: Story) -> Story:
+    new_fetch = {new.fetched: Fetch(new.fetched, new.text_hash, new.notices)}
+    if stored is None:
+        return _with_history(new, new_fetch, {})
+    first_seen = min(stored.first_seen, new.first_seen)
+    absences = merge_absences(stored.absences, new.absences)
+    stored_rank, new_rank = _source_rank(stored), _source_rank(new)
+    if new_rank > stored_rank:
+        return _with_history(replace(new, first_seen=first_seen, absences=absences), new_fetch, {})
+    if new_rank < stored_rank:
+        return _with_removal_time(replace(stored, first_seen=first_seen, absences=absences))
+    texts = {text.text_hash: text for text in (*stored.revisions, _as_revision(stored), _as_revision(new))}
+    fetches = _ignore_teasers({fetch.at: fetch for fetch in stored.fetches} | new_fetch, texts)
+    latest = _latest_story((new, stored), fetches)
+    return _with_history(replace(latest, first_seen=first_seen, absences=absences), fetches, texts)
+
+
+def _ignore_teasers(fetches: _Fetches, texts: _Texts) -> _Fetches:
+    """Count a fetch that shows only the start of the previous text, with no new notice, as a fetch of that text."""
+    result: dict[datetime, Fetch] = {}
+    previous: Fetch | None = None
+    for at in sorted(fetches):
+        fetch = fetches[at]
+        if (
+            previous
+            and set(fetch.notices) <= set(previous.notices)
+            and _is_teaser(texts.get(fetch.text_hash), texts.get(previous.text_hash))
+        ):
+            fetch = replace(fetch, text_hash=previous.text_hash)
+        result[at] = previous = fetch
+    return result
+
+
+def _is_teaser(text: Revision | None, previous: Revision | None) -> bool:
+    if text is None or previous is None or len(previous.body) < MIN_FULL_TEXT_CHARS:
+        return False
+    if not 0 < len(text.body) <= MAX_TEASER_SHARE * len(previous.body):
+        return False
+    return previous.body.startswith(text.body[: ceil(TEASER_PREFIX_SHARE * len(text.body))])
+
+
+def _latest_story(stories: Sequence[Story], fetches: _Fetches) -> Story:
+    """Pick the most recently fetched story that has the current text. The first one wins a tie."""
+    latest = max(stories, key=lambda story: story.fetched)
+    current_hash = fetches[max(fetches)].text_hash
+    with_current_text = [story for story in stories if story.text_hash == current_hash]
+    if not with_current_text:
+        return latest
+    return replace(max(with_current_text, key=lambda story: story.fetched), fetched=latest.fetched)
+
+
+def _with_history(story: Story, fetches: _Fetches, texts: _Texts) -> Story:
+    """Fill in revisions and edits. A revision starts with each fetch whose text differs from the previous fetch."""
+    ordered = tuple(fetches[at] for at in sorted(fetches))
+    starts = [ordered[0]]
+    starts += [fetch for previous, fetch in pairwise(ordered) if fetch.text_hash != previous.text_hash]
+    revisions = [
+        replace(texts[fetch.text_hash], number=number, fetched=fetch.at)
+        for number, fetch in enumerate(starts[:-1], 1)
+        if fetch.text_hash in texts
+    ]
+    if len(revisions) > MAX_REVISIONS:
+        revisions = [revisions[0], *revisions[1 - MAX_REVISIONS :]]
+    story = replace(story, revision=len(starts), revised=starts[-1].at, revisions=tuple(revisions), fetches=ordered)
+    return _with_removal_time(replace(story, edits=tuple(_find_edits(story))))
+
+
+def _with_removal_time(story: Story) -> Story:
+    last_seen = max((fetch.at for fetch in story.fetches), default=None)
+    return replace(story, removed=removal_time(story.absences, last_seen))
+
+
+def _find_edits(story: Story) -> Iterator[Edit]:
+    """Compare each pair of consecutive texts of which both are stored."""
+    current = replace(_as_revision(story), fetched=story.revised or story.fetched)
+    for before, after in pairwise((*story.revisions, current)):
+        if after.number == before.number + 1:
+            share, is_minor = measure_change((before.title, before.body), (after.title, after.body))
+            yield Edit(after.number, after.fetched, _edit_kind(story, after.fetched), share, is_minor)
+
+
+def _edit_kind(story: Story, at: datetime) -> EditKind:
+    """Classify the edit that was first fetched *at* by the notices that the previous fetch did not have."""
+    previous_notices: tuple[Notice, ...] = ()
+    for fetch in story.fetches:
+        if fetch.at == at:
+            new_kinds = {notice.kind for notice in fetch.notices if notice not in previous_notices}
+            for notice_kind, edit_kind in _EDIT_KINDS.items():
+                if notice_kind in new_kinds:
+                    return edit_kind
+            return "updated" if story.kind == "live" else "silent"  # the entries of a live blog carry their own times
+        previous_notices = fetch.notices
+    return "silent"
+
+
+def _source_rank(story: Story) -> _SourceRank:
+    if story.kind == HEADLINE:
+        return _SourceRank.FEED
+    return _SourceRank.ALTERNATE_PAGE if _is_alternate_page(story) else _SourceRank.CANONICAL_PAGE
+
+
+def _is_alternate_page(story: Story) -> bool:
+    """Whether it came from an AMP or mobile URL. "www.", the scheme, trackers and a trailing slash are ignored."""
+    fetched, canonical = urlsplit(story.url), urlsplit(story.canonical_url)
+    return (
+        fetched.path.rstrip("/") != canonical.path.rstrip("/")
+        or (fetched.hostname or "").removeprefix("www.") != (canonical.hostname or "").removeprefix("www.")
+        or bool(_AMP_PARAMETER.search(fetched.query))
+    )
+
+
+def _as_revision(story: Story) -> Revision:
+    return Revision(story.revision, story.fetched, story.title, story.body, story.text_hash)

@@ -1,0 +1,95 @@
+"""A small versioned key-value store for everything that is neither a story nor a page: watches, API keys, leases."""
+
+import json
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Any, Protocol
+
+from aggregator.errors import BadInput, IndexUnavailable
+
+MAX_UPDATE_ATTEMPTS = 20
+MAX_KEY_BYTES = 512
+MAX_VALUE_BYTES = 64 << 10
+
+
+@dataclass(frozen=True, slots=True)
+class StoreEntry:
+    """A JSON object stored under a key.
+
+    version: increases with every write of the key, even after a delete, so it can serve as a fencing token.
+    """
+
+    key: str
+    value: Mapping[str, Any]
+    version: int
+
+
+class KeyValueStore(Protocol):
+    """Entries are grouped by kind ("watch", "lease", ...). Every read sees all completed writes."""
+
+    def entry_kinds(self) -> tuple[str, ...]:
+        """Return the kinds that have at least one entry, sorted."""
+        ...
+
+    def list_entries(self, kind: str) -> tuple[StoreEntry, ...]:
+        """Return all entries of a kind, sorted by key."""
+        ...
+
+    def get_entry(self, kind: str, key: str) -> StoreEntry | None:
+        """Return the entry, or None if there is none."""
+        ...
+
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
+        """Compare and swap: write the entry if it still has *version* (None: if it does not exist).
+
+        Returns the new entry, or None on a conflict. Of several writers that pass the same version, exactly one
+        succeeds. Raises BadInput for a key over 512 bytes or a value over 64 KiB.
+        """
+        ...
+
+    def delete_entry(self, kind: str, key: str, version: int) -> bool:
+        """Delete the entry if it still has *version*. Returns whether it was deleted."""
+        ...
+
+
+def is_valid_key(text: str) -> bool:
+    """Whether the text is 1 to MAX_KEY_BYTES bytes of UTF-8."""
+    try:
+        return 0 < len(text.encode()) <= MAX_KEY_BYTES
+    except UnicodeEncodeError:
+        return False
+
+
+def serialize_value(kind: str, key: str, value: Mapping[str, Any]) -> str:
+    """Return the value as JSON. Raises BadInput if the key or the value cannot be stored."""
+    if not is_valid_key(key):
+        raise BadInput(f"the {kind} key {key[:80]!r} must have 1 to {MAX_KEY_BYTES} bytes of UTF-8; choose another")
+    try:
+        text = json.dumps(dict(value), ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+        size_bytes = len(text.encode())
+    except (ValueError, RecursionError) as error:  # ValueError: NaN, a lone surrogate or a circular reference
+        raise BadInput(f"the {kind} {key!r} cannot be stored as JSON ({error}); correct its value") from None
+    if size_bytes > MAX_VALUE_BYTES:
+        raise BadInput(
+            f"the {kind} {key!r} has {size_bytes} bytes of JSON, more than {MAX_VALUE_BYTES}; make it shorter"
+        )
+    return text
+
+
+def update_entry(
+    store: KeyValueStore, kind: str, key: str, edit: Callable[[StoreEntry | None], Mapping[str, Any] | None]
+) -> StoreEntry | None:
+    """Read, edit and write an entry, retrying on conflicts. Returns the entry as it is afterwards.
+
+    edit: gets the current entry or None, and returns the new value, or None to change nothing. It may be called
+    several times.
+    """
+    for _ in range(MAX_UPDATE_ATTEMPTS):
+        current = store.get_entry(kind, key)
+        value = edit(current)
+        if value is None:
+            return current
+        updated = store.put_entry(kind, key, value, current.version if current else None)
+        if updated:
+            return updated
+    raise IndexUnavailable(f"could not update the {kind} {key!r} because other processes keep changing it; try again")

@@ -1,0 +1,192 @@
+"""The desk finds the same groups whatever happens to it, and however many crawlers write."""
+
+import random
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+
+import pytest
+
+from aggregator.index import copies, desk, open_index
+from aggregator.index.embedded import record
+from aggregator.index.embedded.database import Database
+from aggregator.index.embedded.record import Record
+from aggregator.index.embedded.record_places import RecordPlaces
+from aggregator.index.places import Grouped, Place
+from aggregator.model import Story
+from tests.index.stories import held, report, wire
+from tests.invented import events
+
+CRAWLERS = 10
+Groups = Mapping[str, tuple[frozenset[str], str | None]]  # by story: its event, and of which one it is a copy
+
+
+class Killed(BaseException):
+    """The process ends here."""
+
+
+@pytest.fixture(scope="module")
+def news() -> list[list[Story]]:
+    """The stories of each crawler: all tell of the same two events within ten days, every third in borrowed words."""
+    chance = random.Random(4)
+    told = events(chance)[:2]
+    wires = ["\n\n".join(event.paragraphs(chance)) for event in told]
+    sites: list[list[Story]] = []
+    for site in range(CRAWLERS):
+        bodies = [wires[n] if (site + n) % 3 == 0 else "\n\n".join(told[n].paragraphs(chance)) for n in range(2)]
+        sites.append(
+            [
+                report(f"{site}-{n}", told[n].title(chance), body, at=site + chance.random(), site=f"site{site}")
+                for n, body in enumerate(bodies)
+            ]
+        )
+    return sites
+
+
+def groups(address: str, stories: Sequence[Story]) -> Groups:
+    """Where the stories belong in the end."""
+    index = open_index(address)
+    index.refresh()
+    found = [one for one in index.get([one.id for one in stories]) if one]
+    index.close()
+    members = {one.cluster: frozenset(other.id for other in found if other.cluster == one.cluster) for one in found}
+    return {one.id: (members[one.cluster], one.duplicate_of) for one in found}
+
+
+@pytest.fixture
+def undisturbed(tmp_path: Path, news: list[list[Story]]) -> Groups:
+    address, stories = f"embedded:{tmp_path / 'undisturbed'}", [one for site in news for one in site]
+    index = open_index(address)
+    index.put(stories)
+    index.close()
+    found = groups(address, stories)
+    assert 1 < len({event for event, _ in found.values()}) < len(stories) / 2
+    assert any(first for _, first in found.values())
+    return found
+
+
+def _dying(moment: int, *, is_written: bool) -> Callable[..., None]:
+    """`RecordPlaces.move`, which ends the process at the call of this number, before or after it has written."""
+    move, calls = RecordPlaces.move, iter(range(1_000))
+
+    def dying(self: RecordPlaces, places: Collection[Place], taken: Mapping[str, object]) -> None:
+        is_last = next(calls) == moment
+        if not is_last or is_written:
+            move(self, places, taken)
+        if is_last:
+            raise Killed
+
+    return dying
+
+
+@pytest.mark.parametrize("is_written", [False, True])
+@pytest.mark.parametrize("moment", range(3))
+def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed_one(
+    tmp_path: Path,
+    news: list[list[Story]],
+    undisturbed: Groups,
+    monkeypatch: pytest.MonkeyPatch,
+    moment: int,
+    is_written: bool,
+) -> None:
+    monkeypatch.setattr(desk, "BATCH", 4)
+    address, stories = f"embedded:{tmp_path / 'killed'}", [one for site in news for one in site]
+    index = open_index(address)
+    index.put(stories[CRAWLERS:])
+    index.cluster_pending()
+    index.put(stories[:CRAWLERS])  # they are earlier, so that others move with them
+    with monkeypatch.context() as patched:
+        patched.setattr(RecordPlaces, "move", _dying(moment, is_written=is_written))
+        with pytest.raises(Killed):
+            index.cluster_pending()
+    index.cluster_pending()  # a desk that failed forgets what it has not written
+    index.close()
+    assert groups(address, stories) == undisturbed
+
+
+def test_ten_crawlers_at_once_give_the_groups_of_one(
+    tmp_path: Path, news: list[list[Story]], undisturbed: Groups
+) -> None:
+    address = f"embedded:{tmp_path / 'ten'}"
+    open_index(address).close()
+
+    def crawl(stories: Sequence[Story]) -> None:
+        index = open_index(address)
+        for one in stories:
+            index.put([one])
+            index.cluster_pending()
+        index.close()
+
+    with ThreadPoolExecutor(CRAWLERS) as pool:
+        list(pool.map(crawl, news))
+    assert groups(address, [one for site in news for one in site]) == undisturbed
+
+
+def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories_there_are(
+    tmp_path: Path, news: list[list[Story]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(desk, "MOST", 1)
+    index = open_index(f"embedded:{tmp_path / 'index'}")
+    told, read = RecordPlaces.told, list[str]()
+
+    def noted(self: RecordPlaces, since: datetime, until: datetime) -> Iterator[Grouped]:
+        read.append("anew")
+        return told(self, since, until)
+
+    monkeypatch.setattr(RecordPlaces, "told", noted)
+    for one in news[0]:
+        index.put([one])
+        index.cluster_pending()
+    known = len(read)
+    index.put([replace(news[0][0], id="more")])
+    index.cluster_pending()
+    assert len(read) == known
+    index.put([replace(news[0][0], id="still more")])
+    with monkeypatch.context() as patched:
+        patched.setattr(RecordPlaces, "move", _dying(0, is_written=False))
+        with pytest.raises(Killed):
+            index.cluster_pending()
+    index.cluster_pending()
+    assert len(read) > known
+    index.close()
+
+
+def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path: Path) -> None:
+    database = Database(tmp_path / "record.sqlite")
+    record, steps = Record(tmp_path / "record.sqlite"), [0]
+
+    def step() -> None:
+        steps[-1] += 1
+
+    record.put([report("new", "A title", "A text")])
+    places = RecordPlaces(database)
+    for size in (0, 1_000):
+        record.load([report(f"{number}", "", "", cluster=f"{number}") for number in range(size)])
+        with database.reading() as db:
+            db.set_progress_handler(step, 1)
+        assert [*places.waiting(10)] == ["new"]
+        steps.append(0)
+    assert steps[0] == steps[1] > 0
+
+
+def test_a_desk_holds_few_whole_stories_however_many_wait_and_are_copies(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for module, name, most in ((desk, "PART", 5), (copies, "PART", 5), (record, "PAGE", 0)):
+        monkeypatch.setattr(module, name, most)
+    index = open_index(f"embedded:{tmp_path / 'index'}")
+    index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
+    assert held("waiting") == 0
+    move, most = RecordPlaces.move, list[int]()
+
+    def counted(self: RecordPlaces, places: Collection[Place], taken: Mapping[str, object]) -> None:
+        most.append(held("waiting"))
+        move(self, places, taken)
+
+    monkeypatch.setattr(RecordPlaces, "move", counted)
+    index.cluster_pending()
+    assert index.counts().duplicates == 40
+    assert 0 < max(most) <= 10
+    index.close()
