@@ -139,7 +139,9 @@ class _WeekCache:
         ]
         for story_id, move in moves.items():
             is_manual = story_id in originals and originals[story_id].is_manual
-            assignments.append(Assignment(story_id, move.event, originals[story_id].joined if is_manual else move.reason))
+            assignments.append(
+                Assignment(story_id, move.event, originals[story_id].joined if is_manual else move.reason)
+            )
         assignments += map(self._follow_original, duplicate_ids | self._duplicates.duplicates_of(moves))
         return assignments
 

@@ -136,7 +136,9 @@ class DuplicateFinder:
         return self._pair_results[pair]
 
 
-def read_in_chunks(get_stories: Callable[[Sequence[str]], Iterable[Story | None]], ids: Sequence[str]) -> Iterator[Story]:
+def read_in_chunks(
+    get_stories: Callable[[Sequence[str]], Iterable[Story | None]], ids: Sequence[str]
+) -> Iterator[Story]:
     """Yield the stories that still exist, in order, reading CHUNK_SIZE at a time."""
     for start in range(0, len(ids), CHUNK_SIZE):
         yield from filter(None, get_stories(ids[start : start + CHUNK_SIZE]))

@@ -11,7 +11,20 @@ from operator import attrgetter
 from aggregator.index.base import Hit
 from aggregator.model import Field, Mention, Story
 from aggregator.query.analysis import Term, fuzzy_matches, stems, words
-from aggregator.query.nodes import And, Best, Constant, Exact, Fuzzy, Node, Or, Phrase, Preferring, Prefix, Weighted, Words
+from aggregator.query.nodes import (
+    And,
+    Best,
+    Constant,
+    Exact,
+    Fuzzy,
+    Node,
+    Or,
+    Phrase,
+    Preferring,
+    Prefix,
+    Weighted,
+    Words,
+)
 
 START, END = "\x02", "\x03"
 MAX_EXCERPTS = 3
@@ -186,7 +199,9 @@ def _find_space(text: str, offsets: range, default: int) -> int:
 
 def _format_excerpt(text: str, spans: list[Span], window: Span) -> str:
     start, end = window
-    clipped = [(max(left, start) - start, min(right, end) - start) for left, right in spans if left < end and right > start]
+    clipped = [
+        (max(left, start) - start, min(right, end) - start) for left, right in spans if left < end and right > start
+    ]
     excerpt = " ".join(_insert_markers(text[start:end], clipped).split())
     if text[:start].strip():
         excerpt = f"… {excerpt}"

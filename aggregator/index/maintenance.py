@@ -75,7 +75,7 @@ def embedded_maintenance(config: Config) -> EmbeddedUpkeep:
 def copy_index(
     config: Config, source: str, target: str, on_progress: Callable[[str], None], *, merge: bool
 ) -> CopyCounts:
-    """Copy between two INDEX addresses. merge: the target may already have stories. Raises BadInput, IndexUnavailable."""
+    """Copy between two INDEX addresses. merge: the target may have stories. Raises BadInput, IndexUnavailable."""
     if source == target:
         raise BadInput(f"{source!r} is both the source and the target; give two different indexes")
     if source.startswith(_EMBEDDED):

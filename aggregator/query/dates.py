@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from luqum import tree
 
 from aggregator.query.nodes import Between
-from aggregator.text.days import instant
+from aggregator.text.days import parse_iso_datetime
 
 _Period = tuple[datetime, datetime]  # [start, end)
 TimeParser = Callable[[str], _Period | None]  # parses times in words, in the user's time zone
@@ -74,7 +74,7 @@ def _parse_period(text: str, parse_time: TimeParser | None) -> _Period | None:
         elif parse_time and (in_words := parse_time(text)):
             return in_words[0], max(in_words[1], in_words[0] + _INSTANT)
         else:
-            start = instant(text)
+            start = parse_iso_datetime(text)
         return start, start + _INSTANT
     except (ValueError, OverflowError):
         return None

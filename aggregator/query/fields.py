@@ -7,7 +7,7 @@ from difflib import get_close_matches
 
 from aggregator.query.nodes import Exact, ExactField, Node, Not, Phrase, TextField, Words, any_of
 from aggregator.query.states import COPY, STATES
-from aggregator.text.languages import code_of
+from aggregator.text.languages import language_code
 
 TEXT_FIELDS: tuple[TextField, ...] = ("title", "body")
 PERSON_FIELDS = ("celebrity", "about", "with")
@@ -68,10 +68,8 @@ def resolve_value(field: str, text: str, lookup: Lookup) -> ResolvedValue:
     if not text:
         return ResolvedValue(None)
     match field:
-        case "celebrity" | "with":
-            return _resolve_person("celebrity", text, lookup)
-        case "about":
-            return _resolve_person("about", text, lookup)
+        case "celebrity" | "about" | "with":
+            return _resolve_person("about" if field == "about" else "celebrity", text, lookup)
         case "author" if lookup.authors:
             return _any_value("author", lookup.authors(text) or (text,))
         case "author" | "name" | "section" | "cluster":
@@ -83,7 +81,7 @@ def resolve_value(field: str, text: str, lookup: Lookup) -> ResolvedValue:
         case "site" if lookup.sites:
             return _any_value("site", lookup.sites(text))
         case "language":
-            return ResolvedValue(Exact(field, code_of(text)))
+            return ResolvedValue(Exact(field, language_code(text)))
         case "site" | "kind":
             return ResolvedValue(Exact(field, text.lower()))
     return ResolvedValue(None)

@@ -31,7 +31,7 @@ class Everything:
 
 @dataclass(frozen=True, slots=True)
 class Words:
-    """Matches all words of the text, stemmed and in any order. With no field, each word may be in the title or the body.
+    """Matches all words of the text, stemmed and in any order. With no field, title and body are searched.
 
     The score of a word is summed over the fields. A text that has only stop words matches everything.
     """

@@ -12,9 +12,7 @@ _FIELD_ALIAS = re.compile(rf"(?<![\w:/.\"])({'|'.join(FIELD_ALIASES)}):(?=\S)", 
 _DATE_LIMIT = re.compile(r"(?<![\w:/.\"])(since|after|before|until):(?:\"([^\"]+)\"|([^\s()\"]+))", re.IGNORECASE)
 _DATE_RANGES = {"since": '["{}" TO *]', "after": '{{"{}" TO *]', "before": '[* TO "{}"}}', "until": '[* TO "{}"]'}
 # "published:[last week to today]": Lucene needs TO, and quotes around several words.
-_INFORMAL_RANGE = re.compile(
-    r"(?<=published:)([\[{])\s*([^\"\]}]+?)(?: to |,)\s*([^\"\]}]+?)\s*([\]}])", re.IGNORECASE
-)
+_INFORMAL_RANGE = re.compile(r"(?<=published:)([\[{])\s*([^\"\]}]+?)(?: to |,)\s*([^\"\]}]+?)\s*([\]}])", re.IGNORECASE)
 _NEGATION_SIGN = re.compile(r'(?<!\S)[–−!](?=["(]?\w)')  # a typographic minus or "!" before a word
 _SITE_URL = re.compile(r"(?<=site:)https?://[^\s\"()]+", re.IGNORECASE)
 _SINGLE_QUOTED_VALUE = re.compile(r"(?<=:)['‘‚]([^'’‘\"]+)['’‘]")  # author:'Ada Lind'

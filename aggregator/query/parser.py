@@ -165,7 +165,9 @@ class _TreeBuilder:
             return self._words(text, field)
         self._count_terms(len(terms))
         if slop and max(Counter(terms).values()) > MAX_REPEATS_WITH_SLOP:
-            self.notes.append(f"A phrase that repeats a word more than {MAX_REPEATS_WITH_SLOP} times is matched exactly.")
+            self.notes.append(
+                f"A phrase that repeats a word more than {MAX_REPEATS_WITH_SLOP} times is matched exactly."
+            )
             slop = 0
         return Phrase(text.strip(), min(slop, MAX_SLOP), field)
 

@@ -58,7 +58,9 @@ class LeaseKeeper:
             try:
                 self.leases.release(lease)
             except IndexUnavailable as error:
-                log.warning("could not release a lease; it expires in %s s: %s key=%s", LEASE_DURATION.seconds, error, key)
+                log.warning(
+                    "could not release a lease; it expires in %s s: %s key=%s", LEASE_DURATION.seconds, error, key
+                )
 
     def close(self) -> None:
         """Release all leases and stop the thread."""

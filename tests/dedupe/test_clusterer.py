@@ -9,12 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.index import copies, desk, open_index
+from aggregator.dedupe import clusterer, duplicates
+from aggregator.dedupe.assignments import Assignment, ClusteredStory
+from aggregator.index import open_index
 from aggregator.index.embedded import record
 from aggregator.index.embedded.database import Database
 from aggregator.index.embedded.record import Record
 from aggregator.index.embedded.record_places import RecordPlaces
-from aggregator.index.places import Grouped, Place
 from aggregator.model import Story
 from tests.index.stories import held, report, wire
 from tests.invented import events
@@ -71,7 +72,7 @@ def _dying(moment: int, *, is_written: bool) -> Callable[..., None]:
     """`RecordPlaces.move`, which ends the process at the call of this number, before or after it has written."""
     move, calls = RecordPlaces.move, iter(range(1_000))
 
-    def dying(self: RecordPlaces, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def dying(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         is_last = next(calls) == moment
         if not is_last or is_written:
             move(self, places, taken)
@@ -91,7 +92,7 @@ def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed
     moment: int,
     is_written: bool,
 ) -> None:
-    monkeypatch.setattr(desk, "BATCH", 4)
+    monkeypatch.setattr(clusterer, "BATCH", 4)
     address, stories = f"embedded:{tmp_path / 'killed'}", [one for site in news for one in site]
     index = open_index(address)
     index.put(stories[CRAWLERS:])
@@ -127,11 +128,11 @@ def test_ten_crawlers_at_once_give_the_groups_of_one(
 def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories_there_are(
     tmp_path: Path, news: list[list[Story]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(desk, "MOST", 1)
+    monkeypatch.setattr(clusterer, "MOST", 1)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     told, read = RecordPlaces.told, list[str]()
 
-    def noted(self: RecordPlaces, since: datetime, until: datetime) -> Iterator[Grouped]:
+    def noted(self: RecordPlaces, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         read.append("anew")
         return told(self, since, until)
 
@@ -174,14 +175,14 @@ def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path:
 def test_a_desk_holds_few_whole_stories_however_many_wait_and_are_copies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for module, name, most in ((desk, "PART", 5), (copies, "PART", 5), (record, "PAGE", 0)):
+    for module, name, most in ((clusterer, "PART", 5), (duplicates, "PART", 5), (record, "PAGE", 0)):
         monkeypatch.setattr(module, name, most)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
     assert held("waiting") == 0
     move, most = RecordPlaces.move, list[int]()
 
-    def counted(self: RecordPlaces, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def counted(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         most.append(held("waiting"))
         move(self, places, taken)
 

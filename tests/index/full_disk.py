@@ -14,7 +14,7 @@ from pathlib import Path
 from aggregator.errors import AggregatorError, IndexUnavailable
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.index.queries.nodes import Words
+from aggregator.query.nodes import Words
 from tests.index.stories import story
 
 ROOT = Path(__file__).parents[2]

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.nodes import Everything, Exact
 from aggregator.model import Fetch, Profile
+from aggregator.query.nodes import Everything, Exact
 from tests.index.stories import day, grouped, mention, page, person, report, story, wire
 
 _EXAMPLE = count()  # makes the ids of an example its own
@@ -48,7 +48,9 @@ def test_a_glance_gives_the_fields_that_are_asked_for(index: Index) -> None:
         {"title": "Milo", "authors": [], "published": None},
         {"title": "Zora", "authors": ["Ann Ode"], "published": "2026-11-01T12:00:00Z"},
     ]
-    assert [dict(one) for one in index.scan_fields(Exact("site", "quay"), ("id", "title"))] == [{"id": "b", "title": "Milo"}]
+    assert [dict(one) for one in index.scan_fields(Exact("site", "quay"), ("id", "title"))] == [
+        {"id": "b", "title": "Milo"}
+    ]
 
 
 def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
@@ -128,7 +130,9 @@ def test_a_copy_is_linked_to_the_story_that_was_seen_first(index: Index) -> None
     index.refresh()
     assert index.counts().duplicates == 1
     assert {hit.story.id for hit in index.search(Search()).hits} == {"first", "o"}
-    assert [hit.story.id for hit in index.search(Search(Exact("duplicate_of", "first"), deduplicated=False)).hits] == ["copy"]
+    assert [hit.story.id for hit in index.search(Search(Exact("duplicate_of", "first"), deduplicated=False)).hits] == [
+        "copy"
+    ]
 
 
 def test_the_earliest_is_the_first_also_when_it_comes_last(index: Index) -> None:

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import Story
+from aggregator.query.nodes import Everything
 from aggregator.search.analytics.hot_clusters import regroup
 from tests.index.conftest import emptied
 from tests.index.stories import grouped, report

@@ -15,9 +15,9 @@ from aggregator.index import Index, Search, open_index
 from aggregator.index.elastic import claim_migration
 from aggregator.index.elastic.stories import Stories
 from aggregator.index.embedded import follower
-from aggregator.index.queries.nodes import Everything
-from aggregator.index.queries.query import parse
 from aggregator.model import Claim, Evidence, Story, to_dict
+from aggregator.query.nodes import Everything
+from aggregator.query.parser import parse
 from tests.index.stories import story
 
 OLD_VERDICT = Claim("confirmed", "seen")
@@ -183,7 +183,9 @@ def test_an_unfinished_migration_shows_no_old_verdict_and_is_resumed(address: st
             assert stored_statuses(address) == {"confirmed"}
             assert list(index.scan(Everything())) == expected
             assert [hit.story for hit in index.search(Search(limit=5)).hits] == expected[::-1]
-            assert {row["main_claim"]["status"] for row in index.scan_fields(Everything(), ["main_claim"])} == {"rumour"}
+            assert {row["main_claim"]["status"] for row in index.scan_fields(Everything(), ["main_claim"])} == {
+                "rumour"
+            }
             assert find(index, "is:confirmed") == []
     open_index(address).close()
     assert stored_statuses(address) == {"rumour"}

@@ -8,7 +8,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import Facet, FacetField
-from aggregator.index.queries.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words
+from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words
 from tests.index.conftest import BACKENDS, addressed
 from tests.index.stories import person, story
 

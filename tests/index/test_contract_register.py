@@ -9,8 +9,8 @@ from contextlib import closing
 import pytest
 
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index import Entry, Index, open_index
-from aggregator.index.register import LONGEST_KEY, LONGEST_VALUE, change
+from aggregator.index import Index, StoreEntry, open_index
+from aggregator.store.entries import LONGEST_KEY, MAX_VALUE_BYTES, update_entry
 from tests.index.writers import ROUNDS, win
 
 _NAMES = ("ann", "bo", "cy")
@@ -31,7 +31,9 @@ def test_a_kind_is_listed_by_key_as_of_now(index: Index) -> None:
     for key in keys:
         assert index.put_entry("watch", key, {"key": key}, None)
     assert index.put_entry("lease", "other", {}, None)
-    assert [(entry.key, entry.value["key"]) for entry in index.list_entries("watch")] == [(key, key) for key in sorted(keys)]
+    assert [(entry.key, entry.value["key"]) for entry in index.list_entries("watch")] == [
+        (key, key) for key in sorted(keys)
+    ]
 
 
 def test_kinds_are_those_that_have_entries_now(index: Index) -> None:
@@ -82,7 +84,7 @@ def test_the_version_grows_over_writes_strikes_and_openings(index: Index, addres
 
 
 def test_entries_are_bounded(index: Index) -> None:
-    largest = {"text": "x" * (LONGEST_VALUE - len('{"text":""}'))}
+    largest = {"text": "x" * (MAX_VALUE_BYTES - len('{"text":""}'))}
     assert index.put_entry("watch", "k" * LONGEST_KEY, largest, None) == index.get_entry("watch", "k" * LONGEST_KEY)
     too_large = {"text": largest["text"] + "x"}
     for key, value in [("a", too_large), ("", {}), ("ä" * (LONGEST_KEY // 2 + 1), {}), ("\ud800", {})]:
@@ -129,7 +131,7 @@ def test_no_write_over_a_version_is_lost(index: Index, address: str, start: int 
 
     def add(_: int) -> None:
         while True:
-            before: Entry | None = index.get_entry("count", "all")
+            before: StoreEntry | None = index.get_entry("count", "all")
             n = before.value["n"] if before else 0
             if index.put_entry("count", "all", {"n": n + 1}, before.version if before else None):
                 return
@@ -144,7 +146,7 @@ def test_no_write_over_a_version_is_lost(index: Index, address: str, start: int 
 def test_of_several_who_change_an_entry_at_once_nobody_is_lost(index: Index, address: str) -> None:
     def count(_: int) -> None:
         with closing(open_index(address)) as own:
-            change(own, "line", "all", lambda entry: {"n": (entry.value["n"] if entry else 0) + 1})
+            update_entry(own, "line", "all", lambda entry: {"n": (entry.value["n"] if entry else 0) + 1})
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(count, range(12)))
@@ -154,15 +156,15 @@ def test_of_several_who_change_an_entry_at_once_nobody_is_lost(index: Index, add
 
 
 def test_what_is_to_stay_as_it_is_is_not_written(index: Index) -> None:
-    assert change(index, "line", "all", lambda entry: None) is None
-    before = change(index, "line", "all", lambda entry: {"n": 1})
-    assert change(index, "line", "all", lambda entry: None) == before == index.get_entry("line", "all")
+    assert update_entry(index, "line", "all", lambda entry: None) is None
+    before = update_entry(index, "line", "all", lambda entry: {"n": 1})
+    assert update_entry(index, "line", "all", lambda entry: None) == before == index.get_entry("line", "all")
 
 
 def test_who_is_never_quick_enough_is_told(index: Index) -> None:
-    def edit(entry: Entry | None) -> dict[str, int]:
+    def edit(entry: StoreEntry | None) -> dict[str, int]:
         index.put_entry("line", "all", {"n": 0}, entry.version if entry else None)  # somebody else, at that moment
         return {"n": 1}
 
     with pytest.raises(IndexUnavailable, match="the line 'all' is being changed by others all the time"):
-        change(index, "line", "all", edit)
+        update_entry(index, "line", "all", edit)

@@ -7,9 +7,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from aggregator.index import Index, Search
-from aggregator.index.queries.nodes import Exact
-from aggregator.line.departures import FEW, Departures
 from aggregator.model import Absence, Notice, Story
+from aggregator.pipeline.removals import FEW, Departures
+from aggregator.query.nodes import Exact
 from aggregator.text.urls import canonical, story_id
 from tests.index.stories import day, page, story
 

@@ -9,7 +9,8 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.nodes import (
+from aggregator.model import Claim, Span, Story
+from aggregator.query.nodes import (
     And,
     Best,
     Between,
@@ -28,7 +29,6 @@ from aggregator.index.queries.nodes import (
     Weighted,
     Words,
 )
-from aggregator.model import Claim, Span, Story
 from tests.index.conftest import emptied
 from tests.index.stories import day, person, story, wire
 

@@ -8,9 +8,9 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index, Search, open_index
-from aggregator.index.base import Spread, Tally
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Not
+from aggregator.index.base import ClusterBucket, ValueBucket
 from aggregator.model import Story, UnlinkedName
+from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not
 from tests.index.conftest import BACKENDS, emptied, holding
 from tests.index.stories import day, person, story, wire
 
@@ -54,12 +54,12 @@ def test_names_come_back_as_they_were_put(filled: Index) -> None:
 def test_a_tally_counts_stories_without_their_copies_and_by_period(filled: Index) -> None:
     periods = (day(0), day(3), day(8), day(9))
     assert filled.top_values(Everything(), "celebrity", 10, periods) == (
-        Tally("milo-vance", 3, day(1.5), day(8), (1, 0, 1)),
-        Tally("zora-quill", 3, day(1.5), day(8), (1, 1, 1)),
+        ValueBucket("milo-vance", 3, day(1.5), day(8), (1, 0, 1)),
+        ValueBucket("zora-quill", 3, day(1.5), day(8), (1, 1, 1)),
     )
     assert filled.top_values(Everything(), "name", 10) == (
-        Tally("ida umber-ode", 2, day(1.5), day(3)),
-        Tally("ole fenn", 2, day(3), day(3)),
+        ValueBucket("ida umber-ode", 2, day(1.5), day(3)),
+        ValueBucket("ole fenn", 2, day(3), day(3)),
     )
 
 
@@ -82,7 +82,7 @@ def test_a_tally_has_as_many_values_as_asked_for(filled: Index) -> None:
 
 def test_sites_are_tallied_too(filled: Index) -> None:
     (tattle,) = filled.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
-    assert tattle == Tally("tattle", 4, day(1.5), day(8), (1, 1))
+    assert tattle == ValueBucket("tattle", 4, day(1.5), day(8), (1, 1))
 
 
 def test_a_timeline_counts_what_matches_without_copies_and_without_what_has_no_date(filled: Index) -> None:
@@ -96,7 +96,9 @@ def test_a_timeline_counts_what_matches_without_copies_and_without_what_has_no_d
 def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
     index.put([story("a", at=None, people=(ZORA,))])
     index.refresh()
-    assert index.top_values(Everything(), "celebrity", 5, (day(0), day(1))) == (Tally("zora-quill", 1, None, None, (0,)),)
+    assert index.top_values(Everything(), "celebrity", 5, (day(0), day(1))) == (
+        ValueBucket("zora-quill", 1, None, None, (0,)),
+    )
 
 
 def _corpus() -> list[Story]:
@@ -122,7 +124,10 @@ def test_both_backends_give_the_same_tallies(tmp_path: Path, elasticsearch: str)
             index.refresh()
         for query in (Everything(), Exact("celebrity", "p3"), Exact("name", "una amber4"), Between(day(5), day(20))):
             here, there = (
-                [index.top_values(query, field, 12, [day(n) for n in range(0, 45, 5)]) for field in ("celebrity", "name")]
+                [
+                    index.top_values(query, field, 12, [day(n) for n in range(0, 45, 5)])
+                    for field in ("celebrity", "name")
+                ]
                 for index in indexes
             )
             assert here == there
@@ -136,8 +141,8 @@ def test_clusters_are_told_by_how_many_sites_and_stories_have_them(index: Index)
     index.put([story(key, f"Title {key}", at=n, site=site) for n, (key, site) in enumerate(sites.items())])
     index.regroup({"b": "a", "c": "a", "f": "d"})
     index.refresh()
-    wide = (Spread("a", 3, 2), Spread("d", 2, 1), Spread("e", 1, 1))
+    wide = (ClusterBucket("a", 3, 2), ClusterBucket("d", 2, 1), ClusterBucket("e", 1, 1))
     assert index.top_clusters(Everything(), 10) == wide
     assert index.top_clusters(Everything(), 2) == wide[:2]
-    assert index.top_clusters(Exact("site", "two"), 10) == (Spread("a", 1, 1),)
+    assert index.top_clusters(Exact("site", "two"), 10) == (ClusterBucket("a", 1, 1),)
     assert index.top_clusters(Everything(), 0) == index.top_clusters(Exact("site", "nowhere"), 5) == ()

@@ -10,7 +10,7 @@ from threading import Event
 import pytest
 
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.nodes import Words
+from aggregator.query.nodes import Words
 from tests.index.stories import page, person, story, wire
 from tests.index.writers import STORIES, write
 

@@ -10,9 +10,9 @@ import pytest
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.index.base import FacetField
-from aggregator.index.copying import Copied, Copying
-from aggregator.index.queries.nodes import Everything, Exact, Words
+from aggregator.index.copying import CopyCounts, IndexCopier
 from aggregator.model import UnlinkedName
+from aggregator.query.nodes import Everything, Exact, Words
 from tests.index.conftest import BACKENDS, addressed
 from tests.index.searched import STORIES
 from tests.index.stories import day, page, person, story, wire
@@ -33,15 +33,17 @@ def stocked(index: Index) -> Index:
     index.put([story("told", "First", "Zora left.", at=1), story("told", "Second", "Zora came.", at=2)])
     index.put([story("named", "Else", at=3, names=(UnlinkedName("Ida Umber", "about", 1.0),))])
     index.regroup({"w1": "told"})
-    index.put_pages([page(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)])
+    index.put_pages(
+        [page(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)]
+    )
     for kind, key, value in (("watch", "zora", {"pace": 1}), ("key", "é", {"a": [1, None]}), ("lease", "x", {"by": 1})):
         index.put_entry(kind, key, value, None)
     index.refresh()
     return index
 
 
-def copied(source: Index, target: Index) -> Copied:
-    return Copying(source, target, "the source", lambda said: None).fill()
+def copied(source: Index, target: Index) -> CopyCounts:
+    return IndexCopier(source, target, "the source", lambda said: None).fill()
 
 
 def asked(index: Index) -> list[Any]:
@@ -56,7 +58,10 @@ def asked(index: Index) -> list[Any]:
         Search(Words("milo vance zora"), "relevance", 60, facets=facets, deduplicated=False, highlighted=True)
     )
     found = sorted((hit.story.id, hit.title, hit.excerpts) for hit in best.hits)
-    tallies = index.top_values(Everything(), "cluster", 50, deduplicated=False), index.top_values(Everything(), "name", 10)
+    tallies = (
+        index.top_values(Everything(), "cluster", 50, deduplicated=False),
+        index.top_values(Everything(), "name", 10),
+    )
     return [[(one.total, [hit.story for hit in one.hits]) for one in newest], best.total, best.facets, found, *tallies]
 
 
@@ -64,7 +69,7 @@ def test_a_copy_has_all_that_its_source_has_and_answers_the_same(stocked: Index,
     done = copied(stocked, target)
     assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
     assert [*target.scan_pages(None)] == [*stocked.scan_pages(None)]
-    assert done == Copied(len([*stocked.scan(Everything())]), 1200, 2)
+    assert done == CopyCounts(len([*stocked.scan(Everything())]), 1200, 2)
     assert [one.value for one in target.list_entries("watch")] == [{"pace": 1}]
     assert [(one.key, one.value) for one in target.list_entries("key")] == [("é", {"a": [1, None]})]
     assert target.entry_kinds() == ("key", "watch")
@@ -113,13 +118,13 @@ def test_a_source_that_is_written_to_meanwhile_is_told(stocked: Index, target: I
         stocked.put([story("meanwhile")])
 
     with pytest.raises(IndexUnavailable, match="one of them is being written to"):
-        Copying(stocked, target, "the source", write).fill()
+        IndexCopier(stocked, target, "the source", write).fill()
 
 
 def test_into_an_existing_index_stories_are_merged_and_grouped_anew(stocked: Index, target: Index) -> None:
     target.put([wire("earliest", "wire2of", at=-1), story("told", "Zeroth", at=0), story("own", people=(person("z"),))])
     target.put_entry("watch", "zora", {"pace": 9}, None)
-    Copying(stocked, target, "the source", lambda said: None).merge()
+    IndexCopier(stocked, target, "the source", lambda said: None).merge()
     found = dict(zip(("told", "w2", "w9", "own"), target.get(["told", "w2", "w9", "own"]), strict=True))
     assert (one := found["told"])
     assert (one.title, [text.title for text in one.revisions]) == ("Second", ["Zeroth"])
@@ -132,7 +137,7 @@ def test_into_an_existing_index_stories_are_merged_and_grouped_anew(stocked: Ind
 
 def test_new_stories_come_into_an_existing_index_with_their_revisions(stocked: Index, target: Index) -> None:
     target.put([story("own")])
-    Copying(stocked, target, "the source", lambda said: None).merge()
+    IndexCopier(stocked, target, "the source", lambda said: None).merge()
     (one,) = target.get(["told"])
     assert one
     assert [text.title for text in one.revisions] == ["First"]

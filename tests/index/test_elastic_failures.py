@@ -25,7 +25,7 @@ from aggregator.index.elastic.check import Check
 from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.server import Address, Server
-from aggregator.index.queries.nodes import Everything, Words
+from aggregator.query.nodes import Everything, Words
 from tests.conftest import refuse_without_server
 from tests.elasticsearch_server import Missing, Node, start
 from tests.elasticsearch_server.node import Secured
@@ -140,7 +140,9 @@ def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded
         index.refresh()
         with closing(guarded.index(name, api_key=guarded.key(name, "read"))) as reader:
             first = reader.search(Search(Words("zora"), limit=1, deduplicated=False, facets=("site",)))
-            second = reader.search(Search(Words("zora"), limit=1, deduplicated=False, facets=("site",), after=first.next))
+            second = reader.search(
+                Search(Words("zora"), limit=1, deduplicated=False, facets=("site",), after=first.next)
+            )
             assert [hit.story.id for hit in (*first.hits, *second.hits)] == ["b", "a"]
             assert [one.id for one in reader.scan(Everything())] == ["a", "b"]
             assert reader.counts().stories == 2

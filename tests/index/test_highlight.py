@@ -4,8 +4,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.index.highlight import END, EXCERPT_CHARS, EXCERPTS, START, highlight
-from aggregator.index.queries.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.model import Mention
+from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from tests.effort import effort
 from tests.index.stories import mention, story
 

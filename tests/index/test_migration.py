@@ -20,7 +20,7 @@ from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.lease import Lease
 from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.server import Address, Server
-from aggregator.index.queries.nodes import Everything, Exact, Words
+from aggregator.query.nodes import Everything, Exact, Words
 from tests.index.elastic_place import ask, index, place
 from tests.index.middleman import Middleman
 from tests.index.migrators import WHERE, migration
@@ -120,7 +120,9 @@ def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: 
             counted.append(1)
 
     def read(mine: ElasticIndex, turn: int) -> None:
-        search = Search(Exact("site", "stays"), limit=50, sort="newest" if turn % 2 else "relevance", deduplicated=False)
+        search = Search(
+            Exact("site", "stays"), limit=50, sort="newest" if turn % 2 else "relevance", deduplicated=False
+        )
         answer = mine.search(search)
         ids = [hit.story.id for hit in answer.hits]
         while answer.next:

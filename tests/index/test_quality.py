@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.operations.health.quality import Quality, quality
+from aggregator.operations.health.quality import Quality, measure_quality
 from tests.index.stories import day, page, story
 
 NOW = day(10)
@@ -16,7 +16,7 @@ LONG, SHORT = "a word " * 200, "a word " * 40
 def told(index: Index, **options: float) -> Quality:
     """What is said of the one site."""
     index.refresh()
-    (one,) = quality(index, NOW, ("tattle",), **options)
+    (one,) = measure_quality(index, NOW, ("tattle",), **options)
     return one
 
 
@@ -96,4 +96,4 @@ def test_the_periods_can_be_chosen(index: Index) -> None:
 
 
 def test_an_index_without_stories_has_nothing_to_say(index: Index) -> None:
-    assert quality(index, NOW) == ()
+    assert measure_quality(index, NOW) == ()

@@ -11,7 +11,7 @@ from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.check import Check
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS
 from aggregator.index.elastic.server import Address, Server
-from aggregator.index.queries.nodes import Words
+from aggregator.query.nodes import Words
 from tests.conftest import refuse_without_server
 from tests.index.conftest import emptied
 from tests.index.elastic_place import ask

@@ -4,14 +4,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.queries.analysis import (
-    LONGEST,
+from aggregator.query.analysis import (
+    MAX_TERM_BYTES,
     STOP_WORDS,
-    encodable,
-    fold,
-    lettered,
-    near,
-    prepared,
+    escape_joiners,
+    fuzzy_matches,
+    normalize_name,
+    prepare_text,
+    replace_surrogates,
     stem_analyzer,
     stems,
     word_analyzer,
@@ -33,7 +33,7 @@ from aggregator.index.queries.analysis import (
         ("cats' CHRIS'", "cat chris"),
         ("Lumen9’s ring, the 1990's", "lumen9 s ring 1990 s"),
         ("\U0001f600 … — !", ""),
-        ("x" * (LONGEST + 1), ""),
+        ("x" * (MAX_TERM_BYTES + 1), ""),
     ],
 )
 def test_stems(text: str, expected: str) -> None:
@@ -64,9 +64,9 @@ _TEXT = st.text(st.sampled_from("absSzé ÉñZ019'’.,;:·-_²½①Ⅷ \n東ひ
 @given(_TEXT)
 def test_the_engine_cuts_a_whole_text_as_we_cut_it(text: str) -> None:
     """The inverted index gets the text in one piece, a query and a mark term by term."""
-    assert word_analyzer().analyze(prepared(text)) == [lettered(term.text) for term in words(text)]
-    engine = [(token.text, token.position) for token in stem_analyzer().pre_tokenize(prepared(text)).tokens]
-    assert engine == [(lettered(term.text), term.position) for term in stems(text)]
+    assert word_analyzer().analyze(prepare_text(text)) == [escape_joiners(term.text) for term in words(text)]
+    engine = [(token.text, token.position) for token in stem_analyzer().pre_tokenize(prepare_text(text)).tokens]
+    assert engine == [(escape_joiners(term.text), term.position) for term in stems(text)]
 
 
 @given(st.text())
@@ -77,11 +77,11 @@ def test_any_text_can_be_analysed(text: str) -> None:
 
 
 def test_authors_are_compared_folded() -> None:
-    assert fold("  José\u00a0 NÚÑEZ ") == fold("jose nunez") == "jose nunez"
+    assert normalize_name("  José\u00a0 NÚÑEZ ") == normalize_name("jose nunez") == "jose nunez"
 
 
 def test_lone_surrogates_become_question_marks() -> None:
-    assert encodable("a\ud800b é") == "a?b é"
+    assert replace_surrogates("a\ud800b é") == "a?b é"
 
 
 _VOCABULARY = sorted(
@@ -101,7 +101,7 @@ _VOCABULARY = sorted(
     ],
 )
 def test_near_words_begin_alike_and_differ_by_few_letters(pattern: str, edits: int, expected: str) -> None:
-    assert list(near(pattern, _VOCABULARY, edits)) == expected.split()
+    assert list(fuzzy_matches(pattern, _VOCABULARY, edits)) == expected.split()
 
 
 def _distance(a: str, b: str) -> int:
@@ -120,4 +120,4 @@ _WORD = st.text(st.sampled_from("abc"), min_size=1, max_size=5)
 @given(_WORD, st.lists(_WORD, max_size=8, unique=True).map(sorted), st.integers(1, 2))
 def test_near_agrees_with_the_definition_for_any_vocabulary(pattern: str, vocabulary: list[str], edits: int) -> None:
     expected = [word for word in vocabulary if word[0] == pattern[0] and _distance(pattern, word) <= edits]
-    assert list(near(pattern, vocabulary, edits)) == expected
+    assert list(fuzzy_matches(pattern, vocabulary, edits)) == expected

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.queries.fields import FIELDS, Lookup
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
-from aggregator.index.queries.query import DEEPEST, MOST_CHARS, MOST_NODES, Parsed, parse
+from aggregator.query.fields import FIELDS, Lookup
+from aggregator.query.nodes import And, Between, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
+from aggregator.query.parser import MAX_DEPTH, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
 
 _PEOPLE = {"zora quill": ("zora-quill",), "kit": ("kit-ambrose", "kit-thorn")}
 _NOVEMBER = datetime(2026, 11, 1, tzinfo=UTC)
@@ -39,7 +39,7 @@ def _nearest(name: str) -> tuple[str, ...]:
 _LOOKUP = Lookup(_people, _nearest, _outlet, _when)
 
 
-def _parsed(text: str) -> Parsed:
+def _parsed(text: str) -> ParsedQuery:
     return parse(text, _LOOKUP)
 
 
@@ -130,7 +130,7 @@ def _parsed(text: str) -> Parsed:
     ],
 )
 def test_a_query_is_understood_as_meant_without_a_word(text: str, node: Node) -> None:
-    assert _parsed(text) == Parsed(node)
+    assert _parsed(text) == ParsedQuery(node)
 
 
 @pytest.mark.parametrize(
@@ -148,7 +148,7 @@ def test_a_query_is_understood_as_meant_without_a_word(text: str, node: Node) ->
     ],
 )
 def test_operators_are_told_from_plain_words(text: str, node: Node) -> None:
-    assert _parsed(text) == Parsed(node, has_operators=True)
+    assert _parsed(text) == ParsedQuery(node, has_operators=True)
 
 
 @pytest.mark.parametrize(
@@ -204,14 +204,14 @@ def test_what_is_taken_otherwise_than_written_is_said(text: str, node: Node, not
 
 def test_a_query_of_too_many_words_is_cut_and_says_so() -> None:
     parsed = parse("zora " * 500)
-    assert parsed.node == Words(" ".join(["zora"] * MOST_NODES))
-    assert any(f"{MOST_CHARS:,}" in note for note in parsed.notes)
-    assert any(f"first {MOST_NODES}" in note for note in parsed.notes)
+    assert parsed.node == Words(" ".join(["zora"] * MAX_TERMS))
+    assert any(f"{MAX_QUERY_CHARS:,}" in note for note in parsed.notes)
+    assert any(f"first {MAX_TERMS}" in note for note in parsed.notes)
 
 
 @pytest.mark.parametrize("field", ["", "site:"])
 def test_a_query_nested_too_deep_is_taken_as_words(field: str) -> None:
-    fine = field + "(" * (DEEPEST - 2) + "zora" + ")" * (DEEPEST - 2)
+    fine = field + "(" * (MAX_DEPTH - 2) + "zora" + ")" * (MAX_DEPTH - 2)
     deep = field + "(" * 400 + "zora" + ")" * 400
     assert parse(fine).notes == ()
     assert parse(deep).node == Words("zora")
@@ -234,7 +234,7 @@ def test_without_a_gazetteer_a_name_is_an_id_and_now_is_the_present() -> None:
 def test_a_query_after_a_broken_one_is_read_afresh() -> None:
     for broken in ('"zora', "(((", "[a TO", "a AND", "x:"):
         parse(broken)
-        assert parse('"zora quill" -gown') == Parsed(And((Phrase("zora quill"), Not(Words("gown")))))
+        assert parse('"zora quill" -gown') == ParsedQuery(And((Phrase("zora quill"), Not(Words("gown")))))
 
 
 _PIECES = st.sampled_from(
@@ -266,7 +266,7 @@ def test_or_in_small_letters_between_two_things_is_an_operator() -> None:
 @given(st.one_of(st.text(max_size=60), st.lists(st.one_of(_PIECES, st.text(max_size=3)), max_size=25).map("".join)))
 def test_no_text_at_all_raises_or_grows_over_the_guards(text: str) -> None:
     parsed = _parsed(text)
-    assert _size(parsed.node) <= 3 * MOST_NODES
+    assert _size(parsed.node) <= 3 * MAX_TERMS
     assert all(note.endswith(".") for note in parsed.notes)
     assert len(parsed.notes) == len(set(parsed.notes))
 

@@ -3,8 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from aggregator.index.texts.marks import MARKS, marks, said
 from aggregator.model import Edit, Fetch, Notice, Story
+from aggregator.revisions.marks import MARKS, first_notice, story_marks
 from tests.newsroom import NOON, story
 
 HOUR = timedelta(hours=1)
@@ -12,7 +12,7 @@ FIXED = Notice("correction", "Correction: It was Friday.")
 
 
 def told(**fields: object) -> list[str]:
-    return list(marks(replace(story(), **fields)))  # type: ignore[arg-type]  # any of its fields
+    return list(story_marks(replace(story(), **fields)))  # type: ignore[arg-type]  # any of its fields
 
 
 def test_a_story_as_it_was_has_no_mark() -> None:
@@ -38,5 +38,5 @@ def corrected_later() -> Story:
 
 
 def test_a_notice_counts_from_the_fetch_that_first_had_it() -> None:
-    assert said(corrected_later(), ("correction", "retraction")) == (NOON + HOUR, FIXED.text)
-    assert said(corrected_later(), ("retraction",)) is None
+    assert first_notice(corrected_later(), ("correction", "retraction")) == (NOON + HOUR, FIXED.text)
+    assert first_notice(corrected_later(), ("retraction",)) is None

@@ -5,8 +5,8 @@ from dataclasses import replace
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.texts.revision import KEPT, merge, together
 from aggregator.model import Absence, Notice, Story
+from aggregator.revisions.merge import KEPT, combine_stories, merge_story
 from tests.index.stories import day, story
 
 FIXED, TOLD = Notice("correction", "Correction: It was Friday."), Notice("update", "Updated Nov 24, 2026")
@@ -18,13 +18,13 @@ def _version(at: float, text: str, *notices: Notice) -> Story:
 
 def _missing(merged: Story, *ats: float, reason: str = "http 404") -> Story:
     """The story as a run that found it gone puts it."""
-    return merge(merged, replace(merged, absences=tuple(Absence(day(at), reason) for at in ats)))
+    return merge_story(merged, replace(merged, absences=tuple(Absence(day(at), reason) for at in ats)))
 
 
 def _merged(versions: list[Story]) -> Story:
     stored: Story | None = None
     for version in versions:
-        stored = merge(stored, version)
+        stored = merge_story(stored, version)
     assert stored
     return stored
 
@@ -35,7 +35,7 @@ def _texts(merged: Story) -> list[tuple[int, str, object]]:
 
 
 def test_the_first_text_is_revision_one() -> None:
-    first = merge(None, replace(_version(1, "x"), revision=7, revised=None))
+    first = merge_story(None, replace(_version(1, "x"), revision=7, revised=None))
     assert _texts(first) == [(1, "x", day(1))]
 
 
@@ -67,7 +67,7 @@ def test_of_very_many_texts_the_first_and_the_latest_are_kept() -> None:
     assert merged.revision == KEPT + 30
     assert [text.number for text in merged.revisions] == [1, *range(31, KEPT + 30)]
     assert merged.revisions[0].title == "text 1"
-    assert merge(merged, _version(KEPT + 30, f"text {KEPT + 30}")) == merged
+    assert merge_story(merged, _version(KEPT + 30, f"text {KEPT + 30}")) == merged
 
 
 def test_a_change_without_a_word_of_it_on_the_page_is_silent() -> None:
@@ -110,15 +110,15 @@ def test_a_story_is_removed_when_it_was_found_gone_twice_and_its_text_stays() ->
 
 
 def test_a_story_that_comes_back_is_there_again_and_its_absences_are_remembered() -> None:
-    back = merge(_missing(_merged([_version(1, "x")]), 2, 3), _version(4, "x"))
+    back = merge_story(_missing(_merged([_version(1, "x")]), 2, 3), _version(4, "x"))
     assert (back.removed, [absence.at for absence in back.absences]) == (None, [day(2), day(3)])
 
 
 def test_an_amp_page_keeps_the_absences_of_its_story() -> None:
     twin = replace(_version(4, "x"), url="https://news.example/a/amp/")
     gone = _missing(_merged([_version(1, "x")]), 2, 3)
-    assert merge(gone, twin).removed == day(2)
-    assert merge(_missing(twin, 5, 6), _version(7, "x")).absences == _missing(twin, 5, 6).absences
+    assert merge_story(gone, twin).removed == day(2)
+    assert merge_story(_missing(twin, 5, 6), _version(7, "x")).absences == _missing(twin, 5, 6).absences
 
 
 @given(st.lists(st.tuples(st.sampled_from("pq!?"), st.booleans()), min_size=1, max_size=7), st.data())
@@ -130,12 +130,12 @@ def test_neither_order_nor_repetition_changes_what_is_removed_or_silent(
     first = _version(0, "p")
 
     def done(acts: list[tuple[int, tuple[str, bool]]]) -> Story:
-        merged = merge(None, first)
+        merged = merge_story(None, first)
         for at, (text, has_notice) in acts:
             if text in "!?":
                 merged = _missing(merged, at, reason="http 410" if text == "!" else "http 404")
             else:
-                merged = merge(merged, _version(at, text, *[FIXED] * has_notice))
+                merged = merge_story(merged, _version(at, text, *[FIXED] * has_notice))
         return merged
 
     ordered = list(enumerate(acts, 1))
@@ -162,14 +162,16 @@ def test_a_page_replaces_its_headline_and_never_the_other_way_round() -> None:
 
 def test_two_stories_under_two_addresses_become_one_with_the_history_of_both() -> None:
     old, new = _merged([_version(1, "x"), _version(3, "y")]), _merged([_version(2, "z"), _version(4, "z")])
-    whole = together(old, replace(new, id="b", url="https://news.example/b", canonical_url="https://news.example/b"))
+    whole = combine_stories(
+        old, replace(new, id="b", url="https://news.example/b", canonical_url="https://news.example/b")
+    )
     assert _texts(whole) == [(1, "x", day(1)), (2, "z", day(2)), (3, "y", day(3)), (4, "z", day(4))]
     assert (whole.id, whole.canonical_url) == ("a", "https://news.example/b")
 
 
 def test_a_headline_adds_no_text_to_the_story_that_it_turns_out_to_be() -> None:
     headline = replace(_merged([_version(1, "x")]), kind="headline")
-    whole = together(headline, replace(_merged([_version(2, "y")]), id="b"))
+    whole = combine_stories(headline, replace(_merged([_version(2, "y")]), id="b"))
     assert (whole.id, whole.title, whole.revision, whole.first_seen) == ("a", "y", 1, day(1))
 
 

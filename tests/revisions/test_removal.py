@@ -7,9 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.drops import Drop, Gone, Listing, LoginWall, NotFound, SoftError, TakenDown
-from aggregator.index.texts.removal import APART, REASONS, joined, removed
-from aggregator.line.departures import absence
 from aggregator.model import Absence, Page
+from aggregator.pipeline.removals import absence
+from aggregator.revisions.removal import CONFIRMATION_DELAY, REASONS, merge_absences, removal_time
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)
 URL = "https://news.example/celebrity/bakery"
@@ -26,19 +26,19 @@ def page(url: str = URL, *, requested: str = URL, status: int = 200) -> Page:
 @pytest.mark.parametrize("reason", sorted(REASONS))
 def test_one_absence_is_believed_only_if_somebody_meant_it(reason: str) -> None:
     expected = NOON if reason in ("http 410", "taken down") else None
-    assert removed([gone(reason)], NOON - APART) == expected
+    assert removal_time([gone(reason)], NOON - CONFIRMATION_DELAY) == expected
 
 
 def test_two_absences_are_believed_if_they_are_an_hour_apart() -> None:
-    assert removed([gone("http 404"), gone("not found", 0.9)], None) is None
-    assert removed([gone("http 404"), gone("not found", 1.0)], None) == NOON
+    assert removal_time([gone("http 404"), gone("not found", 0.9)], None) is None
+    assert removal_time([gone("http 404"), gone("not found", 1.0)], None) == NOON
 
 
 def test_absences_before_it_was_last_seen_count_no_more() -> None:
     absences = [gone("http 410"), gone("http 404", 5)]
-    assert removed(absences, NOON) is None
-    assert removed([*absences, gone("http 404", 9)], NOON + APART) == NOON + timedelta(hours=5)
-    assert removed([], None) is None
+    assert removal_time(absences, NOON) is None
+    assert removal_time([*absences, gone("http 404", 9)], NOON + CONFIRMATION_DELAY) == NOON + timedelta(hours=5)
+    assert removal_time([], None) is None
 
 
 @pytest.mark.parametrize(
@@ -73,5 +73,5 @@ ABSENCES = st.builds(gone, st.sampled_from(sorted(REASONS)), st.integers(0, 9))
 
 @given(st.lists(ABSENCES, max_size=6, unique_by=lambda absence: absence.at))
 def test_absences_are_joined_in_any_order(absences: list[Absence]) -> None:
-    assert joined(absences[:3], absences[2:]) == joined(absences[3:], absences[:3])
-    assert removed(joined(absences, absences), NOON) == removed(absences, NOON)
+    assert merge_absences(absences[:3], absences[2:]) == merge_absences(absences[3:], absences[:3])
+    assert removal_time(merge_absences(absences, absences), NOON) == removal_time(absences, NOON)

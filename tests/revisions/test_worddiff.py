@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.texts.worddiff import MAX_WORDS, Piece, change, diff
+from aggregator.revisions.worddiff import MAX_WORDS, DiffSegment, diff, measure_change
 from tests.effort import effort
 
 BEFORE = "One paragraph is here.\n\nShe sang twice on Friday in the harbour, and he left.\n\nThe end."
@@ -13,28 +13,28 @@ AFTER = "One paragraph is here.\n\nShe sang twice on Saturday in the harbour, an
 
 def test_the_changed_words_are_told_and_the_others_are_not() -> None:
     assert diff(BEFORE, AFTER) == (
-        Piece("same", "One paragraph is here.\n\nShe sang twice on"),
-        Piece("gone", " Friday"),
-        Piece("new", " Saturday"),
-        Piece("same", " in the harbour, and he left."),
-        Piece("new", "\n\nA new one."),
-        Piece("same", "\n\nThe end."),
+        DiffSegment("same", "One paragraph is here.\n\nShe sang twice on"),
+        DiffSegment("gone", " Friday"),
+        DiffSegment("new", " Saturday"),
+        DiffSegment("same", " in the harbour, and he left."),
+        DiffSegment("new", "\n\nA new one."),
+        DiffSegment("same", "\n\nThe end."),
     )
 
 
 def test_equal_texts_have_one_piece_and_empty_ones_none() -> None:
-    assert diff(BEFORE, BEFORE) == (Piece("same", BEFORE),)
+    assert diff(BEFORE, BEFORE) == (DiffSegment("same", BEFORE),)
     assert diff("", "") == ()
-    assert diff("", "new") == (Piece("new", "new"),)
-    assert diff("gone", "") == (Piece("gone", "gone"),)
+    assert diff("", "new") == (DiffSegment("new", "new"),)
+    assert diff("gone", "") == (DiffSegment("gone", "gone"),)
 
 
 def test_a_word_or_two_between_changes_is_shown_as_changed_too() -> None:
     assert diff("It was a cold and wet day for all of them.", "It was a warm and dry day for all of them.") == (
-        Piece("same", "It was a"),
-        Piece("gone", " cold and wet"),
-        Piece("new", " warm and dry"),
-        Piece("same", " day for all of them."),
+        DiffSegment("same", "It was a"),
+        DiffSegment("gone", " cold and wet"),
+        DiffSegment("new", " warm and dry"),
+        DiffSegment("same", " day for all of them."),
     )
 
 
@@ -58,7 +58,7 @@ def test_the_pieces_give_both_texts_back(before: str, after: str) -> None:
     ],
 )
 def test_hostile_texts_take_little_time(before: str, after: str) -> None:
-    assert effort(lambda: (diff(before, after), change(("", before), ("", after)))) < 60  # measured: 7
+    assert effort(lambda: (diff(before, after), measure_change(("", before), ("", after)))) < 60  # measured: 7
 
 
 @pytest.mark.parametrize(
@@ -75,9 +75,9 @@ def test_hostile_texts_take_little_time(before: str, after: str) -> None:
 def test_a_change_is_minor_if_it_is_small_and_touches_no_name_or_figure(
     before: str, after: str, share: float, is_minor: bool
 ) -> None:
-    assert change(("title", before), ("title", after)) == (share, is_minor)
+    assert measure_change(("title", before), ("title", after)) == (share, is_minor)
 
 
 def test_another_word_in_the_title_is_never_minor() -> None:
     body = "the baker came early " * 50
-    assert change(("she sings", body), ("she sang", body))[1] is False
+    assert measure_change(("she sings", body), ("she sang", body))[1] is False

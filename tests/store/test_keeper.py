@@ -6,9 +6,9 @@ import pytest
 
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
-from aggregator.index.leases.holder import Holder
-from aggregator.index.leases.keeper import GIVEN_UP, RENEWED_AFTER, Keeper
-from aggregator.index.leases.lease import LASTS, Held, LeaseLost, Leases
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.keeper import GIVEN_UP, RENEWED_AFTER, LeaseKeeper
+from aggregator.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager
 from tests.schedule.conftest import Hand
 
 NEVER_S = 3600.0  # its own thread does not look while a test lasts
@@ -40,26 +40,26 @@ def lost() -> list[LeaseLost]:
 
 
 @pytest.fixture
-def keeper(away: Away, clock: Hand, lost: list[LeaseLost]) -> Iterator[Keeper]:
+def keeper(away: Away, clock: Hand, lost: list[LeaseLost]) -> Iterator[LeaseKeeper]:
     """It looks when it is told to."""
-    kept = Keeper(Leases(away, Holder("first"), clock), lost.append, NEVER_S)  # type: ignore[arg-type]
+    kept = LeaseKeeper(LeaseManager(away, LeaseHolder("first"), clock), lost.append, NEVER_S)  # type: ignore[arg-type]
     yield kept
     away.is_away = False
     kept.close()
 
 
-def test_what_is_held_stays_held(keeper: Keeper, index: Index, clock: Hand, lost: list[LeaseLost]) -> None:
+def test_what_is_held_stays_held(keeper: LeaseKeeper, index: Index, clock: Hand, lost: list[LeaseLost]) -> None:
     keeper.acquire("a")
     for _ in range(20):
         clock.pass_(seconds=RENEWED_AFTER.total_seconds())
         keeper.renew_due()
-    with pytest.raises(Held):
-        Leases(index, Holder("second"), clock).acquire("a")
+    with pytest.raises(LeaseHeld):
+        LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     assert not lost
 
 
 def test_an_index_that_is_away_for_a_moment_is_asked_again(
-    keeper: Keeper, away: Away, clock: Hand, lost: list[LeaseLost]
+    keeper: LeaseKeeper, away: Away, clock: Hand, lost: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
     away.is_away = True
@@ -70,35 +70,37 @@ def test_an_index_that_is_away_for_a_moment_is_asked_again(
     keeper.renew_due()
     held = keeper.held("a")
     assert held is not None
-    assert (held.until, lost) == (clock() + LASTS, [])
+    assert (held.until, lost) == (clock() + LEASE_DURATION, [])
 
 
 def test_who_cannot_renew_stops_before_another_may_begin(
-    keeper: Keeper, away: Away, index: Index, clock: Hand, lost: list[LeaseLost]
+    keeper: LeaseKeeper, away: Away, index: Index, clock: Hand, lost: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
     away.is_away = True
     while not lost:
         clock.pass_(seconds=5)
         keeper.renew_due()
-    with pytest.raises(Held):
-        Leases(index, Holder("second"), clock).acquire("a")
+    with pytest.raises(LeaseHeld):
+        LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     clock.pass_(seconds=GIVEN_UP.total_seconds())
-    assert Leases(index, Holder("second"), clock).acquire("a")
+    assert LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     assert keeper.held("a") is None
 
 
 def test_a_holder_that_slept_too_long_notices_that_another_has_it(
-    keeper: Keeper, index: Index, clock: Hand, lost: list[LeaseLost]
+    keeper: LeaseKeeper, index: Index, clock: Hand, lost: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
     clock.pass_(hours=8)
-    Leases(index, Holder("second"), clock).acquire("a")
+    LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     keeper.renew_due()
     assert ["second" in str(error) for error in lost] == [True]
 
 
-def test_a_holder_that_slept_and_was_not_missed_goes_on(keeper: Keeper, clock: Hand, lost: list[LeaseLost]) -> None:
+def test_a_holder_that_slept_and_was_not_missed_goes_on(
+    keeper: LeaseKeeper, clock: Hand, lost: list[LeaseLost]
+) -> None:
     keeper.acquire("a")
     clock.pass_(hours=8)
     keeper.renew_due()
@@ -106,21 +108,21 @@ def test_a_holder_that_slept_and_was_not_missed_goes_on(keeper: Keeper, clock: H
     assert not lost
 
 
-def test_one_process_does_not_begin_the_same_twice(keeper: Keeper) -> None:
+def test_one_process_does_not_begin_the_same_twice(keeper: LeaseKeeper) -> None:
     keeper.acquire("a")
-    with pytest.raises(Held, match="this very process"):
+    with pytest.raises(LeaseHeld, match="this very process"):
         keeper.acquire("a")
 
 
-def test_all_is_released_at_the_end(keeper: Keeper, index: Index, clock: Hand) -> None:
+def test_all_is_released_at_the_end(keeper: LeaseKeeper, index: Index, clock: Hand) -> None:
     keeper.acquire("a")
     keeper.acquire("b")
     keeper.close()
-    second = Leases(index, Holder("second"), clock)
+    second = LeaseManager(index, LeaseHolder("second"), clock)
     assert {second.acquire(key).holder.name for key in "ab"} == {"second"}
 
 
-def test_a_release_while_the_index_is_away_is_no_error(keeper: Keeper, away: Away) -> None:
+def test_a_release_while_the_index_is_away_is_no_error(keeper: LeaseKeeper, away: Away) -> None:
     keeper.acquire("a")
     away.is_away = True
     keeper.release("a")

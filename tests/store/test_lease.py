@@ -7,27 +7,29 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index
-from aggregator.index.leases.holder import Holder
-from aggregator.index.leases.lease import LASTS, Held, LeaseLost, Leases, held
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager, active_leases
 from tests.schedule.conftest import NOON, Hand, clock
 
 __all__ = ["clock"]
 
 
-def leases(index: Index, clock: Hand, name: str) -> Leases:
-    return Leases(index, Holder(name), clock)
+def leases(index: Index, clock: Hand, name: str) -> LeaseManager:
+    return LeaseManager(index, LeaseHolder(name), clock)
 
 
 def test_a_second_one_is_told_who_has_it_since_when(index: Index, clock: Hand) -> None:
     leases(index, clock, "first").acquire("crawl quill")
     clock.pass_(seconds=60)
-    with pytest.raises(Held, match="crawl quill: held by first since 2026-11-25 12:00:00 UTC"):
+    with pytest.raises(LeaseHeld, match="crawl quill: held by first since 2026-11-25 12:00:00 UTC"):
         leases(index, clock, "second").acquire("crawl quill")
 
 
 def test_other_keys_are_free(index: Index, clock: Hand) -> None:
     first = leases(index, clock, "first")
-    assert {first.acquire("a").key, leases(index, clock, "second").acquire("b").key} == held(index, NOON).keys()
+    assert {first.acquire("a").key, leases(index, clock, "second").acquire("b").key} == active_leases(
+        index, NOON
+    ).keys()
 
 
 def test_what_is_released_may_be_taken_at_once(index: Index, clock: Hand) -> None:
@@ -39,12 +41,12 @@ def test_what_is_released_may_be_taken_at_once(index: Index, clock: Hand) -> Non
 def test_a_holder_that_does_not_renew_loses_it_after_two_minutes(index: Index, clock: Hand) -> None:
     first, second = (leases(index, clock, name) for name in ("first", "second"))
     mine = first.acquire("a")
-    clock.pass_(seconds=LASTS.total_seconds())
+    clock.pass_(seconds=LEASE_DURATION.total_seconds())
     theirs = second.acquire("a")
     with pytest.raises(LeaseLost, match="held by second"):
         first.renew(mine)
     first.release(mine)
-    assert held(index, clock()) == {"a": theirs}
+    assert active_leases(index, clock()) == {"a": theirs}
 
 
 def test_a_holder_that_renews_keeps_it(index: Index, clock: Hand) -> None:
@@ -53,9 +55,9 @@ def test_a_holder_that_renews_keeps_it(index: Index, clock: Hand) -> None:
     for _ in range(10):
         clock.pass_(seconds=30)
         mine = first.renew(mine)
-    with pytest.raises(Held):
+    with pytest.raises(LeaseHeld):
         leases(index, clock, "second").acquire("a")
-    assert (mine.since, mine.until) == (NOON, NOON + timedelta(minutes=5) + LASTS)
+    assert (mine.since, mine.until) == (NOON, NOON + timedelta(minutes=5) + LEASE_DURATION)
 
 
 def test_tokens_grow_over_renewals_releases_and_other_holders(index: Index, clock: Hand) -> None:
@@ -85,7 +87,7 @@ def test_of_many_who_take_it_at_once_one_has_it(tmp_path: Path, index: Index, cl
     def try_(number: int) -> bool:
         try:
             leases(index, clock, f"holder {number}").acquire("a")
-        except Held:
+        except LeaseHeld:
             return False
         return True
 
@@ -94,14 +96,14 @@ def test_of_many_who_take_it_at_once_one_has_it(tmp_path: Path, index: Index, cl
 
 
 def test_a_process_that_was_killed_holds_nothing_on_its_own_machine(index: Index, clock: Hand) -> None:
-    dead = replace(Holder.current(), name="dead", started="long ago")
-    Leases(index, dead, clock).acquire("a")
-    assert not held(index, clock())
+    dead = replace(LeaseHolder.current(), name="dead", started="long ago")
+    LeaseManager(index, dead, clock).acquire("a")
+    assert not active_leases(index, clock())
     assert leases(index, clock, "second").acquire("a")
 
 
 def test_a_process_of_another_machine_holds_it_whoever_has_its_number_here(index: Index, clock: Hand) -> None:
-    elsewhere = replace(Holder.current(), name="elsewhere", place="another boot", started="long ago")
-    Leases(index, elsewhere, clock).acquire("a")
-    with pytest.raises(Held, match="elsewhere"):
+    elsewhere = replace(LeaseHolder.current(), name="elsewhere", place="another boot", started="long ago")
+    LeaseManager(index, elsewhere, clock).acquire("a")
+    with pytest.raises(LeaseHeld, match="elsewhere"):
         leases(index, clock, "second").acquire("a")

@@ -8,7 +8,7 @@ from elasticsearch import NotFoundError
 from aggregator.index.elastic.documents import read
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, mapping
 from aggregator.index.elastic.server import Server
-from aggregator.index.fault import Fault
+from aggregator.index.problem import IndexProblem
 
 KEPT_S = 120
 NAMED = 5
@@ -26,7 +26,7 @@ class Check:
     def __init__(self, server: Server, name: str) -> None:
         self._server, self._name = server, name
 
-    def run(self) -> Iterator[Fault]:
+    def run(self) -> Iterator[IndexProblem]:
         """What is wrong, as it is found."""
         is_whole = True
         for section, suffix in SECTIONS.items():
@@ -36,20 +36,22 @@ class Check:
         if is_whole:
             yield from self._copies()
 
-    def _section(self, section: str, name: str) -> Iterator[Fault]:
+    def _section(self, section: str, name: str) -> Iterator[IndexProblem]:
         found = [self._behind(one) for one in (name, f"{name}-write")]
         if found[0] != found[1] or len(found[0]) != 1:
             told = " and ".join(", ".join(one) or "nothing" for one in found)
-            yield Fault(f"{name!r} and {name + '-write'!r} stand for {told}, not for one index", _ALIASES)
+            yield IndexProblem(f"{name!r} and {name + '-write'!r} stand for {told}, not for one index", _ALIASES)
             return
         (index,) = found[0]
         with self._server.reached() as client:
             is_whole = not client.count(index=index)["_shards"]["failed"]
             body = client.indices.get(index=index)[index]
         if not is_whole:
-            yield Fault(f"{index!r} has parts that no machine has", "start the machines that are missing, or restore")
+            yield IndexProblem(
+                f"{index!r} has parts that no machine has", "start the machines that are missing, or restore"
+            )
         if body["settings"]["index"].get("blocks", {}).get("write") == "true":
-            yield Fault(f"{index!r} is closed for writing", "if no migration runs, one was killed: run it again")
+            yield IndexProblem(f"{index!r} is closed for writing", "if no migration runs, one was killed: run it again")
         yield from _mapped(index, body["mappings"], mapping(section))
 
     def _behind(self, name: str) -> tuple[str, ...]:
@@ -59,7 +61,7 @@ class Check:
             except NotFoundError:
                 return ()
 
-    def _copies(self) -> Iterator[Fault]:
+    def _copies(self) -> Iterator[IndexProblem]:
         """Whether the first of each copy is there, and in the same cluster."""
         self._server.refresh(self._name)
         body = {"query": {"exists": {"field": "duplicate_of"}}, "sort": ["_shard_doc"], "_source": _PLACE}
@@ -75,17 +77,17 @@ class Check:
                     apart.append(copy)
         for what, found in (("whose first is not there", lost), ("in another cluster than their first", apart)):
             if found:
-                yield Fault(
+                yield IndexProblem(
                     f"{len(found)} copies {what}: {', '.join(found[:NAMED])}", "put them again: replay their run"
                 )
 
 
-def _mapped(index: str, found: Mapping[str, Any], ours: Mapping[str, Any]) -> Iterator[Fault]:
+def _mapped(index: str, found: Mapping[str, Any], ours: Mapping[str, Any]) -> Iterator[IndexProblem]:
     schema, fields = found.get("_meta", {}).get("schema"), found.get("properties", {})
     is_earlier = schema in WITH_FEWER_FIELDS
     if schema != SCHEMA:
         advice = _OPEN if is_earlier else _MIGRATE
-        yield Fault(f"{index!r} has schema {schema}, this program writes {SCHEMA}", advice)
+        yield IndexProblem(f"{index!r} has schema {schema}, this program writes {SCHEMA}", advice)
     if is_earlier:
         fields = {**ours["properties"], **fields}  # it gets those that it lacks when it is opened
     differing = [
@@ -94,6 +96,8 @@ def _mapped(index: str, found: Mapping[str, Any], ours: Mapping[str, Any]) -> It
         if name not in fields or fields[name].get("type", "object") != told["type"]
     ]
     if differing:
-        yield Fault(f"{index!r} has no field, or another kind of it, for {', '.join(differing[:NAMED])}", _MIGRATE)
+        yield IndexProblem(
+            f"{index!r} has no field, or another kind of it, for {', '.join(differing[:NAMED])}", _MIGRATE
+        )
     if found.get("dynamic") != "strict":
-        yield Fault(f"{index!r} takes fields that nobody knows (dynamic is not strict)", _MIGRATE)
+        yield IndexProblem(f"{index!r} takes fields that nobody knows (dynamic is not strict)", _MIGRATE)

@@ -8,7 +8,7 @@ from typing import Any
 from aggregator.errors import IndexUnavailable
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import BATCH, NONE, Version, pause
-from aggregator.index.queries.analysis import encodable
+from aggregator.query.analysis import replace_surrogates
 
 LONGEST_KEY = 512  # bytes, says the server
 ATTEMPTS = 30  # of a write over a version, in about 10 s; each fails only if another writer has won
@@ -43,7 +43,7 @@ def hashed(key: str) -> str:
 
 def is_key(text: str) -> bool:
     """Whether the server can have a document under it."""
-    return 0 < len(text.encode(errors="replace")) <= LONGEST_KEY and encodable(text) == text
+    return 0 < len(text.encode(errors="replace")) <= LONGEST_KEY and replace_surrogates(text) == text
 
 
 def _document(server: Server, item: Mapping[str, Any]) -> Document:

@@ -5,9 +5,9 @@ from typing import Any
 
 from elasticsearch import AuthorizationException, BadRequestError, NotFoundError
 
+from aggregator.dedupe.clusterer import Clusterer
 from aggregator.errors import AggregatorError, IndexUnavailable, IndexVersionError
-from aggregator.index.base import Counts
-from aggregator.index.desk import Desk
+from aggregator.index.base import IndexCounts
 from aggregator.index.elastic.claim_migration import ClaimMigration
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, index_body
 from aggregator.index.elastic.pages import Pages
@@ -16,7 +16,7 @@ from aggregator.index.elastic.search import Searches
 from aggregator.index.elastic.server import Address, Server
 from aggregator.index.elastic.states import States
 from aggregator.index.elastic.stories import Stories
-from aggregator.index.epoch import moment
+from aggregator.index.epoch import optional_datetime
 from aggregator.model import Story
 
 
@@ -58,14 +58,18 @@ class ElasticIndex:
         searches = Searches(self._server, self._names["stories"])
         pages = Pages(self._server, self._names["pages"])
         register = Register(self._server, self._names["register"])
-        self._desk = Desk(self, self._stories.places)
+        self._desk = Clusterer(self, self._stories.places)
         self.cluster_pending = self._desk.cluster_pending
         self.put, self.retag, self.get = self._stories.put, self._stories.retag, self._stories.get
         self.search, self.top_values, self.top_clusters = searches.search, searches.top_values, searches.top_clusters
         self.timeline, self.scan, self.scan_fields = searches.timeline, searches.scan, searches.scan_fields
         self.get_pages, self.put_pages, self.delete_pages = pages.get_pages, pages.put_pages, pages.delete_pages
         self.due_pages, self.scan_pages = pages.due_pages, pages.scan_pages
-        self.entry_kinds, self.list_entries, self.get_entry = register.entry_kinds, register.list_entries, register.get_entry
+        self.entry_kinds, self.list_entries, self.get_entry = (
+            register.entry_kinds,
+            register.list_entries,
+            register.get_entry,
+        )
         self.put_entry, self.delete_entry = register.put_entry, register.delete_entry
         self._claim_migration = ClaimMigration(self._server, self._names["stories"], self._stories)
         self._claim_migration.start()
@@ -151,7 +155,7 @@ class ElasticIndex:
         found = self._server.search({"size": 0, "track_total_hits": True, "aggs": latest}, self._names["stories"])
         return f"{found['hits']['total']['value']} {found['aggregations']['latest']['value']}"
 
-    def counts(self) -> Counts:
+    def counts(self) -> IndexCounts:
         """See `Index.counts`. sites: to within some per cent if they are more than 10,000."""
         self._show()
         asked = {
@@ -165,13 +169,13 @@ class ElasticIndex:
             sizes = client.indices.stats(index=list(self._names.values()), metric="store")
         values = found["aggregations"]
         newest = values["newest"]["value"]
-        return Counts(
+        return IndexCounts(
             stories=found["hits"]["total"]["value"],
             duplicates=values["duplicates"]["doc_count"],
             pages=pages,
             sites=values["sites"]["value"],
             size_bytes=sizes["_all"]["total"]["store"]["size_in_bytes"],
-            newest=moment(newest),
+            newest=optional_datetime(newest),
         )
 
     def refresh(self) -> None:

@@ -5,12 +5,12 @@ import unicodedata
 from collections.abc import Mapping
 from typing import Any, TypeVar
 
-from aggregator.index.epoch import microseconds
+from aggregator.dedupe.assignments import story_time
+from aggregator.index.epoch import to_microseconds
 from aggregator.index.old_verdicts import without_old_verdict
-from aggregator.index.places import told_at
-from aggregator.index.queries.analysis import LONGEST, STOP_WORDS, encodable, fold
-from aggregator.index.texts.states import cites, claim_states, saliences, states
 from aggregator.model import PageRecord, Story, from_dict, from_stored, to_dict
+from aggregator.query.analysis import MAX_TERM_BYTES, STOP_WORDS, normalize_name, replace_surrogates
+from aggregator.query.states import claim_states, credited_outlets, salience_terms, story_states
 
 T = TypeVar("T", Story, PageRecord)
 
@@ -24,7 +24,7 @@ _LONGEST_VALUE = 1024  # characters of a keyword that is still searched; Lucene 
 # the server itself 200,000 had 23.
 _MERGING = {"policy": {"segments_per_tier": 5, "floor_segment": "16mb"}}
 _ANALYSIS = {
-    "tokenizer": {"unicode": {"type": "standard", "max_token_length": LONGEST}},
+    "tokenizer": {"unicode": {"type": "standard", "max_token_length": MAX_TERM_BYTES}},
     "filter": {
         "possessive": {"type": "stemmer", "language": "possessive_english"},
         "stop": {"type": "stop", "stopwords": list(STOP_WORDS)},
@@ -163,16 +163,16 @@ def document(story: Story, *, waits: bool) -> dict[str, Any]:
     fields["waits"] = waits
     fields["celebrity"] = [person.id for person in story.people]
     fields["about"] = [person.id for person in story.people if person.role == "about"]
-    fields["salience"] = [*saliences(story)]
-    fields["cites"] = [*dict.fromkeys(cites(story))]
-    fields["is"] = [*states(story)]
+    fields["salience"] = [*salience_terms(story)]
+    fields["cites"] = [*dict.fromkeys(credited_outlets(story))]
+    fields["is"] = [*story_states(story)]
     fields["claim"] = [*claim_states(story)]
-    fields["name"] = [fold(person.name) for person in story.names]
-    fields["author_folded"] = [fold(author) for author in story.authors]
-    fields["published_us"] = None if story.published is None else microseconds(story.published)
-    fields["fetched_us"] = microseconds(story.fetched)
-    fields["first_seen_us"] = microseconds(story.first_seen)
-    fields["told_us"] = microseconds(told_at(story))
+    fields["name"] = [normalize_name(person.name) for person in story.names]
+    fields["author_folded"] = [normalize_name(author) for author in story.authors]
+    fields["published_us"] = None if story.published is None else to_microseconds(story.published)
+    fields["fetched_us"] = to_microseconds(story.fetched)
+    fields["first_seen_us"] = to_microseconds(story.first_seen)
+    fields["told_us"] = to_microseconds(story_time(story))
     texts = {"title": story.title, "body": story.body, "extra_text": story.extra_text}
     plain = {name: _plain(text) for name, text in texts.items()}
     return fields if plain == texts else {**fields, **plain, "raw": texts}
@@ -195,7 +195,7 @@ def _plain(text: str) -> str:
 
 def page_document(record: PageRecord) -> dict[str, Any]:
     """The note on a page as it is sent."""
-    due = None if record.next_due is None or record.dead is not None else microseconds(record.next_due)
+    due = None if record.next_due is None or record.dead is not None else to_microseconds(record.next_due)
     return {"url": record.url, "site": record.site, "next_due_us": due, "record": to_dict(record)}
 
 
@@ -206,4 +206,4 @@ def page_record(document: Mapping[str, Any]) -> PageRecord:
 
 def clean(thing: T) -> T:
     """The story or note with each lone surrogate as a question mark."""
-    return from_dict(type(thing), json.loads(encodable(json.dumps(to_dict(thing), ensure_ascii=False))))
+    return from_dict(type(thing), json.loads(replace_surrogates(json.dumps(to_dict(thing), ensure_ascii=False))))

@@ -8,10 +8,10 @@ from aggregator.index.elastic.documents import attempts, hashed, read
 from aggregator.index.elastic.mapping import clean, page_document, page_record
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import BATCH, Write, write
-from aggregator.index.epoch import microseconds
-from aggregator.index.pagelog import merge
-from aggregator.index.queries.analysis import encodable
+from aggregator.index.epoch import to_microseconds
+from aggregator.index.pagelog import merge_page_record
 from aggregator.model import PageRecord
+from aggregator.query.analysis import replace_surrogates
 
 
 class Pages:
@@ -51,7 +51,7 @@ class Pages:
         writes, urls = [], []
         for (url, records), document in zip(new.items(), documents, strict=True):
             stored = None if document.fields is None else page_record(document.fields)
-            merged = reduce(merge, records[1:], merge(stored, records[0]))
+            merged = reduce(merge_page_record, records[1:], merge_page_record(stored, records[0]))
             if merged != stored:
                 urls.append(url)
                 writes.append(Write(f"{self._index}-write", hashed(url), page_document(merged), document.version))
@@ -61,14 +61,17 @@ class Pages:
     def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
         """As in the protocol; also what was noted a moment ago."""
         self._server.refresh(self._index)
-        wanted = [{"term": {"site": encodable(site)}}, {"range": {"next_due_us": {"lte": microseconds(now)}}}]
+        wanted = [
+            {"term": {"site": replace_surrogates(site)}},
+            {"range": {"next_due_us": {"lte": to_microseconds(now)}}},
+        ]
         body = {"query": {"bool": {"filter": wanted}}, "sort": ["next_due_us", "url"]}
         return tuple(page_record(hit["_source"]) for hit in self._server.walk(body, self._index, limit))
 
     def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
         """As in the protocol; also what was noted a moment ago."""
         self._server.refresh(self._index)
-        wanted = [] if site is None else [{"term": {"site": encodable(site)}}]
+        wanted = [] if site is None else [{"term": {"site": replace_surrogates(site)}}]
         body = {"query": {"bool": {"filter": wanted}}, "sort": ["url"]}
         return (page_record(hit["_source"]) for hit in self._server.walk(body, self._index))
 

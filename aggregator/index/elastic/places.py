@@ -5,11 +5,11 @@ from dataclasses import asdict, replace
 from datetime import datetime
 from typing import Any
 
+from aggregator.dedupe.assignments import Assignment, ClusteredStory, fallback_profile, profile_from_dict, reassign
 from aggregator.index.elastic.documents import Document, attempts, read
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import Version, Write, write
-from aggregator.index.epoch import at, microseconds
-from aggregator.index.places import Grouped, Place, profile_of, regrouped, unjudged
+from aggregator.index.epoch import from_microseconds, to_microseconds
 from aggregator.model import Profile
 
 _POINTERS = ("duplicate_of", "duplicate_kind", "cluster", "joined")
@@ -36,10 +36,10 @@ class ElasticPlaces:
         hits = self._server.search(body, self._index)["hits"]["hits"]
         return {hit["_id"]: Version(hit["_seq_no"], hit["_primary_term"], hit["_index"]) for hit in hits}
 
-    def clustered_between(self, since: datetime, until: datetime) -> Iterator[Grouped]:
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         """See `Places.told`."""
         self._server.refresh(self._index)  # else a story that was moved just now still seems to wait, and is left out
-        window = {"gte": microseconds(since), "lt": microseconds(until)}
+        window = {"gte": to_microseconds(since), "lt": to_microseconds(until)}
         body = {
             "query": {"bool": {"filter": {"range": {"told_us": window}}, "must_not": {"term": {"waits": True}}}},
             "sort": [{"told_us": "desc"}, "id"],
@@ -48,11 +48,11 @@ class ElasticPlaces:
         for hit in self._server.walk(body, self._index):
             fields = hit["_source"]
             kept = fields.get("profile")
-            compared = profile_of(kept) if kept else self._profile(hit["_id"])
+            compared = profile_from_dict(kept) if kept else self._profile(hit["_id"])
             seen = datetime.fromisoformat(fields["first_seen"])
-            yield _place(hit["_id"], fields), compared, at(fields["told_us"]), seen
+            yield _place(hit["_id"], fields), compared, from_microseconds(fields["told_us"]), seen
 
-    def save(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def save(self, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         """See `Places.move`."""
         moved = {one.id: one for one in places}
 
@@ -67,7 +67,7 @@ class ElasticPlaces:
 
         def change(id: str, found: Document) -> dict[str, Any]:
             waits = {} if clusters[id] else {"waits": True}
-            moved = regrouped([_place(id, found.fields or {})], clusters, by)
+            moved = reassign([_place(id, found.fields or {})], clusters, by)
             return _pointers(moved[0]) | waits if moved else {}
 
         changed = self._change(clusters, change)
@@ -80,7 +80,7 @@ class ElasticPlaces:
     def free(self, gone: Collection[str]) -> None:
         """Have the copies of stories that are gone stand alone until a desk takes them."""
         copies = [one.id for one in self._copies(gone)]
-        self._change(copies, lambda id, _: _pointers(Place(id, id)) | {"waits": True})
+        self._change(copies, lambda id, _: _pointers(Assignment(id, id)) | {"waits": True})
 
     def _change(self, ids: Iterable[str], change: Callable[[str, Document], dict[str, Any]]) -> set[str]:
         """Give stories other fields, again if another writer was quicker. The ids of those that have changed."""
@@ -100,9 +100,9 @@ class ElasticPlaces:
         (found,) = read(self._server, [(self._index, story)], fields=("title", "body", "raw"))
         fields = found.fields or {}
         texts = fields.get("raw", fields)
-        return unjudged(texts.get("title", ""), texts.get("body", ""))
+        return fallback_profile(texts.get("title", ""), texts.get("body", ""))
 
-    def _copies(self, firsts: Collection[str]) -> list[Place]:
+    def _copies(self, firsts: Collection[str]) -> list[Assignment]:
         if not firsts:
             return []
         self._server.refresh(self._index)
@@ -116,11 +116,11 @@ class ElasticPlaces:
         return {one: found for one, found in zip(ordered, documents, strict=True) if found.fields is not None}
 
 
-def _place(story: str, fields: Mapping[str, Any]) -> Place:
+def _place(story: str, fields: Mapping[str, Any]) -> Assignment:
     """Of a document, which lacks what its schema did not have."""
     cluster, joined = fields.get("cluster") or story, fields.get("joined") or ""
-    return Place(story, cluster, joined, fields.get("duplicate_of"), fields.get("duplicate_kind"))
+    return Assignment(story, cluster, joined, fields.get("duplicate_of"), fields.get("duplicate_kind"))
 
 
-def _pointers(place: Place) -> dict[str, Any]:
+def _pointers(place: Assignment) -> dict[str, Any]:
     return {name: value for name, value in asdict(place).items() if name in _POINTERS}

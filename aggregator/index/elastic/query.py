@@ -5,9 +5,10 @@ from datetime import datetime
 from typing import Any
 
 from aggregator.errors import BadInput
-from aggregator.index.epoch import microseconds
-from aggregator.index.queries.analysis import encodable, fold, stems, words
-from aggregator.index.queries.nodes import (
+from aggregator.index.epoch import to_microseconds
+from aggregator.query import states
+from aggregator.query.analysis import normalize_name, replace_surrogates, stems, words
+from aggregator.query.nodes import (
     And,
     Best,
     Between,
@@ -27,7 +28,6 @@ from aggregator.index.queries.nodes import (
     Weighted,
     Words,
 )
-from aggregator.index.texts import states
 
 DEEPEST = 24  # levels of a tree; the server refuses 30 levels of its own, and some of ours take two of its
 
@@ -78,7 +78,7 @@ def _scored(node: Scored, depth: int) -> Query:
         case Salient(people, most):
             scored = [
                 {"constant_score": {"filter": {"terms": {"salience": values}}, "boost": most * share}}
-                for share, values in states.levels(people)
+                for share, values in states.salience_levels(people)
             ]
             return {"bool": {"should": scored, "minimum_should_match": 1}}
 
@@ -143,7 +143,7 @@ def _condition(node: Exact | Between) -> Query:
         case Between():
             return {"range": {f"{node.field}_us": _bounds(node.start, node.end)}}
         case Exact("id", value):
-            return {"ids": {"values": [encodable(value)]}}
+            return {"ids": {"values": [replace_surrogates(value)]}}
         case Exact("is", states.COPY):
             return _IS_COPY
         case Exact("is", value) if value in states.CLAIM_STATES:
@@ -156,12 +156,12 @@ def _keyword(node: Exact) -> str:
 
 
 def _value(node: Exact) -> str:
-    return fold(node.value) if node.field in ("author", "name") else encodable(node.value)
+    return normalize_name(node.value) if node.field in ("author", "name") else replace_surrogates(node.value)
 
 
 def _bounds(start: datetime | None, end: datetime | None) -> dict[str, int]:
-    bounds = {} if start is None else {"gte": microseconds(start)}
-    return bounds if end is None else {**bounds, "lt": microseconds(end)}
+    bounds = {} if start is None else {"gte": to_microseconds(start)}
+    return bounds if end is None else {**bounds, "lt": to_microseconds(end)}
 
 
 def _text(node: Words | Phrase | Prefix | Fuzzy) -> Query:
@@ -174,7 +174,7 @@ def _text(node: Words | Phrase | Prefix | Fuzzy) -> Query:
 
 
 def _wanted(node: Words | Phrase | Prefix | Fuzzy, fields: tuple[TextField, ...]) -> list[Query]:
-    text = encodable(node.text)
+    text = replace_surrogates(node.text)
     match node:
         case Words():
             return _each(text, fields)

@@ -5,11 +5,10 @@ from collections.abc import Mapping
 from typing import Any
 from uuid import uuid4
 
-from aggregator.index.base import Entry
 from aggregator.index.elastic.documents import Document, hashed, read
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import Write, write
-from aggregator.index.register import is_key, written
+from aggregator.store.entries import StoreEntry, is_valid_key, serialize_value
 
 KINDS = 1_000  # there are about ten
 
@@ -31,26 +30,26 @@ class Register:
         found = self._server.search({"size": 0, "aggs": asked}, self._index)
         return tuple(one["key"] for one in found["aggregations"]["kinds"]["buckets"])
 
-    def list_entries(self, kind: str) -> tuple[Entry, ...]:
+    def list_entries(self, kind: str) -> tuple[StoreEntry, ...]:
         """As in the protocol; also what was entered a moment ago."""
         self._server.refresh(self._index)
         body = {"query": {"bool": {"filter": [{"term": {"kind": kind}}]}}, "sort": ["key"]}
         return tuple(_entry(hit["_source"]) for hit in self._server.walk(body, self._index))
 
-    def get_entry(self, kind: str, key: str) -> Entry | None:
+    def get_entry(self, kind: str, key: str) -> StoreEntry | None:
         """As in the protocol."""
-        fields = self._document(kind, key).fields if is_key(key) else None
+        fields = self._document(kind, key).fields if is_valid_key(key) else None
         return None if fields is None or "key" not in fields else _entry(fields)
 
-    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
         """As in the protocol."""
-        text = written(kind, key, value)
+        text = serialize_value(kind, key, value)
         fields = self._written(kind, key, version, {"kind": kind, "key": key, "value": text})
         return None if fields is None else _entry(fields)
 
     def delete_entry(self, kind: str, key: str, version: int) -> bool:
         """As in the protocol."""
-        return is_key(key) and self._written(kind, key, version, {}) is not None
+        return is_valid_key(key) and self._written(kind, key, version, {}) is not None
 
     def _document(self, kind: str, key: str) -> Document:
         (found,) = read(self._server, [(self._index, hashed(f"{kind} {key}"))])
@@ -69,5 +68,5 @@ class Register:
         return fields
 
 
-def _entry(fields: Mapping[str, Any]) -> Entry:
-    return Entry(fields["key"], json.loads(fields["value"]), fields["version"])
+def _entry(fields: Mapping[str, Any]) -> StoreEntry:
+    return StoreEntry(fields["key"], json.loads(fields["value"]), fields["version"])

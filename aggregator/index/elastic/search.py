@@ -9,27 +9,27 @@ from typing import Any
 from aggregator.errors import BadInput
 from aggregator.index.base import (
     FACET_SIZE,
-    TALLY_SIZE,
-    Answer,
+    MAX_BUCKETS,
+    AggregationField,
+    ClusterBucket,
     Facet,
     FacetField,
     Hit,
+    IndexResponse,
     Search,
-    Spread,
-    Tally,
-    TallyField,
-    widest,
+    ValueBucket,
+    rank_clusters,
 )
-from aggregator.index.cursor import cursor, place
+from aggregator.index.cursor import decode_cursor, encode_cursor
 from aggregator.index.elastic import mapping
 from aggregator.index.elastic.query import NO_COPY, Query, compiled, without_copies
 from aggregator.index.elastic.server import SLICE, Found, Server, StateGone
 from aggregator.index.elastic.states import KEPT_S, States
-from aggregator.index.epoch import microseconds, moment
-from aggregator.index.highlight import highlighted
+from aggregator.index.epoch import optional_datetime, to_microseconds
+from aggregator.index.highlight import highlight_hit
 from aggregator.index.old_verdicts import CLAIM_FIELDS, select_fields
-from aggregator.index.queries.nodes import Node, has_scores
 from aggregator.model import Story
+from aggregator.query.nodes import Node, has_scores
 
 log = logging.getLogger(__name__)
 
@@ -73,7 +73,7 @@ class Searches:
         self._index = index
         self._states = States(server, index)
 
-    def search(self, search: Search) -> Answer:
+    def search(self, search: Search) -> IndexResponse:
         """As in the protocol. The pages of a search by score look at the state that the first one saw. If they come too
         late for that, they look at the present one."""
         body = _body(search)
@@ -89,10 +89,16 @@ class Searches:
         return _answer(search, found, found.get("pit_id", ""))  # the server may give the same state another id
 
     def top_values(
-        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, deduplicated: bool = True
-    ) -> tuple[Tally, ...]:
+        self,
+        query: Node,
+        field: AggregationField,
+        limit: int,
+        periods: Sequence[datetime] = (),
+        *,
+        deduplicated: bool = True,
+    ) -> tuple[ValueBucket, ...]:
         """As in the protocol."""
-        size = min(limit, TALLY_SIZE)
+        size = min(limit, MAX_BUCKETS)
         if size <= 0:
             return ()
         each: dict[str, Query] = {
@@ -105,14 +111,14 @@ class Searches:
         found = self._server.search({"query": counted, "size": 0, "aggs": asked}, self._index)
         return tuple(map(_tally, found["aggregations"]["tally"]["buckets"]))
 
-    def top_clusters(self, query: Node, limit: int) -> tuple[Spread, ...]:
+    def top_clusters(self, query: Node, limit: int) -> tuple[ClusterBucket, ...]:
         """As in the protocol."""
         sites = {"cardinality": {"field": "site", "precision_threshold": _EXACT}}
-        asked = {"clusters": _facet("cluster", TALLY_SIZE) | {"aggs": {"sites": sites}}}
+        asked = {"clusters": _facet("cluster", MAX_BUCKETS) | {"aggs": {"sites": sites}}}
         found = self._server.search({"query": compiled(query), "size": 0, "aggs": asked}, self._index)
         buckets = found["aggregations"]["clusters"]["buckets"]
-        spreads = (Spread(str(one["key"]), one["doc_count"], one["sites"]["value"]) for one in buckets)
-        return tuple(widest(spreads))[: max(0, limit)]
+        spreads = (ClusterBucket(str(one["key"]), one["doc_count"], one["sites"]["value"]) for one in buckets)
+        return tuple(rank_clusters(spreads))[: max(0, limit)]
 
     def timeline(self, query: Node, periods: Sequence[datetime]) -> tuple[int, ...]:
         """As in the protocol."""
@@ -197,7 +203,7 @@ def _facet(field: str, size: int = FACET_SIZE) -> Query:
 def _over(periods: Sequence[datetime]) -> dict[str, Query]:
     """What asks for the stories in each period; nothing for none, which the server would refuse."""
     ranges = [
-        {"key": str(number), "from": microseconds(start), "to": microseconds(end)}
+        {"key": str(number), "from": to_microseconds(start), "to": to_microseconds(end)}
         for number, (start, end) in enumerate(pairwise(periods))
     ]
     return {"over": {"range": {"field": "published_us", "ranges": ranges}}} if ranges else {}
@@ -208,14 +214,14 @@ def _counts(found: Found) -> tuple[int, ...]:
     return tuple(over[str(number)] for number in range(len(over)))
 
 
-def _tally(bucket: Found) -> Tally:
-    first, last = (moment(bucket[name]["value"]) for name in ("first", "last"))
-    return Tally(str(bucket["key"]), bucket["doc_count"], first, last, _counts(bucket))
+def _tally(bucket: Found) -> ValueBucket:
+    first, last = (optional_datetime(bucket[name]["value"]) for name in ("first", "last"))
+    return ValueBucket(str(bucket["key"]), bucket["doc_count"], first, last, _counts(bucket))
 
 
 def _position(search: Search) -> tuple[list[Any], str]:
     """The sort values that the page begins after, none for the first; the state that it looks at, empty for none."""
-    given = place(search)
+    given = decode_cursor(search)
     if given is None:
         return [], ""
     expected = (*_TYPES[search.sort], str)
@@ -233,7 +239,7 @@ def _position(search: Search) -> tuple[list[Any], str]:
     return after[1:] if has_score else after, str(state)
 
 
-def _answer(search: Search, found: Found, state: str) -> Answer:
+def _answer(search: Search, found: Found, state: str) -> IndexResponse:
     hits = found["hits"]["hits"]
     shown = hits[: search.limit]
     facets = tuple(
@@ -242,12 +248,14 @@ def _answer(search: Search, found: Found, state: str) -> Answer:
     )
     is_by_score = _is_by_score(search)
     given = tuple(_hit(search, hit, state, is_by_score=is_by_score) for hit in shown)
-    following = cursor(search, given[-1].sort_key) if given and _from_here(search, found) > search.limit else None
-    return Answer(found["hits"]["total"]["value"], given, facets, following)
+    following = (
+        encode_cursor(search, given[-1].sort_key) if given and _from_here(search, found) > search.limit else None
+    )
+    return IndexResponse(found["hits"]["total"]["value"], given, facets, following)
 
 
 def _hit(search: Search, hit: Found, state: str, *, is_by_score: bool) -> Hit:
     score, *values = hit["sort"][:3] if is_by_score else (0.0, *hit["sort"][:2])
     place = (score, *values, state) if search.sort == "relevance" else (*values, state)
     found = Hit(mapping.story(hit["_source"]), score, sort_key=place)
-    return highlighted(found, search.query) if search.highlighted else found
+    return highlight_hit(found, search.query) if search.highlighted else found

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from functools import reduce
 
+from aggregator.dedupe.assignments import clustering_inputs
 from aggregator.errors import BadInput
 from aggregator.index.elastic.documents import attempts, is_key, read
 from aggregator.index.elastic.mapping import clean, document, story, waits
@@ -10,10 +11,9 @@ from aggregator.index.elastic.places import ElasticPlaces
 from aggregator.index.elastic.server import Server
 from aggregator.index.elastic.writes import ANY, BATCH, Write, write
 from aggregator.index.old_verdicts import without_old_verdict
-from aggregator.index.places import compared
-from aggregator.index.queries.analysis import encodable
-from aggregator.index.texts.revision import merge, retag
 from aggregator.model import Story
+from aggregator.query.analysis import replace_surrogates
+from aggregator.revisions.merge import merge_story, retag
 
 
 class Stories:
@@ -34,7 +34,7 @@ class Stories:
 
     def _put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         for one in stories:
-            if not is_key(encodable(one.id)):
+            if not is_key(replace_surrogates(one.id)):
                 raise BadInput(f"a story's id must have 1 to 512 bytes: {one.id[:80]!r} of {one.url} cannot be stored")
         stored: dict[str, Story] = {}
         for start in range(0, len(stories), BATCH):
@@ -95,7 +95,7 @@ class Stories:
 
     def delete(self, ids: Collection[str]) -> int:
         """As in the protocol."""
-        gone = sorted(set(map(encodable, ids)))
+        gone = sorted(set(map(replace_surrogates, ids)))
         deleted = write(self._server, [Write(self._index, one, None) for one in gone if is_key(one)])
         self.places.free(gone)
         return sum(version is not None for version in deleted)
@@ -109,11 +109,13 @@ class Stories:
                 break
             found = dict(zip(left, read(self._server, [(self._index, one) for one in left]), strict=True))
             before = {id: story(one.fields) for id, one in found.items() if one.fields}
-            after = {id: reduce(merge, incoming[id][1:], merge(before.get(id), incoming[id][0])) for id in left}
+            after = {
+                id: reduce(merge_story, incoming[id][1:], merge_story(before.get(id), incoming[id][0])) for id in left
+            }
             writes = []
             for id, one in after.items():
                 if one != before.get(id):
-                    is_known = id in before and compared(one) == compared(before[id])
+                    is_known = id in before and clustering_inputs(one) == clustering_inputs(before[id])
                     fields = document(one, waits=waits(found[id].fields or {}) if is_known else True)
                     writes.append(Write(self._index, id, fields, found[id].version))
             versions = write(self._server, writes)

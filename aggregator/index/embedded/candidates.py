@@ -4,9 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from aggregator.index.epoch import microseconds
-from aggregator.index.queries.analysis import encodable
-from aggregator.index.queries.nodes import (
+from aggregator.index.epoch import to_microseconds
+from aggregator.query.analysis import replace_surrogates
+from aggregator.query.nodes import (
     And,
     Best,
     Between,
@@ -20,7 +20,7 @@ from aggregator.index.queries.nodes import (
     Preferring,
     Weighted,
 )
-from aggregator.index.texts.states import COPY
+from aggregator.query.states import COPY
 
 _COLUMNS = ("id", "site", "cluster", "duplicate_of")
 _FIELDS = ("language", "kind", "section")
@@ -55,7 +55,7 @@ def candidates(node: Node) -> Candidates:
         case Between():
             return _between(node)
         case Exact(field, value):
-            return _exact(field, encodable(value))
+            return _exact(field, replace_surrogates(value))
         case Weighted(part) | Constant(part) | Preferring(part):
             return candidates(part)
     return ANY
@@ -83,7 +83,7 @@ def _between(node: Between) -> Candidates:
     ends: list[int | str | None]
     if node.field == "published":
         column, always = "published", "published IS NOT NULL"
-        ends = [None if end is None else microseconds(end) for end in (node.start, node.end)]
+        ends = [None if end is None else to_microseconds(end) for end in (node.start, node.end)]
     else:
         column, always = "rtrim(json_extract(story, '$.fetched'), 'Z')", "1"
         ends = [_written(node.start), _written(node.end)]

@@ -11,20 +11,20 @@ from uuid import uuid4
 import tantivy
 from tantivy import Occur, Query
 
-from aggregator.index.base import FacetField, TallyField
-from aggregator.index.epoch import microseconds
-from aggregator.index.queries.analysis import (
-    encodable,
-    fold,
-    lettered,
-    near,
-    prepared,
+from aggregator.index.base import AggregationField, FacetField
+from aggregator.index.epoch import to_microseconds
+from aggregator.model import Story
+from aggregator.query.analysis import (
+    escape_joiners,
+    fuzzy_matches,
+    normalize_name,
+    prepare_text,
+    replace_surrogates,
     stem_analyzer,
     stems,
     word_analyzer,
 )
-from aggregator.index.texts.states import cites, saliences, states
-from aggregator.model import Story
+from aggregator.query.states import credited_outlets, salience_terms, story_states
 
 SCHEMA = 7  # raised by every change of the fields or of the analysis; part of the folder's name
 HEAP_BYTES = 48_000_000  # of the writer; 2,000 stories of 3 KB fit
@@ -78,8 +78,8 @@ class Found(NamedTuple):  # a search makes 64 of them; a frozen dataclass takes 
 
 def place(published: datetime | None, key: str) -> int:
     """Where the story comes among "newest first, None last, then by id"; those that share a place differ by id."""
-    beginning = int.from_bytes(encodable(key).encode()[:2].ljust(2, b"\0"), "big") >> (16 - _ID_BITS)
-    moment = 0 if published is None else min(max(microseconds(published) - _EARLIEST, 1), 2**53 - 1)
+    beginning = int.from_bytes(replace_surrogates(key).encode()[:2].ljust(2, b"\0"), "big") >> (16 - _ID_BITS)
+    moment = 0 if published is None else min(max(to_microseconds(published) - _EARLIEST, 1), 2**53 - 1)
     return (moment << _ID_BITS) + ((1 << _ID_BITS) - 1 - beginning)
 
 
@@ -151,23 +151,23 @@ class Writer:
 
 
 def _document(row: int, story: Story) -> tantivy.Document:
-    title, body, extra = prepared(story.title), prepared(story.body), prepared(story.extra_text)
+    title, body, extra = prepare_text(story.title), prepare_text(story.body), prepare_text(story.extra_text)
     keywords = {
         "id": [story.id],
         "site": [story.site],
         "celebrity": [person.id for person in story.people],
         "about": [person.id for person in story.people if person.role == "about"],
-        "name": [fold(person.name) for person in story.names],
-        "author": [fold(author) for author in story.authors],
+        "name": [normalize_name(person.name) for person in story.names],
+        "author": [normalize_name(author) for author in story.authors],
         "author_name": story.authors,
         "language": [story.language],
         "kind": [story.kind],
         "section": [story.section],
         "duplicate_of": [story.duplicate_of],
-        "salience": saliences(story),
-        "cites": cites(story),
+        "salience": salience_terms(story),
+        "cites": credited_outlets(story),
         "cluster": [story.cluster],
-        "is": states(story),
+        "is": story_states(story),
     }
     moments = {"published": story.published, "fetched": story.fetched}
     return tantivy.Document(
@@ -179,7 +179,7 @@ def _document(row: int, story: Story) -> tantivy.Document:
         place=place(story.published, story.id),
         is_duplicate=int(story.duplicate_of is not None),
         **{name: [*dict.fromkeys(filter(None, values))] for name, values in keywords.items()},
-        **{name: microseconds(moment) for name, moment in moments.items() if moment is not None},
+        **{name: to_microseconds(moment) for name, moment in moments.items() if moment is not None},
     )
 
 
@@ -229,19 +229,19 @@ class Snapshot:
         """Whether the row is there once, with the first and the last words of the story."""
         asked = [(Occur.Must, Query.term_query(SCHEMA_FIELDS, "row", row))]
         for field, text in (("title", story.title), ("body", story.body)):
-            found = {lettered(one.text) for one in stems(_ends(text))}
+            found = {escape_joiners(one.text) for one in stems(_ends(text))}
             asked += [(Occur.Must, Query.term_query(SCHEMA_FIELDS, field, one)) for one in found]
         return self.total(Query.boolean_query(asked)) == 1
 
     def _values(self, field: str, addresses: list[tantivy.DocAddress]) -> list[int]:
         return [int(value or 0) for value in self._searcher.fast_field_values(field, addresses)]
 
-    def counts(self, query: tantivy.Query, field: FacetField | TallyField) -> list[tuple[str, int]]:
+    def counts(self, query: tantivy.Query, field: FacetField | AggregationField) -> list[tuple[str, int]]:
         """The values of a field and how many matching stories have each, most first, ties by value."""
         return self.facets(query, [field])[0]
 
     def facets(
-        self, query: tantivy.Query, fields: Sequence[FacetField | TallyField]
+        self, query: tantivy.Query, fields: Sequence[FacetField | AggregationField]
     ) -> tuple[list[tuple[str, int]], ...]:
         """The same of several fields, for which the stories are looked up once."""
         asked = {
@@ -264,7 +264,7 @@ class Snapshot:
         return [(one["key"], one["doc_count"], len(one["s"]["buckets"])) for one in buckets]
 
     def tallies(
-        self, query: tantivy.Query, field: FacetField | TallyField, limit: int, borders: Sequence[int]
+        self, query: tantivy.Query, field: FacetField | AggregationField, limit: int, borders: Sequence[int]
     ) -> list[tuple[str, int, int | None, int | None, tuple[int, ...]]]:
         """As `counts`, at most *limit*, and of the stories of each value what `published` tells."""
         terms: dict[str, Any] = {"field": FACETS.get(field, field), "size": _VALUES, "segment_size": _VALUES}
@@ -286,7 +286,7 @@ class Snapshot:
         found = self._alike.get(asked)
         if found is None:
             vocabulary = (one for one, _ in self._searcher.terms_with_prefix(field, word[0]))
-            found = tuple(near(word, vocabulary, edits))
+            found = tuple(fuzzy_matches(word, vocabulary, edits))
             if len(self._alike) < MOST_ALIKE:
                 self._alike[asked] = found
         return found

@@ -7,9 +7,10 @@ from tantivy import FieldType, Occur, Query
 
 from aggregator.errors import BadInput
 from aggregator.index.embedded.fulltext import SCHEMA_FIELDS, Snapshot
-from aggregator.index.epoch import microseconds
-from aggregator.index.queries.analysis import Term, encodable, fold, lettered, stems, words
-from aggregator.index.queries.nodes import (
+from aggregator.index.epoch import to_microseconds
+from aggregator.query import states
+from aggregator.query.analysis import Term, escape_joiners, normalize_name, replace_surrogates, stems, words
+from aggregator.query.nodes import (
     And,
     Best,
     Between,
@@ -28,7 +29,6 @@ from aggregator.index.queries.nodes import (
     Weighted,
     Words,
 )
-from aggregator.index.texts import states
 
 _FIELDS = ("title", "body")
 _FEW = 16  # words that are looked up one by one; a set of words costs a walk through the whole vocabulary
@@ -75,7 +75,9 @@ def _scored(node: Scored, snapshot: Snapshot) -> Query:
         case Constant(part, score):
             return Query.const_score_query(_unscored(part, snapshot), score)
         case Salient(people, most):
-            levels = [(share, [_term("salience", one) for one in values]) for share, values in states.levels(people)]
+            levels = [
+                (share, [_term("salience", one) for one in values]) for share, values in states.salience_levels(people)
+            ]
             return _any_of([Query.const_score_query(_any_of(terms), most * share) for share, terms in levels])
         case Preferring(part, better):
             times = [one for one in better if isinstance(one, Constant) and isinstance(one.part, Between)]
@@ -101,9 +103,9 @@ def _known(node: Exact | Between) -> Query:
         case Exact("is", states.COPY):
             return _is_duplicate(True)
         case Exact("author" | "name" as field, value):
-            return _term(field, fold(value))
+            return _term(field, normalize_name(value))
         case Exact(field, value):
-            return _term(field, encodable(value))
+            return _term(field, replace_surrogates(value))
         case Between(start, end, field):
             return _range(field, start, end)
 
@@ -142,7 +144,7 @@ def _text(node: Words | Phrase | Prefix | Fuzzy, snapshot: Snapshot) -> list[Que
             if len(terms) < 2:
                 return _each(terms, fields)
             order: list[str | tuple[int, str]] = [
-                (term.position - terms[0].position, lettered(term.text)) for term in terms
+                (term.position - terms[0].position, escape_joiners(term.text)) for term in terms
             ]
             found = _any_of([Query.phrase_query(SCHEMA_FIELDS, field, order, slop) for field in fields])
             return [*_each(terms, fields), _filter(found)] if slop else [found]
@@ -160,23 +162,23 @@ def _each(terms: tuple[Term, ...], fields: tuple[str, ...]) -> list[Query]:
 
 
 def _beginning(field: str, term: Term) -> Query:
-    return _one(Query.fuzzy_term_query(SCHEMA_FIELDS, field, lettered(term.text), 0, True, True))
+    return _one(Query.fuzzy_term_query(SCHEMA_FIELDS, field, escape_joiners(term.text), 0, True, True))
 
 
 def _alike(field: str, term: Term, edits: int, snapshot: Snapshot) -> Query:
     """Those words of the index's own that are near; tantivy's fuzzy query cannot hold the first letter fast."""
-    found = snapshot.alike(field, lettered(term.text), edits)
+    found = snapshot.alike(field, escape_joiners(term.text), edits)
     if len(found) <= _FEW:
         return _one(_any_of([_term(field, one) for one in found]))
     return _one(Query.term_set_query(SCHEMA_FIELDS, field, [*found]))
 
 
 def _term(field: str, text: str, option: str = "basic") -> Query:
-    return Query.term_query(SCHEMA_FIELDS, field, lettered(text) if option == "freq" else text, option)
+    return Query.term_query(SCHEMA_FIELDS, field, escape_joiners(text) if option == "freq" else text, option)
 
 
 def _range(field: str, start: datetime | None, end: datetime | None) -> Query:
-    bounds = (-_ALWAYS if start is None else microseconds(start)), (_ALWAYS if end is None else microseconds(end))
+    bounds = (-_ALWAYS if start is None else to_microseconds(start)), (_ALWAYS if end is None else to_microseconds(end))
     return Query.range_query(SCHEMA_FIELDS, field, FieldType.Integer, *bounds, True, False)
 
 

@@ -8,22 +8,22 @@ from typing import Any, TypeVar
 
 from tantivy import Query
 
+from aggregator.dedupe.clusterer import Clusterer
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import (
     FACET_SIZE,
-    TALLY_SIZE,
-    Answer,
-    Counts,
+    MAX_BUCKETS,
+    AggregationField,
+    ClusterBucket,
     Facet,
     Hit,
+    IndexCounts,
+    IndexResponse,
     Search,
-    Spread,
-    Tally,
-    TallyField,
-    widest,
+    ValueBucket,
+    rank_clusters,
 )
-from aggregator.index.cursor import cursor, place
-from aggregator.index.desk import Desk
+from aggregator.index.cursor import decode_cursor, encode_cursor
 from aggregator.index.embedded.database import decode_stories
 from aggregator.index.embedded.follower import Follower, is_full
 from aggregator.index.embedded.fulltext import Found, Snapshot, rounded, sound
@@ -31,11 +31,11 @@ from aggregator.index.embedded.fulltext_query import compiled, newer, unfolded, 
 from aggregator.index.embedded.record import Record
 from aggregator.index.embedded.snapshots import Snapshots
 from aggregator.index.embedded.whole import Whole
-from aggregator.index.epoch import microseconds, moment
-from aggregator.index.highlight import highlighted
+from aggregator.index.epoch import optional_datetime, to_microseconds
+from aggregator.index.highlight import highlight_hit
 from aggregator.index.old_verdicts import CLAIM_FIELDS, select_fields
-from aggregator.index.queries.nodes import And, Between, Node, has_scores
 from aggregator.model import Story
+from aggregator.query.nodes import And, Between, Node, has_scores
 
 _FIRST_LOOK = 32  # hits asked of tantivy at once; more only if those at the end are equal
 _NEWEST = (64, 512)  # matching stories among which the newest of an equal score are looked for
@@ -63,13 +63,17 @@ class EmbeddedIndex:
         self._follower.check()
         self._whole = Whole(self._record, self._follower)
         self._snapshots = Snapshots()
-        self._desk = Desk(self, self._record.places)
+        self._desk = Clusterer(self, self._record.places)
         self.cluster_pending = self._desk.cluster_pending
         self.get = self._record.get
         pages, register = self._record.pages, self._record.register
         self.get_pages, self.put_pages, self.delete_pages = pages.get_pages, pages.put_pages, pages.delete_pages
         self.due_pages, self.scan_pages = pages.due_pages, pages.scan_pages
-        self.entry_kinds, self.list_entries, self.get_entry = register.entry_kinds, register.list_entries, register.get_entry
+        self.entry_kinds, self.list_entries, self.get_entry = (
+            register.entry_kinds,
+            register.list_entries,
+            register.get_entry,
+        )
         self.put_entry, self.delete_entry = register.put_entry, register.delete_entry
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
@@ -104,28 +108,34 @@ class EmbeddedIndex:
         self._follower.wake_if_behind()
         return deleted
 
-    def search(self, search: Search) -> Answer:
+    def search(self, search: Search) -> IndexResponse:
         """See `Index.search`."""
         after, state = _position(search)
         kept = self._snapshots.get(state)
         return self._asked(search.query, lambda snapshot: self._answer(search, kept or snapshot, after))
 
     def top_values(
-        self, query: Node, field: TallyField, limit: int, periods: Sequence[datetime] = (), *, deduplicated: bool = True
-    ) -> tuple[Tally, ...]:
+        self,
+        query: Node,
+        field: AggregationField,
+        limit: int,
+        periods: Sequence[datetime] = (),
+        *,
+        deduplicated: bool = True,
+    ) -> tuple[ValueBucket, ...]:
         """See `Index.tally`."""
-        borders = [microseconds(moment) for moment in periods]
+        borders = [to_microseconds(moment) for moment in periods]
         return self._asked(
             query, lambda snapshot: tuple(_tallies(query, field, limit, borders, snapshot, deduplicated=deduplicated))
         )
 
-    def top_clusters(self, query: Node, limit: int) -> tuple[Spread, ...]:
+    def top_clusters(self, query: Node, limit: int) -> tuple[ClusterBucket, ...]:
         """See `Index.spread`."""
         return self._asked(query, lambda snapshot: _spread(query, limit, snapshot))
 
     def timeline(self, query: Node, periods: Sequence[datetime]) -> tuple[int, ...]:
         """See `Index.timeline`."""
-        borders = [microseconds(moment) for moment in periods]
+        borders = [to_microseconds(moment) for moment in periods]
         counted = And((query, Between(min(periods), max(periods)))) if periods else query
         return self._asked(
             counted, lambda snapshot: snapshot.published(unfolded(compiled(query, snapshot)), borders)[2]
@@ -150,7 +160,7 @@ class EmbeddedIndex:
         self._follower.wake_if_behind()
         return " ".join(map(str, self._record.fulltext()))
 
-    def counts(self) -> Counts:
+    def counts(self) -> IndexCounts:
         """See `Index.counts`."""
         return self._record.counts(sum(map(_size_bytes, self.folder.rglob("*"))))
 
@@ -180,12 +190,12 @@ class EmbeddedIndex:
             self._follower.start_over()
             return question(self._whole.snapshot(query))
 
-    def _answer(self, search: Search, snapshot: Snapshot, after: _Order | None) -> Answer:
+    def _answer(self, search: Search, snapshot: Snapshot, after: _Order | None) -> IndexResponse:
         """New stories change all scores, so the pages of a search by them are of the state that the first one saw."""
         query = compiled(search.query, snapshot)
         query = unfolded(query) if search.deduplicated else query
         if search.limit <= 0 and not search.facets:
-            return Answer(snapshot.total(query), ())
+            return IndexResponse(snapshot.total(query), ())
         total, page = self._page(search, query, snapshot, after)
         shown = page[: max(0, search.limit)]
         counts = zip(search.facets, snapshot.facets(query, search.facets), strict=True)
@@ -193,8 +203,8 @@ class EmbeddedIndex:
         state = snapshot.id if _is_by_score(search) else ""
         if state and shown:
             self._snapshots.keep(snapshot)
-        following = cursor(search, (*shown[-1][0], state)) if shown and len(page) > len(shown) else None
-        return Answer(total, _hits(search, shown, state), facets, following)
+        following = encode_cursor(search, (*shown[-1][0], state)) if shown and len(page) > len(shown) else None
+        return IndexResponse(total, _hits(search, shown, state), facets, following)
 
     def _page(
         self, search: Search, query: Query, snapshot: Snapshot, after: _Order | None
@@ -235,21 +245,21 @@ class EmbeddedIndex:
 def _hits(search: Search, ranked: list[_Ranked], state: str) -> tuple[Hit, ...]:
     stories = decode_stories([text for *_, text in ranked])
     hits = (Hit(one, score, sort_key=(*order, state)) for one, (order, score, _) in zip(stories, ranked, strict=True))
-    return tuple(highlighted(hit, search.query) if search.highlighted else hit for hit in hits)
+    return tuple(highlight_hit(hit, search.query) if search.highlighted else hit for hit in hits)
 
 
 def _tallies(
-    query: Node, field: TallyField, limit: int, borders: Sequence[int], snapshot: Snapshot, *, deduplicated: bool
-) -> Iterator[Tally]:
+    query: Node, field: AggregationField, limit: int, borders: Sequence[int], snapshot: Snapshot, *, deduplicated: bool
+) -> Iterator[ValueBucket]:
     counted = unfolded(compiled(query, snapshot)) if deduplicated else compiled(query, snapshot)
-    for value, stories, first, last, over in snapshot.tallies(counted, field, min(limit, TALLY_SIZE), borders):
-        earliest = moment(first)
-        yield Tally(value, stories, earliest, earliest if last == first else moment(last), over)
+    for value, stories, first, last, over in snapshot.tallies(counted, field, min(limit, MAX_BUCKETS), borders):
+        earliest = optional_datetime(first)
+        yield ValueBucket(value, stories, earliest, earliest if last == first else optional_datetime(last), over)
 
 
-def _spread(query: Node, limit: int, snapshot: Snapshot) -> tuple[Spread, ...]:
-    counted = snapshot.spread(compiled(query, snapshot), TALLY_SIZE)
-    return tuple(widest(Spread(*one) for one in counted))[: max(0, limit)]
+def _spread(query: Node, limit: int, snapshot: Snapshot) -> tuple[ClusterBucket, ...]:
+    counted = snapshot.spread(compiled(query, snapshot), MAX_BUCKETS)
+    return tuple(rank_clusters(ClusterBucket(*one) for one in counted))[: max(0, limit)]
 
 
 def _size_bytes(file: Path) -> int:
@@ -285,7 +295,7 @@ def _is_by_score(search: Search) -> bool:
 
 def _position(search: Search) -> tuple[_Order | None, str]:
     """What the page begins after, and the id of the state it is of; empty for the present one."""
-    match place(search):
+    match decode_cursor(search):
         case None:
             return None, ""
         case (float() as score, int() as at, str() as key, str() as state) if -(2**63) < at <= 0:

@@ -11,18 +11,18 @@ from msgspec import defstruct
 from msgspec.json import Decoder
 from msgspec.structs import asdict
 
-from aggregator.index.base import Counts
+from aggregator.dedupe.assignments import clustering_inputs, fallback_profile, story_time
+from aggregator.index.base import IndexCounts
 from aggregator.index.embedded.database import LISTED, STORIES, Database, decode_stories, read
 from aggregator.index.embedded.record_pages import Pages
 from aggregator.index.embedded.record_places import RecordPlaces, free, note, regroup, wait
 from aggregator.index.embedded.record_register import Register
 from aggregator.index.embedded.remake import Remake, begin
-from aggregator.index.epoch import microseconds, moment
+from aggregator.index.epoch import optional_datetime, to_microseconds
 from aggregator.index.old_verdicts import without_old_verdict
-from aggregator.index.places import compared, told_at, unjudged
-from aggregator.index.queries.analysis import encodable
-from aggregator.index.texts.revision import merge, retag
 from aggregator.model import Story, to_dict, to_json
+from aggregator.query.analysis import replace_surrogates
+from aggregator.revisions.merge import merge_story, retag
 
 SLICE = 500  # stories of which a few fields are read at once
 PART = 100  # whole stories read at once: long ones take 50 kB each
@@ -71,11 +71,15 @@ class Record:
             before = _stored(db, {story.id for story in stories})
             after = dict(before)
             for story in stories:
-                after[story.id] = merge(after.get(story.id), story)
+                after[story.id] = merge_story(after.get(story.id), story)
             changed = [story for key, story in after.items() if before.get(key) != story]
             db.executemany(_UPSERT, map(_columns, changed))
             note(db, [story.id for story in changed])
-            moved = [one for one in changed if one.id not in before or compared(one) != compared(before[one.id])]
+            moved = [
+                one
+                for one in changed
+                if one.id not in before or clustering_inputs(one) != clustering_inputs(before[one.id])
+            ]
             _keep_profiles(db, moved)
             wait(db, [story.id for story in moved])
         return tuple(after[story.id] for story in stories)
@@ -108,7 +112,7 @@ class Record:
 
     def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
         """See `Index.get`."""
-        wanted = [encodable(key) for key in ids]
+        wanted = [replace_surrogates(key) for key in ids]
         with self._database.reading() as db:
             texts = _written(db, wanted)
             found = STORIES.read(texts) if len(wanted) <= PAGE else decode_stories(texts)
@@ -118,7 +122,7 @@ class Record:
     def delete(self, ids: Collection[str]) -> int:
         """See `Index.delete`."""
         with self._database.writing() as db:
-            gone = _stored(db, [encodable(key) for key in ids])
+            gone = _stored(db, [replace_surrogates(key) for key in ids])
             note(db, gone)
             for table in ("profiles", "waiting", "stories"):  # the last one, by which the others are found
                 found = f"SELECT row FROM stories WHERE id IN {LISTED}"
@@ -126,7 +130,7 @@ class Record:
             free(db, gone)
         return len(gone)
 
-    def counts(self, size_bytes: int) -> Counts:
+    def counts(self, size_bytes: int) -> IndexCounts:
         """See `Index.counts`."""
         with self._database.reading() as db:
             stories, duplicates, sites, newest = db.execute(
@@ -135,7 +139,7 @@ class Record:
                 "(SELECT count(DISTINCT site) FROM stories), (SELECT max(published) FROM stories)"
             ).fetchone()
             pages = db.execute("SELECT count(*) FROM pages").fetchone()[0]
-        return Counts(stories, duplicates, pages, sites, size_bytes, moment(newest))
+        return IndexCounts(stories, duplicates, pages, sites, size_bytes, optional_datetime(newest))
 
     def texts(self, rows: Collection[int]) -> dict[int, tuple[str, bytes]]:
         """The stories in the rows as (id, JSON object); a story deleted since is missing."""
@@ -261,7 +265,7 @@ class Record:
 
 
 def _encoded(story: Story) -> str:
-    return encodable(json.dumps(to_dict(story), ensure_ascii=False))
+    return replace_surrogates(json.dumps(to_dict(story), ensure_ascii=False))
 
 
 def _whole(text: bytes, place: bytes) -> bytes:
@@ -270,15 +274,15 @@ def _whole(text: bytes, place: bytes) -> bytes:
 
 
 def _columns(story: Story) -> tuple[str | int | None, ...]:
-    published = None if story.published is None else microseconds(story.published)
-    at, first_seen = microseconds(told_at(story)), microseconds(story.first_seen)
+    published = None if story.published is None else to_microseconds(story.published)
+    at, first_seen = to_microseconds(story_time(story)), to_microseconds(story.first_seen)
     place = story.duplicate_of, story.duplicate_kind, story.cluster or story.id, story.joined
     return story.id, story.site, published, at, first_seen, *place, to_json(story)
 
 
 def _keep_profiles(db: sqlite3.Connection, stories: Iterable[Story]) -> None:
     """Keep what stories are compared by beside their texts, which are long."""
-    rows = ((to_json(one.profile or unjudged(one.title, one.body)), one.id) for one in stories)
+    rows = ((to_json(one.profile or fallback_profile(one.title, one.body)), one.id) for one in stories)
     db.executemany("INSERT OR REPLACE INTO profiles (profile, row) SELECT ?, row FROM stories WHERE id = ?", rows)
 
 

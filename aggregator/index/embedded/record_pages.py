@@ -6,10 +6,10 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import datetime
 
 from aggregator.index.embedded.database import LISTED, Database, read
-from aggregator.index.epoch import microseconds
-from aggregator.index.pagelog import merge
-from aggregator.index.queries.analysis import encodable
+from aggregator.index.epoch import to_microseconds
+from aggregator.index.pagelog import merge_page_record
 from aggregator.model import PageRecord, to_dict
+from aggregator.query.analysis import replace_surrogates
 
 SLICE = 500  # notes read at once
 
@@ -27,7 +27,7 @@ class Pages:
 
     def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
         """See `Index.records`."""
-        wanted = [encodable(url) for url in urls]
+        wanted = [replace_surrogates(url) for url in urls]
         with self._database.reading() as db:
             known = _known(db, wanted)
         return tuple(known.get(url) for url in wanted)
@@ -35,23 +35,23 @@ class Pages:
     def put_pages(self, records: Collection[PageRecord]) -> None:
         """See `Index.record`."""
         with self._database.writing() as db:
-            known = _known(db, [encodable(page.url) for page in records])
+            known = _known(db, [replace_surrogates(page.url) for page in records])
             for page in records:
-                url = encodable(page.url)
-                known[url] = merge(known.get(url), page)
+                url = replace_surrogates(page.url)
+                known[url] = merge_page_record(known.get(url), page)
             db.executemany(_NOTE_PAGE, (_page_columns(url, page) for url, page in known.items()))
 
     def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
         """See `Index.due`."""
         asked = "SELECT record FROM pages WHERE site = ? AND next_due <= ? ORDER BY next_due, url LIMIT ?"
         with self._database.reading() as db:
-            found = db.execute(asked, (encodable(site), microseconds(now), max(0, limit))).fetchall()
+            found = db.execute(asked, (replace_surrogates(site), to_microseconds(now), max(0, limit))).fetchall()
         return tuple(read(PageRecord, (text for (text,) in found)))
 
     def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
         """See `Index.noted`."""
         which = "" if site is None else "AND site = ?"
-        given = () if site is None else (encodable(site),)
+        given = () if site is None else (replace_surrogates(site),)
         asked = f"SELECT url, record FROM pages WHERE url > ? {which} ORDER BY url LIMIT {SLICE}"
         last = ""
         while True:
@@ -64,14 +64,14 @@ class Pages:
 
     def delete_pages(self, urls: Collection[str]) -> int:
         """See `Index.unrecord`."""
-        gone = json.dumps([*{encodable(url) for url in urls}])
+        gone = json.dumps([*{replace_surrogates(url) for url in urls}])
         with self._database.writing() as db:
             return db.execute(f"DELETE FROM pages WHERE url IN {LISTED}", (gone,)).rowcount
 
 
 def _page_columns(url: str, page: PageRecord) -> tuple[str | int | None, ...]:
-    due = None if page.next_due is None or page.dead is not None else microseconds(page.next_due)
-    return url, encodable(page.site), due, encodable(json.dumps(to_dict(page), ensure_ascii=False))
+    due = None if page.next_due is None or page.dead is not None else to_microseconds(page.next_due)
+    return url, replace_surrogates(page.site), due, replace_surrogates(json.dumps(to_dict(page), ensure_ascii=False))
 
 
 def _known(db: sqlite3.Connection, urls: Collection[str]) -> dict[str, PageRecord]:

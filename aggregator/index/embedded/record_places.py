@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime
 
+from aggregator.dedupe.assignments import Assignment, ClusteredStory, profile_from_dict, reassign
 from aggregator.index.embedded.database import LISTED, Database
-from aggregator.index.epoch import at, microseconds
-from aggregator.index.places import Grouped, Place, profile_of, regrouped
+from aggregator.index.epoch import from_microseconds, to_microseconds
 
 _PLACE = "s.id, s.cluster, s.joined, s.duplicate_of, s.duplicate_kind"
 _WAITING = "SELECT id, seq FROM waiting CROSS JOIN stories USING (row) ORDER BY first_seen, id LIMIT ?"
@@ -31,14 +31,19 @@ class RecordPlaces:
         with self._database.reading() as db:
             return dict(db.execute(_WAITING, (limit,)))
 
-    def clustered_between(self, since: datetime, until: datetime) -> Iterator[Grouped]:
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         """See `Places.told`."""
         with self._database.reading() as db:
-            found = db.execute(_TOLD, (microseconds(since), microseconds(until)))
+            found = db.execute(_TOLD, (to_microseconds(since), to_microseconds(until)))
             for told, first_seen, profile, *place in found:
-                yield Place(*place), profile_of(json.loads(profile)), at(told), at(first_seen)
+                yield (
+                    Assignment(*place),
+                    profile_from_dict(json.loads(profile)),
+                    from_microseconds(told),
+                    from_microseconds(first_seen),
+                )
 
-    def save(self, places: Collection[Place], taken: Mapping[str, object]) -> None:
+    def save(self, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         """See `Places.move`."""
         with self._database.writing() as db:
             before = {one.id: one for one in _places(db, [one.id for one in places])}
@@ -48,9 +53,9 @@ class RecordPlaces:
 
 def regroup(db: sqlite3.Connection, clusters: Mapping[str, str], by: str) -> int:
     """See `Index.regroup`; in an open transaction."""
-    moved = {one.id: one for one in regrouped(_places(db, clusters), clusters, by)}
+    moved = {one.id: one for one in reassign(_places(db, clusters), clusters, by)}
     copies = db.execute(f"SELECT {_PLACE} FROM stories AS s WHERE duplicate_of IN {LISTED}", (json.dumps([*moved]),))
-    following = [Place(*copy) for copy in copies.fetchall()]
+    following = [Assignment(*copy) for copy in copies.fetchall()]
     _write(db, [*moved.values(), *(replace(one, cluster=moved[one.duplicate_of or ""].cluster) for one in following)])
     wait(db, [one for one in moved if not clusters[one]])
     return len(moved) + len(following)
@@ -59,7 +64,7 @@ def regroup(db: sqlite3.Connection, clusters: Mapping[str, str], by: str) -> int
 def free(db: sqlite3.Connection, gone: Collection[str]) -> None:
     """Have the copies of stories that are gone stand alone until a desk takes them."""
     found = db.execute(f"SELECT id FROM stories WHERE duplicate_of IN {LISTED}", (json.dumps([*gone]),)).fetchall()
-    _write(db, [Place(id, id) for (id,) in found])
+    _write(db, [Assignment(id, id) for (id,) in found])
     wait(db, [id for (id,) in found])
 
 
@@ -74,12 +79,12 @@ def note(db: sqlite3.Connection, ids: Iterable[str]) -> None:
     db.execute(f"INSERT INTO changes (row) SELECT row FROM stories WHERE id IN {LISTED}", (json.dumps([*ids]),))
 
 
-def _places(db: sqlite3.Connection, ids: Iterable[str]) -> list[Place]:
+def _places(db: sqlite3.Connection, ids: Iterable[str]) -> list[Assignment]:
     found = db.execute(f"SELECT {_PLACE} FROM stories AS s WHERE id IN {LISTED}", (json.dumps([*ids]),))
-    return [Place(*one) for one in found]
+    return [Assignment(*one) for one in found]
 
 
-def _write(db: sqlite3.Connection, places: Collection[Place]) -> None:
+def _write(db: sqlite3.Connection, places: Collection[Assignment]) -> None:
     rows = ((one.cluster, one.joined, one.duplicate_of, one.duplicate_kind, one.id) for one in places)
     db.executemany(_MOVE, rows)
     note(db, [one.id for one in places])

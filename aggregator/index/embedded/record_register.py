@@ -5,9 +5,8 @@ import sqlite3
 from collections.abc import Mapping
 from typing import Any
 
-from aggregator.index.base import Entry
 from aggregator.index.embedded.database import Database
-from aggregator.index.register import is_key, written
+from aggregator.store.entries import StoreEntry, is_valid_key, serialize_value
 
 _FOUND = "SELECT key, value, version FROM register WHERE kind = ?"
 
@@ -23,21 +22,21 @@ class Register:
         with self._database.reading() as db:
             return tuple(kind for (kind,) in db.execute("SELECT DISTINCT kind FROM register ORDER BY kind"))
 
-    def list_entries(self, kind: str) -> tuple[Entry, ...]:
+    def list_entries(self, kind: str) -> tuple[StoreEntry, ...]:
         """See `Index.entries`."""
         with self._database.reading() as db:
             return tuple(_entry(row) for row in db.execute(f"{_FOUND} ORDER BY key", (kind,)))
 
-    def get_entry(self, kind: str, key: str) -> Entry | None:
+    def get_entry(self, kind: str, key: str) -> StoreEntry | None:
         """See `Index.entry`."""
-        if not is_key(key):
+        if not is_valid_key(key):
             return None
         with self._database.reading() as db:
             return _found(db, kind, key)
 
-    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> Entry | None:
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
         """See `Index.enter`."""
-        text = written(kind, key, value)
+        text = serialize_value(kind, key, value)
         with self._database.writing() as db:
             before = _found(db, kind, key)
             if (before.version if before else None) != version:
@@ -48,18 +47,18 @@ class Register:
 
     def delete_entry(self, kind: str, key: str, version: int) -> bool:
         """See `Index.strike`."""
-        if not is_key(key):
+        if not is_valid_key(key):
             return False
         gone = "DELETE FROM register WHERE kind = ? AND key = ? AND version = ?"
         with self._database.writing() as db:
             return db.execute(gone, (kind, key, version)).rowcount == 1
 
 
-def _found(db: sqlite3.Connection, kind: str, key: str) -> Entry | None:
+def _found(db: sqlite3.Connection, kind: str, key: str) -> StoreEntry | None:
     row = db.execute(f"{_FOUND} AND key = ?", (kind, key)).fetchone()
     return None if row is None else _entry(row)
 
 
-def _entry(row: tuple[Any, ...]) -> Entry:
+def _entry(row: tuple[Any, ...]) -> StoreEntry:
     key, value, version = row
-    return Entry(key, json.loads(value), version)
+    return StoreEntry(key, json.loads(value), version)

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from aggregator.index.embedded.database import BUSY_S, Database
-from aggregator.index.epoch import microseconds
-from aggregator.index.fault import Fault
+from aggregator.index.epoch import to_microseconds
+from aggregator.index.problem import IndexProblem
 
 VACUUM_S = 0.75 * BUSY_S  # a crawl that writes waits so long, and no longer
 WORTH_IT = 0.02  # share of the file that is free, from which on it is made smaller
@@ -48,7 +48,7 @@ class RecordUpkeep:
         with self._database.reading() as db:
             return [text for (text,) in db.execute(f"PRAGMA integrity_check({NAMED})") if text != "ok"]
 
-    def faults(self) -> Iterator[Fault]:
+    def faults(self) -> Iterator[IndexProblem]:
         """What does not fit together, each with a few examples."""
         for what, asked, advice in _FAULTS:
             with self._database.reading() as db:
@@ -63,7 +63,7 @@ class RecordUpkeep:
             asked = "SELECT row, id, json_extract(story, '$.id', '$.fetched') FROM stories"
             for row, key, text in db.execute(asked):
                 told, fetched = json.loads(text)
-                found[row] = microseconds(datetime.fromisoformat(fetched))
+                found[row] = to_microseconds(datetime.fromisoformat(fetched))
                 if told != key:
                     strange.append(key)
         return found, strange
@@ -136,10 +136,10 @@ class RecordUpkeep:
             return not db.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()[0]
 
 
-def named(what: str, ids: Sequence[str], advice: str) -> Fault:
+def named(what: str, ids: Sequence[str], advice: str) -> IndexProblem:
     """A fault of several stories, of which some are named."""
     more = " …" if len(ids) >= NAMED else ""
-    return Fault(f"{what}: {', '.join(ids[:NAMED])}{more}", advice)
+    return IndexProblem(f"{what}: {', '.join(ids[:NAMED])}{more}", advice)
 
 
 def _end(db: sqlite3.Connection) -> None:

@@ -10,7 +10,7 @@ from datetime import datetime
 
 from aggregator.index.embedded.candidates import Candidates
 from aggregator.index.embedded.database import LISTED, Database
-from aggregator.index.epoch import moment
+from aggregator.index.epoch import optional_datetime
 
 _ALL = """
 INSERT INTO changes (seq, row)
@@ -64,7 +64,7 @@ class Remake:
         """All stories published later than this have been taken over."""
         asked = "SELECT max(published) FROM stories WHERE row IN (SELECT row FROM changes WHERE seq < 0)"
         with self._database.reading() as db:
-            return moment(db.execute(asked).fetchone()[0])
+            return optional_datetime(db.execute(asked).fetchone()[0])
 
 
 def begin(db: sqlite3.Connection) -> None:

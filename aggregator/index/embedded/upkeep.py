@@ -12,7 +12,7 @@ from aggregator.index.embedded.follower import Follower
 from aggregator.index.embedded.rebuilding import Rebuilding
 from aggregator.index.embedded.record import Record
 from aggregator.index.embedded.record_upkeep import REPLAY, RecordUpkeep, named
-from aggregator.index.fault import Fault
+from aggregator.index.problem import IndexProblem
 
 RECORD = "record.sqlite"
 LOOKS = 3  # at what differs, because others write meanwhile
@@ -37,7 +37,7 @@ class EmbeddedUpkeep:
             raise BadInput(f"INDEX: there is no index in {folder}; a crawl makes one")
         self._folder = folder
 
-    def check(self, told: Callable[[str], None]) -> Iterator[Fault]:
+    def check(self, told: Callable[[str], None]) -> Iterator[IndexProblem]:
         """What is wrong, as it is found. told: gets what is being looked at."""
         try:
             with closing(Database(self._folder / RECORD)) as database:
@@ -45,7 +45,7 @@ class EmbeddedUpkeep:
                 told("looking for damage in the record")
                 damage = upkeep.damage()
                 for text in damage:
-                    yield Fault(f"the record is damaged: {' '.join(text.split())[:200]}", REPLAY)
+                    yield IndexProblem(f"the record is damaged: {' '.join(text.split())[:200]}", REPLAY)
                 if damage:
                     return
                 yield from upkeep.faults()
@@ -56,7 +56,7 @@ class EmbeddedUpkeep:
         except IndexUnavailable as error:
             if getattr(error.__cause__, "sqlite_errorcode", None) in NO_ROOM:
                 raise
-            yield Fault(str(error), REPLAY)
+            yield IndexProblem(str(error), REPLAY)
             return
         yield from self._followed(stored, told)
 
@@ -90,7 +90,7 @@ class EmbeddedUpkeep:
         ):
             yield record, RecordUpkeep(database), follower
 
-    def _followed(self, stored: Mapping[int, int], told: Callable[[str], None]) -> Iterator[Fault]:
+    def _followed(self, stored: Mapping[int, int], told: Callable[[str], None]) -> Iterator[IndexProblem]:
         """What the inverted index has that the record has not, or the other way round.
 
         stored: when the story in each row of the record was last fetched.
@@ -110,11 +110,11 @@ class EmbeddedUpkeep:
             some = [row for row in [*stored][:: len(stored) // COMPARED + 1] if not any(row in rows for rows in found)]
             stale = stale.union(self._with_another_text(record, upkeep, follower, some))
             if missing:
-                yield Fault(f"{_stories(missing)} not in the inverted index", _REBUILD)
+                yield IndexProblem(f"{_stories(missing)} not in the inverted index", _REBUILD)
             if surplus:
-                yield Fault(f"{_stories(surplus)} in the inverted index twice, or though deleted", _REBUILD)
+                yield IndexProblem(f"{_stories(surplus)} in the inverted index twice, or though deleted", _REBUILD)
             if stale:
-                yield Fault(f"{_stories(stale)} in the inverted index with another text", _REBUILD)
+                yield IndexProblem(f"{_stories(stale)} in the inverted index with another text", _REBUILD)
 
     def _with_another_text(
         self, record: Record, upkeep: RecordUpkeep, follower: Follower, rows: Collection[int]

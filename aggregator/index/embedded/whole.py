@@ -7,7 +7,7 @@ from aggregator.index.embedded.candidates import candidates
 from aggregator.index.embedded.follower import SOON, Follower
 from aggregator.index.embedded.fulltext import Snapshot
 from aggregator.index.embedded.record import Record
-from aggregator.index.queries.nodes import Node
+from aggregator.query.nodes import Node
 
 
 class Whole:

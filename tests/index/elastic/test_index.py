@@ -12,13 +12,13 @@ from elastic_transport import Urllib3HttpNode
 
 from aggregator.errors import BadInput, IndexUnavailable, IndexVersionError
 from aggregator.index import Search
-from aggregator.index.cursor import cursor
-from aggregator.index.cursor import place as cursor_place
+from aggregator.index.cursor import decode_cursor as cursor_place
+from aggregator.index.cursor import encode_cursor
 from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, document, mapping, settings
 from aggregator.index.elastic.writes import Refused, Write, write
-from aggregator.index.queries.nodes import And, Everything, Exact, Node, Not, Or, Words
 from aggregator.model import UnlinkedName
+from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words
 from tests.index.elastic_place import ask, index, place
 from tests.index.middleman import Middleman
 from tests.index.stories import day, page, story, wire
@@ -165,7 +165,7 @@ def test_the_deepest_query_that_is_taken_is_answered(index: ElasticIndex) -> Non
 @pytest.mark.parametrize("values", [(float("nan"), 1, "a", ""), (1e400, 1, "a", ""), (1.0, 1, "a", "zzzz")])
 def test_a_forged_cursor_is_refused_in_a_sentence(index: ElasticIndex, values: tuple[Any, ...]) -> None:
     with pytest.raises(BadInput):
-        index.search(Search(after=cursor(Search(), values)))
+        index.search(Search(after=encode_cursor(Search(), values)))
 
 
 def test_pages_go_on_when_the_kept_state_is_gone(index: ElasticIndex, place: str) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.index.embedded.fulltext import Fulltext
 from aggregator.index.embedded.fulltext_query import compiled
-from aggregator.index.queries.nodes import Exact
+from aggregator.query.nodes import Exact
 from tests.index.stories import story
 
 

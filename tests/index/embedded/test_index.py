@@ -18,8 +18,8 @@ from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex, database
 from aggregator.index.embedded.database import Stories
 from aggregator.index.embedded.fulltext import Fulltext, Snapshot, Writer, place
-from aggregator.index.queries.nodes import Between, Everything, Fuzzy, Prefix, Words
 from aggregator.model import to_json
+from aggregator.query.nodes import Between, Everything, Fuzzy, Prefix, Words
 from tests.index.stories import day, person, story
 
 

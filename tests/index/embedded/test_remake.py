@@ -13,18 +13,7 @@ from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex, follower, whole
 from aggregator.index.embedded.follower import Follower
 from aggregator.index.embedded.upkeep import EmbeddedUpkeep
-from aggregator.index.queries.nodes import (
-    And,
-    Between,
-    Constant,
-    Everything,
-    Exact,
-    Node,
-    Not,
-    Or,
-    Phrase,
-    Words,
-)
+from aggregator.query.nodes import And, Between, Constant, Everything, Exact, Node, Not, Or, Phrase, Words
 from tests.index.stories import day, person, story
 
 STORIES = 40

@@ -21,7 +21,7 @@ from aggregator.index.embedded.rebuilding import Rebuilding
 from aggregator.index.embedded.record import Record
 from aggregator.index.embedded.record_upkeep import RecordUpkeep
 from aggregator.index.embedded.upkeep import EmbeddedUpkeep
-from aggregator.index.queries.nodes import Everything, Words
+from aggregator.query.nodes import Everything, Words
 from tests.index.stories import day, story, wire
 
 
