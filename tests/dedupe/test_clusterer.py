@@ -69,8 +69,8 @@ def undisturbed(tmp_path: Path, news: list[list[Story]]) -> Groups:
 
 
 def _dying(moment: int, *, is_written: bool) -> Callable[..., None]:
-    """`RecordPlaces.move`, which ends the process at the call of this number, before or after it has written."""
-    move, calls = RecordPlaces.move, iter(range(1_000))
+    """`RecordPlaces.save`, which ends the process at the call of this number, before or after it has written."""
+    move, calls = RecordPlaces.save, iter(range(1_000))
 
     def dying(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         is_last = next(calls) == moment
@@ -92,14 +92,14 @@ def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed
     moment: int,
     is_written: bool,
 ) -> None:
-    monkeypatch.setattr(clusterer, "BATCH", 4)
+    monkeypatch.setattr(clusterer, "BATCH_SIZE", 4)
     address, stories = f"embedded:{tmp_path / 'killed'}", [one for site in news for one in site]
     index = open_index(address)
     index.put(stories[CRAWLERS:])
     index.cluster_pending()
     index.put(stories[:CRAWLERS])  # they are earlier, so that others move with them
     with monkeypatch.context() as patched:
-        patched.setattr(RecordPlaces, "move", _dying(moment, is_written=is_written))
+        patched.setattr(RecordPlaces, "save", _dying(moment, is_written=is_written))
         with pytest.raises(Killed):
             index.cluster_pending()
     index.cluster_pending()  # a desk that failed forgets what it has not written
@@ -128,15 +128,15 @@ def test_ten_crawlers_at_once_give_the_groups_of_one(
 def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories_there_are(
     tmp_path: Path, news: list[list[Story]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(clusterer, "MOST", 1)
+    monkeypatch.setattr(clusterer, "MAX_LOADED_STORIES", 1)
     index = open_index(f"embedded:{tmp_path / 'index'}")
-    told, read = RecordPlaces.told, list[str]()
+    told, read = RecordPlaces.clustered_between, list[str]()
 
     def noted(self: RecordPlaces, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         read.append("anew")
         return told(self, since, until)
 
-    monkeypatch.setattr(RecordPlaces, "told", noted)
+    monkeypatch.setattr(RecordPlaces, "clustered_between", noted)
     for one in news[0]:
         index.put([one])
         index.cluster_pending()
@@ -146,7 +146,7 @@ def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories
     assert len(read) == known
     index.put([replace(news[0][0], id="still more")])
     with monkeypatch.context() as patched:
-        patched.setattr(RecordPlaces, "move", _dying(0, is_written=False))
+        patched.setattr(RecordPlaces, "save", _dying(0, is_written=False))
         with pytest.raises(Killed):
             index.cluster_pending()
     index.cluster_pending()
@@ -175,18 +175,18 @@ def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path:
 def test_a_desk_holds_few_whole_stories_however_many_wait_and_are_copies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for module, name, most in ((clusterer, "PART", 5), (duplicates, "PART", 5), (record, "PAGE", 0)):
+    for module, name, most in ((clusterer, "CHUNK_SIZE", 5), (duplicates, "CHUNK_SIZE", 5), (record, "PAGE", 0)):
         monkeypatch.setattr(module, name, most)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
     assert held("waiting") == 0
-    move, most = RecordPlaces.move, list[int]()
+    move, most = RecordPlaces.save, list[int]()
 
     def counted(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         most.append(held("waiting"))
         move(self, places, taken)
 
-    monkeypatch.setattr(RecordPlaces, "move", counted)
+    monkeypatch.setattr(RecordPlaces, "save", counted)
     index.cluster_pending()
     assert index.counts().duplicates == 40
     assert 0 < max(most) <= 10

@@ -10,7 +10,7 @@ import pytest
 
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, StoreEntry, open_index
-from aggregator.store.entries import LONGEST_KEY, MAX_VALUE_BYTES, update_entry
+from aggregator.store.entries import MAX_KEY_BYTES, MAX_VALUE_BYTES, update_entry
 from tests.index.writers import ROUNDS, win
 
 _NAMES = ("ann", "bo", "cy")
@@ -85,9 +85,9 @@ def test_the_version_grows_over_writes_strikes_and_openings(index: Index, addres
 
 def test_entries_are_bounded(index: Index) -> None:
     largest = {"text": "x" * (MAX_VALUE_BYTES - len('{"text":""}'))}
-    assert index.put_entry("watch", "k" * LONGEST_KEY, largest, None) == index.get_entry("watch", "k" * LONGEST_KEY)
+    assert index.put_entry("watch", "k" * MAX_KEY_BYTES, largest, None) == index.get_entry("watch", "k" * MAX_KEY_BYTES)
     too_large = {"text": largest["text"] + "x"}
-    for key, value in [("a", too_large), ("", {}), ("ä" * (LONGEST_KEY // 2 + 1), {}), ("\ud800", {})]:
+    for key, value in [("a", too_large), ("", {}), ("ä" * (MAX_KEY_BYTES // 2 + 1), {}), ("\ud800", {})]:
         with pytest.raises(BadInput):
             index.put_entry("watch", key, value, None)
         assert index.get_entry("watch", key) is None

@@ -92,8 +92,8 @@ def test_a_copy_that_was_broken_off_is_ended_by_the_next(
     stocked: Index, target: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with monkeypatch.context() as patch:
-        patch.setattr("aggregator.index.copying.BATCH", 20)
-        patch.setattr(target, "record", lambda records: 1 / 0)
+        patch.setattr("aggregator.index.copying.BATCH_SIZE", 20)
+        patch.setattr(target, "put_pages", lambda records: 1 / 0)
         with pytest.raises(ZeroDivisionError):
             copied(stocked, target)
     assert target.counts().stories

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.index.highlight import END, EXCERPT_CHARS, EXCERPTS, START, highlight
+from aggregator.index.highlight import END, EXCERPT_CHARS, MAX_EXCERPTS, START, highlight
 from aggregator.model import Mention
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from tests.effort import effort
@@ -66,7 +66,7 @@ def test_excerpts_are_few_short_and_end_at_words() -> None:
     filler = "They walked along the harbour for hours. " * 12
     body = f"{filler}Zora Quill came.\n\n{filler}Then Zora left. {filler}Zora! {filler}Zora? {filler}"
     excerpts = _excerpts(body, Words("zora quill"))
-    assert len(excerpts) == EXCERPTS
+    assert len(excerpts) == MAX_EXCERPTS
     assert "[Zora] [Quill]" in excerpts[0]  # the one with both words is among them
     words = set(body.split())
     for excerpt in excerpts:

@@ -6,7 +6,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.model import Absence, Notice, Story
-from aggregator.revisions.merge import KEPT, combine_stories, merge_story
+from aggregator.revisions.merge import MAX_REVISIONS, combine_stories, merge_story
 from tests.index.stories import day, story
 
 FIXED, TOLD = Notice("correction", "Correction: It was Friday."), Notice("update", "Updated Nov 24, 2026")
@@ -63,11 +63,11 @@ def test_an_older_fetch_that_comes_late_finds_its_place() -> None:
 
 
 def test_of_very_many_texts_the_first_and_the_latest_are_kept() -> None:
-    merged = _merged([_version(n, f"text {n}") for n in range(1, KEPT + 31)])
-    assert merged.revision == KEPT + 30
-    assert [text.number for text in merged.revisions] == [1, *range(31, KEPT + 30)]
+    merged = _merged([_version(n, f"text {n}") for n in range(1, MAX_REVISIONS + 31)])
+    assert merged.revision == MAX_REVISIONS + 30
+    assert [text.number for text in merged.revisions] == [1, *range(31, MAX_REVISIONS + 30)]
     assert merged.revisions[0].title == "text 1"
-    assert merge_story(merged, _version(KEPT + 30, f"text {KEPT + 30}")) == merged
+    assert merge_story(merged, _version(MAX_REVISIONS + 30, f"text {MAX_REVISIONS + 30}")) == merged
 
 
 def test_a_change_without_a_word_of_it_on_the_page_is_silent() -> None:

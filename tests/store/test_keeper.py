@@ -7,7 +7,7 @@ import pytest
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.store.holder import LeaseHolder
-from aggregator.store.keeper import GIVEN_UP, RENEWED_AFTER, LeaseKeeper
+from aggregator.store.keeper import SAFETY_MARGIN, RENEW_AFTER, LeaseKeeper
 from aggregator.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager
 from tests.schedule.conftest import Hand
 
@@ -51,7 +51,7 @@ def keeper(away: Away, clock: Hand, lost: list[LeaseLost]) -> Iterator[LeaseKeep
 def test_what_is_held_stays_held(keeper: LeaseKeeper, index: Index, clock: Hand, lost: list[LeaseLost]) -> None:
     keeper.acquire("a")
     for _ in range(20):
-        clock.pass_(seconds=RENEWED_AFTER.total_seconds())
+        clock.pass_(seconds=RENEW_AFTER.total_seconds())
         keeper.renew_due()
     with pytest.raises(LeaseHeld):
         LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
@@ -63,7 +63,7 @@ def test_an_index_that_is_away_for_a_moment_is_asked_again(
 ) -> None:
     keeper.acquire("a")
     away.is_away = True
-    clock.pass_(seconds=RENEWED_AFTER.total_seconds())
+    clock.pass_(seconds=RENEW_AFTER.total_seconds())
     keeper.renew_due()
     away.is_away = False
     clock.pass_(seconds=10)
@@ -83,7 +83,7 @@ def test_who_cannot_renew_stops_before_another_may_begin(
         keeper.renew_due()
     with pytest.raises(LeaseHeld):
         LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
-    clock.pass_(seconds=GIVEN_UP.total_seconds())
+    clock.pass_(seconds=SAFETY_MARGIN.total_seconds())
     assert LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     assert keeper.held("a") is None
 
