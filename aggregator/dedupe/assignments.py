@@ -65,7 +65,7 @@ def story_time(story: Story) -> datetime:
 
 def clustering_inputs(story: Story) -> tuple[object, ...]:
     """Return the values that clustering depends on. When they change, the story becomes pending again."""
-    return story.keys, story.profile, story_time(story)
+    return story.keys, story.profile, story.original_url, story_time(story)
 
 
 def profile_from_dict(fields: Mapping[str, Any]) -> Profile:

@@ -28,6 +28,7 @@ class _ComparedStory:
     cluster: str
     body: str
     is_long_enough: bool
+    is_reprint: bool
 
 
 class DuplicateFinder:
@@ -70,8 +71,8 @@ class DuplicateFinder:
     def deduplicate(self, stories: Collection[Story], window: Window) -> set[str]:
         """Compare new stories with the others in *window*, which must already contain them.
 
-        Returns the ids of all stories that became duplicates. These can be older entries, if a new story was seen
-        earlier than they were.
+        Returns the ids of all stories that became duplicates. These include stored ones, if a new story takes
+        precedence over them.
         """
         self._stories = dict(list(self._stories.items())[-CACHED_STORIES:])
         self._pair_results = {}
@@ -79,13 +80,13 @@ class DuplicateFinder:
         candidates = {story.id: _find_candidates(story.id, window) for story in stories if story.keys}
         self._load({other for others in candidates.values() for other in others})
         duplicate_ids: set[str] = set()
-        for story_id in sorted(candidates, key=self._seen_order):
+        for story_id in sorted(candidates, key=self._precedence):
             if originals := self._matching_originals(story_id, candidates[story_id]):
                 duplicate_ids.update(self._link(story_id, originals))
         return duplicate_ids
 
     def _matching_originals(self, story_id: str, candidates: dict[str, float]) -> list[str]:
-        """Return the originals of the candidates that have the story's text, earliest seen first."""
+        """Return the originals of the candidates that have the story's text, in order of precedence."""
         originals = {
             self.original_of(other)
             for other, similarity in candidates.items()
@@ -93,11 +94,11 @@ class DuplicateFinder:
         }
         originals.discard(story_id)
         self._load(originals)
-        return sorted(originals & self._stories.keys(), key=self._seen_order)
+        return sorted(originals & self._stories.keys(), key=self._precedence)
 
     def _link(self, story_id: str, originals: list[str]) -> list[str]:
-        """Make the earliest of these stories the original. Returns the ids of those that now point to it."""
-        if self._seen_order(story_id) < self._seen_order(originals[0]):
+        """Pick the original among these stories. Returns the ids of those that now point to it."""
+        if self._precedence(story_id) < self._precedence(originals[0]):
             original_id, later_ids = story_id, originals
         else:
             original_id, later_ids = originals[0], [story_id]
@@ -117,14 +118,22 @@ class DuplicateFinder:
     def _cache(self, stories: Iterable[Story]) -> None:
         for story in stories:
             self._stories[story.id] = _ComparedStory(
-                story.id, story.site, story.first_seen, story.cluster or story.id, story.body, bool(story.keys)
+                story.id,
+                story.site,
+                story.first_seen,
+                story.cluster or story.id,
+                story.body,
+                bool(story.keys),
+                bool(story.original_url),
             )
 
     def _text(self, story_id: str) -> Text:
         return self._prepare_text(self._stories[story_id].body)
 
-    def _seen_order(self, story_id: str) -> tuple[datetime, str]:
-        return self._stories[story_id].first_seen, story_id
+    def _precedence(self, story_id: str) -> tuple[bool, datetime, str]:
+        """The smallest is the original: the story seen first, unless its canonical link points to another site."""
+        story = self._stories[story_id]
+        return story.is_reprint, story.first_seen, story_id
 
     def _has_same_text(self, story_id: str, other_id: str, profile_similarity: float) -> bool:
         if other_id not in self._stories or not self._stories[other_id].is_long_enough:

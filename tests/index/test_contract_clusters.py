@@ -182,3 +182,13 @@ def test_both_backends_make_the_same_clusters(tmp_path: Path, elasticsearch: str
             index.close()
     assert ends[0] == ends[1]
     assert len({cluster for _, cluster, *_ in ends[0]}) == 20
+
+
+@pytest.mark.parametrize("is_one_batch", [True, False])
+def test_a_reprint_is_the_duplicate_even_if_it_was_seen_first(index: Index, is_one_batch: bool) -> None:
+    reprint = wire("reprint", "text", at=0, site="portal", original_url="https://news.example/source")
+    if not is_one_batch:
+        grouped(index, [reprint])
+    stored_reprint, source = grouped(index, [reprint, wire("source", "text", at=0.1)])
+    assert (stored_reprint.duplicate_of, source.duplicate_of) == ("source", None)
+    assert (stored_reprint.cluster, stored_reprint.original_url) == (source.cluster, reprint.original_url)

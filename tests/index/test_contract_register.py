@@ -93,7 +93,7 @@ def test_entries_are_bounded(index: Index) -> None:
         assert index.get_entry("watch", key) is None
         assert not index.delete_entry("watch", key, 1)
     for odd in ({"n": float("nan")}, {"text": "\ud800"}):
-        with pytest.raises(BadInput, match="cannot be kept as JSON"):
+        with pytest.raises(BadInput, match="cannot be stored as JSON"):
             index.put_entry("watch", "a", odd, None)
 
 
@@ -166,5 +166,5 @@ def test_who_is_never_quick_enough_is_told(index: Index) -> None:
         index.put_entry("line", "all", {"n": 0}, entry.version if entry else None)  # somebody else, at that moment
         return {"n": 1}
 
-    with pytest.raises(IndexUnavailable, match="the line 'all' is being changed by others all the time"):
+    with pytest.raises(IndexUnavailable, match="the line 'all' because other processes keep changing it"):
         update_entry(index, "line", "all", edit)

@@ -7,7 +7,7 @@ import pytest
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
 from aggregator.store.holder import LeaseHolder
-from aggregator.store.keeper import SAFETY_MARGIN, RENEW_AFTER, LeaseKeeper
+from aggregator.store.keeper import RENEW_AFTER, SAFETY_MARGIN, LeaseKeeper
 from aggregator.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager
 from tests.schedule.conftest import Hand
 
@@ -110,7 +110,7 @@ def test_a_holder_that_slept_and_was_not_missed_goes_on(
 
 def test_one_process_does_not_begin_the_same_twice(keeper: LeaseKeeper) -> None:
     keeper.acquire("a")
-    with pytest.raises(LeaseHeld, match="this very process"):
+    with pytest.raises(LeaseHeld, match="this process"):
         keeper.acquire("a")
 
 

@@ -103,6 +103,7 @@ _STORIES = {
     "evidence": _OPAQUE,
     "extra_text": {"type": "text", "index": False, "copy_to": "body"},
     "body_doubt": _KEPT,
+    "original_url": _KEPT,
     # What follows is derived from the story, to be searched by. The datetimes are here as microseconds of the
     # epoch, because a date field has milliseconds, too coarse to put stories in the same order as another backend.
     "celebrity": _KEYWORD,
