@@ -1,4 +1,4 @@
-"""Finds whom the story credits."""
+"""Finds the outlets that a story credits."""
 
 from dataclasses import replace
 from functools import cache
@@ -23,7 +23,7 @@ class Attribution(ReadStage):
         _attributor()
 
     def process(self, reading: Reading) -> Story:
-        """Drops nothing."""
+        """Never drops a page."""
         story = reading.story
         return replace(story, attributions=self._attributor.attributions(story.title, story.body, story.canonical_url))
 

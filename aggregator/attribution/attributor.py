@@ -1,16 +1,16 @@
-"""Finds the credits in a story. Other folders use this class."""
+"""Finds the credits in a story. This is the entry point of the package."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from aggregator.attribution.claim import claim, stance
-from aggregator.attribution.cue import Cue, Surroundings, cue, headline, shares
+from aggregator.attribution.claim import find_claim, find_stance
+from aggregator.attribution.cue import Cue, Surroundings, are_listed_together, find_cue, find_headline_cue
 from aggregator.attribution.english import credits, names
 from aggregator.attribution.outlets import Outlet, Outlets
 from aggregator.attribution.passage import Passage
-from aggregator.attribution.reference import antecedents, refer
-from aggregator.attribution.sighting import Sighting, Spotter
-from aggregator.attribution.source import kind
+from aggregator.attribution.reference import credit_back_references, resolve_short_names
+from aggregator.attribution.sighting import OutletFinder, Sighting
+from aggregator.attribution.source import classify_source
 from aggregator.model import Attribution, Field, Span
 
 MAX_TEXT = 200_000  # characters of a title or body that are read; the longest live blogs have as many
@@ -29,7 +29,7 @@ class Attributor:
 
     def __init__(self, outlets: Outlets) -> None:
         self.outlets = outlets
-        self._spotter = Spotter(outlets)
+        self._finder = OutletFinder(outlets)
 
     def __reduce__(self) -> tuple[type["Attributor"], tuple[Outlets]]:
         return Attributor, (self.outlets,)
@@ -39,71 +39,81 @@ class Attributor:
 
         url: that of the story, by which its own outlet is recognised.
         """
-        publisher = self.outlets.of_url(url) if url else None
+        publisher = self.outlets.find_by_url(url) if url else None
         texts: tuple[tuple[Field, str], ...] = (("title", title[:MAX_TEXT]), ("body", body[:MAX_TEXT]))
-        found = (one for field, text in texts if text for one in self._of_text(Passage(field, text), publisher))
-        return tuple(replace(one, self_credit=False) if url and publisher is None else one for one in found)
+        results = [item for field, text in texts if text for item in self._attribute(Passage(field, text), publisher)]
+        if url and publisher is None:  # an unlisted outlet can't be the listed one that "can reveal"
+            return tuple(replace(attribution, self_credit=False) for attribution in results)
+        return tuple(results)
 
-    def _of_text(self, passage: Passage, publisher: Outlet | None) -> Iterator[Attribution]:
-        sightings = antecedents(passage, self._spotter.sightings(passage))
-        credits = _credits(passage, sightings)
+    def _attribute(self, passage: Passage, publisher: Outlet | None) -> Iterator[Attribution]:
+        sightings = resolve_short_names(passage, self._finder.sightings(passage))
+        found_credits = _find_credits(passage, sightings)
         if publisher is not None and passage.field == "body":
-            credits += _of_publisher(passage, publisher)
-        places = tuple(Span(credit.sighting.start, credit.sighting.end) for credit in credits)
-        for credit in sorted(credits, key=lambda one: one.sighting.start):
-            yield _attribution(passage, credit, places, publisher)
+            found_credits += _find_self_credits(passage, publisher)
+        spans = tuple(Span(credit.sighting.start, credit.sighting.end) for credit in found_credits)
+        for credit in sorted(found_credits, key=lambda credit: credit.sighting.start):
+            yield _to_attribution(passage, credit, spans, publisher)
 
 
-def _credits(passage: Passage, sightings: tuple[Sighting, ...]) -> list[Credit]:
-    found: dict[int, Cue] = {}
-    for number, sighting in enumerate(sightings):
-        why = cue(passage, sighting) or (headline(passage, sighting) if passage.field == "title" else None)
-        if why is not None:
-            found[number] = why
-    _share(passage, sightings, found)
-    refer(passage, sightings, found)
-    return [Credit(sightings[number], why) for number, why in found.items()]
+def _find_credits(passage: Passage, sightings: tuple[Sighting, ...]) -> list[Credit]:
+    cues: dict[int, Cue] = {}  # by the position of the sighting
+    for position, sighting in enumerate(sightings):
+        cue = find_cue(passage, sighting)
+        if cue is None and passage.field == "title":
+            cue = find_headline_cue(passage, sighting)
+        if cue is not None:
+            cues[position] = cue
+    _share_cues(passage, sightings, cues)
+    credit_back_references(passage, sightings, cues)
+    return [Credit(sightings[position], cue) for position, cue in cues.items()]
 
 
-def _share(passage: Passage, sightings: tuple[Sighting, ...], found: dict[int, Cue]) -> None:
-    """If several names stand in a row and one is credited, the others are credited by the same words."""
-    forward = range(1, len(sightings))
-    for number, other in (*((n, n - 1) for n in forward), *((n - 1, n) for n in reversed(forward))):
-        first, second = sorted((sightings[number], sightings[other]), key=lambda s: s.start)
-        may = number not in found and sightings[number].need != "noun" and other in found
-        if may and found[other].how != "post" and shares(passage, first, second):
-            found[number] = found[other]
+def _share_cues(passage: Passage, sightings: tuple[Sighting, ...], cues: dict[int, Cue]) -> None:
+    """If several names are listed together and one is credited, credit the others by the same words."""
+    forward = [(position, position - 1) for position in range(1, len(sightings))]
+    backward = [(neighbour, position) for position, neighbour in reversed(forward)]
+    for position, neighbour in (*forward, *backward):
+        if position in cues or sightings[position].need == "noun":
+            continue
+        if neighbour not in cues or cues[neighbour].how == "post":
+            continue
+        first, second = sorted((position, neighbour))
+        if are_listed_together(passage, sightings[first], sightings[second]):
+            cues[position] = cues[neighbour]
 
 
-def _of_publisher(passage: Passage, publisher: Outlet) -> list[Credit]:
+def _find_self_credits(passage: Passage, publisher: Outlet) -> list[Credit]:
     """Credits of the outlet that publishes the story, where it says "a source tells us" or "our source"."""
     return [
         Credit(
-            Sighting(publisher, *words.span("our" if words["our"] else "us")),
-            Cue("source" if words["our"] else "told", words.start(), words.end()),
+            Sighting(publisher, *match.span("our" if match["our"] else "us")),
+            Cue("source" if match["our"] else "told", match.start(), match.end()),
         )
-        for words in passage.matches(names.US)
-        if passage.quotation(words.start(), words.end()) is None
+        for match in passage.matches(names.US)
+        if passage.quotation(match.start(), match.end()) is None
     ]
 
 
-def _attribution(passage: Passage, credit: Credit, others: tuple[Span, ...], publisher: Outlet | None) -> Attribution:
-    sighting, why = credit.sighting, credit.cue
+def _to_attribution(
+    passage: Passage, credit: Credit, others: tuple[Span, ...], publisher: Outlet | None
+) -> Attribution:
+    sighting, cue = credit.sighting, credit.cue
     around = Surroundings(passage, sighting)
-    if not around.sentence.start <= why.start < around.sentence.end:  # "told the magazine", named earlier
-        around = Surroundings(passage, replace(sighting, start=why.start, end=why.end))
+    if not around.sentence.start <= cue.start < around.sentence.end:  # "told the magazine", named earlier
+        around = Surroundings(passage, replace(sighting, start=cue.start, end=cue.end))
     after = passage.original[sighting.end : sighting.end + 30]
-    is_own = why.how == "learned" or bool(why.how == "told" and credits.EXCLUSIVELY.match(after) and not publisher)
+    is_own = cue.how == "learned" or bool(cue.how == "told" and credits.EXCLUSIVELY.match(after) and not publisher)
     return Attribution(
         outlet=sighting.outlet.name,
-        kind=kind(around, why),
+        kind=classify_source(around, cue),
         start=sighting.start,
         end=sighting.end,
         text=passage.original[sighting.start : sighting.end],
         field=passage.field,
         outlet_id=sighting.outlet.id or None,
-        cue=" ".join(passage.original[why.start : why.end].split()),
-        claim=claim(around, why),
+        cue=" ".join(passage.original[cue.start : cue.end].split()),
+        claim=find_claim(around, cue),
         self_credit=sighting.outlet is publisher if publisher else is_own,
-        stance=stance(around, why, others),
+        stance=find_stance(around, cue, others),
     )

@@ -66,38 +66,38 @@ class Outlets:
     def of(cls, outlets: Iterable[Outlet]) -> "Outlets":
         """A table of these outlets. Raises BadGazetteer if two have the same id, name or domain."""
         entries: dict[str, Outlet] = {}
-        holders: dict[str, Outlet] = {}
+        owners: dict[str, Outlet] = {}
         for outlet in outlets:
             entries.setdefault(outlet.id, outlet)
-            taken = {f"id {outlet.id!r}", *(f"domain {domain!r}" for domain in outlet.domains)}
-            for what in sorted(taken | {f"name {key(name.text)!r}" for name in outlet.names}):
-                other = holders.setdefault(what, outlet)
+            identifiers = {f"id {outlet.id!r}", *(f"domain {domain!r}" for domain in outlet.domains)}
+            for identifier in sorted(identifiers | {f"name {key(name.text)!r}" for name in outlet.names}):
+                other = owners.setdefault(identifier, outlet)
                 if other is not outlet:
                     raise BadGazetteer(
-                        f"{outlet.source}: {what} of {outlet.name!r} is also that of {other.name!r} ({other.source}); "
-                        "remove it from one of them"
+                        f"{outlet.source}: {identifier} of {outlet.name!r} is already used by {other.name!r} "
+                        f"({other.source}). Remove it from one of them"
                     )
         return cls(entries)
 
     @cached_property
     def names(self) -> Mapping[str, tuple[Outlet, tuple[Name, ...]]]:
-        """By folded name: the outlet, and all its spellings with this folded form ("OK!" and "OK {noun}")."""
-        found: dict[str, tuple[Outlet, tuple[Name, ...]]] = {}
+        """By normalised name: the outlet, and all its spellings with that form ("OK!" and "OK {noun}")."""
+        by_key: dict[str, tuple[Outlet, tuple[Name, ...]]] = {}
         for outlet in self.entries.values():
             for name in outlet.names:
-                spelled = found.get(key(name.text), (outlet, ()))[1]
-                found[key(name.text)] = outlet, (*spelled, name)
-        return found
+                spellings = by_key.get(key(name.text), (outlet, ()))[1]
+                by_key[key(name.text)] = outlet, (*spellings, name)
+        return by_key
 
-    def called(self, name: str) -> str | None:
+    def find_id(self, name: str) -> str | None:
         """The id of the outlet with this name or id. None if there is none."""
         if name.lower() in self.entries:
             return name.lower()
-        found = self.names.get(key(name))
-        return found[0].id if found else None
+        entry = self.names.get(key(name))
+        return entry[0].id if entry else None
 
-    def of_url(self, url: str) -> Outlet | None:
-        """The outlet that publishes at this address, by its host or a domain above it. None if there is none."""
+    def find_by_url(self, url: str) -> Outlet | None:
+        """The outlet that publishes at this URL, by its host or a parent domain. None if there is none."""
         parts = (urlsplit(url).hostname or "").split(".")
         for first in range(len(parts) - 1):
             if (outlet := self._domains.get(".".join(parts[first:]))) is not None:
@@ -112,36 +112,36 @@ class Outlets:
 @cache
 def load(folder: Path = DATA) -> Outlets:
     """The shipped outlets, read once. Raises BadGazetteer if a file cannot be read, or contradicts another."""
-    return Outlets.of(outlet for path in sorted(folder.glob("*.csv")) for outlet in outlets(path))
+    return Outlets.of(outlet for path in sorted(folder.glob("*.csv")) for outlet in read_outlets(path))
 
 
-def outlets(path: Path) -> Iterator[Outlet]:
+def read_outlets(path: Path) -> Iterator[Outlet]:
     """The outlets of one CSV file. Raises BadGazetteer at the first row that cannot be read."""
     with path.open(encoding="utf-8", newline="") as lines:
         reader = csv.DictReader(lines)
         if tuple(reader.fieldnames or ()) != COLUMNS:
-            raise BadGazetteer(f"{path}: the first line is {reader.fieldnames!r}; write {','.join(COLUMNS)}")
+            raise BadGazetteer(f"{path}: the first line is {reader.fieldnames!r}. Expected {','.join(COLUMNS)}")
         for row in reader:
-            yield _outlet(row, f"{path.name}:{reader.line_num}")
+            yield _parse_outlet(row, f"{path.name}:{reader.line_num}")
 
 
-def _outlet(row: dict[str, str], source: str) -> Outlet:
+def _parse_outlet(row: dict[str, str], source: str) -> Outlet:
     if None in row or None in row.values():
-        raise BadGazetteer(f"{source}: not {len(COLUMNS)} columns; quote a name that has a comma")
+        raise BadGazetteer(f"{source}: expected {len(COLUMNS)} columns. Quote a name that has a comma")
     if row["kind"] not in KINDS:
-        raise BadGazetteer(f"{source}: kind {row['kind']!r} is unknown; write one of {', '.join(sorted(KINDS))}")
-    aliases = tuple(_name(text, source) for text in _split(row["aliases"]))
+        raise BadGazetteer(f"{source}: kind {row['kind']!r} is unknown. Use one of: {', '.join(sorted(KINDS))}")
+    aliases = tuple(_parse_name(text, source) for text in _split(row["aliases"]))
     # If the name is repeated among the aliases, the alias says what it needs.
     names = aliases if row["name"] in {alias.text for alias in aliases} else (Name(row["name"]), *aliases)
     return Outlet(row["id"], row["name"], names, _split(row["domains"]), row["kind"], row["country"], source)
 
 
-def _name(text: str, source: str) -> Name:
-    found = _NAME.fullmatch(text)
+def _parse_name(text: str, source: str) -> Name:
+    match = _NAME.fullmatch(text)
     needs: dict[str, Need] = {need: need for need in NEEDS}
-    if found is None or (found["need"] or "") not in needs:
-        raise BadGazetteer(f"{source}: alias {text!r} cannot be read; write NAME, NAME {{word}} or NAME {{noun}}")
-    return Name(found["text"], needs[found["need"] or ""])
+    if match is None or (match["need"] or "") not in needs:
+        raise BadGazetteer(f"{source}: alias {text!r} is invalid. Use NAME, NAME {{word}} or NAME {{noun}}")
+    return Name(match["text"], needs[match["need"] or ""])
 
 
 def _split(text: str) -> tuple[str, ...]:

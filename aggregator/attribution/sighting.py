@@ -1,26 +1,27 @@
-"""Finds the names of outlets in a text, and what each still needs to count as the outlet."""
+"""Finds the names of outlets in a text. Whether the story credits them is decided in `cue.py`."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from itertools import chain, islice
 
-from aggregator.attribution.english import names, posts, refusals
+from aggregator.attribution.english import names, non_credits, posts
 from aggregator.attribution.outlets import Name, Need, Outlet, Outlets
 from aggregator.attribution.passage import Passage
 from aggregator.people.matching.matcher import Hit, Matcher
 
 MAX_SIGHTINGS = 500  # in one text; a live blog has some dozens, and each takes up to a millisecond
-LONGEST_DOMAIN = 63  # characters of a part of an address
-MAX_STRANGERS = 20  # unlisted outlets in one text that are recognised by their own words
+MAX_LABEL_CHARS = 63  # of one label of a domain name
+MAX_UNLISTED = 20  # outlets in one text that are recognised by "can reveal"
 _WORD = re.compile(r"[^\W_]+")
 
 
 @dataclass(frozen=True, slots=True)
 class Sighting:
-    """The name of an outlet at [start, end) of a text.
+    """An occurrence of an outlet's name at [start, end) of a text.
 
-    need: what it still needs to count as the outlet. is_post: the name is a word for a post ("tweeted").
+    need: the context that it needs to count as the outlet, if the name is also an ordinary word.
+    is_post: the name is a word for a post ("tweeted").
     """
 
     outlet: Outlet
@@ -30,7 +31,7 @@ class Sighting:
     is_post: bool = False
 
 
-class Spotter:
+class OutletFinder:
     """Finds all names of outlets in a text."""
 
     def __init__(self, outlets: Outlets) -> None:
@@ -50,117 +51,125 @@ class Spotter:
     def sightings(self, passage: Passage) -> tuple[Sighting, ...]:
         """The names in the order of the text. They do not overlap."""
         hits = self._matcher.hits(passage.folded)[:MAX_SIGHTINGS]
-        known = [sighting for hit in hits if (sighting := self._sighting(passage, hit))]
-        known += islice(self._post_words(passage), MAX_SIGHTINGS)
-        strangers = islice(chain(self._domains(passage), _unlisted(passage)), MAX_SIGHTINGS)
+        known = [sighting for hit in hits if (sighting := self._from_hit(passage, hit))]
+        known += islice(self._find_post_words(passage), MAX_SIGHTINGS)
+        unlisted = islice(chain(self._find_domains(passage), _find_unlisted(passage)), MAX_SIGHTINGS)
         # "Telegraph" alone means The Telegraph, but not within "Grimwold Telegraph".
-        sure, unsure = ([s for s in known if bool(s.need) is needs] for needs in (False, True))
-        apart = _apart((*sure, *strangers, *unsure))
-        return tuple(sorted(apart, key=lambda s: s.start)[:MAX_SIGHTINGS])
+        unambiguous = [sighting for sighting in known if not sighting.need]
+        ambiguous = [sighting for sighting in known if sighting.need]
+        distinct = _drop_overlaps((*unambiguous, *unlisted, *ambiguous))
+        return tuple(sorted(distinct, key=lambda sighting: sighting.start)[:MAX_SIGHTINGS])
 
-    def _sighting(self, passage: Passage, hit: Hit) -> Sighting | None:
+    def _from_hit(self, passage: Passage, hit: Hit) -> Sighting | None:
         start, end = passage.folded.span(hit.start, hit.end)
-        outlet, names = self._names[hit.name]
-        need = _need(passage.original[start:end], passage.original[end : end + 1] == "!", names, outlet)
+        outlet, spellings = self._names[hit.name]
+        before_exclamation_mark = passage.original[end : end + 1] == "!"
+        need = _required_context(passage.original[start:end], before_exclamation_mark, spellings, outlet)
         if need is None:
             return None
-        return Sighting(outlet, start, end + (passage.original[end : end + 1] == "!" and _has_mark(names)), need)
+        if before_exclamation_mark and _has_exclamation_mark(spellings):
+            end += 1
+        return Sighting(outlet, start, end, need)
 
-    def _domains(self, passage: Passage) -> Iterator[Sighting]:
-        """Addresses in the text. They belong to a known outlet, or are names themselves."""
+    def _find_domains(self, passage: Passage) -> Iterator[Sighting]:
+        """Domain names in the text. Each belongs to a known outlet, or is itself the name of an unlisted one."""
         text = passage.original
         for end in names.DOMAIN_END.finditer(text):
-            if name := names.DOMAIN_NAME.search(text, max(0, end.start() - LONGEST_DOMAIN), end.start()):
+            if name := names.DOMAIN_NAME.search(text, max(0, end.start() - MAX_LABEL_CHARS), end.start()):
                 domain = text[name.start() : end.end()]
-                outlet = self._outlets.of_url(f"https://{domain.lower()}")
+                outlet = self._outlets.find_by_url(f"https://{domain.lower()}")
                 yield Sighting(outlet or Outlet("", domain), name.start(), end.end(), "" if outlet else "word")
 
-    def _post_words(self, passage: Passage) -> Iterator[Sighting]:
+    def _find_post_words(self, passage: Passage) -> Iterator[Sighting]:
         if "tweet" not in passage.folded.words and "instagramm" not in passage.folded.words:
             return
         for outlet, pattern in self._posts:
-            for found in pattern.finditer(passage.original):
-                if _is_post(passage, found):
-                    yield Sighting(outlet, found.start(), found.end(), is_post=True)
+            for match in pattern.finditer(passage.original):
+                if _is_post(passage, match):
+                    yield Sighting(outlet, match.start(), match.end(), is_post=True)
 
 
-def _is_post(passage: Passage, found: re.Match[str]) -> bool:
+def _is_post(passage: Passage, match: re.Match[str]) -> bool:
     """Whether "tweet" means that somebody wrote one, and not a request to readers, a button or a handle."""
     text = passage.original
-    sentence = passage.sentence(found.start(), found.end())
-    before = text[max(sentence.start, found.start() - 60) : found.start()]
+    sentence = passage.sentence(match.start(), match.end())
+    before = text[max(sentence.start, match.start() - 60) : match.start()]
     if posts.MENTIONED_ONLY.search(before):
         return False
-    is_noun = posts.TWEET.fullmatch(found[0])
-    if is_noun and not posts.SAID_IN_TWEET.search(before) and not posts.TWEET_SAYS.match(text, found.end()):
+    is_noun = posts.TWEET.fullmatch(match[0])
+    if is_noun and not posts.SAID_IN_TWEET.search(before) and not posts.TWEET_SAYS.match(text, match.end()):
         return False
     words = text[sentence.start : sentence.end].split()
-    return len(words) > 3 and not refusals.ADDRESSES_READERS.match(text[sentence.start : sentence.end])
+    return len(words) > 3 and not non_credits.ADDRESSES_READERS.match(text[sentence.start : sentence.end])
 
 
-def _has_mark(names: tuple[Name, ...]) -> bool:
-    return any(name.text.endswith("!") for name in names)
+def _has_exclamation_mark(spellings: tuple[Name, ...]) -> bool:
+    return any(name.text.endswith("!") for name in spellings)
 
 
-def _need(text: str, is_marked: bool, spelt: tuple[Name, ...], outlet: Outlet) -> Need | None:
-    """The condition under which a name counts that is spelt like *text*. None if no name of `spelt` is."""
-    first, _, more = text.partition(" ")
-    if first in names.COUNTRIES and more == more.lower():
+def _required_context(
+    text: str, before_exclamation_mark: bool, spellings: tuple[Name, ...], outlet: Outlet
+) -> Need | None:
+    """The context that a name needs if it is printed as `text`. None if that matches none of the spellings."""
+    first, _, rest = text.partition(" ")
+    if first in names.COUNTRIES and rest == rest.lower():
         return None
-    usable = [name for name in spelt if is_marked or not name.text.endswith("!")]
-    capitals = [name for name in usable if (outlet.kind == "platform" and not name.need) or _alike(text, name.text)]
-    if not capitals:
+    usable = [name for name in spellings if before_exclamation_mark or not name.text.endswith("!")]
+    matching = [
+        name for name in usable if (outlet.kind == "platform" and not name.need) or _has_same_capitals(text, name.text)
+    ]
+    if not matching:
         return None
-    needs: Mapping[Need, int] = {"": 0, "word": 1, "noun": 2}
-    need = min((name.need for name in capitals), key=lambda need: needs[need])
+    strictness: Mapping[Need, int] = {"": 0, "word": 1, "noun": 2}
+    need = min((name.need for name in matching), key=lambda need: strictness[need])
     # A longer word in capitals is a name, such as PEOPLE. Short ones such as US or NOW may only be stressed.
     return "" if need == "word" and text.isupper() and len(text) > 3 else need
 
 
-def _alike(text: str, name: str) -> bool:
+def _has_same_capitals(text: str, name: str) -> bool:
     """Whether each word with a capital in `name` also has one in `text`.
 
     Articles and other small words do not count.
     """
-    words, wanted = _WORD.findall(text), _WORD.findall(name)
-    if len(words) != len(wanted):
+    words, name_words = _WORD.findall(text), _WORD.findall(name)
+    if len(words) != len(name_words):
         return text[:1].isupper()
-    pairs = zip(words, wanted, strict=True)
-    small = [want for word, want in pairs if want[0].isupper() and not word[0].isupper()]
-    return all(want.lower() in names.SMALL_IN_NAMES for want in small)
+    pairs = zip(words, name_words, strict=True)
+    uncapitalised = [name_word for word, name_word in pairs if name_word[0].isupper() and not word[0].isupper()]
+    return all(name_word.lower() in names.SMALL_IN_NAMES for name_word in uncapitalised)
 
 
-def _unlisted(passage: Passage) -> Iterator[Sighting]:
+def _find_unlisted(passage: Passage) -> Iterator[Sighting]:
     """Names that look like those of outlets, or are called so, but are not in the table."""
     text = passage.original
-    for found in passage.matches(names.UNLISTED_CALLED):
-        yield _stranger(text, *found.span("before" if found["before"] else "after"), "word")
-    for found in chain(passage.matches(names.UNLISTED), names.CALL_SIGN.finditer(text)):
-        yield _stranger(text, *found.span(), "noun")
-    reveal = (_stranger(text, *found.span(), "noun") for found in passage.matches(names.UNLISTED_REVEALS))
-    called = {sighting.outlet.name: sighting for sighting in islice(reveal, MAX_STRANGERS)}
-    for sighting in called.values():
-        yield from _everywhere(passage, sighting)
+    for match in passage.matches(names.UNLISTED_CALLED):
+        yield _unlisted_sighting(text, *match.span("before" if match["before"] else "after"), "word")
+    for match in chain(passage.matches(names.UNLISTED), names.CALL_SIGN.finditer(text)):
+        yield _unlisted_sighting(text, *match.span(), "noun")
+    revealing = (_unlisted_sighting(text, *match.span(), "noun") for match in passage.matches(names.UNLISTED_REVEALS))
+    by_name = {sighting.outlet.name: sighting for sighting in islice(revealing, MAX_UNLISTED)}
+    for sighting in by_name.values():
+        yield from _find_all_occurrences(passage, sighting)
 
 
-def _stranger(text: str, start: int, end: int, need: Need) -> Sighting:
+def _unlisted_sighting(text: str, start: int, end: int, need: Need) -> Sighting:
     if text.startswith(("The ", "the "), start):
         start += 4
     name = text[start:end].rstrip()
     return Sighting(Outlet("", name), start, start + len(name), need)
 
 
-def _everywhere(passage: Passage, sighting: Sighting) -> Iterator[Sighting]:
-    """All places of a name that was recognised as an outlet by its own words."""
-    for found in re.finditer(re.escape(sighting.outlet.name), passage.original):
-        yield replace(sighting, start=found.start(), end=found.end())
+def _find_all_occurrences(passage: Passage, sighting: Sighting) -> Iterator[Sighting]:
+    """Every occurrence of an unlisted name that the text has shown to be an outlet."""
+    for match in re.finditer(re.escape(sighting.outlet.name), passage.original):
+        yield replace(sighting, start=match.start(), end=match.end())
 
 
-def _apart(sightings: Iterable[Sighting]) -> Iterator[Sighting]:
+def _drop_overlaps(sightings: Iterable[Sighting]) -> Iterator[Sighting]:
     """The sightings that do not overlap an earlier one."""
     taken: set[int] = set()
     for sighting in sightings:
-        places = range(sighting.start, sighting.end)
-        if taken.isdisjoint(places):
-            taken.update(places)
+        offsets = range(sighting.start, sighting.end)
+        if taken.isdisjoint(offsets):
+            taken.update(offsets)
             yield sighting

@@ -32,10 +32,10 @@ def test_a_line_also_says_on_whose_word_it_rests_if_there_is_a_judge(attributor:
     assert json.loads(answer) == told
 
 
-def test_a_bad_line_is_told_by_number_and_the_rest_goes_on(attributor: Attributor) -> None:
+def test_a_bad_line_is_reported_by_number_and_the_rest_goes_on(attributor: Attributor) -> None:
     found = answers(attributor, "{", "[1]", {"title": "x"}, {"id": "a", "text": 5}, {"id": float("nan")}, {"id": "b"})
     assert [(one["id"], one.get("line")) for one in found] == [
         (None, 1), (None, 2), (None, 3), ("a", 4), (None, 5), ("b", None),
     ]  # fmt: skip
-    assert "text: 5 is no text" in found[3]["error"]
+    assert "text: 5 is not text" in found[3]["error"]
     assert found[-1]["attributions"] == []

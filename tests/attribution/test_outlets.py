@@ -46,31 +46,31 @@ def test_two_outlets_with_one_name_are_refused_with_both(one: Outlet, other: Out
 
 def test_a_host_belongs_to_the_outlet_of_its_domain(outlets: Outlets) -> None:
     for url in ("https://www.tmz.com/2026/a", "https://amp.tmz.com/", "http://TMZ.com"):
-        found = outlets.of_url(url)
+        found = outlets.find_by_url(url)
         assert found is not None
         assert found.id == "tmz"
-    assert outlets.of_url("https://nobody.example/tmz.com") is None
-    assert outlets.of_url("no address") is None
+    assert outlets.find_by_url("https://nobody.example/tmz.com") is None
+    assert outlets.find_by_url("no address") is None
 
 
 @pytest.mark.parametrize(
     ("row", "told"),
     [
-        ("a,Quay,Q {maybe},,site,US", "cannot be read"),
+        ("a,Quay,Q {maybe},,site,US", "is invalid"),
         ("a,Quay,,,leaflet,US", "kind 'leaflet'"),
-        ("a,Quay", "not 6 columns"),
+        ("a,Quay", "expected 6 columns"),
     ],
 )
-def test_a_bad_row_is_told_with_its_line(tmp_path: Path, row: str, told: str) -> None:
+def test_a_bad_row_is_reported_with_its_line(tmp_path: Path, row: str, told: str) -> None:
     (tmp_path / "quay.csv").write_text(HEAD + row + "\n", encoding="utf-8")
     with pytest.raises(BadGazetteer, match=told) as refused:
         load(tmp_path)
     assert "quay.csv:2" in str(refused.value)
 
 
-def test_another_first_line_is_told(tmp_path: Path) -> None:
+def test_another_first_line_is_reported(tmp_path: Path) -> None:
     (tmp_path / "quay.csv").write_text("name,id\n", encoding="utf-8")
-    with pytest.raises(BadGazetteer, match="write id,name"):
+    with pytest.raises(BadGazetteer, match="Expected id,name"):
         load(tmp_path)
 
 

@@ -2,15 +2,11 @@
 
 import re
 
-from aggregator.attribution.english.words import JOURNALISTS, OUTLET_NOUN, TELL
+from aggregator.attribution.english.words import JOURNALISTS, OUTLET_NOUN, TELL, either, one_from
 
-NOT_THE_OUTLET = re.compile(
-    r"^(?:[’']s?)?\s+(?:(?:(?!(?:with|and|to|for|by|as|of|in|on|at|that|about|from)\b)[\w-]+\s+)?(?:cover(?!\s+story)|covers|covershoot|photo\s?shoot|shoot|spread|list|charts?|awards?|gala|party"
-    r"|hot\s+\d+|festival|headquarters|offices?|studios?|sitcom|soap|drama|movie|film|original|hit|reboot|remake|executives?|boss(?:es)?"
-    r"|founder|followers?|subscribers?|newsletter|fans?|stars?|model|models|celebrity|influencers?|personality|royalty"
-    r"|franchise|comedy|documentary|docuseries|miniseries)\b)",
-    re.I,
-)
+_MODIFIER = r"(?:(?!(?:with|and|to|for|by|as|of|in|on|at|that|about|from)\b)[\w-]+\s+)?"
+
+NOT_THE_OUTLET = re.compile(rf"^(?:[’']s?)?\s+{_MODIFIER}{one_from('things named after an outlet')}\b", re.I)
 """Words after a name that make it mean another thing: a cover, an award, an employer."""
 
 JOURNALIST = re.compile(
@@ -30,7 +26,8 @@ STRONG = re.compile(
 """Cues after which a complete name means the outlet, whatever follows."""
 
 NOUN_AFTER = re.compile(
-    r"^[”\"’]?(?:[’']s)?\s+(?:[Mm]agazine|[Ww]eekly|[Nn]ewspaper|[Tt]abloid|[Ww]ebsite|[Ss]how|[Pp]odcast|[Mm]ag|[Rr]adio|[Oo]nline)\b"
+    r"^[”\"’]?(?:[’']s)?\s+"
+    r"(?:[Mm]agazine|[Ww]eekly|[Nn]ewspaper|[Tt]abloid|[Ww]ebsite|[Ss]how|[Pp]odcast|[Mm]ag|[Rr]adio|[Oo]nline)\b"
 )
 
 NOUN_BEFORE = re.compile(
@@ -38,17 +35,16 @@ NOUN_BEFORE = re.compile(
 )
 """Nouns beside a name that is also a word, which show that it means an outlet."""
 
-ADDRESSES_READERS = re.compile(
-    r"^\W*(?:please\s+|to\s+|you\s+can\s+)?(?:share|follow|like|tweet|pin|sound\s+off|let\s+us|tell\s+us|join|find|check\s+out|subscribe|sign\s+up"
-    r"|click|comment|watch|see|read|stay\s+tuned|pick\s+up|head|visit|listen|get|buy|view|download|more\s+from|related|for\s+more|scroll|chime)\b",
-    re.I,
-)
+ADDRESSES_READERS = re.compile(rf"^\W*(?:please\s+|to\s+|you\s+can\s+)?{one_from('requests to readers')}\b", re.I)
 """Requests to the reader. They credit nobody."""
 
-CREDIT_LINE = re.compile(
-    r"(?:^\W*(?i:(?:featured|cover|main|lead|header)\s+)?(?i:photos?|images?|pics?|pictures?|videos?|screen\s?(?:grabs?|shots?)|credits?|gifs?"
-    r"|source)|\b(?:Photos?|Images?|Pics?|Credits?|Pictures?))(?:\s+(?i:credits?))?\s*(?:via|:|by|courtesy|to|from|©)\b[^.,]{0,40}$"
+_PICTURE = either(
+    r"^\W*(?i:(?:featured|cover|main|lead|header)\s+)?"
+    r"(?i:photos?|images?|pics?|pictures?|videos?|screen\s?(?:grabs?|shots?)|credits?|gifs?|source)",
+    r"\b(?:Photos?|Images?|Pics?|Credits?|Pictures?)",
 )
+
+CREDIT_LINE = re.compile(rf"{_PICTURE}(?:\s+(?i:credits?))?\s*(?:via|:|by|courtesy|to|from|©)\b[^.,]{{0,40}}$")
 """The credit of a picture."""
 
 BY_MEANS_OF = re.compile(r"(?<!\()\bvia\s+(?:the\s+)?$", re.I)
