@@ -1,14 +1,14 @@
-"""The data model: what the folders of the program exchange, and what is stored."""
+"""The data model: the records that packages exchange and that the index stores."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cache
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import Any, Literal, TypeVar
 
-if TYPE_CHECKING:
-    from msgspec.json import Decoder
-    from pydantic import TypeAdapter
+from msgspec import convert
+from msgspec.json import Decoder
+from pydantic import TypeAdapter
 
 Role = Literal["about", "mention"]
 Field = Literal["title", "body"]
@@ -23,7 +23,7 @@ Denier = Literal["own_word", "spokesperson", "other"]
 EvidenceLabel = Literal["unnamed_source", "reportedly", "denial", "on_record", "allegation"]
 EditKind = Literal["silent", "updated", "corrected", "retracted"]
 T = TypeVar("T")
-HEADLINE = "headline"  # the kind of a story whose page could not be read
+HEADLINE = "headline"  # the kind of a story whose page could not be fetched
 EVIDENCE_HEADINGS: Mapping[EvidenceLabel, str] = {
     "unnamed_source": "Unnamed source",
     "reportedly": "Reportedly",
@@ -31,12 +31,12 @@ EVIDENCE_HEADINGS: Mapping[EvidenceLabel, str] = {
     "on_record": "On the record",
     "allegation": "Allegation",
 }
-NOT_OF_THE_PAGE = (None, "feed", "url")  # sources of a publication that stays the same whatever the page shows
+NOT_OF_THE_PAGE = (None, "feed", "url")  # values of `published_source` that don't depend on the page's content
 
 
 @dataclass(frozen=True, slots=True)
 class Headline:
-    """What a feed or a news sitemap says of a story. summary: plain text or HTML. image: its URL."""
+    """What a feed or a news sitemap says about a story. summary: plain text or HTML. image: a URL."""
 
     title: str
     summary: str = ""
@@ -51,11 +51,11 @@ class Headline:
 class Page:
     """The bytes at a URL, from one fetch.
 
-    url: after redirects.
+    url: the final URL, after redirects.
     requested: the URL that was discovered; empty if it is the same.
-    headers: names in lower case; a repeated header has its last value.
-    listed: when the story was published, by the feed or sitemap; None if that does not say.
-    headline: everything else that the feed or sitemap says; None if the page was found without one.
+    headers: with lower-case names; a repeated header has its last value.
+    listed: the publication time according to the feed or sitemap, if it gives one.
+    headline: the rest of the feed or sitemap entry; None if the page was found in another way.
     """
 
     url: str
@@ -87,9 +87,9 @@ class Person:
 
 @dataclass(frozen=True, slots=True)
 class Mention:
-    """An alias of a person at [start, end) in the title or the body of a story.
+    """A name of a person at the offsets [start, end) of a story's title or body.
 
-    rule: how the person was recognised ("full name", "surname in story", ...). confidence: 0..1.
+    person: the id. rule: how the person was recognised ("full name", "surname in story", ...). confidence: 0..1.
     """
 
     person: str
@@ -103,7 +103,7 @@ class Mention:
 
 @dataclass(frozen=True, slots=True)
 class TaggedPerson:
-    """A person whom a story names. salience: how much the story is about the person, 0..1."""
+    """A person who is named in a story. salience: how much the story is about them, 0..1."""
 
     id: str
     name: str
@@ -114,9 +114,9 @@ class TaggedPerson:
 
 @dataclass(frozen=True, slots=True)
 class UnlinkedName:
-    """A person whom a story names, but the gazetteer does not know.
+    """A person who is named in a story but is not in the gazetteer.
 
-    name: as printed. role, salience: as in `TaggedPerson`.
+    name: as printed. salience: how much the story is about them, 0..1.
     """
 
     name: str
@@ -134,13 +134,15 @@ class Span:
 
 @dataclass(frozen=True, slots=True)
 class Attribution:
-    """An outlet that a story credits for a claim, a quotation or a post. It is named at [start, end) of the title or
-    body.
+    """A credit: a story names an outlet as the source of a claim, a quotation or a post.
 
-    outlet: its main name. outlet_id: its id; None if it is not in the table of outlets. text: the name as printed.
-    kind: through whom it speaks, one of named_person, insider, representative, document, social_post and outlet_itself.
-    cue: the words that credit it. claim: the place of the credited claim in the same field; None if it cannot be found.
-    self_credit: the outlet publishes this story itself. stance: what the story says became of the claim, if anything.
+    outlet: the outlet's main name. outlet_id: its id; None if it is not in the table of outlets.
+    kind: the source behind the credit: named_person, insider, representative, document, social_post or outlet_itself.
+    start, end, field: where the outlet is named. text: the name as printed.
+    cue: the words that give the credit, such as "told".
+    claim: the credited claim, in the same field; None if it was not found.
+    self_credit: the outlet is the story's own publisher.
+    stance: what the story says became of the claim, if anything. Never shown to readers.
     """
 
     outlet: str
@@ -193,12 +195,11 @@ class Claim:
 
 @dataclass(frozen=True, slots=True)
 class Profile:
-    """The most telling terms of a story, by which stories on the same event are found.
+    """The most distinctive terms of a story. Clustering compares these to find stories about the same event.
 
-    terms: the base form of each word with its weight. The heaviest is first, and together the weights are a vector of
-    length 1. names: the terms that are names or numbers, in the same order. people: the terms that are parts of the
-    names of known people. lookup: the heaviest terms. `aggregator/clusters/profile.py` limits the number of each.
-    subjects: those of `people` that stand in the title.
+    terms: the base form of each word with its weight, heaviest first. The weights form a vector of length 1.
+    names: the terms that are names or numbers. people: the terms that are parts of the names of tagged people.
+    lookup: the heaviest terms. subjects: those of `people` that occur in the title.
     """
 
     terms: Mapping[str, float]
@@ -210,7 +211,7 @@ class Profile:
 
 @dataclass(frozen=True, slots=True)
 class Revision:
-    """An earlier text of a story, as it was fetched. number: the first text has 1."""
+    """An earlier text of a story, as it was fetched. number: starts at 1."""
 
     number: int
     fetched: datetime
@@ -221,7 +222,7 @@ class Revision:
 
 @dataclass(frozen=True, slots=True)
 class Notice:
-    """A sentence of a page about a change of its own text."""
+    """A sentence in which a page announces an update, correction or retraction of its own text."""
 
     kind: NoticeKind
     text: str
@@ -231,9 +232,10 @@ class Notice:
 class Edit:
     """The change from one text of a story to the next.
 
-    number: that of the later text. at: when the later text was first fetched. kind: `silent` if the page has no new
-    notice about it. share: the part of all words that only one of the texts has, 0..1. is_minor: only a few words
-    changed, and no name, number or word of the title.
+    number: the revision number of the later text. at: when that text was first fetched.
+    kind: `silent` if the page has no new notice about the change.
+    share: the share of words that are in only one of the two texts, 0..1.
+    is_minor: only a few words changed, and none is a name, a number or in the title.
     """
 
     number: int
@@ -245,7 +247,7 @@ class Edit:
 
 @dataclass(frozen=True, slots=True)
 class Fetch:
-    """A fetch that gave a story: its time, the hash of the text, and the notices on the page."""
+    """A successful fetch of a story: its time, the hash of the text, and the notices on the page."""
 
     at: datetime
     text_hash: str
@@ -254,7 +256,7 @@ class Fetch:
 
 @dataclass(frozen=True, slots=True)
 class Absence:
-    """A fetch that found a story gone from its URL. reason: one of `aggregator.index.texts.removal.REASONS`."""
+    """A fetch that found the story no longer at its URL. reason: a short code for how that showed."""
 
     at: datetime
     reason: str
@@ -262,7 +264,7 @@ class Absence:
 
 @dataclass(frozen=True, slots=True)
 class Media:
-    """A picture or a video in a story. caption, credit: as printed beside it; empty if there is none."""
+    """A picture or a video in a story. caption, credit: as printed with it; empty if there is none."""
 
     kind: MediaKind
     url: str
@@ -272,44 +274,43 @@ class Media:
 
 @dataclass(frozen=True, slots=True)
 class Story:
-    """Everything that was read from one page.
+    """Everything that was extracted from one page.
 
     id: a hash of the canonical URL under which it was first stored.
-    kind: "story", "live", "gallery" and so on. It is "headline" if the page could not be read, and the story has only
-        what a feed or sitemap says.
-    body: paragraphs with a blank line between them.
+    fetched: the last fetch that returned this text or metadata.
+    first_seen: the earliest fetch.
     published_source: where the date was found, such as "json-ld", "meta", "text" or "feed".
     published_confidence: 0..1.
-    published_precision: "day" if only the day is known; the time is then midnight in UTC. None in stories of earlier
-        versions.
-    published_offset: minutes by which the publisher's clock is ahead of UTC; None if that is not known.
-    fetched: the last fetch that gave this text or metadata.
-    first_seen: the earliest fetch.
-    text_hash: of the folded words of title and body; the same text has the same hash at any address.
-    keys: change with the words of the body; empty if the text is too short to count as a copy.
-    duplicate_of: the id of the story with nearly the same text that was seen first; None if that is this one.
-    duplicate_kind: whether this is a copy of it, an excerpt or an update.
-    profile: finds stories on the same event; None before it is made.
-    cluster: the id of the stories on the same event, which is that of the first one.
-    joined: why the story is in its cluster; empty if it was the first.
-    revision: the number of this text.
-    revised: the first fetch that gave this text; None only before it is stored.
-    revisions: the earlier texts, the oldest first.
-    fetches: all that gave this story, the oldest first.
+    published_precision: "day" if only the day is known; the time is then midnight UTC. None if it was not recorded.
+    published_offset: the publisher's offset from UTC in minutes; None if unknown.
+    body: paragraphs separated by blank lines.
+    kind: "story", "live", "gallery" and so on. "headline" means that the page could not be fetched, and the story has
+        only what a feed or sitemap says.
+    text_hash: of the normalised words of title and body, so the same text has the same hash at any URL.
+    keys: a checksum of the body's words; empty if the text is too short for deduplication.
+    profile: the terms for clustering; None until it is computed.
+    duplicate_of: the id of the original, if this story has nearly the same text as another.
+    duplicate_kind: whether it is a full copy of the original, an excerpt or an update.
+    cluster: the id of its event, which is the id of one of the event's stories.
+    joined: why the story is in that cluster; empty if it started the cluster.
+    revision: the number of this text, starting at 1.
+    revised: the first fetch that returned this text; None until the story is stored.
+    revisions: the earlier texts, oldest first.
+    fetches: all successful fetches, oldest first.
     names: people who are not in the gazetteer, the most salient first.
-    notices: what the page says about changes of its text.
-    edits: the changes between the texts that are stored.
-    media: in the order of the page.
-    author_urls: the authors' own pages at the outlet.
-    publisher: the name that the page gives.
-    is_free: False if the page says that it is behind a paywall, None if it says nothing.
+    notices: what the page says about changes to its text.
+    edits: the changes between the stored texts.
+    absences: the fetches that found the story gone, oldest first.
+    removed: when it was first found gone; None while it is online.
+    media: in page order.
+    author_urls: the authors' pages at the outlet, by name.
+    publisher: the outlet's name according to the page.
+    is_free: False if the page declares a paywall, None if it says nothing.
     main_claim: `evidence` as status and basis; None if the story was not analysed.
     evidence: the label of the main claim and its sentence; None for most stories.
     extra_text: embedded posts and gallery captions that are not in the body, as paragraphs. It is searched and tagged.
     body_doubt: how the second opinion disagreed with trafilatura about the body; empty if they agreed.
     original_url: the page on another site that the canonical link names, in canonical form; empty if there is none.
-    absences: fetches that found the story gone, the oldest first.
-    removed: when it was first found gone; None while it is there.
     """
 
     id: str
@@ -378,12 +379,12 @@ class Citation:
 
 @dataclass(frozen=True, slots=True)
 class Turn:
-    """On whose word an event rested from a moment on.
+    """The first story of an event that has a certain status. For programs only; pages show a `Citation` instead.
 
-    at: when the first story said so. story: the id of the story whose text shows it best. site: its outlet. source: the
-    outlet or platform that this story has it from; empty if it is its own. is_alone: only one outlet says so, and the
-    others say something else. sites: how many outlets say so. origins: from how many outlets these have it.
-    hours_after: since the event was first told of.
+    status, basis, denied: from that story's `Claim`. label, sentence, speaker: from its `Evidence`.
+    at: when it was published. story: its id. sites: how many sites have a story with this status.
+    hours_after: the time since the event's first story.
+    source, is_alone, origins: not computed; they always have their default values.
     """
 
     status: ClaimStatus
@@ -404,14 +405,15 @@ class Turn:
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """The stories of different sites about one event.
+    """An event: the stories of several sites about the same thing.
 
-    id: that of the first story. headline: the title of the most central story. headline_id: the id of that story.
-    people: the most salient first. outlets: in the order in which they told of the event. first_seen, last_seen: when
-    the first and the last story were published, or first seen if that is not known. span_hours: the time between these.
-    heat: how hot the event is at the time of the question; one outlet that tells of it now counts 1, and half as much
-    after each half-life. turns: on whose word the event rests, and rested before, the latest first; empty if no story
-    says so clearly. first: the name of the outlet that had it first, by the evidence; empty if that is open.
+    id: the id of one of its stories, usually the first.
+    headline, headline_id: the title and id of the most central story.
+    people: the most salient first. outlets: site names, in order of their first story.
+    first_seen, last_seen: the publication times of the first and last story (the first fetch for an undated one).
+    heat: the number of outlets, each discounted by the age of its latest story.
+    turns: the changes of status among its stories, latest first. Empty if no story has a status.
+    first: the outlet that had it first, if another outlet credits it or a canonical link names it; otherwise empty.
     citation: the latest denial if there is one, otherwise the evidence of the story with the headline.
     """
 
@@ -427,18 +429,21 @@ class Cluster:
     heat: float
     turns: tuple[Turn, ...] = ()
     first: str = ""
-    citation: Citation | None = None
+    citation: Citation | None = field(default=None, kw_only=True)  # subclasses add positional fields
 
 
 @dataclass(frozen=True, slots=True)
 class PageRecord:
-    """What the page log knows of a URL, which may be that of a page, a feed, a sitemap or a listing.
+    """The page log's entry for a URL, which may be a page, a feed, a sitemap or a listing.
 
-    url: canonical; the key of the record. address: the URL to request, if it differs from `url`; else empty. story: the
-    id of the story at this URL; None if there was none. content_hash: that of the last response. next_due: when it may
-    be requested again; None if it is dead. failures: how many in a row. dead: why it is not requested again; None while
-    it lives. outcome: "new", "changed", "unchanged", "quarantined" or the reason of a drop. absences: fetches that
-    found the story gone, the oldest first.
+    url: the canonical URL, and the key of the record. address: the URL to request; empty if it is the same.
+    story: the id of the story at this URL, if there was one.
+    content_hash: of the last response.
+    failures: the number of consecutive failures.
+    next_due: when it may be requested again; None if never.
+    dead: why it is no longer requested; None while it is.
+    outcome: "new", "changed", "unchanged", "quarantined" or the reason for a drop.
+    absences: the fetches that found the story gone, oldest first.
     """
 
     url: str
@@ -459,12 +464,10 @@ class PageRecord:
     absences: tuple[Absence, ...] = ()
 
 
-_ADAPTERS: dict[type[Any], "TypeAdapter[Any]"] = {}  # building an adapter takes milliseconds, using it microseconds
+_ADAPTERS: dict[type[Any], TypeAdapter[Any]] = {}  # building an adapter takes milliseconds, using it microseconds
 
 
-def _adapter(kind: type[Any]) -> "TypeAdapter[Any]":
-    from pydantic import TypeAdapter  # takes longer to import than most work that does not need it
-
+def _adapter(kind: type[Any]) -> TypeAdapter[Any]:
     if kind not in _ADAPTERS:
         _ADAPTERS[kind] = TypeAdapter(kind)
     return _ADAPTERS[kind]
@@ -477,34 +480,30 @@ def to_dict(thing: Any) -> dict[str, Any]:
 
 
 def to_json(thing: Any) -> str:
-    """The JSON object of `to_dict`, in a quarter of the time. Raises ValueError if a text has a lone surrogate."""
+    """Like `to_dict`, but serialised, in a quarter of the time. Raises ValueError for a lone surrogate."""
     return _adapter(type(thing)).dump_json(thing).decode()
 
 
 def from_dict(kind: type[T], fields: Mapping[str, Any]) -> T:
-    """The dataclass that `to_dict` turned into these fields. Unknown fields are ignored.
+    """The inverse of `to_dict`. Unknown fields are ignored.
 
-    Raises pydantic.ValidationError, which is a ValueError, if a field is missing or of the wrong type.
+    Raises pydantic.ValidationError, which is a ValueError, if a field is missing or has the wrong type.
     """
     thing: T = _adapter(kind).validate_python(dict(fields))
     return thing
 
 
 def from_json(kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
-    """The same for JSON objects that `to_json` wrote, in a third of the time. Raises ValueError."""
+    """The inverse of `to_json` for many objects, in a third of the time of `from_dict`. Raises ValueError."""
     read: Callable[[str | bytes], T] = _decoder(kind).decode  # type: ignore[arg-type]  # classes are hashable
     return [*map(read, objects)]
 
 
 def from_stored(kind: type[T], fields: Mapping[str, Any]) -> T:
-    """The same for fields that `to_dict` wrote, in half the time of `from_dict`. Raises ValueError."""
-    from msgspec import convert
-
+    """Like `from_dict` in half the time, for fields that `to_dict` wrote. Raises ValueError."""
     return convert(fields, kind, strict=False)
 
 
 @cache
-def _decoder(kind: type[Any]) -> "Decoder[Any]":
-    from msgspec.json import Decoder
-
+def _decoder(kind: type[Any]) -> Decoder[Any]:
     return Decoder(kind, strict=False)

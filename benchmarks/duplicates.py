@@ -38,7 +38,7 @@ class Shelf:
         self.window = Window()
         self._texts = {doc["id"]: Text.of(doc["text"]) for doc in docs}
         for doc in docs:
-            self.window.add(Told(doc["id"], profile(doc.get("title", ""), doc["text"])))
+            self.window.put(Told(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
     def resemblance(self, one: str, other: str) -> float:
         """Of two documents, by id."""
@@ -103,7 +103,7 @@ def headlines(results: Results, root: Path) -> None:
 def planted(results: Results, root: Path) -> None:
     """Copies among a thousand documents, found as in an index."""
     shelf = Shelf(_rows(root / "mccormick_docs.jsonl"))
-    alike = ((one, other.id) for one, known in shelf.window.stories.items() for other in shelf.window.alike(known))
+    alike = ((one, other.id) for one, known in shelf.window.stories.items() for other in shelf.window.neighbours(known))
     said = {(min(pair), max(pair)) for pair in alike if shelf.likeness(*pair) >= NEAR_DUPLICATE}
     truth = {(min(pair["a"], pair["b"]), max(pair["a"], pair["b"])) for pair in _rows(root / "mccormick_pairs.jsonl")}
     f1 = 2 * len(said & truth) / (len(said) + len(truth))

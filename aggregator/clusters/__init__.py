@@ -1,12 +1,12 @@
-"""Which stories tell of one event.
+"""Groups stories into events, and summarises each event.
 
-from aggregator.clusters import Told, assigned, profile
-assigned([Told("a", profile(title, body, people), published), ...])
+from aggregator.clusters import ClusterInput, assign_events, profile
+assign_events([ClusterInput("a", profile(title, body, people), published), ...])
 """
 
-from aggregator.clusters.assigner import assigned
+from aggregator.clusters.assigner import assign_events
 from aggregator.clusters.cluster import Member, describe
 from aggregator.clusters.profile import profile
-from aggregator.clusters.window import Told
+from aggregator.clusters.window import ClusterInput
 
-__all__ = ["Member", "Told", "assigned", "describe", "profile"]
+__all__ = ["ClusterInput", "Member", "assign_events", "describe", "profile"]

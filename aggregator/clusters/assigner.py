@@ -1,34 +1,30 @@
-"""Events of stories without an index: for files, and for events that are made anew."""
+"""Groups a list of stories into events without an index."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date
 from itertools import groupby
 
-from aggregator.clusters.events import Events
-from aggregator.clusters.window import SPAN, Told
+from aggregator.clusters.events import EventGrouper
+from aggregator.clusters.window import MAX_SPAN, ClusterInput
 
 
-def assigned(stories: Iterable[Told]) -> Mapping[str, str]:
-    """The event of each story, by its id.
+def assign_events(stories: Iterable[ClusterInput]) -> Mapping[str, str]:
+    """The event id of each story, by story id.
 
-    Stories are taken day by day, so that the words of a day are weighed by the two weeks before it. Stories without a
-    date come first.
+    Stories are processed day by day, so that the words of each day are weighted by the days before it. Stories without
+    a date come first.
     """
-    found: dict[str, str] = {}
-    window: list[Told] = []
-    for day, some in groupby(sorted(stories, key=_day), key=_day):
-        new = [*some]
-        window = [one for one in window if one.at is None or day - one.at.date() <= SPAN]
-        events = Events([_placed(one, found) for one in window], day)
-        found |= {story: joined.event for story, joined in events.take(new).items()}
-        window += new
-    return found
+    event_ids: dict[str, str] = {}
+    recent: list[ClusterInput] = []
+    for day, group in groupby(sorted(stories, key=_day), key=_day):
+        new_stories = list(group)
+        recent = [story for story in recent if story.at is None or day - story.at.date() <= MAX_SPAN]
+        grouper = EventGrouper([replace(story, seen=story.at, event=event_ids[story.id]) for story in recent], day)
+        event_ids |= {story_id: match.event for story_id, match in grouper.add_and_assign(new_stories).items()}
+        recent += new_stories
+    return event_ids
 
 
-def _day(story: Told) -> date:
+def _day(story: ClusterInput) -> date:
     return story.at.date() if story.at else date.min
-
-
-def _placed(story: Told, events: Mapping[str, str]) -> Told:
-    return replace(story, seen=story.at, event=events[story.id])

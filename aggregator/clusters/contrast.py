@@ -1,8 +1,8 @@
-"""Tells two look-alike events apart: two fights of one boxer, two fires in one town, two rumours of one couple.
+"""Splits a cluster that holds two similar events, such as two fights of one boxer or two fires in one town.
 
-Their stories share most of what is telling in the world at large. What tells them apart are the names and numbers that
-some of these stories have and others lack. So names are weighed anew by how rare they are *among these stories*, the
-stories are put into two halves by them, and the halves are two events if they have little in common then.
+Their stories share most of their distinctive words, and differ in names and numbers. So the names are weighted again,
+by how rare they are within the cluster. The stories are bisected along the first principal component, and the halves
+are separate events if they have little in common.
 """
 
 import math
@@ -12,88 +12,95 @@ from operator import mul
 
 from aggregator.model import Profile
 
-FEWEST = 10  # stories that can be told apart: in fewer, chance makes halves of one event
-FEWEST_EACH = 3  # stories of an event: less is an outsider, not an event
-TWO_EVENTS = 0.36  # most likeness between the halves, as a share of that within
-COPIED = 0.7  # of the look-up terms of two stories in common (Jaccard), from which one is a copy of the other
-NAMES = 25  # of a story that are compared
-OTHERS = 2  # stories without a name that are thought of beside these, so that a name of all says something yet
-TURNS = 15  # of the iterations; they settle in fewer
+MIN_STORIES = 10  # with fewer, chance splits a single event
+MIN_STORIES_PER_EVENT = 3  # fewer are outliers
+MAX_SIMILARITY_RATIO = 0.36  # similarity between the halves, as a share of that within them
+DUPLICATE_JACCARD = 0.7  # of the lookup terms of two stories
+MAX_NAMES = 25  # per story
+SMOOTHING_STORIES = 2  # added to the count of stories, so that a name in all of them keeps some weight
+POWER_ITERATIONS = 15
 
 Matrix = Sequence[Sequence[float]]
 Halves = tuple[tuple[int, ...], tuple[int, ...]]
 
 
-def halves(profiles: Sequence[Profile]) -> Halves | None:
-    """The places of the stories of each of two events; None if they tell of one."""
-    copied = _originals(profiles)
-    places = sorted(set(copied))
-    if len(places) < FEWEST:
+def split_in_two(profiles: Sequence[Profile]) -> Halves | None:
+    """The indexes of the stories of each of two events. None if all stories are about one event."""
+    original_of = _find_originals(profiles)
+    originals = sorted(set(original_of))
+    if len(originals) < MIN_STORIES:
         return None
-    alike = _likeness([profiles[place] for place in places])
-    sides = _sides(alike)
-    ones, others = ([i for i, side in enumerate(sides) if side is which] for which in (True, False))
-    if min(len(ones), len(others)) < FEWEST_EACH:
+    similarities = _similarity_matrix([profiles[index] for index in originals])
+    sides = _bisect(similarities)
+    left = [row for row, is_left in enumerate(sides) if is_left]
+    right = [row for row, is_left in enumerate(sides) if not is_left]
+    if min(len(left), len(right)) < MIN_STORIES_PER_EVENT:
         return None
-    within = min(_within(alike, ones), _within(alike, others))
-    if _mean(alike, ones, others) >= TWO_EVENTS * within:
+    within = min(_mean_within(similarities, left), _mean_within(similarities, right))
+    if _mean_between(similarities, left, right) >= MAX_SIMILARITY_RATIO * within:
         return None
-    side_of = dict(zip(places, sides, strict=True))
-    first, second = (tuple(i for i, at in enumerate(copied) if side_of[at] is which) for which in (True, False))
-    return first, second
+    left_originals = {originals[row] for row in left}
+    return (
+        tuple(index for index, original in enumerate(original_of) if original in left_originals),
+        tuple(index for index, original in enumerate(original_of) if original not in left_originals),
+    )
 
 
-def _originals(profiles: Sequence[Profile]) -> list[int]:
-    """For each story the place of the first that it is a copy of, else its own: a copied text is no second witness."""
-    terms = [frozenset(profile.lookup) for profile in profiles]
-    originals: list[int] = []
-    for place, mine in enumerate(terms):
-        copied = (at for at in sorted(set(originals)) if len(mine & terms[at]) >= COPIED * len(mine | terms[at]))
-        originals.append(next(copied, place))
-    return originals
+def _find_originals(profiles: Sequence[Profile]) -> list[int]:
+    """For each story, the index of the first story that it duplicates, or its own. A duplicate is no new evidence."""
+    term_sets = [frozenset(profile.lookup) for profile in profiles]
+    original_of: list[int] = []
+    for index, terms in enumerate(term_sets):
+        matches = (
+            other
+            for other in sorted(set(original_of))
+            if len(terms & term_sets[other]) >= DUPLICATE_JACCARD * len(terms | term_sets[other])
+        )
+        original_of.append(next(matches, index))
+    return original_of
 
 
-def _likeness(profiles: Sequence[Profile]) -> Matrix:
-    """Cosines of the names, each weighed by how rare it is among the stories."""
-    holders = Counter(name for profile in profiles for name in profile.names)
-    rare = {name: math.log((len(profiles) + OTHERS) / count) for name, count in holders.items() if count > 1}
-    rows = [_row(profile, rare) for profile in profiles]
-    return [[_dot(one, other) for other in rows] for one in rows]
+def _similarity_matrix(profiles: Sequence[Profile]) -> Matrix:
+    """The cosines of the stories' names, each weighted by its rarity among these stories."""
+    counts = Counter(name for profile in profiles for name in profile.names)
+    total = len(profiles) + SMOOTHING_STORIES
+    rarity = {name: math.log(total / count) for name, count in counts.items() if count > 1}
+    vectors = [_name_vector(profile, rarity) for profile in profiles]
+    return [[_dot(vector, other) for other in vectors] for vector in vectors]
 
 
-def _row(profile: Profile, rare: Mapping[str, float]) -> Mapping[str, float]:
-    weights = {name: profile.terms[name] * rare[name] for name in profile.names if name in rare}
-    chosen = sorted(weights, key=lambda name: (-weights[name], name))[:NAMES]
-    length = math.sqrt(sum(weights[name] ** 2 for name in chosen)) or 1.0
-    return {name: weights[name] / length for name in chosen}
+def _name_vector(profile: Profile, rarity: Mapping[str, float]) -> Mapping[str, float]:
+    weights = {name: profile.terms[name] * rarity[name] for name in profile.names if name in rarity}
+    heaviest = sorted(weights, key=lambda name: (-weights[name], name))[:MAX_NAMES]
+    length = math.sqrt(sum(weights[name] ** 2 for name in heaviest)) or 1.0
+    return {name: weights[name] / length for name in heaviest}
 
 
-def _dot(one: Mapping[str, float], other: Mapping[str, float]) -> float:
-    return sum([weight * other[name] for name, weight in one.items() if name in other])
+def _dot(vector: Mapping[str, float], other: Mapping[str, float]) -> float:
+    return sum([weight * other[name] for name, weight in vector.items() if name in other])
 
 
-def _sides(alike: Matrix) -> list[bool]:
-    """On which side of the middle each story is, along the line on which they differ most (power iteration)."""
-    size = len(alike)
-    means = [sum(row) / size for row in alike]
-    middle = sum(means) / size
+def _bisect(similarities: Matrix) -> list[bool]:
+    """The sign of each story on the first principal component, found by power iteration."""
+    size = len(similarities)
+    means = [sum(row) / size for row in similarities]
+    grand_mean = sum(means) / size
     centred = [
-        [x - mean - other + middle for x, other in zip(row, means, strict=True)]
-        for row, mean in zip(alike, means, strict=True)
+        [value - row_mean - column_mean + grand_mean for value, column_mean in zip(row, means, strict=True)]
+        for row, row_mean in zip(similarities, means, strict=True)
     ]
-    line: Sequence[float] = max(centred, key=lambda row: sum(map(mul, row, row)))
-    for _ in range(TURNS):
-        line = [sum(map(mul, row, line)) for row in centred]
-        length = math.sqrt(sum(map(mul, line, line))) or 1.0
-        line = [x / length for x in line]
-    return [x > 0 for x in line]
+    component: Sequence[float] = max(centred, key=lambda row: sum(map(mul, row, row)))
+    for _ in range(POWER_ITERATIONS):
+        component = [sum(map(mul, row, component)) for row in centred]
+        length = math.sqrt(sum(map(mul, component, component))) or 1.0
+        component = [value / length for value in component]
+    return [value > 0 for value in component]
 
 
-def _mean(alike: Matrix, ones: Sequence[int], others: Sequence[int]) -> float:
-    return sum(sum([alike[i][j] for j in others]) for i in ones) / (len(ones) * len(others))
+def _mean_between(similarities: Matrix, left: Sequence[int], right: Sequence[int]) -> float:
+    return sum(sum([similarities[i][j] for j in right]) for i in left) / (len(left) * len(right))
 
 
-def _within(alike: Matrix, ones: Sequence[int]) -> float:
-    """Mean likeness of two different stories."""
-    total = sum(alike[i][j] for i in ones for j in ones if i != j)
-    return total / (len(ones) * (len(ones) - 1))
+def _mean_within(similarities: Matrix, rows: Sequence[int]) -> float:
+    total = sum(similarities[i][j] for i in rows for j in rows if i != j)
+    return total / (len(rows) * (len(rows) - 1))

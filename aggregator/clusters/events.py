@@ -1,13 +1,11 @@
-"""Which stories tell of one event.
+"""Assigns stories to events, incrementally.
 
-A story joins the event to whose earlier stories it is most alike in the mean, if that is SAME_EVENT or more. Otherwise
-it begins an event. More is asked of a story that is like old news, too: its names are always in the news, and do not
-tell one event from another.
+A story joins the event whose earlier stories are most similar to it on average, if that similarity is at least
+SAME_EVENT. Otherwise it starts a new event. The threshold is higher for a story that also resembles old news: its names
+are always in the news, and don't distinguish one event from another.
 
-Stories are judged in the order in which they were told. If one arrives late, the later stories that it may concern are
-judged again. So the same stories give the same events, whatever order they arrive in.
-
-Events that look alike are told apart by `contrast`, once there are enough stories.
+Stories are assigned in order of publication. When one arrives late, the later stories that it may affect are assigned
+again, so the result doesn't depend on the order of arrival. Large events are finally checked for two similar events.
 """
 
 from bisect import bisect_left, insort
@@ -16,24 +14,24 @@ from dataclasses import dataclass, field
 from datetime import date
 from heapq import heapify, heappop, heappush
 
-from aggregator.clusters.contrast import FEWEST, halves
-from aggregator.clusters.reason import reason
-from aggregator.clusters.window import Known, Told, Window, likeness, likeness_to_old
+from aggregator.clusters.contrast import MIN_STORIES, split_in_two
+from aggregator.clusters.reason import explain_match
+from aggregator.clusters.window import ClusterInput, StoryWindow, WindowStory, event_similarity, similarity_to_old_news
 from aggregator.model import Profile
 
-SAME_EVENT = 0.22  # least mean likeness of a story and an event; `benchmarks.clusters` measures the values beside it
-USUAL = 0.2  # likeness to an old story that half of all stories have
-STRICTER = 0.2  # what is asked more for each 1 of likeness to old stories beyond the usual
-COMPARED = 30  # stories of an event that another is compared with, the latest
-LIKELIEST = 3  # events that a story is compared with: those that have the stories most like it
-BESIDE = 5  # stories before and after one that its reason is told by
-CONTRASTED = 40  # stories of an event, the latest, that are looked at for two events: it costs their square
-FEWEST_NAMES = 12  # of a story in the mean: headlines with summaries have fewer, too few to tell look-alikes apart
+SAME_EVENT = 0.22  # `benchmarks.clusters` also measures the neighbouring values
+MEDIAN_OLD_NEWS_SIMILARITY = 0.2
+OLD_NEWS_PENALTY = 0.2  # added to the threshold for each unit of similarity to old news above the median
+MAX_COMPARED_STORIES = 30  # the latest of an event
+MAX_CANDIDATE_EVENTS = 3  # those that contain the most similar stories
+EXPLANATION_NEIGHBOURS = 5  # stories on either side that the explanation of a match is based on
+MAX_SPLIT_STORIES = 40  # the latest of an event that are checked for a split; the cost is quadratic
+MIN_MEAN_NAMES = 12  # per story, for a split; headlines with summaries have too few
 
 
 @dataclass(frozen=True, slots=True)
-class Joined:
-    """The event of a story, by its id. reason: in words for a reader; empty if the story began the event."""
+class EventMatch:
+    """event: the id of a story's event. reason: an explanation for readers; empty if the story started the event."""
 
     event: str
     reason: str = ""
@@ -41,184 +39,200 @@ class Joined:
 
 @dataclass(slots=True, eq=False)
 class _Event:
-    """id: that of one of its stories, or of one from before the window. stories: in their order."""
+    """id: that of one of its stories, which may have left the window. stories: sorted."""
 
     id: str = ""
-    stories: list[Known] = field(default_factory=list)
+    stories: list[WindowStory] = field(default_factory=list)
 
-    def likeness(self, story: Known, alike: Mapping[Known, float]) -> float:
-        """The mean likeness of a story and those before it. What a person has put there is a group of its own.
+    def similarity(self, story: WindowStory, cosines: Mapping[WindowStory, float]) -> float:
+        """The mean similarity of a story to the earlier ones. Those that a reviewer placed are averaged separately.
 
-        alike: the resemblance of the story to some of them, if it is known.
+        cosines: those that are already known.
         """
-        earlier = self.stories[: bisect_left(self.stories, story)][-COMPARED:]
-        groups = [one for one in earlier if one.order[0]], [one for one in earlier if not one.order[0]]
+        earlier = self.stories[: bisect_left(self.stories, story)][-MAX_COMPARED_STORIES:]
+        pinned = [other for other in earlier if other.is_pinned]
+        automatic = earlier[len(pinned) :]  # pinned stories sort first
         return max(
-            sum([likeness(story, one, alike.get(one)) for one in group]) / len(group) for group in groups if group
+            sum([event_similarity(story, other, cosines.get(other)) for other in group]) / len(group)
+            for group in (automatic, pinned)
+            if group
         )
 
-    def beside(self, story: Known) -> list[Known]:
-        """The stories that were told next before and after it."""
-        place = bisect_left(self.stories, story)
-        return [*self.stories[max(0, place - BESIDE) : place], *self.stories[place + 1 : place + 1 + BESIDE]]
+    def around(self, story: WindowStory) -> list[WindowStory]:
+        """The stories published just before and after this one."""
+        position = bisect_left(self.stories, story)
+        before = self.stories[max(0, position - EXPLANATION_NEIGHBOURS) : position]
+        return before + self.stories[position + 1 : position + 1 + EXPLANATION_NEIGHBOURS]
 
 
-class Events:
-    """The events of the stories of some weeks. stories: those known; copies have no event. day: see `Window`."""
+class EventGrouper:
+    """The events of a few weeks of stories.
 
-    def __init__(self, stories: Iterable[Told] = (), day: date | None = None) -> None:
-        self.window = Window(stories, day)
-        self._events: dict[str, _Event] = {}  # by their ids
-        self._of: dict[str, _Event] = {}  # by the ids of their stories
-        self._answered: dict[str, str] = {}
-        self._decided: dict[str, str] = {}  # story → event, where a person has put it
-        self._touched: dict[_Event, None] = {}
-        self._latest: Known | None = None
+    stories: those already stored; duplicates have no event. day: terms are weighted by the stories seen before it.
+    """
+
+    def __init__(self, stories: Iterable[ClusterInput] = (), day: date | None = None) -> None:
+        self.window = StoryWindow(stories, day)
+        self._events: dict[str, _Event] = {}  # by event id
+        self._event_of: dict[str, _Event] = {}  # by story id
+        self._reported: dict[str, str] = {}  # story id → the event id that the caller knows
+        self._pinned: dict[str, str] = {}  # story id → the event id that a reviewer chose
+        self._changed: dict[_Event, None] = {}  # an ordered set
+        self._latest: WindowStory | None = None
         for story in self.window.stories.values():
-            self._settle(story)
+            self._restore(story)
 
-    def know(self, stories: Iterable[Told]) -> None:
-        """More stories that are known."""
-        for told in stories:
-            self._settle(self.window.add(told))
+    def load(self, stories: Iterable[ClusterInput]) -> None:
+        """Add more stored stories, with the events that they already have."""
+        for story in stories:
+            self._restore(self.window.put(story))
 
-    def take(self, stories: Iterable[Told]) -> dict[str, Joined]:
-        """Judge stories that are new or have changed. The answer has them, and others whose event has changed."""
-        return self.judge([self.add(told) for told in stories])
+    def add_and_assign(self, stories: Iterable[ClusterInput]) -> dict[str, EventMatch]:
+        """`put` followed by `assign`."""
+        return self.assign([self.put(story) for story in stories])
 
-    def add(self, told: Told) -> Known:
-        """A story that is new or has changed. It has no event before it is judged."""
-        self.remove(told.id)
-        story = self.window.add(told)
-        self._decide(story)
-        return story
+    def put(self, story: ClusterInput) -> WindowStory:
+        """Add a new or changed story. It has no event until it is passed to `assign`."""
+        self.remove(story.id)
+        added = self.window.put(story)
+        self._record_pin(added)
+        return added
 
     def remove(self, story: str) -> None:
-        """Forget a story, if it is known."""
-        self.let_go(story)
+        """Remove the story with this id, if it is there."""
+        self.detach(story)
         self.window.remove(story)
 
-    def let_go(self, story: str) -> None:
-        """Take a story out of its event, if it has one."""
-        self._answered.pop(story, None)
-        event = self._of.pop(story, None)
+    def detach(self, story: str) -> None:
+        """Take the story with this id out of its event, but keep it in the window."""
+        self._reported.pop(story, None)
+        event = self._event_of.pop(story, None)
         if event:
             event.stories.remove(self.window.stories[story])
-            self._touched[event] = None
+            self._changed[event] = None
 
-    def id(self, story: str) -> str | None:
-        """The id of a story's event."""
-        return self._answered.get(story)
+    def event_id(self, story: str) -> str | None:
+        """The event of the story with this id."""
+        return self._reported.get(story)
 
-    def judge(self, stories: Iterable[Known]) -> dict[str, Joined]:
-        """Find the events of stories that were added. See `take`."""
-        waiting = [*stories]
-        queued, latest = set(waiting), self._latest
-        heapify(waiting)
-        while waiting:
-            story = heappop(waiting)
+    def assign(self, stories: Iterable[WindowStory]) -> dict[str, EventMatch]:
+        """Find the events of stories that were added. The result also has other stories whose event has changed."""
+        queue = list(stories)
+        queued, latest = set(queue), self._latest
+        heapify(queue)
+        while queue:
+            story = heappop(queue)
             queued.discard(story)
-            left = self._of.get(story.id)
-            event = self._judged(story, left)
-            if event is left:
+            previous = self._event_of.get(story.id)
+            event = self._choose_event(story, previous)
+            if event is previous:
                 continue
-            self.let_go(story.id)
-            self._enter(story, event)
-            self._touched[event] = None
+            self.detach(story.id)
+            self._attach(story, event)
+            self._changed[event] = None
             if latest and story < latest:
-                for one in self._concerned([left, event] if left else [event], story):
-                    if one not in queued:
-                        queued.add(one)
-                        heappush(waiting, one)
-        for event in [*self._touched]:
-            self._part(event)
-        return self._told()
+                for affected in self._affected_stories([previous, event] if previous else [event], story):
+                    if affected not in queued:
+                        queued.add(affected)
+                        heappush(queue, affected)
+        for event in list(self._changed):
+            self._split(event)
+        return self._collect_changes()
 
-    def _settle(self, story: Known) -> None:
+    def _restore(self, story: WindowStory) -> None:
         if story.event:
-            self._decide(story)
-            self._enter(story, self._called(story.event))
-            self._answered[story.id] = story.event
+            self._record_pin(story)
+            self._attach(story, self._get_or_create(story.event))
+            self._reported[story.id] = story.event
 
-    def _decide(self, story: Known) -> None:
-        """Note what a person has decided: the story that an event is called by stays in it, too."""
-        self._decided.pop(story.id, None)
-        if not story.order[0]:
-            self._decided[story.id] = story.event
-            self._decided.setdefault(story.event, story.event)
+    def _record_pin(self, story: WindowStory) -> None:
+        """Remember a reviewer's choice. The story whose id the event has is pinned with it."""
+        self._pinned.pop(story.id, None)
+        if story.is_pinned:
+            self._pinned[story.id] = story.event
+            self._pinned.setdefault(story.event, story.event)
 
-    def _called(self, id: str) -> _Event:
-        return self._events.setdefault(id, _Event(id))
+    def _get_or_create(self, event_id: str) -> _Event:
+        return self._events.setdefault(event_id, _Event(event_id))
 
-    def _enter(self, story: Known, event: _Event) -> None:
+    def _attach(self, story: WindowStory, event: _Event) -> None:
         insort(event.stories, story)
-        self._of[story.id] = event
+        self._event_of[story.id] = event
         self._latest = max(story, self._latest or story)
 
-    def _judged(self, story: Known, left: _Event | None) -> _Event:
-        """The event of a story, by the stories before it; a new one if it begins one.
+    def _choose_event(self, story: WindowStory, current: _Event | None) -> _Event:
+        """The best event according to the earlier stories, or a new one. current: the event that the story is in."""
+        if story.id in self._pinned:
+            return self._get_or_create(self._pinned[story.id])
+        cosines = self.window.neighbours(story)
+        excess = max(0.0, similarity_to_old_news(story, cosines) - MEDIAN_OLD_NEWS_SIMILARITY)
+        threshold = SAME_EVENT + OLD_NEWS_PENALTY * excess
+        closest: dict[_Event, float] = {}  # the highest similarity to any story of each event
+        for other, cosine in cosines.items():
+            event = self._event_of.get(other.id)
+            if event is None or not other < story:
+                continue
+            # A story that a reviewer moved attracts only new stories that were seen after it.
+            if other.is_pinned and event is not current and (current or _was_seen_before(story, other)):
+                continue
+            similarity = event_similarity(story, other, cosine)
+            if similarity >= threshold:
+                closest[event] = max(similarity, closest.get(event, 0.0))
+        candidates = sorted(closest, key=closest.__getitem__, reverse=True)[:MAX_CANDIDATE_EVENTS]
+        means = {event: event.similarity(story, cosines) for event in candidates}
+        best = max(means, key=lambda event: (means[event], event.stories[0].id), default=None)
+        return best if best and means[best] >= threshold else _Event()
 
-        left: the event that it is in. What a person has put elsewhere draws only new stories that were seen later.
-        """
-        if story.id in self._decided:
-            return self._called(self._decided[story.id])
-        events: dict[_Event, float] = {}  # with the greatest likeness to one of its stories
-        known = self.window.alike(story)
-        least = SAME_EVENT + STRICTER * max(0.0, likeness_to_old(story, known) - USUAL)
-        for one, alike in known.items():
-            event = self._of.get(one.id)
-            is_drawing = one.order[0] or event is left or not (left or _is_older(story, one))
-            if event and is_drawing and one < story and (much := likeness(story, one, alike)) >= least:
-                events[event] = max(much, events.get(event, 0.0))
-        likeliest = sorted(events, key=events.__getitem__, reverse=True)[:LIKELIEST]
-        means = [(event.likeness(story, known), event) for event in likeliest]
-        best = max(means, key=lambda each: (each[0], each[1].stories[0].id), default=(0.0, _Event()))
-        return best[1] if best[0] >= least else _Event()
+    def _affected_stories(self, events: Sequence[_Event], story: WindowStory) -> list[WindowStory]:
+        """The stories after *story* whose best event may be different now that these events have changed."""
+        terms = {term for event in events for member in event.stories for term in member.lookup}
+        return [other for other in self.window.sharing_terms(terms) if story < other and other.id in self._event_of]
 
-    def _concerned(self, events: Sequence[_Event], story: Known) -> list[Known]:
-        """The stories after one that may be judged otherwise, as these events have changed."""
-        terms = {term for event in events for one in event.stories for term in one.lookup}
-        return [one for one in self.window.near(terms) if story < one and one.id in self._of]
-
-    def _part(self, event: _Event) -> None:
-        """Give the stories that only look like the others of their event an event of their own."""
-        while len(told := [one for one in event.stories[-CONTRASTED:] if one.order[0]]) >= FEWEST:
-            names = sum(one.named.bit_count() for one in told)
-            found = halves([_named(one) for one in told]) if names >= FEWEST_NAMES * len(told) else None
-            if found is None:
+    def _split(self, event: _Event) -> None:
+        """Move stories that only resemble the rest of their event into an event of their own."""
+        while True:
+            stories = [story for story in event.stories[-MAX_SPLIT_STORIES:] if not story.is_pinned]
+            if len(stories) < MIN_STORIES:
                 return
-            other = _Event()
-            self._touched[other] = None
-            for place in min(found, key=len):
-                self.let_go(told[place].id)
-                self._enter(told[place], other)
+            if sum(story.named.bit_count() for story in stories) < MIN_MEAN_NAMES * len(stories):
+                return
+            halves = split_in_two([_name_profile(story) for story in stories])
+            if halves is None:
+                return
+            new_event = _Event()
+            self._changed[new_event] = None
+            for position in min(halves, key=len):
+                self.detach(stories[position].id)
+                self._attach(stories[position], new_event)
 
-    def _told(self) -> dict[str, Joined]:
-        """Give events their ids: one keeps its id unless the story that has it is in another event now."""
-        events, self._touched = [*self._touched], {}
+    def _collect_changes(self) -> dict[str, EventMatch]:
+        """Give the changed events their ids, and return the stories whose event id is new to the caller.
+
+        An event keeps its id unless the story with that id is now in another event.
+        """
+        events, self._changed = list(self._changed), {}
         for event in events:
             if self._events.get(event.id) is event:
                 del self._events[event.id]
-        joined = {}
+        matches = {}
         for event in events:
             if not event.stories:
                 continue
-            if not event.id or self._of.get(event.id, event) is not event:
-                event.id = min(event.stories, key=lambda one: (one.seen is None, one.seen, one.order)).id
+            if not event.id or self._event_of.get(event.id, event) is not event:
+                event.id = min(event.stories, key=lambda story: (story.seen is None, story.seen, story.order)).id
             self._events[event.id] = event
             for story in event.stories:
-                if self._answered.get(story.id) != event.id:
-                    joined[story.id] = Joined(
-                        event.id, "" if event.id == story.id else reason(story, event.beside(story))
-                    )
-                    self._answered[story.id] = event.id
-        return joined
+                if self._reported.get(story.id) != event.id:
+                    reason = "" if event.id == story.id else explain_match(story, event.around(story))
+                    matches[story.id] = EventMatch(event.id, reason)
+                    self._reported[story.id] = event.id
+        return matches
 
 
-def _is_older(story: Known, other: Known) -> bool:
+def _was_seen_before(story: WindowStory, other: WindowStory) -> bool:
     return story.seen is not None and other.seen is not None and story.seen < other.seen
 
 
-def _named(story: Known) -> Profile:
-    """What `contrast` compares: the names of a story, and the terms by which copies are recognised."""
+def _name_profile(story: WindowStory) -> Profile:
+    """What `split_in_two` compares: the names of a story, and the lookup terms by which it recognises duplicates."""
     return Profile(story.names, tuple(story.names), (), tuple(story.lookup))

@@ -1,56 +1,57 @@
-"""What grouping needs of a story: its most telling words, and which of them are names."""
+"""Builds the profile of a story: a TF-IDF vector of its most distinctive terms."""
 
 import math
 from collections import Counter
 from collections.abc import Sequence
 
-from aggregator.clusters.commonness import RAREST, table
-from aggregator.clusters.words import counted, names
+from aggregator.clusters.commonness import MAX_WEIGHT, table
+from aggregator.clusters.words import count_terms, find_names
 from aggregator.model import Profile, TaggedPerson
 
-MAX_TEXT = 30_000  # characters that are read: the longest stories
-TITLE_TIMES = 3  # a word of the title counts as if it stood so often in the text
-NAME_FACTOR = 1.5  # a name or a number weighs so much more, so that a long text keeps most of them among its terms
-ENGLISH = 0.5  # of the different ordinary words of a text in the table; of a text in another language names alone count
-MOST_TERMS = 80
-MOST_LOOKUP = 16
+MAX_TEXT_CHARS = 30_000
+TITLE_FACTOR = 3  # a word in the title counts as this many in the body
+NAME_FACTOR = 1.5  # boosts names and numbers, so that a long text keeps most of them among its terms
+MIN_ENGLISH_SHARE = 0.5  # if the table has fewer of a text's ordinary words, it is not English and only names count
+MAX_TERMS = 80
+MAX_LOOKUP_TERMS = 16
 
 
 def profile(title: str, body: str, people: Sequence[TaggedPerson] = ()) -> Profile:
-    """The profile of a story; empty if it has no telling word.
+    """The profile is empty if the story has only stop words.
 
-    At most MOST_TERMS terms, MOST_LOOKUP of them for look-ups. people: the words of their names are names, also in a
-    headline where every word has a capital.
+    people: the parts of their names count as names, even in a headline where every word is capitalised.
     """
-    who = {word for person in people for word in counted(person.name)}
-    counts, named = _counted(title[:MAX_TEXT], body[:MAX_TEXT], who)
-    known = table()
+    title, body = title[:MAX_TEXT_CHARS], body[:MAX_TEXT_CHARS]
+    person_terms = {term for person in people for term in count_terms(person.name)}
+    title_counts = count_terms(title)
+    counts, names = _count_story_terms(title_counts, body, person_terms)
+    word_weights = table()
     weights = {
-        term: (1 + math.log(count)) * known.get(term, RAREST) * (NAME_FACTOR if term in named else 1)
+        term: (1 + math.log(count)) * word_weights.get(term, MAX_WEIGHT) * (NAME_FACTOR if term in names else 1)
         for term, count in counts.items()
     }
-    least = min(sorted(weights.values(), reverse=True)[:MOST_TERMS], default=0.0)
-    best = [term for term, much in weights.items() if much >= least]  # to sort all of them takes twice as long
-    chosen = sorted(best, key=lambda term: (-weights[term], term))[:MOST_TERMS]
-    length = math.sqrt(sum([weights[term] ** 2 for term in chosen])) or 1.0
-    known_people = tuple(term for term in chosen if term in who)
-    in_title = counted(title[:MAX_TEXT]) if known_people else ()
+    cutoff = min(sorted(weights.values(), reverse=True)[:MAX_TERMS], default=0.0)
+    candidates = [term for term, weight in weights.items() if weight >= cutoff]  # sorting all takes twice as long
+    terms = sorted(candidates, key=lambda term: (-weights[term], term))[:MAX_TERMS]
+    length = math.sqrt(sum([weights[term] ** 2 for term in terms])) or 1.0
+    people_terms = tuple(term for term in terms if term in person_terms)
     return Profile(
-        terms={term: round(weights[term] / length, 4) for term in chosen},
-        names=tuple(term for term in chosen if term in named),
-        people=known_people,
-        lookup=tuple(chosen[:MOST_LOOKUP]),
-        subjects=tuple(term for term in known_people if term in in_title),
+        terms={term: round(weights[term] / length, 4) for term in terms},
+        names=tuple(term for term in terms if term in names),
+        people=people_terms,
+        lookup=tuple(terms[:MAX_LOOKUP_TERMS]),
+        subjects=tuple(term for term in people_terms if term in title_counts),
     )
 
 
-def _counted(title: str, body: str, who: set[str]) -> tuple[Counter[str], set[str]]:
-    """How often each word stands there, and which are names."""
-    counts = counted(body)
-    for term, count in counted(title).items():
-        counts[term] += TITLE_TIMES * count
-    named = names(body) | (who & counts.keys())
-    ordinary = counts.keys() - named
-    if named and len(ordinary & table().keys()) < ENGLISH * len(ordinary):
-        counts = Counter({term: count for term, count in counts.items() if term in named})
-    return counts, named
+def _count_story_terms(title_counts: Counter[str], body: str, person_terms: set[str]) -> tuple[Counter[str], set[str]]:
+    """The count of each term in title and body, and the terms that are names."""
+    counts = count_terms(body)
+    for term, count in title_counts.items():
+        counts[term] += TITLE_FACTOR * count
+    names = find_names(body) | (person_terms & counts.keys())
+    ordinary = counts.keys() - names
+    is_english = len(ordinary & table().keys()) >= MIN_ENGLISH_SHARE * len(ordinary)
+    if names and not is_english:
+        counts = Counter({term: count for term, count in counts.items() if term in names})
+    return counts, names

@@ -1,22 +1,24 @@
-"""Why a story is in an event, in words for a reader."""
+"""Explains to a reader why a story is in an event."""
 
 from collections import Counter
 from collections.abc import Sequence
 
-from aggregator.clusters.window import Known
+from aggregator.clusters.window import WindowStory
 
-MOST = 6  # shared words that are named
+MAX_NAMED_TERMS = 6
 
 
-def reason(story: Known, others: Sequence[Known]) -> str:
-    """What a story has in common with the others of its event, most telling first.
-
-    "shares zoo, lion; 3 h apart"
-    """
+def explain_match(story: WindowStory, others: Sequence[WindowStory]) -> str:
+    """The heaviest shared terms and the time to the nearest story: "shares zoo, lion; 3 h apart"."""
     shared: Counter[str] = Counter()
-    for one in others:
-        shared.update({term: weight * one.terms[term] for term, weight in story.terms.items() if term in one.terms})
-    words = sorted(shared, key=lambda term: (-shared[term], term))[:MOST]
-    hours = [abs(story.hours - one.hours) for one in others if story.hours is not None and one.hours is not None]
-    told = (f"shares {', '.join(words)}" if words else "", f"{min(hours):.0f} h apart" if hours else "")
-    return "; ".join(filter(None, told))
+    gaps_hours = []
+    for other in others:
+        shared.update({term: weight * other.terms[term] for term, weight in story.terms.items() if term in other.terms})
+        if story.hours is not None and other.hours is not None:
+            gaps_hours.append(abs(story.hours - other.hours))
+    parts = []
+    if terms := sorted(shared, key=lambda term: (-shared[term], term))[:MAX_NAMED_TERMS]:
+        parts.append(f"shares {', '.join(terms)}")
+    if gaps_hours:
+        parts.append(f"{min(gaps_hours):.0f} h apart")
+    return "; ".join(parts)

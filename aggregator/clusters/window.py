@@ -1,7 +1,7 @@
-"""The stories of two weeks in memory: found by the words that they share, and compared.
+"""Keeps recent stories in memory, finds those that share terms, and measures their similarity.
 
-A word weighs by how rare it is among the stories of the days before, so that the name of a show that everybody writes
-about says little. The static table of `commonness` counts as PRIOR more stories: on the first day there are no others.
+Terms are weighted by how rare they were on the days before, so the name of a show that everybody writes about counts
+for little. The static table in `commonness` acts as a prior, which is all there is on the first day.
 """
 
 import math
@@ -12,34 +12,32 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from itertools import chain
 
-from aggregator.clusters.commonness import weight
+from aggregator.clusters import commonness
 from aggregator.clusters.profile import NAME_FACTOR
 from aggregator.model import Profile
 
-SPAN = timedelta(days=10)  # stories further apart are never of one event: the likeness of equal texts is .21 by then
-SPAN_H = SPAN / timedelta(hours=1)
-FRESH_H = 6  # within which time makes no difference: most outlets tell of an event within hours
-HALF_LIFE_H = 96  # after it, in which likeness halves: a trial or a divorce has its next episode within weeks
-LOOKUP = 12  # terms of a story by which others find it, the heaviest
-SHARED = 2  # of these that two stories have in common; one alone is too common a name
-HOLDERS = 100  # latest stories that are looked at for one term: the name of a famous person is in thousands
-NEAREST = 30  # stories that a story is compared with
-PRIOR = 600  # stories
-FAMOUS = 12  # earlier stories at least in which a person's name is assumed to be: known people are often in the news
-_PERSON = (
-    "@"  # in front of people among the terms that earlier versions stored; the words of their names are there, too
-)
-OLD_H = 72  # before a story: what was told then is another event, or another episode of it
-OTHERS = 0.5  # of the likeness of stories about different people; F1 of events is the same with 0.7
-UNIT = 255  # the length of a story's terms: Python keeps each whole number up to 256 only once
+MAX_SPAN = timedelta(days=10)  # between two stories of one event; even equal texts score only 0.21 by then
+MAX_SPAN_HOURS = MAX_SPAN / timedelta(hours=1)
+GRACE_HOURS = 6  # a smaller gap doesn't lower similarity: most outlets cover an event within hours
+HALF_LIFE_HOURS = 96  # of similarity after that: a trial or a divorce has its next episode within weeks
+OLD_NEWS_HOURS = 72  # a story this much older is about another event, or another episode
+LOOKUP_TERMS = 12  # the heaviest terms of a story, under which it is indexed
+MIN_SHARED_TERMS = 2  # of these; a single one is often just a famous name
+MAX_STORIES_PER_TERM = 100  # the latest; a famous name is in thousands
+MAX_NEIGHBOURS = 30
+PRIOR_STORIES = 600  # the static table counts as this many stories
+MIN_STORIES_PER_PERSON = 12  # assumed for the name of a known person, because they are often in the news
+OTHER_PEOPLE_FACTOR = 0.5  # applied to the similarity of stories about different people; 0.7 gives the same F1
+VECTOR_LENGTH = 255  # weights are integers up to this, because Python shares the objects of integers up to 256
+_LEGACY_PERSON_PREFIX = "@"  # marks person ids among the terms of old stored profiles
 
 
 @dataclass(frozen=True, slots=True)
-class Told:
-    """A story that is to be judged, or that has its event.
+class ClusterInput:
+    """What clustering needs to know about a story.
 
-    at: when it was told; None if nobody knows. seen: its first fetch. event: the id of its event; empty if it is to be
-    judged. is_decided: a person has put it there, and it stays.
+    at: when it was published; None if unknown. seen: its first fetch. event: the id of its event; empty if it has
+    none yet. is_decided: a reviewer put it into that event, and it must stay there.
     """
 
     id: str
@@ -51,12 +49,14 @@ class Told:
 
 
 @dataclass(slots=True, eq=False)
-class Known:
-    """A story of the window.
+class WindowStory:
+    """A story in the window, in a compact form.
 
-    order: what a person has decided comes first, then the earliest. hours: when it was told, None without a date.
-    named: bit n is set if term n is a name. event: the one that it was told with. subjects: terms that are parts of
-    the names of those whom the title names.
+    order: the sort key; stories that a reviewer placed come first, then the earliest.
+    hours: its publication time in hours since 1970; None if unknown.
+    named: a bit mask; bit n is set if the nth term is a name.
+    event: the event that it had when it was added.
+    subjects: the terms that are parts of the names of the people in its title.
     """
 
     id: str
@@ -68,138 +68,146 @@ class Known:
     event: str = ""
     subjects: Sequence[str] = ()
 
-    def __lt__(self, other: "Known") -> bool:
+    def __lt__(self, other: "WindowStory") -> bool:
         return self.order < other.order
 
     @property
+    def is_pinned(self) -> bool:
+        """Whether a reviewer chose its event."""
+        return not self.order[0]
+
+    @property
     def lookup(self) -> Sequence[str]:
-        """The terms by which it is found."""
-        return sorted(self.terms, key=self.terms.__getitem__, reverse=True)[:LOOKUP]
+        """The terms under which it is indexed."""
+        return sorted(self.terms, key=self.terms.__getitem__, reverse=True)[:LOOKUP_TERMS]
 
     @property
     def names(self) -> dict[str, int]:
-        """The terms that are names."""
-        return {term: count for place, (term, count) in enumerate(self.terms.items()) if self.named >> place & 1}
+        """The terms that are names, with their weights."""
+        return {term: weight for bit, (term, weight) in enumerate(self.terms.items()) if self.named >> bit & 1}
 
 
-class _Factors(dict[str, float]):
-    """By term, how much more it weighs in this stream than in the static table. people: the words of people's names."""
+class _TermFactors(dict[str, float]):
+    """For each term, its weight among the earlier stories divided by its static weight. Computed on first use."""
 
-    def __init__(self, before: Iterable[Known], people: Set[str]) -> None:
-        terms = [one.terms for one in before]
-        self._holding, self._size, self._people = Counter(chain.from_iterable(terms)), len(terms), people
+    def __init__(self, earlier: Iterable[WindowStory], person_terms: Set[str]) -> None:
+        vectors = [story.terms for story in earlier]
+        self._story_counts = Counter(chain.from_iterable(vectors))
+        self._total = len(vectors)
+        self._person_terms = person_terms
 
     def __missing__(self, term: str) -> float:
-        usual = weight(term)
-        held = PRIOR * math.exp(-usual) + self._holding[term]
-        share = max(held, FAMOUS if term in self._people else 0) / (PRIOR + self._size)
-        self[term] = -math.log(share) / usual
+        static_weight = commonness.weight(term)
+        count = PRIOR_STORIES * math.exp(-static_weight) + self._story_counts[term]
+        if term in self._person_terms:
+            count = max(count, MIN_STORIES_PER_PERSON)
+        self[term] = -math.log(count / (PRIOR_STORIES + self._total)) / static_weight
         return self[term]
 
 
-class Window:
-    """day: words are weighed by the stories that were first seen before it."""
+class StoryWindow:
+    """An inverted index of recent stories. day: terms are weighted by the stories first seen before it."""
 
-    def __init__(self, stories: Iterable[Told] = (), day: date | None = None) -> None:
-        self.stories: dict[str, Known] = {}
-        self._holders: dict[str, list[Known]] = defaultdict(list)
-        self._people: set[str] = set()
-        self._alike: dict[Known, Mapping[Known, float]] = {}  # until a story comes or goes
-        known = sorted(map(self._known, stories), key=lambda one: one.hours or 0.0)
-        self._factors = _Factors((one for one in known if day and one.seen and one.seen.date() < day), self._people)
-        for one in known:
-            self._keep(one)
+    def __init__(self, stories: Iterable[ClusterInput] = (), day: date | None = None) -> None:
+        self.stories: dict[str, WindowStory] = {}
+        self._by_term: dict[str, list[WindowStory]] = defaultdict(list)
+        self._person_terms: set[str] = set()
+        self._neighbours: dict[WindowStory, Mapping[WindowStory, float]] = {}  # a cache, cleared by every change
+        initial = sorted(map(self._convert, stories), key=lambda story: story.hours or 0.0)
+        earlier = (story for story in initial if day and story.seen and story.seen.date() < day)
+        self._factors = _TermFactors(earlier, self._person_terms)
+        for story in initial:
+            self._index(story)
 
-    def add(self, told: Told) -> Known:
-        """A story; if it is there, it is replaced."""
-        self.remove(told.id)
-        known = self._known(told)
-        self._keep(known)
-        return known
+    def put(self, story: ClusterInput) -> WindowStory:
+        """Add a story, or replace the one with its id."""
+        self.remove(story.id)
+        converted = self._convert(story)
+        self._index(converted)
+        return converted
 
-    def remove(self, story: str) -> Known | None:
-        """Forget a story; None if it is not there."""
-        known = self.stories.pop(story, None)
-        if known:
-            self._alike.clear()
-            for term in known.lookup:
-                self._holders[term].remove(known)
-        return known
+    def remove(self, story: str) -> WindowStory | None:
+        """Remove the story with this id and return it. None if it is not there."""
+        removed = self.stories.pop(story, None)
+        if removed:
+            self._neighbours.clear()
+            for term in removed.lookup:
+                self._by_term[term].remove(removed)
+        return removed
 
-    def near(self, terms: Iterable[str]) -> dict[Known, int]:
-        """The stories that have at least SHARED of these terms among those that they are found by, and how many."""
-        counts = Counter(chain.from_iterable(self._holders.get(term, ())[: -HOLDERS - 1 : -1] for term in terms))
-        return {one: count for one, count in counts.items() if count >= SHARED}
+    def sharing_terms(self, terms: Iterable[str]) -> dict[WindowStory, int]:
+        """The stories indexed under at least MIN_SHARED_TERMS of these terms, with the number of them."""
+        latest = (self._by_term.get(term, ())[: -MAX_STORIES_PER_TERM - 1 : -1] for term in terms)
+        counts = Counter(chain.from_iterable(latest))
+        return {story: count for story, count in counts.items() if count >= MIN_SHARED_TERMS}
 
-    def alike(self, story: Known) -> Mapping[Known, float]:
-        """The stories that have most of the terms that this one is found by, with their resemblance to it.
-
-        At most NEAREST, the latest of equals.
-        """
-        if story not in self._alike:
-            counts = self.near(story.lookup)
+    def neighbours(self, story: WindowStory) -> Mapping[WindowStory, float]:
+        """The MAX_NEIGHBOURS stories that share most lookup terms with this one, with their cosine similarity."""
+        if story not in self._neighbours:
+            counts = self.sharing_terms(story.lookup)
             counts.pop(story, None)
-            most = sorted(counts, key=counts.__getitem__, reverse=True)[:NEAREST]
-            self._alike[story] = {one: resemblance(story, one) for one in most}
-        return self._alike[story]
+            nearest = sorted(counts, key=counts.__getitem__, reverse=True)[:MAX_NEIGHBOURS]
+            self._neighbours[story] = {other: cosine_similarity(story, other) for other in nearest}
+        return self._neighbours[story]
 
-    def _known(self, told: Told) -> Known:
-        """The story with its terms by their static weights."""
-        self._people.update(told.profile.people)
-        names = frozenset(told.profile.names)
+    def _convert(self, story: ClusterInput) -> WindowStory:
+        """The compact form of a story, still with static weights."""
+        self._person_terms.update(story.profile.people)
+        names = frozenset(story.profile.names)
         terms = {
-            sys.intern(term): round(UNIT * (x / NAME_FACTOR if term in names else x))
-            for term, x in told.profile.terms.items()
-            if term[0] != _PERSON
+            sys.intern(term): round(VECTOR_LENGTH * (weight / NAME_FACTOR if term in names else weight))
+            for term, weight in story.profile.terms.items()
+            if term[0] != _LEGACY_PERSON_PREFIX
         }
-        named = sum(1 << place for place, term in enumerate(terms) if term in names)
-        hours = None if told.at is None else told.at.timestamp() / 3600
-        subjects = tuple([sys.intern(term) for term in told.profile.subjects if term in terms])
-        order = (not told.is_decided, hours or 0.0, told.id)
-        return Known(told.id, order, hours, told.seen, terms, named, told.event, subjects)
+        name_mask = sum(1 << bit for bit, term in enumerate(terms) if term in names)
+        hours = None if story.at is None else story.at.timestamp() / 3600
+        subjects = tuple([sys.intern(term) for term in story.profile.subjects if term in terms])
+        order = (not story.is_decided, hours or 0.0, story.id)
+        return WindowStory(story.id, order, hours, story.seen, terms, name_mask, story.event, subjects)
 
-    def _keep(self, story: Known) -> None:
-        """Weigh the terms of a story by the stream, and have it found."""
-        weights = {term: count * self._factors[term] for term, count in story.terms.items()}
-        unit = UNIT / (math.hypot(*weights.values()) or 1.0)
-        story.terms = {term: round(unit * x) for term, x in weights.items()}
-        self._alike.clear()
+    def _index(self, story: WindowStory) -> None:
+        """Weight the story's terms by the earlier stories, and index it."""
+        weights = {term: weight * self._factors[term] for term, weight in story.terms.items()}
+        scale = VECTOR_LENGTH / (math.hypot(*weights.values()) or 1.0)
+        story.terms = {term: round(scale * weight) for term, weight in weights.items()}
+        self._neighbours.clear()
         self.stories[story.id] = story
         for term in story.lookup:
-            self._holders[term].append(story)
+            self._by_term[term].append(story)
 
 
-def resemblance(one: Known, other: Known) -> float:
-    """The cosine of the terms of two stories, 0..1."""
-    there = other.terms
-    return sum([x * there[term] for term, x in one.terms.items() if term in there]) / UNIT**2
+def cosine_similarity(first: WindowStory, second: WindowStory) -> float:
+    """The cosine of the term vectors, 0..1."""
+    others = second.terms
+    return sum([weight * others[term] for term, weight in first.terms.items() if term in others]) / VECTOR_LENGTH**2
 
 
-def likeness_to_old(story: Known, alike: Mapping[Known, float]) -> float:
-    """How alike a story is to the old story that is most like it, 0..1.
+def similarity_to_old_news(story: WindowStory, neighbours: Mapping[WindowStory, float]) -> float:
+    """The highest cosine among the neighbours that are old news, 0..1.
 
-    It is much for people who are always in the news, and for forms such as a horoscope. alike: the resemblance of the
-    story to others.
+    It is high for people who are always in the news, and for recurring formats such as horoscopes.
     """
-    since = (story.hours or 0.0) - OLD_H
-    return max((much for one, much in alike.items() if one.hours is not None and one.hours < since), default=0.0)
+    cutoff = (story.hours or 0.0) - OLD_NEWS_HOURS
+    old = (cosine for other, cosine in neighbours.items() if other.hours is not None and other.hours < cutoff)
+    return max(old, default=0.0)
 
 
-def likeness(one: Known, other: Known, alike: float | None = None) -> float:
-    """How alike two stories are, 0..1: their resemblance, less as time goes by between them.
+def event_similarity(first: WindowStory, second: WindowStory, cosine: float | None = None) -> float:
+    """The cosine similarity, reduced if the stories are far apart in time or are about different people.
 
-    It is also less if both titles name known people, and neither story has those of the other's title. alike: the
-    resemblance, if it is known.
+    cosine: pass it if it is already known.
     """
-    hours = 0.0 if one.hours is None or other.hours is None else abs(one.hours - other.hours)
-    if hours > SPAN_H:
+    gap_hours = 0.0 if first.hours is None or second.hours is None else abs(first.hours - second.hours)
+    if gap_hours > MAX_SPAN_HOURS:
         return 0.0
-    alike = resemblance(one, other) if alike is None else alike
-    if one.subjects and other.subjects and not (_names_any(one, other.subjects) or _names_any(other, one.subjects)):
-        alike *= OTHERS  # two singers sued by their managers on one day
-    return alike if hours <= FRESH_H else alike * 2 ** ((FRESH_H - hours) / HALF_LIFE_H)
+    similarity = cosine_similarity(first, second) if cosine is None else cosine
+    if first.subjects and second.subjects and not (_names_subject(first, second) or _names_subject(second, first)):
+        similarity *= OTHER_PEOPLE_FACTOR  # such as two singers sued by their managers on the same day
+    if gap_hours <= GRACE_HOURS:
+        return similarity
+    return similarity * 2 ** ((GRACE_HOURS - gap_hours) / HALF_LIFE_HOURS)
 
 
-def _names_any(story: Known, subjects: Sequence[str]) -> bool:
-    """Whether a story has any of these parts of names among its terms."""
-    return any(name in story.terms for name in subjects)
+def _names_subject(story: WindowStory, other: WindowStory) -> bool:
+    """Whether a story names anybody who is in the other's title."""
+    return any(term in story.terms for term in other.subjects)

@@ -1,69 +1,64 @@
-"""The words of a text as clustering sees them: their base forms, and which are names or numbers."""
+"""Splits a text into the terms that clustering compares, and finds the names and numbers among them."""
 
 import re
 from collections import Counter, defaultdict
+from pathlib import Path
 
+from aggregator.text.sentences import sentence_starts
+from aggregator.text.wordlists import read_list
+
+MAX_WORD_CHARS = 40
 _WORD = re.compile(r"[^\W_]++(?:['’.,][^\W_]++)*+")
-# A word from its start, which is no small letter of ASCII: a search for these ranges is fast.
-_NOT_SMALL = re.compile(
+# A word that doesn't start with a lower-case ASCII letter. Starting with a character class keeps the search fast.
+_NAME_CANDIDATE = re.compile(
     r"[A-Z0-9\u00aa-\U0010ffff](?<=[^\W_])(?<![^\W_].)(?<![^\W_]['’.,].)[^\W_]*+(?:['’.,][^\W_]++)*+"
 )
-LONGEST = 40  # letters of a word; what is longer is none
-GAP = 8  # characters before a word that may hold the end of a sentence
-_SENTENCE_ENDS = tuple('.!?:“"\n')
+_BEFORE_CAPITAL = (":", "“", '"')  # any word may be capitalised after these
 
 
-def base(word: str) -> str:
-    """The form under which a word is counted: small letters, no possessive, no plural."""
-    small = word.lower()
-    if not small.isalpha():
-        small = small.replace("’", "'").removesuffix("'s").replace("'", "")
-    if len(small) < 4 or small[-1] != "s" or small.endswith(("ss", "us", "is")):
-        return small
-    return small[:-3] + "y" if len(small) > 4 and small.endswith("ies") else small[:-1]
+def base_form(word: str) -> str:
+    """The word in lower case, without a possessive or plural ending.
+
+    Stored profiles and the table of word weights consist of these forms, and readers see them in `Story.joined`.
+    """
+    lower = word.lower()
+    if not lower.isalpha():
+        lower = lower.replace("’", "'").removesuffix("'s").replace("'", "")
+    if len(lower) < 4 or lower[-1] != "s" or lower.endswith(("ss", "us", "is")):
+        return lower
+    if len(lower) > 4 and lower.endswith("ies"):
+        return lower[:-3] + "y"
+    return lower[:-1]
 
 
-_STOP = """
-    a about after against all also am an and any are as at be because been before being between both but by can could
-    did do does doing don during each even ever few for from further get got had has have having he her here hers
-    him his how i if in into is it its itself just let like made make many may me might more most much must my new no
-    nor not now of off on once one only or other our out over own same say says said she should so some still such
-    than that the their them then there these they this those through to too two under until up us very was we well
-    were what when where which while who whom why will with would yet you your
-"""
-STOP = frozenset(map(base, _STOP.split()))
-"""Words that say nothing about the event."""
+STOP_WORDS = frozenset(map(base_form, read_list(Path(__file__).parent / "data" / "stop_words.txt")))
 
 
-def counted(text: str) -> Counter[str]:
-    """How often each word that says something stands there, by its base form."""
+def count_terms(text: str) -> Counter[str]:
+    """How often each base form occurs, without stop words."""
     counts: defaultdict[str, int] = defaultdict(int)
-    for word, times in Counter(_WORD.findall(text)).items():
-        counts[_telling(word)] += times
+    for word, count in Counter(_WORD.findall(text)).items():
+        counts[_to_term(word)] += count
     counts.pop("", None)
     return Counter(counts)
 
 
-def names(text: str) -> set[str]:
-    """The base forms of the words that are a name or a number: a name has a capital in the middle of a sentence."""
-    found: set[str] = set()
-    for one in _NOT_SMALL.finditer(text):
-        word, start = one[0], one.start()
-        if word in found:
+def find_names(text: str) -> set[str]:
+    """The base forms of numbers, and of words that are capitalised in the middle of a sentence."""
+    starts = set(sentence_starts(text))
+    names: set[str] = set()
+    for match in _NAME_CANDIDATE.finditer(text):
+        word, start = match[0], match.start()
+        if word in names:
             continue
-        if word[0].isdigit() or (word[0].isupper() and start > 0 and not _ends_before(text, start)):
-            found.add(word)
-    return {*map(_telling, found)} - {""}
+        is_mid_sentence = start not in starts and not text[max(0, start - 3) : start].rstrip().endswith(_BEFORE_CAPITAL)
+        if word[0].isdigit() or (word[0].isupper() and is_mid_sentence):
+            names.add(word)
+    return set(map(_to_term, names)) - {""}
 
 
-def _ends_before(text: str, start: int) -> bool:
-    """Whether a sentence ends before a word."""
-    before = text[max(0, start - GAP) : start]
-    said = before.rstrip()
-    return "\n" in before[len(said) :] or said.rstrip("'’”)").endswith(_SENTENCE_ENDS)
-
-
-def _telling(word: str) -> str:
-    """The base form of a word; empty if it says nothing about an event."""
-    key = base(word[: LONGEST + 1])
-    return "" if key in STOP or len(key) > LONGEST or (len(key) < 2 and not key.isdigit()) else key
+def _to_term(word: str) -> str:
+    """The base form. Empty for a stop word, a single letter, or something too long to be a word."""
+    term = base_form(word[: MAX_WORD_CHARS + 1])
+    is_single_letter = len(term) < 2 and not term.isdigit()
+    return "" if term in STOP_WORDS or len(term) > MAX_WORD_CHARS or is_single_letter else term

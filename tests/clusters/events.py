@@ -4,7 +4,7 @@ import random
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
-from aggregator.clusters import Told, profile
+from aggregator.clusters import ClusterInput, profile
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)
 _BAKERY = """
@@ -55,8 +55,8 @@ def told(event: Sequence[str], seed: int = 0) -> tuple[str, str]:
     return chosen[1], ". ".join(chosen) + "."
 
 
-def story(event: Sequence[str], seed: int = 0, after: timedelta = timedelta(0), more: str = "") -> Told:
+def story(event: Sequence[str], seed: int = 0, after: timedelta = timedelta(0), more: str = "") -> ClusterInput:
     """One outlet's story, so long after NOON. Its id says which event it is of. more: at the end of its text."""
     name = {BAKERY: "bakery", CAFE: "cafe", TRIAL: "trial"}[tuple(event)]
     title, body = told(event, seed)
-    return Told(f"{name}{seed}", profile(title, f"{body} {more}"), NOON + after, NOON + after)
+    return ClusterInput(f"{name}{seed}", profile(title, f"{body} {more}"), NOON + after, NOON + after)

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.clusters import Told, profile
-from aggregator.clusters.copies import NEAR_DUPLICATE, Text, keys, likeness
-from aggregator.clusters.window import Window, resemblance
+from aggregator.clusters import ClusterInput, profile
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability, text_keys
+from aggregator.clusters.window import StoryWindow, cosine_similarity
 
 WIRE = (
     "Odalys Merrowick opened her third bakery in Port Ambrel on Monday, and half of the town came to see it. "
@@ -55,11 +55,12 @@ LIBRA = horoscope("Libra", "travel plans", "dark red", 12, "an old colleague")
 
 
 def alike(one: str, other: str, *titles: str) -> float:
-    window, titles = Window(), titles or ("", "")
+    window, titles = StoryWindow(), titles or ("", "")
     words = [
-        window.add(Told(text + title, profile(title, text))) for title, text in zip(titles, (one, other), strict=True)
+        window.put(ClusterInput(text + title, profile(title, text)))
+        for title, text in zip(titles, (one, other), strict=True)
     ]
-    return likeness(Text.of(one), Text.of(other), resemblance(*words))
+    return duplicate_probability(ShingledText.of(one), ShingledText.of(other), cosine_similarity(*words))
 
 
 @pytest.mark.parametrize(
@@ -90,19 +91,19 @@ def test_what_only_tells_of_the_same_or_fills_the_same_template_is_no_copy(one: 
 
 def test_a_text_without_words_is_like_nothing_and_has_no_key() -> None:
     for empty in ("", " \n", "!?—…"):
-        assert keys(empty) == ()
+        assert text_keys(empty) == ()
         assert alike(empty, empty) == alike(empty, WIRE) == 0.0
 
 
 def test_a_text_has_one_key_that_changes_with_its_words_alone_and_is_the_same_on_every_machine() -> None:
-    assert keys("The quick brown fox") == keys("the quick, brown FOX!") == (2_445_345_482,)
-    assert keys("The quick brown dog") != keys("The quick brown fox")
+    assert text_keys("The quick brown fox") == text_keys("the quick, brown FOX!") == (2_445_345_482,)
+    assert text_keys("The quick brown dog") != text_keys("The quick brown fox")
 
 
 @given(st.text() | st.text(alphabet="aÉß’“_ .,İ\x85\u3000я中\ud800"))
 def test_a_key_is_the_checksum_of_the_letters_and_digits_in_small_letters(text: str) -> None:
     words = " ".join(re.findall(r"[^\W_]+", text.lower())).encode("utf-8", "surrogatepass")
-    assert keys(text) == ((crc32(words),) if words else ())
+    assert text_keys(text) == ((crc32(words),) if words else ())
 
 
 def test_a_page_of_one_endless_sentence_and_one_of_ten_thousand_short_ones_are_compared_in_time() -> None:

@@ -1,7 +1,7 @@
 import math
 
 from aggregator.clusters import profile
-from aggregator.clusters.profile import MOST_LOOKUP, MOST_TERMS
+from aggregator.clusters.profile import MAX_LOOKUP_TERMS, MAX_TERMS
 from aggregator.model import Profile, TaggedPerson, from_dict, to_dict
 from tests.clusters.events import BAKERY, told
 
@@ -10,8 +10,8 @@ ODALYS = TaggedPerson("odalys-merrowick", "Odalys Merrowick", "about", 0.9)
 
 def test_a_profile_is_bounded_and_of_unit_length() -> None:
     found = profile("Quillport", " ".join(f"Word{number} and word{number + 7}x" for number in range(50_000)))
-    assert len(found.terms) == MOST_TERMS
-    assert len(found.lookup) == MOST_LOOKUP
+    assert len(found.terms) == MAX_TERMS
+    assert len(found.lookup) == MAX_LOOKUP_TERMS
     assert math.isclose(sum(weight**2 for weight in found.terms.values()), 1, abs_tol=0.01)
 
 

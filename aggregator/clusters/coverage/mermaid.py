@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from aggregator.clusters.coverage.results import Coverage, GraphEdge, TimelineEntry
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 MAX_TITLE_CHARS = 60
 _ENTITIES = str.maketrans({"#": "#35;", '"': "#quot;", "<": "#lt;", ">": "#gt;", "&": "#amp;", "`": "'", "\\": "#92;"})
@@ -50,4 +50,4 @@ def _arrow(edge: GraphEdge) -> str:
 
 
 def _escape(text: str) -> str:
-    return plain(text).translate(_ENTITIES)
+    return sanitize(text).translate(_ENTITIES)

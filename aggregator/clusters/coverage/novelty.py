@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 
 from aggregator.attribution.english import speakers
 from aggregator.attribution.passage import Passage
-from aggregator.clusters.copies import Text
 from aggregator.clusters.coverage import cues
 from aggregator.clusters.coverage.reports import OutletReport
+from aggregator.clusters.duplicates import ShingledText
 from aggregator.model import Span
 from aggregator.text.sentences import sentence_spans
 
@@ -58,7 +58,7 @@ class NoveltyTracker:
 
     def add(self, report: OutletReport) -> None:
         """Count the text of this story as published from now on."""
-        for run in Text.of(report.story.body[:MAX_BODY_CHARS]).runs:
+        for run in ShingledText.of(report.story.body[:MAX_BODY_CHARS]).runs:
             self.runs.setdefault(run, report.id)
 
     def measure(self, report: OutletReport, followed: Sequence[OutletReport]) -> Novelty:
@@ -70,7 +70,7 @@ class NoveltyTracker:
         copied_runs: Counter[str] = Counter()
         sources: list[str] = []
         for span in sentence_spans(passage.original)[:MAX_SENTENCES]:
-            sentence = Text.of(passage.original[span.start : span.end])
+            sentence = ShingledText.of(passage.original[span.start : span.end])
             word_count += len(sentence.words)
             earlier_runs = Counter(self.runs[run] for run in sentence.runs if run in self.runs)
             if earlier_runs.total() >= MIN_COPIED_SHARE * len(sentence.runs):
@@ -83,7 +83,7 @@ class NoveltyTracker:
 
     def _vocabulary(self, report: OutletReport) -> frozenset[bytes]:
         if report.id not in self.words:
-            self.words[report.id] = frozenset(Text.of(report.story.body[:MAX_BODY_CHARS]).words)
+            self.words[report.id] = frozenset(ShingledText.of(report.story.body[:MAX_BODY_CHARS]).words)
         return self.words[report.id]
 
 
@@ -111,7 +111,7 @@ def _is_credited(sentence: Span, passage: Passage, credited_spans: Sequence[Span
     return bool(cues.CONTINUES_CREDIT.search(passage.original, sentence.start, sentence.end))
 
 
-def _is_reworded(sentence: Text, followed_words: frozenset[bytes]) -> bool:
+def _is_reworded(sentence: ShingledText, followed_words: frozenset[bytes]) -> bool:
     words = frozenset(sentence.words)
     return len(words & followed_words) >= MIN_REWORDED_SHARE * len(words)
 
