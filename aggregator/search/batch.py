@@ -14,88 +14,88 @@ from aggregator.text import jsonlines
 from aggregator.text.days import parse_iso_datetime
 from aggregator.text.jsonlines import Line
 
-BATCH = 500  # stories in one write
+BATCH_SIZE = 500  # stories in one write
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
-    """A query of a file. qid: None if the line could not be read; `error` then gives the reason."""
+class BatchQuery:
+    """A query from a file. qid: None if the line is invalid; `error` then says why."""
 
     qid: object
     query: str = ""
     error: str = ""
 
 
-def fill(index: Index, lines: Iterable[Line], tagger: Tagger) -> tuple[int, tuple[str, ...]]:
+def index_stories(index: Index, lines: Iterable[Line], tagger: Tagger) -> tuple[int, tuple[str, ...]]:
     """Tag stories {id, title, text or body, published?} with their people, and store them.
 
-    Returns the number of stories, and a sentence for each line that is no story.
+    Returns the number of stories, and an error message for each invalid line.
     """
-    faults: list[str] = []
-    stories = _stories(lines, tagger, faults)
+    errors: list[str] = []
+    stories = _read_stories(lines, tagger, errors)
     count = 0
-    while batch := tuple(islice(stories, BATCH)):
+    while batch := tuple(islice(stories, BATCH_SIZE)):
         index.put(batch)
         count += len(batch)
     index.refresh()
-    return count, tuple(faults)
+    return count, tuple(errors)
 
 
-def queries(lines: Iterable[Line]) -> Iterator[Asked]:
+def read_queries(lines: Iterable[Line]) -> Iterator[BatchQuery]:
     """The query of each line {qid, query}."""
     for line in lines:
         try:
-            fields = _fields(line, "qid")
-            yield Asked(fields["qid"], jsonlines.get_text(fields, "query"))
+            fields = _require_fields(line, "qid")
+            yield BatchQuery(fields["qid"], jsonlines.get_text(fields, "query"))
         except BadInput as error:
-            yield Asked(None, error=str(error))
+            yield BatchQuery(None, error=str(error))
 
 
-def _stories(lines: Iterable[Line], tagger: Tagger, faults: list[str]) -> Iterator[Story]:
+def _read_stories(lines: Iterable[Line], tagger: Tagger, errors: list[str]) -> Iterator[Story]:
     for line in lines:
         try:
-            yield _story(line, tagger)
+            yield _parse_story(line, tagger)
         except BadInput as error:
-            faults.append(str(error))
+            errors.append(str(error))
 
 
-def _story(line: Line, tagger: Tagger) -> Story:
-    fields = _fields(line, "id")
+def _parse_story(line: Line, tagger: Tagger) -> Story:
+    fields = _require_fields(line, "id")
     title, body = (
         jsonlines.get_text(fields, "title"),
         jsonlines.get_text(fields, "text" if "text" in fields else "body"),
     )
-    key, read = str(fields["id"]), datetime.now(UTC)
+    story_id, now = str(fields["id"]), datetime.now(UTC)
     tagging = tagger.tag(title, body)
     return Story(
-        id=key,
-        url=key,
-        canonical_url=key,
+        id=story_id,
+        url=story_id,
+        canonical_url=story_id,
         site="",
-        fetched=read,
-        first_seen=read,
+        fetched=now,
+        first_seen=now,
         title=title,
-        published=_published(line, jsonlines.get_text(fields, "published")),
+        published=_parse_published(line, jsonlines.get_text(fields, "published")),
         body=body,
         people=tagging.people,
         mentions=tagging.mentions,
         names=tagging.names,
-        text_hash=key,  # unique, so that no story counts as a copy of another
+        text_hash=story_id,  # unique, so that no story counts as a copy of another
     )
 
 
-def _fields(line: Line, name: str) -> Mapping[str, Any]:
+def _require_fields(line: Line, name: str) -> Mapping[str, Any]:
     if line.fields is None:
         raise BadInput(line.error)
     if not isinstance(line.fields.get(name), str | int) or not str(line.fields[name]):
-        raise BadInput(f"line {line.number} has no {name}; write a string or a number")
+        raise BadInput(f"line {line.number} has no {name}. Give a string or a number")
     return line.fields
 
 
-def _published(line: Line, text: str) -> datetime | None:
+def _parse_published(line: Line, text: str) -> datetime | None:
     if not text:
         return None
     try:
         return parse_iso_datetime(text)
     except ValueError:
-        raise BadInput(f"line {line.number}: published: {text[:80]!r} is no date; write it as 2026-11-05") from None
+        raise BadInput(f"line {line.number}: published: {text[:80]!r} is not a date. Use 2026-11-05") from None

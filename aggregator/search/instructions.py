@@ -15,15 +15,15 @@ _NEWS = (
     rf"(?:{_LATEST}(?: news| stories| updates?| gossip| headlines| articles)?|news|updates?"
     r"|what(?:s| is) (?:new|the latest|happening|going on))"
 )
-_ABROAD = (  # the same in Spanish, Portuguese, French, German and Italian
+_FOREIGN_NEWS = (  # the same in Spanish, Portuguese, French, German and Italian
     r"(?:(?:las |les |die |le )?(?:[uú]ltimas|derni[eè]res|neuesten?|ultime) )?"
     r"(?:not[ií]cias|nouvelles|nachrichten|notizie)"
 )
 _PHOTOS = r"(?:photos?|fotos?|pictures?|pics?|images?|snaps?|photographs?|gallery|galleries)"
 _OF = r"(?:about|on|of|regarding|concerning|with|for|involving|featuring|from|to)"
-_ANYTHING = re.compile(rf"{_ASK}{_EVERY}(?:{_NEWS}|{_ABROAD}(?: d[aei])?|{_STORIES}|{_PHOTOS}|what happened)?")
+_ANYTHING = re.compile(rf"{_ASK}{_EVERY}(?:{_NEWS}|{_FOREIGN_NEWS}(?: d[aei])?|{_STORIES}|{_PHOTOS}|what happened)?")
 _LEADING = (
-    ("news", re.compile(rf"{_ABROAD} (?:de|del|sobre|sur|über|von|zu|su|di) ")),
+    ("news", re.compile(rf"{_FOREIGN_NEWS} (?:de|del|sobre|sur|über|von|zu|su|di) ")),
     ("photos", re.compile(r"(?:fotos?|photos|im[aá]genes|imagens|bilder) (?:de|del|di|von) ")),
     ("news", re.compile(rf"{_ASK}{_EVERY}{_NEWS} {_OF} ")),
     ("news", re.compile(rf"{_ASK}(?:the )?(?:latest|newest|breaking)(?: news| stories| updates?)? (?=\S)")),
@@ -37,7 +37,7 @@ _LEADING = (
 )
 _TRAILING = (
     ("news", re.compile(r" (?:latest news|breaking news|news today|news|latest|latest updates|updates?|right now)$")),
-    ("news", re.compile(rf" {_ABROAD}$")),
+    ("news", re.compile(rf" {_FOREIGN_NEWS}$")),
     ("photos", re.compile(rf" {_PHOTOS}$")),
     ("about", re.compile(r" (?:but )?not(?: just| only)?(?: as)?(?: an?)?(?: passing)? mention(?:s|ed|ing)?$")),
     ("about", re.compile(r" as (?:the |a )?(?:main )?(?:subject|focus|topic)$")),
@@ -46,8 +46,8 @@ _TRAILING = (
 
 
 @dataclass(frozen=True, slots=True)
-class Instructed:
-    """The words without instructions are words[start:end). is_about: only stories about the people are wanted."""
+class Instructions:
+    """What a query asks for besides its terms, which are words[start:end]. is_about: only stories about the people."""
 
     start: int
     end: int
@@ -56,27 +56,27 @@ class Instructed:
     is_photos: bool = False
 
 
-def is_everything(text: str) -> bool:
-    """Whether the words only ask for stories: "all the news", "what happened"."""
-    return _ANYTHING.fullmatch(" ".join(_plain(text.split()))) is not None
+def asks_for_everything(text: str) -> bool:
+    """Whether the words ask for any stories at all: "all the news", "what happened"."""
+    return _ANYTHING.fullmatch(" ".join(_normalise(text.split()))) is not None
 
 
-def instructed(words: Sequence[str]) -> Instructed:
+def find_instructions(words: Sequence[str]) -> Instructions:
     """The instructions at the beginning and at the end of the words. At least one word is left to search for."""
-    asked: set[str] = set()
-    plain = _plain(words)
+    kinds: set[str] = set()
+    normalised = _normalise(words)
     start, end = 0, len(words)
-    for what, pattern in _LEADING:
-        if found := pattern.match(" ".join(plain[start:end])):
-            asked.add(what)
-            start += found[0].count(" ")
-    for what, pattern in _TRAILING:
-        if found := pattern.search(" ".join(plain[start:end])):
-            asked.add(what)
-            end -= found[0].count(" ")
-    return Instructed(start, end, "about" in asked, "news" in asked, "photos" in asked)
+    for kind, pattern in _LEADING:
+        if match := pattern.match(" ".join(normalised[start:end])):
+            kinds.add(kind)
+            start += match[0].count(" ")
+    for kind, pattern in _TRAILING:
+        if match := pattern.search(" ".join(normalised[start:end])):
+            kinds.add(kind)
+            end -= match[0].count(" ")
+    return Instructions(start, end, "about" in kinds, "news" in kinds, "photos" in kinds)
 
 
-def _plain(words: Sequence[str]) -> list[str]:
+def _normalise(words: Sequence[str]) -> list[str]:
     """The words in lower case, without apostrophes."""
     return [re.sub(r"['’\s]", "", word.lower()) for word in words]

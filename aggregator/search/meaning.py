@@ -1,4 +1,4 @@
-"""The meaning of a query."""
+"""The result of interpreting a query."""
 
 from dataclasses import dataclass
 
@@ -7,10 +7,12 @@ from aggregator.index.queries.nodes import Node
 
 @dataclass(frozen=True, slots=True)
 class Chip:
-    """People who were recognised in the words of a query. people: the id and the name of each.
+    """People who were recognised in a query. The search page shows each such name as a chip.
 
-    meant: the right spelling, if the words were misspelt. is_used: False if the words were searched for as plain words,
-    and the people were only offered. is_together: all of them are meant, as of a couple; else any of them.
+    people: the id and name of each.
+    meant: the correct spelling, if the name was misspelt.
+    is_used: False if the words were searched for as plain words, and the people only suggested.
+    is_together: all of them are meant, as with a couple; otherwise any of them.
     """
 
     text: str
@@ -24,16 +26,17 @@ class Chip:
         """A sentence on how to choose between people who all have this name. Empty if only one has it."""
         if len(self.people) < 2 or len({name for _, name in self.people}) > 1:
             return ""
-        one_by_one = " or ".join(f"celebrity:{slug}" for slug, _ in self.people)
-        return f"{self.text!r} is the name of {len(self.people)} people; {one_by_one} finds one of them."
+        filters = " or ".join(f"celebrity:{slug}" for slug, _ in self.people)
+        return f"{self.text!r} is the name of {len(self.people)} people; {filters} finds one of them."
 
 
 @dataclass(frozen=True, slots=True)
-class Understood:
-    """The meaning of a query. node: matches stories that have all its parts.
+class Interpretation:
+    """The meaning of a query.
 
-    wider: matches stories that have any part, and scores those with most parts highest; None if it is the same as
-    `node`. parts: the parts that add to the score, each with its words.
+    node: matches stories that have all its parts.
+    wider: matches stories with any part, and scores those with most parts highest. None if it is the same as `node`.
+    parts: the parts that add to the score, each with its words.
     """
 
     node: Node

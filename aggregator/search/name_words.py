@@ -2,96 +2,98 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
+from rapidfuzz import fuzz, process
+
 from aggregator.people import english
 from aggregator.people.spelling.vocabulary import vocabulary
 from aggregator.search.topics import topic
 
-ALIKE, ALIKE_WORD = 84.0, 65.0  # least similarity, 0..100, of a misspelt name, and of each of its words
-ALIKE_REST = 60.0  # the same for the other words if one is spelt right and the others begin right ("tom cruz")
-ALIKE_SINGLE = 80.0  # the same for a name of one word, which must begin with the same letter
-LEAST = 76.0  # least similarity of a name that is compared word by word
-NEAREST = 8  # names that are compared word by word
-SHORTEST = 5  # least letters of a single word that may be a misspelt name
-MOST_WORDS = 4  # in a misspelt name
+# Similarities are from 0 to 100.
+MIN_NAME_SIMILARITY = 84.0  # of a misspelt name as a whole
+MIN_WORD_SIMILARITY = 65.0  # of each of its words
+MIN_REST_SIMILARITY = 60.0  # of the other words, if one is correct and the others start correctly ("tom cruz")
+MIN_SINGLE_SIMILARITY = 80.0  # of a name of one word, which must also start with the same letter
+MIN_CANDIDATE_SIMILARITY = 76.0  # of a name that is then compared word by word
+MAX_CANDIDATES = 16  # names that are compared word by word
+MIN_SINGLE_CHARS = 5  # a shorter single word is never a misspelt name
+MAX_NAME_WORDS = 4  # in a misspelt name
 
 
-def windows(forms: Sequence[str], fixed: Collection[int], sure: Collection[int]) -> Iterator[tuple[int, int]]:
-    """The places [start, end) of words that may be a misspelt name, the longest first.
+def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collection[int]) -> Iterator[tuple[int, int]]:
+    """The ranges [start, end) of words that may be a misspelt name, the longest first.
 
-    fixed: places of words in names of several words, which are right. sure: places of names of one word, which may be
-    part of a longer name ("kim kardashain").
+    fixed: positions of the words in recognised names of several words.
+    sure: positions of one-word names, which may be part of a longer misspelt name ("kim kardashain").
     """
-    for size in range(MOST_WORDS, 0, -1):
+    for size in range(MAX_NAME_WORDS, 0, -1):
         for start in range(len(forms) - size + 1):
-            places = range(start, start + size)
-            is_open = [at for at in places if at not in sure and forms[at] not in english.FUNCTION_WORDS]
-            if is_open and not any(at in fixed for at in places) and (size > 1 or len(forms[start]) >= SHORTEST):
+            positions = range(start, start + size)
+            unresolved = [position for position in positions if position not in sure and forms[position] not in english.FUNCTION_WORDS]
+            if unresolved and not any(position in fixed for position in positions) and (size > 1 or len(forms[start]) >= MIN_SINGLE_CHARS):
                 yield start, start + size
 
 
-class Slips:
-    """Finds the folded names that misspelt words may mean.
+class MisspellingIndex:
+    """Finds the normalised names that misspelt words may mean.
 
-    Words are compared only with names of as many words, of which the first or a later one begins with the same letter
-    as the first or the last word: with 5,000 of 60,000 names, in a tenth of the time.
+    Only names with as many words and a matching initial are compared: about 5,000 of 60,000.
     """
 
     def __init__(self, names: Collection[str]) -> None:
         self._names = names
-        self._begun: dict[tuple[int, str], list[str]] = {}
+        self._by_initial: dict[tuple[int, str], list[str]] = {}
 
-    def of(self, written: str) -> Iterator[str]:
-        """The names of which these folded words may be a misspelling, the most similar first."""
-        from rapidfuzz import fuzz, process  # takes as long as a search
+    def find(self, written: str) -> Iterator[str]:
+        """The names of which these normalised words may be a misspelling, the most similar first."""
+        spaces, last_word_start = written.count(" "), written.rfind(" ") + 1
+        candidates = self._with_initial(spaces, written[0])
+        if last_word_start:
+            candidates = [*candidates, *self._with_initial(spaces, f" {written[last_word_start]}")]
+        scored = process.extract(written, candidates, scorer=fuzz.ratio, limit=MAX_CANDIDATES, score_cutoff=MIN_CANDIDATE_SIMILARITY)
+        similarities = {name: similarity for name, similarity, _ in scored}  # a name may be there twice
+        return (name for name, similarity in similarities.items() if _is_misspelling(written, name, similarity))
 
-        blanks, last = written.count(" "), written.rfind(" ") + 1
-        near = self._beginning(blanks, written[0])
-        near = [*near, *self._beginning(blanks, f" {written[last]}")] if last else near
-        found = process.extract(written, near, scorer=fuzz.ratio, limit=2 * NEAREST, score_cutoff=LEAST)
-        likely = {name: likeness for name, likeness, _ in found}  # a name may be there twice
-        return (name for name, likeness in likely.items() if _is_slip(written, name, likeness))
-
-    def _beginning(self, blanks: int, letter: str) -> list[str]:
-        """The names with so many blanks that begin with a letter; after a blank, those with a later word that does."""
-        found = self._begun.get((blanks, letter))
-        if found is None:
+    def _with_initial(self, spaces: int, letter: str) -> list[str]:
+        """The names with this many spaces that start with a letter. For " x", those with a later word that starts with
+        x.
+        """
+        names = self._by_initial.get((spaces, letter))
+        if names is None:
             is_first = len(letter) == 1
-            some = (name for name in self._names if (name[0] == letter if is_first else letter in name))
-            found = self._begun[blanks, letter] = [name for name in some if name.count(" ") == blanks]
-        return found
+            matching = (name for name in self._names if (name[0] == letter if is_first else letter in name))
+            names = self._by_initial[spaces, letter] = [name for name in matching if name.count(" ") == spaces]
+        return names
 
 
-def _is_slip(written: str, spelling: str, likeness: float) -> bool:
+def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
     """Whether one is a misspelling of the other. They are compared word by word."""
-    from rapidfuzz import fuzz
-
     pairs = list(zip(written.split(), spelling.split(), strict=True))
     if len(pairs) == 1:
-        return likeness >= ALIKE_SINGLE and not is_ordinary(written)
-    rates = [fuzz.ratio(*pair) for pair in pairs]
-    begins_alike = all(one[:2] == other[:2] for one, other in pairs)
-    is_partly_right = max(rates) == 100 and begins_alike and min(rates) >= ALIKE_REST
-    return is_partly_right or (likeness >= ALIKE and min(rates) >= ALIKE_WORD)
+        return similarity >= MIN_SINGLE_SIMILARITY and not is_ordinary(written)
+    word_similarities = [fuzz.ratio(*pair) for pair in pairs]
+    begins_alike = all(typed_word[:2] == name_word[:2] for typed_word, name_word in pairs)
+    is_partly_right = max(word_similarities) == 100 and begins_alike and min(word_similarities) >= MIN_REST_SIMILARITY
+    return is_partly_right or (similarity >= MIN_NAME_SIMILARITY and min(word_similarities) >= MIN_WORD_SIMILARITY)
 
 
 def is_ordinary(name: str) -> bool:
-    """Whether every word of a folded name also has another meaning."""
-    known = vocabulary()
-    return all(word in english.COMMON_WORDS or known.is_ordinary(word) or _is_of_topic(word) for word in name.split())
+    """Whether every word of a normalised name also has another meaning."""
+    words = vocabulary()
+    return all(word in english.COMMON_WORDS or words.is_ordinary(word) or _is_topic_word(word) for word in name.split())
 
 
-def is_given(word: str) -> bool:
-    """Whether a folded word is a first name."""
+def is_given_name(word: str) -> bool:
+    """Whether a normalised word is a first name."""
     return word in vocabulary().given
 
 
 def stands_apart(forms: Sequence[str], at: int) -> bool:
     """Whether a first name has no surname after it, or a surname has no first name before it."""
-    if not is_given(forms[at]):
-        return at == 0 or not is_given(forms[at - 1])
+    if not is_given_name(forms[at]):
+        return at == 0 or not is_given_name(forms[at - 1])
     after = forms[at + 1] if at + 1 < len(forms) else ""
-    return not after or is_given(after) or is_ordinary(after) or after in english.FUNCTION_WORDS
+    return not after or is_given_name(after) or is_ordinary(after) or after in english.FUNCTION_WORDS
 
 
-def _is_of_topic(word: str) -> bool:
+def _is_topic_word(word: str) -> bool:
     return topic((word,), 0) is not None

@@ -11,20 +11,22 @@ from aggregator.people.matching.meanings import HOUSEHOLD, Meanings, meanings
 from aggregator.people.spelling.fold import key
 from aggregator.search.name_words import Slips, is_given, is_ordinary, stands_apart, windows
 
-LONGEST = 6  # words of a name
-WELL_KNOWN = 2  # least fame of a person who is meant by a single word
-MOST = 4  # people with the same name that are searched for
+MAX_NAME_WORDS = 6  # words of a name
+MIN_FAME = 2  # the fame that a person needs to be meant by a single word
+MAX_NAMESAKES = 4  # people with the same name that are searched for
 
 Kind = Literal["person", "couple", "group"]
 
 
 @dataclass(frozen=True, slots=True)
-class Named:
-    """People named by words[start:end) of a query. text: these words. people: their ids; if several have the name, all
-    of them.
+class NameMatch:
+    """People named by words[start:end] of a query.
 
-    kind: of a couple, stories must name both; else any of the people. meant: the right spelling, if the name was
-    misspelt. is_sure: False for a word that also has another meaning.
+    text: these words.
+    people: their ids; if several people have the name, all of them.
+    kind: for a couple, stories must name both; otherwise any of the people.
+    meant: the correct spelling, if the name was misspelt.
+    is_sure: False for a word that also has another meaning.
     """
 
     start: int
@@ -36,38 +38,38 @@ class Named:
     is_sure: bool = True
 
 
-class Names:
-    """The people of a gazetteer, found by what people type."""
+class NameRecogniser:
+    """Recognises the people of a gazetteer in what users type."""
 
     def __init__(self, gazetteer: Gazetteer) -> None:
         self._gazetteer = gazetteer
 
-    def named(self, words: Sequence[str]) -> tuple[Named, ...]:
-        """The names in the words, in order. They do not overlap; of several that begin at the same word, the longest
-        counts.
+    def find_names(self, words: Sequence[str]) -> tuple[NameMatch, ...]:
+        """The names in the words, in order and without overlap. Of several that start at one word, the longest wins.
 
-        A name that is not sure becomes sure if the query has nothing else, or if the other words have what it needs.
+        An ambiguous name counts as sure if the query has nothing else, or if the other words support it.
         """
-        forms = [_form(word) for word in words]
-        found, at = [], 0
-        while at < len(words):
-            end, one = self._longest(words, forms, at)
-            found += [one] if one else []
-            at = end
-        return tuple(self._settled(one, forms, found) for one in found)
+        forms = [_normalise(word) for word in words]
+        matches, position = [], 0
+        while position < len(words):
+            end, match = self._longest_match(words, forms, position)
+            if match:
+                matches.append(match)
+            position = end
+        return tuple(self._disambiguate(match, forms, matches) for match in matches)
 
-    def guessed(self, words: Sequence[str], is_written: Callable[[str], bool]) -> tuple[Named, ...]:
-        """The names in the words, including misspelt ones. is_written: whether any story has a word."""
-        known = self.named(words)
-        guesses: list[Named] = []
-        fixed = {at for one in known if one.end - one.start > 1 for at in range(one.start, one.end)}
-        sure = {one.start for one in known if one.is_sure}
-        for start, end in windows([_form(word) for word in words], fixed, sure):
+    def find_misspelt_names(self, words: Sequence[str], is_indexed: Callable[[str], bool]) -> tuple[NameMatch, ...]:
+        """The names in the words, including misspelt ones. is_indexed: tells whether any story has a word."""
+        exact = self.find_names(words)
+        guesses: list[NameMatch] = []
+        fixed = {position for match in exact if match.end - match.start > 1 for position in range(match.start, match.end)}
+        sure = {match.start for match in exact if match.is_sure}
+        for start, end in windows([_normalise(word) for word in words], fixed, sure):
             is_free = all(end <= guess.start or start >= guess.end for guess in guesses)
-            if is_free and (end - start > 1 or not is_written(words[start])):
-                guesses += filter(None, [self._guess(words, start, end)])
-        left = (one for one in known if all(one.end <= guess.start or one.start >= guess.end for guess in guesses))
-        return tuple(sorted((*left, *guesses), key=lambda one: one.start))
+            if is_free and (end - start > 1 or not is_indexed(words[start])):
+                guesses += filter(None, [self._correct_spelling(words, start, end)])
+        remaining = (match for match in exact if all(match.end <= guess.start or match.start >= guess.end for guess in guesses))
+        return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))
 
     def name(self, slug: str) -> str:
         """The name of the person with this id."""
@@ -81,114 +83,112 @@ class Names:
     def _meanings(self) -> Meanings:
         return meanings(self._gazetteer)
 
-    def _longest(self, words: Sequence[str], forms: Sequence[str], at: int) -> tuple[int, Named | None]:
-        for end in range(min(at + LONGEST, len(words)), at, -1):
-            name = " ".join(filter(None, forms[at:end]))
+    def _longest_match(self, words: Sequence[str], forms: Sequence[str], position: int) -> tuple[int, NameMatch | None]:
+        for end in range(min(position + MAX_NAME_WORDS, len(words)), position, -1):
+            name = " ".join(filter(None, forms[position:end]))
             meanings = self._meanings.of(name)
-            if end - at > 1 and any(not meaning.people for meaning in meanings):
+            if end - position > 1 and any(not meaning.people for meaning in meanings):
                 return end, None  # a work or a place that holds a name
-            one = self._known(name, at, end, _text(words[at:end]))
-            if one and not self._cuts(one, words, forms):
-                return end, one
-        return at + 1, None
+            match = self._look_up(name, position, end, _join_words(words[position:end]))
+            if match and not self._splits_longer_name(match, words, forms):
+                return end, match
+        return position + 1, None
 
-    def _cuts(self, one: Named, words: Sequence[str], forms: Sequence[str]) -> bool:
+    def _splits_longer_name(self, match: NameMatch, words: Sequence[str], forms: Sequence[str]) -> bool:
         """Whether two first names in a row would take the first one from a longer name ("zora milo vance")."""
         return (
-            one.kind == "couple" and one.end - one.start == 2 and self._longest(words, forms, one.end - 1)[0] > one.end
+            match.kind == "couple" and match.end - match.start == 2 and self._longest_match(words, forms, match.end - 1)[0] > match.end
         )
 
-    def _known(self, name: str, start: int, end: int, text: str) -> Named | None:
-        """The people whom a folded name means."""
+    def _look_up(self, name: str, start: int, end: int, text: str) -> NameMatch | None:
+        """The people whom a normalised name means."""
         if name in english.FUNCTION_WORDS or not name:
             return None
         for meaning in self._meanings.of(name):
             if meaning.rule == "couple":
-                return Named(start, end, text, meaning.people, "couple")
+                return NameMatch(start, end, text, meaning.people, "couple")
         members = self._groups.get(name) or self._groups.get(f"the {name}")
-        bearers = self._bearers(name, is_word=" " not in name)
-        if bearers and not (members and members[0] in bearers):
-            return Named(start, end, text, bearers, is_sure=self._is_sure(name, bearers))
+        namesakes = self._best_known(name, is_word=" " not in name)
+        if namesakes and not (members and members[0] in namesakes):
+            return NameMatch(start, end, text, namesakes, is_sure=self._is_sure(name, namesakes))
         if members:
-            return Named(start, end, text, members, "group", is_sure=not is_ordinary(name))
+            return NameMatch(start, end, text, members, "group", is_sure=not is_ordinary(name))
         first, *between, last = name.split() if " " in name else (name, "")
         if set(between) <= english.AND and (pair := self._meanings.pairs.get((first, last))):
-            return Named(start, end, text, pair, "couple")
+            return NameMatch(start, end, text, pair, "couple")
         if family := self._meanings.families.get(name.removeprefix("the ")):
-            return Named(start, end, text, family, "group")
+            return NameMatch(start, end, text, family, "group")
         famous = self._meanings.famous(name)
-        return Named(start, end, text, (famous,), is_sure=False) if famous else None
+        return NameMatch(start, end, text, (famous,), is_sure=False) if famous else None
 
-    def _bearers(self, name: str, is_word: bool) -> tuple[str, ...]:
+    def _best_known(self, name: str, is_word: bool) -> tuple[str, ...]:
         """The best known people with this name. For a single word, only well-known people."""
         fame = {slug: self._gazetteer.entries[slug].fame for slug in self._meanings.bearers(name)}
         if is_word:
             best = max(fame.values(), default=0)
-            return tuple(slug for slug in fame if fame[slug] == best >= WELL_KNOWN)[:MOST]
-        return tuple(fame)[:MOST]
+            return tuple(slug for slug in fame if fame[slug] == best >= MIN_FAME)[:MAX_NAMESAKES]
+        return tuple(fame)[:MAX_NAMESAKES]
 
-    def _is_sure(self, name: str, bearers: Sequence[str]) -> bool:
+    def _is_sure(self, name: str, namesakes: Sequence[str]) -> bool:
         if " " in name:
-            fame = max(self._gazetteer.entries[slug].fame for slug in bearers)
+            fame = max(self._gazetteer.entries[slug].fame for slug in namesakes)
             return fame >= HOUSEHOLD or name.split()[0] not in english.FUNCTION_WORDS or not is_ordinary(name)
-        return not is_ordinary(name) and any(not alias.needs for alias in self._aliases(name, bearers))
+        return not is_ordinary(name) and any(not alias.needs for alias in self._aliases(name, namesakes))
 
-    def _aliases(self, name: str, bearers: Sequence[str]) -> Iterator[Alias]:
-        for slug in bearers:
+    def _aliases(self, name: str, namesakes: Sequence[str]) -> Iterator[Alias]:
+        for slug in namesakes:
             yield from (alias for alias in self._gazetteer.entries[slug].aliases if key(alias.text) == name)
 
-    def _settled(self, one: Named, forms: Sequence[str], found: Sequence[Named]) -> Named:
-        """The name, which becomes sure if nothing else is asked for, or if another name, a topic or the next words
-        support it.
-        """
-        if one.is_sure:
-            return one
-        others = {form for at, form in enumerate(forms) if not one.start <= at < one.end}
-        near = {slug for person in one.people for slug in (person, *self._gazetteer.linked(person))}
-        needs = self._needs(one, forms)
+    def _disambiguate(self, match: NameMatch, forms: Sequence[str], matches: Sequence[NameMatch]) -> NameMatch:
+        """The match, made sure if it is the whole query, or if another name, a topic or the next words support it."""
+        if match.is_sure:
+            return match
+        others = {form for position, form in enumerate(forms) if not match.start <= position < match.end}
+        near = {slug for person in match.people for slug in (person, *self._gazetteer.linked(person))}
+        needs = self._required_topics(match, forms)
         topics = set().union(*(english.TOPICS.get(need, frozenset()) for need in needs))
-        is_backed = any(
-            near & set(other.people) or (topics and needs & self._needs(other, forms))
-            for other in found
-            if other is not one
+        is_supported = any(
+            near & set(other.people) or (topics and needs & self._required_topics(other, forms))
+            for other in matches
+            if other is not match
         )
         is_alone = others <= english.FUNCTION_WORDS
-        is_sure = is_alone or is_backed or bool(topics & others) or self._is_short(one, forms, needs)
-        return replace(one, is_sure=is_sure)
+        is_sure = is_alone or is_supported or bool(topics & others) or self._is_short_form(match, forms, needs)
+        return replace(match, is_sure=is_sure)
 
-    def _is_short(self, one: Named, forms: Sequence[str], needs: set[str]) -> bool:
+    def _is_short_form(self, match: NameMatch, forms: Sequence[str], needs: set[str]) -> bool:
         """Whether a first name or a surname stands for a well-known person, as in a headline ("selena divorce")."""
-        name = forms[one.start]
-        is_name = one.kind == "person" and one.end - one.start == 1 and not is_ordinary(name)
-        is_star = is_given(name) or max(self._gazetteer.entries[slug].fame for slug in one.people) >= HOUSEHOLD
-        return is_name and (not needs or IN_TITLE in needs or is_star) and stands_apart(forms, one.start)
+        name = forms[match.start]
+        is_name = match.kind == "person" and match.end - match.start == 1 and not is_ordinary(name)
+        is_star = is_given(name) or max(self._gazetteer.entries[slug].fame for slug in match.people) >= HOUSEHOLD
+        return is_name and (not needs or IN_TITLE in needs or is_star) and stands_apart(forms, match.start)
 
-    def _needs(self, one: Named, forms: Sequence[str]) -> set[str]:
+    def _required_topics(self, match: NameMatch, forms: Sequence[str]) -> set[str]:
         """The topics that a name needs near it."""
-        name = " ".join(forms[one.start : one.end])
-        return {need for alias in self._aliases(name, one.people) for need in alias.needs}
+        name = " ".join(forms[match.start : match.end])
+        return {need for alias in self._aliases(name, match.people) for need in alias.needs}
 
-    def _guess(self, words: Sequence[str], start: int, end: int) -> Named | None:
-        """The known name that these words are nearly."""
-        written, text = " ".join(filter(None, map(_form, words[start:end]))), _text(words[start:end])
-        if not written:
+    def _correct_spelling(self, words: Sequence[str], start: int, end: int) -> NameMatch | None:
+        """The known name of which these words are a misspelling."""
+        typed, text = " ".join(filter(None, map(_normalise, words[start:end]))), _join_words(words[start:end])
+        if not typed:
             return None
-        if slug := self._meanings.joined(written):  # "zoraquill"
-            return Named(start, end, text, (slug,), meant=self.name(slug))
-        for spelling in self._slips[end - start > 1].of(written):
-            if known := self._known(spelling, start, end, text):
-                meant = self.name(known.people[0]) if known.kind == "person" else spelling
-                return replace(known, meant=meant, is_sure=True)
+        if slug := self._meanings.joined(typed):  # "zoraquill"
+            return NameMatch(start, end, text, (slug,), meant=self.name(slug))
+        for spelling in self._misspellings[end - start > 1].of(typed):
+            if exact := self._look_up(spelling, start, end, text):
+                meant = self.name(exact.people[0]) if exact.kind == "person" else spelling
+                return replace(exact, meant=meant, is_sure=True)
         return None
 
     @cached_property
-    def _slips(self) -> tuple[Slips, Slips]:
-        """Of names of one word, and of several."""
+    def _misspellings(self) -> tuple[Slips, Slips]:
+        """One index for names of one word, and one for longer names."""
         return Slips(self._meanings.single.decode().splitlines()), Slips(self._meanings.several.decode().splitlines())
 
     @cached_property
     def _groups(self) -> dict[str, tuple[str, ...]]:
-        """Folded name → ids: of the band, if it has an entry of its own, and of the members."""
+        """By normalised name: the ids of the band, if it has its own entry, and of its members."""
         entries = self._gazetteer.entries
         return {
             key(alias.text): (group.id, *group.members) if group.id in entries else group.members
@@ -198,15 +198,15 @@ class Names:
         }
 
 
-def _form(word: str) -> str:
-    return key(_bare(word))
+def _normalise(word: str) -> str:
+    return key(_strip_possessive(word))
 
 
-def _bare(word: str) -> str:
+def _strip_possessive(word: str) -> str:
     """A word of a query without its possessive."""
     plain = word.replace("’", "'")
     return word[:-2] if plain.lower().endswith("'s") else plain.removesuffix("'")
 
 
-def _text(words: Sequence[str]) -> str:
-    return " ".join((*words[:-1], _bare(words[-1])))
+def _join_words(words: Sequence[str]) -> str:
+    return " ".join((*words[:-1], _strip_possessive(words[-1])))

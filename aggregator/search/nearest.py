@@ -7,64 +7,70 @@ from aggregator.index import Answer, Index, Search
 from aggregator.index.queries.analysis import stems
 from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Or, Phrase, Preferring, Words, any_of
 
-MOST = 5  # stories that are offered
-PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # what a weaker query gives up
+MAX_STORIES = 5  # stories that are offered
+PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the conditions that a weaker query drops
 _FILTERS = ("site", "author", "language", "kind", "section")
-_TOLD = {
+_NOTES = {
     PHRASES: "These have the words of the phrase, but not side by side.",
-    TIMES: "These are of another time.",
-    FILTERS: "These are of other outlets or of another kind.",
+    TIMES: "These are from another time.",
+    FILTERS: "These are from other outlets or of another kind.",
     ALL: "These have some of what was asked for.",
 }
 
 
 @dataclass(frozen=True, slots=True)
-class Near:
-    """Stories that come close to a query. told: a sentence on what they lack."""
+class NearMatches:
+    """Stories that nearly match a query. note: a sentence on what they lack."""
 
     answer: Answer
-    told: str
+    note: str
 
 
-def nearest(index: Index, search: Search) -> Near | None:
-    """The stories of the first weaker query that finds any. None if none does. search: has found nothing."""
-    for weaker, lacks in _weaker(search.query):
-        asked = replace(search, query=weaker, limit=MOST, after=None, facets=())
-        answer = index.search(asked)
+def find_near_matches(index: Index, search: Search) -> NearMatches | None:
+    """The hits of the first weaker query that has any, for a search that found nothing. None if none has."""
+    for weaker, lacks in _weaken(search.query):
+        weaker_search = replace(search, query=weaker, limit=MAX_STORIES, after=None, facets=())
+        answer = index.search(weaker_search)
         if answer.total:
-            return Near(replace(answer, next=None), _TOLD[lacks])
+            return NearMatches(replace(answer, next=None), _NOTES[lacks])
     return None
 
 
-def _weaker(node: Node) -> Iterator[tuple[Node, str]]:
-    """Weaker queries, each with what it gives up. Those that give up only one thing come first."""
-    tried: list[Node | None] = [node, None, Everything()]
-    given: tuple[tuple[str, ...], ...] = ((PHRASES,), (TIMES,), (FILTERS,), (PHRASES, TIMES, FILTERS), (ALL,))
-    for gives in given:
-        weaker = _without(node, (PHRASES, TIMES, FILTERS, ALL) if gives == (ALL,) else gives)
-        if weaker not in tried:
+def _weaken(node: Node) -> Iterator[tuple[Node, str]]:
+    """Weaker queries, each with its key in _NOTES. Those that drop only one kind of condition come first."""
+    steps: tuple[tuple[tuple[str, ...], str], ...] = (
+        ((PHRASES,), PHRASES),
+        ((TIMES,), TIMES),
+        ((FILTERS,), FILTERS),
+        ((PHRASES, TIMES, FILTERS), ALL),
+        ((PHRASES, TIMES, FILTERS, ALL), ALL),
+    )
+    tried = [node, Everything()]
+    for dropped, lacks in steps:
+        weaker = _without(node, dropped)
+        if weaker is not None and weaker not in tried:
             tried.append(weaker)
-            if weaker is not None:
-                yield weaker, gives[0] if len(gives) == 1 else ALL
+            yield weaker, lacks
 
 
-def _without(node: Node, gives: Collection[str]) -> Node | None:
+def _without(node: Node, dropped: Collection[str]) -> Node | None:
     """The query without these conditions. None if nothing is left of it."""
     match node:
         case And(parts) | Or(parts):
-            left = [one for one in (_without(part, gives) for part in parts) if one is not None]
-            return (
-                (any_of(left) if ALL in gives or len(left) == 1 else replace(node, parts=tuple(left))) if left else None
-            )
-        case Preferring(part, better):
-            inner = _without(part, gives)
-            return Preferring(inner, better) if inner else None
-        case Phrase(text, _, field) if PHRASES in gives:
-            return _without(Words(text, field), gives)
-        case Words(text, field) if ALL in gives and (words := [word for word in text.split() if stems(word)]):
+            weakened = (_without(part, dropped) for part in parts)
+            remaining = tuple(part for part in weakened if part is not None)
+            if not remaining:
+                return None
+            return any_of(remaining) if ALL in dropped or len(remaining) == 1 else replace(node, parts=remaining)
+        case Preferring(part, bonuses):
+            inner = _without(part, dropped)
+            return Preferring(inner, bonuses) if inner else None
+        case Phrase(text, _, field) if PHRASES in dropped:
+            return _without(Words(text, field), dropped)
+        case Words(text, field) if ALL in dropped and (words := [word for word in text.split() if stems(word)]):
             return any_of(Words(word, field) for word in words)
-        case Between() if TIMES in gives:
+        case Between() if TIMES in dropped:
             return None
-        case Exact(field, _) if FILTERS in gives and field in _FILTERS:
+        case Exact(field, _) if FILTERS in dropped and field in _FILTERS:
             return None
     return node

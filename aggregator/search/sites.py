@@ -5,8 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
-from typing import TYPE_CHECKING
 
+from aggregator.attribution import Outlets, load
 from aggregator.index import Index, Search
 from aggregator.index.base import TALLY_SIZE
 from aggregator.index.queries.nodes import Everything, Exact
@@ -15,109 +15,102 @@ from aggregator.model import Story
 from aggregator.people.spelling.fold import key
 from aggregator.text.urls import BadUrl, site_of
 
-if TYPE_CHECKING:
-    from aggregator.attribution import Outlets
-
-KIND, KEY = "outlets", "names"  # the entry of the register that has the names by site
-MOST = 1_000  # names that the entry holds
-_ADDRESS = re.compile(r"(?:https?://)?[\w-]+(?:\.[\w-]+)+(?::\d+)?(?:/\S*)?")
+KIND, KEY = "outlets", "names"  # the entry of the key-value store that maps sites to names
+MAX_NAMES = 1_000  # names that the entry holds
+_URL = re.compile(r"(?:https?://)?[\w-]+(?:\.[\w-]+)+(?::\d+)?(?:/\S*)?")
 
 
 @cache
-def outlets() -> "Outlets":
+def load_outlets() -> Outlets:
     """The shipped outlets. The first call reads them, which takes longer than most searches."""
-    from aggregator.attribution import load
-
     return load()
 
 
-def title(doc: str | None) -> str:
+def name_from_docstring(doc: str | None) -> str:
     """The name of an outlet in the first line of its spec's docstring, which ends at a colon."""
     return " ".join((doc or "").strip().partition("\n\n")[0].split()).partition(":")[0].rstrip(". ")
 
 
-def keep(index: Index, names: Mapping[str, str]) -> None:
-    """Store the names of outlets, by site, so that whoever reads the index knows them."""
+def store_site_names(index: Index, names: Mapping[str, str]) -> None:
+    """Store the names of outlets by site, so that every reader of the index has them."""
 
     def edit(entry: object) -> Mapping[str, str] | None:
-        before = kept(index) if entry else {}
-        after = dict([*{**before, **names}.items()][-MOST:])
+        before = load_site_names(index) if entry else {}
+        after = dict([*{**before, **names}.items()][-MAX_NAMES:])
         return None if after == before else after
 
     change(index, KIND, KEY, edit)
 
 
-def kept(index: Index) -> Mapping[str, str]:
+def load_site_names(index: Index) -> Mapping[str, str]:
     """The stored names, by site."""
     entry = index.entry(KIND, KEY)
     return {site: str(name) for site, name in entry.value.items()} if entry else {}
 
 
-def named(stories: Iterable[Story], names: Mapping[str, str]) -> Iterator[Story]:
-    """The stories. One whose page does not name its publisher gets the name of its site."""
+def add_publishers(stories: Iterable[Story], names: Mapping[str, str]) -> Iterator[Story]:
+    """The stories, with the name of the site as the publisher where the page gave none."""
     for story in stories:
         name = None if story.publisher else names.get(story.site)
         yield replace(story, publisher=name) if name else story
 
 
-def called(index: Index, name: str) -> tuple[str, ...]:
-    """The sites with this name: that of the site itself, of its outlet, or the one that its newest story gives.
+def find_sites(index: Index, name: str) -> tuple[str, ...]:
+    """The sites with this name: that of the site, its outlet or its domain, or the publisher of its newest story.
 
-    The address of an outlet is one of its names.
-
-    If no site has it, the name is returned as that of a site. Several names are parted by commas.
+    Several names may be separated by commas. An unknown name is returned as if it were a site.
     """
-    if "," in name and not is_name(index, name):
-        return tuple(site for one in name.split(",") if one.strip() for site in called(index, one.strip()))
+    if "," in name and not is_site_name(index, name):
+        return tuple(site for part in name.split(",") if part.strip() for site in find_sites(index, part.strip()))
     site = name.lower()
     if index.search(Search(Exact("site", site), limit=0, folded=False)).total:
         return (site,)
-    sites = [one.value for one in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
-    wanted = form(_domain(name))
-    found = by_name(index).get(wanted, ())
-    return tuple(found) or tuple(one for one in sites if wanted in _names(index, one)) or (site,)
+    sites = [tally.value for tally in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
+    wanted = normalise_name(_to_domain(name))
+    matching = map_names_to_sites(index).get(wanted, ())
+    return tuple(matching) or tuple(other for other in sites if wanted in _names_of_site(index, other)) or (site,)
 
 
-def is_name(index: Index, text: str) -> bool:
+def is_site_name(index: Index, text: str) -> bool:
     """Whether a site is known by this name. No story is read to find out."""
-    wanted = form(text)
-    names = {form(name) for pair in kept(index).items() for name in pair}
+    wanted = normalise_name(text)
+    names = {normalise_name(name) for pair in load_site_names(index).items() for name in pair}
     return wanted in names or index.search(Search(Exact("site", wanted), limit=0, folded=False)).total > 0
 
 
-def authors(index: Index, name: str) -> tuple[str, ...]:
+def find_authors(index: Index, name: str) -> tuple[str, ...]:
     """The authors with this name. If there are none, those whose names have all its words: "lind", "lind, ada"."""
     if index.search(Search(Exact("author", name), limit=0, folded=False)).total:
         return (name,)
     wanted = set(key(name.replace(",", " ")).split())
-    known = index.tally(Everything(), "author", TALLY_SIZE, folded=False) if wanted else ()
-    return tuple(one.value for one in known if wanted <= set(key(one.value).split()))
+    all_authors = index.tally(Everything(), "author", TALLY_SIZE, folded=False) if wanted else ()
+    return tuple(tally.value for tally in all_authors if wanted <= set(key(tally.value).split()))
 
 
-def by_name(index: Index) -> Mapping[str, Sequence[str]]:
-    """The sites that have stories, by the `form` of each name that is known without reading a story."""
-    found: dict[str, list[str]] = defaultdict(list)
-    names = kept(index)
-    for one in index.tally(Everything(), "site", TALLY_SIZE, folded=False):
-        outlet = outlets().of_url(f"https://{one.value}/") if "." in one.value else None
-        spelt = (one.value, names.get(one.value, ""), *(name.text for name in (outlet.names if outlet else ())))
-        for name in dict.fromkeys(map(form, spelt)):
-            found[name].append(one.value)
-    return found
+def map_names_to_sites(index: Index) -> Mapping[str, Sequence[str]]:
+    """The sites that have stories, by the normalised form of each name that is known without reading a story."""
+    sites: dict[str, list[str]] = defaultdict(list)
+    names = load_site_names(index)
+    for tally in index.tally(Everything(), "site", TALLY_SIZE, folded=False):
+        outlet = load_outlets().of_url(f"https://{tally.value}/") if "." in tally.value else None
+        spellings = (tally.value, names.get(tally.value, ""), *(name.text for name in (outlet.names if outlet else ())))
+        for name in dict.fromkeys(map(normalise_name, spellings)):
+            sites[name].append(tally.value)
+    return sites
 
 
-def _names(index: Index, site: str) -> Iterator[str]:
-    """The names that the newest story of a site gives, and that the table of outlets has for its address."""
+def _names_of_site(index: Index, site: str) -> Iterator[str]:
+    """The names that the newest story of a site gives, and those that the outlet table has for its URL."""
     for hit in index.search(Search(Exact("site", site), "newest", 1, folded=False)).hits:
-        yield form(hit.story.publisher or "")
-        yield form(_domain(hit.story.canonical_url))
-        if outlet := outlets().of_url(hit.story.canonical_url):
-            yield from (form(spelt.text) for spelt in outlet.names)
+        yield normalise_name(hit.story.publisher or "")
+        yield normalise_name(_to_domain(hit.story.canonical_url))
+        if outlet := load_outlets().of_url(hit.story.canonical_url):
+            yield from (normalise_name(spelling.text) for spelling in outlet.names)
 
 
-def _domain(name: str) -> str:
-    """The domain if the name is an address, such as "www.quay.example" or "https://quay.example/"; else the name."""
-    if not _ADDRESS.fullmatch(name):
+def _to_domain(name: str) -> str:
+    """The domain if the name is a URL such as "https://www.quay.example/", otherwise the name."""
+    if not _URL.fullmatch(name):
         return name
     try:
         return site_of(name if "://" in name else f"https://{name}").removeprefix("www.")
@@ -125,6 +118,6 @@ def _domain(name: str) -> str:
         return name
 
 
-def form(name: str) -> str:
-    """A name as it is compared: without blanks, accents, capitals and "the"."""
+def normalise_name(name: str) -> str:
+    """A name as it is compared: without spaces, accents, capitals and "the"."""
     return "".join(key(name).removeprefix("the ").split())

@@ -5,32 +5,32 @@ import re
 from aggregator.index.queries.analysis import stems
 from aggregator.people import english
 
-_WHOLE = re.compile(r"\d{4,9}")
-_GROUPED = re.compile(r"\d{1,3}(?:,\d{3})+")
+_PLAIN_NUMBER = re.compile(r"\d{4,9}")
+_NUMBER_WITH_COMMAS = re.compile(r"\d{1,3}(?:,\d{3})+")
 _INITIALS = re.compile(r"[^\W\d_](?:\.[^\W\d_])+\.?")
 _JOINERS = re.compile(r"[.'’·-]+")
-MOST_INITIALS = 3  # letters of a word that may be initials
-SHORTEST, LONGEST = 5, 20  # letters of a word that may be two
+MAX_INITIALS = 3  # letters of a word that may be initials
+MIN_COMPOUND_CHARS, MAX_COMPOUND_CHARS = 5, 20  # characters of a word that may be two words
 
 
-def spellings(word: str) -> tuple[str, ...]:
+def alternative_spellings(word: str) -> tuple[str, ...]:
     """The same number or the same initials, as other outlets print them."""
-    if _WHOLE.fullmatch(word):
+    if _PLAIN_NUMBER.fullmatch(word):
         return (f"{int(word):,}",)
-    if _GROUPED.fullmatch(word):
+    if _NUMBER_WITH_COMMAS.fullmatch(word):
         return (word.replace(",", ""),)
     if _INITIALS.fullmatch(word):
         joined = word.replace(".", "")
         return () if joined.lower() in english.FUNCTION_WORDS else (joined,)
-    return (".".join(word),) if 1 < len(word) <= MOST_INITIALS and word.isalpha() else ()
+    return (".".join(word),) if 1 < len(word) <= MAX_INITIALS and word.isalpha() else ()
 
 
-def apart(word: str) -> tuple[str, ...]:
+def split_compound(word: str) -> tuple[str, ...]:
     """The ways to write a word as several: "rock'n'roll" as "rock n roll", "bakeoff" as "bake off" and others."""
     parts = [part for part in _JOINERS.split(word) if part]
     if len(parts) > 1:
         return (" ".join(parts),)
-    if not (SHORTEST <= len(word) <= LONGEST and word.isalpha()):
+    if not (MIN_COMPOUND_CHARS <= len(word) <= MAX_COMPOUND_CHARS and word.isalpha()):
         return ()
-    pairs = ((word[:at], word[at:]) for at in range(1, len(word) - 1))
+    pairs = ((word[:offset], word[offset:]) for offset in range(1, len(word) - 1))
     return tuple(" ".join(pair) for pair in pairs if all(map(stems, pair)))

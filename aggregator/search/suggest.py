@@ -1,4 +1,4 @@
-"""Suggestions for somebody who is typing: celebrities, couples, groups, events and sites."""
+"""Suggestions while a user types: celebrities, couples, groups, events and sites."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator
@@ -7,15 +7,17 @@ from functools import cached_property
 from heapq import nsmallest
 from typing import Literal
 
+from rapidfuzz.distance import OSA
+
 from aggregator.people import Gazetteer
 from aggregator.people.spelling.fold import folds, key, single_spaced
 
 LIMIT = 8  # suggestions, which fit on the screen of a phone
-SHORTEST_SLIP = 4  # least letters of a text in which one may be wrong
-SLIPS = 1  # letters that may be wrong: added, missing, replaced, or two swapped
-LONGEST = 100  # letters of the text that are read
-TOGETHER = 2  # the fame that couples and groups count with
-_LAST = "\U0010ffff"
+MIN_TYPO_CHARS = 4  # a shorter text must have no typo
+MAX_TYPOS = 1  # a character added, missing or replaced, or two swapped
+MAX_TYPED_CHARS = 100  # the rest of the text is ignored
+GROUP_FAME = 2  # the fame that couples and groups count with
+_MAX_CHAR = "\U0010ffff"
 
 _Rank = tuple[int, bool, bool, int, str]  # the lowest comes first
 
@@ -40,57 +42,52 @@ class _Spelling:
     fame: int
 
 
-class Topics:
-    """What stories tell of at present.
+class CurrentTopics:
+    """The sites and events that are in the news now.
 
-    sites: names, the largest site first. events: the id and the headline of clusters, those that most sites tell of
-    first.
+    sites: names, the largest site first.
+    events: the id and headline of each cluster, the most widely covered first.
     """
 
     def __init__(self, sites: Iterable[str] = (), events: Iterable[tuple[str, str]] = ()) -> None:
         self._sites = [(Suggestion("site", site, site), key(site)) for site in sites]
         self._events = [(Suggestion("event", text, id), f" {key(text)}") for id, text in events]
 
-    def begun(self, begun: str) -> tuple[list[Suggestion], list[Suggestion]]:
-        """(events with words that begin like each typed word, sites that begin like the text)."""
-        words = [f" {word}" for word in begun.split()]
-        events = [one for one, form in self._events if all(word in form for word in words)]
-        return events, [one for one, form in self._sites if form.startswith(begun)]
-
-
-Told = Topics  # the name in earlier releases
+    def complete(self, prefix: str) -> tuple[list[Suggestion], list[Suggestion]]:
+        """The events with a word for each typed prefix, and the sites that start with the text."""
+        words = [f" {word}" for word in prefix.split()]
+        events = [suggestion for suggestion, form in self._events if all(word in form for word in words)]
+        return events, [suggestion for suggestion, form in self._sites if form.startswith(prefix)]
 
 
 class Suggester:
-    """Suggests names. told: gives the events and sites; it is called for each question, and should cache them."""
+    """Suggests names. get_topics: gives the events and sites. It is called for each request, so it should cache."""
 
-    def __init__(self, gazetteer: Gazetteer, told: Callable[[], Topics] = Topics) -> None:
+    def __init__(self, gazetteer: Gazetteer, get_topics: Callable[[], CurrentTopics] = CurrentTopics) -> None:
         self._gazetteer = gazetteer
-        self._told = told
+        self._get_topics = get_topics
 
     def suggest(self, typed: str, limit: int = LIMIT) -> tuple[Suggestion, ...]:
-        """What the text may be the beginning of, the best known first. If no name begins so, names with one wrong
-        letter.
+        """Completions of the text, the best known first. If no name starts like it, names with one typo.
 
-        People come first, then events, then sites. Events and sites each get a quarter of the places if there are
-        enough.
+        People come first, then events, then sites. Events and sites each get a quarter of the list if there are enough.
         """
-        begun = key(typed[:LONGEST])
-        if not begun:
+        prefix = key(typed[:MAX_TYPED_CHARS])
+        if not prefix:
             return ()
-        found = self._best(self._beginning(begun), limit)
-        if not found and len(begun) >= SHORTEST_SLIP:
-            found = self._best(self._nearly(begun), limit)
-        events, sites = self._told().begun(begun)
-        few = limit // 4
-        people = list(found.values())[: limit - min(len(events), few) - min(len(sites), few)]
-        return (*people, *events[: limit - len(people) - min(len(sites), few)], *sites)[:limit]
+        matches = self._best(self._with_prefix(prefix), limit)
+        if not matches and len(prefix) >= MIN_TYPO_CHARS:
+            matches = self._best(self._with_typo(prefix), limit)
+        events, sites = self._get_topics().complete(prefix)
+        reserved = limit // 4
+        people = list(matches.values())[: limit - min(len(events), reserved) - min(len(sites), reserved)]
+        return (*people, *events[: limit - len(people) - min(len(sites), reserved)], *sites)[:limit]
 
-    def _best(self, places: Iterable[int], limit: int) -> dict[str, Suggestion]:
+    def _best(self, positions: Iterable[int], limit: int) -> dict[str, Suggestion]:
         """The best spelling of each person, by value."""
         ranked: dict[str, tuple[_Rank, Suggestion]] = {}
-        for place in places:
-            start, spelling = self._starts[place]
+        for position in positions:
+            start, spelling = self._starts[position]
             alias, value = spelling.suggestion.alias, spelling.suggestion.value
             rank = (-spelling.fame, start != spelling.form, bool(alias), len(spelling.form), spelling.form)
             if value not in ranked or rank < ranked[value][0]:
@@ -98,24 +95,22 @@ class Suggester:
         best = nsmallest(limit, ranked.items(), key=lambda item: item[1][0])
         return {value: suggestion for value, (_, suggestion) in best}
 
-    def _beginning(self, begun: str) -> Iterable[int]:
-        """The places of the spellings that have a word with this beginning."""
-        return range(bisect_left(self._keys, begun), bisect_left(self._keys, begun + _LAST))
+    def _with_prefix(self, prefix: str) -> Iterable[int]:
+        """The positions of the spellings that have a word with this prefix."""
+        return range(bisect_left(self._keys, prefix), bisect_left(self._keys, prefix + _MAX_CHAR))
 
-    def _nearly(self, begun: str) -> Iterator[int]:
-        """The places of the spellings that begin nearly so, with the same first letter."""
-        from rapidfuzz.distance import OSA
-
-        for place in self._beginning(begun[0]):
-            start = self._keys[place]
-            ends = range(len(begun) - SLIPS, len(begun) + SLIPS + 1)
-            if any(OSA.distance(begun, start[:end], score_cutoff=SLIPS) <= SLIPS for end in ends):
-                yield place
+    def _with_typo(self, prefix: str) -> Iterator[int]:
+        """The positions of the spellings that match the prefix with one typo, but the same first letter."""
+        for position in self._with_prefix(prefix[0]):
+            start = self._keys[position]
+            ends = range(len(prefix) - MAX_TYPOS, len(prefix) + MAX_TYPOS + 1)
+            if any(OSA.distance(prefix, start[:end], score_cutoff=MAX_TYPOS) <= MAX_TYPOS for end in ends):
+                yield position
 
     @cached_property
     def _starts(self) -> list[tuple[str, _Spelling]]:
         """Each spelling from each of its words on, sorted."""
-        starts = [(one.form[at:], one) for one in self._spellings() for at in _words(one.form)]
+        starts = [(spelling.form[offset:], spelling) for spelling in self._spellings() for offset in _word_offsets(spelling.form)]
         return sorted(starts, key=lambda start: start[0])
 
     @cached_property
@@ -131,15 +126,15 @@ class Suggester:
                 suggestion = Suggestion("celebrity", name, outline.slug, "" if alias == name else alias)
                 yield _Spelling(single_spaced(next(forms)), suggestion, outline.fame)
         for couple in self._gazetteer.couples:
-            yield _Spelling(key(couple.name), Suggestion("couple", couple.name, couple.name), TOGETHER)
+            yield _Spelling(key(couple.name), Suggestion("couple", couple.name, couple.name), GROUP_FAME)
         for group in self._gazetteer.groups:
-            for spelt in group.aliases:
-                yield _Spelling(key(spelt.text), Suggestion("group", group.name, group.name), TOGETHER)
+            for group_alias in group.aliases:
+                yield _Spelling(key(group_alias.text), Suggestion("group", group.name, group.name), GROUP_FAME)
 
 
-def _words(form: str) -> Iterator[int]:
-    """The places at which the words of a spelling begin."""
+def _word_offsets(form: str) -> Iterator[int]:
+    """The offsets at which the words of a spelling start."""
     yield 0
-    for at, letter in enumerate(form):
+    for offset, letter in enumerate(form):
         if letter == " ":
-            yield at + 1
+            yield offset + 1

@@ -1,4 +1,4 @@
-"""Other words for a topic: "split" also finds "breakup" and "divorce"."""
+"""Synonyms for topics: "split" also finds "breakup" and "divorce"."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -8,7 +8,7 @@ from pathlib import Path
 from aggregator.index.queries.analysis import stems
 
 DATA = Path(__file__).parent / "data" / "topics.txt"
-LONGEST = 4  # words of an expression
+MAX_EXPRESSION_WORDS = 4  # words of an expression
 
 Stems = tuple[str, ...]
 
@@ -22,25 +22,25 @@ class Topic:
     others: tuple[str, ...]
 
 
-def topic(words: Sequence[str], at: int) -> Topic | None:
+def find_topic(words: Sequence[str], start: int) -> Topic | None:
     """The longest expression for a topic that begins at this word. None if there is none."""
-    for end in range(min(at + LONGEST, len(words)), at, -1):
-        others = _table().get(_stems(" ".join(words[at:end])))
+    for end in range(min(start + MAX_EXPRESSION_WORDS, len(words)), start, -1):
+        others = _load_synonyms().get(_stems(" ".join(words[start:end])))
         if others and _stems(words[end - 1]):
-            return Topic(at, end, others)
+            return Topic(start, end, others)
     return None
 
 
 @cache
-def _table() -> Mapping[Stems, tuple[str, ...]]:
+def _load_synonyms() -> Mapping[Stems, tuple[str, ...]]:
     """The stems of each expression → the other expressions of its topics."""
     table: dict[Stems, dict[Stems, str]] = {}
     for line in DATA.read_text(encoding="utf-8").splitlines():
         if line.strip() and not line.startswith("#"):
-            called = {_stems(text): text.strip() for text in reversed(line.split(";"))}
-            for form in called:
-                table.setdefault(form, {}).update(called)
-    return {form: tuple(text for other, text in found.items() if other != form) for form, found in table.items()}
+            expressions = {_stems(text): text.strip() for text in reversed(line.split(";"))}
+            for form in expressions:
+                table.setdefault(form, {}).update(expressions)
+    return {form: tuple(text for other, text in synonyms.items() if other != form) for form, synonyms in table.items()}
 
 
 def _stems(text: str) -> Stems:

@@ -1,1 +1,1 @@
-"""Statistics over the stories of an index: how many over time, who is in the news, in which words."""
+"""Statistics on the stories of an index: counts over time, trending people, companions and typical words."""

@@ -1,4 +1,4 @@
-"""People who are in the same stories, and how often over time."""
+"""People who appear in the same stories, and how often over time."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -10,23 +10,24 @@ from aggregator.index.base import Tally
 from aggregator.index.queries.nodes import And, Between, Exact, Node, Or
 from aggregator.text.days import Clock
 
-DAILY = 31  # days; in a time up to this long each period is a day, else a month
-MONTHS = 12  # periods, if the time has no beginning
-MOST = 36  # most periods; of a longer time, the latest are counted
-NOTABLE = 2  # least difference between the halves of a time that is called a trend, in stories
+MAX_DAILY_PERIODS = 31  # a longer range is counted by month
+DEFAULT_MONTHS = 12  # if the range has no start
+MAX_MONTHS = 36  # of a longer range, only the latest are counted
+MIN_TREND_DIFFERENCE = 2  # in stories, between the two halves of a range
 EVER = Between()
-# With so many stories together, and this share of all, one settles whom the other's name means.
-OFTEN, OFTEN_SHARE = 5, 0.1
-STEEP = 1.5  # least ratio between the halves of a time that is called a trend
+# People with this many stories together, and this share of all, help to resolve each other's ambiguous names.
+MIN_FREQUENT_STORIES, MIN_FREQUENT_SHARE = 5, 0.1
+MIN_TREND_RATIO = 1.5  # between the two halves of a range
 
 Trend = Literal["rising", "falling", "steady"]
 
 
 @dataclass(frozen=True, slots=True)
 class Periods:
-    """The days or months of a time. starts: the first day of each period, and the day after the last one.
+    """The days or months of a time range.
 
-    unit: the format of a period's name, for strftime.
+    starts: the first day of each period, and the day after the last one.
+    unit: the strftime format of a period's name.
     """
 
     starts: tuple[date, ...]
@@ -44,10 +45,11 @@ class Periods:
 
 @dataclass(frozen=True, slots=True)
 class Companion:
-    """Somebody who is in stories with the people that were asked for. share: the part of those people's stories, 0..1.
+    """A person who appears in stories with the requested people.
 
-    first, last: when the earliest and the latest story were published; None if no date is known. over: stories in each
-    period.
+    share: the part of those people's stories, 0..1.
+    first, last: when the earliest and the latest story were published; None if no date is known.
+    over: the number of stories in each period.
     """
 
     id: str
@@ -60,56 +62,53 @@ class Companion:
 
 
 @dataclass(frozen=True, slots=True)
-class Company:
-    """stories: how many name the people that were asked for, without copies.
-
-    companions: most stories first, ties by id.
-    """
+class CompanionReport:
+    """stories: how many name the requested people, without duplicates. companions: most stories first, ties by id."""
 
     stories: int
     periods: Periods
     companions: tuple[Companion, ...]
 
 
-def company(index: Index, people: Collection[str], clock: Clock, between: Between = EVER, limit: int = 20) -> Company:
-    """Everybody who is in stories with one of these people in this time. people: ids."""
+def find_companions(index: Index, people: Collection[str], clock: Clock, between: Between = EVER, limit: int = 20) -> CompanionReport:
+    """Everybody who appears in a story with one of these people in this range. people: ids."""
     query: Node = Or(tuple(Exact("celebrity", slug) for slug in people))
     if between.start or between.end:
         query = And((query, between))
-    periods = periods_of(between, clock)
+    periods = split_into_periods(between, clock)
     stories = index.search(Search(query, limit=0)).total
     tallies = index.tally(query, "celebrity", limit + len(people), periods.borders(clock))
     others = [_companion(tally, stories) for tally in tallies if tally.value not in people]
-    return Company(stories, periods, tuple(others[: max(0, limit)]))
+    return CompanionReport(stories, periods, tuple(others[: max(0, limit)]))
 
 
-def often(company: Company) -> tuple[str, ...]:
-    """The ids of those who are in so many of the stories that they settle whom a shared name means."""
-    return tuple(one.id for one in company.companions if one.stories >= OFTEN and one.share >= OFTEN_SHARE)
+def frequent_companions(report: CompanionReport) -> tuple[str, ...]:
+    """The ids of the companions who are frequent enough to resolve an ambiguous name."""
+    return tuple(companion.id for companion in report.companions if companion.stories >= MIN_FREQUENT_STORIES and companion.share >= MIN_FREQUENT_SHARE)
 
 
 def _companion(tally: Tally, stories: int) -> Companion:
     share = round(tally.stories / stories, 3) if stories else 0.0
-    return Companion(tally.value, tally.stories, share, tally.first, tally.last, tally.over, trend(tally.over))
+    return Companion(tally.value, tally.stories, share, tally.first, tally.last, tally.over, classify_trend(tally.over))
 
 
-def periods_of(between: Between, clock: Clock) -> Periods:
-    """The days of a short time, or the months of a long one. A time without a beginning has MONTHS months."""
+def split_into_periods(between: Between, clock: Clock) -> Periods:
+    """The days of a short range, or the months of a long one."""
     last = ((between.end or clock.now) - timedelta(microseconds=1)).astimezone(clock.zone).date()
     first = between.start.astimezone(clock.zone).date() if between.start else None
-    if first and (last - first).days < DAILY:
+    if first and (last - first).days < MAX_DAILY_PERIODS:
         days = range((last - first).days + 2)
         return Periods(tuple(first + timedelta(days=number) for number in days), "%Y-%m-%d")
     end = last.year * 12 + last.month
-    start = first.year * 12 + first.month - 1 if first else end - MONTHS
-    months = range(max(start, end - MOST, 12), end + 1)
+    start = first.year * 12 + first.month - 1 if first else end - DEFAULT_MONTHS
+    months = range(max(start, end - MAX_MONTHS, 12), end + 1)
     return Periods(tuple(date(month // 12, month % 12 + 1, 1) for month in months), "%Y-%m")
 
 
-def trend(over: Sequence[int]) -> Trend:
+def classify_trend(over: Sequence[int]) -> Trend:
     """Whether the second half of the periods has clearly more stories than the first half, or fewer."""
     half = len(over) // 2
     earlier, later = sum(over[:half]), sum(over[len(over) - half :])
-    if abs(later - earlier) < NOTABLE or max(earlier, later) < STEEP * min(earlier, later):
+    if abs(later - earlier) < MIN_TREND_DIFFERENCE or max(earlier, later) < MIN_TREND_RATIO * min(earlier, later):
         return "steady"
     return "rising" if later > earlier else "falling"

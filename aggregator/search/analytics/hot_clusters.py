@@ -1,4 +1,4 @@
-"""The clusters of an index: which are hot, what each tells of, and all of them anew."""
+"""The clusters of an index: find the hottest, describe one, or rebuild them."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -6,98 +6,98 @@ from datetime import datetime, timedelta
 from itertools import islice
 
 from aggregator.clusters import Member, describe
+from aggregator.clusters.coverage.origin import find_origin
+from aggregator.clusters.coverage.reports import build_reports
 from aggregator.index.base import Index, Spread
 from aggregator.index.queries.nodes import Between, Exact, Node, any_of
 from aggregator.model import Cluster, Story
-from aggregator.search.lookup import outlets
+from aggregator.search.sites import outlets
 
-MOST_COMPARED = 60  # of a cluster that are compared to find who had it first, the first by date
-MOST_STORIES = 500  # of a cluster that are looked at, the first by date
-AT_ONCE = 500  # stories that are read at once
-RECENT = timedelta(days=2)  # that a headline is looked for by people
-SPARE = 3  # clusters that are looked at for each that is wanted: the largest are not always the hottest
+MAX_COMPARED = 60  # the earliest stories of a cluster, among which its origin is looked for
+MAX_STORIES = 500  # the earliest stories of a cluster that are read
+BATCH_SIZE = 500  # stories in one read
+RECENT = timedelta(days=2)  # how long a headline is suggested
+OVERFETCH_FACTOR = 3  # clusters read for each one requested: the largest are not always the hottest
 
 
-def hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[Cluster, ...]:
+def find_hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[Cluster, ...]:
     """The clusters of the matching stories, hottest first, ties by id."""
-    return ranked((cluster(index, id, now) for id in largest(index, query, SPARE * limit)), limit)
+    return rank_by_heat((load_cluster(index, id, now) for id in find_largest(index, query, OVERFETCH_FACTOR * limit)), limit)
 
 
-def largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
+def find_largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
     """The ids of the clusters that most matching stories are in, most first."""
-    return tuple(one.value for one in index.tally(query, "cluster", limit, folded=False))
+    return tuple(tally.value for tally in index.tally(query, "cluster", limit, folded=False))
 
 
-def spread(index: Index, stories: Iterable[Story]) -> dict[str, Spread]:
-    """By cluster, how far the events of these stories have spread."""
+def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, Spread]:
+    """How widely the events of these stories are covered, by cluster id."""
     clusters = {story.cluster for story in stories if story.cluster}
     if not clusters:
         return {}
-    found = index.spread(any_of(Exact("cluster", one) for one in sorted(clusters)), len(clusters))
-    return {one.cluster: one for one in found}
+    coverage = index.spread(any_of(Exact("cluster", item) for item in sorted(clusters)), len(clusters))
+    return {item.cluster: item for item in coverage}
 
 
-def headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:
-    """The clusters that most sites have told of in RECENT, several at least: id, and the title of the first story."""
-    found = [one.cluster for one in index.spread(Between(now - RECENT, None), limit) if one.sites > 1]
-    stories = index.get(found)
-    return [(id, story.title) for id, story in zip(found, stories, strict=True) if story and story.removed is None]
+def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:
+    """The id and first headline of the recent clusters with the most sites. Each has at least two."""
+    ids = [coverage.cluster for coverage in index.spread(Between(now - RECENT, None), limit) if coverage.sites > 1]
+    stories = index.get(ids)
+    return [(id, story.title) for id, story in zip(ids, stories, strict=True) if story and story.removed is None]
 
 
-def others(spread: Spread) -> str:
-    """Who else tells of an event than the story that is shown: "6 more outlets"; empty if nobody does."""
-    if spread.sites > 1:
-        return _counted(spread.sites - 1, "outlet")
-    return _counted(spread.stories - 1, "story") if spread.stories > 1 else ""
+def describe_other_coverage(coverage: Spread) -> str:
+    """Who else covers an event besides the story that is shown: "6 more outlets". Empty if nobody does."""
+    if coverage.sites > 1:
+        return _count_more(coverage.sites - 1, "outlet")
+    return _count_more(coverage.stories - 1, "story") if coverage.stories > 1 else ""
 
 
-def _counted(number: int, noun: str) -> str:
-    several = noun.removesuffix("y") + "ies" if noun.endswith("y") else f"{noun}s"
-    return f"{number:,} more {noun if number == 1 else several}"
+def _count_more(number: int, noun: str) -> str:
+    plural = noun.removesuffix("y") + "ies" if noun.endswith("y") else f"{noun}s"
+    return f"{number:,} more {noun if number == 1 else plural}"
 
 
-def ranked(clusters: Iterable[Cluster | None], limit: int) -> tuple[Cluster, ...]:
-    """Those that there are, hottest first, ties by id."""
-    return tuple(sorted(filter(None, clusters), key=lambda one: (-one.heat, one.id))[:limit])
+def rank_by_heat(clusters: Iterable[Cluster | None], limit: int) -> tuple[Cluster, ...]:
+    """The clusters that are not None, hottest first, ties by id."""
+    return tuple(sorted(filter(None, clusters), key=lambda event: (-event.heat, event.id))[:limit])
 
 
-def cluster(index: Index, id: str, now: datetime) -> Cluster | None:
-    """A cluster as it is at a moment, of at most MOST_STORIES; None if it has no story."""
-    stories = list(islice(index.scan(Exact("cluster", id)), MOST_STORIES))
-    return described(id, stories, now) if stories else None
+def load_cluster(index: Index, id: str, now: datetime) -> Cluster | None:
+    """A cluster as it is at this time, from its first MAX_STORIES stories. None if it has none."""
+    stories = list(islice(index.scan(Exact("cluster", id)), MAX_STORIES))
+    return describe_cluster(id, stories, now) if stories else None
 
 
-def described(id: str, stories: Sequence[Story], now: datetime) -> Cluster:
+def describe_cluster(id: str, stories: Sequence[Story], now: datetime) -> Cluster:
     """The cluster of these stories, which are in the order of their dates."""
-    made = describe(id, map(member, stories), now)
-    return replace(made, first=_first(stories[:MOST_COMPARED])) if len(made.outlets) > 1 else made
+    event = describe(id, map(member, stories), now)
+    return replace(event, first=_find_first_outlet(stories[:MAX_COMPARED])) if len(event.outlets) > 1 else event
 
 
-def _first(stories: Sequence[Story]) -> str:
-    """The outlet that had it first; empty if that is open, or if the person told it in a post."""
-    from aggregator.clusters.coverage.origin import find_origin  # takes as long to import as all that a search needs
-    from aggregator.clusters.coverage.reports import build_reports
-
-    found = find_origin(build_reports(stories, outlets()))
-    return "" if found.is_post else found.name or ""
+def _find_first_outlet(stories: Sequence[Story]) -> str:
+    """The outlet that others credit for the event. Empty if that is unknown, or if the origin is a social media post.
+    """
+    origin = find_origin(build_reports(stories, outlets()))
+    return "" if origin.is_post else origin.name or ""
 
 
 def regroup(index: Index, query: Node) -> tuple[int, int]:
-    """Group the matching stories anew; (how many were read, how many are in another cluster now).
+    """Cluster the matching stories again. Returns how many were read, and how many changed their cluster.
 
-    What a person has decided stays. Raises IndexUnavailable; the work can be repeated.
+    Manual decisions stay. Raises IndexUnavailable, after which it is safe to repeat.
     """
     index.refresh()
     before = {story.id: story.cluster for story in index.scan(query)}
-    firsts = [story.id for story in index.scan(query) if story.profile and story.duplicate_of is None]
-    index.regroup(dict.fromkeys(firsts, ""))
+    originals = [story.id for story in index.scan(query) if story.profile and story.duplicate_of is None]
+    index.regroup(dict.fromkeys(originals, ""))
     index.refresh()
-    moved, left = 0, iter(before)
-    while some := [*islice(left, AT_ONCE)]:
-        moved += sum(1 for story in index.get(some) if story and story.cluster != before[story.id])
-    return len(firsts), moved
+    moved, remaining = 0, iter(before)
+    while batch := [*islice(remaining, BATCH_SIZE)]:
+        moved += sum(1 for story in index.get(batch) if story and story.cluster != before[story.id])
+    return len(originals), moved
 
 
 def member(story: Story) -> Member:
-    """A story as one of a cluster."""
+    """A story as a member of a cluster."""
     return Member.from_story(story)

@@ -1,4 +1,4 @@
-"""People whom stories name and the gazetteer does not know, proposed once enough stories name them."""
+"""Proposes people for the gazetteer: names that it lacks, once enough stories have them."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cached_property
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from aggregator.index import Index, Search
 from aggregator.index.base import TALLY_SIZE, Tally
@@ -14,20 +13,18 @@ from aggregator.index.queries.analysis import fold
 from aggregator.index.queries.nodes import Everything, Exact
 from aggregator.model import Story
 from aggregator.people.unknown.guess import Guess
+from aggregator.people.gazetteer import Gazetteer
+from aggregator.people.unknown.introduction import Introduction, introduction
+from aggregator.people.unknown.likeness import Likeness
 
-if TYPE_CHECKING:
-    from aggregator.people.gazetteer import Gazetteer
-    from aggregator.people.unknown.introduction import Introduction
-    from aggregator.people.unknown.likeness import Likeness
-
-STORIES = 3  # least stories with a name before it is proposed, without copies
-OUTLETS = 2
-LOOKED_AT = 50  # newest stories with a name that are read for its spelling and its contexts
-COMPARED = 50  # names with most stories, of which the best come first; then the next ones
-MENTIONED = 0.3  # of a story about somebody is what a story that only mentions them is worth
-WORTH = 0.5  # least worth of a proposal: titles and brands are below it
-CONTEXTS = 3
-COMPANIONS = 5
+MIN_STORIES = 3  # before a name is proposed, without duplicates
+MIN_OUTLETS = 2
+MAX_STORIES_READ = 50  # newest stories with a name that are read for its spelling and its contexts
+BATCH_SIZE = 50  # names are ranked in batches of this size, the most frequent first
+MENTION_WEIGHT = 0.3  # a story that only mentions somebody, compared with one about them
+MIN_SCORE = 0.5  # titles and brands score less
+MAX_CONTEXTS = 3
+MAX_COMPANIONS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,16 +38,17 @@ class Context:
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """Somebody who may belong in the gazetteer. name: as most stories print it.
+    """A person who may belong in the gazetteer.
 
-    stories: how many have the name, without copies.
-    about: how many of the newest LOOKED_AT stories are about them.
+    name: as most stories print it.
+    stories: how many have the name, without duplicates.
+    about: how many of the newest MAX_STORIES_READ stories are about them.
     outlets: those with most stories first.
     first, last: when the earliest and the latest story were published; None if no date is known.
-    people: the ids of those who are in most stories with them.
+    people: the ids of those who appear with them most often.
     guess: a known person who may be meant; None if no name is similar.
-    contexts: the sentences that say best who it is.
-    worth: how many stories are about somebody of that name and say who it is.
+    contexts: the sentences that introduce them best.
+    worth: a score for how many stories are about them and say who they are.
     """
 
     name: str
@@ -71,52 +69,49 @@ def reason(proposal: Proposal) -> str:
 
 
 class Proposals:
-    """The people whom the stories of an index propose for a gazetteer."""
+    """The proposals that the stories of an index yield for a gazetteer."""
 
-    def __init__(self, index: Index, gazetteer: "Gazetteer") -> None:
+    def __init__(self, index: Index, gazetteer: Gazetteer) -> None:
         self._index = index
         self._gazetteer = gazetteer
 
     @cached_property
-    def _likeness(self) -> "Likeness":
-        """Made when there is a name to compare, because it goes through all people."""
-        from aggregator.people.unknown.likeness import Likeness
-
+    def _likeness(self) -> Likeness:
+        """Built on first use, because it reads all people."""
         return Likeness(self._gazetteer)
 
     def __iter__(self) -> Iterator[Proposal]:
-        """Names with enough stories and outlets, those first for whom most speaks.
+        """Names with enough stories and outlets, the best supported first.
 
-        Names that were decided about are left out, and those that hardly any story says to be a person's.
+        Names that a user has accepted or rejected are left out, and so are those that hardly any story treats as a
+        person.
         """
-        named = (tally for tally in self._index.tally(Everything(), "name", TALLY_SIZE) if tally.stories >= STORIES)
-        open_names = (tally for tally in named if not self._gazetteer.is_settled(tally.value))
-        while some := list(islice(open_names, COMPARED)):
-            for one in sorted(map(self._gathered, some), key=lambda proposal: -proposal.worth):
-                if len(one.outlets) >= OUTLETS and one.worth >= WORTH:
-                    yield self._guessed(one)
+        frequent = (tally for tally in self._index.tally(Everything(), "name", TALLY_SIZE) if tally.stories >= MIN_STORIES)
+        undecided = (tally for tally in frequent if not self._gazetteer.is_settled(tally.value))
+        while batch := list(islice(undecided, BATCH_SIZE)):
+            for candidate in sorted(map(self._build_proposal, batch), key=lambda proposal: -proposal.worth):
+                if len(candidate.outlets) >= MIN_OUTLETS and candidate.worth >= MIN_SCORE:
+                    yield self._add_guess(candidate)
 
     def of(self, name: str) -> Proposal | None:
         """The proposal for one name, even if only one story has it. None if no story does."""
         wanted = fold(name)
         tallies = self._index.tally(Exact("name", name), "name", TALLY_SIZE)
-        return next((self._guessed(self._gathered(tally)) for tally in tallies if tally.value == wanted), None)
+        return next((self._add_guess(self._build_proposal(tally)) for tally in tallies if tally.value == wanted), None)
 
-    def _guessed(self, proposal: Proposal) -> Proposal:
-        """The proposal with who may be meant: looking for that takes as long as all the rest."""
+    def _add_guess(self, proposal: Proposal) -> Proposal:
+        """Add the known person who may be meant. This is a separate step because it is slow."""
         return replace(proposal, guess=self._likeness.guess(proposal.name))
 
-    def _gathered(self, tally: Tally) -> Proposal:
-        from aggregator.people.unknown.introduction import introduction
-
+    def _build_proposal(self, tally: Tally) -> Proposal:
         query = Exact("name", tally.value)
-        answer = self._index.search(Search(query, sort="newest", limit=LOOKED_AT, facets=("site",)))
+        answer = self._index.search(Search(query, sort="newest", limit=MAX_STORIES_READ, facets=("site",)))
         stories = [hit.story for hit in answer.hits]
         printed = [name for story in stories for name in story.names if fold(name.name) == tally.value]
-        name = _commonest([one.name for one in printed]) or tally.value
-        told = [introduction(name, story) for story in stories]
+        name = _most_common([item.name for item in printed]) or tally.value
+        introductions = [introduction(name, story) for story in stories]
         is_about = [
-            any(one.role == "about" for one in story.names if fold(one.name) == tally.value) for story in stories
+            any(item.role == "about" for item in story.names if fold(item.name) == tally.value) for story in stories
         ]
         return Proposal(
             name=name,
@@ -125,28 +120,28 @@ class Proposals:
             outlets=tuple(site for facet in answer.facets for site, _ in facet.counts),
             first=tally.first,
             last=tally.last,
-            people=tuple(one.value for one in self._index.tally(query, "celebrity", COMPANIONS)),
+            people=tuple(item.value for item in self._index.tally(query, "celebrity", MAX_COMPANIONS)),
             guess=None,
-            contexts=_contexts(stories, told),
-            worth=round(sum(map(_worth, told, is_about)), 1),
+            contexts=_choose_contexts(stories, introductions),
+            worth=round(sum(map(_score, introductions, is_about)), 1),
         )
 
 
-def _commonest(spellings: Sequence[str]) -> str:
+def _most_common(spellings: Sequence[str]) -> str:
     counts = Counter(spellings)
     return min(counts, key=lambda spelling: (-counts[spelling], spelling), default="")
 
 
-def _worth(told: "Introduction", is_about: bool) -> float:
-    return told.sureness * (1 if is_about else MENTIONED)
+def _score(story_introduction: Introduction, is_about: bool) -> float:
+    return story_introduction.sureness * (1 if is_about else MENTION_WEIGHT)
 
 
-def _contexts(stories: Sequence[Story], told: Sequence["Introduction"]) -> tuple[Context, ...]:
-    """The sentences that say most, the newest first of equal ones, from as many outlets as possible."""
+def _choose_contexts(stories: Sequence[Story], introductions: Sequence[Introduction]) -> tuple[Context, ...]:
+    """The most informative sentences, the newest first among equals, from as many outlets as possible."""
     seen: Counter[str] = Counter()
     ranked: list[tuple[int, Context]] = []
-    for story, one in sorted(zip(stories, told, strict=True), key=lambda pair: -pair[1].sureness):
-        ranked.append((seen[story.site], Context(one.sentence, story.site, story.url)))
+    for story, story_introduction in sorted(zip(stories, introductions, strict=True), key=lambda pair: -pair[1].sureness):
+        ranked.append((seen[story.site], Context(story_introduction.sentence, story.site, story.url)))
         seen[story.site] += 1
-    ranked.sort(key=lambda one: one[0])
-    return tuple(context for _, context in ranked[:CONTEXTS])
+    ranked.sort(key=lambda pair: pair[0])
+    return tuple(context for _, context in ranked[:MAX_CONTEXTS])

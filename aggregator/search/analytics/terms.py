@@ -7,20 +7,20 @@ from dataclasses import dataclass
 
 from aggregator.index.base import Index, Search
 from aggregator.index.queries.analysis import fold, stems
-from aggregator.index.queries.analysis import word as folded
+from aggregator.index.queries.analysis import word as normalise_word
 from aggregator.index.queries.nodes import Everything, Node
 from aggregator.model import Story
 from aggregator.people.english import FUNCTION_WORDS
 
-SAMPLE = 150  # newest stories of the celebrity that are read
-BACKGROUND = 400  # newest stories of everybody that they are compared with
+SAMPLE_SIZE = 150  # newest stories of the celebrity that are read
+BACKGROUND_SIZE = 400  # newest stories of everybody that they are compared with
 LEAD_CHARS = 1_200  # characters of a body that are read: they say what the story is about
-FEWEST = 3  # least stories with a word
-SHORTEST = 3  # letters
+MIN_STORIES = 3  # that a word must be in
+MIN_WORD_CHARS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Vocabulary:
+class StemCounts:
     """The number of stories that have each stem. stories: how many were read."""
 
     stories: int
@@ -39,35 +39,35 @@ class Term:
     weight: float
 
 
-def background(index: Index) -> Vocabulary:
-    """The vocabulary of the newest stories of everybody. Callers keep it for a while, as it takes long to make."""
-    return _vocabulary(hit.story for hit in index.search(Search(Everything(), "newest", BACKGROUND)).hits)
+def count_background(index: Index) -> StemCounts:
+    """The stems of the newest stories of everybody. This is slow, so callers cache it."""
+    return _count_stems(hit.story for hit in index.search(Search(Everything(), "newest", BACKGROUND_SIZE)).hits)
 
 
-def terms(index: Index, query: Node, behind: Vocabulary, limit: int) -> tuple[Term, ...]:
+def find_typical_terms(index: Index, query: Node, background_counts: StemCounts, limit: int) -> tuple[Term, ...]:
     """The words that are most typical of the newest matching stories. Names of people are left out."""
-    stories = [hit.story for hit in index.search(Search(query, "newest", SAMPLE)).hits]
-    seen, spelt = _vocabulary(stories), _spellings(stories)
-    weighed = (
-        Term(spelt[stem].most_common(1)[0][0], count, round(_weight(count, len(stories), stem, behind), 2))
-        for stem, count in seen.counts.items()
-        if count >= FEWEST
+    stories = [hit.story for hit in index.search(Search(query, "newest", SAMPLE_SIZE)).hits]
+    sample, spellings = _count_stems(stories), _count_spellings(stories)
+    weighted = (
+        Term(spellings[stem].most_common(1)[0][0], count, round(_weight(count, len(stories), stem, background_counts), 2))
+        for stem, count in sample.counts.items()
+        if count >= MIN_STORIES
     )
-    typical = (term for term in weighed if term.weight > 0)
+    typical = (term for term in weighted if term.weight > 0)
     return tuple(sorted(typical, key=lambda term: (-term.weight, term.text))[:limit])
 
 
-def _vocabulary(stories: Iterable[Story]) -> Vocabulary:
-    found = [set(_words(story)) for story in stories]
-    return Vocabulary(len(found), Counter(stem for words in found for stem in words))
+def _count_stems(stories: Iterable[Story]) -> StemCounts:
+    stem_sets = [set(_words(story)) for story in stories]
+    return StemCounts(len(stem_sets), Counter(stem for words in stem_sets for stem in words))
 
 
-def _spellings(stories: Iterable[Story]) -> dict[str, Counter[str]]:
-    spelt: dict[str, Counter[str]] = {}
+def _count_spellings(stories: Iterable[Story]) -> dict[str, Counter[str]]:
+    spellings: dict[str, Counter[str]] = {}
     for story in stories:
         for stem, word in _words(story).items():
-            spelt.setdefault(stem, Counter())[word] += 1
-    return spelt
+            spellings.setdefault(stem, Counter())[word] += 1
+    return spellings
 
 
 def _words(story: Story) -> dict[str, str]:
@@ -78,26 +78,26 @@ def _words(story: Story) -> dict[str, str]:
     named = [*(person.name for person in story.people), *(person.name for person in story.names)]
     names = {part for name in (*named, *(mention.text for mention in story.mentions)) for part in fold(name).split()}
     text = f"{story.title}\n{story.body[:LEAD_CHARS]}"
-    found: dict[str, str] = {}
+    words_by_stem: dict[str, str] = {}
     for term in stems(text):
         word = text[term.start : term.end].lower().removesuffix("'s").removesuffix("’s")
-        if len(word) >= SHORTEST and word.isalpha() and word not in FUNCTION_WORDS and folded(word) not in names:
-            found.setdefault(term.text, word)
-    return found
+        if len(word) >= MIN_WORD_CHARS and word.isalpha() and word not in FUNCTION_WORDS and normalise_word(word) not in names:
+            words_by_stem.setdefault(term.text, word)
+    return words_by_stem
 
 
-def _weight(count: int, stories: int, stem: str, behind: Vocabulary) -> float:
+def _weight(count: int, stories: int, stem: str, background_counts: StemCounts) -> float:
     """The log-likelihood ratio of a stem's frequency in both sets of stories (Dunning 1993).
 
     Negative if it is rarer here.
     """
-    other, others = behind.counts[stem], behind.stories
+    other, others = background_counts.counts[stem], background_counts.stories
     share = (count + other) / (stories + others)
-    ratio = _of(count, stories, share) + _of(other, others, share)
+    ratio = _log_likelihood(count, stories, share) + _log_likelihood(other, others, share)
     return 2 * ratio if not others or count / stories > other / others else -2 * ratio
 
 
-def _of(count: int, stories: int, share: float) -> float:
+def _log_likelihood(count: int, stories: int, share: float) -> float:
     with_it = count * math.log(count / (stories * share)) if count else 0.0
     rest = stories - count
     return with_it + (rest * math.log(rest / (stories * (1 - share))) if rest else 0.0)

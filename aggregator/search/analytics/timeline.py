@@ -12,34 +12,34 @@ from aggregator.text.days import Clock
 
 Unit = Literal["hour", "day", "week"]
 # The time up to now that is counted by default.
-USUAL = {"hour": timedelta(hours=47), "day": timedelta(days=29), "week": timedelta(weeks=25)}
-MOST = 400  # periods, which is more than a year of days; each takes one query
+DEFAULT_RANGES = {"hour": timedelta(hours=47), "day": timedelta(days=29), "week": timedelta(weeks=25)}
+MAX_PERIODS = 400  # periods, which is more than a year of days; each takes one query
 EVER = Between()
 
 
 @dataclass(frozen=True, slots=True)
 class Period:
-    """start: in the time zone that was asked for. stories: published in this period, without copies."""
+    """start: in the time zone that was asked for. stories: published in this period, without duplicates."""
 
     start: datetime
     stories: int
 
 
-def timeline(index: Index, query: Node, clock: Clock, unit: Unit, between: Between = EVER) -> tuple[Period, ...]:
+def count_over_time(index: Index, query: Node, clock: Clock, unit: Unit, between: Between = EVER) -> tuple[Period, ...]:
     """The number of matching stories in each period, the earliest first. The first and the last period are whole.
 
-    between: an open end means the present, an open beginning the USUAL time before the end. A week begins on Monday.
+    between: an open end means the present, an open beginning the DEFAULT_RANGES time before the end. A week begins on Monday.
     Raises BadInput if there are too many periods.
     """
     last = between.end - timedelta(microseconds=1) if between.end else clock.now
-    first = between.start or last - USUAL[unit]
+    first = between.start or last - DEFAULT_RANGES[unit]
     borders = []
     for border in _borders(first.astimezone(clock.zone), unit, clock):
         borders.append(border)
         if border > last:
             break
-        if len(borders) > MOST:
-            raise BadInput(f"there are more than {MOST} {unit}s in that time; ask for a shorter one")
+        if len(borders) > MAX_PERIODS:
+            raise BadInput(f"there are more than {MAX_PERIODS} {unit}s in that time; ask for a shorter one")
     counts = index.timeline(query, borders)
     return tuple(Period(start.astimezone(clock.zone), count) for start, count in zip(borders[:-1], counts, strict=True))
 

@@ -7,20 +7,20 @@ from datetime import datetime, timedelta
 from aggregator.index.base import Index
 from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node
 
-NOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
-PAST = timedelta(days=28)  # whole weeks, because they write more on some days
-FEWEST = 2  # least stories now
-EVERYBODY = Everything()
-SURPRISING = 1.0  # least surprise: 1 happens by chance on one day in ten
-LOOKED_AT = 100  # celebrities that are compared, those with most stories now
-CERTAIN = 1e-300  # smallest probability; floats are not exact below it
+DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
+DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days
+MIN_STORIES = 2  # in the current window
+ALL_STORIES = Everything()
+MIN_SURPRISE = 1.0  # a surprise of 1 happens by chance on one day in ten
+MAX_CANDIDATES = 100  # celebrities that are compared, those with most stories now
+MIN_PROBABILITY = 1e-300  # smallest probability; floats are not exact below it
 
 
 @dataclass(frozen=True, slots=True)
 class Trending:
     """A celebrity with more stories now than usual. id: that of the person.
 
-    stories: now, without copies.
+    stories: now, without duplicates.
     before: in the whole past.
     expected: for now, from the past.
     surprise: how improbable so many stories were, in decimal digits; 3 is one in a thousand.
@@ -38,13 +38,13 @@ class Trending:
         return round(self.stories / self.expected, 1)
 
 
-def trending(
+def find_trending(
     index: Index,
     now: datetime,
     limit: int,
-    window: timedelta = NOW,
-    past: timedelta = PAST,
-    query: Node = EVERYBODY,
+    window: timedelta = DEFAULT_WINDOW,
+    past: timedelta = DEFAULT_PAST,
+    query: Node = ALL_STORIES,
 ) -> tuple[Trending, ...]:
     """The celebrities whose number of stories is most surprising, among the matching stories.
 
@@ -55,17 +55,17 @@ def trending(
     before, recent = index.timeline(query, borders)
     if not recent:
         return ()
-    tallies = index.tally(And((query, Between(borders[1], now))), "celebrity", LOOKED_AT)
+    tallies = index.tally(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
     rated = []
     for tally in tallies:
-        if tally.stories >= FEWEST:
-            seen, stories = index.timeline(And((query, Exact("celebrity", tally.value))), borders)
-            rated.append(_rated(tally.value, stories, seen, windows=before / recent))
-    surprising = (one for one in rated if one.stories > one.expected and one.surprise >= SURPRISING)
-    return tuple(sorted(surprising, key=lambda one: (-one.surprise, -one.stories, one.id))[:limit])
+        if tally.stories >= MIN_STORIES:
+            past_stories, stories = index.timeline(And((query, Exact("celebrity", tally.value))), borders)
+            rated.append(_rate(tally.value, stories, past_stories, windows=before / recent))
+    surprising = (person for person in rated if person.stories > person.expected and person.surprise >= MIN_SURPRISE)
+    return tuple(sorted(surprising, key=lambda person: (-person.surprise, -person.stories, person.id))[:limit])
 
 
-def _rated(slug: str, stories: int, before: int, windows: float) -> Trending:
+def _rate(slug: str, stories: int, before: int, windows: float) -> Trending:
     """windows: the number of stories in the past, divided by the number in the present window.
 
     The rate of a person's stories is estimated from the past, to which one window with one story is added. So two
@@ -73,11 +73,11 @@ def _rated(slug: str, stories: int, before: int, windows: float) -> Trending:
     Poisson distribution, so their number now is negative binomial.
     """
     rate = (before + 1) / (windows + 1)
-    chance = max(_at_least(stories, before + 1, windows + 1), CERTAIN)
+    chance = max(_tail_probability(stories, before + 1, windows + 1), MIN_PROBABILITY)
     return Trending(slug, stories, before, round(rate, 3), round(-math.log10(chance), 2))
 
 
-def _at_least(count: int, shape: int, windows: float) -> float:
+def _tail_probability(count: int, shape: int, windows: float) -> float:
     """The probability of `count` or more stories, if `shape` came in this many windows. windows: at least 1."""
     log_stay, log_more = math.log(windows / (windows + 1)), -math.log(windows + 1)
     total, number = 0.0, count

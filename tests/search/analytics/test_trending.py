@@ -9,7 +9,7 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.index.queries.nodes import Exact
 from aggregator.model import Story
-from aggregator.search.analytics.trending import CERTAIN, _rated, trending
+from aggregator.search.analytics.trending import CERTAIN, _rate, trending
 from tests.index.conftest import emptied
 from tests.index.stories import day, person, story
 
@@ -64,7 +64,7 @@ def test_few_stories_of_a_newcomer_do_not_beat_many_of_somebody_known(holding: H
 
 
 def test_what_is_too_improbable_for_a_float_is_rated_nevertheless() -> None:
-    assert _rated("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(CERTAIN)
+    assert _rate("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(CERTAIN)
 
 
 def test_one_story_is_no_trend(holding: Holding) -> None:

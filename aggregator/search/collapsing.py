@@ -1,0 +1,108 @@
+"""Collapses search results, so that one story represents each event."""
+
+from base64 import b85decode, b85encode
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import replace
+from hashlib import blake2b
+
+from aggregator.errors import BadInput
+from aggregator.index import Answer, Hit, Index, Search
+from aggregator.index.base import Place
+from aggregator.index.cursor import cursor, place
+from aggregator.index.highlight import highlighted
+from aggregator.index.places import told_at
+from aggregator.index.queries.nodes import And, Exact, Not, any_of
+
+MIN_BATCH = 10  # stories that a follow-up query asks for
+MAX_EXTRA_HITS = 40  # fetched beyond the page size, so that one query is enough for most pages
+MAX_QUERIES = 12  # for one page; each excludes the events that were already found
+MIN_SCORE_SHARE = 0.95  # with this share of the best score, an earlier story may represent its event
+MAX_REMEMBERED_EVENTS = 500  # events of earlier pages that are not shown again; they take 4 KB of the cursor
+_CURSOR_TAG = "event"  # marks a cursor of this class
+_HASH_BYTES = 4  # bytes for an event in a cursor; one in eight million is mistaken for one of 500 others
+
+
+class EventCollapser:
+    """Builds one page with one story for each event. An event is ranked by its best story.
+
+    search: its `after` is a cursor of this class, which holds a short hash of each event that was shown. So no event is
+        repeated or lost when stories arrive between pages.
+    """
+
+    def __init__(self, search: Search) -> None:
+        """Raises BadInput if the cursor belongs to another search."""
+        self._search = search
+        self._after, self._shown_hashes = _decode_cursor(place(search))
+        self._events: dict[str, list[Hit]] = {}
+        self._repeated: set[str] = set()  # events of earlier pages that were found again
+        self._is_full = False
+
+    def first_query(self) -> Search:
+        """The first query for the index. Its answer goes to `page`."""
+        return self._build_query(self._search.limit)
+
+    def page(self, index: Index, answer: Answer) -> Answer:
+        """The page. Its total and its facets count all stories."""
+        batch, query_count = answer, 1
+        self._collect(batch.hits)
+        while not self._is_full and batch.next is not None and query_count < MAX_QUERIES:
+            wanted = max(MIN_BATCH, self._search.limit - len(self._events))
+            batch, query_count = index.search(replace(self._build_query(wanted), facets=())), query_count + 1
+            self._collect(batch.hits)
+        hits = map(_choose_representative, self._events.values())
+        next_cursor = self._next_cursor() if self._is_full or batch.next else None
+        shown = (highlighted(hit, self._search.query) if self._search.highlighted else hit for hit in hits)
+        return replace(answer, hits=tuple(shown), next=next_cursor)
+
+    def _build_query(self, wanted: int) -> Search:
+        """A query for the stories after those already read, excluding the events already found."""
+        found_events = [Exact("cluster", event) for event in sorted({*self._events, *self._repeated})]
+        query = And((self._search.query, Not(any_of(found_events)))) if found_events else self._search.query
+        limit = wanted + min(wanted, MAX_EXTRA_HITS)
+        spare = limit - (self._search.limit - len(self._events))
+        query_search = replace(self._search, query=query, limit=limit, spare=spare, after=None, highlighted=False)
+        return replace(query_search, after=cursor(query_search, self._after)) if self._after else query_search
+
+    def _collect(self, hits: Iterable[Hit]) -> None:
+        """Collect hits, up to the first event that belongs on the next page."""
+        for hit in hits:
+            event = hit.story.cluster or hit.story.id
+            if event in self._events:
+                self._events[event].append(hit)
+            elif event in self._repeated or _hash_event(event) in self._shown_hashes:
+                self._repeated.add(event)
+            elif len(self._events) < self._search.limit:
+                self._events[event] = [hit]
+            else:
+                self._is_full = True
+                return
+            self._after = hit.place
+
+    def _next_cursor(self) -> str:
+        shown = [*self._shown_hashes, *map(_hash_event, self._events)][-MAX_REMEMBERED_EVENTS:]
+        return cursor(self._search, (_CURSOR_TAG, b85encode(b"".join(shown)).decode(), *self._after))
+
+
+def _choose_representative(hits: list[Hit]) -> Hit:
+    """The earliest story among those that score nearly as well as the best. Without scores, the first hit."""
+    best = hits[0]
+    if not best.score:
+        return best
+    return min((hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score), key=lambda hit: told_at(hit.story))
+
+
+def _decode_cursor(sort_key: Place | None) -> tuple[Place, list[bytes]]:
+    """The sort key at which the page starts, and the hashes of earlier events. Both are empty for the first page."""
+    match sort_key:
+        case None:
+            return (), []
+        case (str() as tag, str() as hashes, *values) if tag == _CURSOR_TAG:
+            with suppress(ValueError):
+                shown = b85decode(hashes)
+                return tuple(values), [shown[offset : offset + _HASH_BYTES] for offset in range(0, len(shown), _HASH_BYTES)]
+    raise BadInput("the cursor does not belong to a search by event; ask for the first page of this one")
+
+
+def _hash_event(event: str) -> bytes:
+    return blake2b(event.encode(errors="replace"), digest_size=_HASH_BYTES).digest()

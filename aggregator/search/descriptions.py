@@ -1,0 +1,142 @@
+"""Describes in a sentence how a query was understood."""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from aggregator.index.queries.analysis import stems
+from aggregator.index.queries.nodes import And, Between, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
+from aggregator.search.instructions import instructed
+from aggregator.search.meaning import Chip
+from aggregator.text.days import Clock
+from aggregator.text.languages import english_name
+
+# The words before the value of each field.
+_PREPOSITIONS = {
+    "celebrity": "with",
+    "name": "with",
+    "about": "about",
+    "site": "at",
+    "author": "by",
+    "cites": "crediting",
+    "language": "in",
+    "kind": "of the kind",
+    "section": "in the section",
+    "is": "marked as",
+}
+_FIXED_PIECES = {"id": ("at", "this address"), "cluster": ("of", "this event")}
+_QUOTED = {Phrase: "“{}”", Prefix: "“{}…”", Fuzzy: "“{}” or a word like it"}
+MAX_NAMESAKES = 3  # people with the same name that are listed
+
+Piece = tuple[str, str]  # a preposition and its object: ("at", "The Lantern Post")
+
+
+@dataclass(frozen=True)
+class QueryDescriber:
+    """Describes queries. person, site, outlet: give a name by id. clock: gives the time zone of days."""
+
+    clock: Clock
+    person: Callable[[str], str]
+    site: Callable[[str], str]
+    outlet: Callable[[str], str]
+
+    def sentence(self, node: Node, chips: Sequence[Chip] = ()) -> str:
+        """Describe a parsed query. chips: the people who were recognised in its words."""
+        description = _join(self._pieces(node, [chip for chip in chips if chip.is_used]))
+        return f"Stories {description}." if description else "All stories."
+
+    def _pieces(self, node: Node, chips: Sequence[Chip]) -> list[Piece]:
+        match node:
+            case And(parts):
+                return _merge([piece for part in parts for piece in self._pieces(part, chips)], " and ")
+            case Or(parts):
+                return _either([self._pieces(part, chips) for part in parts])
+            case Not(part):
+                return [_without(piece) for piece in self._pieces(part, chips)]
+            case Words(text, field):
+                return _merge([_piece_in_field(field, phrase) for phrase in _describe_words(text, chips)], " and ")
+            case Phrase(text) | Prefix(text) | Fuzzy(text):
+                return [_piece_in_field(node.field, _QUOTED[type(node)].format(text))]
+            case Exact(field, value):
+                return [_FIXED_PIECES.get(field) or (_PREPOSITIONS.get(field, "with"), self._describe_value(field, value))]
+            case Between():
+                return [("published", self._describe_range(node))]
+        return []
+
+    def _describe_value(self, field: str, value: str) -> str:
+        match field:
+            case "celebrity" | "about":
+                return self.person(value)
+            case "site":
+                return self.site(value)
+            case "cites":
+                return self.outlet(value)
+            case "language":
+                return english_name(value)
+        return f"“{value}”"
+
+    def _describe_range(self, between: Between) -> str:
+        start, end = (moment and moment.astimezone(self.clock.zone) for moment in (between.start, between.end))
+        if start and (end is None or end >= self.clock.now):
+            is_today = end and end - start <= timedelta(days=1) and _is_midnight(start)
+            return f"{'on' if is_today else 'since'} {_format_time(start)}"
+        last = end - timedelta(days=1) if end and _is_midnight(end) else end
+        if start and last and _is_midnight(start) and start.date() == last.date():
+            return f"on {_format_time(start)}"
+        if start and last:
+            return f"from {_format_time(start)} to {_format_time(last)}"
+        return f"until {_format_time(last)}" if last else "at any time"
+
+
+def _format_time(local_time: datetime) -> str:
+    """The day, and the time unless it is midnight."""
+    day = f"{local_time:%A}, {local_time.day} {local_time:%B %Y}"
+    return day if _is_midnight(local_time) else f"{day}, {local_time:%H:%M}"
+
+
+def _is_midnight(local_time: datetime) -> bool:
+    return not (local_time.hour or local_time.minute or local_time.second)
+
+
+def _piece_in_field(field: str | None, phrase: str) -> Piece:
+    return "with", f"{phrase} in the {field}" if field else phrase
+
+
+def _describe_words(text: str, chips: Sequence[Chip]) -> Iterator[str]:
+    """The people in plain words, by name, and the other words that are looked for."""
+    words = text.split()
+    instructions = instructed(words)
+    rest = " ".join(words[instructions.start : instructions.end])
+    for chip in chips:
+        rest, count = re.subn(rf"(?<!\w){re.escape(chip.text)}(?:['’]s?)?(?!\w)", " ", rest, count=1, flags=re.I)
+        if count:
+            names = [*dict.fromkeys(name for _, name in chip.people)]
+            yield (" and " if chip.is_together else " or ").join(names[:MAX_NAMESAKES])
+    other_words = " ".join(word for word in rest.split() if stems(word))
+    if other_words:
+        yield f"“{other_words}”"
+
+
+def _merge(pieces: Sequence[Piece], conjunction: str) -> list[Piece]:
+    """Join the objects of pieces that have the same preposition."""
+    objects: dict[str, dict[str, None]] = {}
+    for preposition, phrase in pieces:
+        objects.setdefault(preposition, {})[phrase] = None
+    return [(preposition, conjunction.join(texts)) for preposition, texts in objects.items()]
+
+
+def _either(parts: Sequence[list[Piece]]) -> list[Piece]:
+    single_pieces = [part[0] for part in parts if len(part) == 1]
+    if len(single_pieces) == len(parts) and len({preposition for preposition, _ in single_pieces}) == 1:
+        return _merge(single_pieces, " or ")
+    return [("", " or ".join(filter(None, map(_join, parts))))]
+
+
+def _without(piece: Piece) -> Piece:
+    preposition, phrase = piece
+    return ("without", phrase) if preposition == "with" else ("not", f"{preposition} {phrase}")
+
+
+def _join(pieces: Sequence[Piece]) -> str:
+    return ", ".join(f"{preposition} {phrase}".strip() for preposition, phrase in pieces)

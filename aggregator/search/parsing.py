@@ -1,0 +1,174 @@
+"""Parses what a user typed: a URL, a headline, or words that may name a time, an outlet, a language or an author."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from aggregator.index import Index, Search
+from aggregator.index.queries.analysis import stems, words
+from aggregator.index.queries.fields import FIELDS, Lookup
+from aggregator.index.queries.nodes import (
+    And,
+    Constant,
+    Exact,
+    Node,
+    Phrase,
+    Preferring,
+    Words,
+    any_of,
+    both,
+    conditions,
+)
+from aggregator.index.queries.query import MOST_CHARS, Parsed, parse
+from aggregator.index.queries.typed import MOST_TYPED, QUOTES
+from aggregator.people.english import FUNCTION_WORDS
+from aggregator.search.address import at_address
+from aggregator.search.sites import form
+from aggregator.search.times import doubtful, parted
+from aggregator.text.languages import language_code
+
+MIN_HEADLINE_WORDS = 5  # a shorter query is not treated as a pasted headline
+PASTED_HEADLINE_SCORE = 40.0  # added to the score of the story with this headline; more than any words give
+MAX_NAME_WORDS = 4  # words of a name
+_EITHER = re.compile(r"\beither (?=.+ or )", re.IGNORECASE)
+_ALTERNATIVE_SEPARATOR = re.compile(r",? or |, (?=.* or )")
+_TAB_TITLE_SUFFIX = re.compile(r"\s[|–—·-]\s[^|–—·]+$")  # what the title of a browser's tab has after the headline
+_GROUPING = re.compile(r"[\"“”„«»():]|\b(?:AND|OR|NOT)\b")
+_PHRASE = re.compile(r"\"([^\"]+)\"")
+_FIELD = re.compile(rf"\b(?:{'|'.join(FIELDS)}):\S", re.IGNORECASE)
+_BY = re.compile(r"^by ", re.IGNORECASE)
+_NOT = re.compile(r"(?<=\w) not (?=\w)")
+_LANGUAGE = re.compile(r"(.+) (?:in|en|auf) (\w+)", re.IGNORECASE)
+_OUTLET_PREPOSITIONS = frozenset(("on", "at", "in", "from", "by"))  # words that may stand before the name of an outlet
+
+
+@dataclass(frozen=True, slots=True)
+class TypedQuery:
+    """A parsed query. headline: matches the stories with this headline, if the user pasted one."""
+
+    parsed: Parsed
+    headline: Phrase | None = None
+
+    def ranked(self, node: Node) -> Node:
+        """The node, with a bonus for the story whose headline was pasted."""
+        return Preferring(node, (Constant(self.headline, PASTED_HEADLINE_SCORE),)) if self.headline else node
+
+
+def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: bool = False) -> TypedQuery:
+    """Parse a query. The words of a stored headline are plain words, even if they look like operators or times."""
+    if url_query := at_address(text, index):
+        return TypedQuery(url_query)
+    for pasted in dict.fromkeys((text[:MOST_CHARS], _TAB_TITLE_SUFFIX.sub("", text[:MOST_CHARS]))):
+        tokens = [pasted[term.start : term.end] for term in words(pasted)]
+        headline = Phrase(" ".join(tokens), field="title")
+        if len(tokens) >= MIN_HEADLINE_WORDS and not _FIELD.search(pasted) and index.search(Search(headline, limit=0)).total:
+            return TypedQuery(Parsed(Words(headline.text)), headline)
+    parsed = parse(text, lookup) if is_literal else parse_with_time(text, lookup, parse_words)
+    return TypedQuery(replace(parsed, notes=(*parsed.notes, *_note_stop_words(text))))
+
+
+def _note_stop_words(text: str) -> Iterator[str]:
+    """A note on each quoted phrase in which all words but one are stop words."""
+    for phrase in _PHRASE.findall(text.translate(QUOTES)):
+        tokens, stemmed = words(phrase), stems(phrase)
+        if len(tokens) > 1 and len(stemmed) == 1:
+            word = phrase[stemmed[0].start : stemmed[0].end]
+            yield f"Of {phrase!r} only {word!r} is looked for; the other words are in every story."
+
+
+def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], Parsed]) -> Parsed:
+    """Parse a query, limited to the time that its words name. parse_rest: parses the other words."""
+    if timed := parted(text, lookup.when):
+        return timed.narrowed(parse_rest(timed.rest, lookup))
+    parsed = parse_rest(text, lookup)
+    return replace(parsed, notes=(*parsed.notes, *doubtful(text, lookup.when)))
+
+
+def parse_words(text: str, lookup: Lookup) -> Parsed:
+    """Parse a query. Several words on each side of "or" belong together: "ferry or smoked eel" are two things.
+
+    A single word after "or" is an alternative to the word before it: "jlo divorce or breakup".
+    """
+    text = _replace_not(_EITHER.sub("", text), lookup)
+    first, *others = _ALTERNATIVE_SEPARATOR.split(text.strip())
+    if others and (" " not in first or all(" " in side for side in others)):
+        return parse_alternatives(text, lookup) or parse(text, lookup)
+    return parse(text, lookup)
+
+
+def _replace_not(text: str, lookup: Lookup) -> str:
+    """Replace "not" before a known name by a minus: "zora quill not milo vance".
+
+    After "is" or "did", or in quotes, it stays a word.
+    """
+    match = _NOT.search(text)
+    if match is None or lookup.people is None or '"' in text or len(text.split()) > MOST_TYPED:
+        return text
+
+    before, after = text[: match.start()], text[match.end() :]
+    following = after.split()[:MAX_NAME_WORDS]
+    is_name = any(lookup.people(" ".join(following[:size])) for size in range(len(following), 0, -1))
+    return f"{before} -{after}" if is_name and before.split()[-1].lower() not in FUNCTION_WORDS else text
+
+
+def parse_alternatives(text: str, lookup: Lookup) -> Parsed | None:
+    """Parse a query with the words on each side of "or" grouped. None if it has its own grouping."""
+    sides = _ALTERNATIVE_SEPARATOR.split(text.strip())
+    if len(sides) < 2 or _GROUPING.search(text) or not all(sides):
+        return None
+    return parse(" or ".join(f"({side})" for side in sides), lookup)
+
+
+def extract_outlet(parsed: Parsed, sites_by_name: Mapping[str, Sequence[str]]) -> Parsed | None:
+    """The query with an outlet's name at its start or end as a filter. None if it has no such name.
+
+    sites_by_name: from `sites.map_names_to_sites`.
+    """
+    node, others = _split_plain_words(parsed)
+    if node is None:
+        return None
+    for name, rest in _outlet_candidates(node.text.split()):
+        if sites := sites_by_name.get(form(name)):
+            if rest and rest[-1].lower() in _OUTLET_PREPOSITIONS:
+                rest = rest[:-1]
+            remaining_words = [Words(" ".join(rest))] if rest else []
+            parts = (*remaining_words, any_of(Exact("site", site) for site in sites), *others)
+            note = f"{name!r} was taken for the outlet; in quotes it is looked for as words."
+            return replace(parsed, node=And(parts) if len(parts) > 1 else parts[0], notes=(*parsed.notes, note))
+    return None
+
+
+def extract_language(parsed: Parsed) -> Parsed | None:
+    """The query with a language at its end as a filter: "ferry in spanish". None if it has none."""
+    node, others = _split_plain_words(parsed)
+    match = _LANGUAGE.fullmatch(node.text) if node else None
+    if match is None or (code := language_code(match[2])) == match[2].lower():
+        return None
+    note = f"{match[2]!r} was taken for the language of the stories; in quotes it is looked for as a word."
+    return replace(parsed, node=both(Words(match[1]), Exact("language", code), *others), notes=(*parsed.notes, note))
+
+
+def extract_author(parsed: Parsed, index: Index) -> Parsed | None:
+    """The query as a filter by author: "by ada lind". None if nobody of that name wrote a story."""
+    node, others = _split_plain_words(parsed)
+    name = _BY.sub("", node.text) if node else ""
+    author = Exact("author", name)
+    if not name or not index.search(Search(author, limit=0)).total:
+        return None
+    note = f"No story has all these words, so {name!r} was taken for the author."
+    return replace(parsed, node=both(author, *others), notes=(*parsed.notes, note))
+
+
+def _split_plain_words(parsed: Parsed) -> tuple[Words | None, Sequence[Node]]:
+    """The plain words at the start of a query, or None, and its other conditions."""
+    node, *others = conditions(parsed.node)
+    if isinstance(node, Words) and not node.field and not parsed.has_operators:
+        return node, others
+    return None, others
+
+
+def _outlet_candidates(tokens: list[str]) -> Iterator[tuple[str, list[str]]]:
+    """Each run of words at either end that may name an outlet, the longest first, with the remaining words."""
+    for size in range(min(MAX_NAME_WORDS, len(tokens)), 0, -1):
+        yield " ".join(tokens[-size:]), tokens[:-size]
+        yield " ".join(tokens[:size]), tokens[size:]

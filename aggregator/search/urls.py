@@ -1,0 +1,47 @@
+"""Searches for a pasted URL. That of a story finds the story, and that of a home page the outlet's stories."""
+
+import re
+
+from aggregator.index import Index, Search
+from aggregator.index.queries.nodes import Exact, any_of
+from aggregator.index.queries.query import Parsed
+from aggregator.search.sites import called
+from aggregator.text.urls import BadUrl, canonical, story_id
+
+_PUNCTUATION = " \t\r\n<>()[]\"'“”,;.!?"  # may surround a URL in a text or a mail
+_FULL_URL = re.compile(r"https?://[^\s/<>\"]+/[^\s<>\"]+", re.IGNORECASE)
+_URL_WITHOUT_SCHEME = re.compile(r"[\w-]+(?:\.[\w-]+)+(?::\d+)?/\S+")
+_HOME_PAGE = re.compile(r"(?:https?://|www\.)[\w.-]+(?::\d+)?/?|[\w-]+\.[a-z]{2,}", re.IGNORECASE)
+
+
+def contains_url(text: str) -> bool:
+    """Whether the text contains the URL of a page, or is one without "https://"."""
+    return bool(_find_urls(text))
+
+
+def parse_url_query(text: str, index: Index) -> Parsed | None:
+    """The query for the stories at the URLs in a text, or for those of an outlet. None if the text has no URL."""
+    if not (pasted_urls := _find_urls(text)):
+        return _parse_home_page(text.strip(_PUNCTUATION), index)
+    try:
+        urls = {canonical(f"{scheme}://{url}") for url in pasted_urls for scheme in ("https", "http")}
+    except BadUrl:
+        return None
+    ids = {story_id(url) for url in urls}
+    ids |= {record.story for record in index.records(tuple(urls)) if record and record.story}
+    notes = () if any(index.get(tuple(ids))) else ("No story of this address is stored.",)
+    return Parsed(any_of([Exact("id", id) for id in sorted(ids)]), notes)
+
+
+def _find_urls(text: str) -> list[str]:
+    """The URLs in a text, without the scheme."""
+    pasted_urls = [url.rstrip(_PUNCTUATION).partition("://")[2] for url in _FULL_URL.findall(text)]
+    bare = text.strip(_PUNCTUATION)
+    return pasted_urls or ([bare] if _URL_WITHOUT_SCHEME.fullmatch(bare) else [])
+
+
+def _parse_home_page(home: str, index: Index) -> Parsed | None:
+    if not _HOME_PAGE.fullmatch(home):
+        return None
+    node = any_of(Exact("site", site) for site in called(index, home))
+    return Parsed(node) if index.search(Search(node, limit=0, folded=False)).total else None
