@@ -6,13 +6,13 @@ from contextlib import suppress
 from dataclasses import replace
 from hashlib import blake2b
 
+from aggregator.dedupe.assignments import story_time
 from aggregator.errors import BadInput
-from aggregator.index import Answer, Hit, Index, Search
-from aggregator.index.base import Place
-from aggregator.index.cursor import cursor, place
-from aggregator.index.highlight import highlighted
-from aggregator.index.places import told_at
-from aggregator.index.queries.nodes import And, Exact, Not, any_of
+from aggregator.index import Hit, Index, IndexResponse, Search
+from aggregator.index.base import SortKey
+from aggregator.index.cursor import decode_cursor, encode_cursor
+from aggregator.index.highlight import highlight_hit
+from aggregator.query.nodes import And, Exact, Not, any_of
 
 MIN_BATCH = 10  # stories that a follow-up query asks for
 MAX_EXTRA_HITS = 40  # fetched beyond the page size, so that one query is enough for most pages
@@ -33,7 +33,7 @@ class EventCollapser:
     def __init__(self, search: Search) -> None:
         """Raises BadInput if the cursor belongs to another search."""
         self._search = search
-        self._after, self._shown_hashes = _decode_cursor(place(search))
+        self._after, self._shown_hashes = _decode_cursor(decode_cursor(search))
         self._events: dict[str, list[Hit]] = {}
         self._repeated: set[str] = set()  # events of earlier pages that were found again
         self._is_full = False
@@ -42,7 +42,7 @@ class EventCollapser:
         """The first query for the index. Its answer goes to `page`."""
         return self._build_query(self._search.limit)
 
-    def page(self, index: Index, answer: Answer) -> Answer:
+    def page(self, index: Index, answer: IndexResponse) -> IndexResponse:
         """The page. Its total and its facets count all stories."""
         batch, query_count = answer, 1
         self._collect(batch.hits)
@@ -52,7 +52,7 @@ class EventCollapser:
             self._collect(batch.hits)
         hits = map(_choose_representative, self._events.values())
         next_cursor = self._next_cursor() if self._is_full or batch.next else None
-        shown = (highlighted(hit, self._search.query) if self._search.highlighted else hit for hit in hits)
+        shown = (highlight_hit(hit, self._search.query) if self._search.highlighted else hit for hit in hits)
         return replace(answer, hits=tuple(shown), next=next_cursor)
 
     def _build_query(self, wanted: int) -> Search:
@@ -61,8 +61,8 @@ class EventCollapser:
         query = And((self._search.query, Not(any_of(found_events)))) if found_events else self._search.query
         limit = wanted + min(wanted, MAX_EXTRA_HITS)
         spare = limit - (self._search.limit - len(self._events))
-        query_search = replace(self._search, query=query, limit=limit, spare=spare, after=None, highlighted=False)
-        return replace(query_search, after=cursor(query_search, self._after)) if self._after else query_search
+        query_search = replace(self._search, query=query, limit=limit, lookahead=spare, after=None, highlighted=False)
+        return replace(query_search, after=encode_cursor(query_search, self._after)) if self._after else query_search
 
     def _collect(self, hits: Iterable[Hit]) -> None:
         """Collect hits, up to the first event that belongs on the next page."""
@@ -77,11 +77,11 @@ class EventCollapser:
             else:
                 self._is_full = True
                 return
-            self._after = hit.place
+            self._after = hit.sort_key
 
     def _next_cursor(self) -> str:
         shown = [*self._shown_hashes, *map(_hash_event, self._events)][-MAX_REMEMBERED_EVENTS:]
-        return cursor(self._search, (_CURSOR_TAG, b85encode(b"".join(shown)).decode(), *self._after))
+        return encode_cursor(self._search, (_CURSOR_TAG, b85encode(b"".join(shown)).decode(), *self._after))
 
 
 def _choose_representative(hits: list[Hit]) -> Hit:
@@ -89,10 +89,12 @@ def _choose_representative(hits: list[Hit]) -> Hit:
     best = hits[0]
     if not best.score:
         return best
-    return min((hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score), key=lambda hit: told_at(hit.story))
+    return min(
+        (hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score), key=lambda hit: story_time(hit.story)
+    )
 
 
-def _decode_cursor(sort_key: Place | None) -> tuple[Place, list[bytes]]:
+def _decode_cursor(sort_key: SortKey | None) -> tuple[SortKey, list[bytes]]:
     """The sort key at which the page starts, and the hashes of earlier events. Both are empty for the first page."""
     match sort_key:
         case None:
@@ -100,7 +102,9 @@ def _decode_cursor(sort_key: Place | None) -> tuple[Place, list[bytes]]:
         case (str() as tag, str() as hashes, *values) if tag == _CURSOR_TAG:
             with suppress(ValueError):
                 shown = b85decode(hashes)
-                return tuple(values), [shown[offset : offset + _HASH_BYTES] for offset in range(0, len(shown), _HASH_BYTES)]
+                return tuple(values), [
+                    shown[offset : offset + _HASH_BYTES] for offset in range(0, len(shown), _HASH_BYTES)
+                ]
     raise BadInput("the cursor does not belong to a search by event; ask for the first page of this one")
 
 

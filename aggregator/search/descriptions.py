@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from aggregator.index.queries.analysis import stems
-from aggregator.index.queries.nodes import And, Between, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
-from aggregator.search.instructions import instructed
+from aggregator.query.analysis import stems
+from aggregator.query.nodes import And, Between, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
+from aggregator.search.instructions import find_instructions
 from aggregator.search.meaning import Chip
 from aggregator.text.days import Clock
 from aggregator.text.languages import english_name
@@ -59,7 +59,9 @@ class QueryDescriber:
             case Phrase(text) | Prefix(text) | Fuzzy(text):
                 return [_piece_in_field(node.field, _QUOTED[type(node)].format(text))]
             case Exact(field, value):
-                return [_FIXED_PIECES.get(field) or (_PREPOSITIONS.get(field, "with"), self._describe_value(field, value))]
+                return [
+                    _FIXED_PIECES.get(field) or (_PREPOSITIONS.get(field, "with"), self._describe_value(field, value))
+                ]
             case Between():
                 return [("published", self._describe_range(node))]
         return []
@@ -106,7 +108,7 @@ def _piece_in_field(field: str | None, phrase: str) -> Piece:
 def _describe_words(text: str, chips: Sequence[Chip]) -> Iterator[str]:
     """The people in plain words, by name, and the other words that are looked for."""
     words = text.split()
-    instructions = instructed(words)
+    instructions = find_instructions(words)
     rest = " ".join(words[instructions.start : instructions.end])
     for chip in chips:
         rest, count = re.subn(rf"(?<!\w){re.escape(chip.text)}(?:['’]s?)?(?!\w)", " ", rest, count=1, flags=re.I)

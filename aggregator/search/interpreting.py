@@ -4,17 +4,17 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from aggregator.index.queries.analysis import stems
-from aggregator.index.queries.nodes import And, Node, Not, Or, Preferring, Words, any_of, both, conditions
-from aggregator.index.queries.query import Parsed
 from aggregator.people import english
 from aggregator.people.spelling.fold import key
+from aggregator.query.analysis import stems
+from aggregator.query.nodes import And, Node, Not, Or, Preferring, Words, all_of, any_of, conditions
+from aggregator.query.parser import ParsedQuery
 from aggregator.search import ranking
-from aggregator.search.instructions import Instructed, instructed
-from aggregator.search.meaning import Chip, Understood
-from aggregator.search.names import Named, Names
-from aggregator.search.spellings import apart, spellings
-from aggregator.search.topics import topic
+from aggregator.search.instructions import Instructions, find_instructions
+from aggregator.search.meaning import Chip, Interpretation
+from aggregator.search.names import NameMatch, NameRecogniser
+from aggregator.search.spellings import alternative_spellings, split_compound
+from aggregator.search.topics import find_topic
 
 IsIndexed = Callable[..., bool]
 # These words add to the score, but a story need not have them.
@@ -39,8 +39,12 @@ class QueryPart:
 
 
 def interpret_query(
-    parsed: Parsed, names: Names, now: datetime, off: Collection[str] = (), is_indexed: IsIndexed | None = None
-) -> Understood:
+    parsed: ParsedQuery,
+    names: NameRecogniser,
+    now: datetime,
+    off: Collection[str] = (),
+    is_indexed: IsIndexed | None = None,
+) -> Interpretation:
     """Interpret a query.
 
     off: texts or ids of recognised people whom the user has switched off.
@@ -52,19 +56,22 @@ def interpret_query(
 @dataclass(slots=True)
 class _Interpreter:
     """Collects the recognised people and the score bonuses while it walks through one query."""
-    names: Names
+
+    names: NameRecogniser
     now: datetime
     off: frozenset[str]
     is_indexed: IsIndexed | None
     chips: list[Chip] = field(default_factory=list)
     bonuses: list[tuple[str, Node]] = field(default_factory=list)
 
-    def interpret(self, parsed: Parsed) -> Understood:
+    def interpret(self, parsed: ParsedQuery) -> Interpretation:
         parts = [
             part for node in conditions(parsed.node) for part in self._parts(node, is_plain=not parsed.has_operators)
         ]
-        strict = self._with_bonuses(both(*[part.node for part in parts]))
-        return Understood(strict, self._partial_query(parts), tuple(self.chips), (*_label_parts(parts), *self.bonuses))
+        strict = self._with_bonuses(all_of(*[part.node for part in parts]))
+        return Interpretation(
+            strict, self._partial_query(parts), tuple(self.chips), (*_label_parts(parts), *self.bonuses)
+        )
 
     def _parts(self, node: Node, is_plain: bool) -> Iterator[QueryPart]:
         if not isinstance(node, Words) or node.field is not None:
@@ -76,7 +83,7 @@ class _Interpreter:
 
     def _plain_parts(self, words: Sequence[str]) -> Iterator[QueryPart]:
         """The parts of plain words. Words such as "did" and "vs" only add to the score if there are others."""
-        instructions = instructed(words)
+        instructions = find_instructions(words)
         self._add_bonuses(instructions)
         parts = [*self._split(words[instructions.start : instructions.end], instructions.is_about)]
         required = [part for part in parts if key(part.label) not in _OPTIONAL_WORDS] or parts
@@ -92,38 +99,40 @@ class _Interpreter:
                 yield self._name_part(names_by_start[position], is_about)
                 position = names_by_start[position].end
                 continue
-            expression = topic(words, position)
+            expression = find_topic(words, position)
             if expression and any(start in names_by_start for start in range(position, expression.end)):
                 expression = None
             end = expression.end if expression else position + 1
             text = " ".join(words[position:end])
             if stems(text):
-                node = ranking.word(text, expression.others if expression else spellings(text))
+                node = ranking.match_word(text, expression.others if expression else alternative_spellings(text))
                 if self.is_indexed is None or self.is_indexed(text):
                     yield QueryPart(text, node)
                 elif self._is_written_apart(text):
-                    yield QueryPart(text, ranking.word(text, apart(text)))
+                    yield QueryPart(text, ranking.match_word(text, split_compound(text)))
                 else:
-                    yield QueryPart(text, node, ranking.misspelt(text, node))
+                    yield QueryPart(text, node, ranking.allow_misspelling(text, node))
             position = end
 
     def _is_written_apart(self, word: str) -> bool:
         """Whether stories write the word as several."""
-        several = apart(word)
+        several = split_compound(word)
         return bool(several) and self.is_indexed is not None and self.is_indexed(*several)
 
-    def _add_bonuses(self, instructions: Instructed) -> None:
+    def _add_bonuses(self, instructions: Instructions) -> None:
         if instructions.is_news:
-            self.bonuses += [("how new it is", node) for node in ranking.fresh(self.now)]
+            self.bonuses += [("how new it is", node) for node in ranking.prefer_recent(self.now)]
         if instructions.is_photos:
-            self.bonuses += [("photos", node) for node in ranking.photos()]
+            self.bonuses += [("photos", node) for node in ranking.prefer_photos()]
 
-    def _recognise_names(self, words: Sequence[str]) -> Iterator[Named]:
+    def _recognise_names(self, words: Sequence[str]) -> Iterator[NameMatch]:
         is_indexed = self.is_indexed
         if is_indexed:
-            matches = self.names.guessed(words, lambda word: is_indexed(word) or self._is_written_apart(word))
+            matches = self.names.find_misspelt_names(
+                words, lambda word: is_indexed(word) or self._is_written_apart(word)
+            )
         else:
-            matches = self.names.named(words)
+            matches = self.names.find_names(words)
         for match in matches:
             if key(match.text) not in self.off and not self.off.intersection(match.people):
                 people = tuple((slug, self.names.name(slug)) for slug in match.people)
@@ -131,23 +140,23 @@ class _Interpreter:
                 if match.is_sure:
                     yield match
 
-    def _name_part(self, match: Named, is_about: bool) -> QueryPart:
+    def _name_part(self, match: NameMatch, is_about: bool) -> QueryPart:
         node = self._match_people(match, is_about)
         loose = self._match_people(match, False, is_any=True) if is_about or match.kind == "couple" else node
         who = (match.text,) if match.kind == "group" else tuple(map(self.names.name, match.people))
         label = match.meant or (" and " if match.kind == "couple" else " or ").join(who)
         return QueryPart(label, node, loose, score=ranking.HAS_PERSON)
 
-    def _match_people(self, match: Named, is_about: bool, *, is_any: bool = False) -> Node:
-        weighs = len(match.people) <= ranking.FEW
+    def _match_people(self, match: NameMatch, is_about: bool, *, is_any: bool = False) -> Node:
+        weighs = len(match.people) <= ranking.MAX_WEIGHTED_GROUP
         nodes = []
         for slug in match.people:
             printed_names = (self.names.name(slug), *([match.text] if match.kind == "person" else []))
-            nodes.append(ranking.person(self.names.ids(slug), printed_names, is_about=is_about, weighs=weighs))
+            nodes.append(ranking.match_person(self.names.ids(slug), printed_names, is_about=is_about, weighs=weighs))
         if match.kind == "person":
             return any_of(nodes)
-        together = both(*nodes) if match.kind == "couple" and not is_any else any_of(nodes)
-        return any_of([together, ranking.printed([match.text])])
+        together = all_of(*nodes) if match.kind == "couple" and not is_any else any_of(nodes)
+        return any_of([together, ranking.match_printed_name([match.text])])
 
     def _resolve(self, node: Node) -> Node:
         """The node, with the names and instructions in its words interpreted."""
@@ -163,7 +172,7 @@ class _Interpreter:
         return node
 
     def _resolve_words(self, words: Sequence[str]) -> Node:
-        instructions = instructed(words)
+        instructions = find_instructions(words)
         words = words[instructions.start : instructions.end]
         self._add_bonuses(instructions)
         nodes: list[Node] = []
@@ -173,16 +182,16 @@ class _Interpreter:
             position = match.end
         nodes.append(Words(" ".join(words[position:])))
         searchable = [node for node in nodes if not isinstance(node, Words) or stems(node.text)]
-        return both(*searchable)
+        return all_of(*searchable)
 
     def _partial_query(self, parts: Sequence[QueryPart]) -> Node | None:
         """A query for partial matches. None if it would match the same stories as the strict one."""
         optional = [part for part in parts if not part.must]
         if not optional or (len(optional) == 1 and optional[0].loose in (None, optional[0].node)):
             return None
-        any_part = any_of([ranking.raised(part.loose or part.node, part.score) for part in optional])
+        any_part = any_of([ranking.add_score(part.loose or part.node, part.score) for part in optional])
         required = [part.node for part in parts if part.must]
-        return self._with_bonuses(both(*required, any_part))
+        return self._with_bonuses(all_of(*required, any_part))
 
     def _with_bonuses(self, node: Node) -> Node:
         return Preferring(node, tuple(node for _, node in self.bonuses)) if self.bonuses else node

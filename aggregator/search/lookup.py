@@ -6,14 +6,13 @@ from functools import partial
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
-from aggregator.index.queries.fields import Lookup, Period
-from aggregator.index.queries.nodes import Between, Exact, ExactField, Node, any_of, both
-from aggregator.search.saying import Speaker
-from aggregator.search.sites import authors, called, is_name, kept
-from aggregator.search.sites import outlets
+from aggregator.people import Gazetteer
+from aggregator.query.fields import Lookup, Period
+from aggregator.query.nodes import Between, Exact, ExactField, Node, all_of, any_of
+from aggregator.search.descriptions import QueryDescriber
+from aggregator.search.sites import find_authors, find_sites, is_site_name, load_outlets, load_site_names
 from aggregator.text.days import Clock
 from aggregator.text.languages import language_code
-from aggregator.people import Gazetteer
 
 _POSSESSIVE = re.compile(r"['’]s?$")
 NEAREST = 3  # known names that are offered in place of an unknown one
@@ -21,8 +20,8 @@ NEAREST = 3  # known names that are offered in place of an unknown one
 
 def outlet_name(id: str) -> str:
     """The name of the outlet that has this id or name. Returns the text itself if no outlet has it."""
-    outlet_id = outlets().called(id)
-    return outlets().entries[outlet_id].name if outlet_id else id
+    outlet_id = load_outlets().find_id(id)
+    return load_outlets().entries[outlet_id].name if outlet_id else id
 
 
 def build_lookup(
@@ -35,18 +34,18 @@ def build_lookup(
     return Lookup(
         lambda name: gazetteer().meant(name),
         lambda name: gazetteer().nearest(name, NEAREST),
-        lambda name: outlets().called(name),
+        lambda name: load_outlets().find_id(name),
         when,
-        partial(called, index) if index else None,
-        partial(is_name, index) if index else None,
-        partial(authors, index) if index else None,
+        partial(find_sites, index) if index else None,
+        partial(is_site_name, index) if index else None,
+        partial(find_authors, index) if index else None,
     )
 
 
-def build_describer(clock: Clock, person: Callable[[str], str], index: Index) -> Speaker:
+def build_describer(clock: Clock, person: Callable[[str], str], index: Index) -> QueryDescriber:
     """A describer that knows the site names of this index. person: gives a person's name by id."""
-    names = kept(index)
-    return Speaker(clock, person, lambda site: names.get(site, site), outlet_name)
+    names = load_site_names(index)
+    return QueryDescriber(clock, person, lambda site: names.get(site, site), outlet_name)
 
 
 def match_name(name: str, gazetteer: Gazetteer, index: Index) -> Node | None:
@@ -55,7 +54,7 @@ def match_name(name: str, gazetteer: Gazetteer, index: Index) -> Node | None:
     A name that is not in the gazetteer matches the stories that print it. None if no story does.
     """
     if id_groups := resolve_names(name, gazetteer):
-        return both(*(any_of(Exact("celebrity", slug) for slug in ids) for ids in id_groups))
+        return all_of(*(any_of(Exact("celebrity", slug) for slug in ids) for ids in id_groups))
     printed = Exact("name", name)
     return printed if index.search(Search(printed, limit=0)).total else None
 
@@ -98,11 +97,11 @@ def parse_time_range(since: str | None, until: str | None, clock: Clock, dashes:
 def _to_stored_values(field: ExactField, value: str, index: Index | None) -> tuple[str, ...]:
     """The values that the index stores for one that a user wrote."""
     if field == "cites":
-        return (outlets().called(value) or value,)
+        return (load_outlets().find_id(value) or value,)
     if field == "site" and index:
-        return called(index, value)
+        return find_sites(index, value)
     if field == "author" and index:
-        return authors(index, value) or (value,)
+        return find_authors(index, value) or (value,)
     if field == "language":
         return (language_code(value),)
     return (value.lower() if field == "site" else value,)

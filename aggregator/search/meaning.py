@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from aggregator.index.queries.nodes import Node
+from aggregator.query.nodes import Node
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ from rapidfuzz import fuzz, process
 
 from aggregator.people import english
 from aggregator.people.spelling.vocabulary import vocabulary
-from aggregator.search.topics import topic
+from aggregator.search.topics import find_topic
 
 # Similarities are from 0 to 100.
 MIN_NAME_SIMILARITY = 84.0  # of a misspelt name as a whole
@@ -28,8 +28,16 @@ def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collect
     for size in range(MAX_NAME_WORDS, 0, -1):
         for start in range(len(forms) - size + 1):
             positions = range(start, start + size)
-            unresolved = [position for position in positions if position not in sure and forms[position] not in english.FUNCTION_WORDS]
-            if unresolved and not any(position in fixed for position in positions) and (size > 1 or len(forms[start]) >= MIN_SINGLE_CHARS):
+            unresolved = [
+                position
+                for position in positions
+                if position not in sure and forms[position] not in english.FUNCTION_WORDS
+            ]
+            if (
+                unresolved
+                and not any(position in fixed for position in positions)
+                and (size > 1 or len(forms[start]) >= MIN_SINGLE_CHARS)
+            ):
                 yield start, start + size
 
 
@@ -49,7 +57,9 @@ class MisspellingIndex:
         candidates = self._with_initial(spaces, written[0])
         if last_word_start:
             candidates = [*candidates, *self._with_initial(spaces, f" {written[last_word_start]}")]
-        scored = process.extract(written, candidates, scorer=fuzz.ratio, limit=MAX_CANDIDATES, score_cutoff=MIN_CANDIDATE_SIMILARITY)
+        scored = process.extract(
+            written, candidates, scorer=fuzz.ratio, limit=MAX_CANDIDATES, score_cutoff=MIN_CANDIDATE_SIMILARITY
+        )
         similarities = {name: similarity for name, similarity, _ in scored}  # a name may be there twice
         return (name for name, similarity in similarities.items() if _is_misspelling(written, name, similarity))
 
@@ -96,4 +106,4 @@ def stands_apart(forms: Sequence[str], at: int) -> bool:
 
 
 def _is_topic_word(word: str) -> bool:
-    return topic((word,), 0) is not None
+    return find_topic((word,), 0) is not None

@@ -9,7 +9,7 @@ from aggregator.people import Gazetteer, english
 from aggregator.people.gazetteer.entry import IN_TITLE, Alias
 from aggregator.people.matching.meanings import HOUSEHOLD, Meanings, meanings
 from aggregator.people.spelling.fold import key
-from aggregator.search.name_words import Slips, is_given, is_ordinary, stands_apart, windows
+from aggregator.search.name_words import MisspellingIndex, candidate_ranges, is_given_name, is_ordinary, stands_apart
 
 MAX_NAME_WORDS = 6  # words of a name
 MIN_FAME = 2  # the fame that a person needs to be meant by a single word
@@ -62,13 +62,17 @@ class NameRecogniser:
         """The names in the words, including misspelt ones. is_indexed: tells whether any story has a word."""
         exact = self.find_names(words)
         guesses: list[NameMatch] = []
-        fixed = {position for match in exact if match.end - match.start > 1 for position in range(match.start, match.end)}
+        fixed = {
+            position for match in exact if match.end - match.start > 1 for position in range(match.start, match.end)
+        }
         sure = {match.start for match in exact if match.is_sure}
-        for start, end in windows([_normalise(word) for word in words], fixed, sure):
+        for start, end in candidate_ranges([_normalise(word) for word in words], fixed, sure):
             is_free = all(end <= guess.start or start >= guess.end for guess in guesses)
             if is_free and (end - start > 1 or not is_indexed(words[start])):
                 guesses += filter(None, [self._correct_spelling(words, start, end)])
-        remaining = (match for match in exact if all(match.end <= guess.start or match.start >= guess.end for guess in guesses))
+        remaining = (
+            match for match in exact if all(match.end <= guess.start or match.start >= guess.end for guess in guesses)
+        )
         return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))
 
     def name(self, slug: str) -> str:
@@ -97,7 +101,9 @@ class NameRecogniser:
     def _splits_longer_name(self, match: NameMatch, words: Sequence[str], forms: Sequence[str]) -> bool:
         """Whether two first names in a row would take the first one from a longer name ("zora milo vance")."""
         return (
-            match.kind == "couple" and match.end - match.start == 2 and self._longest_match(words, forms, match.end - 1)[0] > match.end
+            match.kind == "couple"
+            and match.end - match.start == 2
+            and self._longest_match(words, forms, match.end - 1)[0] > match.end
         )
 
     def _look_up(self, name: str, start: int, end: int, text: str) -> NameMatch | None:
@@ -160,7 +166,7 @@ class NameRecogniser:
         """Whether a first name or a surname stands for a well-known person, as in a headline ("selena divorce")."""
         name = forms[match.start]
         is_name = match.kind == "person" and match.end - match.start == 1 and not is_ordinary(name)
-        is_star = is_given(name) or max(self._gazetteer.entries[slug].fame for slug in match.people) >= HOUSEHOLD
+        is_star = is_given_name(name) or max(self._gazetteer.entries[slug].fame for slug in match.people) >= HOUSEHOLD
         return is_name and (not needs or IN_TITLE in needs or is_star) and stands_apart(forms, match.start)
 
     def _required_topics(self, match: NameMatch, forms: Sequence[str]) -> set[str]:
@@ -175,16 +181,18 @@ class NameRecogniser:
             return None
         if slug := self._meanings.joined(typed):  # "zoraquill"
             return NameMatch(start, end, text, (slug,), meant=self.name(slug))
-        for spelling in self._misspellings[end - start > 1].of(typed):
+        for spelling in self._misspellings[end - start > 1].find(typed):
             if exact := self._look_up(spelling, start, end, text):
                 meant = self.name(exact.people[0]) if exact.kind == "person" else spelling
                 return replace(exact, meant=meant, is_sure=True)
         return None
 
     @cached_property
-    def _misspellings(self) -> tuple[Slips, Slips]:
+    def _misspellings(self) -> tuple[MisspellingIndex, MisspellingIndex]:
         """One index for names of one word, and one for longer names."""
-        return Slips(self._meanings.single.decode().splitlines()), Slips(self._meanings.several.decode().splitlines())
+        return MisspellingIndex(self._meanings.single.decode().splitlines()), MisspellingIndex(
+            self._meanings.several.decode().splitlines()
+        )
 
     @cached_property
     def _groups(self) -> dict[str, tuple[str, ...]]:

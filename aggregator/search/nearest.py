@@ -3,9 +3,9 @@
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 
-from aggregator.index import Answer, Index, Search
-from aggregator.index.queries.analysis import stems
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Or, Phrase, Preferring, Words, any_of
+from aggregator.index import Index, IndexResponse, Search
+from aggregator.query.analysis import stems
+from aggregator.query.nodes import And, Between, Everything, Exact, Node, Or, Phrase, Preferring, Words, any_of
 
 MAX_STORIES = 5  # stories that are offered
 PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the conditions that a weaker query drops
@@ -22,7 +22,7 @@ _NOTES = {
 class NearMatches:
     """Stories that nearly match a query. note: a sentence on what they lack."""
 
-    answer: Answer
+    answer: IndexResponse
     note: str
 
 

@@ -5,26 +5,15 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from aggregator.index import Index, Search
-from aggregator.index.queries.analysis import stems, words
-from aggregator.index.queries.fields import FIELDS, Lookup
-from aggregator.index.queries.nodes import (
-    And,
-    Constant,
-    Exact,
-    Node,
-    Phrase,
-    Preferring,
-    Words,
-    any_of,
-    both,
-    conditions,
-)
-from aggregator.index.queries.query import MOST_CHARS, Parsed, parse
-from aggregator.index.queries.typed import MOST_TYPED, QUOTES
 from aggregator.people.english import FUNCTION_WORDS
-from aggregator.search.address import at_address
-from aggregator.search.sites import form
-from aggregator.search.times import doubtful, parted
+from aggregator.query.analysis import stems, words
+from aggregator.query.fields import FIELDS, Lookup
+from aggregator.query.nodes import And, Constant, Exact, Node, Phrase, Preferring, Words, all_of, any_of, conditions
+from aggregator.query.normalize import MAX_KEYWORD_QUERY_WORDS, QUOTES
+from aggregator.query.parser import MAX_QUERY_CHARS, ParsedQuery, parse
+from aggregator.search.sites import normalise_name
+from aggregator.search.times import note_ambiguous_date, split_time
+from aggregator.search.urls import parse_url_query
 from aggregator.text.languages import language_code
 
 MIN_HEADLINE_WORDS = 5  # a shorter query is not treated as a pasted headline
@@ -46,7 +35,7 @@ _OUTLET_PREPOSITIONS = frozenset(("on", "at", "in", "from", "by"))  # words that
 class TypedQuery:
     """A parsed query. headline: matches the stories with this headline, if the user pasted one."""
 
-    parsed: Parsed
+    parsed: ParsedQuery
     headline: Phrase | None = None
 
     def ranked(self, node: Node) -> Node:
@@ -56,13 +45,17 @@ class TypedQuery:
 
 def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: bool = False) -> TypedQuery:
     """Parse a query. The words of a stored headline are plain words, even if they look like operators or times."""
-    if url_query := at_address(text, index):
+    if url_query := parse_url_query(text, index):
         return TypedQuery(url_query)
-    for pasted in dict.fromkeys((text[:MOST_CHARS], _TAB_TITLE_SUFFIX.sub("", text[:MOST_CHARS]))):
+    for pasted in dict.fromkeys((text[:MAX_QUERY_CHARS], _TAB_TITLE_SUFFIX.sub("", text[:MAX_QUERY_CHARS]))):
         tokens = [pasted[term.start : term.end] for term in words(pasted)]
         headline = Phrase(" ".join(tokens), field="title")
-        if len(tokens) >= MIN_HEADLINE_WORDS and not _FIELD.search(pasted) and index.search(Search(headline, limit=0)).total:
-            return TypedQuery(Parsed(Words(headline.text)), headline)
+        if (
+            len(tokens) >= MIN_HEADLINE_WORDS
+            and not _FIELD.search(pasted)
+            and index.search(Search(headline, limit=0)).total
+        ):
+            return TypedQuery(ParsedQuery(Words(headline.text)), headline)
     parsed = parse(text, lookup) if is_literal else parse_with_time(text, lookup, parse_words)
     return TypedQuery(replace(parsed, notes=(*parsed.notes, *_note_stop_words(text))))
 
@@ -76,15 +69,15 @@ def _note_stop_words(text: str) -> Iterator[str]:
             yield f"Of {phrase!r} only {word!r} is looked for; the other words are in every story."
 
 
-def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], Parsed]) -> Parsed:
+def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], ParsedQuery]) -> ParsedQuery:
     """Parse a query, limited to the time that its words name. parse_rest: parses the other words."""
-    if timed := parted(text, lookup.when):
+    if timed := split_time(text, lookup.when):
         return timed.narrowed(parse_rest(timed.rest, lookup))
     parsed = parse_rest(text, lookup)
-    return replace(parsed, notes=(*parsed.notes, *doubtful(text, lookup.when)))
+    return replace(parsed, notes=(*parsed.notes, *note_ambiguous_date(text, lookup.when)))
 
 
-def parse_words(text: str, lookup: Lookup) -> Parsed:
+def parse_words(text: str, lookup: Lookup) -> ParsedQuery:
     """Parse a query. Several words on each side of "or" belong together: "ferry or smoked eel" are two things.
 
     A single word after "or" is an alternative to the word before it: "jlo divorce or breakup".
@@ -102,7 +95,7 @@ def _replace_not(text: str, lookup: Lookup) -> str:
     After "is" or "did", or in quotes, it stays a word.
     """
     match = _NOT.search(text)
-    if match is None or lookup.people is None or '"' in text or len(text.split()) > MOST_TYPED:
+    if match is None or lookup.people is None or '"' in text or len(text.split()) > MAX_KEYWORD_QUERY_WORDS:
         return text
 
     before, after = text[: match.start()], text[match.end() :]
@@ -111,7 +104,7 @@ def _replace_not(text: str, lookup: Lookup) -> str:
     return f"{before} -{after}" if is_name and before.split()[-1].lower() not in FUNCTION_WORDS else text
 
 
-def parse_alternatives(text: str, lookup: Lookup) -> Parsed | None:
+def parse_alternatives(text: str, lookup: Lookup) -> ParsedQuery | None:
     """Parse a query with the words on each side of "or" grouped. None if it has its own grouping."""
     sides = _ALTERNATIVE_SEPARATOR.split(text.strip())
     if len(sides) < 2 or _GROUPING.search(text) or not all(sides):
@@ -119,7 +112,7 @@ def parse_alternatives(text: str, lookup: Lookup) -> Parsed | None:
     return parse(" or ".join(f"({side})" for side in sides), lookup)
 
 
-def extract_outlet(parsed: Parsed, sites_by_name: Mapping[str, Sequence[str]]) -> Parsed | None:
+def extract_outlet(parsed: ParsedQuery, sites_by_name: Mapping[str, Sequence[str]]) -> ParsedQuery | None:
     """The query with an outlet's name at its start or end as a filter. None if it has no such name.
 
     sites_by_name: from `sites.map_names_to_sites`.
@@ -128,7 +121,7 @@ def extract_outlet(parsed: Parsed, sites_by_name: Mapping[str, Sequence[str]]) -
     if node is None:
         return None
     for name, rest in _outlet_candidates(node.text.split()):
-        if sites := sites_by_name.get(form(name)):
+        if sites := sites_by_name.get(normalise_name(name)):
             if rest and rest[-1].lower() in _OUTLET_PREPOSITIONS:
                 rest = rest[:-1]
             remaining_words = [Words(" ".join(rest))] if rest else []
@@ -138,17 +131,17 @@ def extract_outlet(parsed: Parsed, sites_by_name: Mapping[str, Sequence[str]]) -
     return None
 
 
-def extract_language(parsed: Parsed) -> Parsed | None:
+def extract_language(parsed: ParsedQuery) -> ParsedQuery | None:
     """The query with a language at its end as a filter: "ferry in spanish". None if it has none."""
     node, others = _split_plain_words(parsed)
     match = _LANGUAGE.fullmatch(node.text) if node else None
     if match is None or (code := language_code(match[2])) == match[2].lower():
         return None
     note = f"{match[2]!r} was taken for the language of the stories; in quotes it is looked for as a word."
-    return replace(parsed, node=both(Words(match[1]), Exact("language", code), *others), notes=(*parsed.notes, note))
+    return replace(parsed, node=all_of(Words(match[1]), Exact("language", code), *others), notes=(*parsed.notes, note))
 
 
-def extract_author(parsed: Parsed, index: Index) -> Parsed | None:
+def extract_author(parsed: ParsedQuery, index: Index) -> ParsedQuery | None:
     """The query as a filter by author: "by ada lind". None if nobody of that name wrote a story."""
     node, others = _split_plain_words(parsed)
     name = _BY.sub("", node.text) if node else ""
@@ -156,10 +149,10 @@ def extract_author(parsed: Parsed, index: Index) -> Parsed | None:
     if not name or not index.search(Search(author, limit=0)).total:
         return None
     note = f"No story has all these words, so {name!r} was taken for the author."
-    return replace(parsed, node=both(author, *others), notes=(*parsed.notes, note))
+    return replace(parsed, node=all_of(author, *others), notes=(*parsed.notes, note))
 
 
-def _split_plain_words(parsed: Parsed) -> tuple[Words | None, Sequence[Node]]:
+def _split_plain_words(parsed: ParsedQuery) -> tuple[Words | None, Sequence[Node]]:
     """The plain words at the start of a query, or None, and its other conditions."""
     node, *others = conditions(parsed.node)
     if isinstance(node, Words) and not node.field and not parsed.has_operators:

@@ -7,7 +7,7 @@ so a story about a person ranks above one that only mentions them.
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from aggregator.index.queries.nodes import (
+from aggregator.query.nodes import (
     Best,
     Between,
     Constant,

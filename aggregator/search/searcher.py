@@ -7,24 +7,32 @@ from datetime import UTC, datetime
 from functools import cache, cached_property
 
 from aggregator.errors import BadInput
-from aggregator.index import Answer, Index, Search
-from aggregator.index.base import Spread
-from aggregator.index.cursor import place
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import And, Everything, Exact, Node, Not, Or, Words, any_of, both, conditions
-from aggregator.index.queries.query import Parsed
-from aggregator.search.folding import Folding
-from aggregator.search.meaning import Chip, Understood
-from aggregator.search.nearest import Near, nearest
-from aggregator.search.ranking import word
-from aggregator.search.reading import placed, read, sided, signed, timely, typed, written_in
-from aggregator.search.sites import by_name
-from aggregator.search.times import parted
-from aggregator.text.named_times import IN_OPTION
+from aggregator.index import Index, IndexResponse, Search
+from aggregator.index.base import ClusterBucket
+from aggregator.index.cursor import decode_cursor
 from aggregator.people import Gazetteer
-from aggregator.search.analytics.hot_clusters import spread
-from aggregator.search.names import Names
-from aggregator.search.understanding import understood
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words, all_of, any_of, conditions
+from aggregator.query.parser import ParsedQuery
+from aggregator.search.analytics.hot_clusters import count_coverage
+from aggregator.search.collapsing import EventCollapser
+from aggregator.search.interpreting import interpret_query
+from aggregator.search.meaning import Chip, Interpretation
+from aggregator.search.names import NameRecogniser
+from aggregator.search.nearest import NearMatches, find_near_matches
+from aggregator.search.parsing import (
+    extract_author,
+    extract_language,
+    extract_outlet,
+    parse_alternatives,
+    parse_user_query,
+    parse_with_time,
+    parse_words,
+)
+from aggregator.search.ranking import match_word
+from aggregator.search.sites import map_names_to_sites
+from aggregator.search.times import split_time
+from aggregator.text.named_times import IN_OPTION
 
 _SECONDS = re.compile(r"[0-9]{1,11}")  # seconds since 1970
 ENOUGH_HITS = 10  # with fewer complete matches, looser interpretations are tried
@@ -36,9 +44,9 @@ Reasons = tuple[tuple[str, float], ...]  # each part of a query, and what it add
 class _Attempt:
     """One way to run a query. is_partial: a story needs only some of its parts."""
 
-    meaning: Understood
+    meaning: Interpretation
     node: Node
-    parsed: Parsed
+    parsed: ParsedQuery
     is_partial: bool = False
 
 
@@ -73,14 +81,14 @@ class SearchResult:
     near: the nearest stories, if nothing matched.
     """
 
-    answer: Answer
+    answer: IndexResponse
     search: Search
-    understood: Understood
+    understood: Interpretation
     notes: tuple[str, ...] = ()
-    events: Mapping[str, Spread] = field(default_factory=dict)
+    events: Mapping[str, ClusterBucket] = field(default_factory=dict)
     parsed: Node = field(default_factory=Everything)
     is_partial: bool = False
-    near: Near | None = None
+    near: NearMatches | None = None
 
 
 class Searcher:
@@ -104,41 +112,45 @@ class Searcher:
 
         Raises BadInput if the cursor belongs to another request.
         """
-        query = read(question.text, self._index, self._lookup, is_literal=question.is_literal)
+        query = parse_user_query(question.text, self._index, self._lookup, is_literal=question.is_literal)
         now, after = self._split_cursor(question.search.after)
-        wants_duplicates = not question.search.folded or _has_condition(query.parsed.node, _is_duplicate_filter)
-        base_search = replace(question.search, after=after, folded=not wants_duplicates)
-        is_by_event = question.is_by_event and not wants_duplicates and not _has_condition(query.parsed.node, _is_cluster_filter)
+        wants_duplicates = not question.search.deduplicated or _has_condition(query.parsed.node, _is_duplicate_filter)
+        base_search = replace(question.search, after=after, deduplicated=not wants_duplicates)
+        is_by_event = (
+            question.is_by_event and not wants_duplicates and not _has_condition(query.parsed.node, _is_cluster_filter)
+        )
         best: SearchResult | None = None
-        best_collapser: Folding | None = None
+        best_collapser: EventCollapser | None = None
         totals: dict[Node, int] = {}  # of the attempts so far
         for attempt in self._attempts(query.parsed, question, now, totals):
-            search = replace(base_search, query=both(query.ranked(attempt.node), base_search.query))
+            search = replace(base_search, query=all_of(query.ranked(attempt.node), base_search.query))
             if after is not None and not _owns_cursor(search):
                 continue
-            collapser = Folding(search) if is_by_event else None
-            answer = self._index.search(collapser.first_look() if collapser else search)
-            if search.folded:
+            collapser = EventCollapser(search) if is_by_event else None
+            answer = self._index.search(collapser.first_query() if collapser else search)
+            if search.deduplicated:
                 totals[attempt.node] = answer.total
             best_total = best.answer.total if best else 0
             if best is None or not best_total or answer.total > best_total:
                 notes = (*attempt.parsed.notes, *_describe_attempt(attempt, answer.total, best_total))
                 is_partial = attempt.is_partial and not best_total
-                best = SearchResult(answer, search, attempt.meaning, notes, parsed=attempt.parsed.node, is_partial=is_partial)
+                best = SearchResult(
+                    answer, search, attempt.meaning, notes, parsed=attempt.parsed.node, is_partial=is_partial
+                )
                 best_collapser = collapser
             if after is not None or best.answer.total >= ENOUGH_HITS:
                 break
         if best is None:
             raise BadInput("the cursor belongs to another search; ask for the first page of this one")
         if question.offers_near and not best.answer.total and after is None:
-            return replace(best, near=nearest(self._index, best.search))
+            return replace(best, near=find_near_matches(self._index, best.search))
         result = self._collapse_events(best, best_collapser) if best_collapser else best
         next_cursor = result.answer.next and f"{int(now.timestamp())}.{result.answer.next}"
         return replace(result, answer=replace(result.answer, next=next_cursor))
 
-    def _collapse_events(self, result: SearchResult, collapser: Folding) -> SearchResult:
+    def _collapse_events(self, result: SearchResult, collapser: EventCollapser) -> SearchResult:
         answer = collapser.page(self._index, result.answer)
-        return replace(result, answer=answer, events=spread(self._index, (hit.story for hit in answer.hits)))
+        return replace(result, answer=answer, events=count_coverage(self._index, (hit.story for hit in answer.hits)))
 
     def _split_cursor(self, after: str | None) -> tuple[datetime, str | None]:
         """The hour in which the first page was requested, and the cursor for the index.
@@ -153,62 +165,68 @@ class Searcher:
             raise BadInput(f"{after[:80]!r} is not a cursor. Use `next` from the previous page")
         return datetime.fromtimestamp(int(timestamp), UTC), rest
 
-    def _attempts(self, parsed: Parsed, question: SearchRequest, now: datetime, totals: Mapping[Node, int]) -> Iterator[_Attempt]:
+    def _attempts(
+        self, parsed: ParsedQuery, question: SearchRequest, now: datetime, totals: Mapping[Node, int]
+    ) -> Iterator[_Attempt]:
         """Interpretations of the query, from strict to loose. The caller stops when one finds enough.
 
         totals: the number of hits of earlier attempts, which the caller fills in as it goes.
         """
         if question.is_literal or not has_words(parsed.node):
-            yield _Attempt(Understood(parsed.node), parsed.node, parsed)
+            yield _Attempt(Interpretation(parsed.node), parsed.node, parsed)
             return
         names, off = self._names, question.off
-        strict = understood(parsed, names, now, off)
+        strict = interpret_query(parsed, names, now, off)
         yield _Attempt(strict, strict.node, parsed)
         strict_total = totals.get(strict.node)
         if strict_total is None:
             strict_total = self._count(strict.node, question)
         if not strict_total and (with_time := self._parse_with_time(question.text)):
-            meaning = understood(with_time, names, now, off)
+            meaning = interpret_query(with_time, names, now, off)
             if self._count(meaning.node, question):
                 yield _Attempt(meaning, meaning.node, with_time)
                 return
         if not strict_total and (alternative := self._parse_alternative(parsed, question.text)):
-            meaning = understood(alternative, names, now, off)
+            meaning = interpret_query(alternative, names, now, off)
             yield _Attempt(meaning, meaning.node, alternative)
             return
         matched_words = {node.text for node in conditions(strict.node) if strict_total and isinstance(node, Words)}
         is_indexed = cache(lambda *texts: not matched_words.isdisjoint(texts) or self._is_indexed(*texts))
-        corrected = understood(parsed, names, now, off, is_indexed)
+        corrected = interpret_query(parsed, names, now, off, is_indexed)
         if corrected.node != strict.node:
             yield _Attempt(corrected, corrected.node, parsed)
         if corrected.wider is not None and question.search.sort == "relevance":
             yield _Attempt(corrected, corrected.wider, parsed, is_partial=True)
 
     def _count(self, node: Node, question: SearchRequest) -> int:
-        return self._index.search(Search(both(node, question.search.query), limit=0)).total
+        return self._index.search(Search(all_of(node, question.search.query), limit=0)).total
 
-    def _parse_with_time(self, text: str) -> Parsed | None:
+    def _parse_with_time(self, text: str) -> ParsedQuery | None:
         """The query with its last words as a time, even if they are ambiguous: "friday", "2025"."""
         when = self._lookup.when
-        timed = None if parted(text, when) else parted(text, when, IN_OPTION)
-        return timed.narrowed(typed(timed.rest, self._lookup)) if timed else None
+        timed = None if split_time(text, when) else split_time(text, when, IN_OPTION)
+        return timed.narrowed(parse_words(timed.rest, self._lookup)) if timed else None
 
-    def _parse_alternative(self, parsed: Parsed, text: str) -> Parsed | None:
+    def _parse_alternative(self, parsed: ParsedQuery, text: str) -> ParsedQuery | None:
         """The query with the words on each side of "or" grouped, or with an outlet, language or author as a filter."""
-        if parsed.is_spoken:
-            grouped = timely(text, self._lookup, lambda rest, lookup: sided(rest, lookup) or typed(rest, lookup))
+        if parsed.has_informal_operators:
+            grouped = parse_with_time(
+                text, self._lookup, lambda rest, lookup: parse_alternatives(rest, lookup) or parse_words(rest, lookup)
+            )
             return grouped if grouped != parsed else None
-        state = self._index.state()
+        state = self._index.change_token()
         if state != self._outlets[0]:
-            self._outlets = state, by_name(self._index)
-        return placed(parsed, self._outlets[1]) or written_in(parsed) or signed(parsed, self._index)
+            self._outlets = state, map_names_to_sites(self._index)
+        return (
+            extract_outlet(parsed, self._outlets[1]) or extract_language(parsed) or extract_author(parsed, self._index)
+        )
 
     @cached_property
-    def _names(self) -> Names:
-        return Names(self._gazetteer())
+    def _names(self) -> NameRecogniser:
+        return NameRecogniser(self._gazetteer())
 
     def _is_indexed(self, *texts: str) -> bool:
-        return self._index.search(Search(any_of(map(word, texts)), limit=0)).total > 0
+        return self._index.search(Search(any_of(map(match_word, texts)), limit=0)).total > 0
 
 
 def _describe_attempt(attempt: _Attempt, total: int, complete_matches: int) -> Iterator[str]:
@@ -263,7 +281,7 @@ def _is_cluster_filter(node: Node) -> bool:
 def _owns_cursor(search: Search) -> bool:
     """Whether the cursor belongs to this search. Raises BadInput if it is not a cursor at all."""
     try:
-        place(search)
+        decode_cursor(search)
     except BadInput as error:
         if "belongs to another" not in str(error):
             raise
@@ -280,7 +298,7 @@ def explain_scores(index: Index, result: SearchResult) -> Mapping[str, Reasons]:
     only_hits = Or(tuple(Exact("id", key) for key in ids))
     totals: dict[str, dict[str, float]] = {key: {} for key in ids}
     for label, node in result.understood.parts:
-        search = Search(And((only_hits, node)), limit=len(ids), folded=False)
+        search = Search(And((only_hits, node)), limit=len(ids), deduplicated=False)
         for hit in index.search(search).hits:
             scores = totals[hit.story.id]
             scores[label] = scores.get(label, 0.0) + hit.score

@@ -8,11 +8,11 @@ from functools import cache
 
 from aggregator.attribution import Outlets, load
 from aggregator.index import Index, Search
-from aggregator.index.base import TALLY_SIZE
-from aggregator.index.queries.nodes import Everything, Exact
-from aggregator.index.register import change
+from aggregator.index.base import MAX_BUCKETS
 from aggregator.model import Story
 from aggregator.people.spelling.fold import key
+from aggregator.query.nodes import Everything, Exact
+from aggregator.store.entries import update_entry
 from aggregator.text.urls import BadUrl, site_of
 
 KIND, KEY = "outlets", "names"  # the entry of the key-value store that maps sites to names
@@ -39,12 +39,12 @@ def store_site_names(index: Index, names: Mapping[str, str]) -> None:
         after = dict([*{**before, **names}.items()][-MAX_NAMES:])
         return None if after == before else after
 
-    change(index, KIND, KEY, edit)
+    update_entry(index, KIND, KEY, edit)
 
 
 def load_site_names(index: Index) -> Mapping[str, str]:
     """The stored names, by site."""
-    entry = index.entry(KIND, KEY)
+    entry = index.get_entry(KIND, KEY)
     return {site: str(name) for site, name in entry.value.items()} if entry else {}
 
 
@@ -63,9 +63,9 @@ def find_sites(index: Index, name: str) -> tuple[str, ...]:
     if "," in name and not is_site_name(index, name):
         return tuple(site for part in name.split(",") if part.strip() for site in find_sites(index, part.strip()))
     site = name.lower()
-    if index.search(Search(Exact("site", site), limit=0, folded=False)).total:
+    if index.search(Search(Exact("site", site), limit=0, deduplicated=False)).total:
         return (site,)
-    sites = [tally.value for tally in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
+    sites = [tally.value for tally in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False)]
     wanted = normalise_name(_to_domain(name))
     matching = map_names_to_sites(index).get(wanted, ())
     return tuple(matching) or tuple(other for other in sites if wanted in _names_of_site(index, other)) or (site,)
@@ -75,15 +75,15 @@ def is_site_name(index: Index, text: str) -> bool:
     """Whether a site is known by this name. No story is read to find out."""
     wanted = normalise_name(text)
     names = {normalise_name(name) for pair in load_site_names(index).items() for name in pair}
-    return wanted in names or index.search(Search(Exact("site", wanted), limit=0, folded=False)).total > 0
+    return wanted in names or index.search(Search(Exact("site", wanted), limit=0, deduplicated=False)).total > 0
 
 
 def find_authors(index: Index, name: str) -> tuple[str, ...]:
     """The authors with this name. If there are none, those whose names have all its words: "lind", "lind, ada"."""
-    if index.search(Search(Exact("author", name), limit=0, folded=False)).total:
+    if index.search(Search(Exact("author", name), limit=0, deduplicated=False)).total:
         return (name,)
     wanted = set(key(name.replace(",", " ")).split())
-    all_authors = index.tally(Everything(), "author", TALLY_SIZE, folded=False) if wanted else ()
+    all_authors = index.top_values(Everything(), "author", MAX_BUCKETS, deduplicated=False) if wanted else ()
     return tuple(tally.value for tally in all_authors if wanted <= set(key(tally.value).split()))
 
 
@@ -91,8 +91,8 @@ def map_names_to_sites(index: Index) -> Mapping[str, Sequence[str]]:
     """The sites that have stories, by the normalised form of each name that is known without reading a story."""
     sites: dict[str, list[str]] = defaultdict(list)
     names = load_site_names(index)
-    for tally in index.tally(Everything(), "site", TALLY_SIZE, folded=False):
-        outlet = load_outlets().of_url(f"https://{tally.value}/") if "." in tally.value else None
+    for tally in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False):
+        outlet = load_outlets().find_by_url(f"https://{tally.value}/") if "." in tally.value else None
         spellings = (tally.value, names.get(tally.value, ""), *(name.text for name in (outlet.names if outlet else ())))
         for name in dict.fromkeys(map(normalise_name, spellings)):
             sites[name].append(tally.value)
@@ -101,10 +101,10 @@ def map_names_to_sites(index: Index) -> Mapping[str, Sequence[str]]:
 
 def _names_of_site(index: Index, site: str) -> Iterator[str]:
     """The names that the newest story of a site gives, and those that the outlet table has for its URL."""
-    for hit in index.search(Search(Exact("site", site), "newest", 1, folded=False)).hits:
+    for hit in index.search(Search(Exact("site", site), "newest", 1, deduplicated=False)).hits:
         yield normalise_name(hit.story.publisher or "")
         yield normalise_name(_to_domain(hit.story.canonical_url))
-        if outlet := load_outlets().of_url(hit.story.canonical_url):
+        if outlet := load_outlets().find_by_url(hit.story.canonical_url):
             yield from (normalise_name(spelling.text) for spelling in outlet.names)
 
 

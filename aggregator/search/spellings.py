@@ -2,8 +2,8 @@
 
 import re
 
-from aggregator.index.queries.analysis import stems
 from aggregator.people import english
+from aggregator.query.analysis import stems
 
 _PLAIN_NUMBER = re.compile(r"\d{4,9}")
 _NUMBER_WITH_COMMAS = re.compile(r"\d{1,3}(?:,\d{3})+")

@@ -110,7 +110,11 @@ class Suggester:
     @cached_property
     def _starts(self) -> list[tuple[str, _Spelling]]:
         """Each spelling from each of its words on, sorted."""
-        starts = [(spelling.form[offset:], spelling) for spelling in self._spellings() for offset in _word_offsets(spelling.form)]
+        starts = [
+            (spelling.form[offset:], spelling)
+            for spelling in self._spellings()
+            for offset in _word_offsets(spelling.form)
+        ]
         return sorted(starts, key=lambda start: start[0])
 
     @cached_property

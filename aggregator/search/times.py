@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-from aggregator.index.queries.analysis import fold
-from aggregator.index.queries.fields import NAMES, Period
-from aggregator.index.queries.nodes import Between, both, conditions
-from aggregator.index.queries.query import Parsed
-from aggregator.index.queries.typed import QUOTES
-from aggregator.search.instructions import is_everything
+from aggregator.query.analysis import normalize_name
+from aggregator.query.fields import FIELDS_AND_ALIASES, Period
+from aggregator.query.nodes import Between, all_of, conditions
+from aggregator.query.normalize import QUOTES
+from aggregator.query.parser import ParsedQuery
+from aggregator.search.instructions import asks_for_everything
 from aggregator.text.days import describe_ambiguity
 from aggregator.text.named_times import AFTER_PREPOSITION, ANYWHERE, IN_OPTION
 from aggregator.text.periods import is_time_expression
@@ -24,19 +24,24 @@ _SINCE = re.compile(r"(since|after|newer than|less than|from(?= .+ on)) (.+?)(?:
 _UNTIL = re.compile(r"(until|till|up to|before|older than|more than|prior to) (.+)")
 _IN = re.compile(r"(?:in|on|of|during|over|from|at|within) (.+)")
 _AROUND = re.compile(r"^(?:published |posted )?(?:earlier |so far )?|(?:'s| so far)$")  # "earlier this week"
-_BEFORE_DURATION = ("since", "newer than", "older than")  # before a length of time; not "after": "divorced after six years"
+_BEFORE_DURATION = (
+    "since",
+    "newer than",
+    "older than",
+)  # before a length of time; not "after": "divorced after six years"
 _IN_FIGURES = re.compile(r"\b(?:since|after|before|until|till|from|on) (\d\d?[/.-]\d\d?(?:[/.-]\d{2,4})?)$")
 _EDGES = re.compile(r"^(?:[,;:(]|[–—-]\s)+\s*|(?:[,;:!?)\s]|(?<=[a-z])\.)+$")
 _JOINED = re.compile(r"(?:\s+(?:AND|[–—-])|[\s,;:(])+$")
 # An operator or a field at the end of a text. The next word belongs to it.
-_DANGLING_OPERATOR = re.compile(rf"(?:(?<!\S)(?:or|not)|\b(?:{'|'.join(NAMES)}):)\s*$", re.IGNORECASE)
+_DANGLING_OPERATOR = re.compile(rf"(?:(?<!\S)(?:or|not)|\b(?:{'|'.join(FIELDS_AND_ALIASES)}):)\s*$", re.IGNORECASE)
 _ARTICLE = re.compile(r"^(?:(?:el|il|la|lo|le|a|o) |l')")
 _TITLES = ("last week tonight", "before midnight", "after midnight")  # works whose names end with a time
 # At the beginning these are more often the name of a work: "Today Show", "This Morning", "Last Night in Soho".
 _NOT_FIRST = re.compile(r"(?:the )?(?:today|tonight|(?:this|last|\w+day) (?:morning|night))|\d.*", re.IGNORECASE)
 # Fields and excluded words, which may stand after the time: "jlo yesterday site:tmz -divorce".
 _TAIL = re.compile(
-    rf"(?:\s+(?:[-–−!](?=[\w\"(])|[-–−!]?(?:{'|'.join(NAMES)}):)(?:\"[^\"]*\"|\([^()]*\)|[^\s\"()]+))+$", re.IGNORECASE
+    rf"(?:\s+(?:[-–−!](?=[\w\"(])|[-–−!]?(?:{'|'.join(FIELDS_AND_ALIASES)}):)(?:\"[^\"]*\"|\([^()]*\)|[^\s\"()]+))+$",
+    re.IGNORECASE,
 )
 
 
@@ -48,10 +53,10 @@ class TimedQuery:
     between: Between
     expression: str
 
-    def narrowed(self, parsed: Parsed) -> Parsed:
+    def narrowed(self, parsed: ParsedQuery) -> ParsedQuery:
         """The parsed query limited to this time, with a note that says so."""
         note = f"{self.expression!r} was taken for the time of publication; in quotes it is looked for as words."
-        return replace(parsed, node=both(*conditions(parsed.node), self.between), notes=(*parsed.notes, note))
+        return replace(parsed, node=all_of(*conditions(parsed.node), self.between), notes=(*parsed.notes, note))
 
 
 def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQuery | None:
@@ -80,7 +85,7 @@ def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQ
 
 def _search_terms(rest: str) -> str:
     """The words to search for. "All the news" has none."""
-    return "" if is_everything(rest) else rest
+    return "" if asks_for_everything(rest) else rest
 
 
 def note_ambiguous_date(text: str, when: When | None) -> tuple[str, ...]:
@@ -100,7 +105,9 @@ def _parse_range(text: str, when: When, leniency: int) -> Between | None:
     """The time range that the words name. None unless all of them belong to it."""
     expression = _AROUND.sub("", _EDGES.sub("", text.lower()))
     expression = _load_translations(leniency).get(expression, expression)
-    between = _parse_since(expression, when) or _parse_until(expression, when) or _parse_within(expression, when, leniency)
+    between = (
+        _parse_since(expression, when) or _parse_until(expression, when) or _parse_within(expression, when, leniency)
+    )
     now = when("now") if between and between.start else None
     is_future = between and between.start and now and between.start > now[0]
     return None if is_future else between  # "wedding next week" is not a time of publication
@@ -119,7 +126,7 @@ def _load_translations(leniency: int) -> Mapping[str, str]:
 
 def _spelling_variants(expression: str) -> tuple[str, ...]:
     bare = _ARTICLE.sub("", expression)
-    return expression, fold(expression), bare, fold(bare)
+    return expression, normalize_name(expression), bare, normalize_name(bare)
 
 
 def _parse_since(expression: str, when: When) -> Between | None:

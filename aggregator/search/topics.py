@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
-from aggregator.index.queries.analysis import stems
+from aggregator.query.analysis import stems
 
 DATA = Path(__file__).parent / "data" / "topics.txt"
 MAX_EXPRESSION_WORDS = 4  # words of an expression

@@ -3,9 +3,9 @@
 import re
 
 from aggregator.index import Index, Search
-from aggregator.index.queries.nodes import Exact, any_of
-from aggregator.index.queries.query import Parsed
-from aggregator.search.sites import called
+from aggregator.query.nodes import Exact, any_of
+from aggregator.query.parser import ParsedQuery
+from aggregator.search.sites import find_sites
 from aggregator.text.urls import BadUrl, canonical, story_id
 
 _PUNCTUATION = " \t\r\n<>()[]\"'“”,;.!?"  # may surround a URL in a text or a mail
@@ -19,7 +19,7 @@ def contains_url(text: str) -> bool:
     return bool(_find_urls(text))
 
 
-def parse_url_query(text: str, index: Index) -> Parsed | None:
+def parse_url_query(text: str, index: Index) -> ParsedQuery | None:
     """The query for the stories at the URLs in a text, or for those of an outlet. None if the text has no URL."""
     if not (pasted_urls := _find_urls(text)):
         return _parse_home_page(text.strip(_PUNCTUATION), index)
@@ -28,9 +28,9 @@ def parse_url_query(text: str, index: Index) -> Parsed | None:
     except BadUrl:
         return None
     ids = {story_id(url) for url in urls}
-    ids |= {record.story for record in index.records(tuple(urls)) if record and record.story}
+    ids |= {record.story for record in index.get_pages(tuple(urls)) if record and record.story}
     notes = () if any(index.get(tuple(ids))) else ("No story of this address is stored.",)
-    return Parsed(any_of([Exact("id", id) for id in sorted(ids)]), notes)
+    return ParsedQuery(any_of([Exact("id", id) for id in sorted(ids)]), notes)
 
 
 def _find_urls(text: str) -> list[str]:
@@ -40,8 +40,8 @@ def _find_urls(text: str) -> list[str]:
     return pasted_urls or ([bare] if _URL_WITHOUT_SCHEME.fullmatch(bare) else [])
 
 
-def _parse_home_page(home: str, index: Index) -> Parsed | None:
+def _parse_home_page(home: str, index: Index) -> ParsedQuery | None:
     if not _HOME_PAGE.fullmatch(home):
         return None
-    node = any_of(Exact("site", site) for site in called(index, home))
-    return Parsed(node) if index.search(Search(node, limit=0, folded=False)).total else None
+    node = any_of(Exact("site", site) for site in find_sites(index, home))
+    return ParsedQuery(node) if index.search(Search(node, limit=0, deduplicated=False)).total else None

@@ -10,9 +10,9 @@ import pytest
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Link
-from aggregator.search import Finding, Question, Searcher
-from aggregator.search.lookup import lookup
-from aggregator.search.names import Names
+from aggregator.search import Searcher, SearchRequest, SearchResult
+from aggregator.search.lookup import build_lookup
+from aggregator.search.names import NameRecogniser
 from aggregator.text.days import Clock
 from tests.index.conftest import BACKENDS, holding
 from tests.index.stories import day, person, story
@@ -51,13 +51,13 @@ STORIES = (
     story("fire", "A storm in the old mill", "Firemen put it out.", at=9),
 )  # fmt: skip
 
-Find = Callable[..., Finding]
+Find = Callable[..., SearchResult]
 
 
 @pytest.fixture(scope="session")
-def names() -> Names:
+def names() -> NameRecogniser:
     """Who can be meant."""
-    return Names(GAZETTEER)
+    return NameRecogniser(GAZETTEER)
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
@@ -70,8 +70,8 @@ def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
 def asking(index: Index, now: datetime) -> Find:
     """Ask a question at a moment; further arguments are those of `Question`."""
     when = Clock(ZoneInfo("UTC"), now).period
-    searcher = Searcher(index, lambda: GAZETTEER, lookup(lambda: GAZETTEER, when, index), now)
-    return lambda text, search=None, **more: searcher.find(Question(text, search or Search(), **more))
+    searcher = Searcher(index, lambda: GAZETTEER, build_lookup(lambda: GAZETTEER, when, index), now)
+    return lambda text, search=None, **more: searcher.find(SearchRequest(text, search or Search(), **more))
 
 
 @pytest.fixture
@@ -80,7 +80,7 @@ def find(index: Index) -> Find:
     return asking(index, day(21))
 
 
-def found(finding: Finding) -> list[str]:
+def found(finding: SearchResult) -> list[str]:
     """The ids, best first."""
     return [hit.story.id for hit in finding.answer.hits]
 

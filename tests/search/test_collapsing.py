@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.index import Answer, Hit, Index, Search, open_index
-from aggregator.index.base import Spread
-from aggregator.index.queries.fields import Lookup
+from aggregator.index import Hit, Index, IndexResponse, Search, open_index
+from aggregator.index.base import ClusterBucket
 from aggregator.model import Story
-from aggregator.search import Question, Searcher
-from aggregator.search.folding import MOST_LOOKS, NEARLY, REMEMBERED
+from aggregator.query.fields import Lookup
+from aggregator.search import Searcher, SearchRequest
+from aggregator.search.collapsing import MAX_QUERIES, MAX_REMEMBERED_EVENTS, MIN_SCORE_SHARE
 from tests.index.conftest import BACKENDS, addressed
 from tests.index.stories import day, story
 from tests.search.conftest import GAZETTEER
@@ -41,11 +41,11 @@ class Reader:
 
     index: Index
 
-    def find(self, text: str, search: Search, *, is_by_event: bool = True) -> Answer:
+    def find(self, text: str, search: Search, *, is_by_event: bool = True) -> IndexResponse:
         searcher = Searcher(self.index, lambda: GAZETTEER, Lookup(), day(60))
-        return searcher.find(Question(text, search, is_literal=True, is_by_event=is_by_event)).answer
+        return searcher.find(SearchRequest(text, search, is_literal=True, is_by_event=is_by_event)).answer
 
-    def pages(self, text: str, search: Search) -> Iterator[Answer]:
+    def pages(self, text: str, search: Search) -> Iterator[IndexResponse]:
         after: str | None = None
         while True:
             answer = self.find(text, replace(search, after=after))
@@ -90,7 +90,7 @@ def test_the_pages_have_each_event_once_where_its_best_story_stands(reader: Read
         assert pages[-1].hits
         assert {page.total for page in pages} == {sum(map(len, best))}
         for hit, hits in zip((hit for page in pages for hit in page.hits), best, strict=True):
-            assert hit.score >= NEARLY * hits[0].score - 0.001
+            assert hit.score >= MIN_SCORE_SHARE * hits[0].score - 0.001
             assert hit.score or hit.story == hits[0].story
 
 
@@ -129,24 +129,24 @@ def test_a_large_event_costs_few_looks(reader: Reader, monkeypatch: pytest.Monke
     looks: list[Search] = []
     search = reader.index.search
 
-    def counted(asked: Search) -> Answer:
+    def counted(asked: Search) -> IndexResponse:
         looks.append(asked)
         return search(asked)
 
     monkeypatch.setattr(reader.index, "search", counted)
     for page in reader.pages("race", Search(sort="newest", limit=4)):
         assert page.hits
-        assert len(looks) <= 4 < MOST_LOOKS
+        assert len(looks) <= 4 < MAX_QUERIES
         assert all(look.limit <= 30 for look in looks)
         looks.clear()
 
 
 def test_how_far_the_events_have_spread_is_told_for_the_hits(reader: Reader) -> None:
     searcher = Searcher(reader.index, lambda: GAZETTEER, Lookup(), day(60))
-    finding = searcher.find(Question("title:boat", Search(limit=3), is_literal=True, is_by_event=True))
+    finding = searcher.find(SearchRequest("title:boat", Search(limit=3), is_literal=True, is_by_event=True))
     assert set(finding.events) == set(events(finding.answer.hits))
-    assert finding.events["00-00"] == Spread("00-00", 90, 7)
-    assert not searcher.find(Question("title:boat", Search(limit=3), is_literal=True)).events
+    assert finding.events["00-00"] == ClusterBucket("00-00", 90, 7)
+    assert not searcher.find(SearchRequest("title:boat", Search(limit=3), is_literal=True)).events
 
 
 @pytest.mark.parametrize(("text", "count"), [("cluster:01-00", 30), ("cluster:01-00 OR cluster:02-00", 42)])
@@ -155,7 +155,7 @@ def test_who_asks_for_a_cluster_gets_all_its_stories(reader: Reader, text: str, 
 
 
 def test_copies_are_shown_if_asked_for(reader: Reader) -> None:
-    assert len(reader.find("boat", Search(limit=200, folded=False)).hits) == 126
+    assert len(reader.find("boat", Search(limit=200, deduplicated=False)).hits) == 126
     assert reader.find("is:copy", Search()).hits == ()
 
 
@@ -176,10 +176,12 @@ def test_the_cursor_of_a_search_by_story_is_refused_and_the_other_way_round(read
 
 def test_a_cursor_stays_small_however_many_events_were_shown(tmp_path_factory: pytest.TempPathFactory) -> None:
     index = open_index(f"embedded:{tmp_path_factory.mktemp('many')}")
-    index.put([story(f"s{n:04}", "The boat", at=n / 10) for n in range(2 * REMEMBERED)])
+    index.put([story(f"s{n:04}", "The boat", at=n / 10) for n in range(2 * MAX_REMEMBERED_EVENTS)])
     index.refresh()
     pages = list(Reader(index).pages("boat", Search(limit=100)))
-    assert sorted(hit.story.id for page in pages for hit in page.hits) == [f"s{n:04}" for n in range(2 * REMEMBERED)]
+    assert sorted(hit.story.id for page in pages for hit in page.hits) == [
+        f"s{n:04}" for n in range(2 * MAX_REMEMBERED_EVENTS)
+    ]
     assert 2_000 < max(len(page.next or "") for page in pages) < 4_000
     index.close()
 

@@ -3,15 +3,17 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.query import parse
+from aggregator.query.fields import Lookup
+from aggregator.query.parser import parse
+from aggregator.search.descriptions import QueryDescriber
 from aggregator.search.meaning import Chip
-from aggregator.search.reading import timely
-from aggregator.search.saying import Speaker
+from aggregator.search.parsing import parse_with_time
 from aggregator.text.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))
-SPEAKER = Speaker(CLOCK, {"zora-quill": "Zora Quill"}.__getitem__, {"lanternpost": "The Lantern Post"}.__getitem__, str)
+SPEAKER = QueryDescriber(
+    CLOCK, {"zora-quill": "Zora Quill"}.__getitem__, {"lanternpost": "The Lantern Post"}.__getitem__, str
+)
 QUILLY = Chip("quilly", (("zora-quill", "Zora Quill"),))
 
 
@@ -36,4 +38,4 @@ QUILLY = Chip("quilly", (("zora-quill", "Zora Quill"),))
     ],
 )
 def test_a_query_is_said_in_a_sentence(query: str, told: str) -> None:
-    assert SPEAKER.sentence(timely(query, Lookup(when=CLOCK.period), parse).node, [QUILLY]) == told
+    assert SPEAKER.sentence(parse_with_time(query, Lookup(when=CLOCK.period), parse).node, [QUILLY]) == told

@@ -1,7 +1,7 @@
 from pathlib import Path
 
-from aggregator.index.queries.fields import FIELDS, ORIGINAL
-from aggregator.index.texts.states import STATES
+from aggregator.query.fields import FIELDS, ORIGINAL
+from aggregator.query.states import STATES
 
 TEXT = (Path(__file__).parents[2] / "docs" / "query.md").read_text(encoding="utf-8")
 

@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.search.instructions import instructed
+from aggregator.search.instructions import find_instructions
 
 
 @pytest.mark.parametrize(
@@ -34,7 +34,7 @@ from aggregator.search.instructions import instructed
 )
 def test_instructions_are_told_from_what_to_look_for(query: str, left: str, asked: str) -> None:
     words = query.split()
-    found = instructed(words)
+    found = find_instructions(words)
     assert " ".join(words[found.start : found.end]) == left
     told = {"about": found.is_about, "news": found.is_news, "photos": found.is_photos}
     assert [what for what, is_asked in told.items() if is_asked] == asked.split()

@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.search.name_words import Slips, windows
+from aggregator.search.name_words import MisspellingIndex, candidate_ranges
 
 
 @pytest.mark.parametrize(
@@ -13,7 +13,7 @@ from aggregator.search.name_words import Slips, windows
     ],
 )
 def test_a_slip_of_a_few_letters_is_known(written: str, spelling: str) -> None:
-    assert list(Slips([spelling, "ada thornby", "milo"]).of(written)) == [spelling]
+    assert list(MisspellingIndex([spelling, "ada thornby", "milo"]).find(written)) == [spelling]
 
 
 @pytest.mark.parametrize(
@@ -21,11 +21,11 @@ def test_a_slip_of_a_few_letters_is_known(written: str, spelling: str) -> None:
     [("ada quill", "linda quill"), ("zora", "zora quill"), ("dating", "datin"), ("iloquill", "ziloquill")],
 )
 def test_another_name_is_no_slip(written: str, spelling: str) -> None:
-    assert list(Slips([spelling]).of(written)) == []
+    assert list(MisspellingIndex([spelling]).find(written)) == []
 
 
 def test_a_misspelt_name_may_be_anywhere_but_in_a_longer_one_that_is_right() -> None:
     forms = ["milo", "vance", "and", "zora", "quil"]
-    assert list(windows(forms, fixed={0, 1}, sure={3})) == [(2, 5), (3, 5)]
-    assert list(windows(["zora", "gowns"], fixed=set(), sure=set())) == [(0, 2), (1, 2)]
-    assert list(windows(["of", "the"], fixed=set(), sure=set())) == []
+    assert list(candidate_ranges(forms, fixed={0, 1}, sure={3})) == [(2, 5), (3, 5)]
+    assert list(candidate_ranges(["zora", "gowns"], fixed=set(), sure=set())) == [(0, 2), (1, 2)]
+    assert list(candidate_ranges(["of", "the"], fixed=set(), sure=set())) == []

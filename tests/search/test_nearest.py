@@ -11,8 +11,8 @@ from tests.search.conftest import Find, asking, found
     ("query", "offered", "told"),
     [
         ('"Ober house"', ["both"], "not side by side"),
-        ("Ober site:nowhere", ["split", "film", "seen", "both"], "of other outlets"),
-        ("marathon since yesterday", ["milo"], "of another time"),
+        ("Ober site:nowhere", ["split", "film", "seen", "both"], "from other outlets"),
+        ("marathon since yesterday", ["milo"], "from another time"),
         ('"marathon lamps"', ["milo"], "some of what"),
     ],
 )
@@ -23,7 +23,7 @@ def test_what_no_story_has_finds_nothing_and_offers_the_nearest(
     assert found(finding) == []
     assert finding.near is not None
     assert {hit.story.id for hit in finding.near.answer.hits} == set(offered)
-    assert told in finding.near.told
+    assert told in finding.near.note
 
 
 def test_nothing_is_offered_beside_what_was_found_or_if_nothing_is_near(find: Find) -> None:

@@ -12,10 +12,10 @@ from hypothesis import strategies as st
 
 from aggregator.index import Index, Search, open_index
 from aggregator.index.base import FacetField
-from aggregator.index.copying import Copying
-from aggregator.index.queries.fields import FIELDS, Lookup
+from aggregator.index.copying import IndexCopier
 from aggregator.model import Attribution, Story
-from aggregator.search import Question, Searcher
+from aggregator.query.fields import FIELDS, Lookup
+from aggregator.search import Searcher, SearchRequest
 from tests.index.conftest import emptied
 from tests.index.stories import day, person, story
 from tests.search.conftest import GAZETTEER, KIT, MILO, STORIES, ZORA, found
@@ -124,7 +124,7 @@ def _filled(folder: Path, stories: Sequence[Story]) -> Iterator[Index]:
 def _copied(index: Index, address: str) -> Iterator[Index]:
     """The stories of an index, each written once: what is written over counts twice when hits are ordered."""
     opened = open_index(address)
-    Copying(index, opened, "test", lambda _: None).fill()
+    IndexCopier(index, opened, "test", lambda _: None).fill()
     opened.refresh()
     yield opened
     opened.close()
@@ -134,7 +134,7 @@ def _copied(index: Index, address: str) -> Iterator[Index]:
 @settings(max_examples=150, deadline=None)
 @given(QUERIES)
 def test_both_backends_take_any_query_alike(both: tuple[Searcher, ...], text: str) -> None:
-    one, other = (searcher.find(Question(text, Search(facets=("celebrity",), limit=20))) for searcher in both)
+    one, other = (searcher.find(SearchRequest(text, Search(facets=("celebrity",), limit=20))) for searcher in both)
     assert (one.answer.total, one.answer.facets, one.notes) == (other.answer.total, other.answer.facets, other.notes)
     assert found(one) == found(other)
 
@@ -142,7 +142,7 @@ def test_both_backends_take_any_query_alike(both: tuple[Searcher, ...], text: st
 @settings(max_examples=3 * settings.default.max_examples, deadline=None)
 @given(QUERIES)
 def test_any_query_is_answered_and_every_note_is_a_sentence(here: Index, text: str) -> None:
-    finding = Searcher(here, lambda: GAZETTEER, LOOKUP).find(Question(text, Search(highlighted=True)))
+    finding = Searcher(here, lambda: GAZETTEER, LOOKUP).find(SearchRequest(text, Search(highlighted=True)))
     assert len(finding.answer.hits) == min(finding.answer.total, 10)
     assert finding.answer.total <= len(STORIES)
     assert all(note.endswith((".", "?")) for note in finding.notes)
@@ -155,7 +155,7 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
     both_crowded: tuple[Searcher, ...], text: str, is_by_event: bool
 ) -> None:
     search = Search(sort="newest", facets=get_args(FacetField), limit=20)
-    one, other = (searcher.find(Question(text, search, is_by_event=is_by_event)) for searcher in both_crowded)
+    one, other = (searcher.find(SearchRequest(text, search, is_by_event=is_by_event)) for searcher in both_crowded)
     assert (one.answer.total, one.answer.facets, one.notes) == (other.answer.total, other.answer.facets, other.notes)
     assert (found(one), one.events) == (found(other), other.events)
 
@@ -164,15 +164,15 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
 @settings(max_examples=100, deadline=None)
 @given(QUERIES)
 def test_both_backends_count_the_same_by_relevance(both_crowded: tuple[Searcher, ...], text: str) -> None:
-    one, other = (searcher.find(Question(text, Search(limit=5))).answer for searcher in both_crowded)
+    one, other = (searcher.find(SearchRequest(text, Search(limit=5))).answer for searcher in both_crowded)
     assert (one.total, bool(one.next)) == (other.total, bool(other.next))
 
 
 @settings(max_examples=2 * settings.default.max_examples, deadline=None)
 @given(QUERIES)
 def test_no_query_raises_and_its_pages_have_what_its_total_says(crowded: Index, text: str) -> None:
-    finding = _searcher(crowded).find(Question(text, Search(limit=500)))
-    by_event = _searcher(crowded).find(Question(text, Search(limit=500), is_by_event=True))
+    finding = _searcher(crowded).find(SearchRequest(text, Search(limit=500)))
+    by_event = _searcher(crowded).find(SearchRequest(text, Search(limit=500), is_by_event=True))
     assert len(finding.answer.hits) == finding.answer.total == by_event.answer.total <= 300
     if by_event.events:
         events = {hit.story.cluster for hit in finding.answer.hits}
@@ -184,6 +184,6 @@ def test_what_is_injected_into_a_field_is_only_text(crowded: Index, injected: st
     fields = ("", *(f"{name}:" for name in FIELDS))
     asked = [f"{field}{text}" for text in (injected, f'"{injected}"', f"({injected})") for field in fields]
     for text in asked[INJECTED.index(injected) % STEP :: STEP]:
-        finding = _searcher(crowded).find(Question(text, Search(highlighted=True), is_by_event=True))
+        finding = _searcher(crowded).find(SearchRequest(text, Search(highlighted=True), is_by_event=True))
         assert finding.answer.total <= 300
         assert all(note.endswith((".", "?")) for note in finding.notes), finding.notes

@@ -6,12 +6,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import And, Exact, Or, Words
-from aggregator.index.queries.query import parse
-from aggregator.search.lookup import filters
-from aggregator.search.reading import placed, read, timely, typed
-from aggregator.search.sites import by_name
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import And, Exact, Or, Words
+from aggregator.query.parser import parse
+from aggregator.search.lookup import build_filters
+from aggregator.search.parsing import extract_outlet, parse_user_query, parse_with_time, parse_words
+from aggregator.search.sites import map_names_to_sites
 from aggregator.text.days import Clock
 from tests import newsroom
 from tests.newsroom import NOON
@@ -28,7 +28,7 @@ from tests.search.conftest import Find, asking, found
     ],
 )
 def test_the_words_on_a_side_of_an_or_belong_together(text: str, node: Or | And) -> None:
-    assert typed(text, Lookup()).node == node
+    assert parse_words(text, Lookup()).node == node
 
 
 @pytest.mark.parametrize("quoted", ["«red carpet»", "‹red carpet›", "「red carpet」", "＂red carpet＂", "„red carpet“"])
@@ -38,7 +38,7 @@ def test_a_phrase_may_have_the_quotes_of_any_language(quoted: str) -> None:
 
 def test_a_pasted_headline_is_only_words_and_finds_its_story_first(find: Find, index: Index) -> None:
     title = "The actress is alone again"
-    assert read(title, index, Lookup()).parsed.node == Words(title)
+    assert parse_user_query(title, index, Lookup()).parsed.node == Words(title)
     assert found(find(title))[0] == "split"
 
 
@@ -46,17 +46,17 @@ def test_a_query_with_fields_is_no_headline_even_if_a_story_has_its_words_there(
     with closing(open_index(f"embedded:{folder}")) as index:
         index.put([replace(newsroom.story(), title="Site news kind story the end")])
         index.refresh()
-        node = read("site:news kind:story the end", index, Lookup()).parsed.node
+        node = parse_user_query("site:news kind:story the end", index, Lookup()).parsed.node
         assert node == And((Exact("site", "news"), Exact("kind", "story"), Words("the end")))
 
 
 def test_the_name_of_an_outlet_is_a_condition_if_no_story_has_all_words(find: Find, index: Index) -> None:
     site = find("marathon").answer.hits[0].story.site
-    otherwise = placed(parse(f"marathon on {site}"), by_name(index))
+    otherwise = extract_outlet(parse(f"marathon on {site}"), map_names_to_sites(index))
     assert otherwise is not None
     assert otherwise.node == And((Words("marathon"), Exact("site", site)))
     assert found(find(f"marathon on {site}")) == ["milo"]
-    assert placed(parse("marathon on nowhere"), by_name(index)) is None
+    assert extract_outlet(parse("marathon on nowhere"), map_names_to_sites(index)) is None
 
 
 @pytest.mark.parametrize("query", ["ferry –eel", "ferry −eel", "ferry !eel"])
@@ -68,7 +68,7 @@ def test_a_word_is_left_out_by_whatever_sign_a_program_or_a_habit_makes_of_a_min
 @pytest.mark.parametrize("outlet", [" | The Lantern Post", " - Lantern", " — Lantern Post News"])
 def test_a_headline_is_found_with_the_outlet_that_a_browser_writes_after_it(index: Index, outlet: str) -> None:
     title = "The actress is alone again"
-    assert read(f"{title}{outlet}", index, Lookup()).parsed.node == Words(title)
+    assert parse_user_query(f"{title}{outlet}", index, Lookup()).parsed.node == Words(title)
 
 
 def test_words_that_no_story_has_may_be_the_name_of_an_author(folder: Path) -> None:
@@ -89,7 +89,7 @@ def test_a_field_whose_value_is_only_punctuation_asks_for_nothing(find: Find) ->
 @pytest.mark.parametrize("named", ["German", "deutsch", "de", "DE"])
 def test_a_language_is_found_by_its_names_and_its_code(named: str) -> None:
     assert parse(f"language:{named}").node == Exact("language", "de")
-    assert [*filters({"language": [named]})] == [Exact("language", "de")]
+    assert [*build_filters({"language": [named]})] == [Exact("language", "de")]
 
 
 @pytest.mark.parametrize("query", ["ferry but not eels", "ferry and not eels"])
@@ -149,8 +149,8 @@ def test_an_address_is_found_in_whatever_stands_around_it(folder: Path, around: 
 
 def test_a_date_that_may_be_two_days_is_said() -> None:
     clock = Clock(ZoneInfo("UTC"), NOON)
-    (note,) = timely("ferry since 5/12", Lookup(when=clock.period), parse).notes
-    assert note == "'5/12' may be two days; write 2026-12-05 or 2026-05-12."
+    (note,) = parse_with_time("ferry since 5/12", Lookup(when=clock.period), parse).notes
+    assert note == "'5/12' is ambiguous; write 2026-12-05 or 2026-05-12."
 
 
 def test_a_phrase_of_which_one_word_is_looked_for_says_so(find: Find) -> None:
@@ -180,6 +180,6 @@ def test_a_language_is_a_condition_if_no_story_has_all_words(folder: Path, langu
     with closing(open_index(f"embedded:{folder}")) as index:
         index.put([replace(newsroom.story(), title="Ferry", language=code, id=code) for code in ("es", "en")])
         index.refresh()
-        finding = asking(index, NOON)(f"ferry {language}", Search(folded=False))
+        finding = asking(index, NOON)(f"ferry {language}", Search(deduplicated=False))
         assert found(finding) == ["es"]
         assert "was taken for the language" in finding.notes[0]

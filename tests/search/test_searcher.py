@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.nodes import Exact
-from aggregator.search.searcher import explained
+from aggregator.query.nodes import Exact
+from aggregator.search.searcher import explain_scores
 from tests.index.stories import day
 from tests.newsroom import NOON, fill
 from tests.newsroom import story as newsroom_story
@@ -130,7 +130,7 @@ def test_pages_of_news_follow_each_other_however_old_they_grow_meanwhile(find: F
 
 @pytest.mark.parametrize("after", ["x", "1.", ".x", "-1.x", "1e3.x", "999999999999.x", "１.x", "\ud800.x"])
 def test_a_cursor_that_is_none_is_refused_with_a_sentence(find: Find, after: str) -> None:
-    with pytest.raises(BadInput, match="no cursor"):
+    with pytest.raises(BadInput, match="not a cursor"):
         find("zora quill", Search(after=after))
 
 
@@ -149,7 +149,7 @@ def test_nothing_typed_shows_all(find: Find) -> None:
 
 def test_the_parts_of_a_score_are_told_for_each_story(find: Find, index: Index) -> None:
     finding = find("zq divorce")
-    why = explained(index, finding)
+    why = explain_scores(index, finding)
     assert list(why) == [hit.story.id for hit in finding.answer.hits]
     assert [label for label, _ in why["split"]] == ["Zora Quill", "divorce"]
     assert [label for label, _ in why["other"]] == ["divorce"]
@@ -160,7 +160,7 @@ def test_the_parts_of_a_score_are_told_for_each_story(find: Find, index: Index) 
 def test_where_all_is_asked_for_the_parts_add_up_to_the_score(find: Find, index: Index) -> None:
     finding = find("latest on zora quill")
     for hit in finding.answer.hits:
-        assert abs(sum(score for _, score in explained(index, finding)[hit.story.id]) - hit.score) < 0.1
+        assert abs(sum(score for _, score in explain_scores(index, finding)[hit.story.id]) - hit.score) < 0.1
 
 
 def test_a_story_is_found_by_its_address(tmp_path: Path) -> None:

@@ -7,14 +7,14 @@ from time import process_time
 import pytest
 
 from aggregator.people import Gazetteer, load
-from aggregator.search.suggest import LIMIT, Suggester, Told
+from aggregator.search.suggest import LIMIT, CurrentTopics, Suggester
 from tests.people.conftest import entry
 from tests.search.conftest import GAZETTEER
 
 
 @pytest.fixture(scope="module")
 def suggester() -> Suggester:
-    told = Told(
+    told = CurrentTopics(
         ["zoranews", "tattle"], [("c1", "A Café opens in Ober"), ("c2", "Zora Quill in a café"), ("c3", "A tour")]
     )
     return Suggester(GAZETTEER, lambda: told)
@@ -64,7 +64,7 @@ def test_a_person_is_offered_once_with_the_alias_that_was_begun(suggester: Sugge
 
 def test_there_are_as_many_as_asked_for_and_events_and_sites_have_a_place_among_them() -> None:
     gazetteer = Gazetteer.of(entry(f"Ardle Fen{'abcdefghijklmnop'[n]}") for n in range(16))
-    told = Told(["ardlesite"], [(f"c{n}", f"Ardle {n}") for n in range(9)])
+    told = CurrentTopics(["ardlesite"], [(f"c{n}", f"Ardle {n}") for n in range(9)])
     found = Suggester(gazetteer, lambda: told).suggest("ardle")
     assert [one.kind for one in found] == ["celebrity"] * (LIMIT - 3) + ["event"] * 2 + ["site"]
     assert [one.kind for one in Suggester(Gazetteer.of([]), lambda: told).suggest("ardle", 4)] == ["event"] * 3 + [
@@ -76,7 +76,9 @@ def test_there_are_as_many_as_asked_for_and_events_and_sites_have_a_place_among_
 def test_a_suggestion_of_all_who_are_known_takes_little_longer_than_to_sort_their_names() -> None:
     gazetteer = load()
     names = [outline.names[0] for outline in gazetteer.outlines.values()][:: len(gazetteer.outlines) // 100]
-    told = Told([f"site{n}" for n in range(200)], [(f"c{n}", f"{names[n]} and {names[-n]} meet") for n in range(100)])
+    told = CurrentTopics(
+        [f"site{n}" for n in range(200)], [(f"c{n}", f"{names[n]} and {names[-n]} meet") for n in range(100)]
+    )
     suggester = Suggester(gazetteer, lambda: told)
     suggester.suggest("a")
     typed = [text for name in names[::20] for text in (name[:1], name[:3], name[:6], f"{name[:2]}x{name[2:]}")]

@@ -3,17 +3,17 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import And, Between, Exact, Node, Not, Or, Words
-from aggregator.index.queries.query import parse
-from aggregator.search.reading import timely
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import And, Between, Exact, Node, Not, Or, Words
+from aggregator.query.parser import parse
+from aggregator.search.parsing import parse_with_time
 from aggregator.text.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))  # a Thursday
 
 
 def node(query: str) -> Node:
-    return timely(query, Lookup(when=CLOCK.period), parse).node
+    return parse_with_time(query, Lookup(when=CLOCK.period), parse).node
 
 
 def of(month: int, day: int, hour: int = 0) -> datetime:
@@ -73,7 +73,7 @@ def of(month: int, day: int, hour: int = 0) -> datetime:
 def test_a_time_at_the_end_is_when_it_was_published(
     query: str, left: str, start: datetime | None, end: datetime | None
 ) -> None:
-    found = timely(query, Lookup(when=CLOCK.period), parse)
+    found = parse_with_time(query, Lookup(when=CLOCK.period), parse)
     assert found.node == And((Words(left), Between(start, end)))
     assert "time of publication" in found.notes[-1]
 

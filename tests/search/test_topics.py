@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.search.topics import DATA, topic
+from aggregator.search.topics import DATA, find_topic
 
 
 @pytest.mark.parametrize(
@@ -16,15 +16,15 @@ from aggregator.search.topics import DATA, topic
     ],
 )
 def test_an_expression_of_a_topic_is_known_by_what_else_it_is_called(query: str, at: int, end: int, other: str) -> None:
-    found = topic(query.split(), at)
+    found = find_topic(query.split(), at)
     assert found
     assert (found.start, found.end) == (at, end)
     assert other in found.others
 
 
 def test_a_word_of_no_topic_is_none() -> None:
-    assert topic(["zora"], 0) is None
-    assert topic(["the"], 0) is None
+    assert find_topic(["zora"], 0) is None
+    assert find_topic(["the"], 0) is None
 
 
 def test_every_line_of_the_topics_has_several_expressions_and_none_twice() -> None:

@@ -6,8 +6,8 @@ from datetime import date, datetime, timedelta
 from typing import Literal
 
 from aggregator.index import Index, Search
-from aggregator.index.base import Tally
-from aggregator.index.queries.nodes import And, Between, Exact, Node, Or
+from aggregator.index.base import ValueBucket
+from aggregator.query.nodes import And, Between, Exact, Node, Or
 from aggregator.text.days import Clock
 
 MAX_DAILY_PERIODS = 31  # a longer range is counted by month
@@ -70,24 +70,30 @@ class CompanionReport:
     companions: tuple[Companion, ...]
 
 
-def find_companions(index: Index, people: Collection[str], clock: Clock, between: Between = EVER, limit: int = 20) -> CompanionReport:
+def find_companions(
+    index: Index, people: Collection[str], clock: Clock, between: Between = EVER, limit: int = 20
+) -> CompanionReport:
     """Everybody who appears in a story with one of these people in this range. people: ids."""
     query: Node = Or(tuple(Exact("celebrity", slug) for slug in people))
     if between.start or between.end:
         query = And((query, between))
     periods = split_into_periods(between, clock)
     stories = index.search(Search(query, limit=0)).total
-    tallies = index.tally(query, "celebrity", limit + len(people), periods.borders(clock))
+    tallies = index.top_values(query, "celebrity", limit + len(people), periods.borders(clock))
     others = [_companion(tally, stories) for tally in tallies if tally.value not in people]
     return CompanionReport(stories, periods, tuple(others[: max(0, limit)]))
 
 
 def frequent_companions(report: CompanionReport) -> tuple[str, ...]:
     """The ids of the companions who are frequent enough to resolve an ambiguous name."""
-    return tuple(companion.id for companion in report.companions if companion.stories >= MIN_FREQUENT_STORIES and companion.share >= MIN_FREQUENT_SHARE)
+    return tuple(
+        companion.id
+        for companion in report.companions
+        if companion.stories >= MIN_FREQUENT_STORIES and companion.share >= MIN_FREQUENT_SHARE
+    )
 
 
-def _companion(tally: Tally, stories: int) -> Companion:
+def _companion(tally: ValueBucket, stories: int) -> Companion:
     share = round(tally.stories / stories, 3) if stories else 0.0
     return Companion(tally.value, tally.stories, share, tally.first, tally.last, tally.over, classify_trend(tally.over))
 

@@ -8,10 +8,10 @@ from itertools import islice
 from aggregator.clusters import Member, describe
 from aggregator.clusters.coverage.origin import find_origin
 from aggregator.clusters.coverage.reports import build_reports
-from aggregator.index.base import Index, Spread
-from aggregator.index.queries.nodes import Between, Exact, Node, any_of
+from aggregator.index.base import ClusterBucket, Index
 from aggregator.model import Cluster, Story
-from aggregator.search.sites import outlets
+from aggregator.query.nodes import Between, Exact, Node, any_of
+from aggregator.search.sites import load_outlets
 
 MAX_COMPARED = 60  # the earliest stories of a cluster, among which its origin is looked for
 MAX_STORIES = 500  # the earliest stories of a cluster that are read
@@ -22,31 +22,35 @@ OVERFETCH_FACTOR = 3  # clusters read for each one requested: the largest are no
 
 def find_hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[Cluster, ...]:
     """The clusters of the matching stories, hottest first, ties by id."""
-    return rank_by_heat((load_cluster(index, id, now) for id in find_largest(index, query, OVERFETCH_FACTOR * limit)), limit)
+    return rank_by_heat(
+        (load_cluster(index, id, now) for id in find_largest(index, query, OVERFETCH_FACTOR * limit)), limit
+    )
 
 
 def find_largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
     """The ids of the clusters that most matching stories are in, most first."""
-    return tuple(tally.value for tally in index.tally(query, "cluster", limit, folded=False))
+    return tuple(tally.value for tally in index.top_values(query, "cluster", limit, deduplicated=False))
 
 
-def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, Spread]:
+def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterBucket]:
     """How widely the events of these stories are covered, by cluster id."""
     clusters = {story.cluster for story in stories if story.cluster}
     if not clusters:
         return {}
-    coverage = index.spread(any_of(Exact("cluster", item) for item in sorted(clusters)), len(clusters))
+    coverage = index.top_clusters(any_of(Exact("cluster", item) for item in sorted(clusters)), len(clusters))
     return {item.cluster: item for item in coverage}
 
 
 def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:
     """The id and first headline of the recent clusters with the most sites. Each has at least two."""
-    ids = [coverage.cluster for coverage in index.spread(Between(now - RECENT, None), limit) if coverage.sites > 1]
+    ids = [
+        coverage.cluster for coverage in index.top_clusters(Between(now - RECENT, None), limit) if coverage.sites > 1
+    ]
     stories = index.get(ids)
     return [(id, story.title) for id, story in zip(ids, stories, strict=True) if story and story.removed is None]
 
 
-def describe_other_coverage(coverage: Spread) -> str:
+def describe_other_coverage(coverage: ClusterBucket) -> str:
     """Who else covers an event besides the story that is shown: "6 more outlets". Empty if nobody does."""
     if coverage.sites > 1:
         return _count_more(coverage.sites - 1, "outlet")
@@ -76,9 +80,8 @@ def describe_cluster(id: str, stories: Sequence[Story], now: datetime) -> Cluste
 
 
 def _find_first_outlet(stories: Sequence[Story]) -> str:
-    """The outlet that others credit for the event. Empty if that is unknown, or if the origin is a social media post.
-    """
-    origin = find_origin(build_reports(stories, outlets()))
+    """The outlet that others credit for the event. Empty if that is unknown, or if the origin is a post."""
+    origin = find_origin(build_reports(stories, load_outlets()))
     return "" if origin.is_post else origin.name or ""
 
 

@@ -8,14 +8,14 @@ from functools import cached_property
 from itertools import islice
 
 from aggregator.index import Index, Search
-from aggregator.index.base import TALLY_SIZE, Tally
-from aggregator.index.queries.analysis import fold
-from aggregator.index.queries.nodes import Everything, Exact
+from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.model import Story
-from aggregator.people.unknown.guess import Guess
 from aggregator.people.gazetteer import Gazetteer
+from aggregator.people.unknown.guess import Guess
 from aggregator.people.unknown.introduction import Introduction, introduction
 from aggregator.people.unknown.likeness import Likeness
+from aggregator.query.analysis import normalize_name
+from aggregator.query.nodes import Everything, Exact
 
 MIN_STORIES = 3  # before a name is proposed, without duplicates
 MIN_OUTLETS = 2
@@ -86,7 +86,9 @@ class Proposals:
         Names that a user has accepted or rejected are left out, and so are those that hardly any story treats as a
         person.
         """
-        frequent = (tally for tally in self._index.tally(Everything(), "name", TALLY_SIZE) if tally.stories >= MIN_STORIES)
+        frequent = (
+            tally for tally in self._index.top_values(Everything(), "name", MAX_BUCKETS) if tally.stories >= MIN_STORIES
+        )
         undecided = (tally for tally in frequent if not self._gazetteer.is_settled(tally.value))
         while batch := list(islice(undecided, BATCH_SIZE)):
             for candidate in sorted(map(self._build_proposal, batch), key=lambda proposal: -proposal.worth):
@@ -95,23 +97,24 @@ class Proposals:
 
     def of(self, name: str) -> Proposal | None:
         """The proposal for one name, even if only one story has it. None if no story does."""
-        wanted = fold(name)
-        tallies = self._index.tally(Exact("name", name), "name", TALLY_SIZE)
+        wanted = normalize_name(name)
+        tallies = self._index.top_values(Exact("name", name), "name", MAX_BUCKETS)
         return next((self._add_guess(self._build_proposal(tally)) for tally in tallies if tally.value == wanted), None)
 
     def _add_guess(self, proposal: Proposal) -> Proposal:
         """Add the known person who may be meant. This is a separate step because it is slow."""
         return replace(proposal, guess=self._likeness.guess(proposal.name))
 
-    def _build_proposal(self, tally: Tally) -> Proposal:
+    def _build_proposal(self, tally: ValueBucket) -> Proposal:
         query = Exact("name", tally.value)
         answer = self._index.search(Search(query, sort="newest", limit=MAX_STORIES_READ, facets=("site",)))
         stories = [hit.story for hit in answer.hits]
-        printed = [name for story in stories for name in story.names if fold(name.name) == tally.value]
+        printed = [name for story in stories for name in story.names if normalize_name(name.name) == tally.value]
         name = _most_common([item.name for item in printed]) or tally.value
         introductions = [introduction(name, story) for story in stories]
         is_about = [
-            any(item.role == "about" for item in story.names if fold(item.name) == tally.value) for story in stories
+            any(item.role == "about" for item in story.names if normalize_name(item.name) == tally.value)
+            for story in stories
         ]
         return Proposal(
             name=name,
@@ -120,7 +123,7 @@ class Proposals:
             outlets=tuple(site for facet in answer.facets for site, _ in facet.counts),
             first=tally.first,
             last=tally.last,
-            people=tuple(item.value for item in self._index.tally(query, "celebrity", MAX_COMPANIONS)),
+            people=tuple(item.value for item in self._index.top_values(query, "celebrity", MAX_COMPANIONS)),
             guess=None,
             contexts=_choose_contexts(stories, introductions),
             worth=round(sum(map(_score, introductions, is_about)), 1),
@@ -140,7 +143,9 @@ def _choose_contexts(stories: Sequence[Story], introductions: Sequence[Introduct
     """The most informative sentences, the newest first among equals, from as many outlets as possible."""
     seen: Counter[str] = Counter()
     ranked: list[tuple[int, Context]] = []
-    for story, story_introduction in sorted(zip(stories, introductions, strict=True), key=lambda pair: -pair[1].sureness):
+    for story, story_introduction in sorted(
+        zip(stories, introductions, strict=True), key=lambda pair: -pair[1].sureness
+    ):
         ranked.append((seen[story.site], Context(story_introduction.sentence, story.site, story.url)))
         seen[story.site] += 1
     ranked.sort(key=lambda pair: pair[0])

@@ -6,11 +6,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from aggregator.index.base import Index, Search
-from aggregator.index.queries.analysis import fold, stems
-from aggregator.index.queries.analysis import word as normalise_word
-from aggregator.index.queries.nodes import Everything, Node
 from aggregator.model import Story
 from aggregator.people.english import FUNCTION_WORDS
+from aggregator.query.analysis import normalize_name, stems
+from aggregator.query.analysis import normalize_word as normalise_word
+from aggregator.query.nodes import Everything, Node
 
 SAMPLE_SIZE = 150  # newest stories of the celebrity that are read
 BACKGROUND_SIZE = 400  # newest stories of everybody that they are compared with
@@ -49,7 +49,9 @@ def find_typical_terms(index: Index, query: Node, background_counts: StemCounts,
     stories = [hit.story for hit in index.search(Search(query, "newest", SAMPLE_SIZE)).hits]
     sample, spellings = _count_stems(stories), _count_spellings(stories)
     weighted = (
-        Term(spellings[stem].most_common(1)[0][0], count, round(_weight(count, len(stories), stem, background_counts), 2))
+        Term(
+            spellings[stem].most_common(1)[0][0], count, round(_weight(count, len(stories), stem, background_counts), 2)
+        )
         for stem, count in sample.counts.items()
         if count >= MIN_STORIES
     )
@@ -76,12 +78,21 @@ def _words(story: Story) -> dict[str, str]:
     Names of people and words such as "she" are left out.
     """
     named = [*(person.name for person in story.people), *(person.name for person in story.names)]
-    names = {part for name in (*named, *(mention.text for mention in story.mentions)) for part in fold(name).split()}
+    names = {
+        part
+        for name in (*named, *(mention.text for mention in story.mentions))
+        for part in normalize_name(name).split()
+    }
     text = f"{story.title}\n{story.body[:LEAD_CHARS]}"
     words_by_stem: dict[str, str] = {}
     for term in stems(text):
         word = text[term.start : term.end].lower().removesuffix("'s").removesuffix("’s")
-        if len(word) >= MIN_WORD_CHARS and word.isalpha() and word not in FUNCTION_WORDS and normalise_word(word) not in names:
+        if (
+            len(word) >= MIN_WORD_CHARS
+            and word.isalpha()
+            and word not in FUNCTION_WORDS
+            and normalise_word(word) not in names
+        ):
             words_by_stem.setdefault(term.text, word)
     return words_by_stem
 

@@ -7,7 +7,7 @@ from typing import Literal
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Between, Node
+from aggregator.query.nodes import Between, Node
 from aggregator.text.days import Clock
 
 Unit = Literal["hour", "day", "week"]
@@ -26,9 +26,10 @@ class Period:
 
 
 def count_over_time(index: Index, query: Node, clock: Clock, unit: Unit, between: Between = EVER) -> tuple[Period, ...]:
-    """The number of matching stories in each period, the earliest first. The first and the last period are whole.
+    """The number of matching stories in each period, the earliest first. The first and last periods are complete.
 
-    between: an open end means the present, an open beginning the DEFAULT_RANGES time before the end. A week begins on Monday.
+    between: an open end means now, and an open start DEFAULT_RANGES before the end. A week starts on Monday.
+
     Raises BadInput if there are too many periods.
     """
     last = between.end - timedelta(microseconds=1) if between.end else clock.now

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node
+from aggregator.query.nodes import And, Between, Everything, Exact, Node
 
 DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
 DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days
@@ -55,7 +55,7 @@ def find_trending(
     before, recent = index.timeline(query, borders)
     if not recent:
         return ()
-    tallies = index.tally(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
+    tallies = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
     rated = []
     for tally in tallies:
         if tally.stories >= MIN_STORIES:

@@ -5,8 +5,15 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Between
-from aggregator.search.analytics.companions import EVER, Companion, Company, company, periods_of, trend
+from aggregator.query.nodes import Between
+from aggregator.search.analytics.companions import (
+    EVER,
+    Companion,
+    CompanionReport,
+    classify_trend,
+    find_companions,
+    split_into_periods,
+)
 from aggregator.text.days import Clock
 from tests.index.stories import day, person, story, wire
 
@@ -14,7 +21,7 @@ CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 12, tzinfo=UTC))
 ZORA, MILO, IDA = (person(slug) for slug in ("zora-quill", "milo-vance", "ida-umber"))
 
 
-def _company(folder: Path, between: Between = EVER, limit: int = 20) -> Company:
+def _company(folder: Path, between: Between = EVER, limit: int = 20) -> CompanionReport:
     index = open_index(f"embedded:{folder}")
     index.put(
         [
@@ -27,7 +34,7 @@ def _company(folder: Path, between: Between = EVER, limit: int = 20) -> Company:
         ]
     )
     index.refresh()
-    found = company(index, ("zora-quill",), CLOCK, between, limit)
+    found = find_companions(index, ("zora-quill",), CLOCK, between, limit)
     index.close()
     return found
 
@@ -62,13 +69,13 @@ def test_somebody_in_no_story_has_no_company(tmp_path: Path) -> None:
 
 
 def test_a_long_time_has_its_latest_months_only() -> None:
-    names = periods_of(Between(datetime(1990, 1, 1, tzinfo=UTC), None), CLOCK).names
+    names = split_into_periods(Between(datetime(1990, 1, 1, tzinfo=UTC), None), CLOCK).names
     assert (len(names), names[0], names[-1]) == (36, "2023-12", "2026-11")
 
 
 def test_a_month_begins_at_midnight_of_the_zone() -> None:
     clock = Clock(ZoneInfo("America/New_York"), CLOCK.now)
-    periods = periods_of(Between(None, datetime(2026, 11, 1, 2, tzinfo=UTC)), clock)
+    periods = split_into_periods(Between(None, datetime(2026, 11, 1, 2, tzinfo=UTC)), clock)
     assert periods.starts[-2:] == (date(2026, 10, 1), date(2026, 11, 1))
     assert periods.borders(clock)[-1] == datetime(2026, 11, 1, 4, tzinfo=UTC)
 
@@ -86,4 +93,4 @@ def test_a_month_begins_at_midnight_of_the_zone() -> None:
     ],
 )
 def test_a_trend_compares_the_later_half_with_the_earlier(over: tuple[int, ...], expected: str) -> None:
-    assert trend(over) == expected
+    assert classify_trend(over) == expected

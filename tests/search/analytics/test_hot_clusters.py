@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Everything, Exact
-from aggregator.search.analytics.hot_clusters import cluster, hottest, regroup
+from aggregator.query.nodes import Everything, Exact
+from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, regroup
 from tests.index.stories import day, person, report
 from tests.index.test_contract_clusters import BAKERY, GUESTS, WEDDING
 
@@ -32,19 +32,19 @@ def index(tmp_path: Path) -> Iterator[Index]:
 
 
 def test_a_cluster_tells_its_outlets_people_and_span_with_its_copies(index: Index) -> None:
-    found = cluster(index, "a", day(1))
+    found = load_cluster(index, "a", day(1))
     assert found
     assert (found.size, found.outlets, found.span_hours) == (3, ("tattle", "gab", "echo"), 4.8)
     assert [one.name for one in found.people] == ["Zora Quill"]
     assert (found.first_seen, found.last_seen) == (day(0), day(0.2))
-    assert cluster(index, "nobody", day(1)) is None
+    assert load_cluster(index, "nobody", day(1)) is None
 
 
 def test_the_hottest_cluster_comes_first(index: Index) -> None:
-    assert [one.id for one in hottest(index, Everything(), day(0.3), 5)] == ["a", "c"]
-    assert [one.id for one in hottest(index, Everything(), day(0.3), 1)] == ["a"]
-    assert [one.id for one in hottest(index, Exact("site", "tattle"), day(0.3), 5)] == ["a", "c"]
-    assert [one.id for one in hottest(index, Exact("site", "echo"), day(0.3), 5)] == ["a"]
+    assert [one.id for one in find_hottest(index, Everything(), day(0.3), 5)] == ["a", "c"]
+    assert [one.id for one in find_hottest(index, Everything(), day(0.3), 1)] == ["a"]
+    assert [one.id for one in find_hottest(index, Exact("site", "tattle"), day(0.3), 5)] == ["a", "c"]
+    assert [one.id for one in find_hottest(index, Exact("site", "echo"), day(0.3), 5)] == ["a"]
 
 
 def test_clusters_made_anew_split_what_was_put_together(index: Index) -> None:

@@ -4,8 +4,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Exact
-from aggregator.search.analytics.terms import background, terms
+from aggregator.query.nodes import Exact
+from aggregator.search.analytics.terms import count_background, find_typical_terms
 from tests.index.stories import mention, person, story
 
 ZORA = Exact("celebrity", "zora-quill")
@@ -29,7 +29,7 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
 
 
 def test_typical_words_come_first_in_their_usual_spelling(index: Index) -> None:
-    found = terms(index, ZORA, background(index), 20)
+    found = find_typical_terms(index, ZORA, count_background(index), 20)
     told = [term.text for term in found]
     assert "bakery" in told[:4]
     assert next(term for term in found if term.text == "bakery").stories == 8
@@ -38,16 +38,16 @@ def test_typical_words_come_first_in_their_usual_spelling(index: Index) -> None:
 
 @pytest.mark.parametrize("word", ["zora", "quill", "zozo", "yesterday", "boat", "the", "she", "only", "zeppelin"])
 def test_names_common_words_and_what_stands_once_are_not_typical(index: Index, word: str) -> None:
-    assert word not in [term.text for term in terms(index, ZORA, background(index), 50)]
+    assert word not in [term.text for term in find_typical_terms(index, ZORA, count_background(index), 50)]
 
 
 def test_no_more_than_asked_for_and_none_for_nobody(index: Index) -> None:
-    behind = background(index)
-    assert len(terms(index, ZORA, behind, 2)) == 2
-    assert terms(index, Exact("celebrity", "nobody"), behind, 5) == ()
+    behind = count_background(index)
+    assert len(find_typical_terms(index, ZORA, behind, 2)) == 2
+    assert find_typical_terms(index, Exact("celebrity", "nobody"), behind, 5) == ()
 
 
 def test_an_empty_index_has_no_words(tmp_path: Path) -> None:
     index = open_index(f"embedded:{tmp_path}")
-    assert terms(index, ZORA, background(index), 5) == ()
+    assert find_typical_terms(index, ZORA, count_background(index), 5) == ()
     index.close()

@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Between, Everything
-from aggregator.search.analytics.timeline import MOST, timeline
+from aggregator.query.nodes import Between, Everything
+from aggregator.search.analytics.timeline import MAX_PERIODS, count_over_time
 from aggregator.text.days import Clock
 from tests.index.stories import story
 
@@ -34,7 +34,7 @@ def clock(zone: ZoneInfo, *moment: int) -> Clock:
 
 def test_a_day_has_the_hours_that_its_zone_gave_it(index: Index) -> None:
     between = Between(datetime(2026, 10, 24, tzinfo=LONDON), datetime(2026, 10, 27, tzinfo=LONDON))
-    periods = timeline(index, Everything(), clock(LONDON, 2026, 11, 1), "day", between)
+    periods = count_over_time(index, Everything(), clock(LONDON, 2026, 11, 1), "day", between)
     assert [(one.start.isoformat(), one.stories) for one in periods] == [
         ("2026-10-24T00:00:00+01:00", 24),
         ("2026-10-25T00:00:00+01:00", 25),
@@ -44,7 +44,7 @@ def test_a_day_has_the_hours_that_its_zone_gave_it(index: Index) -> None:
 
 def test_the_hour_that_came_twice_is_two_periods(index: Index) -> None:
     between = Between(CLOCKS_WENT_BACK, CLOCKS_WENT_BACK + timedelta(hours=2))
-    periods = timeline(index, Everything(), clock(LONDON, 2026, 11, 1), "hour", between)
+    periods = count_over_time(index, Everything(), clock(LONDON, 2026, 11, 1), "hour", between)
     assert [(one.start.isoformat(), one.stories) for one in periods] == [
         ("2026-10-25T01:00:00+01:00", 1),
         ("2026-10-25T01:00:00+00:00", 1),
@@ -52,7 +52,7 @@ def test_the_hour_that_came_twice_is_two_periods(index: Index) -> None:
 
 
 def test_a_week_begins_on_monday_and_is_whole(index: Index) -> None:
-    periods = timeline(index, Everything(), clock(ZoneInfo("UTC"), 2026, 10, 27, 12), "week")
+    periods = count_over_time(index, Everything(), clock(ZoneInfo("UTC"), 2026, 10, 27, 12), "week")
     assert len(periods) == 26
     assert periods[-1].start == datetime(2026, 10, 26, tzinfo=UTC)
     assert [one.stories for one in periods[-3:]] == [0, 72, 48]
@@ -61,19 +61,19 @@ def test_a_week_begins_on_monday_and_is_whole(index: Index) -> None:
 def test_hours_are_those_of_a_zone_half_an_hour_off(index: Index) -> None:
     kolkata = ZoneInfo("Asia/Kolkata")
     between = Between(CLOCKS_WENT_BACK, CLOCKS_WENT_BACK + timedelta(minutes=1))
-    (only,) = timeline(index, Everything(), clock(kolkata, 2026, 11, 1), "hour", between)
+    (only,) = count_over_time(index, Everything(), clock(kolkata, 2026, 11, 1), "hour", between)
     assert only.start.isoformat() == "2026-10-25T05:00:00+05:30"
 
 
 def test_too_long_a_time_is_refused_and_the_longest_is_not(index: Index) -> None:
     now = clock(ZoneInfo("UTC"), 2026, 11, 1)
-    start = now.now - timedelta(days=MOST)
-    assert len(timeline(index, Everything(), now, "day", Between(start, now.now))) == MOST
+    start = now.now - timedelta(days=MAX_PERIODS)
+    assert len(count_over_time(index, Everything(), now, "day", Between(start, now.now))) == MAX_PERIODS
     with pytest.raises(BadInput, match="more than 400 days"):
-        timeline(index, Everything(), now, "day", Between(start - timedelta(days=1), now.now))
+        count_over_time(index, Everything(), now, "day", Between(start - timedelta(days=1), now.now))
 
 
 def test_an_empty_index_has_empty_periods(tmp_path: Path) -> None:
     index = open_index(f"embedded:{tmp_path}")
-    assert {one.stories for one in timeline(index, Everything(), clock(LONDON, 2026, 11, 1), "day")} == {0}
+    assert {one.stories for one in count_over_time(index, Everything(), clock(LONDON, 2026, 11, 1), "day")} == {0}
     index.close()

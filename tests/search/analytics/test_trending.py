@@ -7,9 +7,9 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Exact
 from aggregator.model import Story
-from aggregator.search.analytics.trending import CERTAIN, _rate, trending
+from aggregator.query.nodes import Exact
+from aggregator.search.analytics.trending import MIN_PROBABILITY, _rate, find_trending
 from tests.index.conftest import emptied
 from tests.index.stories import day, person, story
 
@@ -46,12 +46,12 @@ def holding(tmp_path: Path) -> Holding:
 
 
 def order(index: Index) -> list[str]:
-    return [one.id for one in trending(index, NOW, 10)]
+    return [one.id for one in find_trending(index, NOW, 10)]
 
 
 def test_who_has_more_than_usual_comes_before_who_always_has_most(holding: Holding) -> None:
     with holding({"star": (10, 280), "riser": (9, 28), "steady": (2, 56)}) as index:
-        found = trending(index, NOW, 10)
+        found = find_trending(index, NOW, 10)
         assert [one.id for one in found] == ["riser"]
         assert (found[0].stories, found[0].before) == (9, 28)
         assert found[0].lift > 5
@@ -64,7 +64,7 @@ def test_few_stories_of_a_newcomer_do_not_beat_many_of_somebody_known(holding: H
 
 
 def test_what_is_too_improbable_for_a_float_is_rated_nevertheless() -> None:
-    assert _rate("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(CERTAIN)
+    assert _rate("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(MIN_PROBABILITY)
 
 
 def test_one_story_is_no_trend(holding: Holding) -> None:
@@ -94,7 +94,7 @@ def test_a_burst_of_hundreds_is_still_told_from_a_larger_one(holding: Holding) -
 
 def test_only_stories_that_match_are_looked_at(holding: Holding) -> None:
     with holding({"a": (5, 0), "b": (5, 0), "rest": (10, 280)}) as index:
-        found = trending(index, NOW, 10, query=Exact("celebrity", "a"))
+        found = find_trending(index, NOW, 10, query=Exact("celebrity", "a"))
         assert [one.id for one in found] == ["a"]
 
 
@@ -105,5 +105,5 @@ def test_both_backends_find_the_same(holding: Holding, elasticsearch: str) -> No
         there = open_index(address)
         there.put(corpus(counts))
         there.refresh()
-        assert trending(there, NOW, 20) == trending(here, NOW, 20) != ()
+        assert find_trending(there, NOW, 20) == find_trending(here, NOW, 20) != ()
         there.close()
