@@ -8,9 +8,9 @@ from textwrap import shorten
 from aggregator.digest.gathered import Gathered
 from aggregator.digest.outlets import outlet
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Exact, Or, both
-from aggregator.index.texts.marks import said
 from aggregator.model import Story
+from aggregator.query.nodes import Exact, Or, all_of
+from aggregator.revisions.marks import first_notice
 from aggregator.search.sites import kept, named
 
 WHATS = ("removed", "retracted", "corrected")  # marks of `aggregator.index.texts.marks`
@@ -43,7 +43,7 @@ def changes(index: Index, gathered: Gathered) -> tuple[Change, ...]:
     marked = Or(tuple(Exact("is", what) for what in WHATS))
     found = (
         change
-        for story in named(index.scan(both(marked, gathered.asked)), kept(index))
+        for story in named(index.scan(all_of(marked, gathered.asked)), kept(index))
         if not story.duplicate_of
         for change in of(story)
     )
@@ -55,8 +55,8 @@ def of(story: Story) -> Iterator[Change]:
     """The changes of one story."""
     told = {
         "removed": (story.removed, "") if story.removed else None,
-        "retracted": said(story, ("retraction",)),
-        "corrected": said(story, ("correction",)),
+        "retracted": first_notice(story, ("retraction",)),
+        "corrected": first_notice(story, ("correction",)),
     }
     title = " ".join(story.title.split()) or story.url
     for what, seen in told.items():

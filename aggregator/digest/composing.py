@@ -12,7 +12,7 @@ from aggregator.digest.order import ANYBODY, Reader
 from aggregator.digest.sections import name, ranked, section
 from aggregator.digest.written import Shelf, Written
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Node
+from aggregator.query.nodes import Node
 from aggregator.text.days import Clock
 
 SECTIONS = 40  # celebrities with a section; further ones are only named

@@ -11,17 +11,17 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters import describe
 from aggregator.clusters.cluster import heat
 from aggregator.clusters.coverage import Coverage, cover
-from aggregator.clusters.coverage import Entry as Covered
+from aggregator.clusters.coverage import TimelineEntry as Covered
 from aggregator.clusters.word import line, turns
+from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import Brief, Event, Link
 from aggregator.digest.gathered import Gathered, is_gone
 from aggregator.digest.order import ANYBODY, Reader, is_other, language
 from aggregator.digest.outlets import outlet
 from aggregator.digest.sections import entry, title
 from aggregator.index.base import Index
-from aggregator.index.places import told_at
-from aggregator.index.queries.nodes import And, Between, Exact, Or
 from aggregator.model import Story
+from aggregator.query.nodes import And, Between, Exact, Or
 from aggregator.search.analytics.hot_clusters import member
 from aggregator.search.sites import kept, named, outlets
 
@@ -69,7 +69,7 @@ def choose(index: Index, gathered: Gathered, reader: Reader = ANYBODY) -> Chosen
 def _clusters(gathered: Gathered) -> Mapping[str, Sequence[Story]]:
     """The day's stories by cluster, copies included, in the order in which they came out."""
     clusters: dict[str, list[Story]] = defaultdict(list)
-    for story in sorted((*gathered.stories, *gathered.copies), key=lambda story: (told_at(story), story.id)):
+    for story in sorted((*gathered.stories, *gathered.copies), key=lambda story: (story_time(story), story.id)):
         clusters[story.cluster or story.duplicate_of or story.id].append(story)
     return {id: stories for id, stories in clusters.items() if any(not story.duplicate_of for story in stories)}
 
@@ -149,7 +149,7 @@ def _heat(stories: Sequence[Story], gathered: Gathered) -> float:
 
     A story from an earlier day that is told late has cooled until the beginning of this day.
     """
-    return heat(map(member, stories), max(told_at(stories[-1]), gathered.start))
+    return heat(map(member, stories), max(story_time(stories[-1]), gathered.start))
 
 
 def _role(story: Story) -> str:

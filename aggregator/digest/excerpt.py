@@ -2,8 +2,8 @@
 
 import re
 
-from aggregator.text.boilerplate import CREDIT, DATELINE, FURNITURE
-from aggregator.text.printable import letters
+from aggregator.text.boilerplate import DATELINE, PHOTO_CREDIT, UI_LABEL
+from aggregator.text.printable import comparison_key
 
 SENTENCES = 2
 MAX_CHARS = 320  # the length of two long sentences
@@ -69,9 +69,9 @@ def _begins(line: str, title: str) -> bool:
 
 def _is_front(sentence: str, title: str) -> bool:
     """Whether it is the headline, a byline, a date, the credit of a picture or a button."""
-    if title and letters(sentence) == letters(title):
+    if title and comparison_key(sentence) == comparison_key(title):
         return True
-    return any(form.fullmatch(sentence) for form in (_BYLINE, DATELINE, CREDIT, FURNITURE))
+    return any(form.fullmatch(sentence) for form in (_BYLINE, DATELINE, PHOTO_CREDIT, UI_LABEL))
 
 
 def opening(excerpt: str) -> str:

@@ -11,9 +11,9 @@ from aggregator.digest.gathered import Gathered
 from aggregator.digest.outlets import outlet
 from aggregator.digest.sections import Named
 from aggregator.index.base import Index, Search
-from aggregator.index.queries.analysis import fold
-from aggregator.index.queries.nodes import And, Between, Exact, any_of
 from aggregator.model import Story
+from aggregator.query.analysis import normalize_name
+from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.search.analytics.newcomers import OUTLETS, STORIES
 from aggregator.search.analytics.trending import trending
 
@@ -78,7 +78,7 @@ def newcomers(index: Index, gathered: Gathered, is_known: Callable[[str], bool])
     printed: dict[str, dict[str, tuple[str, Story]]] = defaultdict(dict)
     for story in gathered.stories:
         for one in story.names:
-            printed[fold(one.name)][story.id] = one.name, story
+            printed[normalize_name(one.name)][story.id] = one.name, story
     found = (_newcomer(name, list(stories.values())) for name, stories in printed.items() if len(stories) >= STORIES)
     enough = sorted(found, key=lambda one: (-one.stories, one.name))
     told = (one for one in enough[:LOOKED_AT] if len(one.outlets) >= OUTLETS and not is_known(one.name))

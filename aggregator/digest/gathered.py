@@ -7,9 +7,9 @@ from functools import cached_property
 from types import MappingProxyType
 
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Not, Or, any_of, both
-from aggregator.index.texts.marks import said
 from aggregator.model import Story
+from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not, Or, all_of, any_of
+from aggregator.revisions.marks import first_notice
 from aggregator.search.sites import kept, named
 from aggregator.text.days import Clock
 
@@ -67,7 +67,7 @@ class Gathered:
     @property
     def asked(self) -> Node:
         """The stories that the digest was asked for, of any day."""
-        return both(self.query, naming(self.people)) if self.people else self.query
+        return all_of(self.query, naming(self.people)) if self.people else self.query
 
     @property
     def told(self) -> frozenset[str]:
@@ -109,9 +109,9 @@ def gather(
     A removed or retracted story is told only among the changes. leading: if it is given, only its events are gathered.
     """
     empty = Gathered(day, clock, tuple(sorted(people)), watch, query, written, left=leading.left if leading else None)
-    wanted = both(published(empty.spans[0][0] - WESTERNMOST, empty.end), empty.asked)
+    wanted = all_of(published(empty.spans[0][0] - WESTERNMOST, empty.end), empty.asked)
     if leading:
-        wanted = both(wanted, any_of([Exact("cluster", one) for one in leading.clusters]))
+        wanted = all_of(wanted, any_of([Exact("cluster", one) for one in leading.clusters]))
     found = [
         story
         for story in named(index.scan(wanted), kept(index))
@@ -142,4 +142,4 @@ def published(start: datetime, end: datetime) -> Node:
 
 def is_gone(story: Story) -> bool:
     """Whether a story is removed or retracted, so that nothing of it may be shown."""
-    return story.removed is not None or said(story, ("retraction",)) is not None
+    return story.removed is not None or first_notice(story, ("retraction",)) is not None

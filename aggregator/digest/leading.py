@@ -4,8 +4,8 @@ from datetime import date
 
 from aggregator.digest.gathered import Leading, published
 from aggregator.digest.order import ANYBODY, FAMOUS, FOLLOWED, Reader
-from aggregator.index.base import TALLY_SIZE, Index
-from aggregator.index.queries.nodes import Exact, any_of, both
+from aggregator.index.base import MAX_BUCKETS, Index
+from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.text.days import Clock
 
 PEOPLE = 300  # of whom it is looked up whether the reader knows them, those in most stories
@@ -15,12 +15,12 @@ MOST = 30  # events; a digest tells of 13, in an order that also weighs what onl
 def leading(index: Index, day: date, clock: Clock, reader: Reader = ANYBODY) -> Leading:
     """The events of a day that most outlets tell of, and those about people whom the reader knows or follows."""
     stories = published(*clock.span(day))
-    weights = {one.cluster: one.sites for one in index.spread(stories, TALLY_SIZE)}
+    weights = {one.cluster: one.sites for one in index.spread(stories, MAX_BUCKETS)}
     people = [one.value for one in index.tally(stories, "celebrity", PEOPLE)]
     for known, worth in ((reader.famous, FAMOUS), (reader.followed, FOLLOWED)):
         if about := [Exact("about", one) for one in people if one in known]:
-            for event in index.tally(both(stories, any_of(about)), "cluster", TALLY_SIZE):
+            for event in index.tally(all_of(stories, any_of(about)), "cluster", MAX_BUCKETS):
                 weights[event.value] = weights.get(event.value, 1) + worth
-    events = index.tally(stories, "cluster", TALLY_SIZE)  # without those of which the day has only copies
+    events = index.tally(stories, "cluster", MAX_BUCKETS)  # without those of which the day has only copies
     best = sorted(events, key=lambda one: (-weights.get(one.value, 1), -(one.last or clock.now).timestamp(), one.value))
     return Leading(tuple(one.value for one in best[:MOST]), max(0, len(best) - MOST))

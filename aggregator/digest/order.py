@@ -5,7 +5,7 @@ from collections.abc import Collection, Container, Iterable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Self
 
-from aggregator.index.places import told_at
+from aggregator.dedupe.assignments import story_time
 from aggregator.model import Story
 
 if TYPE_CHECKING:
@@ -63,7 +63,7 @@ class Reader:
             one in self.followed for one in about
         )
         is_foreign = all(is_other(story, language) for story in stories)
-        return is_foreign, -weight, not about, -told_at(stories[-1]).timestamp(), id
+        return is_foreign, -weight, not about, -story_time(stories[-1]).timestamp(), id
 
 
 ANYBODY = Reader()

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Literal, get_args
 from urllib.parse import quote
 
 from aggregator.digest.edition import Edition, Entry
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from jinja2 import Environment
@@ -62,7 +62,7 @@ def render(
 
 def headline(edition: Edition) -> str:
     """What the digest begins with: the headline of its first event, else its name and the day."""
-    told = plain(edition.events[0].lead.title) if edition.events else ""
+    told = sanitize(edition.events[0].lead.title) if edition.events else ""
     return told or f"{edition.name}, {edition.day:%A}, {_day(edition.day)}"
 
 
@@ -97,7 +97,7 @@ def templates(package: str) -> "Environment":
         undefined=StrictUndefined,
     )
     environment.filters |= {
-        "visible": plain,
+        "visible": sanitize,
         "marked_down": _marked_down,
         "address": address,
         "day": _day,
@@ -115,7 +115,7 @@ def templates(package: str) -> "Environment":
 
 def _marked_down(text: str) -> str:
     """Text of a page, escaped so that Markdown shows it as it is."""
-    return _MARKS.sub(lambda found: f"{found[2]}\\" if found[2] else f"\\{found[1] or ''}", plain(text))
+    return _MARKS.sub(lambda found: f"{found[2]}\\" if found[2] else f"\\{found[1] or ''}", sanitize(text))
 
 
 def address(url: str) -> str:

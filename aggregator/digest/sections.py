@@ -5,11 +5,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
+from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import Entry, Section
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.gathered import Gathered
 from aggregator.digest.outlets import outlet
-from aggregator.index.places import told_at
 from aggregator.model import HEADLINE, Story, TaggedPerson
 
 Named = Sequence[tuple[str, list[Story]]]
@@ -95,4 +95,4 @@ def _weight(person: str, stories: Sequence[Story]) -> tuple[int, int, str, str]:
 def _rank(story: Story, person: str) -> tuple[bool, float, float, str]:
     """The sort key of a story: stories about the person first, then by salience, then the newest, then by id."""
     tagged = tag(story, person)
-    return tagged.role != "about", -tagged.salience, -told_at(story).timestamp(), story.id
+    return tagged.role != "about", -tagged.salience, -story_time(story).timestamp(), story.id

@@ -9,8 +9,8 @@ from json import loads
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from aggregator.channels import Channel, Headline, Message, Sender, parse
-from aggregator.channels.mail import inlined
+from aggregator.channels import Channel, ChatItem, Message, Sender, parse_channel
+from aggregator.channels.mail import inline_css
 from aggregator.channels.message import PICTURE, NotDelivered
 from aggregator.config import Config
 from aggregator.digest import Edition, Shelf, Written, render
@@ -21,7 +21,7 @@ from aggregator.digest.render import headline
 from aggregator.errors import AggregatorError, BadInput, BadSetting, IndexUnavailable
 from aggregator.index import Index
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 from aggregator.watch.following import followed
 from aggregator.watch.meaning import Meanings
 from aggregator.watch.sent import Sent
@@ -122,7 +122,7 @@ class Digests:
         edition = self.written(day, watch, anew=again, renews=at_once).edition
         if edition.is_empty:
             return
-        has_mail = any(parse(sent.channel).kind == "mail" for sent in waiting)
+        has_mail = any(parse_channel(sent.channel).kind == "mail" for sent in waiting)
         picture = self._picture(edition) if has_mail else b""
         message = letter(
             edition,
@@ -166,7 +166,7 @@ class Digests:
                 yield Outcome(series, day, "", is_delivered=False, why=str(error))
 
     def _sent(self, sent: Sent, day: date, message: Message, key: str) -> Outcome:
-        channel = parse(sent.channel)
+        channel = parse_channel(sent.channel)
         try:
             self._sender.send(message, channel, key, self.now)
         except NotDelivered as error:
@@ -179,7 +179,7 @@ class Digests:
 def everything(config: Config) -> tuple[Channel, ...]:
     """The channels of DIGEST_TO. Raises BadSetting."""
     try:
-        channels = tuple(map(parse, config.digest_to))
+        channels = tuple(map(parse_channel, config.digest_to))
     except AggregatorError as error:
         raise BadSetting(f"DIGEST_TO: {error}") from error
     if any(channel.kind == "feed" for channel in channels):
@@ -193,7 +193,7 @@ def letter(edition: Edition, *, images: bool = False, web: str = "", picture: by
     picture: that of the first event, which is sent with a mail.
     """
     part = PICTURE if picture else ""
-    page = inlined(render(edition, "html", images=images, web=web, is_mail=True, picture=part, name=name))
+    page = inline_css(render(edition, "html", images=images, web=web, is_mail=True, picture=part, name=name))
     text = render(edition, "text", name=name)
     series = edition.watch or "digest"
     told = f"{series} {edition.timezone} {edition.day.isoformat()}\n{text}\n{page}"
@@ -205,8 +205,8 @@ def letter(edition: Edition, *, images: bool = False, web: str = "", picture: by
         text=text,
         html=page,
         data={"type": "digest", "digest": loads(render(edition, "json"))},
-        headlines=tuple(Headline(plain(one.lead.title), one.lead.url, one.credit) for one in edition.events)
-        + tuple(Headline(plain(one.title), one.url, one.outlet) for one in edition.also),
+        headlines=tuple(ChatItem(sanitize(one.lead.title), one.lead.url, one.credit) for one in edition.events)
+        + tuple(ChatItem(sanitize(one.title), one.url, one.outlet) for one in edition.also),
         picture=picture,
         heading=f"{edition.name}, {edition.day:%A}, {edition.day.day} {edition.day:%B %Y}",
     )

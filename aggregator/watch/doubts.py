@@ -7,10 +7,10 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from aggregator.index import Index, Search
-from aggregator.index.base import TALLY_SIZE
-from aggregator.index.queries.analysis import stems
-from aggregator.index.queries.nodes import And, Everything, Exact, Node, Or, Words
-from aggregator.index.queries.query import Parsed
+from aggregator.index.base import MAX_BUCKETS
+from aggregator.query.analysis import stems
+from aggregator.query.nodes import And, Everything, Exact, Node, Or, Words
+from aggregator.query.parser import ParsedQuery
 from aggregator.search.searcher import has_words
 from aggregator.watch.meaning import Standing
 
@@ -30,7 +30,7 @@ def doubts(index: Index, meant: Standing, gazetteer: "Callable[[], Gazetteer]", 
         from aggregator.search.names import Names
         from aggregator.search.understanding import understood  # loading all people takes longer than most queries
 
-        guess = understood(Parsed(meant.parsed), Names(gazetteer()), now, (), partial(_is_known, unknown))
+        guess = understood(ParsedQuery(meant.parsed), Names(gazetteer()), now, (), partial(_is_known, unknown))
         for chip in guess.chips:
             if chip.meant:
                 yield f"{chip.text!r} is nobody's name; did you mean {chip.meant}?"
@@ -39,7 +39,7 @@ def doubts(index: Index, meant: Standing, gazetteer: "Callable[[], Gazetteer]", 
         yield f"no story has {word!r} yet; see that it is spelt right."
     for site in _sites(meant.parsed):
         if not _is_found(index, Exact("site", site)):
-            known = [one.value for one in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
+            known = [one.value for one in index.tally(Everything(), "site", MAX_BUCKETS, folded=False)]
             near = get_close_matches(site, known, 1)
             yield f"no story is of the site {site!r} yet{f'; did you mean {near[0]}?' if near else '.'}"
 
@@ -50,7 +50,7 @@ def _is_known(unknown: Collection[str], *words: str) -> bool:
 
 
 def _is_found(index: Index, node: Node) -> bool:
-    return index.search(Search(node, limit=0, folded=False)).total > 0
+    return index.search(Search(node, limit=0, deduplicated=False)).total > 0
 
 
 def _words(node: Node) -> Iterator[str]:

@@ -8,10 +8,10 @@ from hashlib import blake2b
 
 from aggregator.attribution import Outlets, load
 from aggregator.clusters.coverage import Coverage, cover
+from aggregator.dedupe.assignments import story_time
 from aggregator.index import Index
-from aggregator.index.places import told_at
-from aggregator.index.queries.nodes import Exact, any_of
 from aggregator.model import Fetch, Story
+from aggregator.query.nodes import Exact, any_of
 from aggregator.search.sites import kept, named
 from aggregator.watch.facts import Fact, facts, short
 
@@ -103,7 +103,7 @@ def place(story: Story) -> str:
 
 
 def _weighed(stories: Sequence[Story]) -> tuple[Story, ...]:
-    told = sorted(stories, key=lambda one: (told_at(one), one.id))
+    told = sorted(stories, key=lambda one: (story_time(one), one.id))
     last = sorted(told[EARLIEST:], key=lambda one: (one.first_seen, one.id))[-LATEST:]
     return (*told[:EARLIEST], *last)
 

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from aggregator.clusters.coverage import Coverage, Entry
+from aggregator.clusters.coverage import Coverage, TimelineEntry
 from aggregator.clusters.word import line, turns
 from aggregator.digest import changes
 from aggregator.digest.gathered import is_gone
@@ -95,7 +95,7 @@ def _turned(told: Coverage, stories: Mapping[str, Story]) -> Iterator[Fact]:
             yield Fact(f"word:{turn.status}", f"now {now}", turn.story)
 
 
-def _of(entry: Entry, story: Story) -> Iterator[Fact]:
+def _of(entry: TimelineEntry, story: Story) -> Iterator[Fact]:
     if not story.duplicate_of:
         for change in changes.of(story):
             note = f": {change.note}" if change.note else ""

@@ -9,8 +9,8 @@ from aggregator.digest import changes
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.gathered import is_gone
 from aggregator.digest.sections import title
-from aggregator.index.queries.nodes import Between, Node, both
 from aggregator.model import Story
+from aggregator.query.nodes import Between, Node, all_of
 from aggregator.watch.bulletin import Alert, Past
 from aggregator.watch.events import Event, Events, place
 from aggregator.watch.facts import Known, change_key, kept
@@ -60,7 +60,7 @@ def _matching(events: Events, watch: Watch, node: Node, now: datetime) -> Mappin
     """The stories that were first seen since the watch began, by cluster. Their own dates do not matter."""
     start = max(watch.since, now - LATE)
     found: dict[str, list[Story]] = defaultdict(list)
-    for story in events.index.scan(both(node, Between(start, None, "fetched"))):
+    for story in events.index.scan(all_of(node, Between(start, None, "fetched"))):
         is_news = story.published is None or story.first_seen - story.published <= OLD
         if story.first_seen >= start and is_news and not is_gone(story):
             found[place(story)].append(story)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
+from aggregator.query.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
 from aggregator.watch.meaning import Meanings
 from aggregator.watch.store import watches
 

@@ -6,9 +6,9 @@ from datetime import datetime, timedelta
 from typing import Self
 from uuid import uuid4
 
-from aggregator.channels.address import parse
+from aggregator.channels.address import parse_channel
 from aggregator.errors import AggregatorError
-from aggregator.index import Entry, Index
+from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
 from aggregator.watch.bulletin import Outgoing, Past
 from aggregator.watch.store import ALERT, KIND, TRIES, watches
@@ -69,7 +69,7 @@ class Ledger:
 class Slot:
     """A bulletin with its deliveries, and the entry in which it is stored."""
 
-    entry: Entry
+    entry: StoreEntry
     outgoing: Outgoing
 
 
@@ -174,7 +174,7 @@ def parked(index: Index, names: Collection[str] = ()) -> Iterator[str]:
         if entry.key in known:
             for one in from_dict(Ledger, entry.value).health:
                 if one.parked:
-                    yield f"{entry.key} {parse(one.channel).shown}: {one.error}"
+                    yield f"{entry.key} {parse_channel(one.channel).shown}: {one.error}"
 
 
 def latest(index: Index) -> dict[str, datetime]:

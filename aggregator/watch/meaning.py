@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import Between, Everything, Node, conditions
-from aggregator.index.queries.query import Parsed
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import Between, Everything, Node, conditions
+from aggregator.query.parser import ParsedQuery
 from aggregator.search.address import is_address
 from aggregator.search.lookup import lookup
 from aggregator.search.meaning import Chip
@@ -95,7 +95,7 @@ def standing(text: str, gazetteer: Callable[[], "Gazetteer"], lookup: Lookup, no
     return Standing(meant.node, tuple(told), parsed.node, meant.chips, notes)
 
 
-def _lasting(text: str, lookup: Lookup, now: datetime) -> tuple[Parsed, tuple[str, ...]]:
+def _lasting(text: str, lookup: Lookup, now: datetime) -> tuple[ParsedQuery, tuple[str, ...]]:
     """The query without the time that its words name, and a note on it: what is new is always of the present.
 
     Raises BadInput for a time that is over.

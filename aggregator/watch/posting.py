@@ -5,8 +5,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
-from aggregator.channels import Message, Sender, parse
-from aggregator.channels.message import Ended, NotDelivered, Unsendable
+from aggregator.channels import Message, Sender, parse_channel
+from aggregator.channels.message import MailUnavailable, NotDelivered, Unsubscribed
 from aggregator.watch.bulletin import Bulletin, Delivery, Outgoing
 from aggregator.watch.ledger import Book, Health, Slot
 from aggregator.watch.watch import Watch
@@ -61,7 +61,7 @@ class Post:
         slot = book.note(slot, _with(slot.outgoing, begun))
         try:
             message = self.printed(slot.outgoing.bulletin)
-            self.sender.send(message, parse(delivery.channel), self.key(delivery.channel), now)
+            self.sender.send(message, parse_channel(delivery.channel), self.key(delivery.channel), now)
         except NotDelivered as error:
             self.failed += 1
             self._failed(book, delivery.channel, error)
@@ -77,12 +77,12 @@ class Post:
         since = before.since if before else now
         pause = min(timedelta(minutes=2 ** min(failures - 1, 10)), LONGEST_PAUSE)
         pause = max(pause, timedelta(seconds=error.after_s))
-        is_dead = failures >= PARKED_FAILURES and now - since >= PARKED_AFTER and not isinstance(error, Unsendable)
-        is_dead |= isinstance(error, Ended)
+        is_dead = failures >= PARKED_FAILURES and now - since >= PARKED_AFTER and not isinstance(error, MailUnavailable)
+        is_dead |= isinstance(error, Unsubscribed)
         parked = now if is_dead else None
         health = Health(channel, failures, since, now + pause, str(error)[:300], parked)
         book.amend(lambda ledger: ledger.with_health(channel, health))
-        shown = parse(channel).shown
+        shown = parse_channel(channel).shown
         if parked:
             log.error("channel parked watch=%s failures=%d %s: %s", self.watch.name, failures, shown, error)
         else:

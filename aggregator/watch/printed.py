@@ -6,10 +6,10 @@ from textwrap import shorten
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from aggregator.channels import Headline, Message
-from aggregator.channels.mail import inlined
+from aggregator.channels import ChatItem, Message
+from aggregator.channels.mail import inline_css
 from aggregator.digest.render import NO_XML, templates
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 from aggregator.watch.bulletin import Alert, Bulletin
 
 MOST_ENTRIES = 50  # alerts in a feed
@@ -34,15 +34,15 @@ def printed(bulletin: Bulletin, web: str = "", zone: str = "UTC", query: str = "
         series=bulletin.watch,
         subject=told,
         text=text.strip() + "\n",
-        html=inlined(html),
+        html=inline_css(html),
         data=_data(bulletin, web.rstrip("/")),
         headlines=tuple(map(_headline, bulletin.alerts)),
     )
 
 
-def _headline(alert: Alert) -> Headline:
+def _headline(alert: Alert) -> ChatItem:
     """An alert as chats show it: what is new in it, or where the story is."""
-    return Headline(plain(alert.title), alert.url, ". ".join(alert.news) or alert.outlet)
+    return ChatItem(sanitize(alert.title), alert.url, ". ".join(alert.news) or alert.outlet)
 
 
 def subject(bulletin: Bulletin) -> str:
@@ -56,8 +56,8 @@ def subject(bulletin: Bulletin) -> str:
 
 def _told(alert: Alert) -> str:
     """The headline of an alert. That of an update says first what is new, because its reader knows the event."""
-    news = [shorten(plain(one), LONGEST_NEWS, placeholder=" …") for one in alert.news[:1]]
-    return ": ".join((*(["update", *news] if alert.is_update else []), plain(alert.title)))
+    news = [shorten(sanitize(one), LONGEST_NEWS, placeholder=" …") for one in alert.news[:1]]
+    return ": ".join((*(["update", *news] if alert.is_update else []), sanitize(alert.title)))
 
 
 def feed(watch: str, bulletins: Iterable[Bulletin], since: datetime, address: str, web: str = "") -> str:

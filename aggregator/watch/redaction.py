@@ -4,9 +4,9 @@ from dataclasses import replace
 from typing import Any
 
 from aggregator.digest.redaction import TAKEN_OUT, Tells
-from aggregator.index import Entry, Index
-from aggregator.index.register import change
+from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
+from aggregator.store.entries import update_entry
 from aggregator.watch.bulletin import Alert, Outgoing
 from aggregator.watch.store import ALERT
 
@@ -21,18 +21,18 @@ def redact(index: Index, is_unwanted: Tells, *, is_dry: bool = False) -> int:
     return sum(_redact(index, entry, is_unwanted, is_dry) for entry in entries)
 
 
-def _redact(index: Index, entry: Entry, is_unwanted: Tells, is_dry: bool) -> bool:
-    def edit(found: Entry | None) -> dict[str, Any] | None:
+def _redact(index: Index, entry: StoreEntry, is_unwanted: Tells, is_dry: bool) -> bool:
+    def edit(found: StoreEntry | None) -> dict[str, Any] | None:
         return _without(found, is_unwanted) if found else None
 
     if edit(entry) is None:
         return False
     if not is_dry:
-        change(index, ALERT, entry.key, edit)
+        update_entry(index, ALERT, entry.key, edit)
     return True
 
 
-def _without(entry: Entry, is_unwanted: Tells) -> dict[str, Any] | None:
+def _without(entry: StoreEntry, is_unwanted: Tells) -> dict[str, Any] | None:
     """The bulletin without the unwanted stories. None if it has none of them."""
     outgoing = from_dict(Outgoing, entry.value)
     alerts = tuple(_redacted(alert, is_unwanted) for alert in outgoing.bulletin.alerts)

@@ -9,7 +9,7 @@ from functools import partial
 from math import ceil
 from zoneinfo import ZoneInfo
 
-from aggregator.channels import Message, Sender, parse
+from aggregator.channels import Message, Sender, parse_channel
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, IndexUnavailable
 from aggregator.index import Index
@@ -155,7 +155,7 @@ def _later(watch: Watch, post: Post, now: datetime) -> Iterator[str]:
     for channel, retry in post.later.items():
         minutes = ceil((retry - now) / timedelta(minutes=1))
         yield (
-            f"{watch.name}: {parse(channel).shown} failed before and is tried again in {minutes} min; "
+            f"{watch.name}: {parse_channel(channel).shown} failed before and is tried again in {minutes} min; "
             f"`aggregator watch resume {watch.name}` has the next check try it"
         )
 

@@ -8,8 +8,9 @@ from datetime import datetime
 from typing import Any
 
 from aggregator.errors import BadInput, UnknownWatch
-from aggregator.index import Entry, Index, register
+from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
+from aggregator.store import entries
 from aggregator.watch.watch import Watch
 
 KIND = "watch"
@@ -46,10 +47,10 @@ def keys(index: Index, name: str) -> Callable[[str], str]:
 
 
 def _derived(own: str, channel: str) -> str:
-    from aggregator.channels.webhook import PREFIX
+    from aggregator.channels.webhook import SECRET_PREFIX
 
-    key = hmac.digest(base64.b64decode(own.removeprefix(PREFIX)), channel.encode(), "sha256")
-    return PREFIX + base64.b64encode(key).decode()
+    key = hmac.digest(base64.b64decode(own.removeprefix(SECRET_PREFIX)), channel.encode(), "sha256")
+    return SECRET_PREFIX + base64.b64encode(key).decode()
 
 
 def add(index: Index, watch: Watch) -> str:
@@ -74,12 +75,12 @@ def add(index: Index, watch: Watch) -> str:
 def change(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Watch:
     """Change a watch, but not its name. Returns the changed watch. Raises UnknownWatch, BadInput."""
 
-    def edited(entry: Entry | None) -> dict[str, Any]:
+    def edited(entry: StoreEntry | None) -> dict[str, Any]:
         found = _known(entry, name)
         sharing = {"sharing": found.value.get("sharing", found.value["channels"])}
         return {**found.value, **sharing, **to_dict(replace(edit(from_dict(Watch, found.value)), name=name).checked())}
 
-    return from_dict(Watch, _known(register.change(index, KIND, name, edited), name).value)
+    return from_dict(Watch, _known(entries.update_entry(index, KIND, name, edited), name).value)
 
 
 def pause(index: Index, name: str) -> Watch:
@@ -90,7 +91,7 @@ def pause(index: Index, name: str) -> Watch:
 def resume(index: Index, name: str, now: datetime) -> Watch:
     """End a pause. What happened meanwhile is not told. Channels that were given up are tried again."""
     watch = change(index, name, lambda one: replace(one, is_paused=False, since=now if one.is_paused else one.since))
-    register.change(index, ALERT, name, lambda entry: {**entry.value, "health": []} if entry else None)
+    entries.update_entry(index, ALERT, name, lambda entry: {**entry.value, "health": []} if entry else None)
     return watch
 
 
@@ -102,19 +103,19 @@ def remove(index: Index, name: str) -> None:
             _strike(index, ALERT, entry)
 
 
-def _entry(index: Index, name: str) -> Entry:
+def _entry(index: Index, name: str) -> StoreEntry:
     return _known(index.entry(KIND, name), name)
 
 
-def _known(entry: Entry | None, name: str) -> Entry:
+def _known(entry: StoreEntry | None, name: str) -> StoreEntry:
     if entry is None:
         raise UnknownWatch(f"there is no watch {name[:80]!r}; `aggregator watch list` shows them")
     return entry
 
 
-def _strike(index: Index, kind: str, entry: Entry) -> None:
+def _strike(index: Index, kind: str, entry: StoreEntry) -> None:
     """Remove an entry, also if another process writes it at the same time."""
-    left: Entry | None = entry
+    left: StoreEntry | None = entry
     for _ in range(TRIES):
         if left is None or index.strike(kind, left.key, left.version):
             return

@@ -7,9 +7,9 @@ from datetime import datetime, time, timedelta
 from typing import Literal, Self, get_args
 from zoneinfo import ZoneInfo
 
-from aggregator.channels.address import Channel, parse
+from aggregator.channels.address import Channel, parse_channel
 from aggregator.errors import BadInput
-from aggregator.index.queries.query import MOST_CHARS
+from aggregator.query.parser import MAX_QUERY_CHARS
 
 Pace = Literal["15m", "hourly", "daily", "digest"]
 PACES: tuple[Pace, ...] = get_args(Pace)
@@ -57,8 +57,8 @@ class Watch:
                 f"{self.name[:80]!r} is no name of a watch; write up to {LONGEST_NAME} small letters, digits and "
                 f'single "-", as {likely if 0 < len(likely) <= LONGEST_NAME else "kim-divorce"}'
             )
-        if len(self.query) > MOST_CHARS or not self.query.strip():
-            raise BadInput(f"the query must have 1 to {MOST_CHARS:,} characters; change it")
+        if len(self.query) > MAX_QUERY_CHARS or not self.query.strip():
+            raise BadInput(f"the query must have 1 to {MAX_QUERY_CHARS:,} characters; change it")
         if not 1 <= len(self.channels) <= MOST_CHANNELS or len(set(self.channels)) < len(self.channels):
             raise BadInput(f"a watch has 1 to {MOST_CHANNELS} channels, each once; give --to CHANNEL for each")
         if self.pace not in PACES:
@@ -70,7 +70,7 @@ class Watch:
     @property
     def places(self) -> tuple[Channel, ...]:
         """The parsed channels. Raises BadInput."""
-        return tuple(map(parse, self.channels))
+        return tuple(map(parse_channel, self.channels))
 
     @property
     def zone(self) -> ZoneInfo:
@@ -107,4 +107,4 @@ class Watch:
 
 def distinct(channels: Sequence[str]) -> tuple[str, ...]:
     """The channels in the form in which they are stored, each once. Raises BadInput."""
-    return tuple(dict.fromkeys(parse(channel).text for channel in channels))
+    return tuple(dict.fromkeys(parse_channel(channel).text for channel in channels))
