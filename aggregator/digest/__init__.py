@@ -1,27 +1,39 @@
-"""The daily digest: what happened on a day, who broke it, and who was written about."""
+"""The daily digest: the events of a day, the outlets that covered them, and the people in the news."""
 
-from aggregator.digest.changes import Change
+from aggregator.digest.changes import StoryChange
 from aggregator.digest.composing import compose
-from aggregator.digest.edition import Brief, Edition, Entry, Event, Link, Newcomer, Return, Section, Trend
-from aggregator.digest.gathered import gather
+from aggregator.digest.edition import (
+    BriefEvent,
+    Comeback,
+    DigestEntry,
+    DigestEvent,
+    Edition,
+    NewName,
+    Section,
+    StoryLink,
+    Trend,
+)
+from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.render import FORMATS, Format, file_name, render
-from aggregator.digest.written import Shelf, Written
+from aggregator.digest.selection import gather
+from aggregator.digest.storage import DigestStore, StoredDigest
 
 __all__ = [
     "FORMATS",
-    "Brief",
-    "Change",
+    "BriefEvent",
+    "Comeback",
+    "CreditedQuote",
+    "DigestEntry",
+    "DigestEvent",
+    "DigestStore",
     "Edition",
-    "Entry",
-    "Event",
     "Format",
-    "Link",
-    "Newcomer",
-    "Return",
+    "NewName",
     "Section",
-    "Shelf",
+    "StoredDigest",
+    "StoryChange",
+    "StoryLink",
     "Trend",
-    "Written",
     "compose",
     "file_name",
     "gather",

@@ -1,25 +1,25 @@
-"""The corrections, retractions and removals that were seen on a day, whenever the stories were published."""
+"""The corrections, retractions and removals that were seen on a day, whenever their stories were published."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 from textwrap import shorten
 
-from aggregator.digest.gathered import Gathered
-from aggregator.digest.outlets import outlet
+from aggregator.digest.outlets import outlet_name
+from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index
+from aggregator.index.queries.nodes import Exact, Or, both
+from aggregator.index.texts.marks import said
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, Or, all_of
-from aggregator.revisions.marks import first_notice
 from aggregator.search.sites import kept, named
 
-WHATS = ("removed", "retracted", "corrected")  # marks of `aggregator.index.texts.marks`
-MAX_CHARS = 200  # characters of a notice that are shown
+CHANGE_KINDS = ("removed", "retracted", "corrected")  # also values of the `is:` filter
+MAX_NOTE_CHARS = 200
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
-    """A story that was corrected, retracted or removed. at: when that was first seen. note: the page's own words."""
+class StoryChange:
+    """what: one of CHANGE_KINDS. at: when the change was first seen. note: the outlet's own notice, if any."""
 
     id: str
     title: str
@@ -31,37 +31,32 @@ class Change:
 
     @property
     def key(self) -> str:
-        """Identifies the change, so that only one digest tells of it."""
+        """Identifies the change, so that only one digest reports it."""
         return f"{self.id} {self.what}"
 
 
-def changes(index: Index, gathered: Gathered) -> tuple[Change, ...]:
-    """The changes seen on the day, and those that earlier digests could not know of, in order of time.
-
-    Copies are left out.
-    """
-    marked = Or(tuple(Exact("is", what) for what in WHATS))
-    found = (
+def find_changes(index: Index, day: DayStories) -> tuple[StoryChange, ...]:
+    """The changes seen on the day, and those that came too late for earlier digests, oldest first."""
+    is_changed = Or(tuple(Exact("is", kind) for kind in CHANGE_KINDS))
+    changes = [
         change
-        for story in named(index.scan(all_of(marked, gathered.asked)), kept(index))
+        for story in named(index.scan(both(is_changed, day.scope)), kept(index))
         if not story.duplicate_of
-        for change in of(story)
-    )
-    news = (change for change in found if gathered.is_news(change.key, change.at))
-    return tuple(sorted(news, key=lambda one: (one.at, one.id, one.what)))
+        for change in story_changes(story)
+        if day.is_news(change.key, change.at)
+    ]
+    return tuple(sorted(changes, key=lambda change: (change.at, change.id, change.what)))
 
 
-def of(story: Story) -> Iterator[Change]:
-    """The changes of one story."""
-    told = {
+def story_changes(story: Story) -> Iterator[StoryChange]:
+    notices = {
         "removed": (story.removed, "") if story.removed else None,
-        "retracted": first_notice(story, ("retraction",)),
-        "corrected": first_notice(story, ("correction",)),
+        "retracted": said(story, ("retraction",)),
+        "corrected": said(story, ("correction",)),
     }
     title = " ".join(story.title.split()) or story.url
-    for what, seen in told.items():
-        if seen:
-            at, note = seen
-            yield Change(
-                story.id, title, story.url, outlet(story), what, at, shorten(note, MAX_CHARS, placeholder=" …")
-            )
+    for kind, notice in notices.items():
+        if notice:
+            at, text = notice
+            note = shorten(text, MAX_NOTE_CHARS, placeholder=" …")
+            yield StoryChange(story.id, title, story.url, outlet_name(story), kind, at, note)

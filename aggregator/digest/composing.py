@@ -1,105 +1,105 @@
-"""Composes the digest of a day, and keeps it so that it does not change later."""
+"""Composes the digest of a day, and stores it so that it doesn't change later."""
 
 from collections.abc import Callable
 from datetime import date, datetime
 
-from aggregator.digest import faces
-from aggregator.digest.changes import changes
+from aggregator.digest import trends
+from aggregator.digest.changes import find_changes
 from aggregator.digest.edition import Edition
-from aggregator.digest.events import choose
-from aggregator.digest.gathered import EVERYTHING, Gathered, gather
-from aggregator.digest.order import ANYBODY, Reader
-from aggregator.digest.sections import name, ranked, section
-from aggregator.digest.written import Shelf, Written
+from aggregator.digest.events import select_events
+from aggregator.digest.order import DEFAULT_READER, ReaderProfile
+from aggregator.digest.sections import build_section, person_name, rank_people
+from aggregator.digest.selection import EVERYTHING, DayStories, gather
+from aggregator.digest.storage import DigestStore, StoredDigest
 from aggregator.index.base import Index
-from aggregator.query.nodes import Node
+from aggregator.index.queries.nodes import Node
 from aggregator.text.days import Clock
 
-SECTIONS = 40  # celebrities with a section; further ones are only named
+MAX_SECTIONS = 40  # further celebrities are only named
 
 
-def nobody(_: str) -> bool:
-    """The `is_known` of a digest that knows nobody."""
+def never_known(_: str) -> bool:
     return False
 
 
 def compose(
     index: Index,
-    gathered: Gathered,
+    gathered: DayStories,
     *,
     per_person: int,
-    is_known: Callable[[str], bool] = nobody,
-    reader: Reader = ANYBODY,
+    is_known: Callable[[str], bool] = never_known,
+    reader: ReaderProfile = DEFAULT_READER,
 ) -> Edition:
-    """The digest of a day. The same index and stories always give the same digest.
+    """The digest of the gathered stories. The same index and stories always give the same digest.
 
-    per_person: most stories in a section. is_known: whether it is decided who a name is; such a person is no newcomer.
-    reader: decides the order of the events.
-    A digest for some celebrities or for a watch has no trends and no newcomers. One of leading events has neither
-    trends nor returns.
+    per_person: the maximum number of stories in a section.
+    is_known: whether a name was already accepted or rejected for the gazetteer, so that it is not listed as new.
+    A digest for some celebrities or a watch has no trends or new names. One of top events has no trends or comebacks.
     """
-    named, chosen = ranked(gathered), choose(index, gathered, reader)
+    people = rank_people(gathered)
+    selection = select_events(index, gathered, reader)
     zone = gathered.clock.zone
+    has_all_events = gathered.omitted_events is None
     return Edition(
         day=gathered.day,
         timezone=str(zone),
         until=gathered.end,
         stories=len(gathered.stories),
-        duplicates=len(gathered.copies),
-        sections=tuple(section(person, told, zone, per_person) for person, told in named[:SECTIONS]),
-        others=tuple((name(person, told), len(told)) for person, told in named[SECTIONS:]),
+        duplicates=len(gathered.duplicates),
+        sections=tuple(build_section(person, stories, zone, per_person) for person, stories in people[:MAX_SECTIONS]),
+        others=tuple((person_name(person, stories), len(stories)) for person, stories in people[MAX_SECTIONS:]),
         people=gathered.people,
-        changes=changes(index, gathered),
-        events=chosen.events,
-        also=chosen.also,
-        left_out=chosen.left_out,
-        trends=() if gathered.is_chosen or gathered.left is not None else faces.trends(index, gathered),
-        returns=() if gathered.left is not None else faces.returns(index, gathered, named),
-        newcomers=() if gathered.is_chosen else faces.newcomers(index, gathered, is_known),
+        changes=find_changes(index, gathered),
+        events=selection.events,
+        also=selection.also,
+        left_out=selection.left_out,
+        trends=trends.find_trends(index, gathered) if has_all_events and not gathered.is_filtered else (),
+        returns=trends.find_comebacks(index, gathered, people) if has_all_events else (),
+        newcomers=() if gathered.is_filtered else trends.find_new_names(index, gathered, is_known),
         watch=gathered.watch,
     )
 
 
-def composed(
+def compose_day(
     index: Index,
-    shelf: Shelf,
+    store: DigestStore,
     day: date,
     clock: Clock,
     *,
     per_person: int,
-    is_known: Callable[[str], bool] = nobody,
-    reader: Reader = ANYBODY,
+    is_known: Callable[[str], bool] = never_known,
+    reader: ReaderProfile = DEFAULT_READER,
     query: Node = EVERYTHING,
-) -> Written:
-    """The digest of a day from the index as it is now. What other digests of the shelf told of is left out.
+) -> StoredDigest:
+    """Compose a digest from the current index, without the stories of the store's other digests. Doesn't save it.
 
-    query: the query of the shelf's watch.
+    query: that of the store's watch.
     """
-    watch = shelf.watch[0] if shelf.watch else ""
-    gathered = gather(index, day, clock, shelf.people, shelf.told(day), watch=watch, query=query)
-    return Written.of(compose(index, gathered, per_person=per_person, is_known=is_known, reader=reader), gathered)
+    watch = store.watch[0] if store.watch else ""
+    gathered = gather(index, day, clock, store.people, store.reported_around(day), watch=watch, query=query)
+    edition = compose(index, gathered, per_person=per_person, is_known=is_known, reader=reader)
+    return StoredDigest.from_edition(edition, gathered)
 
 
-def written(
-    shelf: Shelf,
+def load_or_compose(
+    store: DigestStore,
     day: date,
     now: datetime,
-    make: Callable[[], Written],
+    make: Callable[[], StoredDigest],
     *,
-    anew: bool = False,
-    keeps: bool = True,
-    renews: bool = True,
-) -> tuple[Written, bool]:
-    """(the digest of a day, whether it was written before). If it was not, `make` composes it, and it is kept if the
-    day is over.
+    force: bool = False,
+    save: bool = True,
+    retry_empty: bool = True,
+) -> tuple[StoredDigest, bool]:
+    """The digest of a day, and whether it came from the store. Otherwise `make` composes it. Raises BadInput.
 
-    renews: compose an empty one again, because the stories of its day may have come since. anew: compose it in any
-    case. Raises BadInput.
+    force: ignore a stored digest. retry_empty: ignore an empty one, because stories may have arrived since.
+    save: store a new digest if its day is over.
     """
-    before = None if anew else shelf.written(day)
-    if before and not (renews and before.edition.is_empty):
-        return before, True
-    made = make()
-    if keeps and now >= made.edition.until:
-        shelf.keep(made)
-    return made, False
+    stored = None if force else store.load(day)
+    if stored and not (retry_empty and stored.edition.is_empty):
+        return stored, True
+    digest = make()
+    if save and now >= digest.edition.until:
+        store.save(digest)
+    return digest, False

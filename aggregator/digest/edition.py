@@ -1,23 +1,23 @@
-"""The digest of one day as data."""
+"""The digest of one day as data. The field names are those of the JSON format."""
 
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
-from aggregator.clusters.word import Line
-from aggregator.digest.changes import Change
-from aggregator.digest.excerpt import opening
+from aggregator.digest.changes import StoryChange
+from aggregator.digest.excerpt import first_sentence
+from aggregator.digest.quotes import CreditedQuote
 
-WORDS_A_MINUTE = 230  # that adults read of English prose
+WORDS_PER_MINUTE = 230  # the reading speed of adults in English
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
-    """A story in a digest. url: its address at the outlet. published: in the digest's time zone, if known; is_day: only
-    the day is known.
+class DigestEntry:
+    """A story in a digest.
 
-    role: the part of the section's celebrity in the story; outside of a section, that of the most salient person.
-    image: the address of its picture. language: a code like "en"; empty if it is not known. event: the id of its
-    cluster. is_headline: its page could not be read.
+    published: in the digest's time zone. is_day: only the date is known.
+    role: that of the section's celebrity in the story; outside a section, that of the most salient person.
+    image: a URL. language: a code such as "en", or empty. event: the id of its cluster.
+    is_headline: its page could not be read.
     """
 
     id: str
@@ -37,12 +37,12 @@ class Entry:
     @property
     def opening(self) -> str:
         """The first sentence of the excerpt."""
-        return opening(self.excerpt)
+        return first_sentence(self.excerpt)
 
 
 @dataclass(frozen=True, slots=True)
-class Link:
-    """Another story of an event, to which the digest only links."""
+class StoryLink:
+    """Another story about an event, which the digest only links to."""
 
     id: str
     title: str
@@ -51,9 +51,11 @@ class Link:
 
 
 @dataclass(frozen=True, slots=True)
-class Brief:
-    """An event of which the digest has only the headline. event: the id of its cluster. more: the number of further
-    outlets. id, title, url, outlet, language: those of the story to read.
+class BriefEvent:
+    """An event that is listed by its headline.
+
+    event: the id of its cluster. id, title, url, outlet, language: those of the story to read.
+    more: the number of other outlets. quote: the latest denial, if there is one.
     """
 
     event: str
@@ -63,55 +65,68 @@ class Brief:
     outlet: str
     more: int = 0
     language: str = ""
+    quote: CreditedQuote | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Event:
-    """A cluster on the day of the digest. id: that of the cluster. heat: that of the day's stories, when the last of
-    them came out.
+class DigestEvent:
+    """An event with an excerpt.
 
-    lead: the story to read, in the reader's language if there is one: the day's story that broke the event, else the
-        day's first story that is no copy.
-    broke: who had it first, and the reason; empty if only one outlet has it.
-    by: the name of the outlet that had it first; empty if that is undecided, or if only one outlet has it.
-    word: on whose word it rests; None if no story says so clearly.
-    first: the story that broke it, if that was on an earlier day.
-    others: stories of other outlets.
-    more: the number of outlets that are not named here.
+    id: that of the cluster. heat: that of the day's stories, at the time of the last one.
+    lead: the story to read: the day's first one, in the reader's language if possible.
+    broke: a sentence on where the news came from; empty if only one outlet has it.
+    first: the event's first story, if it is from an earlier day.
+    others: stories of other outlets. more: the number of outlets without a link here.
     people: names, the most salient first.
+    by: the outlet that had it first, only if another outlet credits it or links to it as the original.
+    word: always None. It remains for programs that read the JSON.
+    quote: the latest denial, otherwise the evidence of the lead.
+    earliest: the outlet of the earliest story that we saw, if `by` is empty and several outlets have the event.
     """
 
     id: str
     heat: float
-    lead: Entry
+    lead: DigestEntry
     broke: str
-    first: Link | None
-    others: tuple[Link, ...]
+    first: StoryLink | None
+    others: tuple[StoryLink, ...]
     more: int
     people: tuple[str, ...]
     by: str = ""
-    word: Line | None = None
+    word: None = None
+    quote: CreditedQuote | None = None
+    earliest: str = ""
 
     @property
     def credit(self) -> str:
-        """Who wrote the lead, whether only its headline could be read, and who had the event first."""
-        known = " (headline only)" if self.lead.is_headline else ""
+        """The outlet of the lead, and what is known about who was first."""
+        note = " (headline only)" if self.lead.is_headline else ""
+        source = f"{self.lead.outlet}{note}"
         if self.by == self.lead.outlet:
-            return f"First at {self.by}{known}"
-        return f"{self.lead.outlet}{known}, first at {self.by}" if self.by else f"{self.lead.outlet}{known}"
+            return f"First at {source}"
+        if self.by:
+            return f"{source}, first at {self.by}"
+        if self.earliest == self.lead.outlet:
+            return f"{source}, the earliest we saw"
+        if self.earliest:
+            return f"{source}, earliest we saw: {self.earliest}"
+        return source
 
     @property
     def further(self) -> int:
-        """How many outlets tell of it beside that of the lead and the one that had it first."""
-        named = {self.lead.outlet, *(one.outlet for one in self.others)} | (
-            {self.first.outlet} if self.first else set()
-        )
-        return self.more + len(named - {self.lead.outlet, self.by})
+        """The number of outlets that cover the event and are not named in `credit`."""
+        linked = {link.outlet for link in (self.first, *self.others) if link}
+        return self.more + len(linked - {self.lead.outlet, self.by, self.earliest})
+
+    def teaser(self, is_top: bool) -> str:
+        """The excerpt to show: one sentence, or two for the top event. Empty if the quotation says the same."""
+        text = self.lead.excerpt if is_top else self.lead.opening
+        return "" if self.quote and self.quote.sentence == text else text
 
 
 @dataclass(frozen=True, slots=True)
 class Trend:
-    """A celebrity with more stories on the day than usual. days: the number of stories on each of the last days."""
+    """A celebrity with more stories than usual. days: the number of stories on each of the last days."""
 
     id: str
     name: str
@@ -121,8 +136,8 @@ class Trend:
 
 
 @dataclass(frozen=True, slots=True)
-class Return:
-    """A celebrity with a story after weeks without one. last: the day of the story before."""
+class Comeback:
+    """A celebrity with a story after weeks without one. last: the date of the previous story."""
 
     id: str
     name: str
@@ -131,8 +146,8 @@ class Return:
 
 
 @dataclass(frozen=True, slots=True)
-class Newcomer:
-    """A person whom the gazetteer does not know, and whom several outlets name on the day. outlets: by name."""
+class NewName:
+    """A person who is not in the gazetteer, and whom several outlets name on the day."""
 
     name: str
     stories: int
@@ -141,30 +156,24 @@ class Newcomer:
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """The part of a digest about one celebrity.
-
-    total: how many stories of the day name them. entries: those most about them.
-    """
+    """The stories that are most about one celebrity. total: the number of the day's stories that name them."""
 
     id: str
     name: str
     total: int
-    entries: tuple[Entry, ...]
+    entries: tuple[DigestEntry, ...]
 
 
 @dataclass(frozen=True, slots=True)
 class Edition:
     """The digest of one day in one time zone.
 
-    until: the first moment after the day.
-    stories, duplicates: how many the day has; duplicates are shown nowhere.
-    sections: the celebrities with most stories about them first.
-    others: further celebrities, with their number of stories.
-    people: the ids that the digest was asked for; empty means everybody.
+    until: the start of the next day.
+    stories, duplicates: their numbers on that day. Duplicates are not shown.
+    sections: sorted by number of stories. others: the remaining celebrities, with their numbers of stories.
+    people: the ids of the people that the digest is limited to; empty means everyone.
     changes: corrections and removals seen on the day.
-    events: in the order of `aggregator/digest/order.py`.
-    also: the events after these.
-    left_out: how many further events the day has.
+    events: the top events. also: the next ones. left_out: the number of remaining events.
     watch: the name of the watch that the digest is for, if any.
     """
 
@@ -176,49 +185,52 @@ class Edition:
     sections: tuple[Section, ...] = ()
     others: tuple[tuple[str, int], ...] = ()
     people: tuple[str, ...] = ()
-    changes: tuple[Change, ...] = ()
-    events: tuple[Event, ...] = ()
+    changes: tuple[StoryChange, ...] = ()
+    events: tuple[DigestEvent, ...] = ()
     trends: tuple[Trend, ...] = ()
-    returns: tuple[Return, ...] = ()
-    newcomers: tuple[Newcomer, ...] = ()
+    returns: tuple[Comeback, ...] = ()
+    newcomers: tuple[NewName, ...] = ()
     watch: str = ""
-    also: tuple[Brief, ...] = ()
+    also: tuple[BriefEvent, ...] = ()
     left_out: int = 0
 
     @property
     def name(self) -> str:
-        """The title."""
         return f"Celebrity digest: {self.watch}" if self.watch else "Celebrity digest"
 
     @property
     def is_empty(self) -> bool:
-        """Whether nothing happened on the day."""
         return not self.events and not self.changes
 
     @property
     def minutes(self) -> int:
-        """How long it takes to read the headlines and excerpts."""
-        told = [text for event in self.events for text in (event.lead.title, event.lead.excerpt)]
-        words = sum(len(text.split()) for text in (*told, *(one.title for one in self.also)))
-        return max(1, round(words / WORDS_A_MINUTE))
+        """The reading time of the headlines, excerpts and quotations."""
+        texts = [brief.title for brief in self.also]
+        for event in self.events:
+            texts += [event.lead.title, event.lead.excerpt, event.quote.sentence if event.quote else ""]
+        return max(1, round(sum(len(text.split()) for text in texts) / WORDS_PER_MINUTE))
 
     @property
-    def more(self) -> tuple[Section, ...]:
-        """Of a digest for some celebrities, the sections without stories of events that are told already."""
-        told = {event.lead.id for event in self.events} | {other.id for event in self.events for other in event.others}
-        told |= {event.id for event in self.events} | {one.event for one in self.also}
+    def extra_sections(self) -> tuple[Section, ...]:
+        """For a digest about particular people: their sections, without the stories of events that it already shows."""
+        if not self.people:
+            return ()
+        shown_ids = {brief.event for brief in self.also}
+        for event in self.events:
+            shown_ids |= {event.id, event.lead.id, *(link.id for link in event.others)}
         sections = []
-        for section in self.sections if self.people else ():
-            entries = tuple(one for one in section.entries if not told & {one.id, one.event})
-            told.update(one.id for one in entries)
-            sections.append(replace(section, entries=entries))
-        return tuple(section for section in sections if section.entries)
+        for section in self.sections:
+            entries = tuple(entry for entry in section.entries if shown_ids.isdisjoint({entry.id, entry.event}))
+            shown_ids.update(entry.id for entry in entries)
+            if entries:
+                sections.append(replace(section, entries=entries))
+        return tuple(sections)
 
     @property
-    def lacks(self) -> str:
-        """The end of the sentence "No story …", for a digest without stories."""
+    def empty_reason(self) -> str:
+        """For a digest without events, the end of the sentence "No story from this day …"."""
         if self.watch:
-            return f"is what the watch {self.watch} looks for"
+            return f"matches the watch {self.watch}"
         if self.people:
             return "is about them"
         return "is about a celebrity" if self.stories else "is in the index"

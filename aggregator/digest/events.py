@@ -1,4 +1,4 @@
-"""The events of a day: its clusters, each with the story to read, who broke it, and who else has it."""
+"""Selects the events of a day, each with the story to read, a quotation, and the other outlets that cover it."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -9,180 +9,195 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from aggregator.clusters import describe
-from aggregator.clusters.cluster import heat
-from aggregator.clusters.coverage import Coverage, cover
-from aggregator.clusters.coverage import TimelineEntry as Covered
-from aggregator.clusters.word import line, turns
-from aggregator.dedupe.assignments import story_time
-from aggregator.digest.edition import Brief, Event, Link
-from aggregator.digest.gathered import Gathered, is_gone
-from aggregator.digest.order import ANYBODY, Reader, is_other, language
-from aggregator.digest.outlets import outlet
-from aggregator.digest.sections import entry, title
+from aggregator.clusters.cluster import Member, heat
+from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
+from aggregator.digest.order import DEFAULT_READER, ReaderProfile, is_foreign, main_language
+from aggregator.digest.outlets import outlet_name
+from aggregator.digest.quotes import choose_quote
+from aggregator.digest.sections import build_entry, display_title
+from aggregator.digest.selection import DayStories, is_withdrawn
 from aggregator.index.base import Index
+from aggregator.index.places import told_at
+from aggregator.index.queries.nodes import And, Between, Exact, any_of
 from aggregator.model import Story
-from aggregator.query.nodes import And, Between, Exact, Or
-from aggregator.search.analytics.hot_clusters import member
 from aggregator.search.sites import kept, named, outlets
 
-EVENTS = 8  # in a digest, which is read in three minutes
-ALSO = 5  # further events of which the digest has the headline
-RANKED = 200  # events of which it is looked up whether they are new; one that is not falls by a few places at most
-OTHERS = 3  # further stories of an event that are linked to
-EARLIER = 20  # earlier stories of an event that are compared to find who broke it, the first by date
-WEIGHED = 60  # stories of the day that are compared, the first by date; more take seconds and change nothing
-KEPT = 64  # events whose coverage is kept, as a day is composed anew when a story arrives; each takes 5 ms
-PEOPLE = 3  # people that are named of an event
+MAX_EVENTS = 8  # with an excerpt, for a reading time of three minutes
+MAX_BRIEFS = 5  # further events with only a headline
+MAX_CANDIDATES = 200  # events that are checked for being new; one that isn't drops by a few places at most
+MAX_LINKS = 3  # to other stories of an event
+MAX_PEOPLE = 3
+# The origin of an event is found among its first stories. Comparing more takes seconds and changes nothing.
+MAX_EARLIER_STORIES = 20
+MAX_DAY_STORIES = 60
+COVERAGE_CACHE_SIZE = 64  # today's digest is composed again whenever a story arrives, and each event takes 5 ms
 
 
 @dataclass(frozen=True, slots=True)
-class Chosen:
-    """The events of a digest. events: told with an excerpt. also: told by their headline. left_out: how many are not
-    told.
-    """
+class EventSelection:
+    """events: shown with an excerpt. also: listed by headline. left_out: the number of remaining events."""
 
-    events: tuple[Event, ...]
-    also: tuple[Brief, ...]
+    events: tuple[DigestEvent, ...]
+    also: tuple[BriefEvent, ...]
     left_out: int
 
 
-def choose(index: Index, gathered: Gathered, reader: Reader = ANYBODY) -> Chosen:
-    """The events of the day in the order in which the reader would open them.
+def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT_READER) -> EventSelection:
+    """The day's events in order of interest to the reader. A cluster with only duplicates on that day is skipped."""
+    clusters = _group_by_cluster(day)
+    language = main_language(day.stories)
+    if not reader.include_rumours:
+        clusters = {id: stories for id, stories in clusters.items() if not _has_only_unnamed_sources(stories)}
+    ranking = sorted(clusters, key=lambda id: reader.rank(id, clusters[id], language, is_new=True))[:MAX_CANDIDATES]
+    ongoing = _started_before(index, day, ranking)
+    ranking.sort(key=lambda id: reader.rank(id, clusters[id], language, is_new=id not in ongoing))
+    shown = ranking[: MAX_EVENTS + MAX_BRIEFS]
+    denials = _load_denials(index, day, shown)
+    events = []
+    for id in shown[:MAX_EVENTS]:
+        earlier = _load_earlier_stories(index, day, id) if id in ongoing else []
+        events.append(_build_event(id, clusters[id], earlier, denials[id], day, language))
+    briefs = [_build_brief(id, clusters[id], denials[id], language) for id in shown[MAX_EVENTS:]]
+    return EventSelection(tuple(events), tuple(briefs), len(clusters) - len(shown) + (day.omitted_events or 0))
 
-    A cluster of which the day has only copies is left out.
-    """
-    clusters, spoken = _clusters(gathered), language(gathered.stories)
-    if not reader.hears_rumours:
-        clusters = {id: stories for id, stories in clusters.items() if not _is_rumour(stories)}
-    best = sorted(clusters, key=lambda id: reader.rank(id, clusters[id], spoken, is_new=True))[:RANKED]
-    old = _begun(index, gathered, best)
-    best.sort(key=lambda id: reader.rank(id, clusters[id], spoken, is_new=id not in old))
-    first, others = best[:EVENTS], best[EVENTS : EVENTS + ALSO]
-    earlier = {id: _earlier(index, gathered, id) for id in first if id in old}
-    return Chosen(
-        tuple(_event(id, clusters[id], earlier.get(id, ()), gathered, spoken) for id in first),
-        tuple(_brief(id, clusters[id], spoken) for id in others),
-        len(clusters) - len(first) - len(others) + (gathered.left or 0),
-    )
 
-
-def _clusters(gathered: Gathered) -> Mapping[str, Sequence[Story]]:
-    """The day's stories by cluster, copies included, in the order in which they came out."""
+def _group_by_cluster(day: DayStories) -> Mapping[str, Sequence[Story]]:
+    """Includes duplicates. The stories of each cluster are in order of publication."""
     clusters: dict[str, list[Story]] = defaultdict(list)
-    for story in sorted((*gathered.stories, *gathered.copies), key=lambda story: (story_time(story), story.id)):
+    for story in sorted((*day.stories, *day.duplicates), key=lambda story: (told_at(story), story.id)):
         clusters[story.cluster or story.duplicate_of or story.id].append(story)
     return {id: stories for id, stories in clusters.items() if any(not story.duplicate_of for story in stories)}
 
 
-def _is_rumour(stories: Sequence[Story]) -> bool:
-    """Whether an event is a rumour by the day's stories."""
-    return any(turn.status == "rumour" for turn in turns([*map(member, stories)])[:1])
+def _has_only_unnamed_sources(stories: Sequence[Story]) -> bool:
+    labels = {story.evidence.label for story in stories if story.evidence}
+    return bool(labels) and labels <= {"unnamed_source", "reportedly"}
 
 
-def _begun(index: Index, gathered: Gathered, clusters: Collection[str]) -> frozenset[str]:
-    """Those of the clusters that have stories of earlier days."""
+def _started_before(index: Index, day: DayStories, clusters: Collection[str]) -> frozenset[str]:
+    """Those of the clusters that have stories from earlier days."""
     if not clusters:
         return frozenset()
-    before = And((Or(tuple(Exact("cluster", id) for id in clusters)), Between(None, gathered.start)))
-    return frozenset(one.value for one in index.tally(before, "cluster", len(clusters), folded=False))
+    query = And((any_of(Exact("cluster", id) for id in clusters), Between(None, day.start)))
+    return frozenset(bucket.value for bucket in index.tally(query, "cluster", len(clusters), folded=False))
 
 
-def _earlier(index: Index, gathered: Gathered, cluster: str) -> Sequence[Story]:
-    """The first stories of a cluster that began before the day."""
-    before = And((Exact("cluster", cluster), Between(None, gathered.start)))
-    return [*named(islice(index.scan(before), EARLIER), kept(index))]
+def _load_earlier_stories(index: Index, day: DayStories, cluster: str) -> list[Story]:
+    query = And((Exact("cluster", cluster), Between(None, day.start)))
+    return list(named(islice(index.scan(query), MAX_EARLIER_STORIES), kept(index)))
 
 
-def _event(id: str, stories: Sequence[Story], earlier: Sequence[Story], gathered: Gathered, spoken: str) -> Event:
-    here = {story.id: story for story in stories}
-    before = {story.id: story for story in earlier if story.id not in here}
-    told = _covered(_Told(id, (*before.values(), *_weighed(stories)), gathered.clock.zone))
-    cluster = describe(id, map(member, [*before.values(), *stories]), gathered.end)
-    lead = _lead(told, here, spoken)
-    first = next((one for one in told.timeline if one.story == told.origin.story), lead)
-    is_before = first.story in before and not is_gone(before[first.story])
-    others = list(islice(_others(told, {lead.outlet, first.outlet}, here), OTHERS))
-    names = {one.site: outlet(one) for one in (*before.values(), *stories)}
-    sites = {one.id: one.site for one in (*before.values(), *stories)}
-    told_by = {names[site] for site in cluster.outlets}  # an outlet may have several sites
-    is_shared = len(told_by) > 1
-    return Event(
+def _load_denials(index: Index, day: DayStories, clusters: Collection[str]) -> Mapping[str, Sequence[Story]]:
+    """The denials of each cluster up to the end of the day, also in stories that the digest's query doesn't match."""
+    denials: dict[str, list[Story]] = {id: [] for id in clusters}
+    if clusters:
+        query = And((any_of(Exact("cluster", id) for id in clusters), Exact("is", "denied")))
+        for story in named(index.scan(query), kept(index)):
+            if story.cluster in denials and told_at(story) < day.end:
+                denials[story.cluster].append(story)
+    return denials
+
+
+def _build_event(
+    id: str,
+    stories: Sequence[Story],
+    earlier: Sequence[Story],
+    denials: Sequence[Story],
+    day: DayStories,
+    language: str,
+) -> DigestEvent:
+    today = {story.id: story for story in stories}
+    before = {story.id: story for story in earlier if story.id not in today}
+    all_stories = before | today
+    coverage = _analyse(_CoverageKey(id, (*before.values(), *_first_stories(stories)), day.clock.zone))
+    origin = coverage.origin
+    cluster = describe(id, map(Member.from_story, all_stories.values()), day.end)
+    lead = _choose_lead(coverage, today, language)
+    lead_story = today[lead.story]
+    first = next((entry for entry in coverage.timeline if entry.story == (origin.story or origin.earliest)), lead)
+    first_is_earlier = first.story in before and not is_withdrawn(before[first.story])
+    others = list(islice(_other_outlets(coverage, {lead.outlet, first.outlet}, today), MAX_LINKS))
+    names_by_site = {story.site: outlet_name(story) for story in all_stories.values()}
+    outlet_names = {names_by_site[site] for site in cluster.outlets}  # an outlet may have several sites
+    linked_names = {names_by_site[all_stories[entry.story].site] for entry in (lead, first, *others)}
+    is_shared = len(outlet_names) > 1
+    return DigestEvent(
         id=id,
-        heat=_heat(stories, gathered),
-        lead=entry(here[lead.story], _role(here[lead.story]), gathered.clock.zone),
-        broke=told.origin.reason if is_shared else "",
-        first=_link(first) if is_before else None,
+        heat=_heat(stories, day),
+        lead=build_entry(lead_story, _main_role(lead_story), day.clock.zone),
+        broke=origin.reason if is_shared else "",
+        first=_link(first) if first_is_earlier else None,
         others=tuple(map(_link, others)),
-        more=len(told_by - {names[sites[one.story]] for one in (lead, first, *others)}),
-        people=tuple(person.name for person in cluster.people if person.role == "about")[:PEOPLE],
-        by=(told.origin.name or "") if is_shared and not told.origin.is_post else "",
-        word=line(cluster.turns[0], names.__getitem__, len(told_by)) if cluster.turns else None,
+        more=len(outlet_names - linked_names),
+        people=tuple(person.name for person in cluster.people if person.role == "about")[:MAX_PEOPLE],
+        by=origin.name if is_shared and origin.name and not origin.is_post else "",
+        quote=choose_quote((*stories, *denials), lead_story),
+        earliest=outlet_name(all_stories[origin.earliest]) if is_shared and origin.earliest else "",
     )
 
 
-class _Told(NamedTuple):
-    """The stories of an event, and the time zone in which times are said. It is the same if no story has changed."""
+def _build_brief(id: str, stories: Sequence[Story], denials: Sequence[Story], language: str) -> BriefEvent:
+    story = min(stories, key=lambda story: (is_foreign(story, language), story.duplicate_of is not None))
+    outlet = outlet_name(story)
+    more = len(set(map(outlet_name, stories)) - {outlet})
+    quote = choose_quote((*stories, *denials), story)
+    denial = quote if quote and quote.label == "denial" else None
+    return BriefEvent(id, story.id, display_title(story), story.url, outlet, more, story.language or "", denial)
 
-    event: str
+
+class _CoverageKey(NamedTuple):
+    """The arguments of a coverage analysis. Stories are not hashable, so only their ids go into the hash."""
+
+    cluster: str
     stories: tuple[Story, ...]
     zone: ZoneInfo
 
     def __hash__(self) -> int:
-        return hash((self.event, *(one.id for one in self.stories)))
+        return hash((self.cluster, *(story.id for story in self.stories)))
 
 
-@lru_cache(maxsize=KEPT)
-def _covered(told: _Told) -> Coverage:
-    return cover(told.event, told.stories, outlets(), told.zone)
+@lru_cache(maxsize=COVERAGE_CACHE_SIZE)
+def _analyse(key: _CoverageKey) -> Coverage:
+    return analyse_coverage(key.cluster, key.stories, outlets(), key.zone)
 
 
-def _brief(id: str, stories: Sequence[Story], spoken: str) -> Brief:
-    """The first story that is no copy, in the reader's language if there is one."""
-    story = min(stories, key=lambda one: (is_other(one, spoken), one.duplicate_of is not None))
-    more = len({outlet(one) for one in stories} - {outlet(story)})
-    return Brief(id, story.id, title(story), story.url, outlet(story), more, story.language or "")
+def _heat(stories: Sequence[Story], day: DayStories) -> float:
+    """The heat at the time of the last story, so that an event at midnight is not hotter than one at noon.
 
-
-def _heat(stories: Sequence[Story], gathered: Gathered) -> float:
-    """The heat of the day's stories at the time of the last one. So an event at midnight is not hotter than one at
-    noon.
-
-    A story from an earlier day that is told late has cooled until the beginning of this day.
+    A late story from an earlier day has cooled until the start of this day.
     """
-    return heat(map(member, stories), max(story_time(stories[-1]), gathered.start))
+    return heat(map(Member.from_story, stories), max(told_at(stories[-1]), day.start))
 
 
-def _role(story: Story) -> str:
+def _main_role(story: Story) -> str:
     return max(story.people, key=lambda person: person.salience).role if story.people else ""
 
 
-def _weighed(stories: Sequence[Story]) -> list[Story]:
-    """The day's stories that are compared. At least one of them is no copy."""
+def _first_stories(stories: Sequence[Story]) -> Sequence[Story]:
+    """The first MAX_DAY_STORIES, plus an original if all of them are duplicates."""
     original = next(story for story in stories if not story.duplicate_of)
-    some = stories[:WEIGHED]
-    return [*some] if original in some else [*some, original]
+    first = stories[:MAX_DAY_STORIES]
+    return first if original in first else [*first, original]
 
 
-def _lead(told: Coverage, here: Mapping[str, Story], spoken: str) -> Covered:
-    """The story that broke the event, if it is of this day. Else the day's first story that is no copy.
+def _choose_lead(coverage: Coverage, today: Mapping[str, Story], language: str) -> TimelineEntry:
+    """Prefers the reader's language, then the story that started the event, then the earliest original."""
+    first_id = coverage.origin.story or coverage.origin.earliest
 
-    Stories in the reader's language go before all others.
-    """
-    ours = [one for one in told.timeline if one.story in here]
+    def rank(entry: TimelineEntry) -> tuple[bool, bool, bool]:
+        return is_foreign(today[entry.story], language), entry.story != first_id, entry.copy_of is not None
 
-    def rank(one: Covered) -> tuple[bool, bool, bool]:
-        return is_other(here[one.story], spoken), one.story != told.origin.story, one.copy_of is not None
-
-    return min(ours, key=rank)
+    return min((entry for entry in coverage.timeline if entry.story in today), key=rank)
 
 
-def _others(told: Coverage, passed: set[str], here: Mapping[str, Story]) -> Iterator[Covered]:
-    """One story of each other outlet of the day. Those with something new come first."""
-    for one in sorted(told.timeline, key=lambda one: one.role == "repeats"):
-        if one.story in here and one.outlet not in passed:
-            passed.add(one.outlet)
-            yield one
+def _other_outlets(coverage: Coverage, excluded: set[str], today: Mapping[str, Story]) -> Iterator[TimelineEntry]:
+    """One of today's stories from each outlet that is not excluded. Those that add something come first."""
+    for entry in sorted(coverage.timeline, key=lambda entry: entry.role == "repeats"):
+        if entry.story in today and entry.outlet not in excluded:
+            excluded.add(entry.outlet)
+            yield entry
 
 
-def _link(told: Covered) -> Link:
-    return Link(told.story, " ".join(told.title.split()) or told.url, told.url, told.name)
+def _link(entry: TimelineEntry) -> StoryLink:
+    return StoryLink(entry.story, " ".join(entry.title.split()) or entry.url, entry.url, entry.name)

@@ -1,10 +1,12 @@
-"""The names of outlets, as readers know them."""
+"""The name of a story's outlet, as readers know it."""
 
 from aggregator.model import Story
 from aggregator.search.sites import outlets
 
 
-def outlet(story: Story) -> str:
-    """Who publishes a story: by the table of outlets, else as the page says, else the name of the site."""
-    known = outlets().of_url(story.canonical_url)
-    return known.name if known else " ".join((story.publisher or "").split()) or story.site
+def outlet_name(story: Story) -> str:
+    """From the table of outlets, or else from the page, or else the name of the site."""
+    outlet = outlets().of_url(story.canonical_url)
+    if outlet:
+        return outlet.name
+    return " ".join((story.publisher or "").split()) or story.site

@@ -1,4 +1,4 @@
-"""The picture of a digest's first event, fetched once and kept, so that no outlet sees who reads."""
+"""The picture of a digest's top event. We fetch and attach it, so that no outlet sees who opens the mail."""
 
 import asyncio
 
@@ -6,12 +6,12 @@ from aggregator.config import Config
 from aggregator.digest.edition import Edition
 from aggregator.fetch.pictures import Pictures, kind
 
-SHOWN = ("image/jpeg", "image/png")  # kinds that all programs for mail show
-MOST_BYTES = 1 << 20  # in a mail; pictures for sharing have 50 to 500 KB
+MAIL_TYPES = ("image/jpeg", "image/png")  # which all mail clients display
+MAX_PICTURE_BYTES = 1 << 20  # typical sharing images have 50 to 500 KB
 
 
-def pictures(config: Config) -> Pictures:
-    """The pictures of a project. Their folder lies beside the archive."""
+def open_picture_cache(config: Config) -> Pictures:
+    """The project's picture cache, which is next to the archive."""
     return Pictures(
         config.archive_dir.parent / "pictures",
         config.contact,
@@ -22,8 +22,9 @@ def pictures(config: Config) -> Pictures:
     )
 
 
-def of_lead(edition: Edition, known: Pictures) -> bytes:
-    """The picture of the first event. Empty if it has none, or none that mails can show."""
-    address = edition.events[0].lead.image if edition.events else None
-    body = asyncio.run(known.at(address)) if address else None
-    return body if body and len(body) <= MOST_BYTES and kind(body) in SHOWN else b""
+def fetch_lead_picture(edition: Edition, cache: Pictures) -> bytes:
+    """Empty if the top event has no picture that is suitable for mail."""
+    if not edition.events or not edition.events[0].lead.image:
+        return b""
+    body = asyncio.run(cache.at(edition.events[0].lead.image))
+    return body if body and len(body) <= MAX_PICTURE_BYTES and kind(body) in MAIL_TYPES else b""

@@ -1,6 +1,5 @@
-"""Takes stories out of written digests. A neutral sentence stands in their place."""
+"""Removes taken-down stories from stored digests: a placeholder replaces each, and quotations from it are deleted."""
 
-import json
 import os
 from collections.abc import Callable
 from dataclasses import fields, is_dataclass, replace
@@ -9,14 +8,14 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.digest.edition import Edition
+from aggregator.digest.quotes import CreditedQuote
 from aggregator.digest.render import FORMATS, file_name, render
-from aggregator.digest.written import FOLDER, Written
+from aggregator.digest.storage import FOLDER, StoredDigest
 from aggregator.errors import BadInput
-from aggregator.model import from_dict
 
-TAKEN_OUT = "A story that was taken out on request"
-NEUTRAL: dict[str, Any] = {
-    "title": TAKEN_OUT,
+PLACEHOLDER = "A story that was removed on request"
+REDACTED_FIELDS: dict[str, Any] = {
+    "title": PLACEHOLDER,
     "url": "",
     "excerpt": "",
     "note": "",
@@ -26,60 +25,63 @@ NEUTRAL: dict[str, Any] = {
     "image": None,
 }
 
-Tells = Callable[[str, str], bool]  # takes the id and URL of a story, and says whether to take it out
+StoryFilter = Callable[[str, str], bool]  # takes the id and the URL of a story
 
 
-def redacted(edition: Edition, is_unwanted: Tells) -> Edition:
-    """The edition with a neutral sentence in place of each unwanted story. The same object if there is none."""
-    changed: Edition = _redacted(edition, is_unwanted)
-    return changed
+def redact_edition(edition: Edition, is_unwanted: StoryFilter) -> Edition:
+    redacted: Edition = _redact_value(edition, is_unwanted)
+    return redacted
 
 
-def redact(folder: Path, is_unwanted: Tells, *, is_dry: bool = False) -> int:
-    """Take stories out of the digests in a folder, both the stored and the printed ones. Returns how many digests
-    changed.
+def redact_digests(folder: Path, is_unwanted: StoryFilter, *, dry_run: bool = False) -> int:
+    """Redact the stored digests in DIGEST_DIR and their rendered files. Returns how many digests changed.
 
-    Raises BadInput if a digest cannot be read or written.
+    Raises BadInput if a digest can't be read or written.
     """
-    return sum(_redact(folder, path, is_unwanted, is_dry) for path in sorted((folder / FOLDER).glob("*/*.json")))
+    paths = sorted((folder / FOLDER).glob("*/*.json"))
+    return sum(_redact_digest(folder, path, is_unwanted, dry_run) for path in paths)
 
 
-def _redact(folder: Path, path: Path, is_unwanted: Tells, is_dry: bool) -> bool:
+def _redact_digest(folder: Path, path: Path, is_unwanted: StoryFilter, dry_run: bool) -> bool:
     try:
         date.fromisoformat(path.stem)
-        written = from_dict(Written, json.loads(path.read_bytes()))
+        digest = StoredDigest.from_json(path.read_bytes())
     except (OSError, TypeError, ValueError) as error:
-        raise BadInput(f"{str(path)!r} cannot be read as a digest; remove it, and do it again") from error
-    edition = redacted(written.edition, is_unwanted)
-    if edition == written.edition:
+        raise BadInput(f"{str(path)!r} cannot be read as a digest; remove it and try again") from error
+    edition = redact_edition(digest.edition, is_unwanted)
+    if edition == digest.edition:
         return False
-    if not is_dry:
+    if not dry_run:
         for form in FORMATS:
-            printed = folder / file_name(edition, form)
-            if printed.exists():
-                _write(printed, render(edition, form))
-        _write(path, replace(written, edition=edition).text())
+            rendered_path = folder / file_name(edition, form)
+            if rendered_path.exists():
+                _overwrite(rendered_path, render(edition, form))
+        _overwrite(path, replace(digest, edition=edition).to_json())
     return True
 
 
-def _redacted(thing: Any, is_unwanted: Tells) -> Any:
-    if isinstance(thing, tuple):
-        return tuple(_redacted(one, is_unwanted) for one in thing)
-    if not is_dataclass(thing) or isinstance(thing, type):
-        return thing
-    names = {field.name for field in fields(thing)}
-    changes: dict[str, Any] = {name: _redacted(getattr(thing, name), is_unwanted) for name in names}
-    if {"id", "url", "title"} <= names and is_unwanted(changes["id"], changes["url"]):
-        changes |= {name: value for name, value in NEUTRAL.items() if name in names}
-    return replace(thing, **changes)
+def _redact_value(value: Any, is_unwanted: StoryFilter) -> Any:
+    """Walk nested tuples and dataclasses. A dataclass with an id, a URL and a title describes a story."""
+    if isinstance(value, CreditedQuote):
+        return None if is_unwanted(value.story, value.url) else value
+    if isinstance(value, tuple):
+        return tuple(_redact_value(item, is_unwanted) for item in value)
+    if not is_dataclass(value) or isinstance(value, type):
+        return value
+    values = {field.name: _redact_value(getattr(value, field.name), is_unwanted) for field in fields(value)}
+    if {"id", "url", "title"} <= values.keys() and is_unwanted(values["id"], values["url"]):
+        values |= {name: blank for name, blank in REDACTED_FIELDS.items() if name in values}
+    return replace(value, **values)
 
 
-def _write(path: Path, text: str) -> None:
-    scratch = path.with_name(f".{path.name[:100]}.part")
+def _overwrite(path: Path, text: str) -> None:
+    partial = path.with_name(f".{path.name[:100]}.part")
     try:
-        scratch.write_text(text, encoding="utf-8", errors="replace", newline="")
-        os.chmod(scratch, path.stat().st_mode & 0o777)
-        scratch.replace(path)
+        partial.write_text(text, encoding="utf-8", errors="replace", newline="")
+        os.chmod(partial, path.stat().st_mode & 0o777)
+        partial.replace(path)
     except OSError as error:
-        scratch.unlink(missing_ok=True)
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); make room, and do it again") from error
+        partial.unlink(missing_ok=True)
+        raise BadInput(
+            f"{str(path)!r} cannot be written ({error.strerror}); free some disk space and try again"
+        ) from error

@@ -1,37 +1,29 @@
 """Renders a digest as HTML, Markdown, plain text, JSON or Atom."""
 
+import json
 import re
 import unicodedata
 from dataclasses import asdict
 from datetime import UTC, date, datetime, tzinfo
 from functools import cache
-from json import dumps
-from pathlib import Path
 from textwrap import fill
-from typing import TYPE_CHECKING, Literal, get_args
+from typing import Literal, get_args
 from urllib.parse import quote
 
-from aggregator.digest.edition import Edition, Entry
-from aggregator.text.printable import sanitize
+from jinja2 import ChoiceLoader, Environment, PackageLoader, StrictUndefined, select_autoescape
 
-if TYPE_CHECKING:
-    from jinja2 import Environment
+from aggregator.digest.edition import DigestEntry, Edition
+from aggregator.text.printable import plain
 
 Format = Literal["html", "markdown", "text", "json", "atom"]
 FORMATS: tuple[Format, ...] = get_args(Format)
-SUFFIXES: dict[Format, str] = {
-    "html": ".html",
-    "markdown": ".md",
-    "text": ".txt",
-    "json": ".json",
-    "atom": ".atom",
-}
-NAME = "Celebrity digest"
-LINE = 78  # characters in a line of plain text
-CHANGES = 5  # corrections and removals that are shown; further ones are counted
-RIGHT_TO_LEFT = frozenset(("ar", "ckb", "dv", "fa", "he", "iw", "ps", "sd", "ug", "ur", "yi"))  # languages
-_MARKS = re.compile(r"([\\`*_{}\[\]()<>#+!|~&])|^(\d+)(?=[.)])|^(?=[-=])")
-NO_XML = dict.fromkeys((0xFFFE, 0xFFFF))  # characters that XML forbids and `plain` does not remove
+SUFFIXES: dict[Format, str] = {"html": ".html", "markdown": ".md", "text": ".txt", "json": ".json", "atom": ".atom"}
+DEFAULT_NAME = "Celebrity digest"
+LINE_CHARS = 78  # of plain text, short enough for every mail client
+MAX_CHANGES = 5  # further corrections and removals are only counted
+RIGHT_TO_LEFT = frozenset(("ar", "ckb", "dv", "fa", "he", "iw", "ps", "sd", "ug", "ur", "yi"))
+XML_FORBIDDEN = dict.fromkeys((0xFFFE, 0xFFFF))  # for `str.translate`; the sanitiser lets these through
+_MARKDOWN_SPECIAL = re.compile(r"(?P<mark>[\\`*_{}\[\]()<>#+!|~&])|^(?P<number>\d+)(?=[.)])|^(?=[-=])")
 
 
 def render(
@@ -44,129 +36,150 @@ def render(
     picture: str = "",
     name: str = "",
 ) -> str:
-    """The text of an edition, which ends with a line feed. Equal editions give equal texts.
+    """The text of an edition, ending with a newline. Equal editions give equal texts.
 
-    images: whether HTML shows the picture of the first event, by link. Else it loads nothing. web: the address of our
-    pages, to which HTML links; empty if there are none. is_mail: whether HTML has only what programs for mail know.
-    picture: the part of the mail that has this picture; then it is not linked to. name: that of our pages, with which
-    HTML and plain text begin; empty means "Celebrity digest".
+    images: the HTML loads the top event's picture from its outlet. Otherwise it loads nothing.
+    web: the base URL of our web pages, for links. is_mail: use only the CSS that mail clients support.
+    picture: the Content-ID of an attached picture, which replaces the link. name: the title of our web pages.
     """
     if form == "json":
-        return dumps(asdict(edition), default=lambda moment: moment.isoformat(), ensure_ascii=True, indent=2) + "\n"
+        return json.dumps(asdict(edition), default=lambda value: value.isoformat(), ensure_ascii=True, indent=2) + "\n"
     template = templates("aggregator.digest").get_template(f"digest{SUFFIXES[form]}.jinja")
-    given = {"day": f"{edition.day:%A}, {_day(edition.day)}", "changes": CHANGES, "images": images, "is_mail": is_mail}
-    given |= {"picture": picture and f"cid:{picture}", "name": name or NAME}
-    text = template.render(edition=edition, web=web.rstrip("/"), **given)
-    return (text.translate(NO_XML) if form == "atom" else text).rstrip() + "\n"
+    text = template.render(
+        edition=edition,
+        day=format_day(edition.day),
+        name=name or DEFAULT_NAME,
+        web=web.rstrip("/"),
+        max_changes=MAX_CHANGES,
+        images=images,
+        is_mail=is_mail,
+        picture=f"cid:{picture}" if picture else "",
+    )
+    if form == "atom":
+        text = text.translate(XML_FORBIDDEN)
+    return text.rstrip() + "\n"
 
 
 def headline(edition: Edition) -> str:
-    """What the digest begins with: the headline of its first event, else its name and the day."""
-    told = sanitize(edition.events[0].lead.title) if edition.events else ""
-    return told or f"{edition.name}, {edition.day:%A}, {_day(edition.day)}"
+    """The headline of the top event, or else the name and date of the digest."""
+    title = plain(edition.events[0].lead.title) if edition.events else ""
+    return title or f"{edition.name}, {format_day(edition.day)}"
 
 
-def people(edition: Edition) -> tuple[str, ...]:
-    """Sentences on who was in the news more than usual, who is back, and who is new."""
-    more = [f"{one.name} ({_counted(one.stories, 'story', 'stories')})" for one in edition.trends]
-    back = [f"{one.name} (the last story was on {_day(one.last)})" for one in edition.returns]
-    new = [f"{one.name} ({_counted(len(one.outlets), 'outlet', 'outlets')})" for one in edition.newcomers]
-    told = (("In the news more than usual", more), ("Back after a while", back), ("New names", new))
-    return tuple(f"{what}: {', '.join(names)}." for what, names in told if names)
+def describe_people(edition: Edition) -> tuple[str, ...]:
+    """One line each for the trends, the comebacks and the new names, if there are any."""
+    groups = {
+        "In the news more than usual": [
+            f"{trend.name} ({_pluralise(trend.stories, 'story', 'stories')})" for trend in edition.trends
+        ],
+        "Back after a while": [
+            f"{person.name} (the last story was on {_format_date(person.last)})" for person in edition.returns
+        ],
+        "New names": [
+            f"{person.name} ({_pluralise(len(person.outlets), 'outlet', 'outlets')})" for person in edition.newcomers
+        ],
+    }
+    return tuple(f"{heading}: {', '.join(people)}." for heading, people in groups.items() if people)
 
 
 def file_name(edition: Edition, form: Format) -> str:
-    """The name of the file: the day, and the people or the watch that the digest is for."""
-    about = "-".join(["", *edition.people, *(["watch", edition.watch] if edition.watch else [])])[:120]
-    return f"digest-{edition.day.isoformat()}{about}{SUFFIXES[form]}"
+    """Made of the date, and the people or the watch that the digest is for."""
+    parts = list(edition.people)
+    if edition.watch:
+        parts += ["watch", edition.watch]
+    suffix = "".join(f"-{part}" for part in parts)[:120]
+    return f"digest-{edition.day.isoformat()}{suffix}{SUFFIXES[form]}"
 
 
 @cache
-def templates(package: str) -> "Environment":
-    """The templates of a package. They can use those of the digest."""
-    from jinja2 import ChoiceLoader, Environment, PackageLoader, StrictUndefined, select_autoescape  # takes 0.07 s
-
-    from aggregator.digest.compiled import Compiled
-
+def templates(package: str) -> Environment:
+    """The Jinja environment for a package's templates, which can include those of the digest."""
     environment = Environment(
-        bytecode_cache=Compiled(Path(__file__)),
-        loader=ChoiceLoader([PackageLoader(one) for one in dict.fromkeys((package, "aggregator.digest"))]),
+        loader=ChoiceLoader([PackageLoader(name) for name in dict.fromkeys((package, "aggregator.digest"))]),
         autoescape=select_autoescape(enabled_extensions=("html.jinja", "atom.jinja")),
         trim_blocks=True,
         lstrip_blocks=True,
         undefined=StrictUndefined,
     )
     environment.filters |= {
-        "visible": sanitize,
-        "marked_down": _marked_down,
-        "address": address,
-        "day": _day,
-        "sentence": sentence,
-        "wrapped": _wrapped,
+        "visible": plain,
+        "markdown": _escape_markdown,
+        "safe_url": safe_url,
+        "sentence": as_sentence,
+        "wrapped": _wrap,
         "headline": headline,
-        "people": people,
-        "direction": direction,
-        "side": side,
-        "utc": _utc,
+        "describe_people": describe_people,
+        "language_direction": language_direction,
+        "text_direction": text_direction,
+        "utc": _format_utc,
     }
-    environment.globals |= {"counted": _counted, "other_day": _other_day, "moment": _moment}
+    environment.globals |= {"pluralise": _pluralise, "other_day": _other_day, "local_time": _format_local_time}
     return environment
 
 
-def _marked_down(text: str) -> str:
-    """Text of a page, escaped so that Markdown shows it as it is."""
-    return _MARKS.sub(lambda found: f"{found[2]}\\" if found[2] else f"\\{found[1] or ''}", sanitize(text))
+def safe_url(url: str) -> str:
+    """A link target with special characters percent-encoded. Anything but http and https becomes "#"."""
+    if not url.startswith(("https://", "http://")):
+        return "#"
+    return quote(url, safe="%/:?#[]@!$&'*+,;=~", errors="replace")
 
 
-def address(url: str) -> str:
-    """The target of a link, with special characters escaped. An address that is not http or https becomes "#"."""
-    return quote(url, safe="%/:?#[]@!$&'*+,;=~", errors="replace") if url.startswith(("https://", "http://")) else "#"
-
-
-def _day(day: date) -> str:
-    return f"{day.day} {day:%B %Y}"
-
-
-def _other_day(entry: Entry, day: date) -> str:
-    """The day on which a story was published, if that is not the day of the digest."""
-    is_other = entry.published is not None and entry.published.date() != day
-    return f"{entry.published.day} {entry.published:%B}" if entry.published and is_other else ""
-
-
-def sentence(text: str) -> str:
-    """The words as a sentence, with a capital and a full stop."""
+def as_sentence(text: str) -> str:
+    """With a capital and a full stop."""
     return f"{text[:1].upper()}{text[1:].rstrip('.')}."
 
 
-def _moment(published: datetime, zone: tzinfo) -> str:
-    """The day and the time in a time zone."""
-    here = published.astimezone(zone)
-    return f"{here.day} {here:%B, %H:%M}"
+def format_day(day: date) -> str:
+    """Such as "Friday, 20 November 2026"."""
+    return f"{day:%A}, {_format_date(day)}"
 
 
-def _wrapped(text: str) -> str:
-    """Text with lines that are short enough for every mail program."""
-    return fill(text, LINE, break_long_words=False, break_on_hyphens=False)
-
-
-def _counted(number: int, one: str, several: str) -> str:
-    """The number with the word for it."""
-    return f"{number:,} {one if number == 1 else several}"
-
-
-def direction(language: str) -> str:
-    """The direction of text in a language, as HTML names it."""
+def language_direction(language: str) -> str:
+    """The HTML `dir` attribute for a language code."""
     if not language:
         return "auto"
     return "rtl" if language.partition("-")[0].lower() in RIGHT_TO_LEFT else "ltr"
 
 
-def side(text: str) -> str:
-    """The direction of a text by its first letter, for mail programs that cannot find it themselves."""
-    letters = (unicodedata.bidirectional(letter) for letter in text)
-    return "rtl" if next((one for one in letters if one in ("L", "R", "AL")), "L") != "L" else "ltr"
+def text_direction(text: str) -> str:
+    """The HTML `dir` attribute by the first letter, for mail clients that don't support "auto"."""
+    for character in text:
+        bidi_class = unicodedata.bidirectional(character)
+        if bidi_class in ("L", "R", "AL"):
+            return "ltr" if bidi_class == "L" else "rtl"
+    return "ltr"
 
 
-def _utc(moment: datetime) -> str:
-    """A time in the format of Atom."""
-    return f"{moment.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
+def _escape_markdown(text: str) -> str:
+    def escape(match: re.Match[str]) -> str:
+        return f"{match['number'] or ''}\\{match['mark'] or ''}"
+
+    return _MARKDOWN_SPECIAL.sub(escape, plain(text))
+
+
+def _format_date(day: date) -> str:
+    return f"{day.day} {day:%B %Y}"
+
+
+def _other_day(entry: DigestEntry, day: date) -> str:
+    """The date of a story if it differs from that of the digest, otherwise empty."""
+    if entry.published is None or entry.published.date() == day:
+        return ""
+    return f"{entry.published.day} {entry.published:%B}"
+
+
+def _format_local_time(timestamp: datetime, zone: tzinfo) -> str:
+    local = timestamp.astimezone(zone)
+    return f"{local.day} {local:%B, %H:%M}"
+
+
+def _format_utc(timestamp: datetime) -> str:
+    return f"{timestamp.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
+
+
+def _wrap(text: str) -> str:
+    return fill(text, LINE_CHARS, break_long_words=False, break_on_hyphens=False)
+
+
+def _pluralise(count: int, singular: str, plural: str) -> str:
+    return f"{count:,} {singular if count == 1 else plural}"

@@ -1,50 +1,45 @@
-"""The sections of a digest: the celebrities of the day, and the stories that are most about each."""
+"""The sections of a digest: the celebrities of the day, each with the stories that are most about them."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
-from aggregator.dedupe.assignments import story_time
-from aggregator.digest.edition import Entry, Section
+from aggregator.digest.edition import DigestEntry, Section
 from aggregator.digest.excerpt import excerpt
-from aggregator.digest.gathered import Gathered
-from aggregator.digest.outlets import outlet
+from aggregator.digest.outlets import outlet_name
+from aggregator.digest.selection import DayStories
+from aggregator.index.places import told_at
 from aggregator.model import HEADLINE, Story, TaggedPerson
 
-Named = Sequence[tuple[str, list[Story]]]
+StoriesByPerson = Sequence[tuple[str, list[Story]]]  # pairs of a person's id and the stories that name them
 
 
-def ranked(gathered: Gathered) -> Named:
-    """The ids and stories of the celebrities whom a story of the day is about, or who were asked for.
-
-    Most stories first.
-    """
-    named: dict[str, list[Story]] = defaultdict(list)
-    for story in gathered.stories:
+def rank_people(day: DayStories) -> StoriesByPerson:
+    """The people that the digest is limited to, or else all whom a story is about. Most stories first."""
+    stories_by_person: dict[str, list[Story]] = defaultdict(list)
+    for story in day.stories:
         for person in story.people:
-            if not gathered.people or person.id in gathered.people:
-                named[person.id].append(story)
-    wanted = (one for one in named.items() if gathered.people or about(*one))
-    return sorted(wanted, key=lambda item: _weight(*item))
+            if not day.people or person.id in day.people:
+                stories_by_person[person.id].append(story)
+    people = [(id, stories) for id, stories in stories_by_person.items() if day.people or count_about(id, stories)]
+    return sorted(people, key=lambda pair: _person_rank(*pair))
 
 
-def section(person: str, stories: Sequence[Story], zone: ZoneInfo, limit: int) -> Section:
-    """The section of one celebrity. limit: most stories in it."""
-    best = sorted(stories, key=lambda story: _rank(story, person))[:limit]
-    entries = tuple(entry(story, tag(story, person).role, zone) for story in best)
-    return Section(person, name(person, stories), len(stories), entries)
+def build_section(person: str, stories: Sequence[Story], zone: ZoneInfo, limit: int) -> Section:
+    best = sorted(stories, key=lambda story: _story_rank(story, person))[:limit]
+    entries = tuple(build_entry(story, find_tag(story, person).role, zone) for story in best)
+    return Section(person, person_name(person, stories), len(stories), entries)
 
 
-def entry(story: Story, role: str, zone: ZoneInfo) -> Entry:
-    """A story as an entry of the digest."""
-    return Entry(
+def build_entry(story: Story, role: str, zone: ZoneInfo) -> DigestEntry:
+    return DigestEntry(
         id=story.id,
-        title=title(story),
+        title=display_title(story),
         url=story.url,
-        outlet=outlet(story),
+        outlet=outlet_name(story),
         authors=story.authors,
-        published=_published(story, zone),
+        published=_local_published(story, zone),
         is_day=story.published_precision == "day",
         role=role,
         excerpt=excerpt(story.body, story.title),
@@ -55,44 +50,42 @@ def entry(story: Story, role: str, zone: ZoneInfo) -> Entry:
     )
 
 
-def _published(story: Story, zone: ZoneInfo) -> datetime | None:
-    """The time of publication in a time zone. A day without a time becomes its midnight there."""
-    if story.published and story.published_precision == "day":
-        return datetime.combine(story.published.date(), time(), zone)
-    return story.published.astimezone(zone) if story.published else None
-
-
-def title(story: Story) -> str:
-    """The title on one line. The address if there is no title."""
+def display_title(story: Story) -> str:
+    """The title on one line, or the URL if there is none."""
     return " ".join(story.title.split()) or story.url
 
 
-def about(person: str, stories: Iterable[Story]) -> int:
-    """How many of the stories are about the person."""
-    return sum(tag(story, person).role == "about" for story in stories)
+def count_about(person: str, stories: Iterable[Story]) -> int:
+    """How many of the stories are about the person, rather than only mentioning them."""
+    return sum(find_tag(story, person).role == "about" for story in stories)
 
 
-def tag(story: Story, person: str) -> TaggedPerson:
-    """The person as tagged in a story that names them."""
-    return next(one for one in story.people if one.id == person)
+def find_tag(story: Story, person: str) -> TaggedPerson:
+    """The story must name the person."""
+    return next(tag for tag in story.people if tag.id == person)
 
 
-def name(person: str, stories: Sequence[Story]) -> str:
-    """The name of the person, as the stories are tagged with it."""
-    return tag(stories[0], person).name
+def person_name(person: str, stories: Sequence[Story]) -> str:
+    return find_tag(stories[0], person).name
 
 
-def names(stories: Iterable[Story]) -> Mapping[str, str]:
-    """The names of all people in the stories, by id."""
+def names_by_id(stories: Iterable[Story]) -> Mapping[str, str]:
     return {person.id: person.name for story in stories for person in story.people}
 
 
-def _weight(person: str, stories: Sequence[Story]) -> tuple[int, int, str, str]:
-    """The sort key of a celebrity: most stories about them first, then most stories, then the name."""
-    return -about(person, stories), -len(stories), name(person, stories).casefold(), person
+def _local_published(story: Story, zone: ZoneInfo) -> datetime | None:
+    """A date without a time becomes local midnight."""
+    if story.published is None:
+        return None
+    if story.published_precision == "day":
+        return datetime.combine(story.published.date(), time(), zone)
+    return story.published.astimezone(zone)
 
 
-def _rank(story: Story, person: str) -> tuple[bool, float, float, str]:
-    """The sort key of a story: stories about the person first, then by salience, then the newest, then by id."""
-    tagged = tag(story, person)
-    return tagged.role != "about", -tagged.salience, -story_time(story).timestamp(), story.id
+def _person_rank(person: str, stories: Sequence[Story]) -> tuple[int, int, str, str]:
+    return -count_about(person, stories), -len(stories), person_name(person, stories).casefold(), person
+
+
+def _story_rank(story: Story, person: str) -> tuple[bool, float, float, str]:
+    tag = find_tag(story, person)
+    return tag.role != "about", -tag.salience, -told_at(story).timestamp(), story.id

@@ -1,27 +1,36 @@
-"""The message of a watch, which has an alert for each event."""
+"""A bulletin is one message of a watch. It has an alert for each event."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from hashlib import blake2b
-from typing import Literal
+from typing import Any, Literal
+
+from aggregator.digest.quotes import CreditedQuote
+from aggregator.model import from_dict
 
 State = Literal["queued", "sending", "delivered"]
+# For the sentences of alerts that were stored before alerts had quotations.
+_OLD_VERDICT = re.compile(r"^now | tells that what |\bfirst\b")
+_OLD_NOTICE = re.compile(r" (?:corrected|retracted) its story")
 
 
 @dataclass(frozen=True, slots=True)
 class Alert:
-    """What is told of one event, as it was at that moment.
+    """What is reported about one event.
 
-    cluster: the id of the event's cluster then.
-    is_update: whether the event was told before.
-    story: the id of the story to read; title, url, outlet, published and excerpt are those of this story.
-    outlets: how many tell of the event.
-    broke: a sentence that says who broke it; empty if only one outlet has it.
-    news: what is new, as sentences.
-    stories: shortened ids of all its stories, by which the event is recognised later.
-    facts: keys of the facts that need not be told again.
+    cluster: the id of the event's cluster at that time.
+    is_update: the reader already knows the event.
+    story: the id of the story to read. title, url, outlet, published, excerpt and people are from this story.
+    outlets: how many cover the event.
+    broke: a sentence on where the news came from; empty if only one outlet has it.
+    news: for an update, what is new, as sentences.
+    stories: the short ids of the event's stories, by which it is recognised later.
+    facts: the keys of the facts that need not be reported again.
+    quote: the latest denial, otherwise the evidence of the story to read.
+    statements: for an update, the new denials and on-the-record statements.
     """
 
     cluster: str
@@ -38,14 +47,25 @@ class Alert:
     people: tuple[str, ...]
     stories: tuple[str, ...]
     facts: tuple[str, ...]
+    quote: CreditedQuote | None = None
+    statements: tuple[CreditedQuote, ...] = ()
+
+    @property
+    def quotations(self) -> tuple[CreditedQuote, ...]:
+        """The new statements, followed by `quote` unless it is one of them."""
+        if self.quote is None or self.quote in self.statements:
+            return self.statements
+        return (*self.statements, self.quote)
+
+    @property
+    def teaser(self) -> str:
+        """The excerpt, unless a quotation says the same."""
+        return "" if any(quote.sentence == self.excerpt for quote in self.quotations) else self.excerpt
 
 
 @dataclass(frozen=True, slots=True)
 class Bulletin:
-    """One message of a watch.
-
-    number: counts the messages. at: when it was composed. is_test: it only tests the channels.
-    """
+    """number: counts the watch's bulletins from 1. at: when it was composed. is_test: it only tests the channels."""
 
     watch: str
     number: int
@@ -55,16 +75,17 @@ class Bulletin:
 
     @property
     def id(self) -> str:
-        """The same at every attempt to deliver this bulletin. No other bulletin has it."""
-        told = f"{self.watch} {self.number} {self.at.isoformat()} {' '.join(alert.cluster for alert in self.alerts)}"
-        return blake2b(told.encode(), digest_size=16).hexdigest()
+        """Unique, and the same at every attempt to deliver the bulletin."""
+        clusters = " ".join(alert.cluster for alert in self.alerts)
+        identity = f"{self.watch} {self.number} {self.at.isoformat()} {clusters}"
+        return blake2b(identity.encode(), digest_size=16).hexdigest()
 
 
 @dataclass(frozen=True, slots=True)
 class Delivery:
-    """The delivery of a bulletin to one channel. attempts: how many were begun.
+    """The delivery of a bulletin to one channel. After a crash in the state "sending", it may or may not have arrived.
 
-    state: after a crash, a bulletin that was "sending" may have arrived or not.
+    attempts: how many were started. at: the start of the last one.
     """
 
     channel: str
@@ -74,20 +95,36 @@ class Delivery:
 
 
 @dataclass(frozen=True, slots=True)
-class Outgoing:
-    """A bulletin and its deliveries."""
+class OutgoingBulletin:
+    """A bulletin and its deliveries, as they are stored."""
 
     bulletin: Bulletin
     deliveries: tuple[Delivery, ...]
 
+    @classmethod
+    def from_stored(cls, fields: Mapping[str, Any]) -> "OutgoingBulletin":
+        """An alert without the field `quote` was stored with verdicts and an unproven "first", which are dropped."""
+        outgoing = from_dict(cls, fields)
+        pairs = zip(outgoing.bulletin.alerts, fields["bulletin"]["alerts"], strict=True)
+        return outgoing.with_alerts([alert if "quote" in stored else _drop_verdicts(alert) for alert, stored in pairs])
+
+    def with_alerts(self, alerts: Sequence[Alert]) -> "OutgoingBulletin":
+        return replace(self, bulletin=replace(self.bulletin, alerts=tuple(alerts)))
+
+    def with_delivery(self, changed: Delivery) -> "OutgoingBulletin":
+        deliveries = (changed if delivery.channel == changed.channel else delivery for delivery in self.deliveries)
+        return replace(self, deliveries=tuple(deliveries))
+
     def pending(self, channels: Sequence[str]) -> tuple[Delivery, ...]:
-        """The deliveries that are left, for the channels that the watch has now."""
-        return tuple(one for one in self.deliveries if one.state != "delivered" and one.channel in channels)
+        """The unfinished deliveries to the channels that the watch has now."""
+        return tuple(
+            delivery for delivery in self.deliveries if delivery.state != "delivered" and delivery.channel in channels
+        )
 
 
 @dataclass(frozen=True)
-class Past:
-    """What a watch told before. bulletins: all that are stored."""
+class AlertHistory:
+    """The stored bulletins of a watch."""
 
     bulletins: Sequence[Bulletin]
 
@@ -97,9 +134,14 @@ class Past:
         return ((bulletin.at, alert) for bulletin in self.bulletins for alert in bulletin.alerts)
 
     def by_story(self) -> Mapping[str, Sequence[Alert]]:
-        """The alerts that told of each story, by its shortened id."""
-        found: dict[str, list[Alert]] = defaultdict(list)
+        """The alerts that covered each story, by its short id."""
+        alerts: dict[str, list[Alert]] = defaultdict(list)
         for _, alert in self.alerts:
             for story in alert.stories:
-                found[story].append(alert)
-        return found
+                alerts[story].append(alert)
+        return alerts
+
+
+def _drop_verdicts(alert: Alert) -> Alert:
+    news = tuple(text for text in alert.news if _OLD_NOTICE.search(text) or not _OLD_VERDICT.search(text))
+    return replace(alert, broke="", news=news)

@@ -1,31 +1,33 @@
-"""The Atom feed of a watch, at a secret address."""
+"""The Atom feed of a watch, at a secret URL."""
 
 import base64
 import hmac
 
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
-from aggregator.watch.ledger import read
-from aggregator.watch.printed import feed
-from aggregator.watch.store import secret, watches
+from aggregator.watch.rendering import render_feed
+from aggregator.watch.state import load_bulletins
+from aggregator.watch.store import get_secret, list_watches
 from aggregator.watch.watch import Watch
 
 
-def path(key: str) -> str:
-    """The path of a watch's feed. It is made from the secret of the watch, and does not reveal it."""
-    made = hmac.digest(key.encode(), b"feed", "sha256")
-    return f"/feeds/watches/{base64.urlsafe_b64encode(made).decode().rstrip('=')}.atom"
+def feed_path(secret: str) -> str:
+    """The URL path of a watch's feed. It is derived from the watch's secret and doesn't reveal it."""
+    token = base64.urlsafe_b64encode(hmac.digest(secret.encode(), b"feed", "sha256")).decode().rstrip("=")
+    return f"/feeds/watches/{token}.atom"
 
 
-def at(index: Index, asked: str, address: str, web: str = "") -> str:
-    """The Atom feed at this path. address: that of the feed. web: that of our pages. Raises UnknownWatch."""
-    watch = _watch(index, asked)
-    bulletins = (slot.outgoing.bulletin for slot in read(index, watch.name))
-    return feed(watch.name, bulletins, watch.since, address, web)
+def get_feed(index: Index, path: str, feed_url: str, web: str = "") -> str:
+    """The Atom feed at a URL path. web: the base URL of our web pages. Raises UnknownWatch."""
+    watch = _find_watch(index, path)
+    bulletins = (slot.outgoing.bulletin for slot in load_bulletins(index, watch.name))
+    return render_feed(watch.name, bulletins, watch.since, feed_url, web)
 
 
-def _watch(index: Index, asked: str) -> Watch:
-    for watch in watches(index):
-        if "feed" in watch.channels and hmac.compare_digest(path(secret(index, watch.name)).encode(), asked.encode()):
+def _find_watch(index: Index, path: str) -> Watch:
+    for watch in list_watches(index):
+        if "feed" not in watch.channels:
+            continue
+        if hmac.compare_digest(feed_path(get_secret(index, watch.name)).encode(), path.encode()):
             return watch
-    raise UnknownWatch("There is no feed at this address; `aggregator watch show NAME` says the right one")
+    raise UnknownWatch("There is no feed at this address; `aggregator watch show NAME` prints the right one")

@@ -1,33 +1,32 @@
-"""Whom the readers follow: the celebrities for whom there are watches."""
+"""The celebrities whom the readers follow, which are those that a watch looks for."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.query.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
-from aggregator.watch.meaning import Meanings
-from aggregator.watch.store import watches
+from aggregator.index.queries.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
+from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.store import list_watches
 
 
-def followed(index: Index, meanings: Meanings) -> frozenset[str]:
-    """The ids of the celebrities whom the watches look for. A watch that is paused, or cannot be read, has none."""
-    found: set[str] = set()
-    for watch in watches(index):
+def followed_people(index: Index, parser: WatchQueryParser) -> frozenset[str]:
+    """The ids of the people in the queries of all active watches."""
+    people: set[str] = set()
+    for watch in list_watches(index):
         if not watch.is_paused:
-            try:
-                found.update(people_of(meanings.read(watch.query).node))
-            except BadInput:
-                continue  # `aggregator watch check` tells of it
-    return frozenset(found)
+            with suppress(BadInput):  # `aggregator watch check` reports an invalid query
+                people.update(people_in_query(parser.parse(watch.query).node))
+    return frozenset(people)
 
 
-def people_of(node: Node) -> Iterator[str]:
-    """The ids of people whom a query looks for, and not of those whom it leaves out."""
+def people_in_query(node: Node) -> Iterator[str]:
+    """The ids of the people whom a query looks for, without those whom it excludes."""
     match node:
         case Exact("celebrity" | "about", id):
             yield id
         case And(parts) | Or(parts) | Best(parts):
             for part in parts:
-                yield from people_of(part)
+                yield from people_in_query(part)
         case Weighted(part) | Constant(part) | Preferring(part):
-            yield from people_of(part)
+            yield from people_in_query(part)

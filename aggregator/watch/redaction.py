@@ -1,47 +1,43 @@
-"""Takes stories out of the alerts that are stored. A neutral sentence stands in their place."""
+"""Removes taken-down stories from stored alerts: a placeholder replaces each, and quotations from it are deleted."""
 
 from dataclasses import replace
 from typing import Any
 
-from aggregator.digest.redaction import TAKEN_OUT, Tells
-from aggregator.index import Index, StoreEntry
-from aggregator.model import from_dict, to_dict
-from aggregator.store.entries import update_entry
-from aggregator.watch.bulletin import Alert, Outgoing
-from aggregator.watch.store import ALERT
+from aggregator.digest.redaction import PLACEHOLDER, StoryFilter
+from aggregator.index import Entry, Index
+from aggregator.index.register import change
+from aggregator.model import to_dict
+from aggregator.watch.bulletin import Alert, OutgoingBulletin
+from aggregator.watch.store import ALERT_KIND
 
 
-def redact(index: Index, is_unwanted: Tells, *, is_dry: bool = False) -> int:
-    """Take stories out of the bulletins of all watches. Returns how many bulletins changed.
+def redact_alerts(index: Index, is_unwanted: StoryFilter, *, dry_run: bool = False) -> int:
+    """Redact the bulletins of all watches, and with them their feeds. Returns how many bulletins changed.
 
-    Feeds change with them. Messages that were delivered cannot be changed. Raises IndexUnavailable; it can then be
-    repeated.
+    Raises IndexUnavailable; it is safe to repeat.
     """
-    entries = [entry for entry in index.entries(ALERT) if "/" in entry.key]
-    return sum(_redact(index, entry, is_unwanted, is_dry) for entry in entries)
+
+    def redact_entry(entry: Entry | None) -> dict[str, Any] | None:
+        """The new value, or None if there is nothing to change."""
+        if entry is None:
+            return None
+        outgoing = OutgoingBulletin.from_stored(entry.value)
+        redacted = outgoing.with_alerts([_redact_alert(alert, is_unwanted) for alert in outgoing.bulletin.alerts])
+        return None if redacted == outgoing else to_dict(redacted)
+
+    keys = [entry.key for entry in index.entries(ALERT_KIND) if "/" in entry.key and redact_entry(entry)]
+    if not dry_run:
+        for key in keys:
+            change(index, ALERT_KIND, key, redact_entry)
+    return len(keys)
 
 
-def _redact(index: Index, entry: StoreEntry, is_unwanted: Tells, is_dry: bool) -> bool:
-    def edit(found: StoreEntry | None) -> dict[str, Any] | None:
-        return _without(found, is_unwanted) if found else None
-
-    if edit(entry) is None:
-        return False
-    if not is_dry:
-        update_entry(index, ALERT, entry.key, edit)
-    return True
-
-
-def _without(entry: StoreEntry, is_unwanted: Tells) -> dict[str, Any] | None:
-    """The bulletin without the unwanted stories. None if it has none of them."""
-    outgoing = from_dict(Outgoing, entry.value)
-    alerts = tuple(_redacted(alert, is_unwanted) for alert in outgoing.bulletin.alerts)
-    if alerts == outgoing.bulletin.alerts:
-        return None
-    return to_dict(replace(outgoing, bulletin=replace(outgoing.bulletin, alerts=alerts)))
-
-
-def _redacted(alert: Alert, is_unwanted: Tells) -> Alert:
-    if not is_unwanted(alert.story, alert.url):
-        return alert
-    return replace(alert, title=TAKEN_OUT, url="", published=None, excerpt="", news=(), people=())
+def _redact_alert(alert: Alert, is_unwanted: StoryFilter) -> Alert:
+    """A quotation may come from another story than the one that the alert links to."""
+    statements = tuple(quote for quote in alert.statements if not is_unwanted(quote.story, quote.url))
+    alert = replace(alert, statements=statements)
+    if alert.quote and is_unwanted(alert.quote.story, alert.quote.url):
+        alert = replace(alert, quote=None)
+    if is_unwanted(alert.story, alert.url):
+        alert = replace(alert, title=PLACEHOLDER, url="", published=None, excerpt="", news=(), people=())
+    return alert

@@ -1,4 +1,4 @@
-"""Stores watches in the register of the index, so that every machine sees the same."""
+"""Stores watches in the key-value store of the index, so that all machines share them."""
 
 import base64
 import hmac
@@ -7,116 +7,118 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
+from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
-from aggregator.index import Index, StoreEntry
+from aggregator.index import Entry, Index
+from aggregator.index.register import change
 from aggregator.model import from_dict, to_dict
-from aggregator.store import entries
 from aggregator.watch.watch import Watch
 
-KIND = "watch"
-ALERT = "alert"  # keys: NAME for the ledger of a watch, NAME/SLOT for a message, digest:NAME:… for digests
-MOST = 500  # watches in an index
-TRIES = 20  # attempts at a change while others change the same entry
+WATCH_KIND = "watch"
+ALERT_KIND = "alert"  # keys: NAME for the state of a watch, NAME/SLOT for a bulletin, digest:NAME:… for sent digests
+MAX_WATCHES = 500
+MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 
 
-def watches(index: Index) -> tuple[Watch, ...]:
-    """All watches, by name."""
-    return tuple(from_dict(Watch, entry.value) for entry in index.entries(KIND))
+def list_watches(index: Index) -> tuple[Watch, ...]:
+    """Sorted by name."""
+    return tuple(from_dict(Watch, entry.value) for entry in index.entries(WATCH_KIND))
 
 
-def named(index: Index, name: str) -> Watch:
-    """The watch of that name. Raises UnknownWatch."""
-    return from_dict(Watch, _entry(index, name).value)
+def get_watch(index: Index, name: str) -> Watch:
+    """Raises UnknownWatch."""
+    return from_dict(Watch, _get_entry(index, name).value)
 
 
-def secret(index: Index, name: str) -> str:
-    """The key that signs the watch's webhooks and from which the address of its feed is made. Raises UnknownWatch."""
-    text: str = _entry(index, name).value["secret"]
-    return text
+def get_secret(index: Index, name: str) -> str:
+    """The secret from which a watch's signing keys and feed URL are derived. Raises UnknownWatch."""
+    return str(_get_entry(index, name).value["secret"])
 
 
-def keys(index: Index, name: str) -> Callable[[str], str]:
-    """Gives the key with which messages to a channel are signed. Raises UnknownWatch.
+def signing_keys(index: Index, name: str) -> Callable[[str], str]:
+    """A function from a channel of the watch to its signing key. Raises UnknownWatch.
 
-    Each receiver has a key of its own, so that none can sign for another. The first webhook has the secret of the
-    watch. So do all channels of a watch from before there were such keys.
+    Each receiver has its own key, so that none can forge messages to another. Only the channels in the stored list
+    "sharing" use the watch's secret itself: the first webhook, or all channels if there is no such list.
     """
-    value = _entry(index, name).value
-    own, sharing = str(value["secret"]), value.get("sharing")
-    return lambda channel: own if sharing is None or channel in sharing else _derived(own, channel)
+    value = _get_entry(index, name).value
+    secret, sharing = str(value["secret"]), value.get("sharing")
+
+    def key_for(channel: str) -> str:
+        if sharing is None or channel in sharing:
+            return secret
+        key = hmac.digest(base64.b64decode(secret.removeprefix(SECRET_PREFIX)), channel.encode(), "sha256")
+        return SECRET_PREFIX + base64.b64encode(key).decode()
+
+    return key_for
 
 
-def _derived(own: str, channel: str) -> str:
-    from aggregator.channels.webhook import SECRET_PREFIX
+def add_watch(index: Index, watch: Watch) -> str:
+    """Store a new watch and return its secret. Parse its query with `WatchQueryParser` first.
 
-    key = hmac.digest(base64.b64decode(own.removeprefix(SECRET_PREFIX)), channel.encode(), "sha256")
-    return SECRET_PREFIX + base64.b64encode(key).decode()
-
-
-def add(index: Index, watch: Watch) -> str:
-    """Store a new watch. Returns its secret. The query must have been read by `Meanings.read` before.
-
-    Raises BadInput if the watch is malformed, or if there is one of that name.
+    Raises BadInput if the watch is invalid or its name is taken.
     """
-    from aggregator.channels.webhook import new_secret  # with all that a request needs: 0.3 s
-
-    value = to_dict(watch.checked())
-    if len(index.entries(KIND)) >= MOST:
-        raise BadInput(f"there are {MOST} watches, which is the most; remove one first")
-    made = new_secret()
-    value["sharing"] = [channel for channel in watch.channels if channel.startswith("http")][:1]
-    if index.enter(KIND, watch.name, {**value, "secret": made}, None) is None:
+    value = to_dict(watch.validated())
+    if len(index.entries(WATCH_KIND)) >= MAX_WATCHES:
+        raise BadInput(f"the limit of {MAX_WATCHES} watches is reached; remove one first")
+    secret = new_secret()
+    webhooks = [channel for channel in watch.channels if channel.startswith("http")]
+    if index.enter(WATCH_KIND, watch.name, {**value, "sharing": webhooks[:1], "secret": secret}, None) is None:
         raise BadInput(
-            f"there is a watch {watch.name!r} already; `aggregator watch change` changes it, or choose another name"
+            f"a watch named {watch.name!r} already exists; edit it with `aggregator watch change`, "
+            "or choose another name"
         )
-    return made
+    return secret
 
 
-def change(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Watch:
-    """Change a watch, but not its name. Returns the changed watch. Raises UnknownWatch, BadInput."""
+def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Watch:
+    """Change anything but the name of a watch, and return the result. Raises UnknownWatch, BadInput."""
 
-    def edited(entry: StoreEntry | None) -> dict[str, Any]:
-        found = _known(entry, name)
-        sharing = {"sharing": found.value.get("sharing", found.value["channels"])}
-        return {**found.value, **sharing, **to_dict(replace(edit(from_dict(Watch, found.value)), name=name).checked())}
+    def edit_entry(entry: Entry | None) -> dict[str, Any]:
+        value = _require(entry, name).value
+        watch = replace(edit(from_dict(Watch, value)), name=name).validated()
+        return {**value, "sharing": value.get("sharing", value["channels"]), **to_dict(watch)}
 
-    return from_dict(Watch, _known(entries.update_entry(index, KIND, name, edited), name).value)
-
-
-def pause(index: Index, name: str) -> Watch:
-    """Send no alerts until the watch is resumed."""
-    return change(index, name, lambda watch: replace(watch, is_paused=True))
+    return from_dict(Watch, _require(change(index, WATCH_KIND, name, edit_entry), name).value)
 
 
-def resume(index: Index, name: str, now: datetime) -> Watch:
-    """End a pause. What happened meanwhile is not told. Channels that were given up are tried again."""
-    watch = change(index, name, lambda one: replace(one, is_paused=False, since=now if one.is_paused else one.since))
-    entries.update_entry(index, ALERT, name, lambda entry: {**entry.value, "health": []} if entry else None)
+def pause_watch(index: Index, name: str) -> Watch:
+    return update_watch(index, name, lambda watch: replace(watch, is_paused=True))
+
+
+def resume_watch(index: Index, name: str, now: datetime) -> Watch:
+    """End a pause, without reporting what happened during it. Also reactivates suspended channels."""
+
+    def resume(watch: Watch) -> Watch:
+        return replace(watch, is_paused=False, since=now) if watch.is_paused else watch
+
+    watch = update_watch(index, name, resume)
+    change(index, ALERT_KIND, name, lambda entry: {**entry.value, "health": []} if entry else None)
     return watch
 
 
-def remove(index: Index, name: str) -> None:
-    """Remove a watch and its messages. Raises UnknownWatch."""
-    _strike(index, KIND, _entry(index, name))
-    for entry in index.entries(ALERT):
+def remove_watch(index: Index, name: str) -> None:
+    """Also removes its state and bulletins. Raises UnknownWatch."""
+    _force_delete(index, WATCH_KIND, _get_entry(index, name))
+    for entry in index.entries(ALERT_KIND):
         if entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:")):
-            _strike(index, ALERT, entry)
+            _force_delete(index, ALERT_KIND, entry)
 
 
-def _entry(index: Index, name: str) -> StoreEntry:
-    return _known(index.entry(KIND, name), name)
+def _get_entry(index: Index, name: str) -> Entry:
+    return _require(index.entry(WATCH_KIND, name), name)
 
 
-def _known(entry: StoreEntry | None, name: str) -> StoreEntry:
+def _require(entry: Entry | None, name: str) -> Entry:
     if entry is None:
         raise UnknownWatch(f"there is no watch {name[:80]!r}; `aggregator watch list` shows them")
     return entry
 
 
-def _strike(index: Index, kind: str, entry: StoreEntry) -> None:
-    """Remove an entry, also if another process writes it at the same time."""
-    left: StoreEntry | None = entry
-    for _ in range(TRIES):
-        if left is None or index.strike(kind, left.key, left.version):
+def _force_delete(index: Index, kind: str, entry: Entry) -> None:
+    """Delete an entry even if another process is writing it."""
+    current: Entry | None = entry
+    for _ in range(MAX_ATTEMPTS):
+        if current is None or index.strike(kind, current.key, current.version):
             return
-        left = index.entry(kind, entry.key)
+        current = index.entry(kind, entry.key)

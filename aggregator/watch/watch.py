@@ -1,4 +1,4 @@
-"""A watch: the search, the channels, and when alerts are sent."""
+"""The definition of a watch: its query, its channels, and when it may send alerts."""
 
 import re
 from collections.abc import Sequence
@@ -9,28 +9,28 @@ from zoneinfo import ZoneInfo
 
 from aggregator.channels.address import Channel, parse_channel
 from aggregator.errors import BadInput
-from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.index.queries.query import MOST_CHARS
 
 Pace = Literal["15m", "hourly", "daily", "digest"]
 PACES: tuple[Pace, ...] = get_args(Pace)
-LEAST = {"15m": timedelta(minutes=15), "hourly": timedelta(hours=1)}  # between two messages
-MOST_CHANNELS = 10
-LONGEST_NAME = 40  # letters
+MIN_INTERVALS = {"15m": timedelta(minutes=15), "hourly": timedelta(hours=1)}  # between two messages
+MAX_CHANNELS = 10
+MAX_NAME_CHARS = 40
 _NAME = re.compile(r"[a-z0-9]+(?:-[a-z0-9]+)*")
-_QUIET = re.compile(r"([01]\d|2[0-3]):([0-5]\d)-([01]\d|2[0-3]):([0-5]\d)")
-_HOURS = re.compile(r"(\d\d?)(?:[:.](\d\d))? ?(?:[-–—]|to) ?(\d\d?)(?:[:.](\d\d))?")  # "22-7", "9:00 to 17:30"
+_QUIET_HOURS = re.compile(r"((?:[01]\d|2[0-3]):[0-5]\d)-((?:[01]\d|2[0-3]):[0-5]\d)")
+_LOOSE_HOURS = re.compile(r"(\d\d?)(?:[:.](\d\d))? ?(?:[-–—]|to) ?(\d\d?)(?:[:.](\d\d))?")  # "22-7", "9:00 to 17:30"
 
 
 @dataclass(frozen=True, slots=True)
 class Watch:
     """A saved search.
 
-    name: small letters, digits and single "-".
-    channels: texts for `aggregator.channels.parse`.
-    pace: at most one message in this time; "digest" means the digest of each day and no alerts.
-    quiet: hours in which nothing is sent, such as "22:00-07:00", or empty.
-    timezone: that of these hours and of the days.
-    since: only what is first seen later is told.
+    name: lowercase letters, digits and single hyphens.
+    channels: addresses such as "mail:ada@example.org".
+    since: only stories first seen after this time are reported.
+    pace: the minimum time between two messages. "digest" sends a daily digest instead of alerts.
+    quiet: the hours in which nothing is sent, such as "22:00-07:00", or empty.
+    timezone: of the quiet hours and of days.
     """
 
     name: str
@@ -42,69 +42,77 @@ class Watch:
     timezone: str = "UTC"
     is_paused: bool = False
 
-    def checked(self) -> Self:
-        """The same watch, with its hours as HH:MM-HH:MM. Raises BadInput if it is malformed. The query is checked by
-        `Meanings.read`.
-        """
-        if found := _HOURS.fullmatch(self.quiet.strip()):
-            first, past, last, after = found.groups()
-            start, end = f"{int(first):02}:{past or '00'}", f"{int(last):02}:{after or '00'}"
-            if self.quiet != f"{start}-{end}":
-                return replace(self, quiet=f"{start}-{end}").checked()
-        if not _NAME.fullmatch(self.name) or len(self.name) > LONGEST_NAME or self.name == "digest":
-            likely = "-".join(re.findall("[a-z0-9]+", self.name.lower()))
-            raise BadInput(
-                f"{self.name[:80]!r} is no name of a watch; write up to {LONGEST_NAME} small letters, digits and "
-                f'single "-", as {likely if 0 < len(likely) <= LONGEST_NAME else "kim-divorce"}'
-            )
-        if len(self.query) > MAX_QUERY_CHARS or not self.query.strip():
-            raise BadInput(f"the query must have 1 to {MAX_QUERY_CHARS:,} characters; change it")
-        if not 1 <= len(self.channels) <= MOST_CHANNELS or len(set(self.channels)) < len(self.channels):
-            raise BadInput(f"a watch has 1 to {MOST_CHANNELS} channels, each once; give --to CHANNEL for each")
+    def validated(self) -> Self:
+        """The watch with its quiet hours as HH:MM-HH:MM. Raises BadInput. Doesn't parse the query."""
+        _check_name(self.name)
+        if len(self.query) > MOST_CHARS or not self.query.strip():
+            raise BadInput(f"the query must have 1 to {MOST_CHARS:,} characters")
+        if not 1 <= len(self.channels) <= MAX_CHANNELS or len(set(self.channels)) < len(self.channels):
+            raise BadInput(f"a watch needs 1 to {MAX_CHANNELS} different channels; give --to CHANNEL for each")
         if self.pace not in PACES:
-            raise BadInput(f"{self.pace!r} is no pace; write one of {', '.join(PACES)}")
-        self._check_hours()
-        _ = self.places
-        return self
+            raise BadInput(f"unknown pace {self.pace!r}; use one of: {', '.join(PACES)}")
+        quiet = _normalise_quiet_hours(self.quiet)
+        try:
+            ZoneInfo(self.timezone)
+        except (KeyError, ValueError, OSError) as error:
+            raise BadInput(f"unknown time zone {self.timezone!r}; use for example Europe/London") from error
+        for channel in self.channels:
+            parse_channel(channel)
+        return replace(self, quiet=quiet)
 
     @property
-    def places(self) -> tuple[Channel, ...]:
-        """The parsed channels. Raises BadInput."""
+    def parsed_channels(self) -> tuple[Channel, ...]:
+        """Raises BadInput."""
         return tuple(map(parse_channel, self.channels))
 
     @property
     def zone(self) -> ZoneInfo:
-        """The time zone of its hours and days."""
         return ZoneInfo(self.timezone)
 
     def is_quiet(self, now: datetime) -> bool:
-        """Whether this is one of the quiet hours, by the clocks of the time zone."""
+        """Whether the local time is within the quiet hours."""
         if not self.quiet:
             return False
         start, end = map(time.fromisoformat, self.quiet.split("-"))
-        here = now.astimezone(self.zone).time()
-        return start <= here < end if start < end else here >= start or here < end
+        local = now.astimezone(self.zone).time()
+        if start < end:
+            return start <= local < end
+        return local >= start or local < end
 
-    def may_tell(self, now: datetime, last: datetime | None) -> bool:
-        """Whether the pace allows a message. last: when the last one was composed."""
+    def may_send(self, now: datetime, last_sent: datetime | None) -> bool:
+        """Whether the pace allows a new bulletin."""
         if self.pace == "digest":
             return False
-        if last is None:
+        if last_sent is None:
             return True
         if self.pace == "daily":
-            return now.astimezone(self.zone).date() > last.astimezone(self.zone).date()
-        return now - last >= LEAST[self.pace]
-
-    def _check_hours(self) -> None:
-        hours = _QUIET.fullmatch(self.quiet)
-        if self.quiet and (not hours or hours.groups()[:2] == hours.groups()[2:]):
-            raise BadInput(f"{self.quiet!r} are no quiet hours; write for example 22:00-07:00")
-        try:
-            _ = self.zone
-        except (KeyError, ValueError, OSError) as error:
-            raise BadInput(f"{self.timezone!r} is no time zone; write for example Europe/London") from error
+            return now.astimezone(self.zone).date() > last_sent.astimezone(self.zone).date()
+        return now - last_sent >= MIN_INTERVALS[self.pace]
 
 
-def distinct(channels: Sequence[str]) -> tuple[str, ...]:
-    """The channels in the form in which they are stored, each once. Raises BadInput."""
+def normalise_channels(channels: Sequence[str]) -> tuple[str, ...]:
+    """The channels in their stored form, without repetitions. Raises BadInput."""
     return tuple(dict.fromkeys(parse_channel(channel).text for channel in channels))
+
+
+def _check_name(name: str) -> None:
+    if _NAME.fullmatch(name) and len(name) <= MAX_NAME_CHARS and name != "digest":
+        return
+    suggestion = "-".join(re.findall("[a-z0-9]+", name.lower()))
+    if not 0 < len(suggestion) <= MAX_NAME_CHARS or suggestion == "digest":
+        suggestion = "red-carpet"
+    raise BadInput(
+        f"invalid watch name {name[:80]!r}; use up to {MAX_NAME_CHARS} lowercase letters, digits and single hyphens, "
+        f"such as {suggestion}"
+    )
+
+
+def _normalise_quiet_hours(text: str) -> str:
+    """Raises BadInput."""
+    if loose := _LOOSE_HOURS.fullmatch(text.strip()):
+        start_hour, start_minute, end_hour, end_minute = loose.groups("00")
+        text = f"{int(start_hour):02}:{start_minute}-{int(end_hour):02}:{end_minute}"
+    hours = _QUIET_HOURS.fullmatch(text)
+    if text and (not hours or hours[1] == hours[2]):
+        raise BadInput(f"invalid quiet hours {text!r}; use for example 22:00-07:00")
+    return text

@@ -81,7 +81,7 @@ def test_the_stories_most_about_a_person_come_first_and_no_more_than_asked_for(i
 
 
 def test_celebrities_beyond_the_last_section_are_named(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(composing, "SECTIONS", 1)
+    monkeypatch.setattr(composing, "MAX_SECTIONS", 1)
     edition = composed(index, story(people=[ODALYS, tagged("Wrenna Foxglove")]))
     assert list(titles(edition)) == ["Odalys Merrowick"]
     assert edition.others == (("Wrenna Foxglove", 1),)

@@ -63,8 +63,8 @@ def test_the_event_of_most_outlets_comes_first_whatever_the_hour(index: Index) -
 
 
 def test_events_that_are_not_told_are_named_or_counted(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(events, "EVENTS", 2)
-    monkeypatch.setattr(events, "ALSO", 3)
+    monkeypatch.setattr(events, "MAX_EVENTS", 2)
+    monkeypatch.setattr(events, "MAX_BRIEFS", 3)
     together(
         index,
         *(told(site, NOON - n * HOUR, slug="old", people=()) for n, site in ((9, "quay"), (8, "port"), (7, "pier"))),
@@ -150,8 +150,8 @@ def test_a_story_is_told_once_though_it_names_several(index: Index) -> None:
 def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
     index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(events, "WEIGHED", 2)
-    monkeypatch.setattr(events, "EARLIER", 1)
+    monkeypatch.setattr(events, "MAX_DAY_STORIES", 2)
+    monkeypatch.setattr(events, "MAX_EARLIER_STORIES", 1)
     before = [told(f"old{n}", NOON - DAY + n * HOUR) for n in range(3)]
     together(index, *before, *(told(f"new{n}", NOON + n * HOUR) for n in range(4)))
     (event,) = day(index)

@@ -10,7 +10,7 @@ from aggregator.digest.redaction import redact, redacted
 from aggregator.errors import BadInput
 from tests.digest.conftest import DAY
 from tests.digest.test_render import CHANGE, EDITION, ENTRY, LINK
-from tests.digest.test_written import put
+from tests.digest.test_storage import put
 
 
 def is_first(id: str, url: str) -> bool:

@@ -17,7 +17,7 @@ CLOCK = Clock(ZoneInfo("UTC"), NOON + timedelta(hours=6))
 def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(leading, "MOST", 2)
+    monkeypatch.setattr(leading, "MAX_CANDIDATES", 2)
     together(index, told("dock", people=()), told("pier", people=()), told("mole", people=()))
     index.put([told(site, people=()) for site in ("quay", "port", "reef")])
     index.put([told("cove", people=(ODALYS,))])

@@ -240,7 +240,7 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
 
 
 def test_what_is_kept_of_a_watch_does_not_grow(desk: Desk, index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ledger, "KEPT", 7)
+    monkeypatch.setattr(ledger, "MAX_BULLETINS", 7)
     desk.watch(channels=("feed",))
     start = NOON
     for n in range(12):

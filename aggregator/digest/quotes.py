@@ -1,0 +1,59 @@
+"""The quotations in digests and alerts. A label is only ever shown together with its sentence and its outlet."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from aggregator.clusters.citations import choose_citation
+from aggregator.digest.outlets import outlet_name
+from aggregator.digest.selection import is_withdrawn
+from aggregator.model import EVIDENCE_HEADINGS, EvidenceLabel, Story
+
+MAX_SENTENCE_CHARS = 1_000  # a longer sentence is left out with its label, because cutting it could change its meaning
+MAX_OUTLET_CHARS = 300
+MAX_URL_CHARS = 1_000
+
+
+@dataclass(frozen=True, slots=True)
+class CreditedQuote:
+    """A labelled sentence, with the id, URL and outlet of its story. speaker: empty unless the sentence names one."""
+
+    story: str
+    url: str
+    outlet: str
+    label: EvidenceLabel
+    sentence: str
+    speaker: str = ""
+
+    @property
+    def heading(self) -> str:
+        """The label as readers see it."""
+        return EVIDENCE_HEADINGS[self.label]
+
+    @property
+    def text(self) -> str:
+        """Label, sentence and outlet on one line."""
+        return f"{self.heading}: “{self.sentence}” ({self.outlet})"
+
+
+def quote_story(story: Story) -> CreditedQuote | None:
+    """None if the story has no evidence, or was removed or retracted."""
+    evidence = story.evidence
+    if evidence is None or len(evidence.sentence) > MAX_SENTENCE_CHARS or is_withdrawn(story):
+        return None
+    return CreditedQuote(
+        story=story.id,
+        url=story.url if len(story.url) <= MAX_URL_CHARS else "",
+        outlet=outlet_name(story)[:MAX_OUTLET_CHARS],
+        label=evidence.label,
+        sentence=" ".join(evidence.sentence.split()),
+        speaker=evidence.speaker,
+    )
+
+
+def choose_quote(stories: Iterable[Story], shown: Story) -> CreditedQuote | None:
+    """The latest denial among the stories of an event, otherwise the evidence of the story that is shown."""
+    candidates = {story.id: story for story in (*stories, shown) if not is_withdrawn(story)}
+    citation = choose_citation(candidates.values(), shown)
+    if citation is None or citation.story not in candidates:
+        return None
+    return quote_story(candidates[citation.story])

@@ -1,0 +1,144 @@
+"""Selects the stories of a digest, so that each story is in only one digest."""
+
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime, timedelta
+from functools import cached_property
+from types import MappingProxyType
+
+from aggregator.index.base import Index
+from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Not, Or, any_of, both
+from aggregator.index.texts.marks import said
+from aggregator.model import Story
+from aggregator.search.sites import kept, named
+from aggregator.text.days import Clock
+
+LATE_DAYS = 7  # a story that arrives later than this is no longer news
+MAX_UTC_LAG = timedelta(hours=12)  # in the westernmost time zone, a day starts this long after it does in UTC
+EVERYTHING = Everything()
+NO_DIGESTS: Mapping[date, Collection[str]] = MappingProxyType({})
+
+
+@dataclass(frozen=True, slots=True)
+class TopEvents:
+    """The ids of the clusters that are candidates for a digest, and the number of the day's other events."""
+
+    clusters: tuple[str, ...]
+    omitted: int
+
+
+@dataclass(frozen=True)
+class DayStories:
+    """The stories of one day's digest.
+
+    people: the ids of the people that the digest is limited to; empty means everyone.
+    watch, query: the name and query of the watch that the digest is for.
+    reported: the ids that other stored digests have reported, by day.
+    stories, duplicates: sorted by id.
+    omitted_events: the number of events whose stories were not loaded; None if all were.
+    """
+
+    day: date
+    clock: Clock
+    people: tuple[str, ...] = ()
+    watch: str = ""
+    query: Node = EVERYTHING
+    reported: Mapping[date, Collection[str]] = field(default_factory=dict)
+    stories: tuple[Story, ...] = ()
+    duplicates: tuple[Story, ...] = ()
+    omitted_events: int | None = None
+
+    @property
+    def start(self) -> datetime:
+        return self.clock.span(self.day)[0]
+
+    @property
+    def end(self) -> datetime:
+        """The start of the next day."""
+        return self.clock.span(self.day)[1]
+
+    @property
+    def is_filtered(self) -> bool:
+        """Whether the digest is limited to some people or to a watch."""
+        return bool(self.people or self.watch)
+
+    @property
+    def scope(self) -> Node:
+        """The query for the digest's people and watch, on any day."""
+        return both(self.query, people_query(self.people)) if self.people else self.query
+
+    @property
+    def story_ids(self) -> frozenset[str]:
+        return frozenset(story.id for story in (*self.stories, *self.duplicates))
+
+    @cached_property
+    def spans(self) -> tuple[tuple[datetime, datetime], ...]:
+        """The start and end of this day, and of the recent days with a stored digest, whose late stories go here."""
+        earlier = (day for day in self.reported if self.day - timedelta(days=LATE_DAYS) <= day < self.day)
+        return tuple(map(self.clock.span, (*sorted(earlier), self.day)))
+
+    @cached_property
+    def reported_ids(self) -> frozenset[str]:
+        return frozenset(id for ids in self.reported.values() for id in ids)
+
+    def is_news(self, id: str, at: datetime) -> bool:
+        """Whether a story or change from this time belongs in this digest."""
+        return id not in self.reported_ids and any(start <= at < end for start, end in self.spans)
+
+
+def gather(
+    index: Index,
+    day: date,
+    clock: Clock,
+    people: Collection[str] = (),
+    written: Mapping[date, Collection[str]] = NO_DIGESTS,
+    *,
+    watch: str = "",
+    query: Node = EVERYTHING,
+    leading: TopEvents | None = None,
+) -> DayStories:
+    """Load the stories published on a day, the undated ones first seen on it, and late ones from earlier days.
+
+    Removed and retracted stories are left out.
+    people: only stories that name one of these ids. watch, query: only stories that match this watch.
+    written: the ids that other stored digests have reported, by day. leading: only stories of these events.
+    """
+    omitted = leading.omitted if leading else None
+    selection = DayStories(day, clock, tuple(sorted(people)), watch, query, written, omitted_events=omitted)
+    candidates = both(period_query(selection.spans[0][0] - MAX_UTC_LAG, selection.end), selection.scope)
+    if leading:
+        candidates = both(candidates, any_of([Exact("cluster", cluster) for cluster in leading.clusters]))
+    stories = [
+        story
+        for story in named(index.scan(candidates), kept(index))
+        if selection.is_news(story.id, story_time(story, clock)) and not is_withdrawn(story)
+    ]
+    stories.sort(key=lambda story: story.id)
+    return replace(
+        selection,
+        stories=tuple(story for story in stories if not story.duplicate_of),
+        duplicates=tuple(story for story in stories if story.duplicate_of),
+    )
+
+
+def story_time(story: Story, clock: Clock) -> datetime:
+    """When a story was published, or else first seen. A date without a time counts as local midnight."""
+    if story.published and story.published_precision == "day":
+        return clock.span(story.published.date())[0]
+    return story.published or story.first_seen
+
+
+def people_query(people: Iterable[str]) -> Node:
+    """Matches the stories that name at least one of these ids."""
+    return any_of(Exact("celebrity", person) for person in sorted(people))
+
+
+def period_query(start: datetime, end: datetime) -> Node:
+    """Matches the stories published in a period, and undated ones that may have been first seen in it."""
+    undated = And((Not(Between()), Between(start, None, "fetched")))
+    return Or((Between(start, end), undated))
+
+
+def is_withdrawn(story: Story) -> bool:
+    """Whether the outlet has removed or retracted a story, so that none of its text may be shown."""
+    return story.removed is not None or said(story, ("retraction",)) is not None

@@ -1,0 +1,92 @@
+"""Stores finished digests, so that a digest doesn't change when stories arrive late."""
+
+import json
+import tempfile
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from hashlib import blake2b
+from pathlib import Path
+from typing import Self
+
+from aggregator.digest.edition import Edition
+from aggregator.digest.selection import LATE_DAYS, DayStories
+from aggregator.errors import BadInput
+from aggregator.model import from_dict, to_dict
+from aggregator.text import jsonlines
+
+FOLDER = "written"  # within DIGEST_DIR
+
+
+@dataclass(frozen=True, slots=True)
+class StoredDigest:
+    """A digest as it was first composed. told: the ids of its stories and duplicates, and the keys of its changes."""
+
+    edition: Edition
+    told: tuple[str, ...]
+
+    @classmethod
+    def from_edition(cls, edition: Edition, day: DayStories) -> Self:
+        return cls(edition, tuple(sorted(day.story_ids.union(change.key for change in edition.changes))))
+
+    @classmethod
+    def from_json(cls, text: str | bytes) -> Self:
+        """Raises TypeError or ValueError.
+
+        An event without the field `quote` was stored with a verdict and an unproven "first", which are dropped.
+        """
+        fields = json.loads(text)
+        match fields:
+            case {"edition": {"events": list(events)}}:
+                for event in events:
+                    if isinstance(event, dict) and "quote" not in event:
+                        event.update(word=None, by="", broke="")
+        return from_dict(cls, fields)
+
+    def to_json(self) -> str:
+        return f"{jsonlines.dump(to_dict(self))}\n"
+
+
+@dataclass(frozen=True, slots=True)
+class DigestStore:
+    """The stored digests of one series, which share a time zone and their people or watch.
+
+    folder: DIGEST_DIR. watch: the name and the query of the watch, or empty.
+    """
+
+    folder: Path
+    timezone: str
+    people: tuple[str, ...] = ()
+    watch: tuple[str, ...] = ()
+
+    def path(self, day: date) -> Path:
+        series = "\n".join((self.timezone, *sorted(self.people), *self.watch))
+        return self.folder / FOLDER / blake2b(series.encode(), digest_size=8).hexdigest() / f"{day.isoformat()}.json"
+
+    def load(self, day: date) -> StoredDigest | None:
+        """None if the day has no digest. Raises BadInput if it can't be read."""
+        path = self.path(day)
+        try:
+            return StoredDigest.from_json(path.read_bytes())
+        except FileNotFoundError:
+            return None
+        except (OSError, TypeError, ValueError) as error:
+            raise BadInput(f"{str(path)!r} cannot be read as a digest; remove it to compose that day again") from error
+
+    def save(self, digest: StoredDigest) -> None:
+        """Atomic. Raises BadInput if the file can't be written."""
+        path = self.path(digest.edition.day)
+        try:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            with tempfile.NamedTemporaryFile("w", dir=path.parent, prefix=".", encoding="utf-8", delete=False) as file:
+                file.write(digest.to_json())
+            Path(file.name).replace(path)
+        except OSError as error:
+            raise BadInput(
+                f"{str(path)!r} cannot be written ({error.strerror}); check permissions and disk space"
+            ) from error
+
+    def reported_around(self, day: date) -> Mapping[date, Collection[str]]:
+        """The ids reported by the digests within LATE_DAYS of a day. Only those can share stories with it."""
+        days = (day + timedelta(days=offset) for offset in range(-LATE_DAYS, LATE_DAYS + 1) if offset)
+        return {other: digest.told for other in days if (digest := self.load(other))}

@@ -1,0 +1,194 @@
+"""Checks all watches: finds what is new, stores it as bulletins, and delivers them."""
+
+import time
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from functools import partial
+from math import ceil
+from zoneinfo import ZoneInfo
+
+from aggregator.channels import Message, Sender, parse_channel
+from aggregator.config import Config
+from aggregator.errors import AggregatorError, BadInput, IndexUnavailable
+from aggregator.index import Index
+from aggregator.watch.bulletin import Alert, AlertHistory, Bulletin, Delivery, OutgoingBulletin
+from aggregator.watch.delivery import BulletinSender
+from aggregator.watch.detection import DetectedAlerts, find_alerts
+from aggregator.watch.events import EventLoader
+from aggregator.watch.following import people_in_query
+from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.rendering import render_bulletin
+from aggregator.watch.state import ClaimedWatch, ClaimLost, load_bulletins, suspended_channels
+from aggregator.watch.store import get_watch, list_watches, signing_keys
+from aggregator.watch.watch import Watch
+
+MAX_ALERTS = 12  # in one bulletin; the rest go into the next
+MAX_NEW_BULLETINS = 3  # of one watch in one check
+
+
+@dataclass(frozen=True)
+class WatchCheckResult:
+    """The result of checking the watches.
+
+    watches: how many were checked. Of these, waiting: in their quiet hours; busy: claimed by another process.
+    told: new alerts. delivered, failed: attempts to deliver a bulletin.
+    parked: the suspended channels, as "WATCH CHANNEL: error".
+    later: a message for each channel that has pending bulletins and is backing off.
+    faults: error messages.
+    """
+
+    watches: int = 0
+    waiting: int = 0
+    busy: int = 0
+    told: int = 0
+    delivered: int = 0
+    failed: int = 0
+    parked: tuple[str, ...] = ()
+    later: tuple[str, ...] = ()
+    faults: tuple[str, ...] = ()
+
+
+@dataclass
+class CheckContext:
+    """What the watches of one check share. now: the start of the check."""
+
+    index: Index
+    config: Config
+    now: datetime
+    sender: Sender
+    parser: WatchQueryParser
+    events: EventLoader
+    started_s: float = field(default_factory=time.monotonic)
+
+    @classmethod
+    def create(cls, index: Index, config: Config, now: datetime) -> "CheckContext":
+        events = EventLoader(index, ZoneInfo(config.timezone))
+        return cls(index, config, now, Sender(config), WatchQueryParser.from_config(config, now, index), events)
+
+    def current_time(self) -> datetime:
+        """`now` plus the time since, because a check may take minutes."""
+        return self.now + timedelta(seconds=time.monotonic() - self.started_s)
+
+    def render(self, watch: Watch, bulletin: Bulletin) -> Message:
+        return render_bulletin(bulletin, self.config.web_address, watch.timezone, watch.query)
+
+    def detect(self, watch: Watch, history: AlertHistory, fingerprints: Mapping[str, str]) -> DetectedAlerts:
+        """Raises BadInput if the query has become invalid, or can never match again."""
+        query = self.parser.parse(watch.query).node
+        if people := set(people_in_query(query)):
+            self._check_not_all_retired(watch, people)
+        return find_alerts(self.events, watch, query, history, fingerprints, self.now)
+
+    def _check_not_all_retired(self, watch: Watch, people: set[str]) -> None:
+        retired = self.parser.gazetteer().retired
+        if people <= retired.keys():
+            names = ", ".join(sorted(retired[id].person.name for id in people))
+            raise BadInput(
+                f"no new story is tagged with {names}, retired by `aggregator people retire`; give another --query to "
+                f"`aggregator watch change {watch.name}`, or remove the watch"
+            )
+
+
+def check_watches(index: Index, config: Config, now: datetime, names: Collection[str] = ()) -> WatchCheckResult:
+    """Find new alerts and deliver pending ones. names: empty means all watches. Paused watches are skipped.
+
+    Safe to run in several processes at once. Raises UnknownWatch, IndexUnavailable.
+    """
+    index.refresh()  # clusters new stories, so that an event gives one alert
+    context = CheckContext.create(index, config, now)
+    watches = _active_watches(index, names)
+    result = WatchCheckResult(watches=len(watches))
+    for watch in watches:
+        try:
+            result = _check_watch(context, watch, result)
+        except ClaimLost:
+            result = replace(result, busy=result.busy + 1)
+        except IndexUnavailable:
+            raise
+        except AggregatorError as error:
+            result = replace(result, faults=(*result.faults, f"{watch.name}: {error}"))
+    if context.sender.mail_error:
+        result = replace(result, faults=(*result.faults, f"no mail is sent: {context.sender.mail_error}"))
+    return replace(result, parked=tuple(suspended_channels(index, names)))
+
+
+def preview(index: Index, config: Config, now: datetime, names: Collection[str] = ()) -> Iterator[Message]:
+    """The messages that a check would send now, ignoring pace and quiet hours. Nothing is stored or sent."""
+    context = CheckContext.create(index, config, now)
+    for watch in _active_watches(index, names):
+        bulletins = [slot.outgoing.bulletin for slot in load_bulletins(index, watch.name)]
+        number = bulletins[-1].number + 1 if bulletins else 1
+        alerts = context.detect(watch, AlertHistory(bulletins), {}).alerts
+        if alerts and watch.pace != "digest":
+            yield context.render(watch, Bulletin(watch.name, number, now, alerts[:MAX_ALERTS]))
+
+
+def _active_watches(index: Index, names: Collection[str]) -> list[Watch]:
+    watches = [get_watch(index, name) for name in names] if names else list_watches(index)
+    return [watch for watch in watches if not watch.is_paused]
+
+
+def _check_watch(context: CheckContext, watch: Watch, result: WatchCheckResult) -> WatchCheckResult:
+    """Returns `result` with this watch added."""
+    if watch.is_quiet(context.now):
+        return replace(result, waiting=result.waiting + 1)
+    claimed = ClaimedWatch.claim(context.index, watch.name, context.current_time())
+    if claimed is None:
+        return replace(result, busy=result.busy + 1)
+    try:
+        is_due = watch.may_send(context.now, claimed.last_bulletin_at)
+        new_alerts = _queue_alerts(context, watch, claimed) if is_due else 0
+        keys = signing_keys(context.index, watch.name)
+        render = partial(context.render, watch)
+        sender = BulletinSender(context.sender, watch, keys, render, context.now, context.current_time)
+        sender.deliver_pending(claimed)
+    finally:
+        with suppress(ClaimLost):
+            claimed.release()
+    return replace(
+        result,
+        told=result.told + new_alerts,
+        delivered=result.delivered + sender.delivered,
+        failed=result.failed + sender.failed,
+        later=(*result.later, *_describe_retries(watch, sender.retry_times, context.now)),
+    )
+
+
+def _describe_retries(watch: Watch, retry_times: Mapping[str, datetime], now: datetime) -> Iterator[str]:
+    for channel, retry in retry_times.items():
+        minutes = ceil((retry - now) / timedelta(minutes=1))
+        yield (
+            f"{watch.name}: {parse_channel(channel).display_name} failed earlier and will be retried in {minutes} min; "
+            f"run `aggregator watch resume {watch.name}` to retry at the next check"
+        )
+
+
+def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) -> int:
+    """Store bulletins for the new alerts. Returns the number of alerts stored."""
+    detected = context.detect(watch, claimed.history, claimed.state.states)
+    remaining = detected.alerts
+    for _ in range(MAX_NEW_BULLETINS):
+        if remaining:
+            remaining = remaining[_store_bulletin(context, watch, claimed, remaining) :]
+    postponed = {alert.cluster for alert in remaining}
+    finished = {cluster: value for cluster, value in detected.states.items() if cluster not in postponed}
+    claimed.update_state(lambda state: state.with_fingerprints(finished))
+    return len(detected.alerts) - len(remaining)
+
+
+def _store_bulletin(context: CheckContext, watch: Watch, claimed: ClaimedWatch, alerts: Sequence[Alert]) -> int:
+    """Store a bulletin with as many of the first alerts as fit into one entry. Returns their number."""
+    deliveries = tuple(map(Delivery, watch.channels))
+    count = min(len(alerts), MAX_ALERTS)
+    while True:
+        bulletin = Bulletin(watch.name, claimed.next_number, context.now, tuple(alerts[:count]))
+        try:
+            claimed.add(OutgoingBulletin(bulletin, deliveries))
+        except BadInput:  # too large
+            if count == 1:
+                raise
+            count -= 1
+        else:
+            return count

@@ -1,0 +1,86 @@
+"""Delivers bulletins to their channels. A failing channel is retried with backoff, and eventually suspended."""
+
+import logging
+from collections.abc import Callable
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+
+from aggregator.channels import Message, Sender, parse_channel
+from aggregator.channels.message import MailUnavailable, NotDelivered, Unsubscribed
+from aggregator.watch.bulletin import Bulletin, Delivery
+from aggregator.watch.state import BulletinSlot, ChannelFailure, ClaimedWatch
+from aggregator.watch.watch import Watch
+
+log = logging.getLogger(__name__)
+MAX_BACKOFF = timedelta(hours=1)  # it starts at a minute and doubles
+# A channel is suspended only when both limits are reached, because a server may be down for a weekend.
+SUSPEND_AFTER_FAILURES = 8
+SUSPEND_AFTER = timedelta(days=3)
+MAX_ERROR_CHARS = 300
+
+
+@dataclass
+class BulletinSender:
+    """Delivers the pending bulletins of one watch, and counts the results.
+
+    signing_key: returns the key for a channel. now: the start of the check, from which backoffs count.
+    clock: returns the current time, for renewing the claim.
+    retry_times: for each channel with pending bulletins that is backing off, when it will be tried again.
+    """
+
+    sender: Sender
+    watch: Watch
+    signing_key: Callable[[str], str]
+    render: Callable[[Bulletin], Message]
+    now: datetime
+    clock: Callable[[], datetime]
+    delivered: int = 0
+    failed: int = 0
+    retry_times: dict[str, datetime] = field(default_factory=dict)
+
+    def deliver_pending(self, claimed: ClaimedWatch) -> None:
+        """Oldest first. Raises ClaimLost."""
+        for slot in list(claimed.slots):
+            for delivery in slot.outgoing.pending(self.watch.channels):
+                failure = claimed.state.failure_of(delivery.channel)
+                if failure and failure.parked:
+                    continue
+                if failure and failure.retry > self.now:
+                    self.retry_times[delivery.channel] = failure.retry
+                else:
+                    slot = self._attempt(claimed, slot, delivery)
+
+    def _attempt(self, claimed: ClaimedWatch, slot: BulletinSlot, delivery: Delivery) -> BulletinSlot:
+        """The attempt is stored before it is made, so that after a crash the message is resent with the same id."""
+        now, channel = self.clock(), delivery.channel
+        claimed.renew(now)
+        attempt = replace(delivery, state="sending", attempts=delivery.attempts + 1, at=now)
+        slot = claimed.update_slot(slot, slot.outgoing.with_delivery(attempt))
+        try:
+            message = self.render(slot.outgoing.bulletin)
+            self.sender.send(message, parse_channel(channel), self.signing_key(channel), now)
+        except NotDelivered as error:
+            self.failed += 1
+            self._record_failure(claimed, channel, error)
+            return claimed.update_slot(slot, slot.outgoing.with_delivery(replace(attempt, state="queued")))
+        self.delivered += 1
+        if claimed.state.failure_of(channel):
+            claimed.update_state(lambda state: state.with_failure(channel, None))
+        return claimed.update_slot(slot, slot.outgoing.with_delivery(replace(attempt, state="delivered")))
+
+    def _record_failure(self, claimed: ClaimedWatch, channel: str, error: NotDelivered) -> None:
+        previous = claimed.state.failure_of(channel)
+        count = previous.failures + 1 if previous else 1
+        since = previous.since if previous else self.now
+        backoff = min(timedelta(minutes=2 ** min(count - 1, 10)), MAX_BACKOFF)
+        retry = self.now + max(backoff, timedelta(seconds=error.after_s))
+        keeps_failing = count >= SUSPEND_AFTER_FAILURES and self.now - since >= SUSPEND_AFTER
+        suspend = isinstance(error, Unsubscribed) or (keeps_failing and not isinstance(error, MailUnavailable))
+        suspended_at = self.now if suspend else None
+        failure = ChannelFailure(channel, count, since, retry, str(error)[:MAX_ERROR_CHARS], suspended_at)
+        claimed.update_state(lambda state: state.with_failure(channel, failure))
+        name = parse_channel(channel).display_name
+        if suspend:
+            log.error("channel suspended watch=%s failures=%d %s: %s", self.watch.name, count, name, error)
+        else:
+            log.warning("not delivered watch=%s failures=%d %s: %s", self.watch.name, count, name, error)

@@ -1,0 +1,102 @@
+"""Parses the query of a watch. Unlike a search it never guesses, because nobody is there to notice a wrong guess."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import cache
+from typing import Self
+from zoneinfo import ZoneInfo
+
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.queries.fields import Lookup
+from aggregator.index.queries.nodes import Between, Everything, Node, conditions
+from aggregator.index.queries.query import Parsed
+from aggregator.people import Gazetteer, load
+from aggregator.search.address import is_address
+from aggregator.search.lookup import lookup
+from aggregator.search.meaning import Chip
+from aggregator.search.names import Names
+from aggregator.search.reading import typed
+from aggregator.search.searcher import has_words
+from aggregator.search.times import doubtful, parted
+from aggregator.search.understanding import understood
+from aggregator.text.days import Clock
+
+EVERYTHING = Everything()
+MAX_SHOWN_PEOPLE = 3  # for one ambiguous name
+
+
+@dataclass(frozen=True, slots=True)
+class WatchQuery:
+    """node: the query to run.
+
+    parsed: the query before names were recognised in its words. chips: those names. people: the same as lines to show.
+    notes: sentences on the parts that were ignored.
+    """
+
+    node: Node
+    people: tuple[str, ...] = ()
+    parsed: Node = EVERYTHING
+    chips: tuple[Chip, ...] = ()
+    notes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True)
+class WatchQueryParser:
+    """gazetteer: called only when a query has a name. lookup: resolves names, sites and times."""
+
+    gazetteer: Callable[[], Gazetteer]
+    lookup: Lookup
+    now: datetime
+
+    @classmethod
+    def from_config(cls, config: Config, now: datetime, index: Index | None = None) -> Self:
+        """index: lets queries name sites by their outlets."""
+        gazetteer = cache(lambda: load(config.people_file))
+        return cls.from_gazetteer(gazetteer, Clock(ZoneInfo(config.timezone), now), index)
+
+    @classmethod
+    def from_gazetteer(cls, gazetteer: Callable[[], Gazetteer], clock: Clock, index: Index | None = None) -> Self:
+        return cls(gazetteer, lookup(gazetteer, clock.period, index), clock.now)
+
+    def parse(self, query: str) -> WatchQuery:
+        """Raises BadInput if any part can't be used as it is written."""
+        return parse_watch_query(query, self.gazetteer, self.lookup, self.now)
+
+
+def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Lookup, now: datetime) -> WatchQuery:
+    """Raises BadInput if any part can't be used as it is written."""
+    if is_address(text):
+        raise BadInput(f"{text.strip()[:200]!r} is the URL of a single story; use words from its headline instead")
+    parsed, notes = _parse_without_time(text, lookup, now)
+    if parsed.notes:
+        raise BadInput(f"the query {text[:200]!r} can't be saved as it is: {' '.join(parsed.notes)}")
+    if isinstance(parsed.node, Everything):
+        raise BadInput("the query matches every story; add a name or a word")
+    if not has_words(parsed.node):
+        return WatchQuery(parsed.node, parsed=parsed.node, notes=notes)
+    query = understood(parsed, Names(gazetteer()), now)
+    people = tuple(_describe_name(chip) for chip in query.chips if chip.is_used)
+    return WatchQuery(query.node, people, parsed.node, query.chips, notes)
+
+
+def _describe_name(chip: Chip) -> str:
+    return f"{chip.text}: {', '.join(name for _, name in chip.people[:MAX_SHOWN_PEOPLE])}"
+
+
+def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[Parsed, tuple[str, ...]]:
+    """Drop a time phrase such as "today" and return a note about it. Raises BadInput for a time in the past."""
+    phrase = parted(text, lookup.when)
+    if phrase is None:
+        parsed = typed(text, lookup)
+        if any(isinstance(part, Between) and part.end and part.end <= now for part in conditions(parsed.node)):
+            raise BadInput(f"the time in {text[:200]!r} is in the past, so this watch would never match; leave it out")
+        return replace(parsed, notes=(*parsed.notes, *doubtful(text, lookup.when))), ()
+    if phrase.between.end and phrase.between.end <= now:
+        raise BadInput(
+            f"{phrase.said!r} is in the past, so this watch would never match; leave it out, "
+            "or put it in quotes to search for the words"
+        )
+    return typed(phrase.rest, lookup), (f"{phrase.said!r} is ignored, because a watch reports only new stories.",)

@@ -1,0 +1,76 @@
+"""Finds likely mistakes in the query of a new watch. Later they would go unnoticed, because no alert would come."""
+
+from collections.abc import Callable, Iterator
+from datetime import datetime
+from difflib import get_close_matches
+
+from aggregator.index import Index, Search
+from aggregator.index.base import TALLY_SIZE
+from aggregator.index.queries.analysis import stems
+from aggregator.index.queries.nodes import And, Everything, Exact, Node, Or, Words
+from aggregator.index.queries.query import Parsed
+from aggregator.people import Gazetteer
+from aggregator.search.names import Names
+from aggregator.search.searcher import has_words
+from aggregator.search.understanding import understood
+from aggregator.watch.queries import WatchQuery
+
+
+def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
+    """Warnings about ambiguous names, misspelt names, and words and sites that no story has yet."""
+    yield from (chip.namesakes for chip in query.chips if chip.is_used and chip.namesakes)
+    if index.counts().stories:
+        yield from _word_warnings(index, query, gazetteer, now)
+        yield from _site_warnings(index, query)
+
+
+def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
+    name_words = {word for chip in query.chips if chip.is_used for word in chip.text.split()}
+    other_words = [word for word in _required_words(query.parsed) if word not in name_words and stems(word)]
+    unmatched = [word for word in other_words if not _has_matches(index, Words(word))]
+
+    def is_in_index(*words: str) -> bool:
+        return len(words) == 1 and words[0] not in unmatched
+
+    misspelt: set[str] = set()
+    if unmatched and has_words(query.parsed):
+        for chip in understood(Parsed(query.parsed), Names(gazetteer()), now, (), is_in_index).chips:
+            if chip.meant:
+                yield f"{chip.text!r} is not a known name; did you mean {chip.meant}?"
+                misspelt.update(chip.text.split())
+    for word in unmatched:
+        if word not in misspelt:
+            yield f"no story contains {word!r} yet; check the spelling."
+
+
+def _site_warnings(index: Index, query: WatchQuery) -> Iterator[str]:
+    for site in _required_sites(query.parsed):
+        if _has_matches(index, Exact("site", site)):
+            continue
+        sites = [bucket.value for bucket in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
+        suggestions = get_close_matches(site, sites, 1)
+        ending = f"; did you mean {suggestions[0]}?" if suggestions else "."
+        yield f"there is no story from the site {site!r} yet{ending}"
+
+
+def _has_matches(index: Index, node: Node) -> bool:
+    return index.search(Search(node, limit=0, folded=False)).total > 0
+
+
+def _required_words(node: Node) -> Iterator[str]:
+    """The words that a query looks for, without those that it excludes."""
+    match node:
+        case And(parts) | Or(parts):
+            for part in parts:
+                yield from _required_words(part)
+        case Words(text):
+            yield from text.split()
+
+
+def _required_sites(node: Node) -> Iterator[str]:
+    match node:
+        case And(parts) | Or(parts):
+            for part in parts:
+                yield from _required_sites(part)
+        case Exact("site", site):
+            yield site

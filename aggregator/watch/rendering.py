@@ -1,0 +1,108 @@
+"""Renders a bulletin as a message, and the bulletins of a watch as an Atom feed."""
+
+from collections.abc import Iterable
+from dataclasses import asdict
+from datetime import UTC, datetime
+from textwrap import shorten
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from aggregator.channels import ChatItem, Message
+from aggregator.channels.mail import inline_css
+from aggregator.digest.render import XML_FORBIDDEN, templates
+from aggregator.text.printable import plain
+from aggregator.watch.bulletin import Alert, Bulletin
+
+MAX_FEED_ENTRIES = 50
+MAX_SUBJECT_NEWS_CHARS = 90
+TEST_TEXT = "This is a test message. Alerts from this watch will arrive here."
+
+
+def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query: str = "") -> Message:
+    """The same bulletin always gives the same message.
+
+    web: the base URL of our web pages, or empty. query: the watch's query, which the footer shows.
+    """
+    web = web.rstrip("/")
+    title = subject(bulletin)
+    context = {
+        "bulletin": bulletin,
+        "web": web,
+        "zone": ZoneInfo(zone),
+        "subject": title,
+        "test": TEST_TEXT,
+        "query": query,
+    }
+    environment = templates("aggregator.watch")
+    return Message(
+        id=bulletin.id,
+        at=bulletin.at,
+        series=bulletin.watch,
+        subject=title,
+        text=environment.get_template("bulletin.txt.jinja").render(context).strip() + "\n",
+        html=inline_css(environment.get_template("bulletin.html.jinja").render(context)),
+        data={
+            "type": "test" if bulletin.is_test else "alerts",
+            "watch": bulletin.watch,
+            "alerts": [_alert_json(alert, web) for alert in bulletin.alerts],
+        },
+        headlines=tuple(map(_chat_item, bulletin.alerts)),
+    )
+
+
+def subject(bulletin: Bulletin) -> str:
+    if bulletin.is_test:
+        return f"[test] {bulletin.watch}: test message"
+    count = f"{len(bulletin.alerts)} events: " if len(bulletin.alerts) > 1 else ""
+    return f"{bulletin.watch}: {count}{_alert_title(bulletin.alerts[0])}"
+
+
+def render_feed(watch: str, bulletins: Iterable[Bulletin], since: datetime, feed_url: str, web: str = "") -> str:
+    """The newest alerts of a watch as Atom. since: when the watch started."""
+    newest = sorted(bulletins, key=lambda bulletin: -bulletin.number)
+    entries = [(bulletin, alert, _alert_title(alert)) for bulletin in newest for alert in bulletin.alerts]
+    template = templates("aggregator.watch").get_template("feed.atom.jinja")
+    text = template.render(
+        watch=watch,
+        entries=entries[:MAX_FEED_ENTRIES],
+        updated=newest[0].at if newest else since,
+        address=feed_url,
+        web=web.rstrip("/"),
+    )
+    return text.translate(XML_FORBIDDEN).strip() + "\n"
+
+
+def _alert_title(alert: Alert) -> str:
+    """The headline. An update starts with what is new, but never with a label: its sentence would not fit."""
+    title = plain(alert.title)
+    if not alert.is_update:
+        return title
+    if alert.statements or not alert.news:
+        return f"update: {title}"
+    return f"update: {shorten(plain(alert.news[0]), MAX_SUBJECT_NEWS_CHARS, placeholder=' …')}: {title}"
+
+
+def _chat_item(alert: Alert) -> ChatItem:
+    notes = [*(alert.news or [alert.outlet]), *(quote.text for quote in alert.quotations)]
+    return ChatItem(plain(alert.title), alert.url, ". ".join(notes))
+
+
+def _alert_json(alert: Alert, web: str) -> dict[str, Any]:
+    fields = {
+        "event": alert.cluster,
+        "update": alert.is_update,
+        "title": alert.title,
+        "url": alert.url,
+        "outlet": alert.outlet,
+        "published": alert.published.astimezone(UTC).isoformat() if alert.published else None,
+        "excerpt": alert.excerpt,
+        "outlets": alert.outlets,
+        "broke": alert.broke,
+        "news": [*(statement.text for statement in alert.statements), *alert.news],
+        "people": list(alert.people),
+        "quote": asdict(alert.quote) if alert.quote else None,
+        "statements": [asdict(statement) for statement in alert.statements],
+    }
+    if web:
+        fields["page"] = f"{web}/clusters/{alert.cluster}"
+    return fields

@@ -1,0 +1,182 @@
+"""What is stored about a watch between checks, and the claim that lets only one process check it at a time.
+
+The claim is a field of the state, not a separate lease. So each write of the state verifies the claim atomically, and
+it also keeps apart two threads of one process.
+"""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Self
+from uuid import uuid4
+
+from aggregator.channels.address import parse_channel
+from aggregator.errors import AggregatorError
+from aggregator.index import Entry, Index
+from aggregator.model import from_dict, to_dict
+from aggregator.watch.bulletin import AlertHistory, OutgoingBulletin
+from aggregator.watch.store import ALERT_KIND, MAX_ATTEMPTS, WATCH_KIND, list_watches
+
+CLAIM_TIMEOUT = timedelta(minutes=10)  # a process that has not renewed its claim for this long counts as dead
+MAX_BULLETINS = 100  # stored for each watch; a new one replaces the oldest
+MAX_FINGERPRINTS = 800
+
+
+class ClaimLost(AggregatorError):
+    """Another process has taken over the watch, or the watch was removed. This process must stop working on it."""
+
+
+@dataclass(frozen=True, slots=True)
+class ChannelFailure:
+    """The consecutive failures of a channel.
+
+    since: the first of them. retry: the earliest time for the next attempt. parked: when the channel was suspended.
+    """
+
+    channel: str
+    failures: int
+    since: datetime
+    retry: datetime
+    error: str
+    parked: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class WatchState:
+    """holder, until: the claim. health: the failing channels. states: the fingerprints of the checked clusters."""
+
+    holder: str = ""
+    until: datetime | None = None
+    health: tuple[ChannelFailure, ...] = ()
+    states: Mapping[str, str] = field(default_factory=dict)
+
+    def failure_of(self, channel: str) -> ChannelFailure | None:
+        return next((failure for failure in self.health if failure.channel == channel), None)
+
+    def with_failure(self, channel: str, failure: ChannelFailure | None) -> "WatchState":
+        """None marks the channel as working."""
+        others = tuple(other for other in self.health if other.channel != channel)
+        return replace(self, health=(*others, failure) if failure else others)
+
+    def with_fingerprints(self, fingerprints: Mapping[str, str]) -> "WatchState":
+        """Keeps the MAX_FINGERPRINTS most recently checked clusters."""
+        older = [(cluster, value) for cluster, value in self.states.items() if cluster not in fingerprints]
+        return replace(self, states=dict([*older, *fingerprints.items()][-MAX_FINGERPRINTS:]))
+
+
+@dataclass(frozen=True, slots=True)
+class BulletinSlot:
+    """A bulletin with its deliveries, and its entry in the key-value store."""
+
+    entry: Entry
+    outgoing: OutgoingBulletin
+
+
+@dataclass
+class ClaimedWatch:
+    """Write access to the state and the bulletins of a watch. Every write raises ClaimLost if the claim is gone."""
+
+    index: Index
+    name: str
+    holder: str
+    state: WatchState
+    slots: list[BulletinSlot]
+
+    @classmethod
+    def claim(cls, index: Index, name: str, now: datetime) -> Self | None:
+        """Claim a watch for CLAIM_TIMEOUT. None if another process has it."""
+        entry = index.entry(ALERT_KIND, name)
+        state = from_dict(WatchState, entry.value) if entry else WatchState()
+        if state.holder and state.until and state.until > now:
+            return None
+        claimed = replace(state, holder=uuid4().hex, until=now + CLAIM_TIMEOUT)
+        if index.enter(ALERT_KIND, name, to_dict(claimed), entry.version if entry else None) is None:
+            return None
+        return cls(index, name, claimed.holder, claimed, load_bulletins(index, name))
+
+    @property
+    def history(self) -> AlertHistory:
+        return AlertHistory([slot.outgoing.bulletin for slot in self.slots])
+
+    @property
+    def next_number(self) -> int:
+        return self.slots[-1].outgoing.bulletin.number + 1 if self.slots else 1
+
+    @property
+    def last_bulletin_at(self) -> datetime | None:
+        return self.slots[-1].outgoing.bulletin.at if self.slots else None
+
+    def update_state(self, update: Callable[[WatchState], WatchState]) -> None:
+        for _ in range(MAX_ATTEMPTS):
+            entry = self.index.entry(ALERT_KIND, self.name)
+            if entry is None or entry.value.get("holder") != self.holder:
+                break
+            state = from_dict(WatchState, entry.value)
+            updated = update(state)
+            if updated == state or self.index.enter(ALERT_KIND, self.name, to_dict(updated), entry.version):
+                self.state = updated
+                return
+        raise self._claim_lost()
+
+    def renew(self, now: datetime) -> None:
+        self.update_state(lambda state: replace(state, until=now + CLAIM_TIMEOUT))
+
+    def release(self) -> None:
+        self.update_state(lambda state: replace(state, holder="", until=None))
+
+    def add(self, outgoing: OutgoingBulletin) -> BulletinSlot:
+        """Store a new bulletin, replacing the oldest if all slots are full. Raises BadInput if it is too large."""
+        key = f"{self.name}/{outgoing.bulletin.number % MAX_BULLETINS:02}"
+        previous = next((slot for slot in self.slots if slot.entry.key == key), None)
+        slot = self._write_slot(key, outgoing, previous.entry.version if previous else None)
+        if previous:
+            self.slots.remove(previous)
+        self.slots.append(slot)
+        return slot
+
+    def update_slot(self, slot: BulletinSlot, outgoing: OutgoingBulletin) -> BulletinSlot:
+        """Store the progress of a bulletin's deliveries."""
+        updated = self._write_slot(slot.entry.key, outgoing, slot.entry.version)
+        self.slots[self.slots.index(slot)] = updated
+        return updated
+
+    def _write_slot(self, key: str, outgoing: OutgoingBulletin, version: int | None) -> BulletinSlot:
+        entry = self.index.enter(ALERT_KIND, key, to_dict(outgoing), version)
+        if entry is None:
+            raise self._claim_lost()
+        if self.index.entry(WATCH_KIND, self.name) is None:
+            self.index.strike(ALERT_KIND, key, entry.version)
+            raise ClaimLost(f"the watch {self.name!r} was removed")
+        return BulletinSlot(entry, outgoing)
+
+    def _claim_lost(self) -> ClaimLost:
+        return ClaimLost(f"another process has taken over the watch {self.name!r}, or it was removed")
+
+
+def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
+    """The stored bulletins of a watch, oldest first."""
+    entries = (entry for entry in index.entries(ALERT_KIND) if entry.key.startswith(f"{name}/"))
+    slots = [BulletinSlot(entry, OutgoingBulletin.from_stored(entry.value)) for entry in entries]
+    return sorted(slots, key=lambda slot: slot.outgoing.bulletin.number)
+
+
+def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[str]:
+    """A line "WATCH CHANNEL: error" for each suspended channel. names: empty means all watches."""
+    watch_names = {watch.name for watch in list_watches(index) if not names or watch.name in names}
+    for entry in index.entries(ALERT_KIND):
+        if entry.key not in watch_names:
+            continue
+        for failure in from_dict(WatchState, entry.value).health:
+            if failure.parked:
+                yield f"{entry.key} {parse_channel(failure.channel).display_name}: {failure.error}"
+
+
+def last_bulletin_times(index: Index) -> dict[str, datetime]:
+    """By watch name. Watches without a bulletin are left out."""
+    times: dict[str, datetime] = {}
+    for entry in index.entries(ALERT_KIND):
+        name, slash, _ = entry.key.partition("/")
+        if slash:
+            at = datetime.fromisoformat(entry.value["bulletin"]["at"])
+            times[name] = max(at, times.get(name, at))
+    return times
