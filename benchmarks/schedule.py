@@ -18,7 +18,7 @@ from datetime import UTC, datetime, timedelta
 from heapq import heappop, heappush
 from statistics import median, quantiles
 
-from aggregator.config.times import Quiet
+from aggregator.config.times import QuietHours
 from aggregator.schedule.timing.intervals import CrawlBudget, IntervalLimits
 from aggregator.schedule.timing.rhythm import A_DAY, HOUR, WINDOW, Rhythm, estimate_rhythm
 from benchmarks.results import Results
@@ -27,7 +27,7 @@ SITES = 30
 START = datetime(2026, 3, 2, tzinfo=UTC)  # a Monday
 LEARNING = timedelta(days=7)
 CRAWLS_A_DAY = 24.0
-BOUNDS = IntervalLimits(timedelta(minutes=5), timedelta(hours=4), Quiet(), UTC)  # as shipped
+BOUNDS = IntervalLimits(timedelta(minutes=5), timedelta(hours=4), QuietHours(), UTC)  # as shipped
 SHIFTS = ((8, 18), (6, 14), (14, 23), (9, 13), (20, 4), (0, 24))  # hours UTC at which editors work
 
 

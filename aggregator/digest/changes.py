@@ -8,9 +8,9 @@ from textwrap import shorten
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Exact, Or, both
-from aggregator.index.texts.marks import said
 from aggregator.model import Story
+from aggregator.query.nodes import Exact, Or, all_of
+from aggregator.revisions.marks import first_notice
 from aggregator.search.sites import kept, named
 
 CHANGE_KINDS = ("removed", "retracted", "corrected")  # also values of the `is:` filter
@@ -40,7 +40,7 @@ def find_changes(index: Index, day: DayStories) -> tuple[StoryChange, ...]:
     is_changed = Or(tuple(Exact("is", kind) for kind in CHANGE_KINDS))
     changes = [
         change
-        for story in named(index.scan(both(is_changed, day.scope)), kept(index))
+        for story in named(index.scan(all_of(is_changed, day.scope)), kept(index))
         if not story.duplicate_of
         for change in story_changes(story)
         if day.is_news(change.key, change.at)
@@ -51,8 +51,8 @@ def find_changes(index: Index, day: DayStories) -> tuple[StoryChange, ...]:
 def story_changes(story: Story) -> Iterator[StoryChange]:
     notices = {
         "removed": (story.removed, "") if story.removed else None,
-        "retracted": said(story, ("retraction",)),
-        "corrected": said(story, ("correction",)),
+        "retracted": first_notice(story, ("retraction",)),
+        "corrected": first_notice(story, ("correction",)),
     }
     title = " ".join(story.title.split()) or story.url
     for kind, notice in notices.items():

@@ -12,7 +12,7 @@ from aggregator.digest.sections import build_section, person_name, rank_people
 from aggregator.digest.selection import EVERYTHING, DayStories, gather
 from aggregator.digest.storage import DigestStore, StoredDigest
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Node
+from aggregator.query.nodes import Node
 from aggregator.text.days import Clock
 
 MAX_SECTIONS = 40  # further celebrities are only named

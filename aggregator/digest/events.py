@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters import describe
 from aggregator.clusters.cluster import Member, heat
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
 from aggregator.digest.order import DEFAULT_READER, ReaderProfile, is_foreign, main_language
 from aggregator.digest.outlets import outlet_name
@@ -18,9 +19,8 @@ from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import DayStories, is_withdrawn
 from aggregator.index.base import Index
-from aggregator.index.places import told_at
-from aggregator.index.queries.nodes import And, Between, Exact, any_of
 from aggregator.model import Story
+from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.search.sites import kept, named, outlets
 
 MAX_EVENTS = 8  # with an excerpt, for a reading time of three minutes
@@ -65,7 +65,7 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
 def _group_by_cluster(day: DayStories) -> Mapping[str, Sequence[Story]]:
     """Includes duplicates. The stories of each cluster are in order of publication."""
     clusters: dict[str, list[Story]] = defaultdict(list)
-    for story in sorted((*day.stories, *day.duplicates), key=lambda story: (told_at(story), story.id)):
+    for story in sorted((*day.stories, *day.duplicates), key=lambda story: (story_time(story), story.id)):
         clusters[story.cluster or story.duplicate_of or story.id].append(story)
     return {id: stories for id, stories in clusters.items() if any(not story.duplicate_of for story in stories)}
 
@@ -94,7 +94,7 @@ def _load_denials(index: Index, day: DayStories, clusters: Collection[str]) -> M
     if clusters:
         query = And((any_of(Exact("cluster", id) for id in clusters), Exact("is", "denied")))
         for story in named(index.scan(query), kept(index)):
-            if story.cluster in denials and told_at(story) < day.end:
+            if story.cluster in denials and story_time(story) < day.end:
                 denials[story.cluster].append(story)
     return denials
 
@@ -167,7 +167,7 @@ def _heat(stories: Sequence[Story], day: DayStories) -> float:
 
     A late story from an earlier day has cooled until the start of this day.
     """
-    return heat(map(Member.from_story, stories), max(told_at(stories[-1]), day.start))
+    return heat(map(Member.from_story, stories), max(story_time(stories[-1]), day.start))
 
 
 def _main_role(story: Story) -> str:

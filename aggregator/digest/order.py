@@ -5,7 +5,7 @@ from collections.abc import Collection, Container, Iterable, Sequence
 from dataclasses import dataclass
 from typing import Self
 
-from aggregator.index.places import told_at
+from aggregator.dedupe.assignments import story_time
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 
@@ -59,7 +59,7 @@ class ReaderProfile:
         if any(person in self.followed for person in subjects):
             weight += FOLLOWED_BONUS
         all_foreign = all(is_foreign(story, language) for story in stories)
-        return all_foreign, -weight, not subjects, -told_at(stories[-1]).timestamp(), id
+        return all_foreign, -weight, not subjects, -story_time(stories[-1]).timestamp(), id
 
 
 DEFAULT_READER = ReaderProfile()

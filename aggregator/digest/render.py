@@ -13,7 +13,7 @@ from urllib.parse import quote
 from jinja2 import ChoiceLoader, Environment, PackageLoader, StrictUndefined, select_autoescape
 
 from aggregator.digest.edition import DigestEntry, Edition
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 Format = Literal["html", "markdown", "text", "json", "atom"]
 FORMATS: tuple[Format, ...] = get_args(Format)
@@ -62,7 +62,7 @@ def render(
 
 def headline(edition: Edition) -> str:
     """The headline of the top event, or else the name and date of the digest."""
-    title = plain(edition.events[0].lead.title) if edition.events else ""
+    title = sanitize(edition.events[0].lead.title) if edition.events else ""
     return title or f"{edition.name}, {format_day(edition.day)}"
 
 
@@ -102,7 +102,7 @@ def templates(package: str) -> Environment:
         undefined=StrictUndefined,
     )
     environment.filters |= {
-        "visible": plain,
+        "visible": sanitize,
         "markdown": _escape_markdown,
         "safe_url": safe_url,
         "sentence": as_sentence,
@@ -154,7 +154,7 @@ def _escape_markdown(text: str) -> str:
     def escape(match: re.Match[str]) -> str:
         return f"{match['number'] or ''}\\{match['mark'] or ''}"
 
-    return _MARKDOWN_SPECIAL.sub(escape, plain(text))
+    return _MARKDOWN_SPECIAL.sub(escape, sanitize(text))
 
 
 def _format_date(day: date) -> str:

@@ -5,11 +5,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, time
 from zoneinfo import ZoneInfo
 
+from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import DigestEntry, Section
 from aggregator.digest.excerpt import excerpt
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.selection import DayStories
-from aggregator.index.places import told_at
 from aggregator.model import HEADLINE, Story, TaggedPerson
 
 StoriesByPerson = Sequence[tuple[str, list[Story]]]  # pairs of a person's id and the stories that name them
@@ -88,4 +88,4 @@ def _person_rank(person: str, stories: Sequence[Story]) -> tuple[int, int, str, 
 
 def _story_rank(story: Story, person: str) -> tuple[bool, float, float, str]:
     tag = find_tag(story, person)
-    return tag.role != "about", -tag.salience, -told_at(story).timestamp(), story.id
+    return tag.role != "about", -tag.salience, -story_time(story).timestamp(), story.id

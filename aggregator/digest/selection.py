@@ -7,9 +7,9 @@ from functools import cached_property
 from types import MappingProxyType
 
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import And, Between, Everything, Exact, Node, Not, Or, any_of, both
-from aggregator.index.texts.marks import said
 from aggregator.model import Story
+from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not, Or, all_of, any_of
+from aggregator.revisions.marks import first_notice
 from aggregator.search.sites import kept, named
 from aggregator.text.days import Clock
 
@@ -65,7 +65,7 @@ class DayStories:
     @property
     def scope(self) -> Node:
         """The query for the digest's people and watch, on any day."""
-        return both(self.query, people_query(self.people)) if self.people else self.query
+        return all_of(self.query, people_query(self.people)) if self.people else self.query
 
     @property
     def story_ids(self) -> frozenset[str]:
@@ -105,9 +105,9 @@ def gather(
     """
     omitted = leading.omitted if leading else None
     selection = DayStories(day, clock, tuple(sorted(people)), watch, query, written, omitted_events=omitted)
-    candidates = both(period_query(selection.spans[0][0] - MAX_UTC_LAG, selection.end), selection.scope)
+    candidates = all_of(period_query(selection.spans[0][0] - MAX_UTC_LAG, selection.end), selection.scope)
     if leading:
-        candidates = both(candidates, any_of([Exact("cluster", cluster) for cluster in leading.clusters]))
+        candidates = all_of(candidates, any_of([Exact("cluster", cluster) for cluster in leading.clusters]))
     stories = [
         story
         for story in named(index.scan(candidates), kept(index))
@@ -141,4 +141,4 @@ def period_query(start: datetime, end: datetime) -> Node:
 
 def is_withdrawn(story: Story) -> bool:
     """Whether the outlet has removed or retracted a story, so that none of its text may be shown."""
-    return story.removed is not None or said(story, ("retraction",)) is not None
+    return story.removed is not None or first_notice(story, ("retraction",)) is not None

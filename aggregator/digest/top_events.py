@@ -4,8 +4,8 @@ from datetime import date
 
 from aggregator.digest.order import DEFAULT_READER, FAMOUS_BONUS, FOLLOWED_BONUS, ReaderProfile
 from aggregator.digest.selection import TopEvents, period_query
-from aggregator.index.base import TALLY_SIZE, Index
-from aggregator.index.queries.nodes import Exact, any_of, both
+from aggregator.index.base import MAX_BUCKETS, Index
+from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.text.days import Clock
 
 MAX_PEOPLE = 300  # the most mentioned ones, which are checked for being famous or followed
@@ -15,14 +15,14 @@ MAX_CANDIDATES = 30  # a digest shows 13 events, but its final order also depend
 def find_top_events(index: Index, day: date, clock: Clock, reader: ReaderProfile = DEFAULT_READER) -> TopEvents:
     """The events with the most outlets, with a bonus for people who are famous or whom the reader follows."""
     query = period_query(*clock.span(day))
-    weights = {spread.cluster: spread.sites for spread in index.spread(query, TALLY_SIZE)}
+    weights = {spread.cluster: spread.sites for spread in index.spread(query, MAX_BUCKETS)}
     people = [bucket.value for bucket in index.tally(query, "celebrity", MAX_PEOPLE)]
     for group, bonus in ((reader.famous, FAMOUS_BONUS), (reader.followed, FOLLOWED_BONUS)):
         if about := [Exact("about", person) for person in people if person in group]:
-            for event in index.tally(both(query, any_of(about)), "cluster", TALLY_SIZE):
+            for event in index.tally(all_of(query, any_of(about)), "cluster", MAX_BUCKETS):
                 weights[event.value] = weights.get(event.value, 1) + bonus
     events = sorted(
-        index.tally(query, "cluster", TALLY_SIZE),  # without the events that have only duplicates on this day
+        index.tally(query, "cluster", MAX_BUCKETS),  # without the events that have only duplicates on this day
         key=lambda event: (-weights.get(event.value, 1), -(event.last or clock.now).timestamp(), event.value),
     )
     return TopEvents(tuple(event.value for event in events[:MAX_CANDIDATES]), max(0, len(events) - MAX_CANDIDATES))

@@ -10,9 +10,9 @@ from aggregator.digest.outlets import outlet_name
 from aggregator.digest.sections import StoriesByPerson, count_about, names_by_id, person_name
 from aggregator.digest.selection import DayStories
 from aggregator.index.base import Index, Search
-from aggregator.index.queries.analysis import fold
-from aggregator.index.queries.nodes import And, Between, Exact, any_of
 from aggregator.model import Story
+from aggregator.query.analysis import normalize_name
+from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.search.analytics.newcomers import OUTLETS, STORIES
 from aggregator.search.analytics.trending import trending
 
@@ -63,7 +63,7 @@ def find_new_names(index: Index, day: DayStories, is_known: Callable[[str], bool
     mentions: dict[str, dict[str, tuple[str, Story]]] = defaultdict(dict)  # by normalised name and story id
     for story in day.stories:
         for person in story.names:
-            mentions[fold(person.name)][story.id] = person.name, story
+            mentions[normalize_name(person.name)][story.id] = person.name, story
     candidates = [_build_new_name([*by_story.values()]) for by_story in mentions.values() if len(by_story) >= STORIES]
     candidates.sort(key=lambda candidate: (-candidate.stories, candidate.name))
     new_names = (

@@ -12,11 +12,11 @@ from threading import Lock
 from typing import Any, Self
 
 from aggregator.errors import IndexUnavailable
-from aggregator.index.base import Entry, Index
-from aggregator.index.register import change
+from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.operations.crawl_counts import COUNTS, REASONS, CrawlCounts
 from aggregator.operations.site_status import SiteStatus, site_status
+from aggregator.store.entries import StoreEntry, update_entry
 
 log = logging.getLogger(__name__)
 KIND = "account"  # of the entries in the key-value store, one for each site
@@ -145,19 +145,19 @@ def record_crawl(index: Index, site: str, counts: CrawlCounts, at: datetime) -> 
     """Add a crawl to the history of its site. Raises IndexUnavailable."""
     crawl = CrawlSummary.from_counts(counts, at)
 
-    def update(entry: Entry | None) -> dict[str, Any]:
+    def update(entry: StoreEntry | None) -> dict[str, Any]:
         history = from_dict(CrawlHistory, entry.value) if entry else CrawlHistory(site, 0, CrawlSummary(at), ())
         return to_dict(history.including(crawl, site_status(counts)))
 
-    change(index, KIND, site, update)
+    update_entry(index, KIND, site, update)
 
 
 def record_timings(index: Index, timings: PipelineTimings) -> None:
     """Add to the stored timings. Raises IndexUnavailable."""
-    change(index, TIMINGS_KIND, TIMINGS_KEY, lambda entry: to_dict(_parse_timings(entry).plus(timings)))
+    update_entry(index, TIMINGS_KIND, TIMINGS_KEY, lambda entry: to_dict(_parse_timings(entry).plus(timings)))
 
 
-def _parse_timings(entry: Entry | None) -> PipelineTimings:
+def _parse_timings(entry: StoreEntry | None) -> PipelineTimings:
     return from_dict(PipelineTimings, entry.value) if entry else PipelineTimings()
 
 

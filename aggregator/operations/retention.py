@@ -11,7 +11,7 @@ from aggregator.archive import runs as archive
 from aggregator.archive.runs import DONE
 from aggregator.config import Config
 from aggregator.index.base import Index, Search
-from aggregator.index.queries.nodes import And, Between, Not, Or
+from aggregator.query.nodes import And, Between, Not, Or
 
 log = logging.getLogger(__name__)
 BATCH = 500  # stories deleted in one call
@@ -71,7 +71,7 @@ def _delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool)
     old_or_undated = Or((Between(None, cutoff), Not(Between())))
     expired = And((old_or_undated, Between(None, cutoff, "fetched")))
     if dry_run:
-        return index.search(Search(expired, limit=0, folded=False)).total
+        return index.search(Search(expired, limit=0, deduplicated=False)).total
     ids = (str(fields["id"]) for fields in index.glance(expired, ("id",)))
     deleted = 0
     while batch := list(islice(ids, BATCH)):

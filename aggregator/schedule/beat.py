@@ -8,13 +8,13 @@ from queue import Empty, SimpleQueue
 
 from aggregator.errors import AggregatorError
 from aggregator.index.base import Index
-from aggregator.index.leases.holder import Holder
-from aggregator.index.leases.keeper import Keeper
-from aggregator.index.leases.lease import Held, Leases
 from aggregator.schedule import queue
 from aggregator.schedule.job import Job
 from aggregator.schedule.tasks import BrokerUnavailable
 from aggregator.schedule.timing.plan import Plan
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.keeper import LeaseKeeper
+from aggregator.store.lease import LeaseHeld, LeaseManager
 
 log = logging.getLogger(__name__)
 KEY = "beat"  # of the lease that the active beat holds
@@ -35,7 +35,7 @@ class Beat:
         self._load_plan = load_plan
         self._send = send
         self._poll_s = poll_s
-        self._holder = Holder.here()
+        self._holder = LeaseHolder.here()
         self._is_stopping = False
         self._last_logged = ""
         self._wakeups: SimpleQueue[None] = SimpleQueue()  # an Event can deadlock if a signal handler sets it
@@ -72,14 +72,14 @@ class Beat:
         return count
 
     def _run_with_lease(self, index: Index) -> None:
-        keeper = Keeper(Leases(index, self._holder), lambda error: self._log_once(str(error)))
+        keeper = LeaseKeeper(LeaseManager(index, self._holder), lambda error: self._log_once(str(error)))
         try:
             keeper.take(KEY)
             self._log_once("this is the active beat")
             while keeper.held(KEY) and not self._is_stopping:
                 self.queue_due_jobs(index, datetime.now(UTC))
                 self._wait()
-        except Held as error:
+        except LeaseHeld as error:
             self._log_once(f"standing by: {error}")
         finally:
             keeper.close()

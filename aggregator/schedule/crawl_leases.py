@@ -9,15 +9,15 @@ from typing import NamedTuple
 
 from aggregator.errors import AggregatorError, IndexUnavailable
 from aggregator.index.base import Index
-from aggregator.index.leases.keeper import Keeper
-from aggregator.index.leases.lease import Held, LeaseLost, Leases
-from aggregator.index.queries.nodes import Exact
 from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.query.nodes import Exact
 from aggregator.schedule import queue
 from aggregator.schedule.job import crawl_job_name
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.timing.rhythm import HOUR, WINDOW, Rhythm, estimate_rhythm
 from aggregator.schedule.work.summary import summarise_crawl
+from aggregator.store.keeper import LeaseKeeper
+from aggregator.store.lease import LeaseHeld, LeaseLost, LeaseManager
 
 log = logging.getLogger(__name__)
 GROUP_S = 60.0  # during a long crawl, new stories are clustered when a site finishes, at most this often
@@ -40,7 +40,7 @@ class CrawlLeases:
         self._index = index
         self._due_at = due_at
         self._history = JobHistory(index)
-        self._keeper = Keeper(Leases(index), on_lost)
+        self._keeper = LeaseKeeper(LeaseManager(index), on_lost)
         self._awaiting_rhythm: dict[str, _FinishedCrawl] = {}
         self._last_clustered_s = time.monotonic()
 
@@ -54,7 +54,7 @@ class CrawlLeases:
         record = self._history.get(job)
         if self._due_at and record and record.began > self._due_at:
             self._keeper.release(job)
-            raise Held(f"{job}: already run by {record.by} at {record.began:%Y-%m-%d %H:%M:%S} UTC")
+            raise LeaseHeld(f"{job}: already run by {record.by} at {record.began:%Y-%m-%d %H:%M:%S} UTC")
         self._history.record_start(job, lease.since, lease.holder.name, lease.token)
 
     def finish_site(self, site: str, counts: CrawlCounts, *, is_complete: bool) -> None:

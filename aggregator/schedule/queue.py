@@ -3,7 +3,8 @@
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
-from aggregator.index.base import Entry, Index
+from aggregator.index.base import Index
+from aggregator.store.entries import StoreEntry
 
 KIND = "queue"  # of the entries in the key-value store
 EXPIRY = timedelta(minutes=15)  # a job that has waited longer was dropped by the workers or lost with the broker
@@ -28,5 +29,5 @@ def queued_jobs(index: Index, now: datetime) -> Collection[str]:
     return {entry.key for entry in index.entries(KIND) if not _has_expired(entry, now)}
 
 
-def _has_expired(entry: Entry, now: datetime) -> bool:
+def _has_expired(entry: StoreEntry, now: datetime) -> bool:
     return datetime.fromisoformat(entry.value["since"]) + EXPIRY <= now

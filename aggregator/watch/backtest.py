@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index import Index
-from aggregator.index.base import TALLY_SIZE
-from aggregator.index.queries.nodes import Between, Node, both
-from aggregator.text.printable import plain
+from aggregator.index.base import MAX_BUCKETS
+from aggregator.query.nodes import Between, Node, all_of
+from aggregator.text.printable import sanitize
 
 WEEK = timedelta(days=7)
 MAX_TITLES = 3
@@ -22,13 +22,13 @@ class Backtest:
     def __str__(self) -> str:
         if not self.events:
             return "last week it would have reported nothing"
-        count = f"{self.events}+" if self.events >= TALLY_SIZE else str(self.events)
+        count = f"{self.events}+" if self.events >= MAX_BUCKETS else str(self.events)
         noun = "event" if self.events == 1 else "events"
         ellipsis = " …" if self.events > MAX_TITLES else ""
         return f"last week it would have reported {count} {noun}: {'; '.join(self.titles)}{ellipsis}"
 
 
 def backtest_last_week(index: Index, query: Node, now: datetime) -> Backtest:
-    events = index.spread(both(query, Between(now - WEEK, now)), TALLY_SIZE)
+    events = index.spread(all_of(query, Between(now - WEEK, now)), MAX_BUCKETS)
     stories = index.get([event.cluster for event in events[:MAX_TITLES]])
-    return Backtest(len(events), tuple(plain(story.title) for story in stories if story and not story.removed))
+    return Backtest(len(events), tuple(sanitize(story.title) for story in stories if story and not story.removed))

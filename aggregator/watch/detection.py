@@ -10,8 +10,8 @@ from aggregator.digest.excerpt import excerpt
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title
 from aggregator.digest.selection import is_withdrawn
-from aggregator.index.queries.nodes import Between, Node, both
 from aggregator.model import Story
+from aggregator.query.nodes import Between, Node, all_of
 from aggregator.watch.bulletin import Alert, AlertHistory
 from aggregator.watch.events import AnalysedEvent, EventLoader, cluster_id
 from aggregator.watch.facts import Fact, ReaderKnowledge, change_key, keys_to_store
@@ -74,7 +74,7 @@ def _matching_stories(events: EventLoader, watch: Watch, query: Node, now: datet
     """The matches that were first seen since the watch started, by cluster."""
     start = max(watch.since, now - MAX_DELAY)
     matches: dict[str, list[Story]] = defaultdict(list)
-    for story in events.index.scan(both(query, Between(start, None, "fetched"))):
+    for story in events.index.scan(all_of(query, Between(start, None, "fetched"))):
         was_recent = story.published is None or story.first_seen - story.published <= MAX_AGE
         if story.first_seen >= start and was_recent and not is_withdrawn(story):
             matches[cluster_id(story)].append(story)

@@ -21,7 +21,7 @@ from aggregator.digest.selection import EVERYTHING
 from aggregator.errors import AggregatorError, BadInput, BadSetting, IndexUnavailable
 from aggregator.index import Index
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 from aggregator.watch.digest_log import DigestLog
 from aggregator.watch.following import followed_people
 from aggregator.watch.queries import WatchQueryParser
@@ -209,7 +209,7 @@ def digest_message(
 
 
 def _chat_item(title: str, url: str, credit: str, quote: CreditedQuote | None) -> ChatItem:
-    return ChatItem(plain(title), url, f"{credit}. {quote.text}" if quote else credit)
+    return ChatItem(sanitize(title), url, f"{credit}. {quote.text}" if quote else credit)
 
 
 def _series(watch: Watch | None) -> str:

@@ -8,10 +8,10 @@ from hashlib import blake2b
 
 from aggregator.attribution import Outlets, load
 from aggregator.clusters.coverage import Coverage, analyse_coverage
+from aggregator.dedupe.assignments import story_time
 from aggregator.index import Index
-from aggregator.index.places import told_at
-from aggregator.index.queries.nodes import Exact, any_of
 from aggregator.model import Story
+from aggregator.query.nodes import Exact, any_of
 from aggregator.search.sites import kept, named
 from aggregator.watch.facts import Fact, extract_facts, short_id
 
@@ -97,6 +97,6 @@ def cluster_id(story: Story) -> str:
 
 
 def _first_and_last(stories: Sequence[Story]) -> tuple[Story, ...]:
-    by_publication = sorted(stories, key=lambda story: (told_at(story), story.id))
+    by_publication = sorted(stories, key=lambda story: (story_time(story), story.id))
     rest = sorted(by_publication[MAX_FIRST_STORIES:], key=lambda story: (story.first_seen, story.id))
     return (*by_publication[:MAX_FIRST_STORIES], *rest[-MAX_LAST_STORIES:])

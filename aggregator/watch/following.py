@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
+from aggregator.query.nodes import And, Best, Constant, Exact, Node, Or, Preferring, Weighted
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import list_watches
 

@@ -10,10 +10,10 @@ from zoneinfo import ZoneInfo
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import Between, Everything, Node, conditions
-from aggregator.index.queries.query import Parsed
 from aggregator.people import Gazetteer, load
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import Between, Everything, Node, conditions
+from aggregator.query.parser import ParsedQuery
 from aggregator.search.address import is_address
 from aggregator.search.lookup import lookup
 from aggregator.search.meaning import Chip
@@ -86,7 +86,7 @@ def _describe_name(chip: Chip) -> str:
     return f"{chip.text}: {', '.join(name for _, name in chip.people[:MAX_SHOWN_PEOPLE])}"
 
 
-def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[Parsed, tuple[str, ...]]:
+def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[ParsedQuery, tuple[str, ...]]:
     """Drop a time phrase such as "today" and return a note about it. Raises BadInput for a time in the past."""
     phrase = parted(text, lookup.when)
     if phrase is None:

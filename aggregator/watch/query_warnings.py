@@ -5,11 +5,11 @@ from datetime import datetime
 from difflib import get_close_matches
 
 from aggregator.index import Index, Search
-from aggregator.index.base import TALLY_SIZE
-from aggregator.index.queries.analysis import stems
-from aggregator.index.queries.nodes import And, Everything, Exact, Node, Or, Words
-from aggregator.index.queries.query import Parsed
+from aggregator.index.base import MAX_BUCKETS
 from aggregator.people import Gazetteer
+from aggregator.query.analysis import stems
+from aggregator.query.nodes import And, Everything, Exact, Node, Or, Words
+from aggregator.query.parser import ParsedQuery
 from aggregator.search.names import Names
 from aggregator.search.searcher import has_words
 from aggregator.search.understanding import understood
@@ -34,7 +34,7 @@ def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
 
     misspelt: set[str] = set()
     if unmatched and has_words(query.parsed):
-        for chip in understood(Parsed(query.parsed), Names(gazetteer()), now, (), is_in_index).chips:
+        for chip in understood(ParsedQuery(query.parsed), Names(gazetteer()), now, (), is_in_index).chips:
             if chip.meant:
                 yield f"{chip.text!r} is not a known name; did you mean {chip.meant}?"
                 misspelt.update(chip.text.split())
@@ -47,14 +47,14 @@ def _site_warnings(index: Index, query: WatchQuery) -> Iterator[str]:
     for site in _required_sites(query.parsed):
         if _has_matches(index, Exact("site", site)):
             continue
-        sites = [bucket.value for bucket in index.tally(Everything(), "site", TALLY_SIZE, folded=False)]
+        sites = [bucket.value for bucket in index.tally(Everything(), "site", MAX_BUCKETS, folded=False)]
         suggestions = get_close_matches(site, sites, 1)
         ending = f"; did you mean {suggestions[0]}?" if suggestions else "."
         yield f"there is no story from the site {site!r} yet{ending}"
 
 
 def _has_matches(index: Index, node: Node) -> bool:
-    return index.search(Search(node, limit=0, folded=False)).total > 0
+    return index.search(Search(node, limit=0, deduplicated=False)).total > 0
 
 
 def _required_words(node: Node) -> Iterator[str]:

@@ -4,9 +4,9 @@ from dataclasses import replace
 from typing import Any
 
 from aggregator.digest.redaction import PLACEHOLDER, StoryFilter
-from aggregator.index import Entry, Index
-from aggregator.index.register import change
+from aggregator.index import Index, StoreEntry
 from aggregator.model import to_dict
+from aggregator.store.entries import update_entry
 from aggregator.watch.bulletin import Alert, OutgoingBulletin
 from aggregator.watch.store import ALERT_KIND
 
@@ -17,7 +17,7 @@ def redact_alerts(index: Index, is_unwanted: StoryFilter, *, dry_run: bool = Fal
     Raises IndexUnavailable; it is safe to repeat.
     """
 
-    def redact_entry(entry: Entry | None) -> dict[str, Any] | None:
+    def redact_entry(entry: StoreEntry | None) -> dict[str, Any] | None:
         """The new value, or None if there is nothing to change."""
         if entry is None:
             return None
@@ -28,7 +28,7 @@ def redact_alerts(index: Index, is_unwanted: StoryFilter, *, dry_run: bool = Fal
     keys = [entry.key for entry in index.entries(ALERT_KIND) if "/" in entry.key and redact_entry(entry)]
     if not dry_run:
         for key in keys:
-            change(index, ALERT_KIND, key, redact_entry)
+            update_entry(index, ALERT_KIND, key, redact_entry)
     return len(keys)
 
 

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from aggregator.channels import ChatItem, Message
 from aggregator.channels.mail import inline_css
 from aggregator.digest.render import XML_FORBIDDEN, templates
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 from aggregator.watch.bulletin import Alert, Bulletin
 
 MAX_FEED_ENTRIES = 50
@@ -74,17 +74,17 @@ def render_feed(watch: str, bulletins: Iterable[Bulletin], since: datetime, feed
 
 def _alert_title(alert: Alert) -> str:
     """The headline. An update starts with what is new, but never with a label: its sentence would not fit."""
-    title = plain(alert.title)
+    title = sanitize(alert.title)
     if not alert.is_update:
         return title
     if alert.statements or not alert.news:
         return f"update: {title}"
-    return f"update: {shorten(plain(alert.news[0]), MAX_SUBJECT_NEWS_CHARS, placeholder=' …')}: {title}"
+    return f"update: {shorten(sanitize(alert.news[0]), MAX_SUBJECT_NEWS_CHARS, placeholder=' …')}: {title}"
 
 
 def _chat_item(alert: Alert) -> ChatItem:
     notes = [*(alert.news or [alert.outlet]), *(quote.text for quote in alert.quotations)]
-    return ChatItem(plain(alert.title), alert.url, ". ".join(notes))
+    return ChatItem(sanitize(alert.title), alert.url, ". ".join(notes))
 
 
 def _alert_json(alert: Alert, web: str) -> dict[str, Any]:

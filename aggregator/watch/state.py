@@ -12,7 +12,7 @@ from uuid import uuid4
 
 from aggregator.channels.address import parse_channel
 from aggregator.errors import AggregatorError
-from aggregator.index import Entry, Index
+from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
 from aggregator.watch.bulletin import AlertHistory, OutgoingBulletin
 from aggregator.watch.store import ALERT_KIND, MAX_ATTEMPTS, WATCH_KIND, list_watches
@@ -68,7 +68,7 @@ class WatchState:
 class BulletinSlot:
     """A bulletin with its deliveries, and its entry in the key-value store."""
 
-    entry: Entry
+    entry: StoreEntry
     outgoing: OutgoingBulletin
 
 

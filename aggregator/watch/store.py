@@ -9,9 +9,9 @@ from typing import Any
 
 from aggregator.channels.webhook import SECRET_PREFIX, new_secret
 from aggregator.errors import BadInput, UnknownWatch
-from aggregator.index import Entry, Index
-from aggregator.index.register import change
+from aggregator.index import Index, StoreEntry
 from aggregator.model import from_dict, to_dict
+from aggregator.store.entries import update_entry
 from aggregator.watch.watch import Watch
 
 WATCH_KIND = "watch"
@@ -74,12 +74,12 @@ def add_watch(index: Index, watch: Watch) -> str:
 def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Watch:
     """Change anything but the name of a watch, and return the result. Raises UnknownWatch, BadInput."""
 
-    def edit_entry(entry: Entry | None) -> dict[str, Any]:
+    def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
         value = _require(entry, name).value
         watch = replace(edit(from_dict(Watch, value)), name=name).validated()
         return {**value, "sharing": value.get("sharing", value["channels"]), **to_dict(watch)}
 
-    return from_dict(Watch, _require(change(index, WATCH_KIND, name, edit_entry), name).value)
+    return from_dict(Watch, _require(update_entry(index, WATCH_KIND, name, edit_entry), name).value)
 
 
 def pause_watch(index: Index, name: str) -> Watch:
@@ -93,7 +93,7 @@ def resume_watch(index: Index, name: str, now: datetime) -> Watch:
         return replace(watch, is_paused=False, since=now) if watch.is_paused else watch
 
     watch = update_watch(index, name, resume)
-    change(index, ALERT_KIND, name, lambda entry: {**entry.value, "health": []} if entry else None)
+    update_entry(index, ALERT_KIND, name, lambda entry: {**entry.value, "health": []} if entry else None)
     return watch
 
 
@@ -105,19 +105,19 @@ def remove_watch(index: Index, name: str) -> None:
             _force_delete(index, ALERT_KIND, entry)
 
 
-def _get_entry(index: Index, name: str) -> Entry:
+def _get_entry(index: Index, name: str) -> StoreEntry:
     return _require(index.entry(WATCH_KIND, name), name)
 
 
-def _require(entry: Entry | None, name: str) -> Entry:
+def _require(entry: StoreEntry | None, name: str) -> StoreEntry:
     if entry is None:
         raise UnknownWatch(f"there is no watch {name[:80]!r}; `aggregator watch list` shows them")
     return entry
 
 
-def _force_delete(index: Index, kind: str, entry: Entry) -> None:
+def _force_delete(index: Index, kind: str, entry: StoreEntry) -> None:
     """Delete an entry even if another process is writing it."""
-    current: Entry | None = entry
+    current: StoreEntry | None = entry
     for _ in range(MAX_ATTEMPTS):
         if current is None or index.strike(kind, current.key, current.version):
             return

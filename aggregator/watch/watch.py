@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 from aggregator.channels.address import Channel, parse_channel
 from aggregator.errors import BadInput
-from aggregator.index.queries.query import MOST_CHARS
+from aggregator.query.parser import MAX_QUERY_CHARS
 
 Pace = Literal["15m", "hourly", "daily", "digest"]
 PACES: tuple[Pace, ...] = get_args(Pace)
@@ -45,8 +45,8 @@ class Watch:
     def validated(self) -> Self:
         """The watch with its quiet hours as HH:MM-HH:MM. Raises BadInput. Doesn't parse the query."""
         _check_name(self.name)
-        if len(self.query) > MOST_CHARS or not self.query.strip():
-            raise BadInput(f"the query must have 1 to {MOST_CHARS:,} characters")
+        if len(self.query) > MAX_QUERY_CHARS or not self.query.strip():
+            raise BadInput(f"the query must have 1 to {MAX_QUERY_CHARS:,} characters")
         if not 1 <= len(self.channels) <= MAX_CHANNELS or len(set(self.channels)) < len(self.channels):
             raise BadInput(f"a watch needs 1 to {MAX_CHANNELS} different channels; give --to CHANNEL for each")
         if self.pace not in PACES:

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from zoneinfo import ZoneInfo
 
 from aggregator.digest import Edition, compose, gather
-from aggregator.digest.order import ANYBODY, Reader
+from aggregator.digest.order import DEFAULT_READER, ReaderProfile
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.text.days import Clock
@@ -24,7 +24,7 @@ def composed(
     people: Sequence[str] = (),
     is_known: Callable[[str], bool] = lambda _: False,
     written: Mapping[date, Collection[str]] | None = None,
-    reader: Reader = ANYBODY,
+    reader: ReaderProfile = DEFAULT_READER,
 ) -> Edition:
     """The digest of a day after these stories came."""
     index.put(stories)

@@ -10,7 +10,7 @@ from aggregator.index import Index, open_index
 from aggregator.model import Notice
 from tests.digest.conftest import composed
 from tests.digest.test_events import together, told
-from tests.digest.test_faces import IDA, month, of
+from tests.digest.test_trends import IDA, month, of
 from tests.newsroom import NOON, ODALYS
 
 DAY = timedelta(days=1)

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from aggregator.digest import Event, events
+from aggregator.digest import DigestEvent, events
 from aggregator.index import Index
 from aggregator.model import Absence, Attribution, Story
 from tests.digest.conftest import composed
@@ -30,7 +30,7 @@ def together(index: Index, *stories: Story) -> None:
     index.regroup({one.id: stories[0].id for one in stories})
 
 
-def day(index: Index) -> tuple[Event, ...]:
+def day(index: Index) -> tuple[DigestEvent, ...]:
     return composed(index).events
 
 

@@ -3,7 +3,7 @@ from datetime import timedelta
 
 import pytest
 
-from aggregator.digest.order import Reader, language
+from aggregator.digest.order import ReaderProfile, main_language
 from aggregator.index import Index
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.gazetteer import Gazetteer
@@ -15,7 +15,7 @@ HOUR = timedelta(hours=1)
 WRENNA = tagged("Wrenna Foxglove")
 
 
-def order(index: Index, reader: Reader) -> Sequence[str]:
+def order(index: Index, reader: ReaderProfile) -> Sequence[str]:
     """The outlets of the day's events, as this reader has them."""
     return [event.lead.outlet for event in composed(index, reader=reader).events]
 
@@ -23,38 +23,38 @@ def order(index: Index, reader: Reader) -> Sequence[str]:
 def test_what_more_outlets_tell_comes_first_however_late_the_others_are(index: Index) -> None:
     together(index, *(told(site, NOON - n * HOUR, people=()) for n, site in ((9, "quay"), (8, "port"), (7, "pier"))))
     together(index, *(told(site, NOON + n * HOUR) for n, site in ((8, "dock"), (9, "mole"))))
-    assert order(index, Reader()) == ["quay", "dock"]
+    assert order(index, ReaderProfile()) == ["quay", "dock"]
 
 
-@pytest.mark.parametrize("reader", [Reader(famous={WRENNA.id}), Reader(followed={WRENNA.id})])
-def test_a_household_name_and_a_followed_person_come_before_others(index: Index, reader: Reader) -> None:
+@pytest.mark.parametrize("reader", [ReaderProfile(famous={WRENNA.id}), ReaderProfile(followed={WRENNA.id})])
+def test_a_household_name_and_a_followed_person_come_before_others(index: Index, reader: ReaderProfile) -> None:
     index.put([told("quay", NOON, people=(WRENNA,)), told("port", NOON + HOUR)])
     index.refresh()
-    assert order(index, Reader()) == ["port", "quay"]
+    assert order(index, ReaderProfile()) == ["port", "quay"]
     assert order(index, reader) == ["quay", "port"]
 
 
 def test_who_is_only_mentioned_moves_nothing(index: Index) -> None:
     index.put([told("quay", people=(ODALYS, tagged(WRENNA.name, "mention"))), told("port", NOON + HOUR)])
     index.refresh()
-    assert order(index, Reader(followed={WRENNA.id})) == ["port", "quay"]
+    assert order(index, ReaderProfile(followed={WRENNA.id})) == ["port", "quay"]
 
 
 def test_what_was_told_yesterday_comes_after_what_is_new(index: Index) -> None:
     together(index, told("dock", NOON - 24 * HOUR), told("quay", NOON + HOUR))
     index.put([told("port")])
     index.refresh()
-    assert order(index, Reader()) == ["port", "quay"]
+    assert order(index, ReaderProfile()) == ["port", "quay"]
 
 
 def test_the_readers_language_is_that_of_most_stories_and_english_if_they_are_equal() -> None:
     spanish, english, hebrew = (told("a", language=code) for code in ("es", "en", "he"))
-    assert language([spanish, english, spanish]) == "es"
-    assert language([spanish, hebrew, english]) == "en"
-    assert language([]) == "en"
+    assert main_language([spanish, english, spanish]) == "es"
+    assert main_language([spanish, hebrew, english]) == "en"
+    assert main_language([]) == "en"
 
 
 def test_household_names_are_those_of_the_gazetteer() -> None:
     known = [Entry.of(name, name.title(), (Alias(name.title()),), fame=fame) for name, fame in (("ada", 3), ("bob", 2))]
-    famous = Reader.of(Gazetteer.of(known)).famous
+    famous = ReaderProfile.of(Gazetteer.of(known)).famous
     assert [name in famous for name in ("ada", "bob", "nobody")] == [True, False, False]

@@ -9,16 +9,16 @@ from lxml import etree, html
 
 from aggregator.digest import (
     FORMATS,
-    Brief,
-    Change,
+    BriefEvent,
+    Comeback,
+    DigestEntry,
+    DigestEvent,
     Edition,
-    Entry,
-    Event,
     Format,
-    Link,
-    Newcomer,
-    Return,
+    NewName,
     Section,
+    StoryChange,
+    StoryLink,
     Trend,
     file_name,
     render,
@@ -27,7 +27,7 @@ from aggregator.digest.render import headline
 
 UNTIL = datetime(2026, 11, 21, tzinfo=UTC)
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-ENTRY = Entry(
+ENTRY = DigestEntry(
     id="1",
     title='A <script>alert("1")</script> [title](javascript:x) *stars* & `code`',
     url="https://news.example/a_(b)?q=1&r='2'\"<x>",
@@ -37,8 +37,8 @@ ENTRY = Entry(
     role="about",
     excerpt="\x1b[31mShe\x1b[0m opened \u202ea bakery.\nIt smells.",
 )
-LINK = Link("2", "Another <i>title</i>", "https://post.example/b", "Harbour_Post")
-EVENT = Event(
+LINK = StoryLink("2", "Another <i>title</i>", "https://post.example/b", "Harbour_Post")
+EVENT = DigestEvent(
     id="c1",
     heat=1.9,
     lead=ENTRY,
@@ -49,7 +49,7 @@ EVENT = Event(
     people=("Odalys <b>Merrowick</b>",),
     by="Harbour_Post",
 )
-BRIEF = Brief("c9", "9", "A ferry <b>sails</b>", "https://pier.example/d", "Glimmer", 3, "en")
+BRIEF = BriefEvent("c9", "9", "A ferry <b>sails</b>", "https://pier.example/d", "Glimmer", 3, "en")
 EDITION = Edition(
     day=date(2026, 11, 20),
     timezone="UTC",
@@ -65,11 +65,11 @@ EDITION = Edition(
     others=(("Wrenna Foxglove", 2), ("Bram Osterley", 1)),
     events=(EVENT,),
     trends=(Trend("odalys-merrowick", "Odalys <b>Merrowick</b>", 8, 1.25, (*(0,) * 12, 4, 8)),),
-    returns=(Return("tavian-brightwater", "Tavian *Brightwater*", 1, date(2026, 10, 2)),),
-    newcomers=(Newcomer("Ida <b>Umber</b>", 9, ("a", "b", "c", "d", "e")),),
+    returns=(Comeback("tavian-brightwater", "Tavian *Brightwater*", 1, date(2026, 10, 2)),),
+    newcomers=(NewName("Ida <b>Umber</b>", 9, ("a", "b", "c", "d", "e")),),
 )
 CHOSEN = replace(EDITION, people=("odalys-merrowick", "tavian-brightwater"), events=())
-CHANGE = Change("1", "A <b>title</b>", "https://news.example/a", "quaystreet", "corrected", ENTRY.published or EPOCH,
+CHANGE = StoryChange("1", "A <b>title</b>", "https://news.example/a", "quaystreet", "corrected", ENTRY.published or EPOCH,
                 "Correction: <i>Friday</i>\x1b[31m.")  # fmt: skip
 EMPTY = Edition(date(2026, 11, 21), "UTC", UNTIL + timedelta(days=1), 0, 0)
 
@@ -156,7 +156,7 @@ def test_what_is_left_out_is_said() -> None:
     ],
 )
 def test_each_outlet_of_an_event_is_named_or_counted_once(
-    by: str, others: tuple[Link, ...], more: int, told: str
+    by: str, others: tuple[StoryLink, ...], more: int, told: str
 ) -> None:
     edition = replace(EMPTY, day=EDITION.day, events=(replace(EVENT, by=by, first=None, others=others, more=more),))
     assert render(edition, "text").splitlines()[-2] == told

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from aggregator.digest import gather
-from aggregator.digest.gathered import LATE_DAYS
+from aggregator.digest.selection import LATE_DAYS
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
 from aggregator.text.days import Clock

@@ -3,9 +3,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.digest import compose, gather, leading
-from aggregator.digest.leading import leading as found
-from aggregator.digest.order import Reader
+from aggregator.digest import compose, gather, top_events
+from aggregator.digest.order import ReaderProfile
+from aggregator.digest.top_events import find_top_events as found
 from aggregator.index import Index
 from aggregator.text.days import Clock
 from tests.digest.test_events import together, told
@@ -17,12 +17,12 @@ CLOCK = Clock(ZoneInfo("UTC"), NOON + timedelta(hours=6))
 def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(leading, "MAX_CANDIDATES", 2)
+    monkeypatch.setattr(top_events, "MAX_CANDIDATES", 2)
     together(index, told("dock", people=()), told("pier", people=()), told("mole", people=()))
     index.put([told(site, people=()) for site in ("quay", "port", "reef")])
     index.put([told("cove", people=(ODALYS,))])
     index.refresh()
-    reader = Reader(followed={ODALYS.id})
+    reader = ReaderProfile(followed={ODALYS.id})
     best = found(index, NOON.date(), CLOCK, reader)
     assert (len(best.clusters), best.left) == (2, 3)
     whole = compose(index, gather(index, NOON.date(), CLOCK), per_person=0, reader=reader)

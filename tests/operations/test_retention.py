@@ -10,8 +10,8 @@ from aggregator.archive import runs
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.operations.retention import RetentionResult, apply_retention
+from aggregator.query.nodes import Everything
 from tests.newsroom import BODY, NOON, story, told_otherwise
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)

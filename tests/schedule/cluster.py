@@ -16,12 +16,12 @@ from typing import Self
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, open_index
-from aggregator.index.leases.lease import held
-from aggregator.index.queries.nodes import Everything
+from aggregator.query.nodes import Everything
 from aggregator.schedule import queue
 from aggregator.schedule.beat import KEY
 from aggregator.schedule.job import CRAWL
 from aggregator.schedule.timing.plan import Plan
+from aggregator.store.lease import active_leases
 from tests.forked import Command
 from tests.schedule.town import Site, Town
 
@@ -142,7 +142,7 @@ class Cluster:
             passed_s = time.monotonic() - since
             try:
                 now = self.clock()
-                under_way = [key for key in held(index, now) if key != KEY]
+                under_way = [key for key in active_leases(index, now) if key != KEY]
                 waiting = queue.queued_jobs(index, now)
                 due = [job for job in self._plan.jobs(index, now) if job.due <= now and job.name.startswith(CRAWL)]
             except IndexUnavailable:

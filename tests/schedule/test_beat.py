@@ -7,12 +7,12 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.index.leases.lease import Leases
 from aggregator.schedule import queue
 from aggregator.schedule.beat import KEY, Beat
 from aggregator.schedule.job import Job
 from aggregator.schedule.tasks import BrokerUnavailable
 from aggregator.schedule.timing.plan import Plan
+from aggregator.store.lease import LeaseManager
 from tests.schedule.conftest import Hand
 
 WAIT_S = 20.0
@@ -45,7 +45,7 @@ def test_what_the_broker_does_not_take_is_queued_when_it_does(index: Index, plan
 def test_a_second_beat_stands_by_until_the_first_has_ended(
     index: Index, plan: Plan, caplog: pytest.LogCaptureFixture
 ) -> None:
-    leases = Leases(index)
+    leases = LeaseManager(index)
     first = leases.take(KEY)
     sent: list[Job] = []
     beat: Beat

@@ -10,7 +10,7 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
+from aggregator.query.nodes import Everything
 from tests.conftest import refuse_without_server
 from tests.index.conftest import emptied
 from tests.index.middleman import Middleman

@@ -14,7 +14,7 @@ from urllib.request import urlopen
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
+from aggregator.query.nodes import Everything
 from tests.ports import free_ports
 from tests.schedule.cluster import POLL_S, START, Cluster, SharedClock, overlaps
 from tests.schedule.town import Town

@@ -12,8 +12,8 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Attribution, Story
-from aggregator.watch import Watch, add
-from aggregator.watch.rounds import Account, check
+from aggregator.watch import Watch, add_watch
+from aggregator.watch.checks import WatchCheckResult, check_watches
 from tests.channels.conftest import hook, mailbox
 from tests.newsroom import NOON, story, told_otherwise
 
@@ -38,13 +38,13 @@ class Desk:
     def watch(self, name: str = "harbour", query: str = "title:tells", **fields: Any) -> Watch:
         """Add a watch that began an hour before noon."""
         watch = Watch(name, query, (f"file:{self.folder}",), NOON - HOUR)
-        add(self.index, replace(watch, **fields))
+        add_watch(self.index, replace(watch, **fields))
         return replace(watch, **fields)
 
-    def round(self, now: datetime = NOON + HOUR, **changes: Any) -> Account:
+    def round(self, now: datetime = NOON + HOUR, **changes: Any) -> WatchCheckResult:
         """One round at that moment."""
         self.index.refresh()
-        return check(self.index, self.config.model_copy(update=changes), now)
+        return check_watches(self.index, self.config.model_copy(update=changes), now)
 
     def messages(self, name: str = "harbour") -> list[Any]:
         """What was told until now."""

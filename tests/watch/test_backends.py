@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.index import open_index
-from aggregator.watch import remove
+from aggregator.watch import remove_watch
 from tests.newsroom import NOON
 from tests.watch.conftest import HOUR, MINUTE, Desk, credit, together, told
 
@@ -29,6 +29,6 @@ def test_a_watch_tells_the_same_on_both(
     together(index, told("quay"), told("dock", NOON + 2 * HOUR, attributions=credit("quay", stance="denied")))
     desk.round(NOON + 3 * HOUR)
     assert any("was denied" in one for one in desk.news())
-    remove(index, "harbour")
+    remove_watch(index, "harbour")
     assert index.entries("alert") == ()
     index.close()

@@ -7,8 +7,8 @@ import pytest
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
 from aggregator.model import Absence, Claim, Notice
-from aggregator.watch import pause, remove, resume
-from aggregator.watch.rounds import check, preview
+from aggregator.watch import pause_watch, remove_watch, resume_watch
+from aggregator.watch.checks import check_watches, preview
 from tests.newsroom import NOON, story
 from tests.watch.conftest import DAY, HOUR, MINUTE, Desk, credit, together, told
 
@@ -212,10 +212,10 @@ def test_a_pace_leaves_time_between_messages(desk: Desk) -> None:
 def test_a_watch_that_is_paused_or_has_digests_tells_nothing(desk: Desk) -> None:
     desk.watch()
     desk.watch("daily-boat", pace="digest")
-    pause(desk.index, "harbour")
+    pause_watch(desk.index, "harbour")
     desk.index.put([told("quay")])
     assert desk.round().told == 0
-    resume(desk.index, "harbour", NOON + 2 * HOUR)
+    resume_watch(desk.index, "harbour", NOON + 2 * HOUR)
     desk.index.put([told("port", NOON + 3 * HOUR)])
     desk.round(NOON + 4 * HOUR)
     assert desk.titles() == [["port tells"]]
@@ -236,10 +236,10 @@ def test_a_round_for_some_watches_is_for_them_only(desk: Desk, index: Index) -> 
     desk.watch("other")
     index.put([told("quay")])
     index.refresh()
-    assert check(index, desk.config, NOON + HOUR, ["other"]).watches == 1
+    assert check_watches(index, desk.config, NOON + HOUR, ["other"]).watches == 1
     assert (len(desk.messages("other")), len(desk.messages())) == (1, 0)
     with pytest.raises(UnknownWatch):
-        check(index, desk.config, NOON, ["nobody"])
+        check_watches(index, desk.config, NOON, ["nobody"])
 
 
 def test_a_preview_writes_and_sends_nothing(desk: Desk, index: Index) -> None:
@@ -256,7 +256,7 @@ def test_a_watch_that_is_removed_and_added_again_begins_anew(desk: Desk, index: 
     desk.watch()
     index.put([told("quay")])
     desk.round()
-    remove(index, "harbour")
+    remove_watch(index, "harbour")
     desk.watch(since=NOON + 2 * HOUR)
     assert desk.round(NOON + 3 * HOUR).told == 0
     assert index.entries("alert") != ()

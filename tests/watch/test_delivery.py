@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from aggregator.channels import Sender
-from aggregator.channels.mail import PostOffice
+from aggregator.channels.mail import MailServer
 from aggregator.index import Index, open_index
-from aggregator.watch import change, keys, ledger, remove, resume, secret
-from aggregator.watch.ledger import CLAIMED, Book, read
-from aggregator.watch.rounds import check, parked
+from aggregator.watch import get_secret, remove_watch, resume_watch, signing_keys, state, update_watch
+from aggregator.watch.checks import check_watches
+from aggregator.watch.state import CLAIM_TIMEOUT, ClaimedWatch, load_bulletins, suspended_channels
 from tests.channels.conftest import Hook, Mailbox
 from tests.newsroom import NOON
 from tests.watch.conftest import DAY, HOUR, MINUTE, Desk, told
@@ -65,7 +65,7 @@ class Dies(BaseException):
 def dying(desk: Desk, monkeypatch: pytest.MonkeyPatch, step: Callable[..., Any], name: str, now: datetime) -> None:
     """A round whose process dies in a step, without letting go of anything."""
     with monkeypatch.context() as patched:
-        patched.setattr(Book, "release", lambda _: None)
+        patched.setattr(ClaimedWatch, "release", lambda _: None)
         patched.setattr(f"aggregator.watch.{name}", step)
         with pytest.raises(Dies):
             desk.round(now)
@@ -82,7 +82,7 @@ def test_what_was_sent_and_not_noted_is_sent_again_by_the_same_id(desk: Desk, mo
 
     dying(desk, monkeypatch, sent_and_killed, "posting.Sender.send", NOON + HOUR)
     assert desk.round(NOON + HOUR + MINUTE).busy == 1  # the dead one is taken for alive until its claim expires
-    assert desk.round(NOON + HOUR + CLAIMED + MINUTE).delivered == 1
+    assert desk.round(NOON + HOUR + CLAIM_TIMEOUT + MINUTE).delivered == 1
     first, second = desk.messages()
     assert first == second
     assert desk.round(NOON + 3 * HOUR).delivered == 0
@@ -100,7 +100,7 @@ def test_a_crash_before_or_after_a_bulletin_is_kept_neither_loses_nor_doubles_it
 
     dying(desk, monkeypatch, killed, step, NOON + HOUR)
     desk.index.put([told("pier", NOON + HOUR)])
-    desk.round(NOON + HOUR + CLAIMED + MINUTE)
+    desk.round(NOON + HOUR + CLAIM_TIMEOUT + MINUTE)
     desk.round(NOON + 3 * HOUR)
     assert sorted(title for titles in desk.titles() for title in titles) == ["pier tells", "port tells", "quay tells"]
     assert len({message["id"] for message in desk.messages()}) == len(desk.messages())
@@ -114,7 +114,7 @@ def test_several_processes_at_once_send_once(desk: Desk, tmp_path: Path, hook: H
     config = desk.config.model_copy(update={"webhook_private_hosts": (hook.private,)})
     opened = [open_index(f"embedded:{tmp_path / 'index'}") for _ in range(4)]
     with ThreadPoolExecutor(4) as pool:
-        accounts = list(pool.map(lambda index: check(index, config, NOON + HOUR), opened))
+        accounts = list(pool.map(lambda index: check_watches(index, config, NOON + HOUR), opened))
     for index in opened:
         index.close()
     assert sum(account.delivered for account in accounts) == 4 == len(hook.got) == len(set(ids(hook)))
@@ -136,7 +136,7 @@ def test_a_process_whose_claim_was_taken_sends_nothing_more(desk: Desk, hook: Ho
 def test_a_watch_that_is_removed_while_a_round_works_for_it_leaves_nothing(desk: Desk, hook: Hook) -> None:
     desk.watch(channels=(hook.url, f"file:{desk.folder}"))
     desk.index.put([told("quay")])
-    hook.then = lambda: remove(desk.index, "harbour")
+    hook.then = lambda: remove_watch(desk.index, "harbour")
     assert desk.round(webhook_private_hosts=(hook.private,)).busy == 1
     assert desk.index.entries("alert") == ()
     assert desk.messages() == []
@@ -161,8 +161,8 @@ def test_a_dead_channel_is_parked_told_and_tried_again_when_it_is_resumed(
     hook.statuses = [204]
     desk.round(NOON + 4 * DAY, **allowed)
     assert len(hook.got) == tries
-    resume(desk.index, "harbour", NOON + 4 * DAY)
-    assert list(parked(desk.index)) == []
+    resume_watch(desk.index, "harbour", NOON + 4 * DAY)
+    assert list(suspended_channels(desk.index)) == []
     assert desk.round(NOON + 4 * DAY + MINUTE, **allowed).delivered == 1
     assert len(set(ids(hook))) == 1
 
@@ -203,7 +203,7 @@ def test_a_webhook_of_a_watch_is_signed_with_its_own_secret(desk: Desk, hook: Ho
     desk.watch("b", channels=(hook.url,))
     desk.index.put([told("quay")])
     desk.round(webhook_private_hosts=(hook.private,))
-    assert secret(desk.index, "a") != secret(desk.index, "b")
+    assert get_secret(desk.index, "a") != get_secret(desk.index, "b")
     assert len({headers["webhook-signature"] for headers, _ in hook.got}) == 2
 
 
@@ -219,13 +219,13 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
     desk: Desk, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
-    connected = PostOffice._connect
+    connected = MailServer._connect
 
-    def counted(office: PostOffice) -> SMTP:
+    def counted(office: MailServer) -> SMTP:
         asked.append(office.host)
         return connected(office)
 
-    monkeypatch.setattr(PostOffice, "_connect", counted)
+    monkeypatch.setattr(MailServer, "_connect", counted)
     for name in ("a", "b", "c"):
         desk.watch(name, channels=("mail:ada@example.org",))
     desk.index.put([told("quay")])
@@ -240,13 +240,13 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
 
 
 def test_what_is_kept_of_a_watch_does_not_grow(desk: Desk, index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(ledger, "MAX_BULLETINS", 7)
+    monkeypatch.setattr(state, "MAX_BULLETINS", 7)
     desk.watch(channels=("feed",))
     start = NOON
     for n in range(12):
         index.put([told(f"site{n}", start + n * HOUR)])
         desk.round(start + n * HOUR + MINUTE)
-    slots = read(index, "harbour")
+    slots = load_bulletins(index, "harbour")
     assert [slot.outgoing.bulletin.number for slot in slots] == list(range(6, 13))
     assert len(index.entries("alert")) == 7 + 1
 
@@ -257,21 +257,21 @@ def test_a_channel_that_was_taken_away_gets_nothing_more(desk: Desk, hook: Hook)
     desk.watch(channels=(hook.url, "feed"))
     desk.index.put([told("quay")])
     desk.round(webhook_private_hosts=(hook.private,))
-    change(desk.index, "harbour", lambda watch: replace(watch, channels=("feed",)))
+    update_watch(desk.index, "harbour", lambda watch: replace(watch, channels=("feed",)))
     assert desk.round(NOON + 9 * HOUR, webhook_private_hosts=(hook.private,)).failed == 0
 
 
 def test_each_new_receiver_has_a_key_of_its_own_and_old_ones_keep_theirs(desk: Desk) -> None:
     one, two, three = (f"https://hooks.example/{name}" for name in ("one", "two", "three"))
     desk.watch(channels=(one, two))
-    own, key = secret(desk.index, "harbour"), keys(desk.index, "harbour")
+    own, key = get_secret(desk.index, "harbour"), signing_keys(desk.index, "harbour")
     assert key(one) == own
     assert len({key(one), key(two), key(three)}) == 3
     entry = desk.index.entry("watch", "harbour")
     assert entry is not None
     before = {name: value for name, value in entry.value.items() if name != "sharing"}
     assert desk.index.enter("watch", "harbour", before, entry.version)  # as an earlier version has written it
-    change(desk.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
-    key = keys(desk.index, "harbour")
+    update_watch(desk.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
+    key = signing_keys(desk.index, "harbour")
     assert (key(one), key(two)) == (own, own)
     assert key(three) != own

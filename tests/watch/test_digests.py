@@ -5,13 +5,13 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from aggregator.channels import Sender, parse
+from aggregator.channels import Sender, parse_channel
 from aggregator.digest import gather
 from aggregator.errors import BadInput, BadSetting
 from aggregator.text.days import Clock
-from aggregator.watch import Watch, add, named
-from aggregator.watch.digests import Digests, letter
-from aggregator.watch.ledger import CLAIMED
+from aggregator.watch import Watch, add_watch, get_watch
+from aggregator.watch.digests import DigestService, digest_message
+from aggregator.watch.state import CLAIM_TIMEOUT
 from tests.channels.conftest import Hook, Mailbox
 from tests.digest.test_render import EDITION, found
 from tests.newsroom import NOON, story, told_otherwise
@@ -20,15 +20,15 @@ from tests.watch.conftest import DAY, HOUR, MINUTE, Desk, told
 TODAY = date(2026, 11, 20)
 MORNING = NOON + 19 * HOUR  # 07:00 on the day after
 PNG = b"\x89PNG\r\n\x1a\n" + b"a small picture"
-ADA = parse("mail:ada@example.org")
+ADA = parse_channel("mail:ada@example.org")
 
 
-def digests(desk: Desk, now: datetime = MORNING, box: Mailbox | None = None, **changes: Any) -> Digests:
+def digests(desk: Desk, now: datetime = MORNING, box: Mailbox | None = None, **changes: Any) -> DigestService:
     server = f"smtp://127.0.0.1:{box.port}" if box else ""
     by_mail = {"mail_server": server, "mail_from": "news@example.org", "mail_ca_certs": str(box.ca) if box else ""}
     given = {"digest_dir": desk.folder / "digests", "digest_to": ("mail:ada@example.org",), **by_mail, **changes}
     desk.index.refresh()
-    return Digests(desk.index, desk.config.model_copy(update=given), now)
+    return DigestService(desk.index, desk.config.model_copy(update=given), now)
 
 
 def test_a_digest_that_was_mailed_is_read_back(desk: Desk, mailbox: Mailbox) -> None:
@@ -56,7 +56,7 @@ def test_the_same_day_is_not_sent_twice_to_the_same_recipient_unless_that_is_ask
     today = digests(desk, box=mailbox)
     assert len([*today.send(TODAY, None, [ADA])]) == 1
     assert [*today.send(TODAY, None, [ADA])] == []
-    assert len([*today.send(TODAY, None, [ADA, parse("mail:bob@example.org")])]) == 1
+    assert len([*today.send(TODAY, None, [ADA, parse_channel("mail:bob@example.org")])]) == 1
     assert len([*today.send(TODAY, None, [ADA], again=True)]) == 1
     first, _, again = mailbox.raw
     assert first == again  # the same digest is the same bytes, its Message-ID too
@@ -66,7 +66,7 @@ def test_a_late_story_never_changes_a_digest_that_was_sent(desk: Desk, mailbox: 
     desk.index.put([story()])
     [*digests(desk, box=mailbox).send(TODAY, None, [ADA])]
     desk.index.put([told("late", NOON, first_seen=MORNING)])
-    [*digests(desk, box=mailbox).send(TODAY, None, [parse("mail:bob@example.org")])]
+    [*digests(desk, box=mailbox).send(TODAY, None, [parse_channel("mail:bob@example.org")])]
     first, second = mailbox.raw
     assert first.replace(b"ada@", b"bob@") == second
     [*digests(desk, MORNING + DAY, mailbox).send(TODAY + DAY, None, [ADA])]
@@ -154,21 +154,21 @@ def test_a_digest_that_may_have_arrived_before_a_crash_is_sent_again_by_the_same
     elsewhere = {"digest_dir": desk.folder / "other machine"}
     desk.index.put([told("late", NOON, first_seen=NOON)])
     assert [*digests(desk, MORNING + MINUTE, mailbox, **elsewhere).due()] == []
-    assert len([*digests(desk, MORNING + CLAIMED, mailbox, **elsewhere).due()]) == 1
+    assert len([*digests(desk, MORNING + CLAIM_TIMEOUT, mailbox, **elsewhere).due()]) == 1
     assert len({mail["Message-ID"] for mail in mailbox.mails}) == 1
 
 
 def test_a_letter_is_the_same_for_the_same_edition_and_another_for_another() -> None:
-    assert letter(EDITION) == letter(replace(EDITION))
-    assert letter(EDITION).id != letter(replace(EDITION, left_out=2)).id
-    assert letter(EDITION).id != letter(replace(EDITION, timezone="Europe/London")).id
+    assert digest_message(EDITION) == digest_message(replace(EDITION))
+    assert digest_message(EDITION).id != digest_message(replace(EDITION, left_out=2)).id
+    assert digest_message(EDITION).id != digest_message(replace(EDITION, timezone="Europe/London")).id
 
 
 def test_pictures_are_shown_by_link_only_where_they_are_allowed() -> None:
     (event,) = EDITION.events
     pictured = replace(EDITION, events=(replace(event, lead=replace(event.lead, image="https://i.example/a.jpg")),))
-    assert "https://i.example/a.jpg" not in letter(pictured).html
-    page = letter(pictured, images=True).html
+    assert "https://i.example/a.jpg" not in digest_message(pictured).html
+    page = digest_message(pictured, images=True).html
     assert found(page, "//img/@src") == ["https://i.example/a.jpg"]
     assert found(page, "//img/@alt") == [""]
 
@@ -207,8 +207,8 @@ def test_each_story_is_in_one_digest_of_a_watch_on_the_days_on_which_clocks_chan
         story(f"s{n}", title=f"It tells {n}", body=told_otherwise(f"s{n}x"), published=at, fetched=at)
         for n, at in enumerate(moments)
     ])  # fmt: skip
-    add(desk.index, Watch("harbour", "title:tells", ("feed",), start, "digest", "", zone))
-    watch = named(desk.index, "harbour")
+    add_watch(desk.index, Watch("harbour", "title:tells", ("feed",), start, "digest", "", zone))
+    watch = get_watch(desk.index, "harbour")
     told_of: list[str] = []
     for back in (-1, 0, 1):
         day = change + timedelta(days=back)

@@ -8,7 +8,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.people import Gazetteer, load
 from aggregator.text.days import Clock
-from aggregator.watch import Meanings
+from aggregator.watch import WatchQueryParser
 from tests.newsroom import NOON, PEOPLE, story, told_otherwise
 
 
@@ -28,8 +28,8 @@ def gazetteer(tmp_path_factory: pytest.TempPathFactory) -> Gazetteer:
 
 
 @pytest.fixture
-def meanings(gazetteer: Gazetteer) -> Meanings:
-    return Meanings.by(lambda: gazetteer, Clock(ZoneInfo("UTC"), NOON + timedelta(hours=1)))
+def meanings(gazetteer: Gazetteer) -> WatchQueryParser:
+    return WatchQueryParser.by(lambda: gazetteer, Clock(ZoneInfo("UTC"), NOON + timedelta(hours=1)))
 
 
 @pytest.mark.parametrize(
@@ -43,14 +43,16 @@ def meanings(gazetteer: Gazetteer) -> Meanings:
         ("latest on tavian brightwater", ["Odalys Merrowick opens a bakery"]),
     ],
 )
-def test_a_kept_query_finds_what_has_all_of_it(index: Index, meanings: Meanings, query: str, titles: list[str]) -> None:
+def test_a_kept_query_finds_what_has_all_of_it(
+    index: Index, meanings: WatchQueryParser, query: str, titles: list[str]
+) -> None:
     guest = story("guest", title="A guest", body=f"At the lighthouse. {told_otherwise('guest')}", people=[])
     index.put([story(), guest])
     index.refresh()
     assert sorted(one.title for one in index.scan(meanings.read(query).node)) == sorted(titles)
 
 
-def test_who_was_recognised_is_told(meanings: Meanings) -> None:
+def test_who_was_recognised_is_told(meanings: WatchQueryParser) -> None:
     assert meanings.read("the merrow divorce").people == ("the merrow: Odalys Merrowick",)
 
 
@@ -70,18 +72,18 @@ def test_who_was_recognised_is_told(meanings: Meanings) -> None:
     ],
 )
 def test_a_query_that_would_be_taken_otherwise_is_refused_with_the_reason(
-    meanings: Meanings, query: str, told: str
+    meanings: WatchQueryParser, query: str, told: str
 ) -> None:
     with pytest.raises(BadInput, match=told):
         meanings.read(query)
 
 
-def test_a_time_that_lasts_is_left_out_and_said(meanings: Meanings) -> None:
+def test_a_time_that_lasts_is_left_out_and_said(meanings: WatchQueryParser) -> None:
     standing = meanings.read("bakery or lighthouse today")
     assert standing.node == meanings.read("bakery OR lighthouse").node
     assert standing.notes == ("'today' is left out, because a watch tells only of what is new.",)
 
 
-def test_the_address_of_a_story_is_refused(meanings: Meanings) -> None:
+def test_the_address_of_a_story_is_refused(meanings: WatchQueryParser) -> None:
     with pytest.raises(BadInput, match="write words of its headline"):
         meanings.read("https://www.quaystreet.example/celebrity/bakery")

@@ -6,8 +6,8 @@ from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.text.days import Clock
-from aggregator.watch.doubts import doubts
-from aggregator.watch.meaning import Meanings
+from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.query_warnings import query_warnings
 from tests.newsroom import NOON, story
 
 PEOPLE = Gazetteer.of(
@@ -20,8 +20,8 @@ PEOPLE = Gazetteer.of(
 
 
 def doubted(index: Index, query: str) -> list[str]:
-    meanings = Meanings.by(lambda: PEOPLE, Clock.of("UTC"), index)
-    return [*doubts(index, meanings.read(query), lambda: PEOPLE, NOON + timedelta(days=1))]
+    meanings = WatchQueryParser.by(lambda: PEOPLE, Clock.of("UTC"), index)
+    return [*query_warnings(index, meanings.read(query), lambda: PEOPLE, NOON + timedelta(days=1))]
 
 
 @pytest.mark.parametrize(

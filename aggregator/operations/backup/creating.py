@@ -16,7 +16,7 @@ from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config, project
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index.base import Index
-from aggregator.index.copying import OF_ITS_OWN
+from aggregator.index.copying import INTERNAL_KINDS
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.operations.backup.manifest import MANIFEST_NAME, BackupFile, Manifest, hash_file
 from aggregator.people.gazetteer.changes import imported, record
@@ -28,7 +28,7 @@ PARTIAL_SUFFIX = ".part"
 DATABASE_PATH = "index/record.sqlite"  # in a backup of the embedded index
 KEY_VALUES_PATH = "index/register.json"  # in a backup of Elasticsearch
 # Entries of these kinds in the key-value store describe running processes, so they are not backed up.
-TRANSIENT_KINDS = (*OF_ITS_OWN, "queue")
+TRANSIENT_KINDS = (*INTERNAL_KINDS, "queue")
 PROJECT_PARTS = (*project.PARTS, "spiders")
 
 

@@ -11,9 +11,9 @@ from pathlib import Path
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
-from aggregator.digest.written import FOLDER
+from aggregator.digest.storage import FOLDER
 from aggregator.errors import BadInput
-from aggregator.index import index_of
+from aggregator.index import open_configured_index
 from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, list_backups
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
 
@@ -88,7 +88,7 @@ def _database_target(config: Config) -> Path:
 
 
 def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]], config: Config) -> None:
-    with closing(index_of(config)) as index:
+    with closing(open_configured_index(config)) as index:
         for kind, values in values_by_kind.items():
             for key, value in values.items():
                 index.enter(kind, key, value, None)  # does not overwrite an existing entry

@@ -5,8 +5,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from aggregator.index.base import TALLY_SIZE, Index
-from aggregator.index.queries.nodes import Everything
+from aggregator.index.base import MAX_BUCKETS, Index
 from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.health.findings import (
     HealthFinding,
@@ -17,6 +16,7 @@ from aggregator.operations.health.findings import (
 )
 from aggregator.operations.health.incident import Incident, load_incidents, save_incident
 from aggregator.operations.health.quality import measure_quality
+from aggregator.query.nodes import Everything
 
 log = logging.getLogger(__name__)
 
@@ -57,7 +57,7 @@ def _collect_findings(index: Index, incidents: Mapping[str, Incident], now: date
         if incident.is_open and incident.cause == "layout"
     }
     histories = {history.site: history for history in load_histories(index)}
-    yield from check_silence(index.tally(Everything(), "site", TALLY_SIZE, period_boundaries(now)), histories, now)
+    yield from check_silence(index.tally(Everything(), "site", MAX_BUCKETS, period_boundaries(now)), histories, now)
     yield from check_quality(measure_quality(index, now), earlier_shares)
     for history in histories.values():
         yield from check_crawls(history)

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
-from aggregator.index.base import Tally
+from aggregator.index.base import ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
 from aggregator.operations.health.incident import Cause
 from aggregator.operations.health.quality import MIN_DECLINE, MIN_RECENT, SHARES, Quality
@@ -34,7 +34,7 @@ class HealthFinding:
 
 
 def check_silence(
-    story_counts: Iterable[Tally], histories: Mapping[str, CrawlHistory], now: datetime
+    story_counts: Iterable[ValueBucket], histories: Mapping[str, CrawlHistory], now: datetime
 ) -> Iterator[HealthFinding]:
     """Find sites that are crawled but yield no stories. story_counts: by site, over `period_boundaries`."""
     counts_by_site = {counts.value: counts for counts in story_counts}
@@ -87,12 +87,12 @@ def period_boundaries(now: datetime) -> Sequence[datetime]:
     return [now - timedelta(days=days) for days in (BASELINE_DAYS, 7, 1, 0)]
 
 
-def stories_per_day(counts: Tally) -> float:
+def stories_per_day(counts: ValueBucket) -> float:
     """The average over four weeks. counts: over `period_boundaries`."""
     return sum(counts.over[:3]) / BASELINE_DAYS
 
 
-def silent_for(tally: Tally, now: datetime) -> timedelta | None:
+def silent_for(tally: ValueBucket, now: datetime) -> timedelta | None:
     """The time since a site's last story, if that is unusually long. tally: its stories over `period_boundaries`."""
     if tally.last is None:
         return None

@@ -9,8 +9,8 @@ from statistics import median_low
 from typing import Any
 
 from aggregator.index import Index, Search
-from aggregator.index.queries.nodes import And, Between, Exact, Node, Or
 from aggregator.model import HEADLINE, Story
+from aggregator.query.nodes import And, Between, Exact, Node, Or
 
 RECENT_DAYS, PAST_DAYS = 1, 14
 MIN_RECENT, MIN_PAST = 5, 15  # stories needed in each period for a comparison

@@ -14,11 +14,11 @@ from prometheus_client.registry import Collector
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.errors import AggregatorError
-from aggregator.index.base import TALLY_SIZE, Index, Tally
-from aggregator.index.queries.nodes import Everything
+from aggregator.index.base import MAX_BUCKETS, Index, ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, PipelineTimings, load_histories, load_timings
 from aggregator.operations.health.incident import Incident, load_incidents
 from aggregator.operations.metrics.lag import Lag
+from aggregator.query.nodes import Everything
 
 log = logging.getLogger(__name__)
 CACHE_S = 15.0  # so that two Prometheus servers cost no more than one
@@ -76,7 +76,7 @@ class IndexCollector(Collector):
             metrics = [
                 *_crawl_metrics(load_histories(self._index)[:MAX_SITES]),
                 *_timing_metrics(load_timings(self._index)),
-                *_story_metrics(self._index.tally(Everything(), "site", TALLY_SIZE)),
+                *_story_metrics(self._index.tally(Everything(), "site", MAX_BUCKETS)),
                 _incident_metric(load_incidents(self._index)),
                 *_schedule_metrics(self._lags(self._index, datetime.now(UTC))),
             ]
@@ -125,7 +125,7 @@ def _timing_metrics(timings: PipelineTimings) -> Iterator[Metric]:
     yield from (stage_calls, stage_seconds, index_calls, index_seconds, index_failures)
 
 
-def _story_metrics(sites: Iterable[Tally]) -> Iterator[Metric]:
+def _story_metrics(sites: Iterable[ValueBucket]) -> Iterator[Metric]:
     stories = _gauge("site_stories", "Stories of a site in the index, without duplicates.", "site")
     newest = _gauge("site_newest_story_timestamp_seconds", "When the newest story of a site was published.", "site")
     for site in sites:

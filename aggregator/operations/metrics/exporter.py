@@ -16,7 +16,7 @@ from prometheus_client import (
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.index.measured import measured
+from aggregator.index.timing import with_timing
 from aggregator.operations.metrics.collector import IndexCollector
 from aggregator.operations.metrics.lag import Lag
 
@@ -38,7 +38,7 @@ class MetricsExporter:
     ) -> None:
         self.registry = CollectorRegistry()
         self.process = ProcessMetrics(self.registry)
-        self.index = measured(index, self.process.record_index_call)
+        self.index = with_timing(index, self.process.record_index_call)
         self.registry.register(IndexCollector(index, archive_dir, lags))
 
     def text(self) -> bytes:

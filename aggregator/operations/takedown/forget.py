@@ -8,11 +8,11 @@ from aggregator.archive import runs
 from aggregator.archive.excision import excise
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
-from aggregator.digest.redaction import redact
+from aggregator.digest.redaction import redact_digests
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Exact, any_of
 from aggregator.operations.takedown.records import MAX_URLS, Takedown, save_takedown
 from aggregator.operations.takedown.target import TakedownTarget, find_target, remove_from_index
+from aggregator.query.nodes import Exact, any_of
 from aggregator.watch import redaction
 
 log = logging.getLogger(__name__)
@@ -64,8 +64,8 @@ def take_down(
                 pages += sum(map(target.covers_record, runs.records(path)))
             else:
                 pages += excise(path, target.covers_record)
-    digests = redact(config.digest_dir, target.covers_story, is_dry=dry_run)
-    alerts = redaction.redact(index, target.covers_story, is_dry=dry_run)
+    digests = redact_digests(config.digest_dir, target.covers_story, is_dry=dry_run)
+    alerts = redaction.redact_alerts(index, target.covers_story, is_dry=dry_run)
     return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)
 
 

@@ -6,9 +6,9 @@ from datetime import datetime
 from typing import Self
 
 from aggregator.errors import BadInput
-from aggregator.index.base import Entry, Index
-from aggregator.index.register import change
+from aggregator.index.base import Index
 from aggregator.model import Page, from_dict, to_dict
+from aggregator.store.entries import StoreEntry, update_entry
 from aggregator.text.urls import BadUrl, canonical, story_id
 
 KIND = "forgotten"  # of the entries in the key-value store
@@ -48,7 +48,7 @@ class Takedown:
         return frozenset({self.key, *map(story_id, self.also)})
 
     @classmethod
-    def from_entry(cls, entry: Entry) -> Self:
+    def from_entry(cls, entry: StoreEntry) -> Self:
         return from_dict(cls, entry.value)
 
 
@@ -95,7 +95,7 @@ def load_takedowns(index: Index) -> tuple[Takedown, ...]:
 
 def save_takedown(index: Index, takedown: Takedown) -> None:
     """Replaces an earlier takedown of the same story or site. Raises IndexUnavailable."""
-    change(index, KIND, takedown.key, lambda _: to_dict(takedown))
+    update_entry(index, KIND, takedown.key, lambda _: to_dict(takedown))
 
 
 def lift_takedown(index: Index, url_or_site: str, now: datetime, by: str, reason: str) -> Takedown:

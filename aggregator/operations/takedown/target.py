@@ -8,9 +8,9 @@ from urllib.parse import unquote, urlsplit
 from aggregator.archive.runs import Kept
 from aggregator.drops import TakedownRequested
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Exact
 from aggregator.model import Page
 from aggregator.operations.takedown.records import Takedown, normalise_url, page_urls
+from aggregator.query.nodes import Exact
 from aggregator.text.urls import story_id
 
 BATCH = 500  # stories or page log records in one call

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.index.queries.nodes import Between
+from aggregator.query.nodes import Between
 from aggregator.search.analytics.hot_clusters import hottest
 
 KIND, KEY = "heat", "now"  # the entry in the key-value store

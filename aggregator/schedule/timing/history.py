@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any
 
-from aggregator.index.base import Entry, Index
-from aggregator.index.register import change
+from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.schedule.timing.rhythm import Rhythm
+from aggregator.store.entries import StoreEntry, update_entry
 
 KIND = "pace"  # of the entries in the key-value store
 
@@ -83,15 +83,15 @@ class JobHistory:
         self._update(job, token, set_rhythm)
 
     def _update(self, job: str, token: int, update: Callable[[JobRecord | None], JobRecord | None]) -> None:
-        def edit(entry: Entry | None) -> dict[str, Any] | None:
+        def edit(entry: StoreEntry | None) -> dict[str, Any] | None:
             record = _parse(entry)
             if record and record.token > token:
                 return None
             updated = update(record)
             return to_dict(updated) if updated else None
 
-        change(self._index, KIND, job, edit)
+        update_entry(self._index, KIND, job, edit)
 
 
-def _parse(entry: Entry | None) -> JobRecord | None:
+def _parse(entry: StoreEntry | None) -> JobRecord | None:
     return from_dict(JobRecord, entry.value) if entry else None

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta, tzinfo
 from math import sqrt
 from typing import Self
 
-from aggregator.config.times import Quiet
+from aggregator.config.times import QuietHours
 from aggregator.schedule.timing.rhythm import A_DAY, HOUR, Rhythm
 
 HOT_FACTOR = 2.0  # a site that covers a hot event is crawled this much more often
@@ -24,7 +24,7 @@ class IntervalLimits:
 
     minimum: timedelta
     maximum: timedelta
-    quiet: Quiet
+    quiet: QuietHours
     zone: tzinfo
 
 

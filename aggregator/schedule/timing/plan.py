@@ -7,9 +7,8 @@ from operator import attrgetter
 from zoneinfo import ZoneInfo
 
 from aggregator.config import Config
-from aggregator.config.times import Every, Quiet, length
+from aggregator.config.times import QuietHours, Recurrence, parse_duration
 from aggregator.index.base import Index
-from aggregator.index.leases import lease
 from aggregator.operations.metrics.lag import Lag
 from aggregator.schedule import queue
 from aggregator.schedule.job import Job, crawl_job_name
@@ -17,6 +16,7 @@ from aggregator.schedule.timing.heat import hot_sites
 from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.schedule.timing.intervals import MAX_DOUBLINGS, CrawlBudget, IntervalLimits
 from aggregator.schedule.timing.rhythm import Rhythm
+from aggregator.store import lease
 
 DEFAULT_RHYTHM = Rhythm()
 
@@ -30,7 +30,7 @@ class Plan:
 
     def due(self, index: Index, now: datetime) -> tuple[Job, ...]:
         """The due jobs that are neither running nor queued: hot sites first, then the longest overdue."""
-        busy = lease.held(index, now).keys() | queue.queued_jobs(index, now)
+        busy = lease.active_leases(index, now).keys() | queue.queued_jobs(index, now)
         jobs = (job for job in self.jobs(index, now) if job.due <= now and job.name not in busy)
         return tuple(sorted(jobs, key=lambda job: (not job.is_hot, job.due, job.name)))
 
@@ -40,7 +40,7 @@ class Plan:
 
     def lags(self, index: Index, now: datetime) -> tuple[Lag, ...]:
         """How far each job is overdue."""
-        running = lease.held(index, now)
+        running = lease.active_leases(index, now)
         records = JobHistory(index).all()
         lags = []
         for job in self._schedule(index, now, records):
@@ -62,13 +62,16 @@ class Plan:
             jobs.append(Job(name, _crawl_due(every, records.get(name), budget, now, is_hot), is_hot))
         for name, every in self.config.jobs.items():
             if every:
-                jobs.append(Job(name, _maintenance_due(Every.of(every), records.get(name), now, limits)))
+                jobs.append(Job(name, _maintenance_due(Recurrence.of(every), records.get(name), now, limits)))
         return tuple(sorted(jobs, key=attrgetter("due", "name")))
 
     def _limits(self) -> IntervalLimits:
         config = self.config
         return IntervalLimits(
-            length(config.pace_min), length(config.pace_max), Quiet.of(config.quiet_hours), ZoneInfo(config.timezone)
+            parse_duration(config.pace_min),
+            parse_duration(config.pace_max),
+            QuietHours.of(config.quiet_hours),
+            ZoneInfo(config.timezone),
         )
 
 
@@ -83,11 +86,11 @@ def _crawl_due(every: str, record: JobRecord | None, budget: CrawlBudget, now: d
     if record.ended is None:  # interrupted, or still running; only its lease shows which
         return budget.with_backoff(record.began, limits.minimum, record.failures - 1)
     if every:
-        return limits.quiet.until(Every.of(every).after(record.began, limits.zone), limits.zone)
+        return limits.quiet.until(Recurrence.of(every).after(record.began, limits.zone), limits.zone)
     return budget.next_crawl(_rhythm(record), record.began, record.failures, is_hot=is_hot)
 
 
-def _maintenance_due(every: Every, record: JobRecord | None, now: datetime, limits: IntervalLimits) -> datetime:
+def _maintenance_due(every: Recurrence, record: JobRecord | None, now: datetime, limits: IntervalLimits) -> datetime:
     """A failed job is retried with backoff, unless its regular time comes first."""
     if record is None:
         return now

@@ -4,7 +4,7 @@ from datetime import date, datetime, timedelta
 from itertools import islice
 
 from aggregator.config import Config
-from aggregator.digest import Shelf, file_name, render
+from aggregator.digest import DigestStore, file_name, render
 from aggregator.errors import AggregatorError
 from aggregator.index.base import Index
 from aggregator.model import to_dict
@@ -12,7 +12,7 @@ from aggregator.people import load
 from aggregator.search.analytics.newcomers import Proposals
 from aggregator.text import jsonlines
 from aggregator.text.files import save
-from aggregator.watch.digests import Digests
+from aggregator.watch.digests import DigestService
 
 CATCH_UP_DAYS = 7  # for which missing digests are written
 NEWCOMERS_FILE = "newcomers.jsonl"
@@ -26,7 +26,7 @@ class NotSent(AggregatorError):
 def write_and_send(index: Index, config: Config, now: datetime) -> str:
     """Write the missing digests and send those that are due. Returns a summary. Raises NotSent."""
     index.refresh()
-    digests = Digests(index, config, now)
+    digests = DigestService(index, config, now)
     done = [_write_html(digests, day) for day in _missing_days(digests)]
     failures = []
     for outcome in digests.due():
@@ -39,7 +39,7 @@ def write_and_send(index: Index, config: Config, now: datetime) -> str:
     return ", ".join(done) or "all are written and sent"
 
 
-def _write_html(digests: Digests, day: date) -> str:
+def _write_html(digests: DigestService, day: date) -> str:
     """Returns the name of the file."""
     config = digests.config
     edition = digests.written(day, None).edition
@@ -48,12 +48,12 @@ def _write_html(digests: Digests, day: date) -> str:
     return path.name
 
 
-def _missing_days(digests: Digests) -> list[date]:
+def _missing_days(digests: DigestService) -> list[date]:
     """The days since the last stored digest, oldest first. Only yesterday if there is no recent digest.
 
     Yesterday also counts as missing if its digest is empty and stories for it have arrived since.
     """
-    store = Shelf(digests.config.digest_dir, digests.config.timezone)
+    store = DigestStore(digests.config.digest_dir, digests.config.timezone)
     today = digests.now.astimezone(digests.clock(None).zone).date()
     days = [today - timedelta(days=ago) for ago in range(1, CATCH_UP_DAYS + 1)]
     stored = [store.written(day) for day in days]

@@ -9,15 +9,15 @@ from aggregator.archive.compaction import compact
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.index.base import Index
-from aggregator.index.leases.keeper import Keeper
-from aggregator.index.leases.lease import LeaseLost, Leases, Now
 from aggregator.operations.health import check_and_notify
 from aggregator.operations.retention import apply_retention
 from aggregator.schedule import queue
 from aggregator.schedule.timing.heat import update_hot_sites
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.work.digests import write_and_send, write_newcomers
-from aggregator.watch.rounds import check
+from aggregator.store.keeper import LeaseKeeper
+from aggregator.store.lease import LeaseLost, LeaseManager, Now
+from aggregator.watch.checks import check_watches
 
 JobFunction = Callable[[Index, Config, datetime], str]
 
@@ -34,7 +34,7 @@ def digest(index: Index, config: Config, now: datetime) -> str:
 
 def alerts(index: Index, config: Config, now: datetime) -> str:
     """Check all watches and send their alerts."""
-    result = check(index, config, now)
+    result = check_watches(index, config, now)
     counts = f"{result.watches} watches, {result.told} alerts, {result.delivered} delivered, {result.failed} failed"
     return "; ".join((counts, *result.faults, *(f"suspended: {channel}" for channel in result.parked)))
 
@@ -87,7 +87,7 @@ def run_job(
     """
     function = jobs[name]
     history = JobHistory(index)
-    keeper = Keeper(Leases(index, now=now), _exit_process)
+    keeper = LeaseKeeper(LeaseManager(index, now=now), _exit_process)
     try:
         lease = keeper.take(name)
     finally:

@@ -14,8 +14,8 @@ from aggregator.archive.runs import DONE, Archive
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.operations.backup import create_backup, find_latest_backup, restore, verify_backup
+from aggregator.query.nodes import Everything
 from tests.archive.test_runs import page
 from tests.newsroom import story, told_otherwise
 from tests.operations.backup.conftest import NOW, configured

@@ -11,9 +11,9 @@ from aggregator.archive.runs import DONE, QUARANTINE, files
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.nodes import Everything, Words
 from aggregator.model import Story
 from aggregator.operations.backup import BackupResult, create_backup, restore, restore_project, verify_backup
+from aggregator.query.nodes import Everything, Words
 from tests.operations.backup.conftest import NOW, configured
 
 

@@ -10,10 +10,9 @@ import pytest
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, Archive
 from aggregator.config import Config
-from aggregator.digest.redaction import TAKEN_OUT
+from aggregator.digest.redaction import PLACEHOLDER
 from aggregator.errors import BadInput
 from aggregator.index import Index, open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import Page, PageRecord, Story, to_dict
 from aggregator.operations.takedown import records
 from aggregator.operations.takedown.forget import TakedownResult as Account
@@ -21,12 +20,13 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.records import Takedown, TakedownCache
 from aggregator.operations.takedown.target import unblock_pages
 from aggregator.pipeline.run import Run
+from aggregator.query.nodes import Everything
 from aggregator.reading import Reading
 from aggregator.stage import Item
 from aggregator.text.urls import canonical
-from aggregator.watch import ledger
-from aggregator.watch.bulletin import Alert, Bulletin, Outgoing
-from aggregator.watch.store import ALERT
+from aggregator.watch import state
+from aggregator.watch.bulletin import Alert, Bulletin, OutgoingBulletin
+from aggregator.watch.store import ALERT_KIND
 from pipelines.archive import Archive as ArchiveStage
 from tests.pipeline.reprocess.test_replay import config as config
 from tests.pipeline.reprocess.test_replay import left_behind, page, replayed, stored, told
@@ -72,11 +72,11 @@ def test_what_a_watch_told_of_it_goes_too(config: Config, index: Index) -> None:
     crawled(config)
     (first, *_) = [story for story in index.scan(Everything()) if story.canonical_url == A]
     alert = Alert(first.id, False, first.id, "a", first.url, "news", None, "An excerpt.", 1, "", (), (), (), ())
-    sent = Outgoing(Bulletin("harbour", 1, NOW, (alert,)), ())
-    index.enter(ALERT, "harbour/01", to_dict(sent), None)
+    sent = OutgoingBulletin(Bulletin("harbour", 1, NOW, (alert,)), ())
+    index.enter(ALERT_KIND, "harbour/01", to_dict(sent), None)
     assert take_down(config, index, takedown()).alerts == 1
-    (slot,) = ledger.read(index, "harbour")
-    assert (slot.outgoing.bulletin.alerts[0].title, slot.outgoing.bulletin.alerts[0].excerpt) == (TAKEN_OUT, "")
+    (slot,) = state.load_bulletins(index, "harbour")
+    assert (slot.outgoing.bulletin.alerts[0].title, slot.outgoing.bulletin.alerts[0].excerpt) == (PLACEHOLDER, "")
 
 
 def test_a_dry_run_counts_the_same_and_changes_nothing(config: Config, index: Index) -> None:

@@ -5,12 +5,12 @@ from datetime import UTC, timedelta
 
 import pytest
 
-from aggregator.config.times import Quiet
+from aggregator.config.times import QuietHours
 from aggregator.schedule.timing.intervals import CrawlBudget, IntervalLimits
 from aggregator.schedule.timing.rhythm import Rhythm
 from tests.schedule.conftest import NOON
 
-BOUNDS = IntervalLimits(timedelta(minutes=5), timedelta(hours=4), Quiet(), UTC)
+BOUNDS = IntervalLimits(timedelta(minutes=5), timedelta(hours=4), QuietHours(), UTC)
 DAY = tuple(0.1 if hour < 12 else 1.9 for hour in range(24))
 
 
@@ -74,7 +74,7 @@ def test_a_site_that_fails_is_asked_ever_less_up_to_once_a_day() -> None:
 
 
 def test_what_falls_into_the_quiet_hours_comes_at_their_end() -> None:
-    pace = CrawlBudget.from_rhythms([Rhythm()], 24.0, replace(BOUNDS, quiet=Quiet.of("12:30-18")))
+    pace = CrawlBudget.from_rhythms([Rhythm()], 24.0, replace(BOUNDS, quiet=QuietHours.of("12:30-18")))
     assert pace.next_crawl(Rhythm(), NOON) == NOON + timedelta(hours=6)
 
 

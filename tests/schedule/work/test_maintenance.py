@@ -8,12 +8,12 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.leases.holder import Holder
-from aggregator.index.leases.lease import Held, Leases, held
 from aggregator.schedule import queue
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
 from aggregator.schedule.work.maintenance import JobResult as Told
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.lease import LeaseHeld, LeaseManager, active_leases
 from tests.newsroom import story
 from tests.schedule.conftest import NOON, Hand
 
@@ -33,7 +33,7 @@ def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, 
     assert past is not None
     assert (past.began, past.ended, past.account, past.failures) == (NOON, NOON, "done at 12:00", 0)
     assert "process" in past.by
-    assert not held(index, clock())
+    assert not active_leases(index, clock())
     assert not queue.queued_jobs(index, clock())
 
 
@@ -45,8 +45,8 @@ def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clo
 
 
 def test_nobody_begins_what_somebody_is_at(index: Index, config: Config, clock: Hand) -> None:
-    Leases(index, Holder("somebody"), clock).take("well")
-    with pytest.raises(Held, match="somebody"):
+    LeaseManager(index, LeaseHolder("somebody"), clock).take("well")
+    with pytest.raises(LeaseHeld, match="somebody"):
         run_job("well", index, config, clock, jobs={"well": well})
 
 

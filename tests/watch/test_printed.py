@@ -5,7 +5,7 @@ import pytest
 from lxml import etree
 
 from aggregator.watch.bulletin import Alert, Bulletin
-from aggregator.watch.printed import feed, printed, subject
+from aggregator.watch.rendering import render_bulletin, render_feed, subject
 from tests.digest.test_render import found
 from tests.newsroom import NOON
 
@@ -30,7 +30,7 @@ BULLETIN = Bulletin("harbour", 1, NOON, (ALERT, UPDATE))
 
 
 def test_text_of_pages_is_text_and_nothing_but_web_addresses_is_linked_to() -> None:
-    page = printed(BULLETIN, "https://news.example").html
+    page = render_bulletin(BULLETIN, "https://news.example").html
     assert found(page, "//script | //b | //i | //img | //link") == []
     assert found(page, "//h2/a/@href") == ["https://news.example/a?q='2'%22%3Cx%3E", "#"]
     assert found(page, "//a[text()='All of it']/@href") == [
@@ -40,14 +40,14 @@ def test_text_of_pages_is_text_and_nothing_but_web_addresses_is_linked_to() -> N
 
 
 def test_a_bulletin_says_of_each_event_what_is_new_who_tells_it_and_who_broke_it() -> None:
-    text = printed(BULLETIN).text
+    text = render_bulletin(BULLETIN).text
     first, second, *_ = text.split("\n\n\n")
     assert "quay <b>street</b>, 20 November, 12:00" in first
     assert "Quay had it first, at 12:00.\n3 outlets tell of it." in first
     assert second.strip().startswith("UPDATE: A <script>")
     assert "* Port tells of a denial." in second
     assert "javascript" not in text
-    assert "\x1b" not in text + printed(BULLETIN).html
+    assert "\x1b" not in text + render_bulletin(BULLETIN).html
 
 
 @pytest.mark.parametrize(
@@ -64,7 +64,7 @@ def test_the_subject_says_what_happened_on_one_line(alerts: tuple[Alert, ...], t
 
 
 def test_a_test_is_marked_in_every_form() -> None:
-    message = printed(Bulletin("harbour", 0, NOON, (), is_test=True))
+    message = render_bulletin(Bulletin("harbour", 0, NOON, (), is_test=True))
     assert message.subject.startswith("[test] ")
     assert "This is a test" in message.text
     assert "This is a test" in message.html
@@ -72,7 +72,7 @@ def test_a_test_is_marked_in_every_form() -> None:
 
 
 def test_the_same_bulletin_is_the_same_message_and_another_has_another_id() -> None:
-    assert printed(BULLETIN) == printed(replace(BULLETIN))
+    assert render_bulletin(BULLETIN) == render_bulletin(replace(BULLETIN))
     ids = {BULLETIN.id, replace(BULLETIN, number=2).id, replace(BULLETIN, watch="b").id}
     assert len(ids) == 3
 
@@ -84,7 +84,9 @@ def inside(text: str, path: str) -> Any:
 
 def test_a_feed_has_an_entry_for_each_alert_the_newest_first() -> None:
     later = replace(BULLETIN, number=2, at=NOON.replace(hour=15), alerts=(replace(ALERT, title="\ufffe]]> & later"),))
-    text = feed("harbour", [BULLETIN, later], NOON, "https://news.example/feeds/watches/x.atom", "https://news.example")
+    text = render_feed(
+        "harbour", [BULLETIN, later], NOON, "https://news.example/feeds/watches/x.atom", "https://news.example"
+    )
     ids = inside(text, "//a:entry/a:id/text()")
     assert ids == [f"urn:celebrity-aggregator:alert:{one.id}:{event}" for one, event in
                    ((later, "c1"), (BULLETIN, "c1"), (BULLETIN, "c2"))]  # fmt: skip
@@ -96,7 +98,7 @@ def test_a_feed_has_an_entry_for_each_alert_the_newest_first() -> None:
 
 
 def test_a_feed_of_nothing_is_a_feed() -> None:
-    text = feed("harbour", [], NOON, "")
+    text = render_feed("harbour", [], NOON, "")
     assert inside(text, "string(a:updated)") == "2026-11-20T12:00:00Z"
 
 
@@ -104,19 +106,19 @@ def test_two_updates_of_an_event_have_titles_that_differ_by_what_is_new() -> Non
     later = replace(
         BULLETIN, number=2, alerts=(replace(UPDATE, title="It burns", news=("port " + "tells more " * 30,)),)
     )
-    entries = inside(feed("harbour", [later], NOON, ""), "//a:entry/a:title/text()")
+    entries = inside(render_feed("harbour", [later], NOON, ""), "//a:entry/a:title/text()")
     assert entries[0].startswith("Update: port tells more tells")
     assert entries[0].endswith(" …: It burns")
 
 
 def test_text_from_right_to_left_has_its_direction_in_a_mail_beside_english() -> None:
     hebrew = replace(ALERT, title="“השחקנית” קנתה מעבורת", excerpt="היא גרה שם.")
-    page = printed(replace(BULLETIN, alerts=(hebrew, ALERT))).html
+    page = render_bulletin(replace(BULLETIN, alerts=(hebrew, ALERT))).html
     assert found(page, "//h2/@dir") == ["rtl", "ltr"]
     assert len(found(page, "//p[@dir='rtl']")) == 1
 
 
 def test_a_message_says_what_its_watch_looks_for() -> None:
-    message = printed(BULLETIN, query='"red carpet" <b>')
+    message = render_bulletin(BULLETIN, query='"red carpet" <b>')
     assert 'It looks for: "red carpet" <b>\n' in message.text
     assert found(message.html, "string(//footer/q)") == '"red carpet" <b>'
