@@ -80,7 +80,7 @@ def _started_before(index: Index, day: DayStories, clusters: Collection[str]) ->
     if not clusters:
         return frozenset()
     query = And((any_of(Exact("cluster", id) for id in clusters), Between(None, day.start)))
-    return frozenset(bucket.value for bucket in index.tally(query, "cluster", len(clusters), folded=False))
+    return frozenset(bucket.value for bucket in index.top_values(query, "cluster", len(clusters), deduplicated=False))
 
 
 def _load_earlier_stories(index: Index, day: DayStories, cluster: str) -> list[Story]:

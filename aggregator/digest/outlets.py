@@ -6,7 +6,7 @@ from aggregator.search.sites import outlets
 
 def outlet_name(story: Story) -> str:
     """From the table of outlets, or else from the page, or else the name of the site."""
-    outlet = outlets().of_url(story.canonical_url)
+    outlet = outlets().find_by_url(story.canonical_url)
     if outlet:
         return outlet.name
     return " ".join((story.publisher or "").split()) or story.site

@@ -15,14 +15,14 @@ MAX_CANDIDATES = 30  # a digest shows 13 events, but its final order also depend
 def find_top_events(index: Index, day: date, clock: Clock, reader: ReaderProfile = DEFAULT_READER) -> TopEvents:
     """The events with the most outlets, with a bonus for people who are famous or whom the reader follows."""
     query = period_query(*clock.span(day))
-    weights = {spread.cluster: spread.sites for spread in index.spread(query, MAX_BUCKETS)}
-    people = [bucket.value for bucket in index.tally(query, "celebrity", MAX_PEOPLE)]
+    weights = {spread.cluster: spread.sites for spread in index.top_clusters(query, MAX_BUCKETS)}
+    people = [bucket.value for bucket in index.top_values(query, "celebrity", MAX_PEOPLE)]
     for group, bonus in ((reader.famous, FAMOUS_BONUS), (reader.followed, FOLLOWED_BONUS)):
         if about := [Exact("about", person) for person in people if person in group]:
-            for event in index.tally(all_of(query, any_of(about)), "cluster", MAX_BUCKETS):
+            for event in index.top_values(all_of(query, any_of(about)), "cluster", MAX_BUCKETS):
                 weights[event.value] = weights.get(event.value, 1) + bonus
     events = sorted(
-        index.tally(query, "cluster", MAX_BUCKETS),  # without the events that have only duplicates on this day
+        index.top_values(query, "cluster", MAX_BUCKETS),  # without the events that have only duplicates on this day
         key=lambda event: (-weights.get(event.value, 1), -(event.last or clock.now).timestamp(), event.value),
     )
     return TopEvents(tuple(event.value for event in events[:MAX_CANDIDATES]), max(0, len(events) - MAX_CANDIDATES))

@@ -43,7 +43,7 @@ def find_comebacks(index: Index, day: DayStories, people: StoriesByPerson) -> tu
     if not candidates:
         return ()
     query = And((any_of(Exact("celebrity", id) for id, _ in candidates), Between(None, day.start)))
-    last_published = {bucket.value: bucket.last for bucket in index.tally(query, "celebrity", AGGREGATION_SIZE)}
+    last_published = {bucket.value: bucket.last for bucket in index.top_values(query, "celebrity", AGGREGATION_SIZE)}
     comebacks = []
     for id, stories in candidates:
         last = last_published[id] if id in last_published else _last_published(index, day, id)

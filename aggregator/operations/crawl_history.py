@@ -122,12 +122,12 @@ class TimingRecorder:
 
 def load_histories(index: Index) -> tuple[CrawlHistory, ...]:
     """The histories of all sites, sorted by site. Raises IndexUnavailable."""
-    return tuple(from_dict(CrawlHistory, entry.value) for entry in index.entries(KIND))
+    return tuple(from_dict(CrawlHistory, entry.value) for entry in index.list_entries(KIND))
 
 
 def load_timings(index: Index) -> PipelineTimings:
     """The timings of all crawls together. Raises IndexUnavailable."""
-    return _parse_timings(index.entry(TIMINGS_KIND, TIMINGS_KEY))
+    return _parse_timings(index.get_entry(TIMINGS_KIND, TIMINGS_KEY))
 
 
 def record_run(index: Index, counts_by_site: Mapping[str, CrawlCounts], timings: PipelineTimings, at: datetime) -> None:

@@ -72,7 +72,7 @@ def _delete_old_stories(index: Index, months: int, now: datetime, dry_run: bool)
     expired = And((old_or_undated, Between(None, cutoff, "fetched")))
     if dry_run:
         return index.search(Search(expired, limit=0, deduplicated=False)).total
-    ids = (str(fields["id"]) for fields in index.glance(expired, ("id",)))
+    ids = (str(fields["id"]) for fields in index.scan_fields(expired, ("id",)))
     deleted = 0
     while batch := list(islice(ids, BATCH)):
         deleted += index.delete(batch)

@@ -35,7 +35,7 @@ class Beat:
         self._load_plan = load_plan
         self._send = send
         self._poll_s = poll_s
-        self._holder = LeaseHolder.here()
+        self._holder = LeaseHolder.current()
         self._is_stopping = False
         self._last_logged = ""
         self._wakeups: SimpleQueue[None] = SimpleQueue()  # an Event can deadlock if a signal handler sets it
@@ -74,7 +74,7 @@ class Beat:
     def _run_with_lease(self, index: Index) -> None:
         keeper = LeaseKeeper(LeaseManager(index, self._holder), lambda error: self._log_once(str(error)))
         try:
-            keeper.take(KEY)
+            keeper.acquire(KEY)
             self._log_once("this is the active beat")
             while keeper.held(KEY) and not self._is_stopping:
                 self.queue_due_jobs(index, datetime.now(UTC))

@@ -48,7 +48,7 @@ class CrawlLeases:
         """Raises Held if another process is crawling the site or just has. Raises IndexUnavailable."""
         job = crawl_job_name(site)
         try:
-            lease = self._keeper.take(job)
+            lease = self._keeper.acquire(job)
         finally:
             queue.mark_dequeued(self._index, job)  # after taking the lease, or the job would be queued again
         record = self._history.get(job)
@@ -104,7 +104,7 @@ class CrawlLeases:
     def _cluster_new_stories(self) -> None:
         self._last_clustered_s = time.monotonic()
         try:
-            self._index.group()
+            self._index.cluster_pending()
         except AggregatorError as error:
             log.warning("could not cluster the new stories; retrying when the crawl ends: %s", error)
 

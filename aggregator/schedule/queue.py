@@ -12,21 +12,21 @@ EXPIRY = timedelta(minutes=15)  # a job that has waited longer was dropped by th
 
 def mark_queued(index: Index, job: str, now: datetime) -> bool:
     """Returns False if the job is already in the queue."""
-    entry = index.entry(KIND, job)
+    entry = index.get_entry(KIND, job)
     if entry and not _has_expired(entry, now):
         return False
-    return index.enter(KIND, job, {"since": now.isoformat()}, entry.version if entry else None) is not None
+    return index.put_entry(KIND, job, {"since": now.isoformat()}, entry.version if entry else None) is not None
 
 
 def mark_dequeued(index: Index, job: str) -> None:
     """Record that a job has started, or could not be sent to the broker."""
-    entry = index.entry(KIND, job)
+    entry = index.get_entry(KIND, job)
     if entry:
-        index.strike(KIND, job, entry.version)
+        index.delete_entry(KIND, job, entry.version)
 
 
 def queued_jobs(index: Index, now: datetime) -> Collection[str]:
-    return {entry.key for entry in index.entries(KIND) if not _has_expired(entry, now)}
+    return {entry.key for entry in index.list_entries(KIND) if not _has_expired(entry, now)}
 
 
 def _has_expired(entry: StoreEntry, now: datetime) -> bool:

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING, Any
 
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadSetting
-from aggregator.schedule.runner import DRAIN_S, JobRunner
 from aggregator.schedule.job import Job
 from aggregator.schedule.queue import EXPIRY
+from aggregator.schedule.runner import DRAIN_S, JobRunner
 
 if TYPE_CHECKING:
     from celery import Celery

@@ -29,6 +29,6 @@ class Backtest:
 
 
 def backtest_last_week(index: Index, query: Node, now: datetime) -> Backtest:
-    events = index.spread(all_of(query, Between(now - WEEK, now)), MAX_BUCKETS)
+    events = index.top_clusters(all_of(query, Between(now - WEEK, now)), MAX_BUCKETS)
     stories = index.get([event.cluster for event in events[:MAX_TITLES]])
     return Backtest(len(events), tuple(sanitize(story.title) for story in stories if story and not story.removed))

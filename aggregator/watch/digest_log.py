@@ -100,7 +100,7 @@ class DigestLog:
         return attempts.days.get(day.isoformat())
 
     def _load(self) -> tuple[DigestAttempts, int | None]:
-        entry = self.index.entry(ALERT_KIND, self.key)
+        entry = self.index.get_entry(ALERT_KIND, self.key)
         if entry is None:
             return DigestAttempts(self.channel), None
         return from_dict(DigestAttempts, entry.value), entry.version
@@ -108,4 +108,4 @@ class DigestLog:
     def _save(self, attempts: DigestAttempts, day: date, attempt: DigestAttempt, version: int | None) -> bool:
         """Returns False if another process has changed the entry meanwhile."""
         days = dict(sorted({**attempts.days, day.isoformat(): attempt}.items())[-MAX_DAYS:])
-        return self.index.enter(ALERT_KIND, self.key, to_dict(replace(attempts, days=days)), version) is not None
+        return self.index.put_entry(ALERT_KIND, self.key, to_dict(replace(attempts, days=days)), version) is not None

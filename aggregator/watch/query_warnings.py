@@ -47,7 +47,7 @@ def _site_warnings(index: Index, query: WatchQuery) -> Iterator[str]:
     for site in _required_sites(query.parsed):
         if _has_matches(index, Exact("site", site)):
             continue
-        sites = [bucket.value for bucket in index.tally(Everything(), "site", MAX_BUCKETS, folded=False)]
+        sites = [bucket.value for bucket in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False)]
         suggestions = get_close_matches(site, sites, 1)
         ending = f"; did you mean {suggestions[0]}?" if suggestions else "."
         yield f"there is no story from the site {site!r} yet{ending}"

@@ -25,7 +25,7 @@ def redact_alerts(index: Index, is_unwanted: StoryFilter, *, dry_run: bool = Fal
         redacted = outgoing.with_alerts([_redact_alert(alert, is_unwanted) for alert in outgoing.bulletin.alerts])
         return None if redacted == outgoing else to_dict(redacted)
 
-    keys = [entry.key for entry in index.entries(ALERT_KIND) if "/" in entry.key and redact_entry(entry)]
+    keys = [entry.key for entry in index.list_entries(ALERT_KIND) if "/" in entry.key and redact_entry(entry)]
     if not dry_run:
         for key in keys:
             update_entry(index, ALERT_KIND, key, redact_entry)

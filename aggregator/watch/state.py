@@ -85,12 +85,12 @@ class ClaimedWatch:
     @classmethod
     def claim(cls, index: Index, name: str, now: datetime) -> Self | None:
         """Claim a watch for CLAIM_TIMEOUT. None if another process has it."""
-        entry = index.entry(ALERT_KIND, name)
+        entry = index.get_entry(ALERT_KIND, name)
         state = from_dict(WatchState, entry.value) if entry else WatchState()
         if state.holder and state.until and state.until > now:
             return None
         claimed = replace(state, holder=uuid4().hex, until=now + CLAIM_TIMEOUT)
-        if index.enter(ALERT_KIND, name, to_dict(claimed), entry.version if entry else None) is None:
+        if index.put_entry(ALERT_KIND, name, to_dict(claimed), entry.version if entry else None) is None:
             return None
         return cls(index, name, claimed.holder, claimed, load_bulletins(index, name))
 
@@ -108,12 +108,12 @@ class ClaimedWatch:
 
     def update_state(self, update: Callable[[WatchState], WatchState]) -> None:
         for _ in range(MAX_ATTEMPTS):
-            entry = self.index.entry(ALERT_KIND, self.name)
+            entry = self.index.get_entry(ALERT_KIND, self.name)
             if entry is None or entry.value.get("holder") != self.holder:
                 break
             state = from_dict(WatchState, entry.value)
             updated = update(state)
-            if updated == state or self.index.enter(ALERT_KIND, self.name, to_dict(updated), entry.version):
+            if updated == state or self.index.put_entry(ALERT_KIND, self.name, to_dict(updated), entry.version):
                 self.state = updated
                 return
         raise self._claim_lost()
@@ -141,11 +141,11 @@ class ClaimedWatch:
         return updated
 
     def _write_slot(self, key: str, outgoing: OutgoingBulletin, version: int | None) -> BulletinSlot:
-        entry = self.index.enter(ALERT_KIND, key, to_dict(outgoing), version)
+        entry = self.index.put_entry(ALERT_KIND, key, to_dict(outgoing), version)
         if entry is None:
             raise self._claim_lost()
-        if self.index.entry(WATCH_KIND, self.name) is None:
-            self.index.strike(ALERT_KIND, key, entry.version)
+        if self.index.get_entry(WATCH_KIND, self.name) is None:
+            self.index.delete_entry(ALERT_KIND, key, entry.version)
             raise ClaimLost(f"the watch {self.name!r} was removed")
         return BulletinSlot(entry, outgoing)
 
@@ -155,7 +155,7 @@ class ClaimedWatch:
 
 def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
     """The stored bulletins of a watch, oldest first."""
-    entries = (entry for entry in index.entries(ALERT_KIND) if entry.key.startswith(f"{name}/"))
+    entries = (entry for entry in index.list_entries(ALERT_KIND) if entry.key.startswith(f"{name}/"))
     slots = [BulletinSlot(entry, OutgoingBulletin.from_stored(entry.value)) for entry in entries]
     return sorted(slots, key=lambda slot: slot.outgoing.bulletin.number)
 
@@ -163,7 +163,7 @@ def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
 def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[str]:
     """A line "WATCH CHANNEL: error" for each suspended channel. names: empty means all watches."""
     watch_names = {watch.name for watch in list_watches(index) if not names or watch.name in names}
-    for entry in index.entries(ALERT_KIND):
+    for entry in index.list_entries(ALERT_KIND):
         if entry.key not in watch_names:
             continue
         for failure in from_dict(WatchState, entry.value).health:
@@ -174,7 +174,7 @@ def suspended_channels(index: Index, names: Collection[str] = ()) -> Iterator[st
 def last_bulletin_times(index: Index) -> dict[str, datetime]:
     """By watch name. Watches without a bulletin are left out."""
     times: dict[str, datetime] = {}
-    for entry in index.entries(ALERT_KIND):
+    for entry in index.list_entries(ALERT_KIND):
         name, slash, _ = entry.key.partition("/")
         if slash:
             at = datetime.fromisoformat(entry.value["bulletin"]["at"])

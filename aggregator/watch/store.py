@@ -22,7 +22,7 @@ MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 
 def list_watches(index: Index) -> tuple[Watch, ...]:
     """Sorted by name."""
-    return tuple(from_dict(Watch, entry.value) for entry in index.entries(WATCH_KIND))
+    return tuple(from_dict(Watch, entry.value) for entry in index.list_entries(WATCH_KIND))
 
 
 def get_watch(index: Index, name: str) -> Watch:
@@ -59,11 +59,11 @@ def add_watch(index: Index, watch: Watch) -> str:
     Raises BadInput if the watch is invalid or its name is taken.
     """
     value = to_dict(watch.validated())
-    if len(index.entries(WATCH_KIND)) >= MAX_WATCHES:
+    if len(index.list_entries(WATCH_KIND)) >= MAX_WATCHES:
         raise BadInput(f"the limit of {MAX_WATCHES} watches is reached; remove one first")
     secret = new_secret()
     webhooks = [channel for channel in watch.channels if channel.startswith("http")]
-    if index.enter(WATCH_KIND, watch.name, {**value, "sharing": webhooks[:1], "secret": secret}, None) is None:
+    if index.put_entry(WATCH_KIND, watch.name, {**value, "sharing": webhooks[:1], "secret": secret}, None) is None:
         raise BadInput(
             f"a watch named {watch.name!r} already exists; edit it with `aggregator watch change`, "
             "or choose another name"
@@ -100,13 +100,13 @@ def resume_watch(index: Index, name: str, now: datetime) -> Watch:
 def remove_watch(index: Index, name: str) -> None:
     """Also removes its state and bulletins. Raises UnknownWatch."""
     _force_delete(index, WATCH_KIND, _get_entry(index, name))
-    for entry in index.entries(ALERT_KIND):
+    for entry in index.list_entries(ALERT_KIND):
         if entry.key == name or entry.key.startswith((f"{name}/", f"digest:{name}:")):
             _force_delete(index, ALERT_KIND, entry)
 
 
 def _get_entry(index: Index, name: str) -> StoreEntry:
-    return _require(index.entry(WATCH_KIND, name), name)
+    return _require(index.get_entry(WATCH_KIND, name), name)
 
 
 def _require(entry: StoreEntry | None, name: str) -> StoreEntry:
@@ -119,6 +119,6 @@ def _force_delete(index: Index, kind: str, entry: StoreEntry) -> None:
     """Delete an entry even if another process is writing it."""
     current: StoreEntry | None = entry
     for _ in range(MAX_ATTEMPTS):
-        if current is None or index.strike(kind, current.key, current.version):
+        if current is None or index.delete_entry(kind, current.key, current.version):
             return
-        current = index.entry(kind, entry.key)
+        current = index.get_entry(kind, entry.key)

@@ -56,5 +56,5 @@ def test_the_readers_language_is_that_of_most_stories_and_english_if_they_are_eq
 
 def test_household_names_are_those_of_the_gazetteer() -> None:
     known = [Entry.of(name, name.title(), (Alias(name.title()),), fame=fame) for name, fame in (("ada", 3), ("bob", 2))]
-    famous = ReaderProfile.of(Gazetteer.of(known)).famous
+    famous = ReaderProfile.from_gazetteer(Gazetteer.of(known)).famous
     assert [name in famous for name in ("ada", "bob", "nobody")] == [True, False, False]

@@ -47,7 +47,7 @@ def test_the_printed_digest_has_nothing_of_it(tmp_path: Path, form: str) -> None
     printed = tmp_path / file_name(edition, form)  # type: ignore[arg-type]
     printed.write_text(render(edition, form), encoding="utf-8")  # type: ignore[arg-type]
     assert redact_digests(tmp_path, is_first) == 1
-    kept = DigestStore(tmp_path, "UTC").written(DAY)
+    kept = DigestStore(tmp_path, "UTC").load(DAY)
     assert kept is not None
     assert kept.told == ("1",)
     text = printed.read_text(encoding="utf-8")
@@ -60,7 +60,7 @@ def test_the_printed_digest_has_nothing_of_it(tmp_path: Path, form: str) -> None
 def test_a_dry_run_counts_and_changes_nothing(tmp_path: Path) -> None:
     put(DigestStore(tmp_path, "UTC"), EDITION)
     before = DigestStore(tmp_path, "UTC").path(DAY).read_bytes()
-    assert redact_digests(tmp_path, is_first, is_dry=True) == 1
+    assert redact_digests(tmp_path, is_first, dry_run=True) == 1
     assert DigestStore(tmp_path, "UTC").path(DAY).read_bytes() == before
 
 

@@ -203,8 +203,8 @@ def test_no_further_story_of_an_event_is_told_below_it() -> None:
     same = replace(ENTRY, id="77", event=EVENT.id)
     section = Section("odalys-merrowick", "Odalys Merrowick", 2, (same, replace(same, id="78", event="c9")))
     edition = replace(CHOSEN, events=(EVENT,), sections=(section,))
-    assert [entry.id for (one,) in [edition.more] for entry in one.entries] == ["78"]
-    assert replace(edition, also=(BRIEF,)).more == ()
+    assert [entry.id for (one,) in [edition.extra_sections] for entry in one.entries] == ["78"]
+    assert replace(edition, also=(BRIEF,)).extra_sections == ()
 
 
 def test_a_target_that_is_no_web_address_is_not_linked_to() -> None:

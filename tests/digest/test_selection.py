@@ -32,7 +32,7 @@ def put(index: Index, *stories: Story) -> None:
 
 def told(index: Index, *days: date, clock: Clock = UTC_CLOCK) -> Counter[str]:
     """How many digests of those days tell of each story."""
-    return Counter(id for day in days for id in gather(index, day, clock).told)
+    return Counter(id for day in days for id in gather(index, day, clock).story_ids)
 
 
 def at(slug: str, published: datetime | None, seen: datetime, **fields: object) -> Story:
@@ -69,48 +69,48 @@ def test_a_late_story_is_in_the_next_digest_and_only_there(index: Index) -> None
     early = at("early", NOON, NOON)
     late = at("late", NOON, NOON + timedelta(days=2))
     put(index, early)
-    written = {DAY: gather(index, DAY, UTC_CLOCK).told}
+    written = {DAY: gather(index, DAY, UTC_CLOCK).story_ids}
     put(index, late)
     days = [DAY + timedelta(days=days) for days in (1, 2, 3)]
     for day in days[1:]:  # the day after it was never written
         gathered = gather(index, day, UTC_CLOCK, written=written)
-        written[day] = gathered.told
+        written[day] = gathered.story_ids
     assert written == {DAY: {early.id}, days[1]: {late.id}, days[2]: set()}
-    assert not gather(index, days[0], UTC_CLOCK, written=written).told  # though it is asked for after the others
+    assert not gather(index, days[0], UTC_CLOCK, written=written).story_ids  # though it is asked for after the others
 
 
 def test_a_late_story_counts_for_its_own_day_if_that_was_not_written(index: Index) -> None:
     late = at("late", NOON, NOON + timedelta(days=2))
     put(index, late)
-    assert gather(index, DAY, UTC_CLOCK).told == {late.id}
-    assert not gather(index, DAY + timedelta(days=1), UTC_CLOCK).told
+    assert gather(index, DAY, UTC_CLOCK).story_ids == {late.id}
+    assert not gather(index, DAY + timedelta(days=1), UTC_CLOCK).story_ids
 
 
 def test_what_is_later_than_a_week_is_no_news(index: Index) -> None:
     put(index, at("old", NOON, NOON + timedelta(days=20)))
     written = {DAY: frozenset[str]()}
     after = [DAY + timedelta(days=days) for days in (LATE_DAYS, LATE_DAYS + 1)]
-    assert [len(gather(index, day, UTC_CLOCK, written=written).told) for day in after] == [1, 0]
+    assert [len(gather(index, day, UTC_CLOCK, written=written).story_ids) for day in after] == [1, 0]
 
 
 def test_a_late_story_without_a_date_is_one_of_the_day_on_which_it_was_seen(index: Index) -> None:
     put(index, at("undated", None, NOON + timedelta(days=1)))
     written = {DAY: frozenset[str]()}
-    assert len(gather(index, DAY + timedelta(days=1), UTC_CLOCK, written=written).told) == 1
-    assert not gather(index, DAY + timedelta(days=2), UTC_CLOCK, written=written).told
+    assert len(gather(index, DAY + timedelta(days=1), UTC_CLOCK, written=written).story_ids) == 1
+    assert not gather(index, DAY + timedelta(days=2), UTC_CLOCK, written=written).story_ids
 
 
 def test_only_stories_that_name_those_asked_for_are_gathered(index: Index) -> None:
     put(index, at("both", NOON, NOON), at("one", NOON, NOON, people=(TAVIAN,)))
-    assert len(gather(index, DAY, UTC_CLOCK, [TAVIAN.id]).told) == 2
-    assert len(gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]).told) == 1
+    assert len(gather(index, DAY, UTC_CLOCK, [TAVIAN.id]).story_ids) == 2
+    assert len(gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]).story_ids) == 1
 
 
 def test_a_copy_is_gathered_beside_the_stories(index: Index) -> None:
     put(index, story(), story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
     gathered = gather(index, DAY, UTC_CLOCK)
     assert [one.site for one in gathered.stories] == ["quaystreet"]
-    assert [one.site for one in gathered.copies] == ["harbourpost"]
+    assert [one.site for one in gathered.duplicates] == ["harbourpost"]
 
 
 def test_what_was_removed_or_retracted_is_not_gathered(index: Index) -> None:
@@ -118,7 +118,7 @@ def test_what_was_removed_or_retracted_is_not_gathered(index: Index) -> None:
     retracted = at("retracted", NOON, NOON, notices=(Notice("retraction", "We retract it."),))
     corrected = at("corrected", NOON, NOON, notices=(Notice("correction", "It was Friday."),))
     put(index, removed, retracted, corrected)
-    assert gather(index, DAY, UTC_CLOCK).told == {corrected.id}
+    assert gather(index, DAY, UTC_CLOCK).story_ids == {corrected.id}
 
 
 def test_a_day_has_as_many_hours_as_its_clocks(index: Index) -> None:

@@ -17,14 +17,14 @@ from tests.newsroom import NOON, story
 def put(shelf: DigestStore, edition: Edition, *told: str) -> None:
     path = shelf.path(edition.day)
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(StoredDigest(edition, told).text(), encoding="utf-8")
+    path.write_text(StoredDigest(edition, told).to_json(), encoding="utf-8")
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "json", "atom"])
 def test_a_digest_that_is_read_again_is_rendered_as_it_was(tmp_path: Path, form: str) -> None:
     shelf = DigestStore(tmp_path, "UTC")
     put(shelf, EDITION, "a", "b")
-    again = shelf.written(DAY)
+    again = shelf.load(DAY)
     assert again is not None
     assert again.told == ("a", "b")
     assert render(again.edition, form) == render(EDITION, form)  # type: ignore[arg-type]
@@ -39,7 +39,7 @@ def test_a_digest_of_an_earlier_version_is_still_read_and_rendered(tmp_path: Pat
     for entry in (edition["events"][0]["lead"], *(one for part in edition["sections"] for one in part["entries"])):
         del entry["language"], entry["event"]
     shelf.path(DAY).write_text(json.dumps(fields), encoding="utf-8")
-    again = shelf.written(DAY)
+    again = shelf.load(DAY)
     assert again is not None
     for form in FORMATS:
         assert "quay" in render(again.edition, form)
@@ -48,7 +48,7 @@ def test_a_digest_of_an_earlier_version_is_still_read_and_rendered(tmp_path: Pat
 def test_a_composed_digest_is_read_again_as_it_was(tmp_path: Path, index: Index) -> None:
     edition = composed(index)
     put(DigestStore(tmp_path, "UTC"), edition)
-    assert DigestStore(tmp_path, "UTC").written(DAY) == StoredDigest(edition, ())
+    assert DigestStore(tmp_path, "UTC").load(DAY) == StoredDigest(edition, ())
 
 
 def test_what_is_kept_tells_of_stories_copies_and_changes(index: Index) -> None:
@@ -56,15 +56,15 @@ def test_what_is_kept_tells_of_stories_copies_and_changes(index: Index) -> None:
     stories = (replace(story(), notices=(fixed,)), story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
     edition = composed(index, *stories)
     (change,) = edition.changes
-    told = StoredDigest.of(edition, gather(index, DAY, UTC_CLOCK)).told
+    told = StoredDigest.from_edition(edition, gather(index, DAY, UTC_CLOCK)).told
     assert set(told) == {*(one.id for one in stories), change.key}
 
 
 def test_each_zone_and_each_choice_of_celebrities_has_digests_of_its_own(tmp_path: Path) -> None:
     put(DigestStore(tmp_path, "UTC"), EDITION)
-    assert DigestStore(tmp_path, "UTC").written(DAY)
+    assert DigestStore(tmp_path, "UTC").load(DAY)
     for other in (DigestStore(tmp_path, "Europe/London"), DigestStore(tmp_path, "UTC", ("odalys",))):
-        assert other.written(DAY) is None
+        assert other.load(DAY) is None
     assert DigestStore(tmp_path, "UTC", ("a", "b")).path(DAY) == DigestStore(tmp_path, "UTC", ("b", "a")).path(DAY)
 
 
@@ -73,9 +73,9 @@ def test_the_digests_around_a_day_say_what_they_told(tmp_path: Path) -> None:
     put(shelf, EDITION, "a")
     week = timedelta(days=7)
     for day in (DAY - week, DAY + week):
-        assert shelf.told(day) == {DAY: ("a",)}
+        assert shelf.reported_around(day) == {DAY: ("a",)}
     for day in (DAY, DAY + week + timedelta(days=1)):
-        assert shelf.told(day) == {}
+        assert shelf.reported_around(day) == {}
 
 
 @pytest.mark.parametrize("text", ["", "{}", "[1]", '{"told": []', "\udcff"])
@@ -84,4 +84,4 @@ def test_a_digest_that_cannot_be_read_is_one_sentence(tmp_path: Path, text: str)
     path.parent.mkdir(parents=True)
     path.write_bytes(text.encode("utf-8", "surrogateescape"))
     with pytest.raises(BadInput, match="cannot be read as a digest; remove it"):
-        DigestStore(tmp_path, "UTC").written(DAY)
+        DigestStore(tmp_path, "UTC").load(DAY)

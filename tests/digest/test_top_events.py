@@ -24,7 +24,7 @@ def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index.refresh()
     reader = ReaderProfile(followed={ODALYS.id})
     best = found(index, NOON.date(), CLOCK, reader)
-    assert (len(best.clusters), best.left) == (2, 3)
+    assert (len(best.clusters), best.omitted) == (2, 3)
     whole = compose(index, gather(index, NOON.date(), CLOCK), per_person=0, reader=reader)
     short = compose(index, gather(index, NOON.date(), CLOCK, leading=best), per_person=0, reader=reader)
     assert short.events == whole.events[:2]

@@ -46,7 +46,7 @@ def test_a_second_beat_stands_by_until_the_first_has_ended(
     index: Index, plan: Plan, caplog: pytest.LogCaptureFixture
 ) -> None:
     leases = LeaseManager(index)
-    first = leases.take(KEY)
+    first = leases.acquire(KEY)
     sent: list[Job] = []
     beat: Beat
 
@@ -64,4 +64,4 @@ def test_a_second_beat_stands_by_until_the_first_has_ended(
     leases.release(first)
     thread.join(WAIT_S)
     assert len(sent) == 2
-    assert index.entry("lease", KEY) is None
+    assert index.get_entry("lease", KEY) is None

@@ -30,5 +30,5 @@ def test_a_watch_tells_the_same_on_both(
     desk.round(NOON + 3 * HOUR)
     assert any("was denied" in one for one in desk.news())
     remove_watch(index, "harbour")
-    assert index.entries("alert") == ()
+    assert index.list_entries("alert") == ()
     index.close()

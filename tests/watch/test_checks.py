@@ -246,10 +246,10 @@ def test_a_preview_writes_and_sends_nothing(desk: Desk, index: Index) -> None:
     desk.watch()
     index.put([told("quay")])
     index.refresh()
-    before = index.entries("alert")
+    before = index.list_entries("alert")
     (message,) = preview(index, desk.config, NOON + HOUR)
     assert message.subject == "harbour: quay tells"
-    assert (index.entries("alert"), desk.messages()) == (before, [])
+    assert (index.list_entries("alert"), desk.messages()) == (before, [])
 
 
 def test_a_watch_that_is_removed_and_added_again_begins_anew(desk: Desk, index: Index) -> None:
@@ -259,4 +259,4 @@ def test_a_watch_that_is_removed_and_added_again_begins_anew(desk: Desk, index: 
     remove_watch(index, "harbour")
     desk.watch(since=NOON + 2 * HOUR)
     assert desk.round(NOON + 3 * HOUR).told == 0
-    assert index.entries("alert") != ()
+    assert index.list_entries("alert") != ()

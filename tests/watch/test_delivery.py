@@ -125,8 +125,8 @@ def test_a_process_whose_claim_was_taken_sends_nothing_more(desk: Desk, hook: Ho
     desk.index.put([told("quay")])
 
     def taken() -> None:
-        (entry,) = (one for one in desk.index.entries("alert") if one.key == "harbour")
-        desk.index.enter("alert", "harbour", {**entry.value, "holder": "another"}, entry.version)
+        (entry,) = (one for one in desk.index.list_entries("alert") if one.key == "harbour")
+        desk.index.put_entry("alert", "harbour", {**entry.value, "holder": "another"}, entry.version)
 
     hook.then = taken
     account = desk.round(webhook_private_hosts=(hook.private,))
@@ -138,7 +138,7 @@ def test_a_watch_that_is_removed_while_a_round_works_for_it_leaves_nothing(desk:
     desk.index.put([told("quay")])
     hook.then = lambda: remove_watch(desk.index, "harbour")
     assert desk.round(webhook_private_hosts=(hook.private,)).busy == 1
-    assert desk.index.entries("alert") == ()
+    assert desk.index.list_entries("alert") == ()
     assert desk.messages() == []
 
 
@@ -211,7 +211,7 @@ def test_a_mail_without_a_server_is_a_failure_that_says_what_to_do(desk: Desk) -
     desk.watch(channels=("mail:ada@example.org",))
     desk.index.put([told("quay")])
     assert desk.round().failed == 1
-    (entry,) = (one for one in desk.index.entries("alert") if one.key == "harbour")
+    (entry,) = (one for one in desk.index.list_entries("alert") if one.key == "harbour")
     assert "MAIL_SERVER and MAIL_FROM are not set" in entry.value["health"][0]["error"]
 
 
@@ -248,7 +248,7 @@ def test_what_is_kept_of_a_watch_does_not_grow(desk: Desk, index: Index, monkeyp
         desk.round(start + n * HOUR + MINUTE)
     slots = load_bulletins(index, "harbour")
     assert [slot.outgoing.bulletin.number for slot in slots] == list(range(6, 13))
-    assert len(index.entries("alert")) == 7 + 1
+    assert len(index.list_entries("alert")) == 7 + 1
 
 
 def test_a_channel_that_was_taken_away_gets_nothing_more(desk: Desk, hook: Hook) -> None:
@@ -267,10 +267,10 @@ def test_each_new_receiver_has_a_key_of_its_own_and_old_ones_keep_theirs(desk: D
     own, key = get_secret(desk.index, "harbour"), signing_keys(desk.index, "harbour")
     assert key(one) == own
     assert len({key(one), key(two), key(three)}) == 3
-    entry = desk.index.entry("watch", "harbour")
+    entry = desk.index.get_entry("watch", "harbour")
     assert entry is not None
     before = {name: value for name, value in entry.value.items() if name != "sharing"}
-    assert desk.index.enter("watch", "harbour", before, entry.version)  # as an earlier version has written it
+    assert desk.index.put_entry("watch", "harbour", before, entry.version)  # as an earlier version has written it
     update_watch(desk.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
     key = signing_keys(desk.index, "harbour")
     assert (key(one), key(two)) == (own, own)

@@ -75,7 +75,7 @@ def test_a_late_story_never_changes_a_digest_that_was_sent(desk: Desk, mailbox: 
 
 def test_an_empty_day_is_sent_to_nobody(desk: Desk, mailbox: Mailbox) -> None:
     desk.watch(channels=("mail:bob@example.org",), pace="digest")
-    assert [*digests(desk, box=mailbox).due()] == []
+    assert [*digests(desk, box=mailbox).send_due()] == []
     assert [*digests(desk, box=mailbox).send(TODAY, None, [ADA], again=True)] == []
     assert mailbox.raw == []
 
@@ -83,9 +83,9 @@ def test_an_empty_day_is_sent_to_nobody(desk: Desk, mailbox: Mailbox) -> None:
 def test_a_late_story_of_an_empty_day_waits_for_the_next_digest_unless_somebody_asks(
     desk: Desk, mailbox: Mailbox
 ) -> None:
-    assert [*digests(desk, box=mailbox).due()] == []
+    assert [*digests(desk, box=mailbox).send_due()] == []
     desk.index.put([told("late", NOON, first_seen=MORNING)])
-    assert [*digests(desk, MORNING + HOUR, mailbox).due()] == []
+    assert [*digests(desk, MORNING + HOUR, mailbox).send_due()] == []
     (outcome,) = digests(desk, MORNING + HOUR, mailbox).send(TODAY, None, [ADA])
     assert outcome.is_delivered
 
@@ -100,7 +100,7 @@ def test_a_watchs_digest_has_what_it_looks_for_and_goes_to_its_channels(desk: De
     watch = desk.watch(channels=(hook.url, f"file:{desk.folder}", "feed"), pace="digest")
     desk.index.put([told("quay"), story()])
     made = digests(desk, webhook_private_hosts=(hook.private,))
-    assert [one.is_delivered for one in made.send(TODAY, watch, watch.places)] == [True, True]
+    assert [one.is_delivered for one in made.send(TODAY, watch, watch.parsed_channels)] == [True, True]
     (posted,) = hook.bodies
     (line,) = desk.messages()
     assert posted == line
@@ -115,7 +115,7 @@ def test_what_is_due_is_sent_once_however_often_it_is_asked_for(desk: Desk, mail
     desk.watch("alerts", channels=("mail:bob@example.org",))
     desk.index.put([told("quay")])
     for hour in range(20):
-        list(digests(desk, NOON + 12 * HOUR + hour * HOUR, mailbox).due())
+        list(digests(desk, NOON + 12 * HOUR + hour * HOUR, mailbox).send_due())
     assert [mail["To"] for mail in mailbox.mails] == ["ada@example.org", "bob@example.org"]
     assert [mail["List-Id"] for mail in mailbox.mails] == ["<digest.example.org>", "<harbour.example.org>"]
 
@@ -126,11 +126,11 @@ def test_a_digest_that_failed_is_tried_again_with_pauses_and_given_up_after_the_
     desk.index.put([story(), told("port", NOON + DAY)])
     mailbox.refusing = "451 later"
     tries = [
-        n for n in range(96) if [*digests(desk, NOON + 12 * HOUR + MINUTE + n * 15 * MINUTE, mailbox).due()]
+        n for n in range(96) if [*digests(desk, NOON + 12 * HOUR + MINUTE + n * 15 * MINUTE, mailbox).send_due()]
     ]  # every quarter of an hour for a day
     assert tries[:5] == [0, 1, 3, 7, 15]  # pauses of 15, 30, 60, 120 minutes
     mailbox.refusing = ""
-    list(digests(desk, NOON + 40 * HOUR, mailbox).due())
+    list(digests(desk, NOON + 40 * HOUR, mailbox).send_due())
     assert [mail["Subject"] for mail in mailbox.mails] == ["Odalys Merrowick opens a bakery", "port tells"]
 
 
@@ -150,11 +150,11 @@ def test_a_digest_that_may_have_arrived_before_a_crash_is_sent_again_by_the_same
     with monkeypatch.context() as patched:
         patched.setattr("aggregator.watch.digests.Sender.send", sent_and_killed)
         with pytest.raises(Dies):
-            list(digests(desk, box=mailbox).due())
+            list(digests(desk, box=mailbox).send_due())
     elsewhere = {"digest_dir": desk.folder / "other machine"}
     desk.index.put([told("late", NOON, first_seen=NOON)])
-    assert [*digests(desk, MORNING + MINUTE, mailbox, **elsewhere).due()] == []
-    assert len([*digests(desk, MORNING + CLAIM_TIMEOUT, mailbox, **elsewhere).due()]) == 1
+    assert [*digests(desk, MORNING + MINUTE, mailbox, **elsewhere).send_due()] == []
+    assert len([*digests(desk, MORNING + CLAIM_TIMEOUT, mailbox, **elsewhere).send_due()]) == 1
     assert len({mail["Message-ID"] for mail in mailbox.mails}) == 1
 
 
@@ -175,7 +175,7 @@ def test_pictures_are_shown_by_link_only_where_they_are_allowed() -> None:
 
 def test_the_digest_of_everything_goes_to_a_webhook(desk: Desk, hook: Hook) -> None:
     desk.index.put([story()])
-    (outcome,) = digests(desk, digest_to=(hook.url,), webhook_private_hosts=(hook.private,)).due()
+    (outcome,) = digests(desk, digest_to=(hook.url,), webhook_private_hosts=(hook.private,)).send_due()
     assert outcome.is_delivered
     (posted,) = hook.bodies
     assert (posted["series"], posted["type"], posted["subject"]) == ("digest", "digest", story().title)
@@ -185,7 +185,7 @@ def test_the_digest_of_everything_goes_to_a_webhook(desk: Desk, hook: Hook) -> N
 def test_a_channel_of_everything_that_cannot_be_is_refused(desk: Desk) -> None:
     for channel, told_ in (("feed", "has no feed"), ("pigeon", "DIGEST_TO: 'pigeon'")):
         with pytest.raises(BadSetting, match=told_):
-            list(digests(desk, digest_to=(channel,)).due())
+            list(digests(desk, digest_to=(channel,)).send_due())
 
 
 @pytest.mark.parametrize(
@@ -212,7 +212,7 @@ def test_each_story_is_in_one_digest_of_a_watch_on_the_days_on_which_clocks_chan
     told_of: list[str] = []
     for back in (-1, 0, 1):
         day = change + timedelta(days=back)
-        written = digests(desk, end + DAY).written(day, watch)
+        written = digests(desk, end + DAY).get_digest(day, watch)
         told_of += written.told
         assert written.edition.stories == len(gather(desk.index, day, clock).stories)
     assert len(told_of) == len(set(told_of)) == len(moments)

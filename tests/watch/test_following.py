@@ -10,7 +10,7 @@ from tests.watch.conftest import Desk
 @pytest.mark.usefixtures("few_shipped")
 def test_who_is_followed_is_who_the_watches_look_for(desk: Desk) -> None:
     desk.config.people_file.write_text(PEOPLE, encoding="utf-8")
-    meanings = WatchQueryParser.of(desk.config, NOON)
+    meanings = WatchQueryParser.from_config(desk.config, NOON)
     assert followed_people(desk.index, meanings) == frozenset()
     desk.watch("singer", query='celebrity:"Odalys Merrowick" -celebrity:"Tavian Brightwater"')
     assert followed_people(desk.index, meanings) == {ODALYS.id}

@@ -29,7 +29,7 @@ def gazetteer(tmp_path_factory: pytest.TempPathFactory) -> Gazetteer:
 
 @pytest.fixture
 def meanings(gazetteer: Gazetteer) -> WatchQueryParser:
-    return WatchQueryParser.by(lambda: gazetteer, Clock(ZoneInfo("UTC"), NOON + timedelta(hours=1)))
+    return WatchQueryParser.from_gazetteer(lambda: gazetteer, Clock(ZoneInfo("UTC"), NOON + timedelta(hours=1)))
 
 
 @pytest.mark.parametrize(
@@ -49,11 +49,11 @@ def test_a_kept_query_finds_what_has_all_of_it(
     guest = story("guest", title="A guest", body=f"At the lighthouse. {told_otherwise('guest')}", people=[])
     index.put([story(), guest])
     index.refresh()
-    assert sorted(one.title for one in index.scan(meanings.read(query).node)) == sorted(titles)
+    assert sorted(one.title for one in index.scan(meanings.parse(query).node)) == sorted(titles)
 
 
 def test_who_was_recognised_is_told(meanings: WatchQueryParser) -> None:
-    assert meanings.read("the merrow divorce").people == ("the merrow: Odalys Merrowick",)
+    assert meanings.parse("the merrow divorce").people == ("the merrow: Odalys Merrowick",)
 
 
 @pytest.mark.parametrize(
@@ -75,15 +75,15 @@ def test_a_query_that_would_be_taken_otherwise_is_refused_with_the_reason(
     meanings: WatchQueryParser, query: str, told: str
 ) -> None:
     with pytest.raises(BadInput, match=told):
-        meanings.read(query)
+        meanings.parse(query)
 
 
 def test_a_time_that_lasts_is_left_out_and_said(meanings: WatchQueryParser) -> None:
-    standing = meanings.read("bakery or lighthouse today")
-    assert standing.node == meanings.read("bakery OR lighthouse").node
+    standing = meanings.parse("bakery or lighthouse today")
+    assert standing.node == meanings.parse("bakery OR lighthouse").node
     assert standing.notes == ("'today' is left out, because a watch tells only of what is new.",)
 
 
 def test_the_address_of_a_story_is_refused(meanings: WatchQueryParser) -> None:
     with pytest.raises(BadInput, match="write words of its headline"):
-        meanings.read("https://www.quaystreet.example/celebrity/bakery")
+        meanings.parse("https://www.quaystreet.example/celebrity/bakery")

@@ -20,8 +20,8 @@ PEOPLE = Gazetteer.of(
 
 
 def doubted(index: Index, query: str) -> list[str]:
-    meanings = WatchQueryParser.by(lambda: PEOPLE, Clock.of("UTC"), index)
-    return [*query_warnings(index, meanings.read(query), lambda: PEOPLE, NOON + timedelta(days=1))]
+    meanings = WatchQueryParser.from_gazetteer(lambda: PEOPLE, Clock.of("UTC"), index)
+    return [*query_warnings(index, meanings.parse(query), lambda: PEOPLE, NOON + timedelta(days=1))]
 
 
 @pytest.mark.parametrize(

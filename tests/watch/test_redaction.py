@@ -14,7 +14,7 @@ def test_what_was_told_of_an_unwanted_story_is_a_neutral_sentence(desk: Desk) ->
         return story == unwanted.id or url == unwanted.url
 
     before = [slot.outgoing.bulletin.id for slot in load_bulletins(desk.index, "harbour")]
-    assert redact_alerts(desk.index, is_unwanted, is_dry=True) == 1
+    assert redact_alerts(desk.index, is_unwanted, dry_run=True) == 1
     assert redact_alerts(desk.index, is_unwanted) == 1
     assert redact_alerts(desk.index, is_unwanted) == 0
     (slot,) = load_bulletins(desk.index, "harbour")

@@ -78,10 +78,10 @@ def test_a_paused_watch_goes_on_without_what_it_missed(index: Index) -> None:
 def test_a_watch_is_removed_with_all_that_it_told(index: Index) -> None:
     add_watch(index, WATCH)
     for key in ("harbour", "harbour/01", "harbour-two", "harbour-two/01"):
-        index.enter(ALERT_KIND, key, {}, None)
+        index.put_entry(ALERT_KIND, key, {}, None)
     remove_watch(index, "harbour")
-    assert index.entries(WATCH_KIND) == ()
-    assert [entry.key for entry in index.entries(ALERT_KIND)] == ["harbour-two", "harbour-two/01"]
+    assert index.list_entries(WATCH_KIND) == ()
+    assert [entry.key for entry in index.list_entries(ALERT_KIND)] == ["harbour-two", "harbour-two/01"]
 
 
 def test_an_unknown_watch_is_told(index: Index) -> None:

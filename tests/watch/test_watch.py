@@ -34,16 +34,16 @@ WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
 )
 def test_what_cannot_be_kept_is_refused(changes: dict[str, Any], told: str) -> None:
     with pytest.raises(BadInput, match=told):
-        replace(WATCH, **changes).checked()
+        replace(WATCH, **changes).validated()
 
 
 @pytest.mark.parametrize("quiet", ["22:00-07:00", "22-7", "22:00 – 7:00", "22.00 to 7"])
 def test_quiet_hours_are_written_in_many_ways(quiet: str) -> None:
-    assert replace(WATCH, quiet=quiet).checked().quiet == "22:00-07:00"
+    assert replace(WATCH, quiet=quiet).validated().quiet == "22:00-07:00"
 
 
 def test_what_can_be_kept_is_kept() -> None:
-    assert replace(WATCH, quiet="22:00-07:00", timezone="Europe/London", pace="daily").checked().name == "harbour"
+    assert replace(WATCH, quiet="22:00-07:00", timezone="Europe/London", pace="daily").validated().name == "harbour"
 
 
 @pytest.mark.parametrize(
@@ -78,5 +78,5 @@ def test_quiet_hours_are_those_on_the_wall(quiet: str, zone: str, hour: datetime
 )
 def test_a_pace_is_the_time_between_two_messages(pace: Any, after: timedelta, may: bool) -> None:
     watch = replace(WATCH, pace=pace)
-    assert watch.may_tell(NOON + after, NOON) is may
-    assert watch.may_tell(NOON, None) is (pace != "digest")
+    assert watch.may_send(NOON + after, NOON) is may
+    assert watch.may_send(NOON, None) is (pace != "digest")

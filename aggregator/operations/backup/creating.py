@@ -112,8 +112,8 @@ class _BackupWriter:
         if isinstance(index, EmbeddedIndex):
             index.copy_to(path)
         else:
-            kinds = [kind for kind in index.kinds() if kind not in TRANSIENT_KINDS]
-            entries = {kind: {entry.key: entry.value for entry in index.entries(kind)} for kind in kinds}
+            kinds = [kind for kind in index.entry_kinds() if kind not in TRANSIENT_KINDS]
+            entries = {kind: {entry.key: entry.value for entry in index.list_entries(kind)} for kind in kinds}
             path.write_text(json.dumps(entries, default=dict), encoding="utf-8")
         with path.open("rb") as file:
             self._add_to_manifest(name, BackupFile(*hash_file(file)))

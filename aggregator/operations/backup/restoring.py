@@ -91,7 +91,7 @@ def _restore_key_values(values_by_kind: dict[str, dict[str, dict[str, object]]],
     with closing(open_configured_index(config)) as index:
         for kind, values in values_by_kind.items():
             for key, value in values.items():
-                index.enter(kind, key, value, None)  # does not overwrite an existing entry
+                index.put_entry(kind, key, value, None)  # does not overwrite an existing entry
 
 
 def _copy_file(source: Path, target: Path) -> None:

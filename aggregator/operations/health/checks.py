@@ -57,7 +57,9 @@ def _collect_findings(index: Index, incidents: Mapping[str, Incident], now: date
         if incident.is_open and incident.cause == "layout"
     }
     histories = {history.site: history for history in load_histories(index)}
-    yield from check_silence(index.tally(Everything(), "site", MAX_BUCKETS, period_boundaries(now)), histories, now)
+    yield from check_silence(
+        index.top_values(Everything(), "site", MAX_BUCKETS, period_boundaries(now)), histories, now
+    )
     yield from check_quality(measure_quality(index, now), earlier_shares)
     for history in histories.values():
         yield from check_crawls(history)

@@ -45,14 +45,14 @@ class Incident:
 
 def load_incidents(index: Index) -> tuple[Incident, ...]:
     """The latest incident of each site and cause: open ones first, then by age. Raises IndexUnavailable."""
-    incidents = (from_dict(Incident, entry.value) for entry in index.entries(KIND))
+    incidents = (from_dict(Incident, entry.value) for entry in index.list_entries(KIND))
     return tuple(sorted(incidents, key=lambda incident: (not incident.is_open, incident.opened, incident.key)))
 
 
 def save_incident(index: Index, before: Incident | None, after: Incident) -> bool:
     """Replace `before` with `after`. Returns False if another process has changed the incident meanwhile."""
-    entry = index.entry(KIND, after.key)
+    entry = index.get_entry(KIND, after.key)
     stored = from_dict(Incident, entry.value) if entry else None
     if stored != before:
         return False
-    return index.enter(KIND, after.key, to_dict(after), entry.version if entry else None) is not None
+    return index.put_entry(KIND, after.key, to_dict(after), entry.version if entry else None) is not None

@@ -100,7 +100,7 @@ def measure_quality(
     past_start = recent_start - timedelta(days=past_days)
     recent_stories: dict[str, list[StoryFeatures]] = defaultdict(list)
     past_stories: dict[str, list[StoryFeatures]] = defaultdict(list)
-    for fields in index.glance(_fetched_since(past_start, sites), FIELDS):
+    for fields in index.scan_fields(_fetched_since(past_start, sites), FIELDS):
         period = recent_stories if datetime.fromisoformat(fields["fetched"]) >= recent_start else past_stories
         period[fields["site"]].append(StoryFeatures.from_fields(fields))
     has_crawled_recently = bool(index.search(Search(_fetched_since(recent_start, ()), limit=1)).total)
@@ -132,7 +132,7 @@ def _fetched_since(start: datetime, sites: Collection[str]) -> Node:
 
 def _page_outcomes(index: Index, site: str, start: datetime, now: datetime) -> list[str]:
     """The outcomes of the pages fetched since `start`. These are the pages that are due again soonest."""
-    records = index.due(site, now + timedelta(days=MAX_DUE_DAYS), MAX_LOG_RECORDS)
+    records = index.due_pages(site, now + timedelta(days=MAX_DUE_DAYS), MAX_LOG_RECORDS)
     return [record.outcome for record in records if record.outcome and record.checked and record.checked >= start]
 
 

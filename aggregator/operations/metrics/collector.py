@@ -76,7 +76,7 @@ class IndexCollector(Collector):
             metrics = [
                 *_crawl_metrics(load_histories(self._index)[:MAX_SITES]),
                 *_timing_metrics(load_timings(self._index)),
-                *_story_metrics(self._index.tally(Everything(), "site", MAX_BUCKETS)),
+                *_story_metrics(self._index.top_values(Everything(), "site", MAX_BUCKETS)),
                 _incident_metric(load_incidents(self._index)),
                 *_schedule_metrics(self._lags(self._index, datetime.now(UTC))),
             ]

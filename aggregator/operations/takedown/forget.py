@@ -64,8 +64,8 @@ def take_down(
                 pages += sum(map(target.covers_record, runs.records(path)))
             else:
                 pages += excise(path, target.covers_record)
-    digests = redact_digests(config.digest_dir, target.covers_story, is_dry=dry_run)
-    alerts = redaction.redact_alerts(index, target.covers_story, is_dry=dry_run)
+    digests = redact_digests(config.digest_dir, target.covers_story, dry_run=dry_run)
+    alerts = redaction.redact_alerts(index, target.covers_story, dry_run=dry_run)
     return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)
 
 

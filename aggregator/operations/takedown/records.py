@@ -89,7 +89,7 @@ class TakedownCache:
 
 def load_takedowns(index: Index) -> tuple[Takedown, ...]:
     """All takedowns, including lifted ones, oldest first. Raises IndexUnavailable."""
-    takedowns = map(Takedown.from_entry, index.entries(KIND))
+    takedowns = map(Takedown.from_entry, index.list_entries(KIND))
     return tuple(sorted(takedowns, key=lambda takedown: (takedown.at, takedown.what)))
 
 

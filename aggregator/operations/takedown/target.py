@@ -66,21 +66,21 @@ def remove_from_index(index: Index, target: TakedownTarget) -> None:
     for ids in _batches(target.stories):
         index.delete(ids)
     for urls in _batches(target.logged_urls):
-        index.unrecord(urls)
+        index.delete_pages(urls)
     index.refresh()
 
 
 def unblock_pages(index: Index, lifted: Takedown) -> None:
     """Delete the page log records that mark the pages of a lifted takedown as dropped, so they are crawled again."""
     for urls in _batches(find_target(index, lifted).logged_urls):
-        index.unrecord(
-            [record.url for record in index.records(urls) if record and record.outcome == TakedownRequested.reason]
+        index.delete_pages(
+            [record.url for record in index.get_pages(urls) if record and record.outcome == TakedownRequested.reason]
         )
 
 
 def _site_target(index: Index, site: str) -> TakedownTarget:
     urls_by_id = {story.id: story.canonical_url for story in index.scan(Exact("site", site))}
-    ids_by_logged_url = {record.url: record.story for record in index.noted(site)}
+    ids_by_logged_url = {record.url: record.story for record in index.scan_pages(site)}
     return TakedownTarget(
         site=site,
         stories=frozenset(urls_by_id),
@@ -91,11 +91,11 @@ def _site_target(index: Index, site: str) -> TakedownTarget:
 
 
 def _story_target(index: Index, urls: set[str]) -> TakedownTarget:
-    records = {record.url: record for record in index.records([*urls]) if record}
+    records = {record.url: record for record in index.get_pages([*urls]) if record}
     ids = {*map(story_id, urls), *(record.story for record in records.values() if record.story)}
     stories = [story for story in index.get([*ids]) if story]
     for site in {record.site for record in records.values()} | {story.site for story in stories}:
-        records |= {record.url: record for record in index.noted(site) if record.story in ids}
+        records |= {record.url: record for record in index.scan_pages(site) if record.story in ids}
     return TakedownTarget(
         site="",
         stories=frozenset(story.id for story in stories),

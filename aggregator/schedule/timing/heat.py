@@ -17,15 +17,17 @@ def update_hot_sites(index: Index, now: datetime) -> tuple[str, ...]:
     """Find the sites of the hottest clusters, and store them for all processes."""
     clusters = hottest(index, Between(now - WINDOW, None), now, MAX_CLUSTERS)
     sites = sorted({site for cluster in clusters if cluster.heat >= MIN_HEAT for site in cluster.outlets})
-    entry = index.entry(KIND, KEY)
+    entry = index.get_entry(KIND, KEY)
     value = {"sites": sites, "until": (now + EXPIRY).isoformat()}
-    index.enter(KIND, KEY, value, entry.version if entry else None)  # on a conflict, the other process stored the same
+    index.put_entry(
+        KIND, KEY, value, entry.version if entry else None
+    )  # on a conflict, the other process stored the same
     return tuple(sites)
 
 
 def hot_sites(index: Index, now: datetime) -> frozenset[str]:
     """The stored sites. Empty if they have expired."""
-    entry = index.entry(KIND, KEY)
+    entry = index.get_entry(KIND, KEY)
     if entry is None or datetime.fromisoformat(entry.value["until"]) <= now:
         return frozenset()
     return frozenset(entry.value["sites"])

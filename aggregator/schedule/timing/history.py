@@ -43,11 +43,11 @@ class JobHistory:
 
     def all(self) -> Mapping[str, JobRecord]:
         """By job name."""
-        return {entry.key: from_dict(JobRecord, entry.value) for entry in self._index.entries(KIND)}
+        return {entry.key: from_dict(JobRecord, entry.value) for entry in self._index.list_entries(KIND)}
 
     def get(self, job: str) -> JobRecord | None:
         """None if the job has never run."""
-        return _parse(self._index.entry(KIND, job))
+        return _parse(self._index.get_entry(KIND, job))
 
     def record_start(self, job: str, now: datetime, by: str, token: int) -> None:
         """The run counts as a failure until its end is recorded."""

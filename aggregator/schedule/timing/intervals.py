@@ -53,7 +53,7 @@ class CrawlBudget:
         """The end of an interval, moved out of the quiet hours. Each failure doubles the interval, up to a day."""
         if failures:
             interval = min(interval * 2 ** min(failures, MAX_DOUBLINGS), max(interval, A_DAY))
-        return self.limits.quiet.until(last_start + interval, self.limits.zone)
+        return self.limits.quiet.postpone(last_start + interval, self.limits.zone)
 
     def _time_to_earn(self, crawls: float, rhythm: Rhythm, start: datetime) -> timedelta:
         """How long it takes a site to accumulate this many crawls, at a rate that changes every hour."""

@@ -62,7 +62,7 @@ class Plan:
             jobs.append(Job(name, _crawl_due(every, records.get(name), budget, now, is_hot), is_hot))
         for name, every in self.config.jobs.items():
             if every:
-                jobs.append(Job(name, _maintenance_due(Recurrence.of(every), records.get(name), now, limits)))
+                jobs.append(Job(name, _maintenance_due(Recurrence.parse(every), records.get(name), now, limits)))
         return tuple(sorted(jobs, key=attrgetter("due", "name")))
 
     def _limits(self) -> IntervalLimits:
@@ -70,7 +70,7 @@ class Plan:
         return IntervalLimits(
             parse_duration(config.pace_min),
             parse_duration(config.pace_max),
-            QuietHours.of(config.quiet_hours),
+            QuietHours.parse(config.quiet_hours),
             ZoneInfo(config.timezone),
         )
 
@@ -82,11 +82,11 @@ def _rhythm(record: JobRecord | None) -> Rhythm:
 def _crawl_due(every: str, record: JobRecord | None, budget: CrawlBudget, now: datetime, is_hot: bool) -> datetime:
     limits = budget.limits
     if record is None:
-        return limits.quiet.until(now, limits.zone)
+        return limits.quiet.postpone(now, limits.zone)
     if record.ended is None:  # interrupted, or still running; only its lease shows which
         return budget.with_backoff(record.began, limits.minimum, record.failures - 1)
     if every:
-        return limits.quiet.until(Recurrence.of(every).after(record.began, limits.zone), limits.zone)
+        return limits.quiet.postpone(Recurrence.parse(every).next_after(record.began, limits.zone), limits.zone)
     return budget.next_crawl(_rhythm(record), record.began, record.failures, is_hot=is_hot)
 
 
@@ -94,7 +94,7 @@ def _maintenance_due(every: Recurrence, record: JobRecord | None, now: datetime,
     """A failed job is retried with backoff, unless its regular time comes first."""
     if record is None:
         return now
-    due = every.after(record.began, limits.zone)
+    due = every.next_after(record.began, limits.zone)
     if record.failures:
         due = min(due, record.began + limits.minimum * 2 ** min(record.failures - 1, MAX_DOUBLINGS))
     return due

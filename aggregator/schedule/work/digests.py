@@ -29,7 +29,7 @@ def write_and_send(index: Index, config: Config, now: datetime) -> str:
     digests = DigestService(index, config, now)
     done = [_write_html(digests, day) for day in _missing_days(digests)]
     failures = []
-    for outcome in digests.due():
+    for outcome in digests.send_due():
         if outcome.is_delivered:
             done.append(f"{outcome.series} of {outcome.day} sent to {outcome.channel}")
         else:
@@ -42,7 +42,7 @@ def write_and_send(index: Index, config: Config, now: datetime) -> str:
 def _write_html(digests: DigestService, day: date) -> str:
     """Returns the name of the file."""
     config = digests.config
-    edition = digests.written(day, None).edition
+    edition = digests.get_digest(day, None).edition
     path = config.digest_dir / file_name(edition, "html")
     save(path, [render(edition, "html", images=config.digest_images, web=config.web_address, name=config.web_name)])
     return path.name
@@ -56,9 +56,9 @@ def _missing_days(digests: DigestService) -> list[date]:
     store = DigestStore(digests.config.digest_dir, digests.config.timezone)
     today = digests.now.astimezone(digests.clock(None).zone).date()
     days = [today - timedelta(days=ago) for ago in range(1, CATCH_UP_DAYS + 1)]
-    stored = [store.written(day) for day in days]
+    stored = [store.load(day) for day in days]
     count = next((position for position, digest in enumerate(stored) if digest), 1)
-    if stored[0] and stored[0].edition.is_empty and not digests.written(days[0], None).edition.is_empty:
+    if stored[0] and stored[0].edition.is_empty and not digests.get_digest(days[0], None).edition.is_empty:
         count = 1
     return sorted(days[:count])
 

@@ -89,7 +89,7 @@ def run_job(
     history = JobHistory(index)
     keeper = LeaseKeeper(LeaseManager(index, now=now), _exit_process)
     try:
-        lease = keeper.take(name)
+        lease = keeper.acquire(name)
     finally:
         queue.mark_dequeued(index, name)  # after taking the lease, or the job would be queued again
     try:

@@ -35,8 +35,8 @@ def index(config: Config) -> Iterator[Index]:
     """Two stories, one with an earlier text, one a copy; a note of the page log; an entry of the register."""
     opened = open_index(config.index)
     opened.put([story(), story("copy", site="harbourpost"), replace(story(title="Another title"), text_hash="x")])
-    opened.record([PageRecord("u", "tattle", NOON, etag="x")])
-    opened.enter("watch", "mara", {"query": "mara quill"}, None)
+    opened.put_pages([PageRecord("u", "tattle", NOON, etag="x")])
+    opened.put_entry("watch", "mara", {"query": "mara quill"}, None)
     yield opened
     opened.close()
 

@@ -68,7 +68,7 @@ def test_a_backup_is_of_one_moment_while_others_write(
         writer, number = open_index(config.index), 0
         while not end.is_set():
             writer.put([story(f"s{number}", body=told_otherwise(f"s{number}x"))])
-            writer.enter("alert", f"s{number}", {}, None)
+            writer.put_entry("alert", f"s{number}", {}, None)
             number += 1
             begun.set()
         writer.close()
@@ -86,7 +86,7 @@ def test_a_backup_is_of_one_moment_while_others_write(
     restored = open_index(other.index)
     restored.refresh()
     stories = {one.url.rpartition("/")[2] for one in restored.scan(Everything())} - {"bakery", "copy"}
-    alerts = {entry.key for entry in restored.entries("alert")}
+    alerts = {entry.key for entry in restored.list_entries("alert")}
     restored.close()
     assert stories
     assert len(stories) - len(alerts) in (0, 1)  # each alert follows its story

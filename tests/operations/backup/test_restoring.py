@@ -34,8 +34,8 @@ def test_what_is_restored_is_what_was_there(made: BackupResult, index: Index, tm
     index.refresh()
     assert told(restored) == told(index)
     assert restored.search(Search(Words("bakery"))).total == index.search(Search(Words("bakery"))).total == 1
-    assert restored.records(["u"]) == index.records(["u"])
-    assert restored.entries("watch")[0].value == {"query": "mara quill"}
+    assert restored.get_pages(["u"]) == index.get_pages(["u"])
+    assert restored.list_entries("watch")[0].value == {"query": "mara quill"}
     restored.close()
     assert len(files(other.archive_dir, DONE)) == 3
     assert len(files(other.archive_dir, QUARANTINE)) == 1
@@ -131,14 +131,14 @@ def test_on_elasticsearch_the_register_is_kept_and_restored(
 
     with emptied(elasticsearch, "test-backup") as address:
         far = open_index(address)
-        far.enter("key", "reader", {"hash": "x"}, None)
-        far.enter("lease", "tattle", {}, None)
+        far.put_entry("key", "reader", {"hash": "x"}, None)
+        far.put_entry("lease", "tattle", {}, None)
         made = create_backup(far, config.model_copy(update={"index": address}), tmp_path / "far", NOW)
         far.close()
     assert made.manifest.index == "elasticsearch"
     other = configured(tmp_path / "other")
     restore(made.path, verify_backup(made.path), other)
     restored = open_index(other.index)
-    assert [entry.key for entry in restored.entries("key")] == ["reader"]
-    assert restored.entries("lease") == ()
+    assert [entry.key for entry in restored.list_entries("key")] == ["reader"]
+    assert restored.list_entries("lease") == ()
     restored.close()

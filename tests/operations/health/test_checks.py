@@ -126,7 +126,7 @@ def test_a_wall_in_front_of_most_pages_is_told(index: Index, crawled: Crawled) -
     def walls(count: int) -> None:
         outcomes = ["login_wall"] * count + ["new"] * (10 - count)
         pages = (PageRecord(f"u{n}", "quaystreet", NOW, checked=NOW, next_due=NOW) for n in range(10))
-        index.record([replace(page, outcome=outcome) for page, outcome in zip(pages, outcomes, strict=True)])
+        index.put_pages([replace(page, outcome=outcome) for page, outcome in zip(pages, outcomes, strict=True)])
 
     walls(5)
     assert check_health(index, NOW).opened == ()

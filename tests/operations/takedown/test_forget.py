@@ -64,7 +64,7 @@ def test_a_story_goes_from_the_index_the_page_log_and_the_whole_archive(config: 
     crawled(config)
     assert take_down(config, index, takedown()) == Account(stories=1, notes=1, pages=4)
     assert [story.title for story in stored(config)] == ["b"]
-    assert index.records([A]) == (None,)
+    assert index.get_pages([A]) == (None,)
     assert urls(config) == ["https://news.example/b", "https://news.example/c"]
 
 
@@ -73,7 +73,7 @@ def test_what_a_watch_told_of_it_goes_too(config: Config, index: Index) -> None:
     (first, *_) = [story for story in index.scan(Everything()) if story.canonical_url == A]
     alert = Alert(first.id, False, first.id, "a", first.url, "news", None, "An excerpt.", 1, "", (), (), (), ())
     sent = OutgoingBulletin(Bulletin("harbour", 1, NOW, (alert,)), ())
-    index.enter(ALERT_KIND, "harbour/01", to_dict(sent), None)
+    index.put_entry(ALERT_KIND, "harbour/01", to_dict(sent), None)
     assert take_down(config, index, takedown()).alerts == 1
     (slot,) = state.load_bulletins(index, "harbour")
     assert (slot.outgoing.bulletin.alerts[0].title, slot.outgoing.bulletin.alerts[0].excerpt) == (PLACEHOLDER, "")
@@ -124,19 +124,19 @@ def test_a_site_goes_whole(config: Config, index: Index) -> None:
     account = take_down(config, index, takedown("news", is_site=True))
     assert account == Account(stories=1, notes=2, pages=2)
     assert urls(config) == ["https://post.example/b"]
-    assert list(index.noted("news")) == []
+    assert list(index.scan_pages("news")) == []
     tally = replayed(config, left_behind(config, page("new", "four")))["news"]
     assert tally.dropped == {"forgotten": 1}
     assert [story.title for story in stored(config)] == ["b"]
 
 
 def test_a_replay_of_an_archive_that_still_has_it_takes_it_out(config: Config, index: Index) -> None:
-    index.record([PageRecord(A, "news", NOW)])
+    index.put_pages([PageRecord(A, "news", NOW)])
     take_down(config, index, takedown())
     tally = replayed(config, left_behind(config, page("a", "one"), page("b", "two")))["news"]
     assert (tally.new, tally.dropped, tally.pending) == (1, {"forgotten": 1}, 0)
     assert urls(config, DONE) == ["https://news.example/b"]
-    (record,) = index.records([A])
+    (record,) = index.get_pages([A])
     assert record is not None
     assert (record.outcome, record.dead, record.story, record.next_due) == ("forgotten", "forgotten", None, None)
 
@@ -202,7 +202,7 @@ def test_what_is_lifted_may_be_crawled_again_and_is_still_listed(config: Config,
     replayed(config, left_behind(config, page("a", "one")))
     lifted = records.lift_takedown(index, A, NOW, "desk", "a mistake")
     unblock_pages(index, lifted)
-    assert index.records([A]) == (None,)
+    assert index.get_pages([A]) == (None,)
     assert replayed(config, left_behind(config, page("a", "one")))["news"].new == 1
     (entry,) = records.load_takedowns(index)
     assert (entry.lifted, entry.lifted_why) == (NOW, "a mistake")
@@ -212,7 +212,7 @@ def test_what_is_lifted_may_be_crawled_again_and_is_still_listed(config: Config,
 
 def test_an_address_of_any_length_can_be_kept_away(config: Config, index: Index) -> None:
     long = canonical("https://news.example/" + "a" * 4000)
-    index.record([PageRecord(f"{long}{n:02}", "news", NOW, story="s") for n in range(20)])
+    index.put_pages([PageRecord(f"{long}{n:02}", "news", NOW, story="s") for n in range(20)])
     records.save_takedown(index, takedown(long))
     assert TakedownCache(index).has("news", long)
 

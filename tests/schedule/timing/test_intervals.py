@@ -74,7 +74,7 @@ def test_a_site_that_fails_is_asked_ever_less_up_to_once_a_day() -> None:
 
 
 def test_what_falls_into_the_quiet_hours_comes_at_their_end() -> None:
-    pace = CrawlBudget.from_rhythms([Rhythm()], 24.0, replace(BOUNDS, quiet=QuietHours.of("12:30-18")))
+    pace = CrawlBudget.from_rhythms([Rhythm()], 24.0, replace(BOUNDS, quiet=QuietHours.parse("12:30-18")))
     assert pace.next_crawl(Rhythm(), NOON) == NOON + timedelta(hours=6)
 
 

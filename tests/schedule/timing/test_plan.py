@@ -25,7 +25,7 @@ def due(plan: Plan, index: Index, clock: Hand) -> list[str]:
 
 def done(index: Index, job: str, clock: Hand, *, failed: bool = False, rhythm: Rhythm | None = None) -> None:
     """A turn that ends as soon as it has begun."""
-    lease = LeaseManager(index, LeaseHolder("somebody"), clock).take(job)
+    lease = LeaseManager(index, LeaseHolder("somebody"), clock).acquire(job)
     JobHistory(index).record_start(job, clock(), "somebody", lease.token)
     JobHistory(index).record_end(job, clock(), lease.token, "", failed=failed, rhythm=rhythm)
     LeaseManager(index, LeaseHolder("somebody"), clock).release(lease)
@@ -68,14 +68,14 @@ def test_a_fixed_pace_stays_as_it_is_where_a_site_fails_and_gives_way_to_the_qui
 
 def test_what_is_held_or_queued_is_not_due_for_another(config: Config, index: Index, clock: Hand) -> None:
     plan = Plan(config, {"held": "", "queued": "", "free": ""})
-    LeaseManager(index, LeaseHolder("somebody"), clock).take("crawl held")
+    LeaseManager(index, LeaseHolder("somebody"), clock).acquire("crawl held")
     queue.mark_queued(index, "crawl queued", clock())
     assert due(plan, index, clock) == ["crawl free"]
 
 
 def test_what_a_dead_holder_left_is_due_again_soon(config: Config, index: Index, clock: Hand) -> None:
     plan = Plan(config, {"a": ""})
-    lease = LeaseManager(index, LeaseHolder("dead"), clock).take("crawl a")
+    lease = LeaseManager(index, LeaseHolder("dead"), clock).acquire("crawl a")
     JobHistory(index).record_start("crawl a", clock(), "dead", lease.token)
     clock.pass_(seconds=LEASE_DURATION.total_seconds())
     assert due(plan, index, clock) == []
@@ -117,7 +117,7 @@ def test_what_is_due_and_nobody_does_lags(config: Config, index: Index, clock: H
     for site in plan.sites:
         done(index, f"crawl {site}", clock, failed=site == "late")
     clock.pass_(hours=1)
-    LeaseManager(index, LeaseHolder("somebody"), clock).take("crawl held")
+    LeaseManager(index, LeaseHolder("somebody"), clock).acquire("crawl held")
     assert {lag.job: (lag.seconds, lag.failures) for lag in plan.lags(index, clock())} == {
         "crawl held": (0, 0),
         "crawl late": (30 * 60, 1),

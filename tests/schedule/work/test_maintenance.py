@@ -45,7 +45,7 @@ def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clo
 
 
 def test_nobody_begins_what_somebody_is_at(index: Index, config: Config, clock: Hand) -> None:
-    LeaseManager(index, LeaseHolder("somebody"), clock).take("well")
+    LeaseManager(index, LeaseHolder("somebody"), clock).acquire("well")
     with pytest.raises(LeaseHeld, match="somebody"):
         run_job("well", index, config, clock, jobs={"well": well})
 
