@@ -48,7 +48,8 @@ class EventCollapser:
         self._collect(batch.hits)
         while not self._is_full and batch.next is not None and query_count < MAX_QUERIES:
             wanted = max(MIN_BATCH, self._search.limit - len(self._events))
-            batch, query_count = index.search(replace(self._build_query(wanted), facets=())), query_count + 1
+            batch = index.search(replace(self._build_query(wanted), facets=()))
+            query_count += 1
             self._collect(batch.hits)
         hits = map(_choose_representative, self._events.values())
         next_cursor = self._next_cursor() if self._is_full or batch.next else None
@@ -61,8 +62,8 @@ class EventCollapser:
         query = And((self._search.query, Not(any_of(found_events)))) if found_events else self._search.query
         limit = wanted + min(wanted, MAX_EXTRA_HITS)
         spare = limit - (self._search.limit - len(self._events))
-        query_search = replace(self._search, query=query, limit=limit, lookahead=spare, after=None, highlighted=False)
-        return replace(query_search, after=encode_cursor(query_search, self._after)) if self._after else query_search
+        search = replace(self._search, query=query, limit=limit, lookahead=spare, after=None, highlighted=False)
+        return replace(search, after=encode_cursor(search, self._after)) if self._after else search
 
     def _collect(self, hits: Iterable[Hit]) -> None:
         """Collect hits, up to the first event that belongs on the next page."""
@@ -89,9 +90,8 @@ def _choose_representative(hits: list[Hit]) -> Hit:
     best = hits[0]
     if not best.score:
         return best
-    return min(
-        (hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score), key=lambda hit: story_time(hit.story)
-    )
+    candidates = [hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score]
+    return min(candidates, key=lambda hit: story_time(hit.story))
 
 
 def _decode_cursor(sort_key: SortKey | None) -> tuple[SortKey, list[bytes]]:
@@ -102,9 +102,8 @@ def _decode_cursor(sort_key: SortKey | None) -> tuple[SortKey, list[bytes]]:
         case (str() as tag, str() as hashes, *values) if tag == _CURSOR_TAG:
             with suppress(ValueError):
                 shown = b85decode(hashes)
-                return tuple(values), [
-                    shown[offset : offset + _HASH_BYTES] for offset in range(0, len(shown), _HASH_BYTES)
-                ]
+                offsets = range(0, len(shown), _HASH_BYTES)
+                return tuple(values), [shown[offset : offset + _HASH_BYTES] for offset in offsets]
     raise BadInput("the cursor does not belong to a search by event; ask for the first page of this one")
 
 

@@ -76,7 +76,7 @@ def resolve_names(name: str, gazetteer: Gazetteer) -> tuple[tuple[str, ...], ...
 
 
 def build_filters(fields: Mapping[ExactField, Sequence[str]], index: Index | None = None) -> Iterator[Node]:
-    """One node for each field that has values. A story matches it with any of the values. index: as in `build_lookup`."""
+    """One node for each field, which matches any of its values. index: as in `build_lookup`."""
     for field, values in fields.items():
         if values:
             yield any_of(Exact(field, stored) for value in values for stored in _to_stored_values(field, value, index))

@@ -18,7 +18,7 @@ from aggregator.text.languages import language_code
 
 MIN_HEADLINE_WORDS = 5  # a shorter query is not treated as a pasted headline
 PASTED_HEADLINE_SCORE = 40.0  # added to the score of the story with this headline; more than any words give
-MAX_NAME_WORDS = 4  # words of a name
+MAX_NAME_WORDS = 4
 _EITHER = re.compile(r"\beither (?=.+ or )", re.IGNORECASE)
 _ALTERNATIVE_SEPARATOR = re.compile(r",? or |, (?=.* or )")
 _TAB_TITLE_SUFFIX = re.compile(r"\s[|–—·-]\s[^|–—·]+$")  # what the title of a browser's tab has after the headline
@@ -50,11 +50,8 @@ def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: boo
     for pasted in dict.fromkeys((text[:MAX_QUERY_CHARS], _TAB_TITLE_SUFFIX.sub("", text[:MAX_QUERY_CHARS]))):
         tokens = [pasted[term.start : term.end] for term in words(pasted)]
         headline = Phrase(" ".join(tokens), field="title")
-        if (
-            len(tokens) >= MIN_HEADLINE_WORDS
-            and not _FIELD.search(pasted)
-            and index.search(Search(headline, limit=0)).total
-        ):
+        may_be_headline = len(tokens) >= MIN_HEADLINE_WORDS and not _FIELD.search(pasted)
+        if may_be_headline and index.search(Search(headline, limit=0)).total:
             return TypedQuery(ParsedQuery(Words(headline.text)), headline)
     parsed = parse(text, lookup) if is_literal else parse_with_time(text, lookup, parse_words)
     return TypedQuery(replace(parsed, notes=(*parsed.notes, *_note_stop_words(text))))

@@ -58,7 +58,7 @@ def test_told_the_magazine_credits_the_last_magazine_once(attributor: Attributor
     assert claimed(one, text) == "“I was late,”"
 
 
-def test_a_source_that_tells_us_credits_the_publisher_by_its_address(attributor: Attributor) -> None:
+def test_a_source_that_tells_us_credits_the_publisher_by_its_url(attributor: Attributor) -> None:
     text = "“They are well,” a source tells us."
     (one,) = attributor.attributions("", text, "https://www.tmz.com/2026/11/24/quill/")
     assert (one.outlet_id, one.kind, one.self_credit, one.text) == ("tmz", "insider", True, "us")
@@ -92,7 +92,7 @@ def test_a_name_in_a_long_quotation_is_what_somebody_said(attributor: Attributor
     assert of(attributor, "“I read that TMZ reported it, and I laughed for an hour,” said Vane.") == []
 
 
-def test_a_name_in_an_address_or_a_handle_is_no_name(attributor: Attributor) -> None:
+def test_a_name_in_a_url_or_a_handle_is_not_a_name(attributor: Attributor) -> None:
     text = "He wrote on pic.twitter.com/abc and she said on @instagram that https://www.tmz.com/a reported."
     assert of(attributor, text) == []
 
@@ -117,13 +117,13 @@ def test_it_comes_back_whole_from_another_process(attributor: Attributor) -> Non
     assert of(again, "Per TMZ, it rained.") == [("TMZ", "outlet_itself")]
 
 
-def test_an_outlet_does_not_publish_what_stands_at_the_address_of_somebody_unknown(attributor: Attributor) -> None:
+def test_an_outlet_does_not_publish_what_stands_at_the_url_of_somebody_unknown(attributor: Attributor) -> None:
     text = "Mara Quill told PEOPLE exclusively that she has bought a boat."
     assert [one.self_credit for one in attributor.attributions("", text)] == [True]
     assert [one.self_credit for one in attributor.attributions("", text, "https://unlisted.example/boat")] == [False]
 
 
-def test_a_country_in_capitals_is_no_magazine(attributor: Attributor) -> None:
+def test_a_country_in_capitals_is_not_a_magazine(attributor: Attributor) -> None:
     assert of(attributor, "Mara Quill told the US magazine People that she was glad.") == [("People", "named_person")]
     assert of(attributor, "Mara Quill told US Weekly that she was glad.") == [("Us Weekly", "named_person")]
 
@@ -133,7 +133,7 @@ def test_who_confirms_it_may_come_after_the_outlet(attributor: Attributor) -> No
     assert of(attributor, text) == [("Variety", "insider")]
 
 
-def test_a_network_or_a_presenter_that_speaks_of_itself_is_no_source(attributor: Attributor) -> None:
+def test_a_network_or_a_presenter_that_speaks_of_itself_is_not_a_source(attributor: Attributor) -> None:
     assert of(attributor, "The new season of the heist drama has been confirmed by Netflix.") == []
     assert of(attributor, "In a note to viewers, Netflix explained that the series moves to a later hour.") == []
     assert of(attributor, "Good Morning Britain's Mara Quill has shared a rare glimpse of her garden.") == []
@@ -141,7 +141,7 @@ def test_a_network_or_a_presenter_that_speaks_of_itself_is_no_source(attributor:
     assert of(attributor, "The heist drama has been confirmed, the BBC reports.") == [("BBC", "outlet_itself")]
 
 
-def test_what_a_network_shows_or_takes_part_in_is_no_credit(attributor: Attributor) -> None:
+def test_what_a_network_shows_or_takes_part_in_is_not_a_credit(attributor: Attributor) -> None:
     assert of(attributor, "Otto Vane apologised for a segment of the ITV show Harbour Nights, he said.") == []
     assert of(attributor, "Otto Vane says he was seen as a risk to ITV.") == []
     assert of(attributor, "There are calls for MTV to say more about the barn.") == []

@@ -41,7 +41,7 @@ def test_stories_of_a_file_are_tagged_and_found_by_their_ids(folder: Path) -> No
         ([1], "not a JSON object"),
     ],
 )
-def test_a_line_that_is_no_story_is_left_out_with_a_sentence(folder: Path, row: object, why: str) -> None:
+def test_a_line_that_is_not_a_story_is_left_out_with_a_sentence(folder: Path, row: object, why: str) -> None:
     index = open_index(f"embedded:{folder}")
     count, (fault,) = index_stories(index, lines(row, {"id": "b"}), Tagger(GAZETTEER))
     assert count == 1

@@ -94,7 +94,7 @@ def test_the_pages_have_each_event_once_where_its_best_story_stands(reader: Read
             assert hit.score or hit.story == hits[0].story
 
 
-def test_the_first_who_told_it_stands_for_stories_that_are_equally_good(reader: Reader) -> None:
+def test_the_first_to_report_it_represents_stories_that_are_equally_good(reader: Reader) -> None:
     first, last = story("first", "A zeppelin", at=1), story("last", "A zeppelin", at=9, body="It was red.")
     reader.index.put([last, first])
     reader.index.regroup({"first": "last"})
@@ -141,7 +141,7 @@ def test_a_large_event_costs_few_looks(reader: Reader, monkeypatch: pytest.Monke
         looks.clear()
 
 
-def test_how_far_the_events_have_spread_is_told_for_the_hits(reader: Reader) -> None:
+def test_how_far_the_events_have_spread_is_reported_for_the_hits(reader: Reader) -> None:
     searcher = Searcher(reader.index, lambda: GAZETTEER, Lookup(), day(60))
     finding = searcher.find(SearchRequest("title:boat", Search(limit=3), is_literal=True, is_by_event=True))
     assert set(finding.events) == set(events(finding.answer.hits))
@@ -154,7 +154,7 @@ def test_who_asks_for_a_cluster_gets_all_its_stories(reader: Reader, text: str, 
     assert len(reader.find(text, Search(limit=100)).hits) == count
 
 
-def test_copies_are_shown_if_asked_for(reader: Reader) -> None:
+def test_duplicates_are_shown_if_asked_for(reader: Reader) -> None:
     assert len(reader.find("boat", Search(limit=200, deduplicated=False)).hits) == 126
     assert reader.find("is:copy", Search()).hits == ()
 

@@ -37,5 +37,5 @@ QUILLY = Chip("quilly", (("zora-quill", "Zora Quill"),))
         ("", "All stories."),
     ],
 )
-def test_a_query_is_said_in_a_sentence(query: str, told: str) -> None:
+def test_a_query_is_described_in_a_sentence(query: str, told: str) -> None:
     assert SPEAKER.sentence(parse_with_time(query, Lookup(when=CLOCK.period), parse).node, [QUILLY]) == told

@@ -32,7 +32,7 @@ from aggregator.search.instructions import find_instructions
         ("", "", ""),
     ],
 )
-def test_instructions_are_told_from_what_to_look_for(query: str, left: str, asked: str) -> None:
+def test_instructions_are_separated_from_what_to_look_for(query: str, left: str, asked: str) -> None:
     words = query.split()
     found = find_instructions(words)
     assert " ".join(words[found.start : found.end]) == left

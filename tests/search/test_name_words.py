@@ -12,7 +12,7 @@ from aggregator.search.name_words import MisspellingIndex, candidate_ranges
         ("sora quill", "zora quill"),
     ],
 )
-def test_a_slip_of_a_few_letters_is_known(written: str, spelling: str) -> None:
+def test_a_misspelling_of_a_few_letters_is_known(written: str, spelling: str) -> None:
     assert list(MisspellingIndex([spelling, "ada thornby", "milo"]).find(written)) == [spelling]
 
 
@@ -20,7 +20,7 @@ def test_a_slip_of_a_few_letters_is_known(written: str, spelling: str) -> None:
     ("written", "spelling"),
     [("ada quill", "linda quill"), ("zora", "zora quill"), ("dating", "datin"), ("iloquill", "ziloquill")],
 )
-def test_another_name_is_no_slip(written: str, spelling: str) -> None:
+def test_another_name_is_not_a_misspelling(written: str, spelling: str) -> None:
     assert list(MisspellingIndex([spelling]).find(written)) == []
 
 

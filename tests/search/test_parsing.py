@@ -42,7 +42,7 @@ def test_a_pasted_headline_is_only_words_and_finds_its_story_first(find: Find, i
     assert found(find(title))[0] == "split"
 
 
-def test_a_query_with_fields_is_no_headline_even_if_a_story_has_its_words_there(folder: Path) -> None:
+def test_a_query_with_fields_is_not_a_headline_even_if_a_story_has_its_words_there(folder: Path) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
         index.put([replace(newsroom.story(), title="Site news kind story the end")])
         index.refresh()
@@ -139,7 +139,7 @@ def test_a_word_is_found_as_other_outlets_spell_it(folder: Path, printed: str, t
 
 
 @pytest.mark.parametrize("around", ["{}", "<{}>", '"{}"', "see {}.", "url:{}", "{} {}"])
-def test_an_address_is_found_in_whatever_stands_around_it(folder: Path, around: str) -> None:
+def test_a_url_is_found_in_whatever_stands_around_it(folder: Path, around: str) -> None:
     url = "https://www.quaystreet.example/celebrity/bakery"
     with closing(open_index(f"embedded:{folder}")) as index:
         index.put([newsroom.story(), newsroom.story("other", body=newsroom.told_otherwise("other"))])
@@ -147,7 +147,7 @@ def test_an_address_is_found_in_whatever_stands_around_it(folder: Path, around: 
         assert found(asking(index, NOON)(around.format(url, url))) == [newsroom.story().id]
 
 
-def test_a_date_that_may_be_two_days_is_said() -> None:
+def test_a_date_that_is_ambiguous_gets_a_note() -> None:
     clock = Clock(ZoneInfo("UTC"), NOON)
     (note,) = parse_with_time("ferry since 5/12", Lookup(when=clock.period), parse).notes
     assert note == "'5/12' is ambiguous; write 2026-12-05 or 2026-05-12."
@@ -159,7 +159,7 @@ def test_a_phrase_of_which_one_word_is_looked_for_says_so(find: Find) -> None:
 
 
 @pytest.mark.parametrize("home", ["quay.example", "https://www.quay.example/", "www.quay.example"])
-def test_the_address_of_a_home_page_finds_the_stories_of_its_outlet(folder: Path, home: str) -> None:
+def test_the_url_of_a_home_page_finds_the_stories_of_its_outlet(folder: Path, home: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
         index.put([newsroom.story(site="quay"), newsroom.story("other", body=newsroom.told_otherwise("other"))])
         index.refresh()

@@ -75,7 +75,7 @@ def test_where_enough_stories_have_everything_no_others_are_shown(find: Find) ->
     assert found(find("zora quill AND broke")) == ["split"]
 
 
-def test_people_are_told_and_can_be_switched_off(find: Find) -> None:
+def test_people_are_reported_and_can_be_switched_off(find: Find) -> None:
     (chip,) = find("zq divorce").understood.chips
     assert (chip.text, chip.people, chip.is_used) == ("zq", (("zora-quill", "Zora Quill"),), True)
     for off in ("zq", "ZQ", "zora-quill"):
@@ -88,7 +88,7 @@ def test_literal_words_are_only_words(find: Find) -> None:
     assert found(find("zq divorce", is_literal=True)) == []
 
 
-def test_a_guess_is_told_and_a_word_with_other_meanings_is_offered(find: Find) -> None:
+def test_a_guess_is_reported_and_a_word_with_other_meanings_is_offered(find: Find) -> None:
     assert find("zora qiull").notes == ("'zora qiull' was taken for Zora Quill.",)
     (note,) = find("storm in mill").notes
     assert note == "'storm' was taken as a word, not as a name; celebrity:storm finds Storm."
@@ -147,7 +147,7 @@ def test_nothing_typed_shows_all(find: Find) -> None:
     assert find("").answer.total == 9
 
 
-def test_the_parts_of_a_score_are_told_for_each_story(find: Find, index: Index) -> None:
+def test_the_parts_of_a_score_are_reported_for_each_story(find: Find, index: Index) -> None:
     finding = find("zq divorce")
     why = explain_scores(index, finding)
     assert list(why) == [hit.story.id for hit in finding.answer.hits]
@@ -163,7 +163,7 @@ def test_where_all_is_asked_for_the_parts_add_up_to_the_score(find: Find, index:
         assert abs(sum(score for _, score in explain_scores(index, finding)[hit.story.id]) - hit.score) < 0.1
 
 
-def test_a_story_is_found_by_its_address(tmp_path: Path) -> None:
+def test_a_story_is_found_by_its_url(tmp_path: Path) -> None:
     fill(tmp_path, [newsroom_story(), newsroom_story("loaf")])
     url, id = newsroom_story().canonical_url, newsroom_story().id
     with closing(open_index(f"embedded:{tmp_path}")) as index:
@@ -173,6 +173,6 @@ def test_a_story_is_found_by_its_address(tmp_path: Path) -> None:
         assert ask(f"{url}-of-nobody").notes == ("No story of this address is stored.",)
 
 
-def test_a_name_that_two_people_have_is_said_with_how_to_find_one_of_them(find: Find) -> None:
+def test_a_name_that_two_people_have_is_described_with_how_to_find_one_of_them(find: Find) -> None:
     (note, *_) = find("rowan ellery").notes
     assert note.startswith("'rowan ellery' is the name of 2 people; celebrity:rowan-ellery-")

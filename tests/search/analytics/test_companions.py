@@ -39,7 +39,7 @@ def _company(folder: Path, between: Between = EVER, limit: int = 20) -> Companio
     return found
 
 
-def test_companions_are_counted_without_copies_and_over_the_months(tmp_path: Path) -> None:
+def test_companions_are_counted_without_duplicates_and_over_the_months(tmp_path: Path) -> None:
     found = _company(tmp_path)
     assert found.stories == 4
     assert found.companions == (
@@ -50,7 +50,7 @@ def test_companions_are_counted_without_copies_and_over_the_months(tmp_path: Pat
     assert found.periods.names[-1] == "2026-11"
 
 
-def test_a_short_time_is_told_day_by_day(tmp_path: Path) -> None:
+def test_a_short_time_is_counted_day_by_day(tmp_path: Path) -> None:
     found = _company(tmp_path, Between(day(-0.5), day(3.5)))
     assert found.periods.names == ("2026-11-01", "2026-11-02", "2026-11-03", "2026-11-04")
     assert [(one.id, one.stories, one.share, one.over) for one in found.companions] == [

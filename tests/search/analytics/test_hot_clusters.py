@@ -31,7 +31,7 @@ def index(tmp_path: Path) -> Iterator[Index]:
     index.close()
 
 
-def test_a_cluster_tells_its_outlets_people_and_span_with_its_copies(index: Index) -> None:
+def test_a_cluster_lists_its_outlets_people_and_span_with_its_duplicates(index: Index) -> None:
     found = load_cluster(index, "a", day(1))
     assert found
     assert (found.size, found.outlets, found.span_hours) == (3, ("tattle", "gab", "echo"), 4.8)
@@ -47,7 +47,7 @@ def test_the_hottest_cluster_comes_first(index: Index) -> None:
     assert [one.id for one in find_hottest(index, Exact("site", "echo"), day(0.3), 5)] == ["a"]
 
 
-def test_clusters_made_anew_split_what_was_put_together(index: Index) -> None:
+def test_clusters_rebuilt_split_what_was_put_together(index: Index) -> None:
     assert index.regroup({"a": "c", "b": "c"}) == 3  # the copy goes with its first
     index.refresh()
     assert {one.cluster for one in index.get(["a", "b", "copy", "c"]) if one} == {"c"}
@@ -56,7 +56,7 @@ def test_clusters_made_anew_split_what_was_put_together(index: Index) -> None:
     assert regroup(index, Everything()) == (3, 0)
 
 
-def test_a_copy_is_not_put_into_another_cluster_than_its_first(index: Index) -> None:
+def test_a_duplicate_is_not_put_into_another_cluster_than_its_first(index: Index) -> None:
     assert index.regroup({"copy": "c", "nobody": "c"}) == 0
     assert [one and one.cluster for one in index.get(["copy"])] == ["a"]
 

@@ -67,7 +67,7 @@ def test_what_is_too_improbable_for_a_float_is_rated_nevertheless() -> None:
     assert _rate("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(MIN_PROBABILITY)
 
 
-def test_one_story_is_no_trend(holding: Holding) -> None:
+def test_one_story_is_not_a_trend(holding: Holding) -> None:
     with holding({"once": (1, 0), "rest": (10, 280)}) as index:
         assert order(index) == []
 
@@ -87,7 +87,7 @@ def test_nothing_now_is_nobody(holding: Holding) -> None:
         assert order(index) == []
 
 
-def test_a_burst_of_hundreds_is_still_told_from_a_larger_one(holding: Holding) -> None:
+def test_a_burst_of_hundreds_is_still_distinguished_from_a_larger_one(holding: Holding) -> None:
     with holding({"large": (400, 1), "larger": (500, 1), "rest": (10, 280)}) as index:
         assert order(index) == ["larger", "large"]
 
