@@ -1,1 +1,1 @@
-"""The stages of the line. Each decides one thing about a story."""
+"""The stages of the pipeline, one in each file. settings/pipeline.py sets their order."""

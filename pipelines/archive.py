@@ -1,4 +1,4 @@
-"""The first stage stores the page as it came, before anything else happens."""
+"""The first stage archives the raw page, so that it can be processed again later."""
 
 from aggregator.stage import Item, Stage
 
@@ -7,5 +7,5 @@ class Archive(Stage):
     """Append the page to the run's WARC file."""
 
     async def process(self, item: Item) -> Item:
-        await self.run.archived(item.page)
+        await self.run.archive_page(item.page)
         return item

@@ -1,7 +1,7 @@
-"""Commands of the program, each in a process of its own that does not need to import the program.
+"""Runs commands in separate processes without paying for the imports each time.
 
-One process imports the program once, and forks another for each command. That one then does what
-`python -m aggregator` does. A small crawl so takes 0.5 s of CPU, not 2.2 s.
+A server process imports the program once, and forks a child for each command. The child then does what
+`python -m aggregator` does. This cuts a small crawl from 2.2 s of CPU to 0.5 s.
 """
 
 import atexit
@@ -20,7 +20,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import import_module, invalidate_caches
-from multiprocessing import forkserver, util
+from multiprocessing import forkserver, resource_tracker, util
 from pathlib import Path
 from pkgutil import walk_packages
 from select import select
@@ -29,18 +29,18 @@ from tempfile import TemporaryFile, mkdtemp
 from typing import IO, NoReturn
 
 ROOT = Path(__file__).parents[1]
-FLOORS = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
-OWN = ("settings", "pipelines", "aggregator.pipeline.workers.preload")  # depends on the project of a command
-READING = ("crawl", "replay", "read", "demo")  # commands that start processes which read pages
-ADDRESS = "FORKED_ADDRESS"  # variable of the environment
+PRELOADED_PACKAGES = ("cli", "fetch", "index", "pipeline", "search", "reading", "spiders", "schedule")  # 1.4 s of CPU
+PROJECT_MODULES = ("settings", "pipelines", "aggregator.pipeline.workers.preload")  # differ between commands
+WORKER_COMMANDS = ("crawl", "replay", "read", "demo")  # commands that start worker processes
+ADDRESS = "FORKED_ADDRESS"  # the environment variable with the server's socket
 NUMBER = struct.Struct("i")
-FREE = 500  # no process has so many descriptors
+FIRST_FREE_FD = 500  # no process has this many descriptors
 
 
 class Command:
-    """A command that runs, with what the tests need of subprocess.Popen. environment: all its variables.
+    """A running command, with the part of subprocess.Popen that the tests need. environment: all its variables.
 
-    file_bytes: no file may grow beyond it, as on a disk that is full; 0: as it comes. program: as `python -m` takes it.
+    file_bytes: a limit on file sizes, to simulate a full disk; 0 for none. program: the module for `python -m`.
     """
 
     def __init__(
@@ -60,16 +60,16 @@ class Command:
         with open(os.devnull, "rb") as nothing:
             socket.send_fds(self._watcher, [b"."], [file.fileno() for file in (nothing, out, err)])
         variables = {**environment, ADDRESS: importer}  # for the commands that this one starts
-        asked = json.dumps([program, list(arguments), str(folder), variables, file_bytes])
-        self._watcher.sendall(f"{asked}\n".encode())
-        self.pid = self._told()
+        request = json.dumps([program, list(arguments), str(folder), variables, file_bytes])
+        self._watcher.sendall(f"{request}\n".encode())
+        self.pid = self._receive_number()
 
     def wait(self, timeout: float | None = None) -> int:
         """Its exit status; if negative, the signal that ended it. Raises subprocess.TimeoutExpired."""
         if self.returncode is None:
             self._watcher.settimeout(timeout)
             try:
-                self.returncode = self._told()
+                self.returncode = self._receive_number()
             except (TimeoutError, BlockingIOError):
                 raise subprocess.TimeoutExpired("aggregator", timeout or 0) from None
             self._watcher.close()
@@ -81,20 +81,20 @@ class Command:
             return self.wait(0)
         return None
 
-    def send_signal(self, sign: signal.Signals) -> None:
+    def send_signal(self, number: signal.Signals) -> None:
         """Nothing happens if it has ended."""
         if self.poll() is None:
             with suppress(ProcessLookupError):  # it has ended, but its status has not arrived yet
-                os.kill(self.pid, sign)
+                os.kill(self.pid, number)
 
     def kill(self) -> None:
         """End it as a power failure would."""
         self.send_signal(signal.SIGKILL)
 
-    def _told(self) -> int:
-        told = self._watcher.recv(NUMBER.size)
-        assert told, "the process that forks commands has ended; it says why on stderr"
-        return int(NUMBER.unpack(told)[0])
+    def _receive_number(self) -> int:
+        message = self._watcher.recv(NUMBER.size)
+        assert message, "the process that forks commands has ended; it says why on stderr"
+        return int(NUMBER.unpack(message)[0])
 
 
 def run(
@@ -104,7 +104,7 @@ def run(
     timeout: float = 280,
     program: str = "aggregator",
 ) -> "subprocess.CompletedProcess[str]":
-    """How a command ended, and what it wrote."""
+    """Run a command to its end, like subprocess.run."""
     with TemporaryFile() as out, TemporaryFile() as err:
         command = Command(arguments, folder, environment, out, err, program=program)
         try:
@@ -120,7 +120,7 @@ def _text(file: IO[bytes]) -> str:
 
 
 def stand_in(module: str, **_: object) -> NoReturn:
-    """In the place of `runpy.run_module` in a new Python: let the same command be done by one that is forked."""
+    """Replaces `runpy.run_module` in a new Python, and runs the same command in a forked process."""
     with open(1, "wb", closefd=False) as out, open(2, "wb", closefd=False) as err:
         command = Command(sys.argv[1:], Path.cwd(), os.environ, out, err)
     signal.signal(signal.SIGTERM, lambda *_: os.kill(command.pid, signal.SIGTERM))
@@ -158,27 +158,27 @@ def _start(listener: int) -> "subprocess.Popen[bytes]":
     )
 
 
-# What follows is done in the other processes.
+# The rest runs in the server and its children.
 
 _status = [0]
 
 
 def serve(listener: socket.socket) -> None:
-    """Import the program, and start a command whenever one is asked for. Returns in the process of a command."""
+    """Import the program, and start a command for each request. Returns in the process of a command."""
     atexit.register(_leave)  # it is called last, because it is registered first
-    for floor in FLOORS:
-        for module in walk_packages(import_module(f"aggregator.{floor}").__path__, f"aggregator.{floor}."):
+    for package in PRELOADED_PACKAGES:
+        for module in walk_packages(import_module(f"aggregator.{package}").__path__, f"aggregator.{package}."):
             import_module(module.name)
-    for name in [name for name in sys.modules if name in OWN or name.partition(".")[0] in OWN]:
+    for name in [name for name in sys.modules if name in PROJECT_MODULES or name.partition(".")[0] in PROJECT_MODULES]:
         del sys.modules[name]
     gc.freeze()  # a collector that looks at shared objects writes to them, and so copies them
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     while sys.stdin not in select([listener, sys.stdin], [], [])[0]:
-        told, _ = listener.accept()
+        client, _ = listener.accept()
         if not os.fork():
             listener.close()
-            return _watch(told)
-        told.close()
+            return _watch(client)
+        client.close()
         with suppress(ChildProcessError):
             while os.waitpid(-1, os.WNOHANG)[0]:  # those that have ended
                 pass
@@ -186,19 +186,19 @@ def serve(listener: socket.socket) -> None:
     return None
 
 
-def _watch(told: socket.socket) -> None:
-    """Start the command; tell its process id, and its status when it has ended."""
-    _, streams, *_ = socket.recv_fds(told, 1, 3)
-    with told.makefile("rb") as lines:
+def _watch(client: socket.socket) -> None:
+    """Start the command; send its process id, and later its exit status."""
+    _, streams, *_ = socket.recv_fds(client, 1, 3)
+    with client.makefile("rb") as lines:
         program, arguments, folder, environment, file_bytes = json.loads(lines.readline())
     pid = os.fork()
     if not pid:
-        told.close()
+        client.close()
         _keep(dict(enumerate(streams)))
         if file_bytes:
             resource.setrlimit(resource.RLIMIT_FSIZE, (file_bytes, file_bytes))
         return _become(program, arguments, folder, environment)
-    _keep({0: told.fileno()})
+    _keep({0: client.fileno()})
     os.write(0, NUMBER.pack(pid))
     _, status = os.waitpid(pid, 0)
     with suppress(BrokenPipeError):
@@ -219,7 +219,7 @@ def _become(program: str, arguments: Sequence[str], folder: str, environment: Ma
     invalidate_caches()
     with suppress(ImportError):
         import_module("sitecustomize")
-    if arguments[:1] and arguments[0] in READING:
+    if arguments[:1] and arguments[0] in WORKER_COMMANDS:
         _start_readers()
     sys.argv = [program, *arguments]
     _status[0] = 1
@@ -238,12 +238,15 @@ def _leave() -> None:
 
 
 def _start_readers() -> None:
-    """Start the process from which the readers are forked, in the way of this file."""
+    """Fork the workers' fork server from this process, so that it imports nothing either."""
     from aggregator.pipeline.workers import pool
 
     real, util.spawnv_passfds = util.spawnv_passfds, _spawn
     forkserver.set_forkserver_preload(list(pool.PRELOADED))
-    pool._start_deaf_forkserver()
+    resource_tracker.ensure_running()  # otherwise the next call starts it, and unblocks SIGINT
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+    forkserver.ensure_running()
+    signal.pthread_sigmask(signal.SIG_SETMASK, mask)
     util.spawnv_passfds = real
 
 
@@ -261,8 +264,8 @@ def _spawn(path: str, arguments: Sequence[str], descriptors: Sequence[int]) -> i
 
 def _keep(descriptors: Mapping[int, int]) -> None:
     """Close all descriptors but these, which get other numbers. descriptors: the old number of each new one."""
-    moved = {number: fcntl.fcntl(old, fcntl.F_DUPFD, FREE) for number, old in descriptors.items()}
-    os.closerange(0, FREE)
+    moved = {number: fcntl.fcntl(old, fcntl.F_DUPFD, FIRST_FREE_FD) for number, old in descriptors.items()}
+    os.closerange(0, FIRST_FREE_FD)
     for number, old in moved.items():
         os.dup2(old, number)
         os.close(old)

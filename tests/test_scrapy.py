@@ -17,8 +17,8 @@ from hatchling.build import build_editable
 
 from aggregator.demo.outlets import Outlets
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import Story
+from aggregator.query.nodes import Everything
 from tests import forked
 from tests.installed import Environment
 

@@ -1,9 +1,9 @@
-"""Stores every fetched page as it came, in WARC files."""
+"""Stores every fetched page unchanged, in WARC files."""
 
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from aggregator.archive.runs import Archive as Archive
+    from aggregator.archive.runs import ArchiveWriter as ArchiveWriter
 else:
     from aggregator.moved import names_of
 

@@ -1,8 +1,8 @@
-"""Joins the archived runs of each day. Each crawl writes a file, which would be half a million files a year."""
+"""Merges the archive files of each day. Every crawl writes a file, which would add up to half a million a year."""
 
 import os
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -11,65 +11,66 @@ from shutil import copyfileobj
 from aggregator.archive import runs
 from aggregator.archive.runs import DONE
 
-SETTLED = timedelta(days=2)  # no process writes to a run of this age
-LARGEST = 1 << 30  # bytes of a joined file
-DAY = len("20261125")  # characters of a run's name that give its day
+MIN_AGE = timedelta(days=2)  # no process still writes to a run this old
+MAX_FILE_BYTES = 1 << 30
+DAY_PREFIX_LENGTH = len("20261125")  # the name of a run starts with its day
 
 
 def compact(folder: Path, now: datetime) -> tuple[int, int]:
-    """Join the finished runs of each past day. Returns (files before, files after). It can be repeated if it was cut
-    off.
+    """Merge the finished runs of each past day. Returns (files before, files after). Safe to repeat if interrupted.
 
-    Every record is a gzip member of its own, so files can be joined byte by byte. The first one gives the name.
+    Every record is a separate gzip member, so files can simply be concatenated. The result has the first one's name.
     """
     before = after = 0
-    settled = f"{now - SETTLED:%Y%m%d}"
-    for day, paths in _days(runs.unlocked(folder, DONE)).items():
-        for some in _sized(paths) if day < settled else ():
-            if len(some) > 1 and _join(some):
-                before, after = before + len(some), after + 1
+    cutoff = f"{now - MIN_AGE:%Y%m%d}"
+    for day, paths in _group_by_day(runs.unlocked_files(folder, DONE)).items():
+        if day >= cutoff:
+            continue
+        for group in _group_by_size(paths):
+            if len(group) > 1 and _concatenate(group):
+                before += len(group)
+                after += 1
     return before, after
 
 
-def _days(paths: Iterable[Path]) -> Mapping[str, list[Path]]:
-    found: dict[str, list[Path]] = defaultdict(list)
+def _group_by_day(paths: Iterable[Path]) -> Mapping[str, list[Path]]:
+    groups: dict[str, list[Path]] = defaultdict(list)
     for path in paths:
-        found[runs.run_name(path)[:DAY]].append(path)
-    return found
+        groups[runs.run_name(path)[:DAY_PREFIX_LENGTH]].append(path)
+    return groups
 
 
-def _sized(paths: Iterable[Path]) -> Iterable[list[Path]]:
-    """Groups of neighbouring files that together are not larger than LARGEST."""
-    some: list[Path] = []
-    size = 0
+def _group_by_size(paths: Iterable[Path]) -> Iterator[list[Path]]:
+    """Groups of consecutive files that together stay within MAX_FILE_BYTES."""
+    group: list[Path] = []
+    group_bytes = 0
     for path in paths:
-        own = path.stat().st_size
-        if some and size + own > LARGEST:
-            yield some
-            some, size = [], 0
-        some.append(path)
-        size += own
-    yield some
+        size_bytes = path.stat().st_size
+        if group and group_bytes + size_bytes > MAX_FILE_BYTES:
+            yield group
+            group, group_bytes = [], 0
+        group.append(path)
+        group_bytes += size_bytes
+    yield group
 
 
-def _join(paths: list[Path]) -> bool:
-    """Append all files to the first one. They are removed only when it is complete, so a crash may leave pages twice,
-    which does no harm.
+def _concatenate(paths: list[Path]) -> bool:
+    """Append all files to the first. Returns False if one has been deleted; the next compaction merges the rest.
 
-    Returns False if one file has gone, because pages were taken out or it was too old. The next time joins the rest.
+    The others are deleted only after the result is complete. A crash may leave pages twice, which does no harm.
     """
-    scratch = paths[0].with_suffix(".joining")
-    with ExitStack() as held:
+    temporary = paths[0].with_suffix(".joining")
+    with ExitStack() as locks:
         try:
-            files = [held.enter_context(runs.alone(path)) for path in paths]
+            files = [locks.enter_context(runs.open_exclusive(path)) for path in paths]
         except FileNotFoundError:
             return False
-        with scratch.open("wb") as joined:
+        with temporary.open("wb") as merged:
             for file in files:
-                copyfileobj(file, joined, 1 << 20)
-            joined.flush()
-            os.fsync(joined.fileno())
-        scratch.rename(paths[0])
+                copyfileobj(file, merged, 1 << 20)
+            merged.flush()
+            os.fsync(merged.fileno())
+        temporary.rename(paths[0])
         for path in paths[1:]:
             path.unlink()
     return True

@@ -1,4 +1,4 @@
-"""Pages that could not be read. They are stored with their error until somebody replays or drops them."""
+"""Pages that could not be processed. They are kept with their error until the user replays or drops them."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
@@ -6,17 +6,17 @@ from hashlib import sha256
 from pathlib import Path
 
 from aggregator.archive import runs
-from aggregator.archive.excision import excise
-from aggregator.archive.runs import QUARANTINE, Archive
+from aggregator.archive.removal import remove_pages
+from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.errors import BadInput
 from aggregator.model import Page
 
-ID_CHARS = 10  # characters of a hash; among a thousand pages, two are the same once in two million times
+ID_CHARS = 10  # among a thousand pages, the chance of a collision is one in two million
 
 
 @dataclass(frozen=True, slots=True)
-class Unread:
-    """A page that could not be read. id: the same in whatever file the page is. error: the reason. path: its file."""
+class QuarantinedPage:
+    """id: stays the same when the page moves to another file. path: the file that it is in now."""
 
     id: str
     page: Page
@@ -24,55 +24,49 @@ class Unread:
     path: Path
 
 
-def unread(folder: Path) -> Iterator[Unread]:
-    """The pages in quarantine, the oldest first. Files that a running crawl still writes are left out."""
-    for path in runs.unlocked(folder, QUARANTINE):
-        for record in runs.records(path):
-            yield Unread(_id(record.page), record.page, record.error, path)
+def list_pages(folder: Path) -> Iterator[QuarantinedPage]:
+    """The quarantined pages, the oldest first. Skips files that a running crawl is still writing."""
+    for path in runs.unlocked_files(folder, QUARANTINE):
+        for record in runs.read_records(path):
+            yield QuarantinedPage(_page_id(record.page), record.page, record.error, path)
 
 
-def find(folder: Path, ids: Collection[str]) -> tuple[Unread, ...]:
-    """The pages with these ids.
-
-    The beginning of an id is enough. Raises BadInput if one is unknown, or fits several pages.
-    """
-    wanted: dict[str, set[str]] = {given: set() for given in ids}
-    found = []
-    for one in unread(folder):
-        given = [start for start in wanted if one.id.startswith(start)]
-        for start in given:
-            wanted[start].add(one.id)
-        found += [one] if given else []
-    for start, ids_found in wanted.items():
-        if not start or not ids_found:
-            raise BadInput(f"page {start!r} is not in quarantine; `aggregator quarantine list` shows what is")
-        if len(ids_found) > 1:
-            raise BadInput(f"page {start!r} may be {' or '.join(sorted(ids_found)[:3])}; write more of it")
-    return tuple(found)
+def find(folder: Path, ids: Collection[str]) -> tuple[QuarantinedPage, ...]:
+    """The pages with these ids. A prefix of an id is enough. Raises BadInput if one is unknown or ambiguous."""
+    pages = [page for page in list_pages(folder) if page.id.startswith(tuple(ids))]
+    for prefix in ids:
+        matches = sorted({page.id for page in pages if page.id.startswith(prefix)})
+        if not prefix or not matches:
+            raise BadInput(f"page {prefix!r} is not in quarantine. Run `aggregator quarantine list` to see the ids")
+        if len(matches) > 1:
+            raise BadInput(f"page {prefix!r} may be {' or '.join(matches[:3])}. Give more characters of the id")
+    return tuple(pages)
 
 
 def drop(folder: Path, ids: Collection[str]) -> int:
-    """Delete pages from quarantine. Returns how many. Raises BadInput, ArchiveFull."""
-    return _taken_out(find(folder, ids))
+    """Delete pages from the quarantine, and return how many. Raises BadInput, ArchiveFull."""
+    return _remove(find(folder, ids))
 
 
-def set_apart(folder: Path, ids: Collection[str]) -> Path:
-    """Move pages into a file of their own in quarantine, so that they can be replayed. Raises BadInput, ArchiveFull."""
-    chosen = find(folder, ids)
-    apart = Archive(folder, QUARANTINE)
+def move_to_new_file(folder: Path, ids: Collection[str]) -> Path:
+    """Move pages into a new quarantine file, so that only they are replayed. Raises BadInput, ArchiveFull."""
+    pages = find(folder, ids)
+    unique_pages = {quarantined.id: quarantined for quarantined in pages}.values()
+    writer = ArchiveWriter(folder, QUARANTINE)
     try:
-        for one in {one.id: one for one in chosen}.values():
-            apart.write(one.page, one.error)
-        _taken_out(chosen)
+        for quarantined in unique_pages:
+            writer.write(quarantined.page, quarantined.error)
+        _remove(pages)
     finally:
-        apart.close(is_done=False)
-    return apart.path
+        writer.close(is_done=False)
+    return writer.path
 
 
-def _taken_out(chosen: Collection[Unread]) -> int:
-    ids = {one.id for one in chosen}
-    return sum(excise(path, lambda record: _id(record.page) in ids) for path in sorted({one.path for one in chosen}))
+def _remove(pages: Collection[QuarantinedPage]) -> int:
+    ids = {page.id for page in pages}
+    paths = sorted({page.path for page in pages})
+    return sum(remove_pages(path, lambda record: _page_id(record.page) in ids) for path in paths)
 
 
-def _id(page: Page) -> str:
+def _page_id(page: Page) -> str:
     return sha256(f"{page.fetched.isoformat()} {page.requested} {page.url}".encode()).hexdigest()[:ID_CHARS]

@@ -1,4 +1,4 @@
-"""The WARC files of runs. A file lies in `incoming/` until the index has all its pages, then in `done/`."""
+"""Reads and writes the WARC file of each run. It stays in `incoming/` until all its pages are indexed."""
 
 import fcntl
 import json
@@ -19,23 +19,20 @@ from uuid import uuid4
 from warcio.archiveiterator import ArchiveIterator
 from warcio.exceptions import ArchiveLoadFailed
 
-from aggregator import deflate
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.model import Headline, Page, from_dict, to_dict
 
 log = logging.getLogger(__name__)
-INCOMING, DONE, QUARANTINE = "incoming", "done", "quarantine"
-LEVEL = 2  # compression level of ISA-L: 0.6 ms for a page of 300 KB; zlib needs 3.1 ms for 9 % fewer bytes
-CHUNK = 1 << 16  # bytes read at once
-OURS = "X-Aggregator-"  # prefix of record headers that are not part of the WARC standard
+INCOMING, DONE, QUARANTINE = "incoming", "done", "quarantine"  # the subfolders of ARCHIVE_DIR
+COMPRESSION_LEVEL = 1  # the fastest, because every fetched page is compressed
+GZIP_WBITS = zlib.MAX_WBITS | 16
+READ_BYTES = 1 << 16
+HEADER_PREFIX = "X-Aggregator-"  # of our record headers, which are not part of the WARC standard
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
-    """A page in a file of the archive.
-
-    error: why it could not be read. start, end: the place of its bytes in the file.
-    """
+class ArchivedPage:
+    """error: why the page was quarantined, if it was. start, end: the byte offsets of its record in the file."""
 
     page: Page
     error: str
@@ -43,21 +40,21 @@ class Kept:
     end: int
 
 
-class Archive:
-    """The WARC file that a run writes. Safe for threads. It is locked against other processes while it is open."""
+class ArchiveWriter:
+    """Writes a new WARC file in the subfolder *part*. Thread-safe. Other processes see the open file as locked."""
 
     def __init__(self, folder: Path, part: str = INCOMING) -> None:
         self.folder = folder
         self.pages = 0
         self._lock = Lock()
-        now = datetime.now(UTC)  # with microseconds: a replay reads the runs of one second in their order, too
+        now = datetime.now(UTC)  # the name has microseconds, so that runs within one second replay in order
         run = f"{now:%Y%m%dT%H%M%SZ}-{now.microsecond:05x}{secrets.token_hex(4)}"
         self.path = folder / part / f"{run}.warc.gz"
         try:
             self.path.parent.mkdir(parents=True, exist_ok=True)
             self._file = self.path.open("xb", buffering=0)
         except OSError as error:
-            raise ArchiveFull(_unwritable(self.path, error)) from error
+            raise _write_error(self.path, error) from error
         fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
 
     @property
@@ -66,32 +63,29 @@ class Archive:
         return run_name(self.path)
 
     def write(self, page: Page, error: str = "") -> None:
-        """Append a page. The page is completely in the file when this returns.
-
-        Raises ArchiveFull; the file is then unchanged.
-        """
-        record = _record(page, error)
+        """Append a page, without buffering. Raises ArchiveFull; the file is then unchanged."""
+        record = _serialise(page, error)
         with self._lock:
-            before = self._file.tell()
+            offset = self._file.tell()
             try:
-                written = self._file.write(record)
-                if written != len(record):
-                    raise OSError(f"only {written} of {len(record)} bytes fit")
-            except OSError as problem:
-                self._file.truncate(before)
-                self._file.seek(before)
-                raise ArchiveFull(_unwritable(self.path, problem)) from problem
+                written_bytes = self._file.write(record)
+                if written_bytes != len(record):
+                    raise OSError(f"only {written_bytes} of {len(record)} bytes fit")
+            except OSError as os_error:
+                self._file.truncate(offset)
+                self._file.seek(offset)
+                raise _write_error(self.path, os_error) from os_error
             self.pages += 1
 
     def close(self, *, is_done: bool) -> None:
-        """Close the file. is_done: the index has all its pages, so it moves to `done/`. An empty file is deleted."""
+        """is_done: all pages are indexed, so the file moves to `done/`. An empty file is deleted."""
         with self._lock:
             if self._file.closed:
                 return
             if not self.pages:
                 self.path.unlink()
             elif is_done:
-                self.path = finish(self.folder, self.path)
+                self.path = move_to_done(self.folder, self.path)
             self._file.close()
 
     def __enter__(self) -> Self:
@@ -106,25 +100,45 @@ def run_name(path: Path) -> str:
     return path.name.removesuffix(".warc.gz")
 
 
-def files(folder: Path, *parts: str) -> tuple[Path, ...]:
-    """The files in these parts of the archive, the oldest first."""
-    found = (path for part in parts for path in (folder / part).glob("*.warc.gz"))
-    return tuple(sorted((path for path in found if path.is_file()), key=lambda path: path.name))
+def list_files(folder: Path, *parts: str) -> tuple[Path, ...]:
+    """The files in these subfolders of the archive, the oldest first."""
+    paths = (path for part in parts for path in (folder / part).glob("*.warc.gz"))
+    return tuple(sorted((path for path in paths if path.is_file()), key=lambda path: path.name))
 
 
-def leftovers(folder: Path) -> tuple[Path, ...]:
-    """The files in `incoming/` that no running process writes. Their run has died, or has lost its index."""
-    return unlocked(folder, INCOMING)
+def unfinished_files(folder: Path) -> tuple[Path, ...]:
+    """The files in `incoming/` whose run has died or lost its index."""
+    return unlocked_files(folder, INCOMING)
 
 
-def unlocked(folder: Path, part: str) -> tuple[Path, ...]:
-    """The files in a part of the archive that no running process writes."""
-    return tuple(path for path in files(folder, part) if not _is_locked(path))
+def unlocked_files(folder: Path, part: str) -> tuple[Path, ...]:
+    """The files in a subfolder of the archive that no process is writing."""
+    return tuple(path for path in list_files(folder, part) if not _is_locked(path))
+
+
+def find_runs(folder: Path, runs: tuple[str, ...]) -> tuple[Path, ...]:
+    """The files of these runs. Raises BadInput if one is unknown."""
+    paths = {run_name(path): path for path in list_files(folder, INCOMING, DONE, QUARANTINE)}
+    for run in runs:
+        if run not in paths:
+            raise BadInput(f"run {run!r} is not in the archive {str(folder)!r}; `aggregator stats` lists the runs")
+    return tuple(paths[run] for run in runs)
+
+
+def size_bytes(folder: Path) -> int:
+    """The total size of the archive."""
+    return sum(path.stat().st_size for path in list_files(folder, INCOMING, DONE, QUARANTINE))
+
+
+def move_to_done(folder: Path, path: Path) -> Path:
+    """Mark a file as completely indexed. Returns its new path."""
+    (folder / DONE).mkdir(parents=True, exist_ok=True)
+    return path.rename(folder / DONE / path.name)
 
 
 @contextmanager
-def claimed(path: Path) -> Iterator[bool]:
-    """Whether this process may replay the file. False if it has gone, or if another process writes or replays it."""
+def try_lock(path: Path) -> Iterator[bool]:
+    """Lock a file without waiting. Yields False if it is gone, or if another process is writing or replaying it."""
     try:
         file = path.open("rb")
     except FileNotFoundError:
@@ -139,117 +153,101 @@ def claimed(path: Path) -> Iterator[bool]:
         yield path.exists()
 
 
-def finish(folder: Path, path: Path) -> Path:
-    """Move a file to `done/`, because the index has all its pages. Returns its new path."""
-    (folder / DONE).mkdir(parents=True, exist_ok=True)
-    return path.rename(folder / DONE / path.name)
-
-
-def pages(path: Path) -> Iterator[Page]:
-    """The pages of a file in the order in which they were fetched.
-
-    They end at damaged data, and a warning says where.
-    """
-    return (record.page for record in records(path))
-
-
-def records(path: Path) -> Iterator[Kept]:
-    """The same pages, with everything else that the file says of them."""
-    count = 0
-    with path.open("rb") as file:
-        try:
-            for start, end, member in _members(file):
-                for record in ArchiveIterator(BytesIO(member)):
-                    yield Kept(_page(record), record.rec_headers.get_header(f"{OURS}Error") or "", start, end)
-                    count += 1
-        except (ArchiveLoadFailed, EOFError, zlib.error, ValueError, TypeError, AttributeError) as error:
-            log.warning("archive damaged after pages=%d (%s), the rest is left out path=%s", count, error, path)
-
-
 @contextmanager
-def alone(path: Path) -> Iterator[BinaryIO]:
-    """Open a finished file, and keep other processes from rewriting it. Raises FileNotFoundError if it has gone."""
+def open_exclusive(path: Path) -> Iterator[BinaryIO]:
+    """Wait for the lock on a file, and open it for reading. Raises FileNotFoundError if it is gone."""
     while True:
         with path.open("rb") as file:
             fcntl.flock(file, fcntl.LOCK_EX)
-            if path.stat().st_ino == os.fstat(file.fileno()).st_ino:  # no other process has replaced it
+            if path.stat().st_ino == os.fstat(file.fileno()).st_ino:  # it was not replaced while we waited
                 yield file
                 return
 
 
-def find(folder: Path, runs: tuple[str, ...]) -> tuple[Path, ...]:
-    """The files of these runs. Raises BadInput if one is unknown."""
-    known = {run_name(path): path for path in files(folder, INCOMING, DONE, QUARANTINE)}
-    for run in runs:
-        if run not in known:
-            raise BadInput(f"run {run!r} is not in the archive {str(folder)!r}; `aggregator stats` lists the runs")
-    return tuple(known[run] for run in runs)
+def read_pages(path: Path) -> Iterator[Page]:
+    """The pages of a file in the order in which they were fetched. Stops at damaged data, with a warning."""
+    return (record.page for record in read_records(path))
 
 
-def _record(page: Page, error: str) -> bytes:
-    """A page as a gzip member, which has a checksum of its own. So the digests that WARC allows are left out."""
-    http = _head(f"HTTP/1.1 {page.status} ", page.headers)
-    fields = {
+def read_records(path: Path) -> Iterator[ArchivedPage]:
+    """Like `read_pages`, with each page's error and position."""
+    count = 0
+    with path.open("rb") as file:
+        try:
+            for start, end, member in _gzip_members(file):
+                for record in ArchiveIterator(BytesIO(member)):
+                    yield ArchivedPage(_parse_page(record), _custom_header(record, "Error"), start, end)
+                    count += 1
+        except (ArchiveLoadFailed, EOFError, zlib.error, ValueError, TypeError, AttributeError) as error:
+            log.warning("archive damaged after pages=%d (%s), the rest is skipped path=%s", count, error, path)
+
+
+def _serialise(page: Page, error: str) -> bytes:
+    """A page as one gzip member. That has its own checksum, so WARC's optional digests are left out."""
+    http_head = _format_head(f"HTTP/1.1 {page.status} ", page.headers)
+    headers = {
         "WARC-Type": "response",
         "WARC-Record-ID": f"<urn:uuid:{uuid4()}>",
         "WARC-Target-URI": page.url.replace(" ", "%20"),
         "WARC-Date": page.fetched.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ"),
         "Content-Type": "application/http; msgtype=response",
-        "Content-Length": str(len(http) + len(page.body)),
-        f"{OURS}Site": page.site,
-        f"{OURS}Requested": page.requested or page.url,
+        "Content-Length": str(len(http_head) + len(page.body)),
+        f"{HEADER_PREFIX}Site": page.site,
+        f"{HEADER_PREFIX}Requested": page.requested or page.url,
     }
     if page.listed:
-        fields[f"{OURS}Listed"] = page.listed.isoformat()
+        headers[f"{HEADER_PREFIX}Listed"] = page.listed.isoformat()
     if page.headline:
-        fields[f"{OURS}Headline"] = json.dumps(to_dict(page.headline))  # in ASCII, on one line
+        headers[f"{HEADER_PREFIX}Headline"] = json.dumps(to_dict(page.headline))  # ASCII, on one line
     if error:
-        fields[f"{OURS}Error"] = " ".join(error.split())
-    plain = b"".join((_head("WARC/1.1", fields), http, page.body, b"\r\n\r\n"))
-    return deflate.gzipped(plain, LEVEL)
+        headers[f"{HEADER_PREFIX}Error"] = " ".join(error.split())
+    record = b"".join((_format_head("WARC/1.1", headers), http_head, page.body, b"\r\n\r\n"))
+    return zlib.compress(record, COMPRESSION_LEVEL, wbits=GZIP_WBITS)
 
 
-def _head(first: str, fields: Mapping[str, str]) -> bytes:
-    lines = (f"{name}: {value}".replace("\r", " ").replace("\n", " ") for name, value in fields.items())
-    return "\r\n".join((first, *lines, "", "")).encode("utf-8", "replace")
+def _format_head(first_line: str, headers: Mapping[str, str]) -> bytes:
+    lines = (f"{name}: {value}".replace("\r", " ").replace("\n", " ") for name, value in headers.items())
+    return "\r\n".join((first_line, *lines, "", "")).encode("utf-8", "replace")
 
 
-def _members(file: BinaryIO) -> Iterator[tuple[int, int, bytes]]:
-    """The gzip members of a file, which are its records, as (start, end, data).
-
-    Raises EOFError or zlib.error if one is incomplete.
-    """
+def _gzip_members(file: BinaryIO) -> Iterator[tuple[int, int, bytes]]:
+    """(start, end, data) of each gzip member. Raises EOFError or zlib.error if one is incomplete."""
     start = 0
-    rest = file.read(CHUNK)
-    while rest:
-        inflate = zlib.decompressobj(wbits=zlib.MAX_WBITS | 16)
-        parts = [inflate.decompress(rest)]
-        while not inflate.eof:
-            rest = file.read(CHUNK)
-            if not rest:
-                raise EOFError("the last record is cut off")
-            parts.append(inflate.decompress(rest))
-        end = file.tell() - len(inflate.unused_data)
+    chunk = file.read(READ_BYTES)
+    while chunk:
+        decompressor = zlib.decompressobj(wbits=GZIP_WBITS)
+        parts = [decompressor.decompress(chunk)]
+        while not decompressor.eof:
+            chunk = file.read(READ_BYTES)
+            if not chunk:
+                raise EOFError("the last record is truncated")
+            parts.append(decompressor.decompress(chunk))
+        end = file.tell() - len(decompressor.unused_data)
         yield start, end, b"".join(parts)
-        start, rest = end, inflate.unused_data or file.read(CHUNK)
+        start = end
+        chunk = decompressor.unused_data or file.read(READ_BYTES)
 
 
-def _page(record: Any) -> Page:
-    warc, http = record.rec_headers, record.http_headers
-    listed, said = (warc.get_header(f"{OURS}{name}") for name in ("Listed", "Headline"))
-    url = warc.get_header("WARC-Target-URI")
-    requested = warc.get_header(f"{OURS}Requested") or url
+def _parse_page(record: Any) -> Page:
+    url = record.rec_headers.get_header("WARC-Target-URI")
+    requested = _custom_header(record, "Requested")
+    listed = _custom_header(record, "Listed")
+    headline = _custom_header(record, "Headline")
     return Page(
         url=url,
         body=record.raw_stream.read(),
-        site=warc.get_header(f"{OURS}Site") or "",
-        fetched=datetime.fromisoformat(warc.get_header("WARC-Date")),
-        status=int(http.get_statuscode()),
-        headers={name.lower(): value for name, value in http.headers},
+        site=_custom_header(record, "Site"),
+        fetched=datetime.fromisoformat(record.rec_headers.get_header("WARC-Date")),
+        status=int(record.http_headers.get_statuscode()),
+        headers={name.lower(): value for name, value in record.http_headers.headers},
         requested=requested if requested != url else "",
         listed=datetime.fromisoformat(listed) if listed else None,
-        headline=from_dict(Headline, json.loads(said)) if said else None,
+        headline=from_dict(Headline, json.loads(headline)) if headline else None,
     )
+
+
+def _custom_header(record: Any, name: str) -> str:
+    return str(record.rec_headers.get_header(HEADER_PREFIX + name) or "")
 
 
 def _is_locked(path: Path) -> bool:
@@ -261,13 +259,8 @@ def _is_locked(path: Path) -> bool:
     return False
 
 
-def _unwritable(path: Path, error: OSError) -> str:
-    reason = error.strerror or str(error)
-    return (
-        f"ARCHIVE_DIR: {str(path)!r} cannot be written ({reason}); make room, or choose another folder; no page is lost"
+def _write_error(path: Path, error: OSError) -> ArchiveFull:
+    return ArchiveFull(
+        f"ARCHIVE_DIR: {str(path)!r} cannot be written ({error.strerror or error}). "
+        "Free some disk space or choose another folder; no page is lost"
     )
-
-
-def size_bytes(folder: Path) -> int:
-    """The size of all files of the archive."""
-    return sum(os.stat(path).st_size for path in files(folder, INCOMING, DONE, QUARANTINE))

@@ -1,1 +1,1 @@
-"""From a request to a bounded response of an address that may be asked."""
+"""Downloads URLs politely, within limits of size and time, and only from public addresses."""

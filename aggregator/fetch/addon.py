@@ -1,4 +1,4 @@
-"""Scrapy add-on: every request of a project is made politely, within bounds, and to public addresses only."""
+"""The Scrapy add-on that installs our download handler, middlewares and safe default settings."""
 
 from functools import cached_property
 from typing import Any
@@ -9,17 +9,17 @@ from scrapy.settings import BaseSettings
 from aggregator.config.settings import from_environment
 from aggregator.errors import BadSetting
 from aggregator.fetch.identity import user_agent
-from aggregator.fetch.pace import Paces
+from aggregator.fetch.throttle import HostThrottles
 
-FORCED = 100  # priority above the command line's 40: the guard is opened by ALLOWED_PRIVATE_HOSTS and by nothing else
-ENVIRONMENT = 31  # priority of AGGREGATOR_…: above a spider's 30 and below the command line's 40
-SCHEMES_OF_SCRAPY = ("data", "file", "ftp", "s3")
-# In force where a project sets nothing else, so that one that forgets them is safe.
-VALUES: dict[str, Any] = {
+FORCED_PRIORITY = 100  # above the command line's 40, so that no setting can remove the address guard
+ENVIRONMENT_PRIORITY = 31  # of AGGREGATOR_* variables: above a spider's 30 and below the command line's 40
+DISABLED_SCHEMES = ("data", "file", "ftp", "s3")
+# These apply unless the project sets its own.
+DEFAULTS: dict[str, Any] = {
     "ALLOWED_PRIVATE_HOSTS": (),
     "AUTOTHROTTLE_ENABLED": True,
     "CONCURRENT_REQUESTS_PER_DOMAIN": 2,
-    "COOKIES_ENABLED": False,  # no visitor to recognise, no session; see `RedirectCookies` for the one exception
+    "COOKIES_ENABLED": False,  # the crawler has no session; `RedirectCookies` is the one exception
     "CRAWL_DELAY_MAX_S": 30.0,
     "DEFAULT_DROPITEM_LOG_LEVEL": "INFO",
     "DOWNLOAD_DELAY": 1.0,
@@ -27,36 +27,36 @@ VALUES: dict[str, Any] = {
     "DOWNLOAD_TIMEOUT": 30.0,
     "DOWNLOAD_VERIFY_CERTIFICATES": True,
     "PROXY": "",
-    "METAREFRESH_MAXDELAY": 5,  # seconds; a page that reloads itself every minute is a page and no redirect
+    "METAREFRESH_MAXDELAY": 5,  # seconds; a page that reloads itself every minute is not a redirect
     "REDIRECT_MAX_TIMES": 10,
     "REMOTE_CONTROL_ENABLED": False,  # Scrapy's default is a local server that runs posted code
     "RETRY_AFTER_MAX_S": 120.0,
-    "RETRY_EXCEPTIONS": [  # those that the transfer raises; Scrapy's list loads its own transfer, too: 0.3 s
+    "RETRY_EXCEPTIONS": [  # those of our handler; Scrapy's list would import its own handler, which takes 0.3 s
         "scrapy.exceptions.CannotResolveHostError",
         "scrapy.exceptions.DownloadConnectionRefusedError",
         "scrapy.exceptions.DownloadFailedError",
         "scrapy.exceptions.DownloadTimeoutError",
         "scrapy.exceptions.ResponseDataLossError",
     ],
-    # Scrapy's own, and: 304 and 412, if the server mistakes the conditions of a request; 520 to 530, by which a proxy
-    # says that the server behind it does not answer.
+    # Scrapy's list, plus 304 and 412 (the server mishandles a conditional request) and 520 to 530 (a CDN cannot reach
+    # the origin server).
     "RETRY_HTTP_CODES": [304, 408, 412, 429, 500, 502, 503, 504, *range(520, 531)],
-    "RETRY_GIVE_UP_LOG_LEVEL": "INFO",  # the crawl accounts for it
+    "RETRY_GIVE_UP_LOG_LEVEL": "INFO",  # the crawl summary counts these
     "RETRY_TIMES": 2,
     "ROBOTSTXT_OBEY": True,
     "TELNETCONSOLE_ENABLED": False,
 }
-SWITCHES = {  # parts of Scrapy: the setting without which they do nothing; importing them takes 0.1 s
+OPTIONAL_COMPONENTS = {  # not even imported unless their setting is on, which saves 0.1 s
     "scrapy.downloadermiddlewares.cookies.CookiesMiddleware": "COOKIES_ENABLED",
     "scrapy.extensions.remote_control.RemoteControl": "REMOTE_CONTROL_ENABLED",
     "scrapy.extensions.telnet.TelnetConsole": "TELNETCONSOLE_ENABLED",
 }
 MIDDLEWARES: dict[str, int | None] = {
-    "aggregator.fetch.guarding.guard.Guard": 10,  # before robots.txt is asked for
+    "aggregator.fetch.guarding.guard.Guard": 10,  # before robots.txt is requested
     "aggregator.fetch.robots.Robots": 100,
     "aggregator.fetch.retry.Retry": 550,
-    # A response passes these from the greatest number to the least: its body is inflated, a refusal and a redirect are
-    # recognised, and its cookies are kept. Then Scrapy's own middleware, at 600, follows the redirect.
+    # A response passes these in descending order: it is decompressed, challenges and refreshes are recognised, and
+    # cookies are stored. Then Scrapy's RedirectMiddleware, at 600, follows a redirect.
     "aggregator.fetch.transfer.cookies.RedirectCookies": 650,
     "aggregator.fetch.transfer.refresh.Refresh": 660,
     "aggregator.fetch.transfer.challenge.Challenge": 665,
@@ -65,15 +65,15 @@ MIDDLEWARES: dict[str, int | None] = {
     "scrapy.downloadermiddlewares.robotstxt.RobotsTxtMiddleware": None,
     "scrapy.downloadermiddlewares.retry.RetryMiddleware": None,
     "scrapy.downloadermiddlewares.httpcompression.HttpCompressionMiddleware": None,
-    # The transfer uses PROXY and no other: a proxy resolves names by itself, so that we can check no address.
+    # Only PROXY is used: a proxy resolves host names itself, so we cannot check the addresses.
     "scrapy.downloadermiddlewares.httpproxy.HttpProxyMiddleware": None,
 }
 
 
 class Fetch:
-    """Install the guard, the pace, the bounds and the safe values of `aggregator.fetch`.
+    """Makes every request polite, bounded, and limited to public addresses.
 
-    A project's own values win over VALUES; MIDDLEWARES and the transfer cannot be replaced.
+    A project can override DEFAULTS, but not MIDDLEWARES or the download handler.
     """
 
     def __init__(self, crawler: Crawler) -> None:
@@ -81,51 +81,50 @@ class Fetch:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> "Fetch":
-        """One for each crawl."""
+        """Called by Scrapy, once for each crawler."""
         return cls(crawler)
 
     def update_settings(self, settings: BaseSettings) -> None:
-        """Called by Scrapy before anything is built. Raises BadSetting for a CONTACT that cannot stand in a header."""
-        settings.update(from_environment(settings), priority=ENVIRONMENT)
-        for name, value in VALUES.items():
+        """Called by Scrapy before anything is built. Raises BadSetting if CONTACT is invalid."""
+        settings.update(from_environment(settings), priority=ENVIRONMENT_PRIORITY)
+        for name, value in DEFAULTS.items():
             settings.set(name, value, priority="addon")
         settings.set("USER_AGENT", user_agent(settings.get("CONTACT") or ""), priority="addon")
-        # AutoThrottle would begin with 5 s between two requests, whatever DOWNLOAD_DELAY says.
+        # AutoThrottle would start with 5 s between two requests, whatever DOWNLOAD_DELAY says.
         settings.set("AUTOTHROTTLE_START_DELAY", settings.getfloat("DOWNLOAD_DELAY"), priority="addon")
         handler = "aggregator.fetch.transfer.handler.Handler"
-        handlers = {"http": handler, "https": handler, **dict.fromkeys(SCHEMES_OF_SCRAPY)}
-        settings.set("DOWNLOAD_HANDLERS", handlers, priority=FORCED)
-        settings.set("DOWNLOADER_MIDDLEWARES", _middlewares(settings), priority=FORCED)
+        handlers = {"http": handler, "https": handler, **dict.fromkeys(DISABLED_SCHEMES)}
+        settings.set("DOWNLOAD_HANDLERS", handlers, priority=FORCED_PRIORITY)
+        settings.set("DOWNLOADER_MIDDLEWARES", _merge_middlewares(settings), priority=FORCED_PRIORITY)
         for name in ("DOWNLOADER_MIDDLEWARES_BASE", "EXTENSIONS_BASE"):
-            parts = {part: place for part, place in settings.getdict(name).items() if _is_on(part, settings)}
-            settings.set(name, parts, priority="addon")
+            enabled = {path: order for path, order in settings.getdict(name).items() if _is_enabled(path, settings)}
+            settings.set(name, enabled, priority="addon")
 
     @cached_property
-    def paces(self) -> Paces:
-        """The paces of all hosts of the crawl."""
+    def throttles(self) -> HostThrottles:
+        """The rate limits of all hosts, which the handler and the middlewares share."""
         limit = self._crawler.settings.getint("CONCURRENT_REQUESTS_PER_DOMAIN")
         pause_max_s = self._crawler.settings.getfloat("RETRY_AFTER_MAX_S")
-        return Paces(limit, pause_max_s, lambda: not self._crawler.engine.running)
+        return HostThrottles(limit, pause_max_s, lambda: not self._crawler.engine.running)
 
 
-def _middlewares(settings: BaseSettings) -> dict[Any, int | None]:
-    theirs = {
-        key: place for key, place in settings.getdict("DOWNLOADER_MIDDLEWARES").items() if _path(key) not in MIDDLEWARES
-    }
-    return {**theirs, **MIDDLEWARES}
+def _merge_middlewares(settings: BaseSettings) -> dict[Any, int | None]:
+    configured = settings.getdict("DOWNLOADER_MIDDLEWARES")
+    others = {component: order for component, order in configured.items() if _import_path(component) not in MIDDLEWARES}
+    return {**others, **MIDDLEWARES}
 
 
-def _is_on(part: Any, settings: BaseSettings) -> bool:
-    return part not in SWITCHES or settings.getbool(SWITCHES[part])
+def _is_enabled(component: Any, settings: BaseSettings) -> bool:
+    return component not in OPTIONAL_COMPONENTS or settings.getbool(OPTIONAL_COMPONENTS[component])
 
 
-def _path(component: Any) -> str:
+def _import_path(component: Any) -> str:
     return component if isinstance(component, str) else f"{component.__module__}.{component.__qualname__}"
 
 
-def paces(crawler: Crawler) -> Paces:
-    """The paces of a crawl. Raises BadSetting if the add-on is not in force."""
+def get_throttles(crawler: Crawler) -> HostThrottles:
+    """The rate limits of a crawler. Raises BadSetting if the add-on is not enabled."""
     addon = crawler.get_addon(Fetch)
     if addon is None:
         raise BadSetting("ADDONS: the fetch add-on is missing; add {'aggregator.fetch.addon.Fetch': 100}")
-    return addon.paces
+    return addon.throttles

@@ -1,4 +1,4 @@
-"""Why a page is not fetched, where no retry would help."""
+"""Download errors that a retry would not fix. Each `reason` is stored in the page log and counted in the statistics."""
 
 from typing import ClassVar
 
@@ -7,52 +7,52 @@ from scrapy.exceptions import IgnoreRequest
 from aggregator.errors import AggregatorError, ForbiddenAddress
 
 
-class Unfetched(AggregatorError, IgnoreRequest):
-    """A request that ends without a response; Scrapy hands it to the errback and logs no traceback."""
+class FetchError(AggregatorError, IgnoreRequest):
+    """A request ended without a response. Scrapy passes it to the errback and logs no traceback."""
 
-    reason: ClassVar[str] = "failed"  # the counted name
+    reason: ClassVar[str] = "failed"
 
 
-class Forbidden(ForbiddenAddress, Unfetched):
-    """The crawler must not reach that address."""
+class Forbidden(ForbiddenAddress, FetchError):
+    """The crawler must not connect to this address."""
 
     reason = "forbidden address"
 
 
-class TooLarge(Unfetched):
-    """More bytes than DOWNLOAD_MAXSIZE, as sent or as inflated."""
+class TooLarge(FetchError):
+    """The body is larger than DOWNLOAD_MAXSIZE, before or after decompression."""
 
     reason = "too large"
 
 
-class BadEncoding(Unfetched):
-    """A body that is not what its Content-Encoding says."""
+class BadEncoding(FetchError):
+    """The body does not match its Content-Encoding."""
 
     reason = "bad encoding"
 
 
-class NotHttp(Unfetched):
-    """An answer that cannot be understood as HTTP."""
+class NotHttp(FetchError):
+    """The response cannot be parsed as HTTP."""
 
     reason = "not http"
 
 
-class TlsFailed(Unfetched):
-    """No trustworthy TLS connection."""
+class TlsFailed(FetchError):
+    """The TLS handshake or the verification of the certificate failed."""
 
     reason = "tls"
 
 
-class RobotsForbidden(Unfetched):
-    """The site's robots.txt says no."""
+class RobotsForbidden(FetchError):
+    """The site's robots.txt disallows the URL."""
 
     reason = "robots"
 
 
-class RobotsUnreachable(Unfetched):
-    """The site's robots.txt cannot be had, which counts as a no (RFC 9309, 2.3.1.4).
+class RobotsUnreachable(FetchError):
+    """The site's robots.txt cannot be fetched, which disallows everything (RFC 9309, 2.3.1.4).
 
-    cause: why the host could not be reached; empty if it answered with an error.
+    cause: why the host could not be reached; empty if it answered with an error status.
     """
 
     reason = "robots unreachable"
@@ -62,25 +62,25 @@ class RobotsUnreachable(Unfetched):
         self.cause = cause
 
 
-class Offline(Unfetched):
-    """No host answers, so nothing is asked."""
+class Offline(FetchError):
+    """The request was not sent, because this machine seems to have no network."""
 
     reason = "no network"
 
 
-class LeftAlone(Unfetched):
-    """The host is asked nothing more in this crawl."""
+class HostSkipped(FetchError):
+    """The request was not sent, because the host was given up for this crawl."""
 
     reason = "left alone"
 
 
-class RefusesPrograms(LeftAlone):
-    """The host has refused several pages in a row (401, 402, 403, 451), and is asked for no more in this crawl."""
+class CrawlerBlocked(HostSkipped):
+    """The host was given up because it answered several pages in a row with 401, 402, 403 or 451."""
 
     reason = "refuses programs"
 
 
-class Stopped(Unfetched):
-    """The crawl ended before the request was sent; no fault of the page."""
+class Stopped(FetchError):
+    """The crawl ended before the request was sent. This does not count against the page."""
 
     reason = "stopped"

@@ -1,38 +1,38 @@
-"""Whether this machine has a network: without one a crawl of many sites ends at once, and not after all retries."""
+"""Detects that this machine has no network, so that a crawl of many sites ends at once instead of after all retries."""
 
 import time
 from collections.abc import Callable
 
-MIN_HOSTS = 5  # that did not answer, while none did; fewer may all be gone
-PATIENCE_S = 3.0  # from the first failure on; among the first sites of a crawl some answer within a second
-MEMORY_S = 60.0  # after the last failure; then the network is tried again
+MIN_HOSTS = 5  # that failed while none answered; fewer could really all be down
+MIN_OUTAGE_S = 3.0  # since the first failure; some of the first sites of a crawl answer within a second
+RETRY_AFTER_S = 60.0  # since the last failure
 
 
 class Network:
-    """What became of the connections of this process to public hosts."""
+    """Tracks whether connections to public hosts succeed."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
-        self._silent: set[str] = set()
-        self._first_s = self._last_s = 0.0
+        self._failed_hosts: set[str] = set()
+        self._first_failure_s = self._last_failure_s = 0.0
 
-    def answered(self) -> None:
-        """Note that a host answered."""
-        self._silent.clear()
+    def record_success(self) -> None:
+        """Call when any host has answered."""
+        self._failed_hosts.clear()
 
-    def failed(self, host: str) -> None:
-        """Note that a host could not be resolved or reached."""
-        self._last_s = self._clock()
-        if not self._silent:
-            self._first_s = self._last_s
-        self._silent.add(host)
+    def record_failure(self, host: str) -> None:
+        """Call when a host could not be resolved or reached."""
+        self._last_failure_s = self._clock()
+        if not self._failed_hosts:
+            self._first_failure_s = self._last_failure_s
+        self._failed_hosts.add(host)
 
     @property
     def is_down(self) -> bool:
-        """Whether several hosts failed for some seconds, and none answered."""
+        """Whether several hosts have been failing for some seconds, and none has answered."""
         now_s = self._clock()
-        is_lasting = now_s - self._first_s >= PATIENCE_S and now_s - self._last_s < MEMORY_S
-        return len(self._silent) >= MIN_HOSTS and is_lasting
+        is_ongoing = now_s - self._first_failure_s >= MIN_OUTAGE_S and now_s - self._last_failure_s < RETRY_AFTER_S
+        return len(self._failed_hosts) >= MIN_HOSTS and is_ongoing
 
 
-network = Network()  # of this process: all its crawls share one connection to the world
+network = Network()  # shared by all crawlers of the process

@@ -1,9 +1,13 @@
-"""Pictures of stories: fetched once from their outlets, and kept in a folder."""
+"""Fetches the pictures of stories on demand, and caches them in a folder.
+
+The web server and digests need pictures outside a crawl, where there is no Scrapy engine. So this module follows
+redirects itself, but uses the crawler's address checks, connections, proxy, robots.txt rules and throttle.
+"""
 
 import asyncio
 import logging
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from hashlib import blake2b
 from pathlib import Path
@@ -12,58 +16,66 @@ import aiohttp
 from yarl import URL
 
 from aggregator.errors import AggregatorError
-from aggregator.fetch.guarding.resolver import PublicResolver, public_socket
-from aggregator.fetch.guarding.targets import Target, allowed_hosts, check
+from aggregator.fetch import robots
+from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.identity import PRODUCT, user_agent
-from aggregator.fetch.robots import MAX_BYTES, Rules
+from aggregator.fetch.robots import RobotsRules
+from aggregator.fetch.throttle import HostThrottle
+from aggregator.fetch.transfer.sessions import create_connector, parse_proxy
 
 log = logging.getLogger(__name__)
 
-MOST_BYTES = 4 << 20  # of one picture; those for sharing have 50 to 500 KB
-MOST_S = 15.0  # seconds for one picture, with its redirects
-PATIENCE_S = 20.0  # seconds for which a picture waits until others of its host have been fetched
-MOST_REDIRECTS = 3
-MOST_FILES = 3000  # in the folder, about half a gigabyte; the oldest go first
-TRIMMED_EVERY = 100  # pictures, after which the folder is looked through
-FAILED_S = 6 * 3600.0  # seconds after which a picture that could not be had is asked for again
-RULES_S = 24 * 3600.0  # seconds for which a robots.txt holds
-KINDS = {b"\xff\xd8\xff": "image/jpeg", b"\x89PNG\r\n": "image/png", b"GIF8": "image/gif"}
+MAX_BYTES = 4 << 20  # pictures for sharing have 50 to 500 KB
+TIMEOUT_S = 15.0  # for one picture, including redirects
+QUEUE_TIMEOUT_S = 20.0  # how long a picture waits for others of its host
+MAX_REDIRECTS = 3
+MAX_FILES = 3000  # about half a gigabyte; the oldest are deleted first
+TRIM_EVERY = 100  # downloads
+RETRY_FAILED_S = 6 * 3600.0
+ROBOTS_TTL_S = 24 * 3600.0
+REDIRECT_STATUSES = (301, 302, 303, 307, 308)
+SIGNATURES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PNG\r\n": "image/png", b"GIF8": "image/gif"}
 
 
-def kind(body: bytes) -> str | None:
-    """The media type of a picture by its first bytes. None if it is no picture that browsers show."""
+def sniff_media_type(body: bytes) -> str | None:
+    """The media type of a picture, by its first bytes. None if it is not a format that browsers show."""
     if body[:4] == b"RIFF" and body[8:12] == b"WEBP":
         return "image/webp"
     if body[4:12] in (b"ftypavif", b"ftypavis"):
         return "image/avif"
     if b"<svg" in body[:1024] and body.lstrip()[:1] == b"<":
         return "image/svg+xml"
-    return next((name for begin, name in KINDS.items() if body.startswith(begin)), None)
+    return next((media_type for signature, media_type in SIGNATURES.items() if body.startswith(signature)), None)
 
 
 @dataclass
-class Host:
-    """A host and port: one request at a time, and the rules of its robots.txt."""
+class _PictureHost:
+    throttle: HostThrottle
+    lock: asyncio.Lock = field(default_factory=asyncio.Lock)  # one picture at a time, so none is fetched twice
+    rules: RobotsRules | None = None
+    rules_fetched_s: float = float("-inf")
 
-    turn: asyncio.Lock = field(default_factory=asyncio.Lock)
-    asked: float = float("-inf")
-    rules: Rules | None = None
-    ruled: float = float("-inf")
-
-    async def is_free(self) -> bool:
-        """Wait for a turn and take it. False if the others before take too long."""
+    async def try_acquire(self) -> bool:
+        """Wait for the lock. Returns False if the pictures ahead take too long."""
         try:
-            async with asyncio.timeout(PATIENCE_S):
-                return await self.turn.acquire()
+            async with asyncio.timeout(QUEUE_TIMEOUT_S):
+                return await self.lock.acquire()
         except TimeoutError:
             return False
 
 
-class Pictures:
-    """Gives the pictures at addresses, from the folder or from their outlets.
+@dataclass(frozen=True, slots=True)
+class _Download:
+    status: int
+    body: bytes
+    redirect_url: str | None
 
-    A host is asked as a crawl asks it: within its robots.txt, one request after the other with a delay between them,
-    and never at an address that is not public. The arguments are those of the settings of a crawl.
+
+class PictureCache:
+    """Returns pictures by URL, from the folder or from the outlet. An empty file marks a failed download.
+
+    The arguments are the settings CONTACT, ALLOWED_PRIVATE_HOSTS, DOWNLOAD_DELAY, CRAWL_DELAY_MAX_S, ROBOTSTXT_OBEY
+    and PROXY.
     """
 
     def __init__(
@@ -75,116 +87,136 @@ class Pictures:
         delay_s: float = 1.0,
         longest_delay_s: float = 30.0,
         obeys_robots: bool = True,
+        proxy: str = "",
     ) -> None:
         self._folder = folder
-        self._agent = user_agent(contact)
+        self._user_agent = user_agent(contact)
         self._allowed = allowed_hosts(allowed_private_hosts)
         self._delay_s = delay_s
-        self._longest_delay_s = longest_delay_s
-        self._obeys = obeys_robots
-        self._hosts: dict[str, Host] = {}
-        self._fetched = 0
+        self._max_crawl_delay_s = longest_delay_s
+        self._obeys_robots = obeys_robots
+        self._proxy = parse_proxy(proxy)
+        self._hosts: dict[str, _PictureHost] = {}
+        self._download_count = 0
 
-    async def at(self, url: str) -> bytes | None:
-        """The picture at an address. None if it cannot be had, or is none."""
-        path = self._path(url)
-        if (kept := await asyncio.to_thread(_kept, path)) is not None:
-            return kept or None
+    async def get(self, url: str) -> bytes | None:
+        """The picture at a URL. None if it cannot be fetched, or is not a picture."""
+        path = self._cache_path(url)
+        if (cached := await asyncio.to_thread(_read_cache, path)) is not None:
+            return cached or None
         try:
-            host = self._hosts.setdefault(check(url, self._allowed).slot, Host())
-            if not await host.is_free():
+            host = self._host(url)
+            if not await host.try_acquire():
                 return None
             try:
-                if (kept := await asyncio.to_thread(_kept, path)) is not None:  # somebody else has just asked for it
-                    return kept or None
-                body = await self._fetch(host, url)
+                if (cached := await asyncio.to_thread(_read_cache, path)) is not None:  # fetched while we waited
+                    return cached or None
+                body = await self._fetch_picture(url)
             finally:
-                host.turn.release()
+                host.lock.release()
         except (AggregatorError, aiohttp.ClientError, OSError, ValueError) as error:
-            log.info("no picture: %s %s", error or type(error).__name__, url[:200])
+            log.info("could not fetch a picture: %s %s", str(error) or type(error).__name__, url[:200])
             body = b""
-        self._fetched += 1
-        await asyncio.to_thread(_keep, path, body, trims=self._fetched % TRIMMED_EVERY == 0)
+        self._download_count += 1
+        await asyncio.to_thread(_write_cache, path, body, trim=self._download_count % TRIM_EVERY == 0)
         return body or None
 
-    def lacks(self, url: str) -> bool:
-        """Whether the picture could not be fetched at the last attempt, less than FAILED_S ago."""
+    def has_failed(self, url: str) -> bool:
+        """Whether the last attempt to fetch the picture failed, less than RETRY_FAILED_S ago."""
         try:
-            known = self._path(url).stat()
+            stat = self._cache_path(url).stat()
         except OSError:
             return False
-        return not known.st_size and time.time() - known.st_mtime < FAILED_S
+        return not stat.st_size and time.time() - stat.st_mtime < RETRY_FAILED_S
 
-    def _path(self, url: str) -> Path:
+    def _cache_path(self, url: str) -> Path:
         return self._folder / blake2b(url.encode(), digest_size=16).hexdigest()
 
-    async def _fetch(self, host: Host, url: str) -> bytes:
-        """The body; empty if the answer is no picture. Raises TimeoutError and what the connection raises."""
-        async with asyncio.timeout(MOST_S):
-            for _ in range(MOST_REDIRECTS + 1):
-                if self._obeys and not (await self._rules(host, url)).allow(url):
+    def _host(self, url: str) -> _PictureHost:
+        """Raises Forbidden."""
+        slot = check_url(url, self._allowed).slot
+        if slot not in self._hosts:
+            throttle = HostThrottle(slot, limit=1, pause_max_s=0.0, is_stopping=lambda: False)
+            throttle.delay_s = self._delay_s
+            self._hosts[slot] = _PictureHost(throttle)
+        return self._hosts[slot]
+
+    async def _fetch_picture(self, url: str) -> bytes:
+        """Empty if the URL is disallowed or has no picture. Raises TimeoutError and connection errors."""
+        async with asyncio.timeout(TIMEOUT_S):
+            for _ in range(MAX_REDIRECTS + 1):
+                host = self._host(url)
+                if self._obeys_robots and not (await self._robots_rules(host, url)).allow(url):
                     return b""
-                await asyncio.sleep(max(0.0, host.asked + self._pause_s(host) - time.monotonic()))
-                host.asked = time.monotonic()
-                status, headers, body = await self._get(url, MOST_BYTES)
-                if status not in (301, 302, 303, 307, 308) or "Location" not in headers:
-                    return body if status == 200 and len(body) <= MOST_BYTES and kind(body) else b""
-                url = str(URL(url, encoded=True).join(URL(headers["Location"], encoded=True)))
-                host = self._hosts.setdefault(check(url, self._allowed).slot, Host())
+                # Only wait. Failures inside the block would make the throttle give up the host until a restart.
+                async with host.throttle.acquire():
+                    pass
+                download = await self._download(url, MAX_BYTES)
+                if download.redirect_url is None:
+                    is_complete = download.status == 200 and len(download.body) <= MAX_BYTES
+                    return download.body if is_complete and sniff_media_type(download.body) else b""
+                url = download.redirect_url
         return b""
 
-    def _pause_s(self, host: Host) -> float:
-        """Seconds between two requests: DOWNLOAD_DELAY, or the Crawl-delay of the host if that is longer."""
-        return max(self._delay_s, min(host.rules.crawl_delay_s if host.rules else 0.0, self._longest_delay_s))
-
-    async def _rules(self, host: Host, url: str) -> Rules:
-        """The robots.txt of a host. If the host fails to give one, nothing may be asked (RFC 9309)."""
-        if host.rules is None or time.monotonic() - host.ruled > RULES_S:
-            status, _, body = await self._get(str(URL(url, encoded=True).join(URL("/robots.txt"))), MAX_BYTES)
-            is_failing = status >= 500 or status == 429
-            text = b"User-agent: *\nDisallow: /" if is_failing else body if status == 200 else b""
-            host.rules, host.ruled = Rules(text, PRODUCT), time.monotonic()
+    async def _robots_rules(self, host: _PictureHost, url: str) -> RobotsRules:
+        if host.rules is None or time.monotonic() - host.rules_fetched_s > ROBOTS_TTL_S:
+            host.rules = await self._fetch_robots_rules(_join(url, "/robots.txt"))
+            host.rules_fetched_s = time.monotonic()
+            host.throttle.delay_s = max(self._delay_s, min(host.rules.crawl_delay_s, self._max_crawl_delay_s))
         return host.rules
 
-    async def _get(self, url: str, most_bytes: int) -> tuple[int, Mapping[str, str], bytes]:
-        """(status, headers, body). Of a longer body one byte more than `most_bytes`."""
+    async def _fetch_robots_rules(self, url: str) -> RobotsRules:
+        for _ in range(MAX_REDIRECTS + 1):
+            download = await self._download(url, robots.MAX_BYTES)
+            if download.redirect_url is None:
+                break
+            url = download.redirect_url
+        return RobotsRules.from_response(download.status, download.body, PRODUCT)
+
+    async def _download(self, url: str, max_bytes: int) -> _Download:
+        """One request. A longer body is cut off one byte after *max_bytes*. Raises Forbidden."""
+        is_exempt = check_url(url, self._allowed).slot in self._allowed
+        proxy = None if is_exempt else self._proxy
         async with (
             aiohttp.ClientSession(
-                connector=self._connector(check(url, self._allowed)),
+                connector=create_connector(public_only=not is_exempt and proxy is None),
                 cookie_jar=aiohttp.DummyCookieJar(),
-                trust_env=False,  # a proxy would resolve names itself, without our check
-                headers={"User-Agent": self._agent, "Accept": "image/*,*/*;q=0.1"},
+                trust_env=False,  # only PROXY is trusted to check addresses in our place
+                proxy=proxy,
+                headers={"User-Agent": self._user_agent, "Accept": "image/*,*/*;q=0.1"},
             ) as session,
-            session.get(URL(url, encoded=True), allow_redirects=False) as answer,
+            session.get(URL(url, encoded=True), allow_redirects=False) as response,
         ):
-            body = b""
-            async for chunk in answer.content.iter_chunked(1 << 16):
+            if response.status in REDIRECT_STATUSES and "Location" in response.headers:
+                return _Download(response.status, b"", _join(url, response.headers["Location"]))
+            body = bytearray()
+            async for chunk in response.content.iter_chunked(1 << 16):
                 body += chunk
-                if len(body) > most_bytes:
+                if len(body) > max_bytes:
                     break
-            return answer.status, answer.headers, body[: most_bytes + 1]
-
-    def _connector(self, target: Target) -> aiohttp.TCPConnector:
-        if target.slot in self._allowed:
-            return aiohttp.TCPConnector(resolver=aiohttp.ThreadedResolver())
-        return aiohttp.TCPConnector(resolver=PublicResolver(), socket_factory=public_socket)
+            return _Download(response.status, bytes(body[: max_bytes + 1]), None)
 
 
-def _kept(path: Path) -> bytes | None:
-    """What the folder has. Empty if there was no picture at the last attempt; None if it is to be asked for."""
+def _join(base: str, reference: str) -> str:
+    return str(URL(base, encoded=True).join(URL(reference, encoded=True)))
+
+
+def _read_cache(path: Path) -> bytes | None:
+    """The cached picture, or b"" if the last attempt failed recently. None if it should be fetched."""
     try:
         body = path.read_bytes()
-        return None if not body and time.time() - path.stat().st_mtime > FAILED_S else body
+        is_expired_failure = not body and time.time() - path.stat().st_mtime > RETRY_FAILED_S
     except FileNotFoundError:
         return None
+    return None if is_expired_failure else body
 
 
-def _keep(path: Path, body: bytes, *, trims: bool) -> None:
+def _write_cache(path: Path, body: bytes, *, trim: bool) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
-    part = path.with_suffix(".part")
-    part.write_bytes(body)
-    part.replace(path)
-    if trims:
-        files = sorted(path.parent.iterdir(), key=lambda one: one.stat().st_mtime, reverse=True)
-        for old in files[MOST_FILES:]:
-            old.unlink(missing_ok=True)
+    temporary = path.with_suffix(".part")
+    temporary.write_bytes(body)
+    temporary.replace(path)
+    if trim:
+        newest_first = sorted(path.parent.iterdir(), key=lambda file: file.stat().st_mtime, reverse=True)
+        for file in newest_first[MAX_FILES:]:
+            file.unlink(missing_ok=True)

@@ -1,4 +1,4 @@
-"""The short reason for which a page was not fetched, as the page log keeps it."""
+"""Turns a failed download into the short reason that the page log stores and the statistics count."""
 
 from scrapy.exceptions import (
     CannotResolveHostError,
@@ -12,9 +12,9 @@ from scrapy.exceptions import (
 from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
-from aggregator.fetch.failures import Unfetched
+from aggregator.fetch.failures import FetchError
 
-SUCCESS = range(200, 300)  # statuses of a whole document; some servers send 201 or 206 in place of 200
+SUCCESS = range(200, 300)  # some servers send 201 or 206 instead of 200
 REASONS: tuple[tuple[type[BaseException], str], ...] = (
     (DownloadTimeoutError, "timeout"),
     (CannotResolveHostError, "dns"),
@@ -23,22 +23,22 @@ REASONS: tuple[tuple[type[BaseException], str], ...] = (
     (DownloadFailedError, "reset"),
     (NotSupported, "scheme"),
 )
-# Scrapy has one class for all of these and tells them apart by their text only.
+# Scrapy raises IgnoreRequest for all of these, so only the message tells them apart.
 IGNORED: tuple[tuple[str, str], ...] = (("max redirections", "redirect loop"), ("offsite", "off site"))
 
 
-def reason(failure_or_status: Failure | BaseException | int) -> str:
-    """A few words, the same for all failures of a kind: "timeout", "http 404", "redirect loop".
+def failure_reason(failure_or_status: Failure | BaseException | int) -> str:
+    """The same few words for all failures of one kind: "timeout", "http 404", "redirect loop".
 
-    "stopped" is no failure of the page: the crawl ended first. What is not foreseen is "error" and its class.
+    "stopped" means that the crawl ended first. An unexpected exception gives "error" and its class name.
     """
     if isinstance(failure_or_status, int):
         return f"http {failure_or_status}"
     error = failure_or_status.value if isinstance(failure_or_status, Failure) else failure_or_status
-    if isinstance(error, Unfetched):
+    if isinstance(error, FetchError):
         return error.reason
     if isinstance(error, HttpError):
         return f"http {error.response.status}"
     if isinstance(error, IgnoreRequest):
         return next((name for text, name in IGNORED if text in str(error)), "ignored")
-    return next((name for kind, name in REASONS if isinstance(error, kind)), f"error {type(error).__name__}")
+    return next((name for cls, name in REASONS if isinstance(error, cls)), f"error {type(error).__name__}")

@@ -1,7 +1,6 @@
-"""Downloader middleware: try again, when the site says so."""
+"""Downloader middleware that retries failed requests, with backoff and Retry-After."""
 
 import email.utils
-import logging
 import random
 import time
 from datetime import UTC
@@ -13,98 +12,101 @@ from scrapy.crawler import Crawler
 from scrapy.downloadermiddlewares.retry import RetryMiddleware, get_retry_request
 from scrapy.http import Request, Response
 
-from aggregator.errors import REFUSALS
-from aggregator.fetch.addon import paces
-from aggregator.fetch.pace import Pace
+from aggregator.errors import BLOCKED_STATUSES
+from aggregator.fetch.addon import get_throttles
+from aggregator.fetch.throttle import HostThrottle
 
-log = logging.getLogger(__name__)
-
-BUSY = (429, 503)
-CONDITIONS = ("If-None-Match", "If-Modified-Since")  # headers
-JITTER = 0.5  # share by which a pause is longer or shorter, so that many crawlers do not come back at once
+BUSY_STATUSES = (429, 503)
+CONDITIONAL_HEADERS = ("If-None-Match", "If-Modified-Since")
+JITTER = 0.5  # a pause varies by this share, so that many crawlers do not come back at once
 BACKOFF_MAX_S = 60.0
 
 
 def retry_after_s(value: bytes | None, now_s: float) -> float | None:
-    """Seconds that a Retry-After header asks for, from a number or an HTTP date; None if it says nothing readable.
+    """Parse a Retry-After header, which has seconds or an HTTP date. None if it is invalid, 0 for a past date.
 
-    now_s: seconds since 1970. A date that is past asks for 0.
+    now_s: seconds since 1970.
     """
     text = (value or b"").decode("latin-1").strip()
     if text.isascii() and text.isdigit():
         return float(text[:9])
     try:
-        when = email.utils.parsedate_to_datetime(text)
-        until_s = (when if when.tzinfo else when.replace(tzinfo=UTC)).timestamp()  # HTTP's third form names no zone
-        return max(0.0, until_s - now_s)
+        date = email.utils.parsedate_to_datetime(text)
+        if date.tzinfo is None:  # the asctime format has no zone
+            date = date.replace(tzinfo=UTC)
+        return max(0.0, date.timestamp() - now_s)
     except (ValueError, OverflowError):
         return None
 
 
-def _asked_s(response: Response) -> float | None:
-    return retry_after_s(response.headers.get("Retry-After"), time.time()) if response.status in BUSY else None
+def _requested_pause_s(response: Response) -> float | None:
+    if response.status not in BUSY_STATUSES:
+        return None
+    return retry_after_s(response.headers.get("Retry-After"), time.time())
 
 
-def _unconditional(request: Request) -> Request:
-    for name in CONDITIONS:
+def _make_unconditional(request: Request) -> Request:
+    for name in CONDITIONAL_HEADERS:
         request.headers.pop(name, None)
     return request
 
 
 class Retry:
-    """Scrapy's retries, at a distance: the whole host pauses, not only the request.
+    """Wraps Scrapy's RetryMiddleware, and pauses the whole host before a retry.
 
-    As long as Retry-After says with 429 and 503 (up to RETRY_AFTER_MAX_S, else the host is left alone); without it
-    twice DOWNLOAD_DELAY, then four times, and so on. Requests wait in `Pace`, where they hold up nothing else.
+    After 429 or 503 the pause is what Retry-After says; above RETRY_AFTER_MAX_S the host is given up. Otherwise it is
+    twice DOWNLOAD_DELAY, then four times, and so on. Requests wait in the host's throttle and delay no other host.
     """
 
     def __init__(self, crawler: Crawler) -> None:
         self._crawler = crawler
-        self._retries = RetryMiddleware.from_crawler(crawler)
-        self._paces = paces(crawler)
+        self._scrapy_retry = RetryMiddleware.from_crawler(crawler)
+        self._throttles = get_throttles(crawler)
         self._delay_s = crawler.settings.getfloat("DOWNLOAD_DELAY")
         crawler.signals.connect(self.response_downloaded, signal=signals.response_downloaded)
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> "Retry":
-        """With DOWNLOAD_DELAY and Scrapy's RETRY settings. Raises NotConfigured if RETRY_ENABLED is off."""
+        """Raises NotConfigured if RETRY_ENABLED is off."""
         return cls(crawler)
 
     def response_downloaded(self, response: Response, request: Request) -> None:
-        """Pause or leave the host, if it asks for it, before the next request gets its turn."""
-        pace, wait_s = self._pace(request), _asked_s(response)
-        pace.answered(is_refusal=response.status in BUSY)
-        if wait_s is not None:
-            pace.ask_pause(wait_s)
+        """Obey Retry-After. This signal comes before the next request to the host can start."""
+        throttle = self._throttle(request)
+        throttle.track_busy(response.status in BUSY_STATUSES)
+        pause_s = _requested_pause_s(response)
+        if pause_s is not None:
+            throttle.obey_retry_after(pause_s)
 
     def process_response(self, request: Request, response: Response) -> Request | Response:
-        """Return the response or, if it failed and RETRY_TIMES allows it, the same request without conditions."""
-        has_conditions = any(name in request.headers for name in CONDITIONS)
+        """Return the response, or an unconditional retry if it failed and RETRY_TIMES allows one."""
+        throttle = self._throttle(request)
+        is_conditional = any(name in request.headers for name in CONDITIONAL_HEADERS)
         if not urlsplit(response.url).path.endswith("robots.txt"):
-            self._pace(request).forbade(response.status in REFUSALS)
-        if (has_conditions and response.status == 304) or self._pace(request).is_closed:
+            throttle.track_blocked(response.status in BLOCKED_STATUSES)
+        if (is_conditional and response.status == 304) or throttle.is_given_up:
             return response
-        if has_conditions and response.status == 200 and not response.body:  # some servers mean "changed" by that
-            spider = cast("Spider", self._crawler.spider)  # there is one while a crawl runs
-            again = get_retry_request(request, spider=spider, reason="changed and empty")
-            return _unconditional(again) if again else response
-        answer = self._retries.process_response(request, response)
-        if isinstance(answer, Request):
-            _unconditional(answer)
-        if _asked_s(response) is None:
-            self._back_off(request, answer)
-        return answer
+        if is_conditional and response.status == 200 and not response.body:  # some servers mean "changed" by this
+            spider = cast("Spider", self._crawler.spider)  # always set while a crawl runs
+            retry = get_retry_request(request, spider=spider, reason="changed and empty")
+            return _make_unconditional(retry) if retry else response
+        result = self._scrapy_retry.process_response(request, response)
+        if isinstance(result, Request):
+            _make_unconditional(result)
+            if _requested_pause_s(response) is None:
+                self._back_off(result)
+        return result
 
     def process_exception(self, request: Request, exception: Exception) -> Request | Response | None:
-        """A new request after a broken one, as long as RETRY_TIMES allows it."""
-        answer = self._retries.process_exception(request, exception)
-        self._back_off(request, answer)
-        return answer
+        """Return a retry after a failed download, if RETRY_TIMES allows one."""
+        result = self._scrapy_retry.process_exception(request, exception)
+        if isinstance(result, Request):
+            self._back_off(result)
+        return result
 
-    def _back_off(self, request: Request, answer: Request | Response | None) -> None:
-        if isinstance(answer, Request):
-            pause_s = min(self._delay_s * 2.0 ** answer.meta["retry_times"], BACKOFF_MAX_S)
-            self._pace(request).pause(pause_s * random.uniform(1 - JITTER, 1 + JITTER))
+    def _back_off(self, retry: Request) -> None:
+        pause_s = min(self._delay_s * 2.0 ** retry.meta["retry_times"], BACKOFF_MAX_S)
+        self._throttle(retry).pause(pause_s * random.uniform(1 - JITTER, 1 + JITTER))
 
-    def _pace(self, request: Request) -> Pace:
-        return self._paces.of(request.meta["download_slot"])
+    def _throttle(self, request: Request) -> HostThrottle:
+        return self._throttles.get(request.meta["download_slot"])

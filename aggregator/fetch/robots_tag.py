@@ -1,4 +1,4 @@
-"""X-Robots-Tag: a header that says what robots may do with a page, all of them or a single one."""
+"""Parses the X-Robots-Tag header, whose directives apply to all crawlers or to a named one."""
 
 import re
 from collections.abc import Iterable
@@ -6,22 +6,22 @@ from collections.abc import Iterable
 from aggregator.fetch.identity import PRODUCT
 
 NAME = "x-robots-tag"
-_ADDRESSED = re.compile(r"\s*(?!unavailable_after\b|max-)([\w.-]+)\s*:", re.IGNORECASE)  # "examplebot: noindex"
-_REFUSALS = ("noindex", "none")
+_AGENT_PREFIX = re.compile(r"\s*(?!unavailable_after\b|max-)([\w.-]+)\s*:", re.IGNORECASE)  # "examplebot: noindex"
+_NOINDEX_DIRECTIVES = ("noindex", "none")
 
 
-def joined(values: Iterable[str]) -> str:
-    """Several headers as one, those to all robots first, so that no name before them is taken for theirs."""
-    return ", ".join(sorted(values, key=lambda value: bool(_ADDRESSED.match(value))))
+def join_headers(values: Iterable[str]) -> str:
+    """Combine repeated headers. Those for all crawlers go first, so that they do not fall under a crawler's name."""
+    return ", ".join(sorted(values, key=lambda value: bool(_AGENT_PREFIX.match(value))))
 
 
 def forbids_index(value: str) -> bool:
-    """Whether the header asks all robots, or this crawler, not to index the page."""
-    is_ours = True
-    for part in value.split(","):
-        addressed = _ADDRESSED.match(part)
-        if addressed:
-            is_ours = addressed[1].lower() == PRODUCT.lower()
-        if is_ours and part[addressed.end() if addressed else 0 :].strip().lower() in _REFUSALS:
+    """Whether the header asks all crawlers, or this one, not to index the page."""
+    applies_to_us = True
+    for directive in value.split(","):
+        if prefix := _AGENT_PREFIX.match(directive):
+            applies_to_us = prefix[1].lower() == PRODUCT.lower()
+            directive = directive[prefix.end() :]
+        if applies_to_us and directive.strip().lower() in _NOINDEX_DIRECTIVES:
             return True
     return False

@@ -1,9 +1,9 @@
-"""The way of a page into the index: the stages, the processes that read, and one run of them."""
+"""Takes a fetched page to the index: the stages, the worker processes that extract stories, crawls and replays."""
 
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from aggregator.pipeline.read_stages import Line as Line
+    from aggregator.pipeline.read_stages import ReadPipeline as ReadPipeline
 else:
     from aggregator.moved import names_of
 

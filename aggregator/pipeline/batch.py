@@ -1,4 +1,4 @@
-"""Collects calls for single items, and makes them together."""
+"""Combines concurrent calls for single items into one blocking call for many."""
 
 import asyncio
 import time
@@ -7,21 +7,20 @@ from typing import Generic, TypeVar
 
 T = TypeVar("T")
 R = TypeVar("R")
-REST = 2.0  # pause before the next call, as a multiple of the time of the last one: a slow index gets few, large calls
-LONGEST_REST_S = 2.0
+PAUSE_FACTOR = 2.0  # times the duration of the last call, so that a slow index gets few, large calls
+MAX_PAUSE_S = 2.0
 
 
 class Batch(Generic[T, R]):
-    """Calls `call` for many items at once. Await the object with one item to get its result.
+    """Await it with one item to get that item's result. Items that arrive together share one call, in a thread.
 
-    Items that come together share a call, in a thread, in the order in which they came. Only one call runs at a time;
-    later items go into the next one. If the call fails, all its items get the error.
+    Only one call runs at a time, and items keep their order. If a call raises, all its items get the error.
 
-    call: takes items, and returns a result or an error for each.
-    size: most items in a call.
+    call: takes the items, and returns a result or an error for each.
+    size: the maximum number of items in a call.
     wait_s: how long the first item waits for others.
-    apart_s: the least pause before the next call if some items are waiting, so that under load calls are few and large.
-        A batch of 32 stories costs Elasticsearch half as much for each story as one of 8.
+    apart_s: the minimum pause between two calls while items are waiting, so that calls are few and large under load.
+        Elasticsearch needs half the time for each story in a batch of 32 than in one of 8.
     """
 
     def __init__(
@@ -34,37 +33,37 @@ class Batch(Generic[T, R]):
         self._call = call
         self._size = size
         self._wait_s = wait_s
-        self._apart_s = apart_s
+        self._min_pause_s = apart_s
         self._waiting: list[tuple[T, asyncio.Future[R]]] = []
-        self._worker: asyncio.Task[None] | None = None
+        self._task: asyncio.Task[None] | None = None
 
     async def __call__(self, item: T) -> R:
         future: asyncio.Future[R] = asyncio.get_running_loop().create_future()
         self._waiting.append((item, future))
-        if self._worker is None:
-            self._worker = asyncio.create_task(self._work())
+        if self._task is None:
+            self._task = asyncio.create_task(self._drain())
         return await future
 
-    async def _work(self) -> None:
+    async def _drain(self) -> None:
         await asyncio.sleep(self._wait_s)
         while self._waiting:
-            taken, self._waiting = self._waiting[: self._size], self._waiting[self._size :]
-            items = [item for item, _ in taken]
-            began = time.monotonic()
+            batch, self._waiting = self._waiting[: self._size], self._waiting[self._size :]
+            items = [item for item, _ in batch]
+            start = time.monotonic()
             try:
                 results: Sequence[R | Exception] = await asyncio.to_thread(self._call, items)
             except Exception as error:  # noqa: BLE001 - each caller gets it
-                results = [error] * len(taken)
-            for (_, future), result in zip(taken, results, strict=True):
-                _settle(future, result)
+                results = [error] * len(batch)
+            for (_, future), result in zip(batch, results, strict=True):
+                _resolve(future, result)
             if 0 < len(self._waiting) < self._size:
-                rest_s = min(REST * (time.monotonic() - began), LONGEST_REST_S)
-                await asyncio.sleep(max(self._apart_s, rest_s))
-        self._worker = None
+                pause_s = min(PAUSE_FACTOR * (time.monotonic() - start), MAX_PAUSE_S)
+                await asyncio.sleep(max(self._min_pause_s, pause_s))
+        self._task = None
 
 
-def _settle(future: asyncio.Future[R], result: R | Exception) -> None:
-    if future.done():  # nobody waits for it any more
+def _resolve(future: asyncio.Future[R], result: R | Exception) -> None:
+    if future.done():  # the caller was cancelled
         return
     if isinstance(result, Exception):
         future.set_exception(result)

@@ -1,38 +1,47 @@
-"""Crawls several sites in one process and one run."""
+"""Selects sites and crawls them in one process. Scrapy is imported only by the functions that need it."""
 
 import difflib
-import gc
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
-from aggregator.archive.runs import leftovers
+from aggregator.archive.runs import unfinished_files
 from aggregator.config import Config, project
-from aggregator.config.times import Every
+from aggregator.config.times import Recurrence
 from aggregator.errors import BadSetting, UnknownSite
-from aggregator.operations.tally import Tally
-from aggregator.pipeline.specs import Spec, specs
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.reprocess.replay import replay
+from aggregator.pipeline.run import Run
+from aggregator.pipeline.specs import Spec, load_specs
+from aggregator.schedule.timing.plan import Plan
+from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS
 
 if TYPE_CHECKING:
     from scrapy.settings import Settings
 
-    from aggregator.pipeline.run import Run
-    from aggregator.schedule.timing.plan import Plan
-
 log = logging.getLogger(__name__)
-WAITING_BYTES = 12 << 20  # of pages on their way to the index; with more, the crawl waits until some are stored
-MOST_OF_A_SITE_BYTES = 5_000_000  # of these
-QUICK = {"DOWNLOADER_STATS": False, "WARN_ON_GENERATOR_RETURN_VALUE": False}  # unless a project sets them
-SHARED: Final = {  # settings that hold for a whole run, so that a site cannot have its own
-    *("INDEX", "ARCHIVE_DIR", "READ_STAGES", "READ_PROCESSES", "READ_TIMEOUT_S", "PEOPLE_FILE", "RECHECK_AGES_H"),
-    *("DUPLICATE_MIN_WORDS", "OBEY_NOINDEX"),
-}
+MAX_PENDING_BYTES = 12 << 20  # of pages that are fetched but not yet indexed; above it, the crawl waits
+MAX_PENDING_BYTES_PER_SITE = 5_000_000
+FASTER_DEFAULTS = {"DOWNLOADER_STATS": False, "WARN_ON_GENERATOR_RETURN_VALUE": False}
+RUN_WIDE_SETTINGS: Final = frozenset(  # all sites of a run share these, so a spider cannot override them
+    {
+        "ARCHIVE_DIR",
+        "DUPLICATE_MIN_WORDS",
+        "INDEX",
+        "OBEY_NOINDEX",
+        "PEOPLE_FILE",
+        "READ_PROCESSES",
+        "READ_STAGES",
+        "READ_TIMEOUT_S",
+        "RECHECK_AGES_H",
+    }
+)
 
 
 def scrapy_settings(config: Config, more: Mapping[str, object] | None = None) -> "Settings":
-    """The project's settings for Scrapy, with the checked values. A spider's own settings win over them.
+    """The project's Scrapy settings, with the validated values of *config*. A spider's own settings override them.
 
-    more: settings that win over everything, as those of Scrapy's command line do.
+    more: settings with command-line priority.
     """
     from scrapy.utils.project import get_project_settings
 
@@ -45,92 +54,92 @@ def scrapy_settings(config: Config, more: Mapping[str, object] | None = None) ->
     return settings
 
 
-def _settings(config: Config, sites: int) -> "Settings":
-    """The settings of a crawl of so many sites. What a project sets for Scrapy wins over our own defaults."""
+def _crawl_settings(config: Config, site_count: int) -> "Settings":
     settings = scrapy_settings(config, {"LOG_INSTALL_ROOT_HANDLER": False})
-    waiting_bytes = min(WAITING_BYTES // max(sites, 1), MOST_OF_A_SITE_BYTES)
-    settings.update({**QUICK, "SCRAPER_SLOT_MAX_ACTIVE_SIZE": waiting_bytes}, priority="default")
+    pending_bytes = min(MAX_PENDING_BYTES // max(site_count, 1), MAX_PENDING_BYTES_PER_SITE)
+    settings.update({**FASTER_DEFAULTS, "SCRAPER_SLOT_MAX_ACTIVE_SIZE": pending_bytes}, priority="default")
     return settings
 
 
-def known_sites(config: Config) -> tuple[str, ...]:
-    """The names of all sites, the closed ones too, in order. Raises BadSetting if a module cannot be imported."""
-    return tuple(_specs(config))
+def site_names(config: Config) -> tuple[str, ...]:
+    """The sorted names of all sites, including closed ones. Raises BadSetting if a module cannot be imported."""
+    return tuple(_project_specs(config))
 
 
-def _specs(config: Config) -> dict[str, Spec]:
-    """The spec of each site, by name and in order of the names. Raises BadSetting."""
+def _project_specs(config: Config) -> dict[str, Spec]:
     project.activate()
-    return dict(sorted(specs(config.spider_modules).items()))
+    return dict(sorted(load_specs(config.spider_modules).items()))
 
 
-def plan(config: Config) -> "Plan":
-    """The plan of all sites that still publish, with the fixed paces of their specs or of EVERY. Raises BadSetting."""
-    from aggregator.schedule.timing.plan import Plan  # a crawl of named sites needs none
-    from aggregator.schedule.work.chores import CHORES
-
-    known = _specs(config)
-    fixed = {name: spec.every for name, spec in known.items() if not spec.closed_since}
+def build_plan(config: Config) -> Plan:
+    """The crawl schedule of all open sites, with the fixed intervals of their specs and of EVERY. Raises BadSetting."""
+    specs = _project_specs(config)
     for name in config.every:
-        if name not in known:
-            raise BadSetting(f"EVERY: site {name!r} is not known; `aggregator sites list` shows all")
+        if name not in specs:
+            raise BadSetting(f"EVERY: unknown site {name!r}. Run `aggregator sites list` to see all sites")
     for name in config.jobs:
-        if name not in CHORES:
-            raise BadSetting(f"JOBS: job {name!r} is not known; there are {', '.join(CHORES)}")
-    return Plan(config, {name: _checked(name, config.every.get(name, every)) for name, every in fixed.items()})
+        if name not in MAINTENANCE_JOBS:
+            raise BadSetting(f"JOBS: unknown job {name!r}. Use one of: {', '.join(MAINTENANCE_JOBS)}")
+    intervals = {name: config.every.get(name, spec.every) for name, spec in specs.items() if not spec.closed_since}
+    for name, interval in intervals.items():
+        _check_interval(name, interval)
+    return Plan(config, intervals)
 
 
-def _checked(site: str, every: str) -> str:
+def _check_interval(site: str, interval: str) -> None:
+    if not interval:
+        return
     try:
-        if every:
-            Every.of(every)
+        Recurrence.parse(interval)
     except ValueError as error:
-        raise BadSetting(f"the pace of site {site!r}: {error}") from error
-    return every
+        raise BadSetting(f"Invalid crawl interval for site {site!r}: {error}") from error
 
 
-def chosen(config: Config, sites: Sequence[str]) -> tuple[str, ...]:
-    """These sites, or all that still publish if there is none. Raises UnknownSite."""
-    known = _specs(config)
+def select_sites(config: Config, sites: Sequence[str]) -> tuple[str, ...]:
+    """The given sites without repeats, or all open sites if none is given. Raises UnknownSite."""
+    specs = _project_specs(config)
     for site in sites:
-        if site not in known:
-            near = difflib.get_close_matches(site.lower(), known, n=3)
-            hint = f"did you mean {' or '.join(near)}?" if near else "`aggregator sites list` shows all"
-            raise UnknownSite(f"site {site!r} is not known; {hint}")
-    return tuple(dict.fromkeys(sites)) or tuple(name for name, spec in known.items() if not spec.closed_since)
+        if site in specs:
+            continue
+        if similar := difflib.get_close_matches(site.lower(), specs, n=3):
+            raise UnknownSite(f"Unknown site {site!r}; did you mean {' or '.join(similar)}?")
+        raise UnknownSite(f"Unknown site {site!r}. Run `aggregator sites list` to see all sites")
+    if sites:
+        return tuple(dict.fromkeys(sites))
+    return tuple(name for name, spec in specs.items() if not spec.closed_since)
 
 
-def crawl(run: "Run", sites: Sequence[str], arguments: Mapping[str, str] | None = None) -> None:
-    """Crawl sites until all are done or the user stops it. The counts are in `run.tallies`.
+def crawl(run: Run, sites: Sequence[str], arguments: Mapping[str, str] | None = None) -> None:
+    """Crawl the sites until all are done or the user interrupts. The statistics are in `run.tallies`.
 
-    arguments: for every spider, as `scrapy crawl -a` gives them. This blocks, and a process can do it only once.
-    Raises BadSetting if several sites would write the same file of FEEDS.
+    arguments: for every spider, like `scrapy crawl -a`. This call blocks, and a process can make it only once.
+    Raises BadSetting if several sites would write to the same file in FEEDS.
     """
     from scrapy.crawler import AsyncCrawlerProcess
 
-    process = AsyncCrawlerProcess(_settings(run.config, len(sites)))
+    process = AsyncCrawlerProcess(_crawl_settings(run.config, len(sites)))
     logging.getLogger("scrapy").setLevel(logging.INFO)
-    for file in process.settings.getdict("FEEDS") if len(sites) > 1 else ():
-        if "%(name)s" not in str(file):
-            raise BadSetting(f"FEEDS: {len(sites)} sites would write {str(file)!r} at once; put %(name)s into its name")
+    for file in process.settings.getdict("FEEDS"):
+        if len(sites) > 1 and "%(name)s" not in str(file):
+            raise BadSetting(
+                f"FEEDS: {len(sites)} sites would write to {str(file)!r} at once. Put %(name)s into the file name"
+            )
     for site in sites:
-        for name in SHARED & (process.spider_loader.load(site).custom_settings or {}).keys():
-            log.warning("%s of site %r has no effect, for all sites share it; set it in settings/", name, site)
-        run.tally(site)
+        custom_settings = process.spider_loader.load(site).custom_settings or {}
+        for name in RUN_WIDE_SETTINGS & custom_settings.keys():
+            log.warning("%s of site %r has no effect, because all sites share it. Set it in settings/", name, site)
+        run.tally(site)  # a site that finds nothing is listed in the summary, too
         process.crawl(site, **(arguments or {}))
-    gc.freeze()  # a collector need not look through all modules again and again
     process.start()
 
 
-def finish_leftovers(config: Config, told: Callable[[str], None]) -> Mapping[str, Tally]:
-    """Send the pages that earlier runs archived but did not index through the line. Returns the counts by site.
+def replay_unfinished(config: Config, report: Callable[[str], None]) -> Mapping[str, CrawlCounts]:
+    """Index the pages that interrupted runs archived but did not index. Returns the statistics by site.
 
-    Raises the error that made it impossible. The files then stay where they are.
+    Raises ArchiveFull or IndexUnavailable; the files then stay where they are.
     """
-    paths = leftovers(config.archive_dir)
+    paths = unfinished_files(config.archive_dir)
     if not paths:
         return {}
-    from aggregator.pipeline.reprocess.replay import replay
-
-    told(f"finishing {len(paths)} earlier run(s) that were cut off")
+    report(f"finishing {len(paths)} earlier run(s) that were interrupted")
     return replay(config, paths)

@@ -1,4 +1,4 @@
-"""Checks whether everything is ready for a crawl, and says what to do if not."""
+"""The checks of `aggregator doctor`: whether everything is ready for a crawl, and what to do if not."""
 
 import shutil
 import sys
@@ -11,182 +11,178 @@ from typing import Literal
 
 from aggregator.archive import runs
 from aggregator.archive.runs import QUARANTINE
+from aggregator.channels import Sender
 from aggregator.config import Config, project
 from aggregator.errors import AggregatorError
-from aggregator.index import index_of
-from aggregator.operations.disks import network_of
+from aggregator.fetch.identity import user_agent
+from aggregator.index import open_configured_index
+from aggregator.operations.disks import network_filesystem
+from aggregator.operations.health.notifications import health_channel
+from aggregator.operations.health.quality import measure_quality
+from aggregator.people import load
+from aggregator.people.gazetteer.version import told
+from aggregator.pipeline.crawl import build_plan, site_names
+from aggregator.watch import watches
+from aggregator.watch.digests import everything
+from aggregator.watch.ledger import parked
 
 Status = Literal["ok", "warn", "bad"]
 OLDEST_PYTHON = (3, 11)
-SHIPPED_CONTACT = "https://github.com/celebrity-aggregator"  # the contact of the program, not of the operator
+DEFAULT_CONTACT = "https://github.com/celebrity-aggregator"  # the project's, not the operator's
 BAD_FREE_BYTES = 200 * 1024 * 1024  # a crawl of 30 sites archives about 100 MiB a day
 WARN_FREE_BYTES = 2 * 1024 * 1024 * 1024
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
-    """The result of one check. advice: what to do; empty if all is well."""
+class CheckResult:
+    """advice: what to do; empty if the status is "ok"."""
 
     check: str
     status: Status
-    said: str
+    message: str
     advice: str = ""
 
 
-def findings() -> Iterator[Finding]:
-    """The results of all checks, as they end. If the settings cannot be read, only the first ones."""
-    yield _python()
+def run_checks() -> Iterator[CheckResult]:
+    """Yield each result as soon as it is known. Stops early if the settings cannot be loaded."""
+    yield _check_python()
     try:
         config = Config.load()
     except AggregatorError as error:
         for problem in str(error).split("\n"):
-            yield Finding("settings", "bad", problem, "mend the setting")
+            yield CheckResult("settings", "bad", problem, "fix the setting")
         return
-    yield Finding("settings", "ok", f"of {str(project.find(Path.cwd()))!r}")
-    yield _contact(config)
-    for check, found in CHECKS:
+    yield CheckResult("settings", "ok", f"from {str(project.find(Path.cwd()))!r}")
+    yield _check_contact(config)
+    for name, check in CHECKS:
         try:
-            yield found(config)
+            yield check(config)
         except (AggregatorError, OSError) as error:
-            yield Finding(check, "bad", str(error), "mend that first")
+            yield CheckResult(name, "bad", str(error), "fix this first")
 
 
-def _python() -> Finding:
+def _check_python() -> CheckResult:
     version = ".".join(map(str, sys.version_info[:3]))
     if sys.version_info >= OLDEST_PYTHON:
-        return Finding("python", "ok", version)
-    return Finding("python", "bad", version, f"install Python {'.'.join(map(str, OLDEST_PYTHON))} or newer")
+        return CheckResult("python", "ok", version)
+    return CheckResult("python", "bad", version, f"install Python {'.'.join(map(str, OLDEST_PYTHON))} or newer")
 
 
-def _contact(config: Config) -> Finding:
-    from aggregator.fetch.identity import user_agent
-
+def _check_contact(config: Config) -> CheckResult:
+    advice = "set CONTACT to your URL or e-mail address"
     try:
         agent = user_agent(config.contact)
     except AggregatorError as error:
-        return Finding("contact", "bad", str(error), "set CONTACT to your URL or e-mail address")
-    if config.contact == SHIPPED_CONTACT:
-        return Finding("contact", "warn", f"{agent!r} names no operator", "set CONTACT to your URL or e-mail address")
-    return Finding("contact", "ok", agent)
+        return CheckResult("contact", "bad", str(error), advice)
+    if config.contact == DEFAULT_CONTACT:
+        return CheckResult("contact", "warn", f"{agent!r} does not say who runs this crawler", advice)
+    return CheckResult("contact", "ok", agent)
 
 
-def _index(config: Config) -> Finding:
-    index = index_of(config)
-    with closing(index):
+def _check_index(config: Config) -> CheckResult:
+    with closing(open_configured_index(config)) as index:
         counts = index.counts()
-    said = f"{config.index}: {counts.stories} stories of {counts.sites} sites"
-    if config.index.startswith("embedded:") and (kind := network_of(Path(config.index.removeprefix("embedded:")))):
-        advice = "put INDEX on a disk of this machine: over a network, programs overwrite each other's stories"
-        return Finding("index", "warn", f"{said}, on a network ({kind})", advice)
-    return Finding("index", "ok", said) if counts.stories else Finding("index", "warn", said, "run `aggregator crawl`")
+    message = f"{config.index}: {counts.stories} stories of {counts.sites} sites"
+    is_embedded = config.index.startswith("embedded:")
+    if is_embedded and (file_system := network_filesystem(Path(config.index.removeprefix("embedded:")))):
+        advice = "move INDEX to a local disk: over a network, processes overwrite each other's stories"
+        return CheckResult("index", "warn", f"{message}, on a network file system ({file_system})", advice)
+    if not counts.stories:
+        return CheckResult("index", "warn", message, "run `aggregator crawl`")
+    return CheckResult("index", "ok", message)
 
 
-def _quality(config: Config) -> Finding:
-    from aggregator.operations.health.quality import quality
-
-    index = index_of(config)
-    with closing(index):
-        told = quality(index, datetime.now(UTC))
-    worse = [one.site for one in told if one.drifts]
-    if not worse:
-        return Finding("quality", "ok", f"{len(told)} sites with stories of late, none read worse than before")
-    said = f"{len(worse)} of {len(told)} sites read worse than before: {', '.join(worse)}"
-    return Finding("quality", "warn", said, "run `aggregator quality`")
+def _check_quality(config: Config) -> CheckResult:
+    with closing(open_configured_index(config)) as index:
+        reports = measure_quality(index, datetime.now(UTC))
+    degraded = [report.site for report in reports if report.drifts]
+    if not degraded:
+        return CheckResult("quality", "ok", f"{len(reports)} sites with recent stories, extraction is stable")
+    message = f"extraction has got worse on {len(degraded)} of {len(reports)} sites: {', '.join(degraded)}"
+    return CheckResult("quality", "warn", message, "run `aggregator quality`")
 
 
-def _archive(config: Config) -> Finding:
-    left = runs.leftovers(config.archive_dir)
-    said = f"{config.archive_dir}: {runs.size_bytes(config.archive_dir)} bytes"
-    if not left:
-        return Finding("archive", "ok", said)
-    return Finding("archive", "warn", f"{said}, {len(left)} runs not indexed to their end", "run `aggregator replay`")
+def _check_archive(config: Config) -> CheckResult:
+    unfinished = runs.unfinished_files(config.archive_dir)
+    message = f"{config.archive_dir}: {runs.size_bytes(config.archive_dir)} bytes"
+    if not unfinished:
+        return CheckResult("archive", "ok", message)
+    message = f"{message}, {len(unfinished)} runs not fully indexed"
+    return CheckResult("archive", "warn", message, "run `aggregator replay`")
 
 
-def _quarantine(config: Config) -> Finding:
-    files = runs.files(config.archive_dir, QUARANTINE)
+def _check_quarantine(config: Config) -> CheckResult:
+    files = runs.list_files(config.archive_dir, QUARANTINE)
     if not files:
-        return Finding("quarantine", "ok", "empty")
-    said = f"{len(files)} files with pages that could not be read"
-    return Finding("quarantine", "warn", said, "run `aggregator quarantine list`")
+        return CheckResult("quarantine", "ok", "empty")
+    message = f"{len(files)} files with pages that could not be read"
+    return CheckResult("quarantine", "warn", message, "run `aggregator quarantine list`")
 
 
-def _disk(config: Config) -> Finding:
+def _check_disk(config: Config) -> CheckResult:
     folder = next(folder for folder in (config.archive_dir, *config.archive_dir.parents) if folder.exists())
-    free = shutil.disk_usage(folder).free
-    said = f"{free // 1024**2} MiB free at {str(folder)!r}"
-    if free < BAD_FREE_BYTES:
-        return Finding("disk", "bad", said, "make room, or set ARCHIVE_DIR to another disk")
-    if free < WARN_FREE_BYTES:
-        return Finding("disk", "warn", said, "make room soon")
-    return Finding("disk", "ok", said)
+    free_bytes = shutil.disk_usage(folder).free
+    message = f"{free_bytes // 1024**2} MiB free at {str(folder)!r}"
+    if free_bytes < BAD_FREE_BYTES:
+        return CheckResult("disk", "bad", message, "free some disk space, or set ARCHIVE_DIR to another disk")
+    if free_bytes < WARN_FREE_BYTES:
+        return CheckResult("disk", "warn", message, "free some disk space soon")
+    return CheckResult("disk", "ok", message)
 
 
-def _people(config: Config) -> Finding:
-    from aggregator.people import load
-    from aggregator.people.gazetteer.version import told
-
-    found = load(config.people_file)
-    own = "" if config.people_file.exists() else f"; no file of your own at {str(config.people_file)!r}"
-    said = f"{told(found)}{own}"
-    if found.faults:
-        return Finding(
-            "people", "warn", f"{said}; {len(found.faults)} changes left out", "run `aggregator people check`"
-        )
-    return Finding("people", "ok", said)
+def _check_people(config: Config) -> CheckResult:
+    gazetteer = load(config.people_file)
+    message = told(gazetteer)
+    if not config.people_file.exists():
+        message += f"; no file of your own at {str(config.people_file)!r}"
+    if gazetteer.faults:
+        message += f"; {len(gazetteer.faults)} changes left out"
+        return CheckResult("people", "warn", message, "run `aggregator people check`")
+    return CheckResult("people", "ok", message)
 
 
-def _line(config: Config) -> Finding:
-    from aggregator.pipeline.read_stages import Line
+def _check_pipeline(config: Config) -> CheckResult:
+    from aggregator.pipeline.read_stages import ReadPipeline  # imports trafilatura
 
-    Line.of(config)
-    return Finding("line", "ok", " → ".join(path.rpartition(".")[2] for path in config.read_stages))
+    ReadPipeline.of(config)
+    return CheckResult("pipeline", "ok", " → ".join(path.rpartition(".")[2] for path in config.read_stages))
 
 
-def _sites(config: Config) -> Finding:
-    from aggregator.pipeline.crawl import known_sites
-
-    sites = known_sites(config)
+def _check_sites(config: Config) -> CheckResult:
+    sites = site_names(config)
     if not sites:
-        return Finding("sites", "bad", "no site", "run `aggregator sites add URL`, or mend SPIDER_MODULES")
-    return Finding("sites", "ok", f"{len(sites)} sites")
+        return CheckResult("sites", "bad", "no sites", "run `aggregator sites add URL`, or fix SPIDER_MODULES")
+    return CheckResult("sites", "ok", f"{len(sites)} sites")
 
 
-def _schedule(config: Config) -> Finding:
-    from aggregator.pipeline.crawl import plan
-
-    plan(config)
-    return Finding("schedule", "ok", f"{sum(map(bool, config.jobs.values()))} jobs beside the crawls")
+def _check_schedule(config: Config) -> CheckResult:
+    build_plan(config)
+    return CheckResult("schedule", "ok", f"{sum(map(bool, config.jobs.values()))} jobs besides the crawls")
 
 
-def _channels(config: Config) -> Finding:
-    from aggregator.channels import Sender
-    from aggregator.operations.health.telling import channel_of
-    from aggregator.watch import watches
-    from aggregator.watch.digests import everything
-    from aggregator.watch.ledger import parked
-
-    with closing(index_of(config)) as index:
-        kept, lost = watches(index), [*parked(index)]
-    places = {
-        *everything(config),
-        *filter(None, [channel_of(config)]),
-        *(one for watch in kept for one in watch.places),
-    }
-    Sender(config).check([*places])
-    if lost:
-        return Finding("channels", "warn", f"parked: {'; '.join(lost)}", "then `aggregator watch resume NAME`")
-    return Finding("channels", "ok", f"{len(places)} to which digests, alerts and incidents go")
+def _check_channels(config: Config) -> CheckResult:
+    with closing(open_configured_index(config)) as index:
+        channels = {channel for watch in watches(index) for channel in watch.places}
+        suspended = list(parked(index))
+    channels.update(everything(config))
+    if incident_channel := health_channel(config):
+        channels.add(incident_channel)
+    Sender(config).check(list(channels))
+    if suspended:
+        advice = "fix them, then run `aggregator watch resume NAME`"
+        return CheckResult("channels", "warn", f"suspended: {'; '.join(suspended)}", advice)
+    return CheckResult("channels", "ok", f"{len(channels)} for digests, alerts and incidents")
 
 
-CHECKS: tuple[tuple[str, Callable[[Config], Finding]], ...] = (
-    ("people", _people),
-    ("line", _line),
-    ("sites", _sites),
-    ("schedule", _schedule),
-    ("channels", _channels),
-    ("index", _index),
-    ("quality", _quality),
-    ("archive", _archive),
-    ("quarantine", _quarantine),
-    ("disk", _disk),
+CHECKS: tuple[tuple[str, Callable[[Config], CheckResult]], ...] = (
+    ("people", _check_people),
+    ("pipeline", _check_pipeline),
+    ("sites", _check_sites),
+    ("schedule", _check_schedule),
+    ("channels", _check_channels),
+    ("index", _check_index),
+    ("quality", _check_quality),
+    ("archive", _check_archive),
+    ("quarantine", _check_quarantine),
+    ("disk", _check_disk),
 )

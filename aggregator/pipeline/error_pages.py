@@ -1,4 +1,4 @@
-"""What an answer is whose status or address says that it is not the page of the story."""
+"""Inspects responses whose status or URL suggests that they are not the requested story."""
 
 import re
 from collections.abc import Iterable
@@ -6,42 +6,45 @@ from dataclasses import replace
 from urllib.parse import unquote, urlsplit
 
 from aggregator.drops import Drop
-from aggregator.errors import REFUSALS
+from aggregator.errors import BLOCKED_STATUSES
 from aggregator.model import HEADLINE, Page, Story
-from aggregator.pipeline.workers.pool import Pool, UnreadablePage
+from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
 from aggregator.text.urls import canonical
 
-LEAST_BYTES = 500  # of a page with a story
-DECLARED = 0.7  # confidence of a publication; only one that the page itself declares has more
-_WORD = re.compile(r"[^\W_]{4,}")  # shorter ones are in every title
+MIN_STORY_BYTES = 500
+DECLARED_DATE_CONFIDENCE = 0.7  # only a date that the page itself declares has a higher confidence
+_LONG_WORD = re.compile(r"[^\W_]{4,}")  # shorter words are in every title
 
 
 def is_error(page: Page) -> bool:
-    """Whether the status says that there is no page, or that the server has failed."""
-    return page.status >= 400 and page.status not in REFUSALS
+    """Whether the status says that there is no such page, or that the server failed."""
+    return page.status >= 400 and page.status not in BLOCKED_STATUSES
 
 
-async def story(pool: Pool, page: Page) -> Story | None:
-    """The story that a page tells although its status is that of an error; None if it tells none.
+async def recover_story(pool: ReaderPool, page: Page) -> Story | None:
+    """The story on a page that came with an error status, or None.
 
-    Pages of errors often tell of other stories. So the story must be the one that was asked for: its title is that of
-    the feed or in the address, or the page declares when it was published.
+    Error pages often advertise other stories, so it must be the requested one: either its title matches the feed or the
+    URL, or the page declares a publication date.
     """
-    if len(page.body) < LEAST_BYTES:
+    if len(page.body) < MIN_STORY_BYTES:
         return None
     try:
-        found = await pool.read(replace(page, status=200, headline=None))
+        story = await pool.read(replace(page, status=200, headline=None))
     except (Drop, UnreadablePage):
         return None
-    addresses = {canonical(url) for url in (page.url, page.requested) if url}
-    if found.canonical_url not in addresses:
+    urls = {canonical(url) for url in (page.url, page.requested) if url}
+    if story.canonical_url not in urls:
         return None
-    names = [page.headline.title if page.headline else "", *(unquote(urlsplit(url).path) for url in addresses)]
-    return found if found.published_confidence > DECLARED or _is_named(found.title, names) else None
+    feed_title = page.headline.title if page.headline else ""
+    paths = [unquote(urlsplit(url).path) for url in urls]
+    if story.published_confidence > DECLARED_DATE_CONFIDENCE or _matches_title(story.title, [feed_title, *paths]):
+        return story
+    return None
 
 
-async def is_wall(pool: Pool, page: Page) -> bool:
-    """Whether a page of another site does not tell the story: it asks for consent, or shows an advertisement."""
+async def is_interstitial(pool: ReaderPool, page: Page) -> bool:
+    """Whether a page on another site shows a consent form or an advertisement instead of the story."""
     try:
         return (await pool.read(page)).kind == HEADLINE
     except Drop:
@@ -50,11 +53,11 @@ async def is_wall(pool: Pool, page: Page) -> bool:
         return False
 
 
-def _is_named(title: str, names: Iterable[str]) -> bool:
-    """Whether one of the names has most words of a title."""
-    words = _words(title)
-    return any(len(words & _words(name)) > len(words) / 2 for name in names)
+def _matches_title(title: str, texts: Iterable[str]) -> bool:
+    """Whether one of the texts contains most words of the title."""
+    title_words = _long_words(title)
+    return any(len(title_words & _long_words(text)) > len(title_words) / 2 for text in texts)
 
 
-def _words(text: str) -> set[str]:
-    return set(_WORD.findall(text.casefold()))
+def _long_words(text: str) -> set[str]:
+    return set(_LONG_WORD.findall(text.casefold()))

@@ -1,4 +1,4 @@
-"""Stories as JSON Lines and CSV for other programs. The fields have the same names in both."""
+"""Serialises stories as JSON and CSV. The fields have the same names in both formats."""
 
 import csv
 import io
@@ -6,127 +6,119 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from aggregator.index.texts.marks import marks
 from aggregator.model import Story, to_dict
 from aggregator.reading.dates import utc_offset
+from aggregator.revisions.marks import story_marks
 from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import FORMULA as FORMULA
-from aggregator.text.spreadsheet import cell as cell
+from aggregator.text.spreadsheet import escape_formula
 
-READ = (
+# New fields go at the end: programs read CSV columns by position.
+READ_FIELDS = (
     "id", "url", "canonical_url", "kind", "dropped", "error", "title", "authors", "author_urls", "published",
     "published_precision", "published_source", "updated", "body", "language", "image", "media", "publisher",
     "is_free", "people", "attributions", "notices", "status", "basis", "denied", "label", "sentence", "speaker",
     "extra_text",
 )  # fmt: skip
-STORED = (
+EXPORT_FIELDS = (
     "id", "url", "canonical_url", "kind", "title", "authors", "author_urls", "published", "published_precision",
     "published_source", "updated", "body", "language", "image", "media", "publisher", "is_free", "people",
     "attributions", "site", "fetched", "revision", "cluster", "duplicate_of", "duplicate_kind", "notices", "edits",
     "removed", "marks", "status", "basis", "denied", "label", "sentence", "speaker", "extra_text",
 )  # fmt: skip
 
-_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals obey these; line feeds and tabs stay
+_CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals obey these; line feeds and tabs stay
 
 
-def record(story: Story) -> dict[str, Any]:
-    """A stored story as JSON values, with the fields of STORED."""
-    fields = _fields(story)
-    return {name: fields[name] for name in STORED}
+def story_to_dict(story: Story) -> dict[str, Any]:
+    """A stored story as JSON values, with the EXPORT_FIELDS."""
+    fields = _all_fields(story)
+    return {name: fields[name] for name in EXPORT_FIELDS}
 
 
-def outcome(
+def read_result(
     page_id: object, url: str, story: Story | None = None, *, kind: str = "", dropped: str = "", error: str = ""
 ) -> dict[str, Any]:
-    """The outcome of one page, with the fields of READ: a story, a drop with its reason, or an error.
+    """The output of `aggregator read` for one page, with the READ_FIELDS: a story, a drop reason, or an error.
 
-    story: for a dropped page, the story that it would have been. kind: for a dropped page, what it is instead.
+    story: for a dropped page, what had been extracted so far. kind: for a dropped page, what it is instead of a story.
     """
-    fields = (
-        _fields(story)
-        if story
-        else {"authors": [], "author_urls": {}, "media": [], "people": [], "attributions": [], "notices": []}
-    )
-    found = {name: fields.get(name) for name in READ}
+    if story:
+        fields = _all_fields(story)
+    else:
+        fields = {"authors": [], "author_urls": {}, "media": [], "people": [], "attributions": [], "notices": []}
+    result = {name: fields.get(name) for name in READ_FIELDS}
     if story and story.published and story.published_offset is not None:
-        found["published"] = utc_offset.told(story.published, story.published_offset).isoformat()
-    return found | {
+        result["published"] = utc_offset.to_local_time(story.published, story.published_offset).isoformat()
+    return result | {
         "id": page_id,
-        "url": url or found["url"],
-        "kind": kind or found["kind"],
+        "url": url or result["url"],
+        "kind": kind or result["kind"],
         "dropped": dropped or None,
         "error": error or None,
     }
 
 
-def _fields(story: Story) -> dict[str, Any]:
-    """The fields of a story, its marks, and those of its main claim.
-
-    Names that the gazetteer does not know are among the people, without an id.
-    """
+def _all_fields(story: Story) -> dict[str, Any]:
+    """The story's fields, its marks, and its flattened claim. People who are not in the gazetteer have no id."""
     fields = to_dict(story)
-    fields["marks"] = [*marks(story)]
-    claim = story.main_claim
-    fields |= {"status": claim and claim.status, "basis": claim and claim.basis, "denied": claim and claim.denied}
-    evidence = story.evidence
-    if evidence:
-        fields |= {"label": evidence.label, "sentence": evidence.sentence, "speaker": evidence.speaker or None}
-    else:
-        fields |= {"label": None, "sentence": None, "speaker": None}
+    fields["marks"] = list(story_marks(story))
     fields["people"] += [{"id": None, **name, "qid": None} for name in fields["names"]]
+    fields |= dict.fromkeys(("status", "basis", "denied", "label", "sentence", "speaker"))
+    if claim := story.main_claim:
+        fields |= {"status": claim.status, "basis": claim.basis, "denied": claim.denied}
+    if evidence := story.evidence:
+        fields |= {"label": evidence.label, "sentence": evidence.sentence, "speaker": evidence.speaker or None}
     return fields
 
 
 def json_lines(stories: Iterable[Story]) -> Iterator[str]:
     """One line for each story, with its line feed."""
     for story in stories:
-        yield jsonlines.dump(record(story)) + "\n"
+        yield jsonlines.dump(story_to_dict(story)) + "\n"
 
 
 def json_list(stories: Iterable[Story]) -> Iterator[str]:
-    """One JSON document: a list with a story a line."""
-    before = "[\n"
+    """The pieces of one JSON array, with a story on each line."""
+    is_empty = True
     for story in stories:
-        yield before + jsonlines.dump(record(story))
-        before = ",\n"
-    yield "[]\n" if before == "[\n" else "\n]\n"
+        yield ("[\n" if is_empty else ",\n") + jsonlines.dump(story_to_dict(story))
+        is_empty = False
+    yield "[]\n" if is_empty else "\n]\n"
 
 
 def csv_lines(stories: Iterable[Story], separator: str = ",") -> Iterator[str]:
-    """A header, then one row for each story, as in `table`."""
-    yield from (_line([cell(value) for value in row], separator) for row in table(stories))
+    """A header, then one row for each story. Cells that a spreadsheet would run as formulas are escaped."""
+    for row in table_rows(stories):
+        line = io.StringIO()
+        csv.writer(line, delimiter=separator, lineterminator="\r\n").writerow(map(escape_formula, row))
+        yield line.getvalue()
 
 
-def table(stories: Iterable[Story]) -> Iterator[list[str]]:
-    """The names of the columns, then the cells of each story."""
-    yield [*STORED]
+def table_rows(stories: Iterable[Story]) -> Iterator[list[str]]:
+    """The column names, then the cells of each story."""
+    yield list(EXPORT_FIELDS)
     for story in stories:
-        yield [*cells(story).values()]
+        yield list(story_to_cells(story).values())
 
 
-def cells(story: Story) -> dict[str, str]:
-    """The fields of a story as texts.
+def story_to_cells(story: Story) -> dict[str, str]:
+    """The fields of a story as strings. Lists are joined with "; ".
 
-    Lists are joined by "; ". People and credits are given by name, notices and edits by kind, media and authors' pages
-    by URL.
+    People and credits are given by name, notices and edits by kind, media and author pages by URL.
     """
-    fields = record(story)
+    fields = story_to_dict(story)
     fields["people"] = [person["name"] for person in fields["people"]]
     fields["attributions"] = [attribution["outlet"] for attribution in fields["attributions"]]
-    fields["media"] = [one["url"] for one in fields["media"]]
-    fields["author_urls"] = [*fields["author_urls"].values()]
+    fields["media"] = [medium["url"] for medium in fields["media"]]
+    fields["author_urls"] = list(fields["author_urls"].values())
     for name in ("notices", "edits"):
         fields[name] = [change["kind"] for change in fields[name]]
-    return {name: _text(value) for name, value in fields.items()}
+    return {name: _format_cell(value) for name, value in fields.items()}
 
 
-def _text(value: Any) -> str:
+def _format_cell(value: Any) -> str:
+    if value is None:
+        return ""
     if isinstance(value, list):
         value = "; ".join(map(str, value))
-    return "" if value is None else _CONTROL.sub("", str(value))
-
-
-def _line(texts: Iterable[str], separator: str) -> str:
-    line = io.StringIO()
-    csv.writer(line, delimiter=separator, lineterminator="\r\n").writerow(texts)
-    return line.getvalue()
+    return _CONTROL_CHARACTERS.sub("", str(value))

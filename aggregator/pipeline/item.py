@@ -1,16 +1,16 @@
-"""A page on its way through the line."""
+"""The Scrapy item that carries a page through the pipeline."""
 
+import zlib
 from dataclasses import dataclass, replace
 from typing import Self
 
-from aggregator import deflate
 from aggregator.model import Page, PageRecord, Story
 from aggregator.text.urls import canonical
 
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """record: what the page log will say of the page. story: None until the page is read."""
+    """record: what will be written to the page log. story: None until it has been extracted."""
 
     page: Page
     record: PageRecord
@@ -18,31 +18,30 @@ class Item:
 
     @classmethod
     def of(cls, page: Page, known: PageRecord | None = None) -> Self:
-        """The item of a page that was just fetched, or comes from the archive.
+        """The item for a page that was just fetched, or read from the archive.
 
-        known: its earlier record, if there was one.
+        known: the page's existing record in the page log, if it has one.
         """
-        key = canonical(page.requested or page.url)
-        asked = page.requested or page.url
-        address = asked if asked != key else ""
-        record = known or PageRecord(url=key, site=page.site, first_seen=page.fetched, address=address)
-        headers = page.headers
-        received = replace(
+        requested_url = page.requested or page.url
+        canonical_url = canonical(requested_url)
+        address = requested_url if requested_url != canonical_url else ""
+        record = known or PageRecord(url=canonical_url, site=page.site, first_seen=page.fetched, address=address)
+        updated = replace(
             record,
             checked=page.fetched,
             first_seen=min(record.first_seen, page.fetched),
-            etag=headers.get("etag"),
-            last_modified=headers.get("last-modified"),
-            content_hash=f"{deflate.crc32(page.body):08x}",  # 0.02 ms; SHA-256 takes ten times as long
+            etag=page.headers.get("etag"),
+            last_modified=page.headers.get("last-modified"),
+            content_hash=f"{zlib.crc32(page.body):08x}",
             listed=page.listed or record.listed,
             failures=0,
             dead=None,
         )
-        return cls(page, received)
+        return cls(page, updated)
 
     @property
     def read(self) -> Story:
-        """The story. Raises ValueError before the page is read."""
+        """The story. Raises ValueError if it has not been extracted yet."""
         if self.story is None:
-            raise ValueError(f"{self.page.url!r} was not read; put pipelines.read.Read before this stage")
+            raise ValueError(f"{self.page.url!r} has not been read yet. Put pipelines.read.Read before this stage")
         return self.story

@@ -1,4 +1,4 @@
-"""The stages that read a page: from its bytes to a dated story with its people. They change nothing outside of it."""
+"""Runs READ_STAGES, which turn the bytes of a page into a story. They have no side effects."""
 
 from collections.abc import Sequence
 from importlib.util import find_spec
@@ -6,53 +6,61 @@ from typing import Self
 
 from aggregator.claims.stage import Claims
 from aggregator.config import Config, project
-from aggregator.drops import Drop, LedHome, Refused, SoftError
-from aggregator.errors import REFUSALS
+from aggregator.drops import Drop, RedirectedHome, Refused, SoftError
+from aggregator.errors import BLOCKED_STATUSES
 from aggregator.model import Page, Story
 from aggregator.reading import Reading, headline
 from aggregator.reading.stage import ReadStage
 from aggregator.text.urls import is_home
 
 
-class Line:
-    """Runs the reading stages in order."""
+class ReadPipeline:
+    """Runs the read stages in order."""
 
     def __init__(self, stages: Sequence[ReadStage]) -> None:
         self._stages = stages
 
     @classmethod
     def of(cls, config: Config) -> Self:
-        """The stages of READ_STAGES. Raises BadSetting if one cannot be imported.
-
-        A project of a release without `pipelines/claims.py` cannot name that stage, so it comes last there.
-        """
+        """The pipeline of READ_STAGES. Raises BadSetting if a stage cannot be imported."""
         stages = [project.load(path, "READ_STAGES")(config) for path in config.read_stages]
-        return cls(stages if find_spec("pipelines.claims") else [*stages, Claims(config)])
+        if not find_spec("pipelines.claims"):  # the project was created before this stage existed
+            stages.append(Claims(config))
+        return cls(stages)
 
     def read(self, page: Page) -> Reading:
-        """Read a page. If the site does not let programs read the story, only its headline.
+        """Extract the story from a page, or use the feed's headline if the site blocks crawlers.
 
-        Raises Drop if it is no story.
+        Raises Drop if the page is not a story.
         """
         try:
-            if page.status in REFUSALS:
-                raise Refused(f"{page.url}: answered {page.status}, so programs may not read it")
-            if is_home(page.url) and page.requested and not is_home(page.requested):
-                raise LedHome(f"{page.requested}: leads to the home page; nothing to do unless it lasts")
-            found = self._staged(Reading.open(page))
-            if page.headline and headline.is_untold(found, page.headline):
-                raise SoftError(f"{page.url}: tells nothing of its headline; nothing to do unless it lasts")
-            return found
+            return self._read_page(page)
         except Drop as drop:
-            if page.headline is None or not headline.stands_in(page, drop):
+            if page.headline is None or not headline.needs_headline_story(page, drop):
                 raise
-            return self._staged(headline.reading(page, page.headline))
+            return self._run_stages(headline.reading_from_headline(page, page.headline))
 
-    def told(self, story: Story) -> Story:
-        """A story that another program has read, with what the stages find in its title and body."""
-        return self._staged(headline.told(story)).story
+    def analyse(self, story: Story) -> Story:
+        """Run the stages on the title and body of a story that was imported rather than extracted."""
+        return self._run_stages(headline.reading_from_story(story)).story
 
-    def _staged(self, reading: Reading) -> Reading:
+    def retag(self, story: Story) -> Story:
+        """Analyse the title and body of a stored story again."""
+        for stage in self._stages:
+            story = stage.retag(story)
+        return story
+
+    def _read_page(self, page: Page) -> Reading:
+        if page.status in BLOCKED_STATUSES:
+            raise Refused(f"{page.url}: the site blocks crawlers (HTTP {page.status})")
+        if is_home(page.url) and page.requested and not is_home(page.requested):
+            raise RedirectedHome(f"{page.requested}: redirects to the home page")
+        reading = self._run_stages(Reading.open(page))
+        if page.headline and headline.lacks_headline_words(reading, page.headline):
+            raise SoftError(f"{page.url}: the page has nothing in common with its headline in the feed")
+        return reading
+
+    def _run_stages(self, reading: Reading) -> Reading:
         try:
             for stage in self._stages:
                 reading.story = stage.process(reading)
@@ -60,9 +68,3 @@ class Line:
             drop.read = reading.story
             raise
         return reading
-
-    def retag(self, story: Story) -> Story:
-        """A stored story, with what the stages find again in its title and body."""
-        for stage in self._stages:
-            story = stage.retag(story)
-        return story

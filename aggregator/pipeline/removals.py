@@ -1,4 +1,4 @@
-"""Collects the stories that a run found gone, and marks them as removed unless they are suspiciously many."""
+"""Collects the stories that a run found missing, and marks them as removed unless it looks like an outage."""
 
 import logging
 from collections import Counter, defaultdict
@@ -7,95 +7,89 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from aggregator.drops import Drop, Gone, LoginWall, NotFound, SoftError, TakenDown
-from aggregator.index.base import Index
-from aggregator.index.texts.removal import APART, joined, removed
+from aggregator.index import Index
 from aggregator.model import Absence, Page, PageRecord
+from aggregator.revisions.removal import CONFIRMATION_DELAY, merge_absences, removal_time
 from aggregator.text.urls import canonical, story_id
 
 log = logging.getLogger(__name__)
-FEW = 5  # stories of a site that may be gone at once, whatever their share: a series may be taken down
-OUTAGE_SHARE = (
-    0.1  # share of a site's pages in one run; if more are gone at once, it is an outage or a wall against bots
-)
+ALWAYS_PLAUSIBLE = 5  # removals from one site in one run, whatever their share: a series may be taken down
+OUTAGE_SHARE = 0.1  # if more of a site's pages are missing in one run, it is an outage or bot protection
 
 
-class Departures:
-    """Collects what the pages of one run say about stories that are gone."""
+class RemovalTracker:
+    """The missing stories of one run."""
 
     def __init__(self) -> None:
-        self._asked: Counter[str] = Counter()
-        self._gone: dict[str, dict[str, list[Absence]]] = defaultdict(lambda: defaultdict(list))
+        self._pages_by_site: Counter[str] = Counter()
+        self._absences: dict[str, dict[str, list[Absence]]] = defaultdict(lambda: defaultdict(list))  # by site, URL
 
-    def asked(self, site: str) -> None:
-        """Count a page of the site that was processed completely."""
-        self._asked[site] += 1
+    def count_page(self, site: str) -> None:
+        """Count a page that was processed completely, whatever its outcome."""
+        self._pages_by_site[site] += 1
 
-    def gone(self, record: PageRecord, absence: Absence) -> None:
-        """Note that the story at a URL is gone."""
-        self._gone[record.site][record.url].append(absence)
+    def add_absence(self, record: PageRecord, absence: Absence) -> None:
+        """Remember that the story at the record's URL is missing."""
+        self._absences[record.site][record.url].append(absence)
 
-    def settle(self, index: Index) -> Mapping[str, int]:
-        """Write everything that was collected to the page log and the stories, and forget it.
+    def flush(self, index: Index) -> Mapping[str, int]:
+        """Write the collected absences to the page log and the stories.
 
-        Returns by site how many stories are not believed to be gone. Raises IndexUnavailable.
+        Returns, by site, how many were ignored because they look like an outage. Raises IndexUnavailable.
         """
-        doubted = {}
-        for site, absences in self._gone.items():
-            if len(absences) > max(FEW, OUTAGE_SHARE * self._asked[site]):
-                log.warning("stories gone at once, none is marked as removed site=%s stories=%d", site, len(absences))
-                doubted[site] = len(absences)
+        ignored = {}
+        for site, absences in self._absences.items():
+            if len(absences) > max(ALWAYS_PLAUSIBLE, OUTAGE_SHARE * self._pages_by_site[site]):
+                log.warning("too many stories missing, none is marked removed site=%s stories=%d", site, len(absences))
+                ignored[site] = len(absences)
             else:
-                _tell(index, site, absences)
-        self._gone.clear()
-        self._asked.clear()
-        return doubted
+                _store_absences(index, site, absences)
+        self._absences.clear()
+        self._pages_by_site.clear()
+        return ignored
 
 
-def _tell(index: Index, site: str, gone: Mapping[str, Iterable[Absence]]) -> None:
-    """Write the absences to the page log and to the stories.
-
-    The page log may hear of them before the story is stored.
-    """
-    urls = tuple(gone)
-    notes = dict(zip(urls, index.records(urls), strict=True))
-    index.record([_noted(note or _note(url, site, gone[url]), gone[url]) for url, note in notes.items()])
-    ids = {story_id(url) for url in urls} | {note.story for note in notes.values() if note and note.story}
-    stories = [story for story in index.get([*ids]) if story and story.canonical_url in gone]
-    index.put([replace(story, absences=joined(story.absences, gone[story.canonical_url])) for story in stories])
-
-
-def _note(url: str, site: str, absences: Iterable[Absence]) -> PageRecord:
-    return PageRecord(url, site, first_seen=min(absence.at for absence in absences))
+def _store_absences(index: Index, site: str, absences: Mapping[str, Iterable[Absence]]) -> None:
+    """absences: by URL. They also go to the page log, because a replay may see them before the story is stored."""
+    urls = tuple(absences)
+    records = [
+        record or PageRecord(url, site, first_seen=min(absence.at for absence in absences[url]))
+        for url, record in zip(urls, index.get_pages(urls), strict=True)
+    ]
+    index.put_pages([_add_absences(record, absences[record.url]) for record in records])
+    ids = {story_id(url) for url in urls} | {record.story for record in records if record.story}
+    stories = [story for story in index.get([*ids]) if story and story.canonical_url in absences]
+    index.put(
+        [replace(story, absences=merge_absences(story.absences, absences[story.canonical_url])) for story in stories]
+    )
 
 
-def _noted(record: PageRecord, absences: Iterable[Absence]) -> PageRecord:
-    """The record with these absences.
-
-    If they do not settle whether the story is gone, the page becomes due once more.
-    """
-    noted = replace(record, absences=joined(record.absences, absences))
-    is_open = record.dead is None and record.next_due is None and record.checked is not None
-    if is_open and removed(noted.absences, None) is None:
-        return replace(noted, next_due=noted.absences[-1].at + APART)
-    return noted
+def _add_absences(record: PageRecord, absences: Iterable[Absence]) -> PageRecord:
+    """The record with these absences. If they do not yet prove a removal, the page becomes due once more."""
+    updated = replace(record, absences=merge_absences(record.absences, absences))
+    has_no_recheck = record.dead is None and record.next_due is None and record.checked is not None
+    if has_no_recheck and removal_time(updated.absences, None) is None:
+        return replace(updated, next_due=updated.absences[-1].at + CONFIRMATION_DELAY)
+    return updated
 
 
-def absence(page: Page, drop: Drop) -> Absence | None:
-    """What a dropped page says about the story that stood at its URL. None if it says nothing."""
+def detect_absence(page: Page, drop: Drop) -> Absence | None:
+    """The absence that a dropped page indicates for the story at its URL, or None."""
     if isinstance(drop, Gone):
         return Absence(page.fetched, f"http {page.status}")
     if isinstance(drop, TakenDown):
         return Absence(page.fetched, "taken down")
     if isinstance(drop, NotFound):
         return Absence(page.fetched, "not found")
-    if isinstance(drop, (LoginWall, SoftError)) or not _is_above(page.url, page.requested):
+    if isinstance(drop, (LoginWall, SoftError)) or not _is_redirect_to_parent(page.requested, page.url):
         return None
     return Absence(page.fetched, "redirected")
 
 
-def _is_above(reached: str, requested: str) -> bool:
-    """Whether a request for a story was redirected to the home page of its host, or to the section of the story."""
-    if not requested or canonical(reached) == canonical(requested):
+def _is_redirect_to_parent(requested_url: str, final_url: str) -> bool:
+    """Whether a request for a story ended at the home page of its host, or at the story's section."""
+    if not requested_url or canonical(final_url) == canonical(requested_url):
         return False
-    asked, there = urlsplit(requested), urlsplit(reached)
-    return asked.netloc == there.netloc and not there.query and asked.path.startswith(f"{there.path.rstrip('/')}/")
+    requested, final = urlsplit(requested_url), urlsplit(final_url)
+    is_parent_path = requested.path.startswith(f"{final.path.rstrip('/')}/")
+    return requested.netloc == final.netloc and not final.query and is_parent_path

@@ -1,19 +1,19 @@
-"""The name of the run that this process does, for its log."""
+"""Tracks the name of the current run, which is added to log records."""
 
-_names: list[str] = []
+_open_runs: list[str] = []
 
 
 def begin(run: str) -> None:
-    """A run has begun."""
-    _names.append(run)
+    """Make *run* the current run."""
+    _open_runs.append(run)
 
 
 def end(run: str) -> None:
-    """The run has ended."""
-    if run in _names:
-        _names.remove(run)
+    """Forget a run. Does nothing if it has already ended."""
+    if run in _open_runs:
+        _open_runs.remove(run)
 
 
 def name() -> str:
-    """The name of the run that began last. Empty if there is none."""
-    return _names[-1] if _names else ""
+    """The name of the latest run that is still open, or an empty string."""
+    return _open_runs[-1] if _open_runs else ""

@@ -1,27 +1,20 @@
-"""What the specs of sites say. Those that are only data are read as text, because importing Scrapy takes a while."""
+"""Lists the sites in SPIDER_MODULES with their attributes. This imports Scrapy and every spider."""
 
-import ast
 import inspect
-from collections.abc import Iterator, Sequence
+import warnings
+from collections.abc import Sequence
 from dataclasses import dataclass, fields
-from importlib import import_module
-from importlib.machinery import ModuleSpec
-from importlib.util import find_spec
-from pkgutil import iter_modules
-from typing import Any, Final
+from importlib import invalidate_caches
+from traceback import walk_tb
 
 from aggregator.errors import BadSetting
-
-# Of the sites that are only data: the module that they import, and their class.
-BASES: Final = {"aggregator.spiders.base": "NewsSpider", "aggregator.demo.spiders.base": "DemoSpider"}
-SHIPPED: Final = ("aggregator.spiders.", "aggregator.demo.spiders.")  # packages that have other code beside the specs
 
 
 @dataclass(frozen=True, slots=True)
 class Spec:
-    """A site. Its other fields and their defaults are those of `Site`.
+    """The class attributes of a spider. `aggregator.spiders.discovery.site.Site` describes them.
 
-    title: the first paragraph of its docstring. is_news: whether it is a `NewsSpider` and no other spider.
+    title: the first paragraph of its docstring, or its name. is_news: whether it is a `NewsSpider`.
     """
 
     name: str
@@ -38,103 +31,43 @@ class Spec:
     is_news: bool = True
 
 
-def specs(modules: Sequence[str]) -> dict[str, Spec]:
-    """The spec of each site in modules and packages (SPIDER_MODULES), by name; of two of one name the later.
+def load_specs(modules: Sequence[str]) -> dict[str, Spec]:
+    """The spec of each spider, by name. Raises BadSetting if a module cannot be imported."""
+    return {name: _describe(name, spider) for name, spider in load_spiders(modules).items()}
+
+
+def load_spiders(modules: Sequence[str]) -> dict[str, type]:
+    """The spider classes in these modules and packages, by name. If two have the same name, the later one wins.
 
     Raises BadSetting if a module cannot be imported.
     """
-    return {spec.name: spec for name in modules for module in _walk(name) for spec in _specs(module)}
+    from scrapy.settings import Settings
+    from scrapy.spiderloader import SpiderLoader
+
+    invalidate_caches()  # a running scheduler must see sites that were added
+    spiders: dict[str, type] = {}
+    for module in modules:
+        try:
+            with warnings.catch_warnings():
+                warnings.filterwarnings("ignore", "There are several spiders with the same name")  # a crawl warns
+                loader = SpiderLoader(Settings({"SPIDER_MODULES": [module]}))
+        except Exception as error:  # a spider module can run any code
+            raise BadSetting(
+                f"SPIDER_MODULES: {_failed_module(module, error)!r} cannot be imported ({error}). Fix or remove it"
+            ) from error
+        spiders.update((name, loader.load(name)) for name in loader.list())
+    return spiders
 
 
-def _walk(name: str) -> Iterator[ModuleSpec]:
-    try:
-        module = find_spec(name)
-        if module is None:
-            raise ImportError(f"No module named {name!r}")
-    except (ImportError, SyntaxError, ValueError) as error:
-        raise _unusable(name, error) from error
-    yield module
-    for found in iter_modules(module.submodule_search_locations or ()):
-        yield from _walk(f"{name}.{found.name}")
+def _failed_module(package: str, error: Exception) -> str:
+    """The module of the package that raised the error. A SyntaxError names its file itself."""
+    modules = (str(frame.f_globals.get("__name__")) for frame, _ in walk_tb(error.__traceback__))
+    return next((module for module in modules if module.startswith(f"{package}.")), package)
 
 
-def _specs(module: ModuleSpec) -> Iterator[Spec]:
-    try:
-        written = _written(module)
-        yield from _imported(module.name) if written is None else written
-    except Exception as error:  # a spec may hold any code
-        raise _unusable(module.name, error) from error
-
-
-def _unusable(name: str, error: Exception) -> BadSetting:
-    return BadSetting(f"SPIDER_MODULES: {name!r} cannot be imported ({error}); mend it or take it out")
-
-
-def _written(module: ModuleSpec) -> list[Spec] | None:
-    """The specs in a file of nothing but data. None if it has anything else."""
-    if not module.origin or not module.origin.endswith(".py"):
-        return None
-    with open(module.origin, "rb") as file:
-        body = ast.parse(file.read()).body
-    others = [line for line in body if not _is_text(line) and not _is_base(line)]
-    try:
-        found = [_attributes(line) for line in others]
-    except ValueError:
-        return [] if module.name.startswith(SHIPPED) and not any(map(_names_a_site, body)) else None
-    return [_spec(one) for one in found if one.get("name")]
-
-
-def _is_text(line: ast.stmt) -> bool:
-    return isinstance(line, ast.Expr) and isinstance(line.value, ast.Constant)
-
-
-def _is_base(line: ast.stmt) -> bool:
-    return isinstance(line, ast.ImportFrom) and [one.name for one in line.names] == [BASES.get(line.module or "")]
-
-
-def _is_site(line: ast.ClassDef) -> bool:
-    bases = [*map(ast.unparse, line.bases)]
-    return len(bases) == 1 and bases[0] in BASES.values() and not line.decorator_list
-
-
-def _assigned(line: ast.stmt) -> str:
-    """The name in `name = value`. Empty if the line is another one."""
-    target = line.targets[0] if isinstance(line, ast.Assign) and len(line.targets) == 1 else None
-    return target.id if isinstance(target, ast.Name) else ""
-
-
-def _names_a_site(line: ast.stmt) -> bool:
-    """Whether it is a class with a name for a spider."""
-    return isinstance(line, ast.ClassDef) and "name" in map(_assigned, line.body)
-
-
-def _attributes(line: ast.stmt) -> dict[str, Any]:
-    """The attributes of a site's class. Raises ValueError if it has anything else."""
-    if not isinstance(line, ast.ClassDef) or not _is_site(line):
-        raise ValueError(f"line {line.lineno} is more than data")
-    found: dict[str, Any] = {"title": _title(ast.get_docstring(line))}
-    for inner in line.body:
-        if isinstance(inner, ast.Assign) and (name := _assigned(inner)):
-            found[name] = ast.literal_eval(inner.value)
-        elif not _is_text(inner):
-            raise ValueError(f"line {inner.lineno} is more than data")
-    return found
-
-
-def _imported(name: str) -> Iterator[Spec]:
-    for kind in vars(import_module(name)).values():
-        if not inspect.isclass(kind) or kind.__module__ != name or not getattr(kind, "name", None):
-            continue
-        if any((base.__module__, base.__name__) == ("scrapy.spiders", "Spider") for base in kind.__mro__):
-            given = {field.name: getattr(kind, field.name) for field in fields(Spec) if hasattr(kind, field.name)}
-            title = _title(inspect.cleandoc(kind.__doc__ or ""))
-            yield _spec(given | {"title": title, "is_news": hasattr(kind, "closed_since")})
-
-
-def _spec(given: dict[str, Any]) -> Spec:
-    known = {field.name: given[field.name] for field in fields(Spec) if field.name in given}
-    return Spec(**known | {"title": given["title"] or given["name"]})
-
-
-def _title(docstring: str | None) -> str:
-    return " ".join((docstring or "").partition("\n\n")[0].split())
+def _describe(name: str, spider: type) -> Spec:
+    attributes = {field.name: getattr(spider, field.name) for field in fields(Spec) if hasattr(spider, field.name)}
+    first_paragraph = inspect.cleandoc(spider.__doc__ or "").partition("\n\n")[0]
+    attributes["title"] = " ".join(first_paragraph.split()) or name
+    attributes["is_news"] = hasattr(spider, "closed_since")
+    return Spec(**attributes)

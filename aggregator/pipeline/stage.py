@@ -1,4 +1,4 @@
-"""The base class for a stage of the line."""
+"""The base class of the item pipelines in ITEM_PIPELINES."""
 
 import time
 from abc import ABC, abstractmethod
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class Stage(ABC):
-    """A stage of the line. Scrapy calls it for each page."""
+    """A Scrapy item pipeline that processes pages. Subclasses implement `process`."""
 
     def __init__(self, run: "Run") -> None:
         self.run = run
@@ -24,7 +24,7 @@ class Stage(ABC):
     @classmethod
     def from_crawler(cls, crawler: "Crawler") -> Self:
         """Called by Scrapy. The stage uses the run that all crawlers of the process share."""
-        return cls(cast("Run", _RunOf(crawler)))
+        return cls(cast("Run", _LazyRun(crawler)))
 
     @abstractmethod
     async def process(self, item: Item) -> Item:
@@ -33,7 +33,7 @@ class Stage(ABC):
     async def process_item(self, item: Item) -> Item:
         """Called by Scrapy. Runs `process`, and counts the page if it is dropped or quarantined.
 
-        What another spider yields, such as a dictionary, is no page, and is handed on as it is.
+        Items of other types, such as the dictionaries of a plain spider, pass through unchanged.
         """
         from scrapy.exceptions import DropItem
 
@@ -43,22 +43,22 @@ class Stage(ABC):
         try:
             return await self.process(item)
         except Drop as drop:
-            await self.run.dropped(item, drop)
+            await self.run.drop_item(item, drop)
             raise DropItem(f"{drop.reason} {item.page.url}") from None
         except (ArchiveFull, BadSetting, IndexUnavailable) as error:
             self.run.stop(error)
             raise DropItem(f"not stored {item.page.url}") from None
-        except Exception as error:  # noqa: BLE001 - a page that fails is quarantined and stops nothing
-            await self.run.quarantined(item, error)
+        except Exception as error:  # noqa: BLE001 - one failing page must not stop the crawl
+            await self.run.quarantine_item(item, error)
             raise DropItem(f"quarantined {item.page.url}") from None
         finally:
-            self.run.spending.stage(type(self).__name__.lower(), time.perf_counter() - start)
+            self.run.spending.record_stage(type(self).__name__.lower(), time.perf_counter() - start)
 
 
-class _RunOf:
-    """The run of a crawler, which is opened when a stage first uses it.
+class _LazyRun:
+    """Opens the crawler's run when a stage first uses it.
 
-    `scrapy shell` builds the stages without an event loop, and gives them no page.
+    `scrapy shell` builds the stages without an event loop, and never sends them a page.
     """
 
     def __init__(self, crawler: "Crawler") -> None:
@@ -66,7 +66,7 @@ class _RunOf:
 
     @cached_property
     def _run(self) -> "Run":
-        from aggregator.pipeline.run import Run
+        from aggregator.pipeline.run import Run  # worker processes import this module, and must not load the index
 
         return Run.of(self._crawler)
 

@@ -1,7 +1,7 @@
-"""Finds the story that a page belongs to where its address alone does not tell.
+"""Decides which stored story a page belongs to when its URL alone is not enough.
 
-A story keeps its id when its address changes. Two stories that were stored under two addresses become one. A page that
-declares the address of another story, or that shows a notice in place of its story, is not written over a story.
+A story keeps its id when its URL changes, and a story that was stored under two URLs is merged. A page never overwrites
+a story if it only declares that story's canonical URL, or if it shows an error notice where the story used to be.
 """
 
 import logging
@@ -14,189 +14,195 @@ from itertools import islice
 from aggregator.clusters.copies import NEAR_DUPLICATE, Text, likeness
 from aggregator.drops import SoftError
 from aggregator.index import Index
-from aggregator.index.queries.nodes import Between, Exact, both
-from aggregator.index.texts.revision import together
-from aggregator.index.texts.states import COPY
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, PageRecord, Story
 from aggregator.pipeline.item import Item
-from aggregator.text.url_paths import names_a_page
+from aggregator.query.nodes import Between, Exact, all_of
+from aggregator.query.states import COPY
+from aggregator.revisions.merge import combine_stories
+from aggregator.text.url_paths import identifies_page
 from aggregator.text.urls import canonical, story_id
 
 log = logging.getLogger(__name__)
 DAY = timedelta(days=1)
-PART = 100  # copies that are looked at together: a long story takes 50 kB
-KEPT = 500  # latest stories that declare another address than their own: those of one site are fetched together
-# Resemblance of telling words. The first lines on an event and the whole story have 0.6, others below 0.08.
-RELATED, UNRELATED = 0.3, 0.1
+DUPLICATES_PER_BATCH = 100  # a long story takes 50 kB
+MAX_RECENT_STORIES = 500  # enough, because the pages of one site are fetched together
+# Cosine similarity of the key terms. A first brief and the full story about an event have 0.6, others less than 0.08.
+RELATED = 0.3
+UNRELATED = 0.1
 
 
-class Addresses:
-    """The stories of one run whose pages have moved or declare other addresses."""
+class StoryIdResolver:
+    """Assigns story ids during one run, and merges the stories that have moved at its end."""
 
     def __init__(self, index: Index) -> None:
         self._index = index
-        self._moved: dict[str, str] = {}  # the id of a story by its address → the id under which it is stored
-        self._declared: dict[str, Story] = {}  # by id, stories that declare another address than their own
-        self._doubted: list[str] = []  # addresses that may lead to a new story by now, and are asked once more
-        self._sites = set[str]()
-        self._first: datetime | None = None  # fetch of the run
-        self._asked: dict[str, set[str]] = defaultdict(set)  # by id, the addresses in the page log
+        self._moved: dict[str, str] = {}  # the id computed from the new URL → the id that the story is stored under
+        self._recent: dict[str, Story] = {}  # by id: stories whose canonical URL is not the URL of their page
+        self._recheck_urls: list[str] = []  # may redirect to a new story by now, so they are fetched once more
+        self._sites: set[str] = set()
+        self._first_fetch: datetime | None = None
+        self._page_log_urls: dict[str, set[str]] = defaultdict(set)  # by story id
 
-    def settled(self, items: Sequence[Item]) -> list[Story | SoftError]:
-        """The stories of these items, in order, each with the id under which it is to be stored."""
+    def resolve(self, items: Sequence[Item]) -> list[Story | SoftError]:
+        """For each item, its story with the id to store it under, or the reason not to store it."""
         self._sites.update(item.page.site for item in items)
-        first = min(item.page.fetched for item in items)
-        self._first = min(self._first or first, first)
-        doubtful = {id for item in items for id in _doubtful(item)}
-        stored = {one.id: one for one in self._index.get([*doubtful]) if one} if doubtful else {}
-        return [self._settled(item, stored) for item in items]
+        earliest = min(item.page.fetched for item in items)
+        self._first_fetch = min(self._first_fetch or earliest, earliest)
+        ids = {related_id for item in items for related_id in _ids_to_compare(item)}
+        stored = {story.id: story for story in self._index.get([*ids]) if story} if ids else {}
+        return [self._resolve_item(item, stored) for item in items]
 
-    def _settled(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
-        story, known = self._addressed(item.read, stored), stored.get(item.record.story or "")
+    def _resolve_item(self, item: Item, stored: dict[str, Story]) -> Story | SoftError:
+        story = self._check_canonical_url(item.read, stored)
+        previous = stored.get(item.record.story or "")
         if item.record.url != story.canonical_url:
-            self._asked[story.id].add(item.record.url)
-        if known and known.id == story.id and _is_notice(story, known):
-            return SoftError(f"{story.url}: shows nothing of its story any more; nothing to do unless it lasts")
-        if known and known.canonical_url == story.canonical_url:
-            return replace(story, id=known.id)
-        if known and known.id != story.id and _are_one(known, story):
-            self._moved[story.id] = known.id
+            self._page_log_urls[story.id].add(item.record.url)
+        if previous and previous.id == story.id and _is_error_notice(story, previous):
+            return SoftError(f"{story.url}: the page no longer shows its story")
+        if previous and previous.canonical_url == story.canonical_url:
+            return replace(story, id=previous.id)
+        if previous and previous.id != story.id and _have_same_text(previous, story):
+            self._moved[story.id] = previous.id
         return replace(story, id=self._moved.get(story.id, story.id))
 
-    def _addressed(self, story: Story, stored: dict[str, Story]) -> Story:
-        """The story at the address that its page declares, or at its own if another story stands there."""
-        own = canonical(story.url)
-        if own == story.canonical_url:
-            other = self._declared.pop(story.id, None)
-            if other and not _may_be_one(other, story):
-                self._index.put([_at(other, canonical(other.url))])  # this story is written over it
+    def _check_canonical_url(self, story: Story, stored: dict[str, Story]) -> Story:
+        """Keep the canonical URL that the page declares, unless it belongs to a different story."""
+        page_url = canonical(story.url)
+        if page_url == story.canonical_url:
+            claimant = self._recent.pop(story.id, None)
+            if claimant and not _may_share_url(claimant, story):
+                # An earlier page wrongly declared this URL. Move it before this story overwrites it.
+                self._index.put([_with_canonical_url(claimant, canonical(claimant.url))])
             return story
-        namesake = stored.get(story.id)
-        if namesake and canonical(namesake.url) != own and not _may_be_one(namesake, story):
-            return _at(story, own)
-        self._declared[story.id] = stored[story.id] = story
-        if len(self._declared) > KEPT:
-            del self._declared[next(iter(self._declared))]
+        owner = stored.get(story.id)
+        if owner and canonical(owner.url) != page_url and not _may_share_url(owner, story):
+            return _with_canonical_url(story, page_url)
+        self._recent[story.id] = stored[story.id] = story
+        if len(self._recent) > MAX_RECENT_STORIES:
+            del self._recent[next(iter(self._recent))]
         return story
 
-    def join(self) -> Mapping[str, int]:
-        """Make one story of those that are stored under two addresses. Returns how many by site.
+    def merge_moved(self) -> Mapping[str, int]:
+        """Merge the stories that are stored under two URLs. Returns the number of merges by site.
 
-        The stories of the run must be grouped. Raises IndexUnavailable.
+        The stories of the run must have been deduplicated. Raises IndexUnavailable.
         """
-        joined: Counter[str] = Counter()
-        pairs = dict(self._moved)
-        if self._first:
-            pairs.update(self._copies(self._first))
-        for id, first_id in pairs.items():
-            first, other = self._index.get([_end(pairs, first_id), id])
-            if first is None:
+        merges: Counter[str] = Counter()
+        original_ids = dict(self._moved)
+        if self._first_fetch:
+            original_ids.update(self._find_moved_duplicates(self._first_fetch))
+        for moved_id, original_id in original_ids.items():
+            original, moved = self._index.get([_follow_moves(original_ids, original_id), moved_id])
+            if original is None:
                 continue
-            whole = together(first, other) if other else first
-            if other:
-                log.info("one story at two addresses site=%s %s %s", whole.site, other.canonical_url, whole.url)
-                self._index.load([whole])
-                self._index.delete([other.id])
-            joined[whole.site] += 1
-            self._note(whole, [one for one in (first, other) if one])
-        notes = [note for note in self._index.records(self._doubted) if note and not note.dead]
-        self._index.record([replace(note, next_due=note.next_due or note.checked) for note in notes])
-        return joined
+            merged = combine_stories(original, moved) if moved else original
+            if moved:
+                log.info("merged a story with two URLs site=%s %s %s", merged.site, moved.canonical_url, merged.url)
+                self._index.load([merged])
+                self._index.delete([moved.id])
+            merges[merged.site] += 1
+            self._update_page_log(merged, [story for story in (original, moved) if story])
+        records = [record for record in self._index.get_pages(self._recheck_urls) if record and not record.dead]
+        self._index.put_pages([replace(record, next_due=record.next_due or record.checked) for record in records])
+        return merges
 
-    def _copies(self, since: datetime) -> Iterator[tuple[str, str]]:
-        """The ids of copies that are the same story of the same site, each with that of the first."""
-        found = self._index.scan(both(Exact("is", COPY), Between(since, None, "fetched")))
-        copies = (copy for copy in found if copy.site in self._sites)
-        while some := [*islice(copies, PART)]:
-            for copy, first in zip(some, self._index.get([one.duplicate_of or "" for one in some]), strict=True):
-                if first is None or first.site != copy.site:
+    def _find_moved_duplicates(self, since: datetime) -> Iterator[tuple[str, str]]:
+        """(duplicate id, original id) for each duplicate that is the same story of the same site."""
+        is_replay = datetime.now(UTC) - since >= DAY
+        all_duplicates = self._index.scan(all_of(Exact("is", COPY), Between(since, None, "fetched")))
+        duplicates = (story for story in all_duplicates if story.site in self._sites)
+        while batch := list(islice(duplicates, DUPLICATES_PER_BATCH)):
+            originals = self._index.get([duplicate.duplicate_of or "" for duplicate in batch])
+            for duplicate, original in zip(batch, originals, strict=True):
+                if original is None or original.site != duplicate.site:
                     continue
-                if _is_same(first, copy):
-                    yield copy.id, first.id
-                elif first.fetched < since <= copy.first_seen and datetime.now(UTC) - since < DAY:  # no replay
-                    self._doubted.append(first.canonical_url)
+                if _is_same_story(original, duplicate):
+                    yield duplicate.id, original.id
+                elif original.fetched < since <= duplicate.first_seen and not is_replay:
+                    self._recheck_urls.append(original.canonical_url)
 
-    def _note(self, whole: Story, parts: Sequence[Story]) -> None:
-        """Have the page log know the story at all its addresses, and ask for it at one of them."""
-        urls = [*{url for one in (whole, *parts) for url in (one.canonical_url, *self._asked[one.id])}]
-        notes = {note.url: note for note in self._index.records(urls) if note}
-        latest = max(notes.values(), key=lambda note: note.checked or note.first_seen, default=None)
+    def _update_page_log(self, merged: Story, parts: Sequence[Story]) -> None:
+        """Point all URLs of a merged story to it. Only its canonical URL is fetched again."""
+        urls = {url for story in (merged, *parts) for url in (story.canonical_url, *self._page_log_urls[story.id])}
+        records = {record.url: record for record in self._index.get_pages([*urls]) if record}
+        latest = max(records.values(), key=lambda record: record.checked or record.first_seen, default=None)
         if latest is None:
             return
-        address = whole.url if whole.url != whole.canonical_url else ""
-        notes.setdefault(whole.canonical_url, replace(latest, url=whole.canonical_url, address=address))
-        self._index.record([_joined(note, whole, latest) for note in notes.values()])
+        address = merged.url if merged.url != merged.canonical_url else ""
+        records.setdefault(merged.canonical_url, replace(latest, url=merged.canonical_url, address=address))
+        self._index.put_pages([_point_to_story(record, merged, latest) for record in records.values()])
 
 
-def _joined(note: PageRecord, whole: Story, latest: PageRecord) -> PageRecord:
-    is_asked = note.url == whole.canonical_url
-    return replace(note, story=whole.id, checked=latest.checked, next_due=latest.next_due if is_asked else None)
+def _point_to_story(record: PageRecord, merged: Story, latest: PageRecord) -> PageRecord:
+    next_due = latest.next_due if record.url == merged.canonical_url else None
+    return replace(record, story=merged.id, checked=latest.checked, next_due=next_due)
 
 
-def _doubtful(item: Item) -> Iterator[str]:
-    """The ids of stored stories that must be known to say where a story belongs."""
-    story, known = item.read, item.record.story
-    if known and (known != story.id or story.published_source in NOT_OF_THE_PAGE):
-        yield known
+def _ids_to_compare(item: Item) -> Iterator[str]:
+    """The ids of the stored stories that are needed to decide where the item's story belongs."""
+    story, previous_id = item.read, item.record.story
+    if previous_id and (previous_id != story.id or story.published_source in NOT_OF_THE_PAGE):
+        yield previous_id
     if story.canonical_url != canonical(story.url):
         yield story.id
 
 
-def _at(story: Story, address: str) -> Story:
-    return replace(story, id=story_id(address), canonical_url=address)
+def _with_canonical_url(story: Story, url: str) -> Story:
+    return replace(story, id=story_id(url), canonical_url=url)
 
 
-def _end(pairs: Mapping[str, str], id: str) -> str:
-    """Where a story is in the end, if it has moved more than once."""
-    seen = {id}
-    while (following := pairs.get(id, id)) not in seen:
-        seen.add(id := following)
-    return id
+def _follow_moves(original_ids: Mapping[str, str], current_id: str) -> str:
+    """The final id of a story that may have moved more than once."""
+    seen = {current_id}
+    while (next_id := original_ids.get(current_id, current_id)) not in seen:
+        current_id = next_id
+        seen.add(current_id)
+    return current_id
 
 
-def _is_same(first: Story, copy: Story) -> bool:
-    """Whether a copy by the same outlet is the story itself, beyond doubt.
+def _is_same_story(original: Story, duplicate: Story) -> bool:
+    """Whether a duplicate on the same site is certainly the story itself.
 
-    An outlet may also print one notice at many addresses. These are different stories.
+    An outlet may also print the same notice at many URLs. Those are different stories.
     """
-    if first.published and copy.published and abs(first.published - copy.published) > DAY:
+    if original.published and duplicate.published and abs(original.published - duplicate.published) > DAY:
         return False
-    is_gone = any(absence.at > first.fetched for absence in first.absences)
-    is_in_two_sections = first.text_hash == copy.text_hash and _name(first) == _name(copy)
-    return (is_gone or is_in_two_sections) and first.title.casefold() == copy.title.casefold()
+    is_gone = any(absence.at > original.fetched for absence in original.absences)
+    is_in_two_sections = original.text_hash == duplicate.text_hash and _slug(original) == _slug(duplicate)
+    return (is_gone or is_in_two_sections) and original.title.casefold() == duplicate.title.casefold()
 
 
-def _name(story: Story) -> str:
-    """The last part of the address, which a story has in all sections of a site. A query is part of it if it names the
-    story."""
+def _slug(story: Story) -> str:
+    """The last segment of the URL, which is the same in all sections. It has the query if that identifies the story."""
     path, _, query = story.canonical_url.partition("?")
-    return (path if names_a_page(path) else f"{path}?{query}").rpartition("/")[2].casefold()
+    url = path if identifies_page(path) else f"{path}?{query}"
+    return url.rpartition("/")[2].casefold()
 
 
-def _are_one(one: Story, other: Story) -> bool:
-    """Whether two texts come from each other, where an address leads from one to the other."""
-    if one.text_hash == other.text_hash:
+def _have_same_text(first: Story, second: Story) -> bool:
+    """Whether one text is a version of the other. Only meaningful if one URL leads to the other."""
+    if first.text_hash == second.text_hash:
         return True
-    if HEADLINE in (one.kind, other.kind):
-        return _resemblance(one, other) >= RELATED
-    return likeness(Text.of(one.body), Text.of(other.body), 1.0) >= NEAR_DUPLICATE
+    if HEADLINE in (first.kind, second.kind):
+        return _term_similarity(first, second) >= RELATED
+    return likeness(Text.of(first.body), Text.of(second.body), 1.0) >= NEAR_DUPLICATE
 
 
-def _may_be_one(one: Story, other: Story) -> bool:
-    """Whether a page may declare the address of the other: it has its title, as a second page has, or its text."""
-    return one.title.casefold() == other.title.casefold() or _are_one(one, other)
+def _may_share_url(first: Story, second: Story) -> bool:
+    """Whether two pages may have one canonical URL: they have the same title (page 2 of a story), or the same text."""
+    return first.title.casefold() == second.title.casefold() or _have_same_text(first, second)
 
 
-def _is_notice(story: Story, stored: Story) -> bool:
-    """Whether a page shows no story any more: it names no day, and nothing that its story was about."""
+def _is_error_notice(story: Story, stored: Story) -> bool:
+    """Whether a page has lost its story: it has no date, and nothing in common with the stored text."""
     if story.published_source not in NOT_OF_THE_PAGE or HEADLINE in (story.kind, stored.kind):
         return False
-    return _resemblance(story, stored) < UNRELATED and not _may_be_one(story, stored)
+    return _term_similarity(story, stored) < UNRELATED and not _may_share_url(story, stored)
 
 
-def _resemblance(one: Story, other: Story) -> float:
-    """The cosine of the telling words of two stories, 0..1; 1 if they are not known."""
-    if one.profile is None or other.profile is None:
+def _term_similarity(first: Story, second: Story) -> float:
+    """The cosine similarity of the key terms of two stories, 0..1. It is 1 if either has no profile."""
+    if first.profile is None or second.profile is None:
         return 1.0
-    terms = other.profile.terms
-    return sum(weight * terms.get(term, 0.0) for term, weight in one.profile.terms.items())
+    terms = second.profile.terms
+    return sum(weight * terms.get(term, 0.0) for term, weight in first.profile.terms.items())

@@ -1,1 +1,1 @@
-"""Where stories are found: the base that every site shares, and one file a site."""
+"""The spiders: `NewsSpider`, which all sites share, and one file for each site."""

@@ -1,4 +1,4 @@
-"""Stories for Scrapy's feed exports: `-O`, `-o` and FEEDS write what `aggregator export` writes."""
+"""Makes Scrapy's feed exports (`-O`, `-o` and FEEDS) write the same fields as `aggregator export`."""
 
 import re
 from typing import Any, Final
@@ -7,19 +7,20 @@ from itemadapter import ItemAdapter
 from itemadapter.adapter import DictAdapter
 from scrapy.exporters import CsvItemExporter, XmlItemExporter
 
-from aggregator.pipeline.exports import cell, cells, record
+from aggregator.pipeline.exports import story_to_cells, story_to_dict
 from aggregator.pipeline.item import Item
+from aggregator.text.spreadsheet import escape_formula
 
-_UNWRITABLE = re.compile(r"[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # XML has no way to write these
+_INVALID_IN_XML = re.compile(r"[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 
 
-class Exported(DictAdapter):
-    """Shows an item of the line to Scrapy as the fields of its story; before it is read, as those of its page."""
+class StoryItemAdapter(DictAdapter):
+    """Presents an `Item` as the fields of its story, or as those of its page before the story is extracted."""
 
     def __init__(self, item: Item) -> None:
         page = item.page
-        unread = {"url": page.url, "site": page.site, "fetched": page.fetched.isoformat(), "status": page.status}
-        super().__init__(record(item.story) if item.story else unread)
+        page_fields = {"url": page.url, "site": page.site, "fetched": page.fetched.isoformat(), "status": page.status}
+        super().__init__(story_to_dict(item.story) if item.story else page_fields)
 
     @classmethod
     def is_item(cls, item: Any) -> bool:
@@ -30,36 +31,38 @@ class Exported(DictAdapter):
         return issubclass(item_class, Item)
 
 
-class Csv(CsvItemExporter):
-    """A row for each story, as in a CSV file of `aggregator export`. Other items are written as Scrapy does."""
+class StoryCsvExporter(CsvItemExporter):
+    """A row for each story, as in a CSV file of `aggregator export`. Other items are exported as usual."""
 
     def export_item(self, item: Any) -> None:
         if isinstance(item, Item) and item.story:
-            item = {name: cell(text) for name, text in cells(item.story).items()}
+            item = {name: escape_formula(text) for name, text in story_to_cells(item.story).items()}
         super().export_item(item)
 
 
-class Xml(XmlItemExporter):
-    """An element for each field that a story has. Other items are written as Scrapy does."""
+class StoryXmlExporter(XmlItemExporter):
+    """An element for each field that a story has. Other items are exported as usual."""
 
     def export_item(self, item: Any) -> None:
-        super().export_item(_elements(record(item.story)) if isinstance(item, Item) and item.story else item)
+        if isinstance(item, Item) and item.story:
+            item = _prepare_for_xml(story_to_dict(item.story))
+        super().export_item(item)
 
 
-def _elements(fields: dict[str, Any]) -> dict[str, Any]:
-    """The fields without those that are empty. Names of authors are no names of elements."""
-    pages = [{"name": name, "url": url} for name, url in fields["author_urls"].items()]
-    found: dict[str, Any] = _written(fields | {"author_urls": pages})
-    return found
+def _prepare_for_xml(fields: dict[str, Any]) -> Any:
+    """`author_urls` becomes a list, because the names of authors are not valid element names."""
+    author_urls = [{"name": name, "url": url} for name, url in fields["author_urls"].items()]
+    return _clean(fields | {"author_urls": author_urls})
 
 
-def _written(value: Any) -> Any:
+def _clean(value: Any) -> Any:
+    """Remove empty fields, and characters that XML cannot represent."""
     if isinstance(value, dict):
-        return {name: _written(inner) for name, inner in value.items() if inner not in (None, [], "")}
+        return {name: _clean(inner) for name, inner in value.items() if inner not in (None, [], "")}
     if isinstance(value, list):
-        return [_written(inner) for inner in value]
-    return _UNWRITABLE.sub("", value) if isinstance(value, str) else value
+        return [_clean(inner) for inner in value]
+    return _INVALID_IN_XML.sub("", value) if isinstance(value, str) else value
 
 
-EXPORTERS: Final = {"csv": f"{__name__}.{Csv.__name__}", "xml": f"{__name__}.{Xml.__name__}"}
-ItemAdapter.ADAPTER_CLASSES = (Exported, *ItemAdapter.ADAPTER_CLASSES)
+EXPORTERS: Final = {"csv": f"{__name__}.StoryCsvExporter", "xml": f"{__name__}.StoryXmlExporter"}
+ItemAdapter.ADAPTER_CLASSES = (StoryItemAdapter, *ItemAdapter.ADAPTER_CLASSES)

@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.archive import compaction, runs
 from aggregator.archive.compaction import compact
-from aggregator.archive.runs import DONE, INCOMING, Archive
+from aggregator.archive.runs import DONE, INCOMING, ArchiveWriter
 from aggregator.model import Page
 
 NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
@@ -16,7 +16,7 @@ NOW = datetime(2026, 11, 25, 12, tzinfo=UTC)
 
 def run(folder: Path, name: str, *urls: str, part: str = DONE) -> None:
     """A run of that name."""
-    with Archive(folder) as written:
+    with ArchiveWriter(folder) as written:
         for url in urls:
             written.write(Page(url, b"<p>Nova Vale left the island.</p>", "isle", NOW))
     target = folder / part / f"{name}.warc.gz"
@@ -25,7 +25,7 @@ def run(folder: Path, name: str, *urls: str, part: str = DONE) -> None:
 
 
 def urls(folder: Path, *parts: str) -> list[str]:
-    return [page.url for path in runs.files(folder, *parts) for page in runs.pages(path)]
+    return [page.url for path in runs.list_files(folder, *parts) for page in runs.read_pages(path)]
 
 
 @pytest.fixture
@@ -42,7 +42,7 @@ def folder(tmp_path: Path) -> Path:
 def test_the_runs_of_a_settled_day_become_one_with_all_their_pages(folder: Path) -> None:
     before = urls(folder, DONE)
     assert compact(folder, NOW) == (3, 1)
-    assert [runs.run_name(path) for path in runs.files(folder, DONE)] == [
+    assert [runs.run_name(path) for path in runs.list_files(folder, DONE)] == [
         "20261120T100000Z-aaaaaaaa",
         "20261124T100000Z-bbbbbbbb",
         "20261124T100001Z-bbbbbbbb",
@@ -61,8 +61,8 @@ def test_what_is_not_done_is_left_alone(folder: Path) -> None:
 
 
 def test_no_file_grows_beyond_its_limit(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    sizes = [path.stat().st_size for path in runs.files(folder, DONE)]  # they differ by a few bytes
-    monkeypatch.setattr(compaction, "LARGEST", 2 * max(sizes))
+    sizes = [path.stat().st_size for path in runs.list_files(folder, DONE)]  # they differ by a few bytes
+    monkeypatch.setattr(compaction, "MAX_FILE_BYTES", 2 * max(sizes))
     before = urls(folder, DONE)
     assert compact(folder, NOW) == (2, 1)
     assert urls(folder, DONE) == before
@@ -77,7 +77,7 @@ def test_a_compaction_that_is_cut_off_loses_nothing(folder: Path, monkeypatch: p
     assert set(urls(folder, DONE)) == before
     compact(folder, NOW)
     assert set(urls(folder, DONE)) == before
-    assert len(runs.files(folder, DONE)) == 3
+    assert len(runs.list_files(folder, DONE)) == 3
 
 
 def _cut_off(path: Path) -> None:
@@ -85,19 +85,19 @@ def _cut_off(path: Path) -> None:
 
 
 def test_a_run_that_pages_are_taken_out_of_meanwhile_is_joined_without_them(folder: Path) -> None:
-    first = runs.files(folder, DONE)[0]
+    first = runs.list_files(folder, DONE)[0]
     with ThreadPoolExecutor(1) as thread:
-        with runs.alone(first):  # as an excision that has begun
+        with runs.open_exclusive(first):  # as an excision that has begun
             joining = thread.submit(compact, folder, NOW)
             scratch = first.with_suffix(".scratch")
-            pages = [*runs.records(runs.files(folder, DONE)[1])]
-            scratch.write_bytes(runs.files(folder, DONE)[1].read_bytes()[pages[0].start : pages[0].end])
+            pages = [*runs.read_records(runs.list_files(folder, DONE)[1])]
+            scratch.write_bytes(runs.list_files(folder, DONE)[1].read_bytes()[pages[0].start : pages[0].end])
             scratch.rename(first)
         joining.result(timeout=30)
     assert "https://isle.example/0" not in urls(folder, DONE)
 
 
 def test_a_run_that_is_gone_since_it_was_listed_is_left_to_the_next_time(folder: Path) -> None:
-    paths = [*runs.files(folder, DONE)]
-    assert not compaction._join([*paths[:2], folder / DONE / "gone.warc.gz"])
-    assert runs.files(folder, DONE) == tuple(paths)
+    paths = [*runs.list_files(folder, DONE)]
+    assert not compaction._concatenate([*paths[:2], folder / DONE / "gone.warc.gz"])
+    assert runs.list_files(folder, DONE) == tuple(paths)

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, Archive
+from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.model import Headline, Page
 
@@ -26,18 +26,18 @@ def page(number: int = 1, **fields: object) -> Page:
 
 
 def written(folder: Path, count: int) -> Path:
-    with Archive(folder) as run:
+    with ArchiveWriter(folder) as run:
         for number in range(count):
             run.write(page(number))
-    return runs.files(folder, DONE)[0]
+    return runs.list_files(folder, DONE)[0]
 
 
 def test_what_is_no_file_is_no_part_of_the_archive(tmp_path: Path) -> None:
     path = written(tmp_path, 1)
     (tmp_path / DONE / "folder.warc.gz").mkdir()
     (tmp_path / INCOMING / "folder.warc.gz").mkdir(parents=True)
-    assert runs.files(tmp_path, DONE) == (path,)
-    assert runs.leftovers(tmp_path) == ()
+    assert runs.list_files(tmp_path, DONE) == (path,)
+    assert runs.unfinished_files(tmp_path) == ()
 
 
 def test_a_page_comes_back_as_it_was(tmp_path: Path) -> None:
@@ -50,20 +50,20 @@ def test_a_page_comes_back_as_it_was(tmp_path: Path) -> None:
         listed=datetime(2026, 11, 22, tzinfo=UTC),
         headline=Headline("A loaf\r\nfor 5 €", "<p>Été</p>", datetime(2026, 11, 22, tzinfo=UTC), ("Ada",)),
     )
-    with Archive(tmp_path) as run:
+    with ArchiveWriter(tmp_path) as run:
         run.write(told)
-    assert list(runs.pages(runs.files(tmp_path, DONE)[0])) == [told]
+    assert list(runs.read_pages(runs.list_files(tmp_path, DONE)[0])) == [told]
 
 
 def test_pages_come_back_in_the_order_of_their_fetch(tmp_path: Path) -> None:
-    urls = [found.url for found in runs.pages(written(tmp_path, 20))]
+    urls = [found.url for found in runs.read_pages(written(tmp_path, 20))]
     assert urls == [f"https://news.example/{number}" for number in range(20)]
 
 
 def test_a_header_cannot_begin_a_line_of_its_own(tmp_path: Path) -> None:
-    with Archive(tmp_path) as run:
+    with ArchiveWriter(tmp_path) as run:
         run.write(page(headers={"x": "a\r\nEtag: forged"}))
-    (found,) = runs.pages(runs.files(tmp_path, DONE)[0])
+    (found,) = runs.read_pages(runs.list_files(tmp_path, DONE)[0])
     assert "etag" not in found.headers
 
 
@@ -72,7 +72,7 @@ def test_a_cut_tail_costs_the_last_page_only(tmp_path: Path, lost_bytes: int, ca
     path = written(tmp_path, 5)
     path.write_bytes(path.read_bytes()[:-lost_bytes])
     with caplog.at_level(logging.WARNING):
-        assert len(list(runs.pages(path))) == 4
+        assert len(list(runs.read_pages(path))) == 4
     assert "damaged after pages=4" in caplog.text
     assert str(path) in caplog.text
 
@@ -81,22 +81,22 @@ def test_a_cut_tail_costs_the_last_page_only(tmp_path: Path, lost_bytes: int, ca
 def test_a_garbled_tail_costs_no_page(tmp_path: Path, tail: bytes) -> None:
     path = written(tmp_path, 5)
     path.write_bytes(path.read_bytes() + tail)
-    assert len(list(runs.pages(path))) == 5
+    assert len(list(runs.read_pages(path))) == 5
 
 
 def test_a_run_without_a_page_leaves_no_file(tmp_path: Path) -> None:
-    with Archive(tmp_path):
+    with ArchiveWriter(tmp_path):
         pass
-    assert runs.files(tmp_path, INCOMING, DONE) == ()
+    assert runs.list_files(tmp_path, INCOMING, DONE) == ()
 
 
 def test_a_run_that_is_not_acknowledged_stays_in_incoming(tmp_path: Path) -> None:
-    run = Archive(tmp_path)
+    run = ArchiveWriter(tmp_path)
     run.write(page())
-    assert runs.leftovers(tmp_path) == ()  # it is being written
+    assert runs.unfinished_files(tmp_path) == ()  # it is being written
     run.close(is_done=False)
     run.close(is_done=True)  # closing twice changes nothing
-    assert [path.parent.name for path in runs.leftovers(tmp_path)] == [INCOMING]
+    assert [path.parent.name for path in runs.unfinished_files(tmp_path)] == [INCOMING]
 
 
 def test_the_file_of_a_killed_run_is_a_leftover_with_its_pages(tmp_path: Path) -> None:
@@ -110,16 +110,16 @@ def test_the_file_of_a_killed_run_is_a_leftover_with_its_pages(tmp_path: Path) -
     child = subprocess.Popen([sys.executable, "-c", code, str(tmp_path)], stdout=subprocess.PIPE)
     assert child.stdout is not None
     assert child.stdout.readline() == b"written\n"
-    assert runs.leftovers(tmp_path) == ()
+    assert runs.unfinished_files(tmp_path) == ()
     os.kill(child.pid, signal.SIGKILL)
     child.wait()
     child.stdout.close()
-    (left,) = runs.leftovers(tmp_path)
-    assert [found.url for found in runs.pages(left)] == ["https://news.example/1"]
+    (left,) = runs.unfinished_files(tmp_path)
+    assert [found.url for found in runs.read_pages(left)] == ["https://news.example/1"]
 
 
 def test_a_full_disk_is_said_and_leaves_whole_records(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    run = Archive(tmp_path)
+    run = ArchiveWriter(tmp_path)
     run.write(page(1))
 
     class Full:
@@ -137,16 +137,16 @@ def test_a_full_disk_is_said_and_leaves_whole_records(tmp_path: Path, monkeypatc
 
     with monkeypatch.context() as patch:
         patch.setattr(run, "_file", Full())
-        with pytest.raises(ArchiveFull, match=r"ARCHIVE_DIR.*No space left.*make room"):
+        with pytest.raises(ArchiveFull, match=r"ARCHIVE_DIR.*No space left.*Free some disk space"):
             run.write(page(2))
     run.write(page(3))  # room again
     run.close(is_done=True)
-    found = [page.url for page in runs.pages(runs.files(tmp_path, DONE)[0])]
+    found = [page.url for page in runs.read_pages(runs.list_files(tmp_path, DONE)[0])]
     assert found == ["https://news.example/1", "https://news.example/3"]
 
 
 def test_a_short_write_is_a_full_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with Archive(tmp_path) as run:
+    with ArchiveWriter(tmp_path) as run:
         with monkeypatch.context() as patch:
             real = run._file
 
@@ -161,35 +161,35 @@ def test_a_short_write_is_a_full_disk(tmp_path: Path, monkeypatch: pytest.Monkey
             with pytest.raises(ArchiveFull, match="only 7 of"):
                 run.write(page())
         run.write(page(9))
-    assert [page.url for page in runs.pages(runs.files(tmp_path, DONE)[0])] == ["https://news.example/9"]
+    assert [page.url for page in runs.read_pages(runs.list_files(tmp_path, DONE)[0])] == ["https://news.example/9"]
 
 
 def test_an_archive_that_cannot_be_written_says_which_folder(tmp_path: Path) -> None:
     (tmp_path / "archive").write_text("a file")
     with pytest.raises(ArchiveFull, match=r"ARCHIVE_DIR: .*archive"):
-        Archive(tmp_path / "archive")
+        ArchiveWriter(tmp_path / "archive")
 
 
 def test_runs_are_found_by_name(tmp_path: Path) -> None:
     path = written(tmp_path, 1)
-    assert runs.find(tmp_path, (runs.run_name(path),)) == (path,)
+    assert runs.find_runs(tmp_path, (runs.run_name(path),)) == (path,)
     with pytest.raises(BadInput, match="'nowhere' is not in the archive"):
-        runs.find(tmp_path, ("nowhere",))
+        runs.find_runs(tmp_path, ("nowhere",))
 
 
 def test_quarantine_is_a_part_of_its_own(tmp_path: Path) -> None:
-    run = Archive(tmp_path, QUARANTINE)
+    run = ArchiveWriter(tmp_path, QUARANTINE)
     run.write(page(), error="reading failed\nbadly")
     run.close(is_done=False)
-    (path,) = runs.unlocked(tmp_path, QUARANTINE)
-    assert [found.url for found in runs.pages(path)] == ["https://news.example/1"]
+    (path,) = runs.unlocked_files(tmp_path, QUARANTINE)
+    assert [found.url for found in runs.read_pages(path)] == ["https://news.example/1"]
     assert runs.size_bytes(tmp_path) == path.stat().st_size
 
 
 def test_the_names_of_runs_sort_in_the_order_of_their_beginnings(tmp_path: Path) -> None:
     names = []
     for _ in range(20):  # in less than a second
-        archive = Archive(tmp_path)
+        archive = ArchiveWriter(tmp_path)
         names.append(archive.run)
         archive.close(is_done=True)
     assert names == sorted(names)

@@ -15,7 +15,7 @@ from scrapy.http import HtmlResponse, Response
 from scrapy.utils.reactor import install_reactor
 from twisted.python.failure import Failure
 
-from aggregator.fetch.reasons import reason
+from aggregator.fetch.reasons import failure_reason
 
 ADDON = {"aggregator.fetch.addon.Fetch": 100}
 QUICK: dict[str, Any] = {
@@ -91,7 +91,7 @@ class Asker(Spider):
     def failed(self, failure: Failure) -> None:
         request = failure.request  # type: ignore[attr-defined]
         asked = request.cb_kwargs["asked"]
-        self.outcomes[asked] = Outcome(request.url, b"", reason(failure), str(failure.value))
+        self.outcomes[asked] = Outcome(request.url, b"", failure_reason(failure), str(failure.value))
 
 
 class Lines(logging.Handler):

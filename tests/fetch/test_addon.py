@@ -11,9 +11,9 @@ from scrapy.settings import Settings
 from scrapy.spiders import Spider
 
 from aggregator.errors import BadSetting
-from aggregator.fetch.addon import SWITCHES, VALUES, Fetch, paces
+from aggregator.fetch.addon import DEFAULTS, OPTIONAL_COMPONENTS, Fetch, get_throttles
 from aggregator.fetch.guarding.guard import Guard
-from aggregator.fetch.pace import Paces
+from aggregator.fetch.throttle import HostThrottles
 from tests.servers import HostileServer
 
 
@@ -30,9 +30,9 @@ def updated(**values: object) -> Settings:
     return crawler.settings
 
 
-@pytest.mark.parametrize("name", VALUES)
+@pytest.mark.parametrize("name", DEFAULTS)
 def test_a_project_that_sets_nothing_has_the_safe_value(name: str) -> None:
-    assert updated()[name] == VALUES[name]
+    assert updated()[name] == DEFAULTS[name]
 
 
 @pytest.mark.parametrize(
@@ -72,14 +72,14 @@ def test_only_http_and_https_have_a_transfer() -> None:
 
 def test_the_parts_say_so_if_the_add_on_is_missing() -> None:
     with pytest.raises(BadSetting, match="ADDONS"):
-        paces(Crawler(Plain))
+        get_throttles(Crawler(Plain))
 
 
 def test_the_parts_of_one_crawl_share_their_paces() -> None:
     crawler = Crawler(Plain, Settings({"ADDONS": {"aggregator.fetch.addon.Fetch": 100}}))
     crawler.addons.load_settings(crawler.settings)
-    assert isinstance(paces(crawler), Paces)
-    assert paces(crawler) is paces(crawler)
+    assert isinstance(get_throttles(crawler), HostThrottles)
+    assert get_throttles(crawler) is get_throttles(crawler)
 
 
 SPIDER = """
@@ -117,7 +117,7 @@ def test_scrapys_own_command_is_guarded_and_ends_without_a_murmur(
 
 
 @pytest.mark.parametrize("is_on", [True, False])
-@pytest.mark.parametrize("part", SWITCHES)
+@pytest.mark.parametrize("part", OPTIONAL_COMPONENTS)
 def test_a_part_of_scrapy_is_loaded_only_if_its_setting_is_on(part: str, is_on: bool) -> None:
-    settings = updated(**{SWITCHES[part]: is_on})
+    settings = updated(**{OPTIONAL_COMPONENTS[part]: is_on})
     assert (part in {**settings["DOWNLOADER_MIDDLEWARES_BASE"], **settings["EXTENSIONS_BASE"]}) is is_on

@@ -15,7 +15,7 @@ from scrapy.spidermiddlewares.httperror import HttpError
 from twisted.python.failure import Failure
 
 from aggregator.fetch import failures
-from aggregator.fetch.reasons import reason
+from aggregator.fetch.reasons import failure_reason
 
 
 @pytest.mark.parametrize(
@@ -32,18 +32,18 @@ from aggregator.fetch.reasons import reason
         (IgnoreRequest("for another reason"), "ignored"),
         (HttpError(Response("http://news.example/", status=410)), "http 410"),
         (ZeroDivisionError("x"), "error ZeroDivisionError"),
-        *((kind("x"), kind.reason) for kind in failures.Unfetched.__subclasses__()),
+        *((kind("x"), kind.reason) for kind in failures.FetchError.__subclasses__()),
     ],
 )
 def test_every_failure_has_a_short_reason(error: Exception, expected: str) -> None:
-    assert reason(error) == expected
-    assert reason(Failure(error)) == expected  # type: ignore[no-untyped-call]
+    assert failure_reason(error) == expected
+    assert failure_reason(Failure(error)) == expected  # type: ignore[no-untyped-call]
 
 
 def test_a_status_is_a_reason() -> None:
-    assert reason(404) == "http 404"
+    assert failure_reason(404) == "http 404"
 
 
 def test_no_two_failures_share_their_reason() -> None:
-    kinds = failures.Unfetched.__subclasses__()
+    kinds = failures.FetchError.__subclasses__()
     assert len({kind.reason for kind in kinds}) == len(kinds)

@@ -5,15 +5,15 @@ from itertools import pairwise
 import pytest
 
 from aggregator.fetch.identity import PRODUCT
-from aggregator.fetch.robots import MAX_BYTES, Rules
+from aggregator.fetch.robots import MAX_BYTES, RobotsRules
 from tests.effort import effort
 from tests.exchange import Exchange
 from tests.fetch.crawls import Crawls
 from tests.servers import HostileServer
 
 
-def rules(text: str) -> Rules:
-    return Rules(text.encode(), PRODUCT)
+def rules(text: str) -> RobotsRules:
+    return RobotsRules(text.encode(), PRODUCT)
 
 
 def test_a_rule_for_us_counts_before_the_rule_for_all() -> None:
@@ -44,7 +44,9 @@ def test_lines_may_end_in_a_carriage_return_alone() -> None:
 
 @pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig", "utf-16"])
 def test_rules_are_read_in_the_charset_of_an_editor(charset: str) -> None:
-    assert not Rules("User-agent: *\nDisallow: /closed".encode(charset), PRODUCT).allow("http://news.example/closed")
+    assert not RobotsRules("User-agent: *\nDisallow: /closed".encode(charset), PRODUCT).allow(
+        "http://news.example/closed"
+    )
 
 
 def test_a_name_with_a_version_is_our_name() -> None:
@@ -69,7 +71,7 @@ def test_a_line_that_is_cut_in_the_middle_forbids_nothing() -> None:
     padding = "# padding padding\n" * 40_000
     text = (head + padding)[: MAX_BYTES - len("Disallow: /")] + "\n"
     text = text[: MAX_BYTES - len("Disallow: /")] + "Disallow: /private\n"
-    assert Rules(text.encode()[:MAX_BYTES], PRODUCT).allow("http://news.example/story")
+    assert RobotsRules(text.encode()[:MAX_BYTES], PRODUCT).allow("http://news.example/story")
 
 
 def test_ten_thousand_names_over_twenty_thousand_rules_are_read_quickly() -> None:

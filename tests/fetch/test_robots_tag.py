@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.fetch.identity import PRODUCT
-from aggregator.fetch.robots_tag import forbids_index, joined
+from aggregator.fetch.robots_tag import forbids_index, join_headers
 
 
 @pytest.mark.parametrize(
@@ -25,4 +25,4 @@ from aggregator.fetch.robots_tag import forbids_index, joined
     ],
 )
 def test_a_page_is_kept_out_by_what_is_said_to_all_or_to_us(values: list[str], expected: bool) -> None:
-    assert forbids_index(joined(values)) is expected
+    assert forbids_index(join_headers(values)) is expected

@@ -13,8 +13,8 @@ from typing import Any
 from aggregator.archive import runs
 from aggregator.archive.runs import INCOMING
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import PageRecord, Story
+from aggregator.query.nodes import Everything
 from aggregator.text.urls import canonical
 from tests.forked import Command
 from tests.pipeline.memory import Memory
@@ -131,7 +131,7 @@ class House:
         """What the page log says of a page that it knows."""
         opened = open_index(self.index)
         try:
-            (found,) = opened.records([canonical(url)])
+            (found,) = opened.get_pages([canonical(url)])
         finally:
             opened.close()
         assert found is not None, url
@@ -142,14 +142,14 @@ class House:
         records = [replace(self.record(url), next_due=LONG_AGO) for url in urls]
         opened = open_index(self.index)
         try:
-            opened.record(records)
+            opened.put_pages(records)
         finally:
             opened.close()
 
     def incoming(self) -> list[str]:
         """URLs of the pages that wait to be indexed."""
-        return list(_urls(runs.files(self.archive, INCOMING)))
+        return list(_urls(runs.list_files(self.archive, INCOMING)))
 
 
 def _urls(paths: Iterable[Path]) -> Iterable[str]:
-    return (page.url for path in paths for page in runs.pages(path))
+    return (page.url for path in paths for page in runs.read_pages(path))

@@ -1,7 +1,7 @@
 """What a crawl came to is kept for whoever asks later."""
 
 from aggregator.index import open_index
-from aggregator.operations import accounts
+from aggregator.operations import crawl_history
 from tests.exchange import STORY
 from tests.pipeline.house import House
 from tests.spiders.paper import Paper
@@ -13,7 +13,7 @@ def test_a_crawl_leaves_its_account_and_what_it_spent_and_a_replay_does_not(hous
     told = house.crawl().account["daily"]
     house.begin("replay", "--all").end()
     index = open_index(house.index)
-    (account,), line = accounts.accounts(index), accounts.line(index)
+    (account,), line = crawl_history.load_histories(index), crawl_history.load_timings(index)
     index.close()
     assert (account.site, account.crawls) == ("daily", 1)
     assert account.total.counts == {name: told[name] for name in account.total.counts}

@@ -7,7 +7,14 @@ import pytest
 import settings
 from aggregator.config import Config
 from aggregator.errors import BadSetting, UnknownSite
-from aggregator.pipeline.crawl import MOST_OF_A_SITE_BYTES, _settings, chosen, crawl, known_sites, plan
+from aggregator.pipeline.crawl import (
+    MAX_PENDING_BYTES_PER_SITE,
+    _crawl_settings,
+    build_plan,
+    crawl,
+    select_sites,
+    site_names,
+)
 from aggregator.pipeline.run import Run
 
 CLOSED = "intouch"  # an outlet that ended in 2025
@@ -21,25 +28,25 @@ def config(tmp_path: Path) -> Config:
 
 
 def test_a_closed_site_is_known_and_allowed_in_every_and_not_crawled(config: Config) -> None:
-    assert CLOSED in known_sites(config)
-    assert CLOSED not in chosen(config, ())
-    assert set(plan(config).sites) == set(chosen(config, ()))
+    assert CLOSED in site_names(config)
+    assert CLOSED not in select_sites(config, ())
+    assert set(build_plan(config).sites) == set(select_sites(config, ()))
 
 
 def test_sites_that_are_named_are_taken_once_and_in_their_order(config: Config) -> None:
-    assert chosen(config, ("variety", CLOSED, "tmz", "variety")) == ("variety", CLOSED, "tmz")
+    assert select_sites(config, ("variety", CLOSED, "tmz", "variety")) == ("variety", CLOSED, "tmz")
     with pytest.raises(UnknownSite, match="did you mean variety"):
-        chosen(config, ("varietyy",))
+        select_sites(config, ("varietyy",))
 
 
 def test_a_pace_for_an_unknown_site_is_refused(config: Config) -> None:
-    with pytest.raises(BadSetting, match="'nowhere' is not known"):
-        plan(config.model_copy(update={"every": {"nowhere": "1h"}}))
+    with pytest.raises(BadSetting, match="unknown site 'nowhere'"):
+        build_plan(config.model_copy(update={"every": {"nowhere": "1h"}}))
 
 
 def test_several_sites_do_not_write_one_file(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(settings, "FEEDS", {"stories.jsonl": {"format": "jsonl"}}, raising=False)
-    with Run(config) as run, pytest.raises(BadSetting, match=r"2 sites would write 'stories.jsonl' at once"):
+    with Run(config) as run, pytest.raises(BadSetting, match=r"2 sites would write to 'stories.jsonl' at once"):
         crawl(run, ("tmz", "variety"))
 
 
@@ -47,6 +54,6 @@ def test_what_a_project_sets_for_scrapy_wins_over_the_defaults_of_a_crawl(
     config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(settings, "DOWNLOADER_STATS", True, raising=False)
-    made = _settings(config, 2)
+    made = _crawl_settings(config, 2)
     assert made.getbool("DOWNLOADER_STATS")
-    assert made.getint("SCRAPER_SLOT_MAX_ACTIVE_SIZE") == MOST_OF_A_SITE_BYTES
+    assert made.getint("SCRAPER_SLOT_MAX_ACTIVE_SIZE") == MAX_PENDING_BYTES_PER_SITE

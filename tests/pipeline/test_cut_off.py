@@ -86,7 +86,7 @@ def house(tmp_path: Path, daily: Paper) -> House:
 @pytest.fixture
 def left(house: House, undisturbed: House) -> Path:
     """The undisturbed run's file in the new house, as a killed run leaves it."""
-    (done,) = runs.files(undisturbed.archive, DONE)
+    (done,) = runs.list_files(undisturbed.archive, DONE)
     (house.archive / INCOMING).mkdir(parents=True)
     return Path(shutil.copy(done, house.archive / INCOMING))
 
@@ -143,7 +143,7 @@ def test_a_replay_that_is_killed_is_finished_by_the_next_crawl(house: House, und
 def test_a_run_whose_file_was_cut_off_is_finished_and_the_lost_page_fetched_again(
     house: House, undisturbed: House, left: Path
 ) -> None:
-    *_, last = runs.pages(left)
+    *_, last = runs.read_pages(left)
     left.write_bytes(left.read_bytes()[:-100])
     ended = house.crawl()
     assert (ended.status, ended.account["daily"]["new"]) == (0, 1)

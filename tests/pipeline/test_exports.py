@@ -12,7 +12,7 @@ CREDIT = Attribution(outlet="Harbour Post", kind="insider", start=0, end=5, text
 
 
 def test_a_record_has_the_fields_of_the_contract_in_order() -> None:
-    assert tuple(records.record(story())) == records.STORED
+    assert tuple(records.story_to_dict(story())) == records.EXPORT_FIELDS
 
 
 def test_a_json_line_tells_people_dates_and_credits() -> None:
@@ -26,26 +26,26 @@ def test_a_json_line_tells_people_dates_and_credits() -> None:
 
 
 def test_people_who_are_not_known_come_last_and_without_an_id() -> None:
-    told = records.record(replace(story(), names=(UnlinkedName("Ida Umber", "mention", 0.2),)))
+    told = records.story_to_dict(replace(story(), names=(UnlinkedName("Ida Umber", "mention", 0.2),)))
     assert told["people"][-1] == {"id": None, "name": "Ida Umber", "role": "mention", "salience": 0.2, "qid": None}
     assert [set(person) for person in told["people"]] == [set(told["people"][0])] * len(told["people"])
 
 
 def test_what_became_of_a_page_has_the_fields_of_the_contract_in_order() -> None:
-    read = records.outcome(7, "https://a.example/1", story())
-    assert tuple(read) == records.READ
+    read = records.read_result(7, "https://a.example/1", story())
+    assert tuple(read) == records.READ_FIELDS
     assert (read["id"], read["url"], read["kind"], read["dropped"], read["error"]) == (
         7, "https://a.example/1", "story", None, None,
     )  # fmt: skip
 
 
 def test_a_dropped_page_says_what_it_is_and_why() -> None:
-    read = records.outcome("a", "", kind="gallery", dropped="gallery")
+    read = records.read_result("a", "", kind="gallery", dropped="gallery")
     assert (read["kind"], read["dropped"], read["title"], read["people"]) == ("gallery", "gallery", None, [])
 
 
 def test_a_page_in_error_has_no_kind() -> None:
-    read = records.outcome("a", "", error="line 3 is not JSON")
+    read = records.read_result("a", "", error="line 3 is not JSON")
     assert (read["kind"], read["dropped"], read["error"]) == (None, None, "line 3 is not JSON")
 
 
@@ -71,7 +71,7 @@ def test_a_csv_cell_keeps_paragraphs_and_quotes_and_loses_control_characters() -
 def test_changes_and_notices_are_told_whole_and_in_a_table_by_kind() -> None:
     edit = Edit(2, NOON, "silent", 0.25, False)
     told = replace(story(), notices=(Notice("update", "Update: She came."),), edits=(edit,), removed=NOON)
-    record = records.record(told)
+    record = records.story_to_dict(told)
     assert record["notices"] == [{"kind": "update", "text": "Update: She came."}]
     assert record["edits"] == [
         {"number": 2, "at": "2026-11-20T12:00:00Z", "kind": "silent", "share": 0.25, "is_minor": False}
@@ -84,9 +84,9 @@ def test_changes_and_notices_are_told_whole_and_in_a_table_by_kind() -> None:
 
 def test_what_was_read_was_published_on_the_day_of_its_publisher() -> None:
     evening = replace(story(), published=NOON + timedelta(hours=14), published_offset=-300)
-    assert records.outcome(1, "", evening)["published"] == "2026-11-20T21:00:00-05:00"
-    assert records.record(evening)["published"] == "2026-11-21T02:00:00Z"
-    assert records.outcome(1, "", replace(evening, published_offset=None))["published"] == "2026-11-21T02:00:00Z"
+    assert records.read_result(1, "", evening)["published"] == "2026-11-20T21:00:00-05:00"
+    assert records.story_to_dict(evening)["published"] == "2026-11-21T02:00:00Z"
+    assert records.read_result(1, "", replace(evening, published_offset=None))["published"] == "2026-11-21T02:00:00Z"
 
 
 def test_evidence_and_extra_text_follow_the_older_columns() -> None:
@@ -104,10 +104,10 @@ def test_evidence_and_extra_text_follow_the_older_columns() -> None:
         ("speaker", "Ada Marsh"),
         ("extra_text", "Twice the socks"),
     ]
-    assert list(records.record(denial).items())[-5:] == expected
-    assert list(records.outcome(1, "", denial).items())[-5:] == expected
+    assert list(records.story_to_dict(denial).items())[-5:] == expected
+    assert list(records.read_result(1, "", denial).items())[-5:] == expected
 
 
 def test_a_story_without_evidence_has_no_label_and_no_status() -> None:
-    record = records.record(replace(story(), main_claim=Claim(None, "none")))
+    record = records.story_to_dict(replace(story(), main_claim=Claim(None, "none")))
     assert [record[name] for name in ("status", "label", "sentence", "speaker")] == [None] * 4

@@ -12,7 +12,7 @@ def test_an_imported_export_keeps_its_extra_text_and_loses_its_verdict() -> None
         main_claim=Claim("confirmed", "seen"),
         evidence=Evidence("on_record", "A sentence that is not in the text."),
     )
-    for fields in (exports.record(original), exports.cells(original)):
-        imported = imports.story(fields, "", NOON)
+    for fields in (exports.story_to_dict(original), exports.story_to_cells(original)):
+        imported = imports.parse_story(fields, "", NOON)
         assert imported.extra_text == original.extra_text
         assert (imported.main_claim, imported.evidence) == (None, None)

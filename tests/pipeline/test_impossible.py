@@ -49,7 +49,7 @@ def test_an_index_that_cannot_be_reached_is_one_sentence_and_nothing_is_asked(da
     assert len(ended.err.splitlines()) == 1
     assert "127.0.0.1:1" in ended.err
     assert paper.asked == []
-    assert runs.files(daily.archive, INCOMING, DONE) == ()
+    assert runs.list_files(daily.archive, INCOMING, DONE) == ()
 
 
 def test_an_index_of_another_version_is_one_sentence_and_nothing_is_asked(daily: House, paper: Paper) -> None:
@@ -94,9 +94,9 @@ def test_a_full_disk_stops_the_crawl_and_the_next_one_with_room_gets_everything(
     assert len([path for path, _ in paper.asked if path.startswith("/story/")]) < STORIES
     assert "ARCHIVE_DIR" in sentences(ended)
     assert "make room" in sentences(ended)
-    (left,) = runs.files(daily.archive, INCOMING)
+    (left,) = runs.list_files(daily.archive, INCOMING)
     assert left.stat().st_size <= ROOM_BYTES
-    whole = [page.url for page in runs.pages(left)]
+    whole = [page.url for page in runs.read_pages(left)]
     assert 0 < len(whole) < STORIES
     assert daily.stories().keys() <= set(whole)
 

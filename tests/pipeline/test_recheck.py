@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from aggregator.model import PageRecord
-from aggregator.pipeline.recheck import LONGEST_PAUSE, after_failure, after_success, is_due, is_missed
+from aggregator.pipeline.recheck import MAX_PAUSE, after_failure, after_success, is_due, should_retry_dead
 
 NOW = datetime(2026, 11, 20, 12, tzinfo=UTC)
 RECORD = PageRecord(url="https://example.com/a", site="example", first_seen=NOW)
@@ -54,7 +54,7 @@ def test_failures_pause_longer_each_time_and_end_in_death_with_the_last_reason()
 
 def test_the_pause_never_exceeds_a_day_nor_overflows() -> None:
     record = after_failure(replace(RECORD, failures=5000), NOW, "timeout", max_failures=9999)
-    assert record.next_due == NOW + LONGEST_PAUSE
+    assert record.next_due == NOW + MAX_PAUSE
 
 
 def test_a_page_that_is_gone_is_asked_once_more_and_then_never() -> None:
@@ -96,11 +96,11 @@ def test_a_listed_page_that_is_not_there_is_asked_again_after_ever_longer_pauses
     for _ in range(8):
         assert lost.checked is not None
         later = lost.checked
-        while not is_missed(lost, later):
+        while not should_retry_dead(lost, later):
             later += timedelta(minutes=10)
         pauses.append((later - lost.checked) / timedelta(hours=1))
         lost = replace(lost, checked=later)
     assert pauses[:2] == [0.5, pytest.approx(2 / 3)]
     assert pauses == sorted(pauses)
     assert pauses[-1] == 24
-    assert not is_missed(replace(lost, story="s"), NOW + timedelta(days=99))
+    assert not should_retry_dead(replace(lost, story="s"), NOW + timedelta(days=99))

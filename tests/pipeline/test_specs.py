@@ -1,4 +1,4 @@
-"""What a spec says is the same, read as text or imported."""
+"""Listing the sites of a project."""
 
 from dataclasses import fields
 from pathlib import Path
@@ -6,24 +6,35 @@ from pathlib import Path
 import pytest
 
 from aggregator.errors import BadSetting
-from aggregator.pipeline.specs import Spec, _imported, specs
+from aggregator.pipeline.specs import Spec, load_specs
 from aggregator.spiders.discovery.site import Site
 
 SHIPPED = ("aggregator.spiders",)
 
 
-def test_the_shipped_specs_say_the_same_as_their_classes() -> None:
-    read = specs(SHIPPED)
-    assert len(read) > 70
-    for name, spec in read.items():
-        assert list(_imported(f"aggregator.spiders.{name}")) == [spec]
+def test_a_spec_has_the_attributes_and_the_docstring_of_its_spider() -> None:
+    specs = load_specs(SHIPPED)
+    assert len(specs) > 70
+    assert specs["tmz"] == Spec(
+        "tmz", "TMZ: celebrity news and scandal, Los Angeles. English, US.", feeds=("https://www.tmz.com/rss.xml",)
+    )
 
 
-def test_the_specs_of_the_demo_are_read_as_text() -> None:
-    read = specs(("aggregator.demo.spiders",))
-    assert read
-    for name, spec in read.items():
-        assert list(_imported(f"aggregator.demo.spiders.{name}")) == [spec]
+def test_a_later_module_replaces_a_site_of_the_same_name(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "owntmz.py").write_text(
+        "from aggregator.spiders.base import NewsSpider\n\nclass Own(NewsSpider):\n    name = 'tmz'\n    every = '5m'\n"
+    )
+    assert load_specs((*SHIPPED, "owntmz"))["tmz"].every == "5m"
+
+
+def test_the_broken_module_of_a_package_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "badpackage").mkdir()
+    (tmp_path / "badpackage" / "__init__.py").touch()
+    (tmp_path / "badpackage" / "quay.py").write_text("import nowhere_at_all\n")
+    with pytest.raises(BadSetting, match=r"'badpackage\.quay' cannot be imported"):
+        load_specs(("badpackage",))
 
 
 def test_the_defaults_are_those_of_a_site() -> None:
@@ -31,14 +42,14 @@ def test_the_defaults_are_those_of_a_site() -> None:
     assert all(getattr(Site, field.name) == field.default for field in fields(Spec) if field.name not in own)
 
 
-def test_a_spec_that_is_more_than_data_is_imported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_computed_attributes_and_plain_spiders_are_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "ownspecs.py").write_text(
         "import scrapy\nfrom aggregator.spiders.base import NewsSpider\n\nHOST = 'own.example'\n\n"
         "class Own(NewsSpider):\n    name = 'own'\n    feeds = (f'https://{HOST}/feed',)\n\n"
         "class Plain(scrapy.Spider):\n    name = 'plain'\n"
     )
-    found = specs((*SHIPPED, "ownspecs"))
+    found = load_specs((*SHIPPED, "ownspecs"))
     assert found["own"].feeds == ("https://own.example/feed",)
     assert (found["own"].title, found["own"].is_news, found["plain"].is_news) == ("own", True, False)
 
@@ -51,4 +62,4 @@ def test_a_module_that_cannot_be_imported_is_named(
     if source is not None:
         (tmp_path / "badspecs.py").write_text(source)
     with pytest.raises(BadSetting, match="SPIDER_MODULES: 'badspecs' cannot be imported"):
-        specs(("badspecs",))
+        load_specs(("badspecs",))

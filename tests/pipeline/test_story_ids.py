@@ -12,7 +12,7 @@ from aggregator.index import open_index
 from aggregator.index.embedded import record
 from aggregator.model import Story
 from aggregator.pipeline import story_ids
-from aggregator.pipeline.story_ids import Addresses
+from aggregator.pipeline.story_ids import StoryIdResolver
 from tests.index.stories import START, grouped, held, wire
 from tests.invented import events
 from tests.pipeline.house import Ended, House
@@ -150,15 +150,20 @@ def test_a_replay_of_the_archive_finds_the_same_stories(crawled: Crawled) -> Non
 
 
 def test_few_copies_are_held_at_once_however_many_there_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for module, name, most in ((story_ids, "PART", 5), (record, "PART", 5), (record, "PAGE", 0), (record, "FEW", 0)):
+    for module, name, most in (
+        (story_ids, "DUPLICATES_PER_BATCH", 5),
+        (record, "PART", 5),
+        (record, "PAGE", 0),
+        (record, "FEW", 0),
+    ):
         monkeypatch.setattr(module, name, most)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     stories = (wire(f"s{number}", "notice", site="copied") for number in range(60))
     grouped(index, [replace(one, canonical_url=f"https://news.example/{one.id}/notice") for one in stories])
-    known = Addresses(index)
+    known = StoryIdResolver(index)
     known._sites.add("copied")
     found, most = [], 0
-    for pair in known._copies(START):
+    for pair in known._find_moved_duplicates(START):
         found.append(pair)
         most = max(most, held("copied"))
     assert len(found) == 59

@@ -4,17 +4,17 @@ import time
 from datetime import UTC, datetime
 
 from aggregator.index import open_index
-from aggregator.index.leases.lease import held
-from aggregator.schedule.timing.past import Past, Pasts
-from aggregator.schedule.work.account import told
+from aggregator.schedule.timing.history import JobHistory, JobRecord
+from aggregator.schedule.work.summary import summarise_output
+from aggregator.store.lease import active_leases
 from tests.pipeline.house import LONGEST_S, Crawling, House
 from tests.spiders.paper import Paper
 
 
-def past(house: House, job: str) -> Past:
+def past(house: House, job: str) -> JobRecord:
     index = open_index(house.index)
     try:
-        found = Pasts(index).of(job)
+        found = JobHistory(index).get(job)
     finally:
         index.close()
     assert found is not None
@@ -50,12 +50,12 @@ def test_what_came_of_a_crawl_is_noted_and_the_lease_is_released(house: House, p
     ended = house.crawl("isle")
     noted = past(house, "crawl isle")
     assert noted.ended is not None
-    assert (noted.account, noted.failures) == (told("crawl isle", ended.out), 0)
+    assert (noted.account, noted.failures) == (summarise_output("crawl isle", ended.out), 0)
     assert "2 asked" in noted.account
     assert noted.rhythm is not None
     index = open_index(house.index)
     try:
-        assert not held(index, datetime.now(UTC))
+        assert not active_leases(index, datetime.now(UTC))
     finally:
         index.close()
 

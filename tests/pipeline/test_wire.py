@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import Story
+from aggregator.query.nodes import Everything
 from tests.index.conftest import BACKENDS, addressed
 from tests.invented import Event, events
 from tests.pipeline.house import House

@@ -22,7 +22,7 @@ from aggregator.drops import EmptyPage
 from aggregator.errors import AggregatorError
 from aggregator.index import open_index
 from aggregator.model import Page, PageRecord
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.run import Run
 from aggregator.spiders.base import NewsSpider
 from aggregator.stage import Item, Stage
@@ -45,7 +45,7 @@ class Crawl:
     """What came of a crawl. lines: logged with WARNING and above. error: what stopped it."""
 
     pages: list[Page]
-    tally: Tally
+    tally: CrawlCounts
     lines: list[str]
     error: AggregatorError | None
 
@@ -135,7 +135,7 @@ class Crawls:
         """What the page log says after the crawl."""
         index = open_index(self.index)
         try:
-            return index.records(urls)
+            return index.get_pages(urls)
         finally:
             index.close()
 
@@ -143,7 +143,7 @@ class Crawls:
         """Change the page log before a crawl."""
         index = open_index(self.index)
         try:
-            index.record(records)
+            index.put_pages(records)
         finally:
             index.close()
 

@@ -36,7 +36,7 @@ def test_an_argument_has_the_type_of_the_attribute(name: str, text: str, value: 
 
 @pytest.mark.parametrize(("name", "text"), [("max_age_days", "many"), ("has_whole_feed", "perhaps")])
 def test_an_argument_that_is_no_such_value_is_refused(name: str, text: str) -> None:
-    with pytest.raises(BadInput, match=f"-a {name}={text}: write a value like"):
+    with pytest.raises(BadInput, match=f"-a {name}={text}: expected a value like"):
         Patient(**{name: text})
 
 
@@ -50,7 +50,7 @@ def test_the_command_line_wins_over_the_environment_and_that_over_the_spider_and
     given = scrapy_settings(Config.load(values), {"ROBOTSTXT_OBEY": True})
     crawler = Crawler(Patient, given)
     crawler.addons.load_settings(crawler.settings)
-    config = Config.checked(crawler.settings)
+    config = Config.from_settings(crawler.settings)
     assert (config.max_failures, config.max_stories_per_crawl, config.listing_depth) == (settings.MAX_FAILURES, 3, 8)
     assert config.robotstxt_obey is True
     assert crawler.settings.getint("DEPTH_LIMIT") == 4

@@ -15,8 +15,8 @@ from aggregator.demo.spiders.farandula import Farandula
 from aggregator.demo.spiders.glimmer import Glimmer
 from aggregator.demo.spiders.scoopster import Scoopster
 from aggregator.model import PageRecord
-from aggregator.operations.standing import standing
-from aggregator.spiders.base import MOST_QUEUED, NewsSpider
+from aggregator.operations.site_status import site_status
+from aggregator.spiders.base import MAX_QUEUED_REQUESTS, NewsSpider
 from tests.invented import events
 from tests.spiders.crawls import Crawls, open_pool
 from tests.spiders.paper import Paper, Sheet
@@ -49,7 +49,7 @@ def test_a_story_that_a_feed_links_to_becomes_a_page_of_the_line(crawls: Crawls,
 
 
 def test_each_story_of_a_long_feed_is_asked_once_though_few_requests_are_queued(crawls: Crawls, paper: Paper) -> None:
-    stories = [f"/story/{number}" for number in range(2 * MOST_QUEUED + 1)]
+    stories = [f"/story/{number}" for number in range(2 * MAX_QUEUED_REQUESTS + 1)]
     feed = paper.feed("/feed", *stories)
     crawl = crawls.crawl({"feeds": (feed,)}, [paper.address], MAX_STORIES_PER_CRAWL=len(stories))
     assert sorted(crawl.paths) == sorted(stories)
@@ -62,7 +62,7 @@ def test_a_second_crawl_right_after_the_first_asks_for_no_story(crawls: Crawls, 
     crawl = crawls.crawl(site, [paper.address])
     assert [path for path, _ in paper.asked if path.startswith("/story")] == []
     assert paper.statuses("/feed") == [304]
-    assert (crawl.pages, standing(crawl.tally)) == ([], "works")
+    assert (crawl.pages, site_status(crawl.tally)) == ([], "works")
 
 
 def test_a_feed_that_changed_leads_to_its_new_story_only(crawls: Crawls, paper: Paper) -> None:

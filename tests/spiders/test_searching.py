@@ -4,8 +4,8 @@ from datetime import UTC, datetime, timedelta
 from email.utils import format_datetime
 
 from aggregator.index import open_index
-from aggregator.spiders.discovery.memory import Memory
 from aggregator.spiders.discovery.site import Source
+from aggregator.spiders.discovery.state import DiscoveryState
 from tests.spiders.crawls import Crawls
 from tests.spiders.paper import Paper, Sheet
 
@@ -21,11 +21,11 @@ def sitemap(paper: Paper, path: str, *links: str) -> str:
     return paper.url(path)
 
 
-def remembered(crawls: Crawls, *feeds: str) -> Memory:
+def remembered(crawls: Crawls, *feeds: str) -> DiscoveryState:
     """What is remembered of the site whose spec names these feeds."""
     index = open_index(crawls.index)
     try:
-        return Memory.of(index, "site", [Source("feed", url) for url in feeds])
+        return DiscoveryState.load(index, "site", [Source("feed", url) for url in feeds])
     finally:
         index.close()
 
@@ -35,7 +35,7 @@ def later(crawls: Crawls, *feeds: str) -> None:
     memory = remembered(crawls, *feeds)
     index = open_index(crawls.index)
     old = NOW - timedelta(days=2)
-    Memory(memory.spec, memory.found, old, memory.worked and old, memory.sought and old, seen=memory.seen).write(
+    DiscoveryState(memory.spec, memory.found, old, memory.worked and old, memory.sought and old, seen=memory.seen).save(
         index, "site"
     )
     index.close()

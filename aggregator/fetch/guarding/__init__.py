@@ -1,0 +1,1 @@
+"""Keeps requests away from private addresses (protection against server-side request forgery)."""

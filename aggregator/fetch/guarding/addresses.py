@@ -1,4 +1,4 @@
-"""Which IP addresses belong to the public internet."""
+"""Decides which IP addresses are on the public internet."""
 
 import ipaddress
 import re
@@ -6,7 +6,7 @@ import unicodedata
 from collections.abc import Iterable
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 
-# Our own table, and not `ipaddress.is_global`: that calls multicast global, and changed between releases of Python.
+# `ipaddress.is_global` is not used: it counts multicast as global, and differs between Python versions.
 NOT_PUBLIC_V4 = tuple(
     IPv4Network(text)
     for text in (
@@ -31,7 +31,7 @@ NOT_PUBLIC_V4 = tuple(
         "240.0.0.0/4",  # reserved, broadcast
     )
 )
-PUBLIC_V6 = IPv6Network("2000::/3")  # all that has been given out; loopback, ULA, link-local and multicast are outside
+PUBLIC_V6 = IPv6Network("2000::/3")  # global unicast; loopback, ULA, link-local and multicast are outside
 NOT_PUBLIC_V6 = tuple(
     IPv6Network(text)
     for text in (
@@ -44,13 +44,13 @@ NOT_PUBLIC_V6 = tuple(
 SIX_TO_FOUR = IPv6Network("2002::/16")
 NAT64 = IPv6Network("64:ff9b::/96")
 NUMBER = re.compile(r"0x[0-9a-f]*|[0-9]+")
-NUMERIC = re.compile(r"(?:.*\.)?(?:0x[0-9a-f]*|[0-9]+)")  # a host that ends in a number is an address or nothing
+NUMERIC = re.compile(r"(?:.*\.)?(?:0x[0-9a-f]*|[0-9]+)")  # a host that ends in a number is an IP address or invalid
 
 
 def is_public(ip: str) -> bool:
-    """Whether a canonical IPv4 or IPv6 address, with or without a zone, may be reached by anybody.
+    """Whether a canonical IPv4 or IPv6 address, with or without a zone, is on the public internet.
 
-    Of IPv6 forms that carry an IPv4 address (mapped, 6to4, NAT64) the inner one decides. No address is not public.
+    If an IPv6 address embeds an IPv4 address (mapped, 6to4, NAT64), that one decides. Invalid input is not public.
     """
     try:
         address = ipaddress.ip_address(ip)
@@ -60,17 +60,17 @@ def is_public(ip: str) -> bool:
 
 
 def _is_public_v4(address: IPv4Address) -> bool:
-    return not _is_in(address, NOT_PUBLIC_V4)
+    return not _in_any_network(address, NOT_PUBLIC_V4)
 
 
 def _is_public_v6(address: IPv6Address) -> bool:
-    inner = _inner(address)
-    if inner is not None:
-        return _is_public_v4(inner)
-    return address.scope_id is None and address in PUBLIC_V6 and not _is_in(address, NOT_PUBLIC_V6)
+    embedded = _embedded_ipv4(address)
+    if embedded is not None:
+        return _is_public_v4(embedded)
+    return address.scope_id is None and address in PUBLIC_V6 and not _in_any_network(address, NOT_PUBLIC_V6)
 
 
-def _inner(address: IPv6Address) -> IPv4Address | None:
+def _embedded_ipv4(address: IPv6Address) -> IPv4Address | None:
     if address.ipv4_mapped is not None:
         return address.ipv4_mapped
     if address in SIX_TO_FOUR:
@@ -78,15 +78,17 @@ def _inner(address: IPv6Address) -> IPv4Address | None:
     return IPv4Address(int(address) & 0xFFFFFFFF) if address in NAT64 else None
 
 
-def _is_in(address: IPv4Address | IPv6Address, networks: Iterable[IPv4Network] | Iterable[IPv6Network]) -> bool:
+def _in_any_network(
+    address: IPv4Address | IPv6Address, networks: Iterable[IPv4Network] | Iterable[IPv6Network]
+) -> bool:
     return any(address in network for network in networks)
 
 
-def literal(host: str) -> str | None:
-    """The canonical address that the host of a URL spells, None if it is a name.
+def parse_ip_literal(host: str) -> str | None:
+    """The canonical IP address that the host of a URL spells, or None if the host is a name.
 
-    Reads what operating systems read: decimal, octal and hexadecimal parts, one to four of them, full-width digits,
-    a trailing dot, brackets and a zone. Raises ValueError if it looks like an address and is none.
+    Accepts what operating systems do: decimal, octal and hexadecimal parts, one to four of them, full-width digits,
+    a trailing dot, brackets and a zone. Raises ValueError if it looks like an address but is invalid.
     """
     text = unicodedata.normalize("NFKC", host).strip().lower().rstrip(".")
     if text.startswith("[") and text.endswith("]"):
@@ -97,14 +99,14 @@ def literal(host: str) -> str | None:
         return None
     parts = text.split(".")
     if len(parts) > 4 or not all(NUMBER.fullmatch(part) for part in parts):
-        raise ValueError(f"{host!r} ends in a number and is no IPv4 address")
-    *first, last = (_number(part) for part in parts)
+        raise ValueError(f"{host!r} ends in a number but is not an IPv4 address")
+    *first, last = (_parse_number(part) for part in parts)
     if any(number > 255 for number in first) or last >= 256 ** (4 - len(first)):
         raise ValueError(f"{host!r} has a part that is too large for an IPv4 address")
-    return str(IPv4Address(sum(number << 8 * (3 - place) for place, number in enumerate(first)) + last))
+    return str(IPv4Address(sum(number << 8 * (3 - position) for position, number in enumerate(first)) + last))
 
 
-def _number(part: str) -> int:
+def _parse_number(part: str) -> int:
     if part.startswith("0x"):
         return int(part[2:] or "0", 16)
     return int(part, 8 if part.startswith("0") else 10)

@@ -1,4 +1,4 @@
-"""Downloader middleware: no request to where the crawler must not go."""
+"""Downloader middleware that rejects requests to private addresses and blocked ports."""
 
 import logging
 
@@ -7,16 +7,16 @@ from scrapy.crawler import Crawler
 from scrapy.http import Request
 
 from aggregator.fetch.failures import Forbidden
-from aggregator.fetch.guarding.targets import allowed_hosts, check, target
+from aggregator.fetch.guarding.targets import allowed_hosts, check_url, parse_target
 
 log = logging.getLogger(__name__)
 
 
 class Guard:
-    """Refuse forbidden targets before anything else sees the request, and keep one pace for each host and port.
+    """Checks each URL before any other middleware sees it, and gives each host and port its own download slot.
 
-    First requests, redirects, meta refreshes and robots.txt all come through here; a redirect from https to http is
-    followed, as nothing secret is sent. What a name resolves to is checked at the connection.
+    Redirects, meta refreshes and robots.txt requests pass through here, too. A redirect from https to http is allowed,
+    because nothing secret is sent. The addresses that a host name resolves to are checked when connecting.
     """
 
     def __init__(self, crawler: Crawler) -> None:
@@ -26,25 +26,25 @@ class Guard:
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> "Guard":
-        """With ALLOWED_PRIVATE_HOSTS as the exempt pairs."""
+        """Reads ALLOWED_PRIVATE_HOSTS, which are exempt from the checks."""
         return cls(crawler)
 
     def request_scheduled(self, request: Request, spider: Spider) -> None:
-        """Queue the request under its own host and port; a forbidden one is refused later, and counted."""
+        """Set the download slot before the request is queued. A forbidden request is rejected and counted later."""
         try:
-            request.meta["download_slot"] = target(request.url).slot
+            request.meta["download_slot"] = parse_target(request.url).slot
         except Forbidden:
-            log.debug("queued a request that will be refused %s", request.url)
+            log.debug("queued a request that will be rejected %s", request.url)
 
     def process_request(self, request: Request) -> None:
         """Raises Forbidden."""
-        request.meta["download_slot"] = check(request.url, self._allowed).slot
-        # Our transfers use no proxy: it would resolve names by itself, and nobody could say where a request ends.
+        request.meta["download_slot"] = check_url(request.url, self._allowed).slot
+        # A proxy resolves host names itself, which bypasses our checks. Only the one in PROXY is trusted.
         if request.meta.get("proxy"):
-            raise Forbidden(f"{request.url!r} is to be asked through a proxy, which may lead anywhere; ask it directly")
+            raise Forbidden(f"{request.url!r} has a proxy in its meta, which is not supported. Use the PROXY setting")
 
     def process_exception(self, request: Request, exception: Exception) -> None:
-        """Count what was refused, here or at the connection."""
+        """Count the requests that were rejected, here or when connecting."""
         if isinstance(exception, Forbidden):
             self._stats.inc_value("fetch/forbidden")
-            log.info("refused a request: %s", exception)
+            log.info("rejected a request: %s", exception)

@@ -1,4 +1,4 @@
-"""From a host name to the addresses that may be connected to."""
+"""A DNS resolver and a socket factory that allow only public addresses."""
 
 import asyncio
 import socket
@@ -10,10 +10,10 @@ from aggregator.fetch.guarding.addresses import is_public
 
 
 class PublicResolver(AbstractResolver):
-    """Give out public addresses only.
+    """Returns public addresses only.
 
-    The connection is made to the very address that was checked, so that a name cannot be public when it is checked and
-    private when it is used (DNS rebinding).
+    The connection goes to the same address that was checked. So a name cannot be public during the check and private
+    afterwards (DNS rebinding).
     """
 
     async def resolve(
@@ -21,44 +21,44 @@ class PublicResolver(AbstractResolver):
     ) -> list[ResolveResult]:
         """The public addresses of a name. Raises Forbidden if it has none, OSError if it cannot be resolved."""
         try:
-            found = await asyncio.get_running_loop().getaddrinfo(
+            results = await asyncio.get_running_loop().getaddrinfo(
                 host, port, family=family, type=socket.SOCK_STREAM, flags=socket.AI_ADDRCONFIG
             )
-        except UnicodeError as error:  # an empty label, or one of more than 63 letters
-            raise Forbidden(f"{host!r} is no host name ({error}); leave the URL out") from error
+        except UnicodeError as error:  # an empty label, or one of more than 63 characters
+            raise Forbidden(f"{host!r} is not a valid host name ({error})") from error
         public = [
             ResolveResult(
                 hostname=host,
                 host=str(sockaddr[0]),
                 port=port,
-                family=kind,
+                family=address_family,
                 proto=protocol,
                 flags=int(socket.AI_NUMERICHOST | socket.AI_NUMERICSERV),
             )
-            for kind, _, protocol, _, sockaddr in found
+            for address_family, _, protocol, _, sockaddr in results
             if is_public(str(sockaddr[0]))
         ]
         if not public:
-            addresses = ", ".join(sorted({str(sockaddr[0]) for *_, sockaddr in found}))
+            addresses = ", ".join(sorted({str(sockaddr[0]) for *_, sockaddr in results}))
             raise Forbidden(
-                f"{host!r} resolves to {addresses}, which is not public; "
-                f"to allow it on purpose add '{host}:{port}' to ALLOWED_PRIVATE_HOSTS"
+                f"{host!r} resolves to {addresses}, which is not public. "
+                f"To allow it, add '{host}:{port}' to ALLOWED_PRIVATE_HOSTS"
             )
         return public
 
     async def close(self) -> None:
-        """Nothing is held open."""
+        """There is nothing to release."""
 
 
 def public_socket(
     address: tuple[int | socket.AddressFamily, int | socket.SocketKind, int, str, tuple[object, ...]],
 ) -> socket.socket:
-    """The socket for a connection to exactly this address: the last gate, whatever led here.
+    """Create the socket for a connection. This last check holds however the address was obtained.
 
-    Raises Forbidden before a socket exists.
+    Raises Forbidden if the address is not public.
     """
-    family, kind, protocol, _, sockaddr = address
+    family, socket_type, protocol, _, sockaddr = address
     host = str(sockaddr[0])
     if not is_public(host):
-        raise Forbidden(f"a connection to {host!r} was refused: it is not public; see ALLOWED_PRIVATE_HOSTS")
-    return socket.socket(family=family, type=kind, proto=protocol)
+        raise Forbidden(f"Did not connect to {host!r}, which is not public; see ALLOWED_PRIVATE_HOSTS")
+    return socket.socket(family=family, type=socket_type, proto=protocol)

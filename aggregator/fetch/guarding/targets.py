@@ -1,4 +1,4 @@
-"""The host and port that a URL leads to, and whether the crawler may go there."""
+"""Parses the host and port of a URL, and checks that the crawler may connect to them."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING
 from yarl import URL
 
 from aggregator.errors import BadSetting, ForbiddenAddress
-from aggregator.fetch.guarding.addresses import is_public, literal
+from aggregator.fetch.guarding.addresses import is_public, parse_ip_literal
 
 if TYPE_CHECKING:
     from aggregator.fetch.failures import Forbidden
 
 SCHEMES = ("http", "https")
-# Services that could be harmed by an HTTP request and serve no news: mail, name, file, remote access, databases, chat.
+# Ports of services that an HTTP request could harm: mail, DNS, file transfer, remote access, databases, chat.
 BLOCKED_PORTS = frozenset(
     {0, 1, 7, 9, 11, 13, 15, 17, 19, 20, 21, 22, 23, 25, 37, 42, 43, 53, 69, 77, 79, 87, 95, 101, 102, 103, 104, 109}
     | {110, 111, 113, 115, 117, 119, 123, 135, 137, 139, 143, 161, 179, 389, 427, 445, 465, 512, 513, 514, 515, 526}
@@ -26,7 +26,7 @@ BLOCKED_PORTS = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """Where a URL leads. host: lower case, an IP address in canonical form without brackets."""
+    """host: a name in lower case, or a canonical IP address without brackets. is_literal: it is an IP address."""
 
     scheme: str
     host: str
@@ -35,55 +35,55 @@ class Target:
 
     @property
     def slot(self) -> str:
-        """ "host:port": what one pace is kept for; the brackets of IPv6 stay."""
+        """The key for rate limits and ALLOWED_PRIVATE_HOSTS: "host:port", with IPv6 addresses in brackets."""
         return f"[{self.host}]:{self.port}" if ":" in self.host else f"{self.host}:{self.port}"
 
 
-@lru_cache(maxsize=1024)  # asked three times a request
-def target(url: str) -> Target:
-    """Where a URL leads, read by the parser that the connection is made with.
+@lru_cache(maxsize=1024)  # called three times for each request
+def parse_target(url: str) -> Target:
+    """Parse a URL with the same parser that the connection uses.
 
-    Raises Forbidden for another scheme than http and https, for user names in it, and for what is no URL.
+    Raises Forbidden if the URL is invalid, is not http or https, or has a user name.
     """
     try:
         parsed = URL(url, encoded=True)
         host, port = (parsed.raw_host or "").rstrip("."), parsed.port
-        address = literal(host) if host else None
+        address = parse_ip_literal(host) if host else None
     except ValueError as error:
-        raise _forbidden(f"{url!r} is no URL that can be asked ({error}); leave it out") from error
+        raise _forbidden(f"{url!r} is not a valid URL ({error})") from error
     if parsed.scheme not in SCHEMES or not host or port is None:
-        raise _forbidden(f"{url!r} is not http or https with a host; only these are fetched")
+        raise _forbidden(f"{url!r} is not an http or https URL with a host")
     if parsed.raw_user is not None or parsed.raw_password is not None:
-        raise _forbidden(f"{url!r} has a user name in it; write the URL without")
+        raise _forbidden(f"{url!r} contains a user name. Remove it from the URL")
     return Target(parsed.scheme, address or host.lower(), port, address is not None)
 
 
-def check(url: str, allowed: Collection[str]) -> Target:
-    """Where a URL leads, if the crawler may go there; a name is checked again when it is resolved.
+def check_url(url: str, allowed: Collection[str]) -> Target:
+    """The target of a URL, if the crawler may connect to it. A host name is checked again when it is resolved.
 
-    allowed: exempt pairs, as `allowed_hosts` gives them. Raises Forbidden.
+    allowed: the exempt slots, from `allowed_hosts`. Raises Forbidden.
     """
-    found = target(url)
-    if found.slot in allowed:
-        return found
-    if found.is_literal and not is_public(found.host):
+    target = parse_target(url)
+    if target.slot in allowed:
+        return target
+    if target.is_literal and not is_public(target.host):
         raise _forbidden(
-            f"{url!r} leads to the address {found.host!r}, which is not public; "
-            f"to allow it on purpose add {found.slot!r} to ALLOWED_PRIVATE_HOSTS"
+            f"{url!r} points to the address {target.host!r}, which is not public. "
+            f"To allow it, add {target.slot!r} to ALLOWED_PRIVATE_HOSTS"
         )
-    if found.port in BLOCKED_PORTS:
-        raise _forbidden(f"{url!r} leads to port {found.port}, where no web site is; leave it out")
-    return found
+    if target.port in BLOCKED_PORTS:
+        raise _forbidden(f"{url!r} points to port {target.port}, which is blocked because it is not used for web sites")
+    return target
 
 
 def allowed_hosts(entries: Iterable[str]) -> frozenset[str]:
-    """ALLOWED_PRIVATE_HOSTS as slots. Raises BadSetting for what is not "host:port"."""
-    return frozenset(_slot(entry) for entry in entries)
+    """ALLOWED_PRIVATE_HOSTS as slots. Raises BadSetting if an entry is not "host:port"."""
+    return frozenset(_parse_slot(entry) for entry in entries)
 
 
-def _slot(entry: str) -> str:
+def _parse_slot(entry: str) -> str:
     try:
-        found = target(f"http://{entry.strip()}/")
+        target = parse_target(f"http://{entry.strip()}/")
         has_port = URL(f"http://{entry.strip()}/").explicit_port is not None
     except (ForbiddenAddress, ValueError) as error:
         raise BadSetting(
@@ -91,10 +91,10 @@ def _slot(entry: str) -> str:
         ) from error
     if not has_port or "/" in entry:
         raise BadSetting(f"ALLOWED_PRIVATE_HOSTS: {entry!r} has no port; write for example 127.0.0.1:8901")
-    return found.slot
+    return target.slot
 
 
-def _forbidden(why: str) -> "Forbidden":
-    from aggregator.fetch.failures import Forbidden  # imports Scrapy, which takes longer than most commands
+def _forbidden(message: str) -> "Forbidden":
+    from aggregator.fetch.failures import Forbidden  # imports Scrapy
 
-    return Forbidden(why)
+    return Forbidden(message)

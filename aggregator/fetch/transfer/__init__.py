@@ -1,0 +1,1 @@
+"""The download handler, and the middlewares that repair and classify its responses."""

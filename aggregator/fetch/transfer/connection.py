@@ -1,62 +1,93 @@
-"""A connection whose end counts for more than the length that was announced."""
+"""Repairs malformed response headers before aiohttp parses them, so that we read what browsers read.
 
+aiohttp rejects a response if a header line is malformed, or if Content-Length is repeated or comes with chunked
+encoding. Such lines are removed. Some servers also announce fewer bytes than they send, because they count characters
+or measure before a filter, and aiohttp would reject the rest. So if "Connection: close" says that no other response
+follows, Content-Length is renamed and the body ends with the connection.
+"""
+
+import asyncio
 import re
-from typing import Any
+from typing import Any, cast
 
-from aiohttp.client_proto import ResponseHandler
+import aiohttp
+from aiohttp.connector import Connection
 
-ANNOUNCED = "X-Announced-Length"  # what Content-Length is called where the end of the connection decides
-MAX_HEAD_BYTES = 256 * 1024  # held back at most, until the head of a response is there
-CLOSES = re.compile(rb"^connection:[ \t]*close[ \t]*\r?$", re.IGNORECASE | re.MULTILINE)
-CHUNKED = re.compile(rb"^transfer-encoding:", re.IGNORECASE | re.MULTILINE)
-LENGTH_NAME = b"content-length:"
-LENGTH = re.compile(rb"[\w-]+:[ \t]*([0-9]{1,18})(?:[ \t]*,[ \t]*\1)*[ \t]*\r?\n")
-FIELD = re.compile(rb"[ \t\r\n]|[!#$%&'*+.^_`|~0-9a-z-]+:", re.IGNORECASE)  # or the continuation of one, or the end
-STATUS_LINE = b"HTTP/"
-END = re.compile(rb"\r?\n\r?\n")
+ANNOUNCED_LENGTH = "X-Announced-Length"  # the new name of Content-Length
+MAX_HEAD_BYTES = 256 * 1024  # buffered at most while waiting for the end of the headers
+STATUS_LINE_START = b"HTTP/"
+_CONNECTION_CLOSE = re.compile(rb"^connection:[ \t]*close[ \t]*\r?$", re.IGNORECASE | re.MULTILINE)
+_TRANSFER_ENCODING = re.compile(rb"^transfer-encoding:", re.IGNORECASE | re.MULTILINE)
+_VALID_LENGTH = re.compile(rb"[\w-]+:[ \t]*([0-9]{1,18})(?:[ \t]*,[ \t]*\1)*[ \t]*\r?\n")
+_VALID_LINE = re.compile(rb"[ \t\r\n]|[!#$%&'*+.^_`|~0-9a-z-]+:", re.IGNORECASE)  # a continuation, the end, a header
+_END_OF_HEAD = re.compile(rb"\r?\n\r?\n")
 
 
-class Connection(ResponseHandler):
-    """Reads responses whose headers are wrong, as browsers do.
+class RepairingConnector(aiohttp.TCPConnector):
+    """Inserts a `HeaderRepairProtocol` between each connection's transport and aiohttp's own protocol."""
 
-    The parser refuses a response if a line of its head is no header, or if a length stands there twice or beside
-    chunks. So these lines are removed before the parser sees them. Some servers announce fewer bytes than they send:
-    they count letters, or the length before a filter. The parser would refuse the rest. So the header with the length
-    is renamed if "Connection: close" says that no other response follows.
-    """
+    async def connect(self, *args: Any, **kwargs: Any) -> Connection:
+        """Called by aiohttp before each request, also when a connection is reused."""
+        connection = await super().connect(*args, **kwargs)
+        transport = connection.transport
+        if transport is None or transport.is_closing():
+            return connection
+        protocol = transport.get_protocol()
+        if not isinstance(protocol, HeaderRepairProtocol):
+            protocol = HeaderRepairProtocol(cast("asyncio.Protocol", protocol))
+            transport.set_protocol(protocol)
+        protocol.expect_response()
+        return connection
 
-    _head: bytes | None = None
 
-    def set_response_params(self, **params: Any) -> None:
-        """A new response is expected."""
+class HeaderRepairProtocol(asyncio.Protocol):
+    """Buffers and repairs the head of each response, and passes everything else on unchanged."""
+
+    def __init__(self, inner: asyncio.Protocol) -> None:
+        self._inner = inner
+        self._head: bytes | None = None  # None while a body is being received
+
+    def expect_response(self) -> None:
+        """Treat the next bytes as the start of a response."""
         self._head = b""
-        super().set_response_params(**params)
 
     def data_received(self, data: bytes) -> None:
-        """Called with what came in."""
         if self._head is None:
-            super().data_received(data)
+            self._inner.data_received(data)
             return
         self._head += data
-        end = END.search(self._head)
-        is_http = self._head.startswith(STATUS_LINE[: len(self._head)])
-        if end is not None or not is_http or len(self._head) > MAX_HEAD_BYTES:
-            received, self._head = self._head, None
-            place = end.end() if end else 0
-            super().data_received(_mended(received[:place]) + received[place:])
+        end = _END_OF_HEAD.search(self._head)
+        is_http = self._head.startswith(STATUS_LINE_START[: len(self._head)])
+        if end is None and is_http and len(self._head) <= MAX_HEAD_BYTES:
+            return
+        received, self._head = self._head, None
+        head_length = end.end() if end else 0
+        self._inner.data_received(_repair_head(received[:head_length]) + received[head_length:])
+
+    def eof_received(self) -> bool | None:
+        return self._inner.eof_received()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._inner.connection_lost(exc)
+
+    def pause_writing(self) -> None:
+        self._inner.pause_writing()
+
+    def resume_writing(self) -> None:
+        self._inner.resume_writing()
 
 
-def _mended(head: bytes) -> bytes:
-    """The head without lines that are no headers, and with at most one length."""
-    name = ANNOUNCED.encode() if CLOSES.search(head) else b"Content-Length"
-    has_length = CHUNKED.search(head) is not None
-    kept = []
+def _repair_head(head: bytes) -> bytes:
+    """Remove malformed lines, and keep at most one length."""
+    length_name = ANNOUNCED_LENGTH.encode() if _CONNECTION_CLOSE.search(head) else b"Content-Length"
+    has_length = _TRANSFER_ENCODING.search(head) is not None
+    lines = []
     for line in head.splitlines(keepends=True):
-        if line.lower().startswith(LENGTH_NAME):
-            length = LENGTH.match(line)
+        if line.lower().startswith(b"content-length:"):
+            length = _VALID_LENGTH.match(line)
             if length and not has_length:
-                kept.append(b"%b: %b\r\n" % (name, length[1]))
+                lines.append(b"%b: %b\r\n" % (length_name, length[1]))
                 has_length = True
-        elif not kept or FIELD.match(line):  # the first line has the status
-            kept.append(line)
-    return b"".join(kept)
+        elif not lines or _VALID_LINE.match(line):  # the first line is the status line
+            lines.append(line)
+    return b"".join(lines)

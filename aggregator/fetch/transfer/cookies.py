@@ -1,19 +1,17 @@
-"""Downloader middleware: the cookies without which a redirect would lead in a circle."""
+"""Downloader middleware that keeps the cookies without which a redirect would loop."""
 
 from scrapy.http import Request, Response
 from scrapy.http.cookies import CookieJar
 
 REDIRECTS = range(300, 400)
-MAX_BYTES = (
-    4096  # of the cookies of one answer; sites that only want to see whether cookies come back set a few letters
-)
+MAX_BYTES = 4096  # of the cookies in one response; a cookie test needs only a few
 
 
 class RedirectCookies:
     """Sends back the cookies that redirects set, to the hosts that set them, until the crawl ends.
 
-    Some sites send every new reader away for a cookie, and back again. Cookies of pages are not kept: the crawler has
-    no session and is not to be recognised.
+    Some sites redirect every new visitor to a URL that sets a cookie, and back. Cookies of other responses are ignored:
+    the crawler has no session.
     """
 
     def __init__(self) -> None:
@@ -22,7 +20,7 @@ class RedirectCookies:
     def process_request(self, request: Request) -> None:
         """Add the cookies of earlier redirects of the host."""
         if request.meta.get("redirect_times"):
-            request.headers.pop("Cookie", None)  # of the request before; the jar adds nothing to an existing header
+            request.headers.pop("Cookie", None)  # copied from the last request; the jar would not replace it
         if len(self._jar):
             self._jar.add_cookie_header(request)
 

@@ -1,4 +1,4 @@
-"""Inflating within a bound."""
+"""Decompresses response bodies within a size limit, so that a compression bomb is harmless."""
 
 import re
 import sys
@@ -16,50 +16,50 @@ if sys.version_info >= (3, 14):
 else:
     from backports import zstd
 
-STEP_BYTES = 64 * 1024  # inflated, fed or given at a time: what a bomb can cost beyond the limit
-MAX_LAYERS = 2  # encodings over each other; each further one would cost a whole inflation of the limit again
-ZSTD_WINDOW_LOG = 23  # 8 MiB of memory, what RFC 9659 allows for the web
-MAX_MEMBERS = 1000  # gzip files or zstd frames in a row in one body; empty ones cost time and give nothing
+STEP_BYTES = 64 * 1024  # processed at a time, and so the most that a bomb can exceed the limit by
+MAX_LAYERS = 2  # nested encodings; each one can cost as much as the limit
+ZSTD_WINDOW_LOG = 23  # 8 MiB of memory, the maximum in RFC 9659
+MAX_MEMBERS = 1000  # gzip members or zstd frames in one body; empty ones cost time but never reach the limit
 TRAILER_BYTES = 8  # of a gzip file: checksum and length
 GZIP_MAGIC = b"\x1f\x8b\x08"
-ZSTD_FRAME = re.compile(rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18")  # one of data, or one to be skipped
+ZSTD_FRAME = re.compile(rb"\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18")  # a data frame or a skippable frame
 Inflater = Callable[[bytes, int], Iterator[bytes]]
 
 
 def inflate(body: bytes, limit: int, encodings: tuple[str, ...] = ("gzip",)) -> bytes:
-    """A body without its compression; as it is where it turns out not to be compressed.
+    """Decompress a body. If it turns out not to be compressed, it is returned unchanged.
 
-    limit: bytes of the result and of every step to it. encodings: "gzip", "x-gzip", "deflate", "br" and "zstd" in the
-    order in which they were applied. Other names are left out, as browsers do: some servers write "none" or "UTF-8".
-    A body that was cut off gives what is there of it.
+    limit: the maximum bytes after each decoding. encodings: "gzip", "x-gzip", "deflate", "br" or "zstd", in the order
+    in which they were applied. Other names are ignored, as in browsers: some servers write "none" or "UTF-8".
+    A truncated body yields the part that can be decoded.
     Raises TooLarge beyond the limit, BadEncoding for more than two encodings or a broken body.
     """
     applied = [name for name in (encoding.strip().lower() for encoding in encodings) if name in INFLATERS]
     if len(applied) > MAX_LAYERS:
-        raise BadEncoding(f"the body is encoded as {', '.join(applied)[:100]!r}; gzip, deflate, br and zstd are read")
+        raise BadEncoding(f"The body has more than {MAX_LAYERS} encodings: {', '.join(applied)[:100]!r}")
     for name in reversed(applied):
-        body = _inflate(body, limit, name)
+        body = _decode_layer(body, limit, name)
     return body
 
 
-def _inflate(body: bytes, limit: int, name: str) -> bytes:
-    whole = bytearray()
+def _decode_layer(body: bytes, limit: int, name: str) -> bytes:
+    output = bytearray()
     try:
         for chunk in INFLATERS[name](body, STEP_BYTES):
-            whole += chunk
-            if len(whole) > limit:
+            output += chunk
+            if len(output) > limit:
                 raise TooLarge(
-                    f"a {name} body of {len(body)} bytes inflates to more than {limit}; see DOWNLOAD_MAXSIZE"
+                    f"A {name} body of {len(body)} bytes decompresses to more than {limit}; see DOWNLOAD_MAXSIZE"
                 )
     except (zlib.error, brotli.error, zstd.ZstdError) as error:
-        if not whole:
-            raise BadEncoding(f"a body of {len(body)} bytes is not {name} as it says ({error})") from error
-    return bytes(whole)
+        if not output:
+            raise BadEncoding(f"A body of {len(body)} bytes is not valid {name} ({error})") from error
+    return bytes(output)
 
 
 def _gzip(body: bytes, step: int) -> Iterator[bytes]:
     if not body.startswith(GZIP_MAGIC):
-        yield body  # sold as gzip, but plain
+        yield body  # labelled gzip, but not compressed
         return
     start = 0
     for _ in range(MAX_MEMBERS):
@@ -76,12 +76,12 @@ def _deflate(body: bytes, step: int) -> Iterator[bytes]:
 
 
 def _zlib(inflater: Any, body: bytes, start: int, step: int) -> Generator[bytes, None, int]:
-    """Inflate one stream from *start*; the value of the generator is where it ends."""
-    # In slices, as zlib hands back what it has not read yet: of the whole body that would be copied at every step.
-    # The checksum comes last and alone: where it is wrong, all of the text has been given by then.
+    """Decompress one stream from offset *start*. The generator returns the offset where it ends."""
+    # The input is fed in slices, because zlib copies the unread input at every step.
+    # The checksum is a slice of its own, so that all data has been yielded before a wrong checksum raises.
     edges: list[int] = sorted({*range(start, len(body), step), max(start, len(body) - TRAILER_BYTES), len(body)})
-    for place, end in pairwise(edges):
-        rest = body[place:end]
+    for begin, end in pairwise(edges):
+        rest = body[begin:end]
         while rest and not inflater.eof:
             yield inflater.decompress(rest, step)
             rest = inflater.unconsumed_tail

@@ -1,14 +1,11 @@
-"""Download handler: one transfer, within its bounds of address, time, size and number at once."""
+"""The download handler: one HTTP request, within the limits on address, time, size and concurrency."""
 
 import asyncio
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from functools import cached_property, partial
-from typing import cast
 
 import aiohttp
-from aiohttp.client_proto import ResponseHandler
 from scrapy.core.downloader.handlers.base import BaseDownloadHandler
 from scrapy.crawler import Crawler
 from scrapy.exceptions import (
@@ -22,33 +19,28 @@ from scrapy.http import Headers, Request, Response
 from scrapy.responsetypes import responsetypes
 from yarl import URL
 
-from aggregator.errors import BadSetting
-from aggregator.fetch.addon import paces
+from aggregator.fetch.addon import get_throttles
 from aggregator.fetch.failures import Forbidden, NotHttp, Offline, Stopped, TlsFailed, TooLarge
-from aggregator.fetch.guarding.resolver import PublicResolver, public_socket
-from aggregator.fetch.guarding.targets import allowed_hosts, check
+from aggregator.fetch.guarding.targets import allowed_hosts, check_url
 from aggregator.fetch.network import network
-from aggregator.fetch.transfer.connection import ANNOUNCED, Connection
-from aggregator.fetch.transfer.wholeness import is_whole
+from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
+from aggregator.fetch.transfer.sessions import create_connector, create_crawl_session, parse_proxy
+from aggregator.fetch.transfer.truncation import is_complete
 
-READ_BYTES = 1 << 20  # twice as much may wait before a transfer pauses, which most pages need not do
-MAX_HEADERS = 512  # lines of a response
-MAX_HEADER_BYTES = 64 * 1024  # of one line; security policies of real sites reach 10 KB
-DNS_TTL_S = 300
-OWN_HEADERS = ("Accept", "Accept-Encoding", "Content-Type", "User-Agent")  # Scrapy's, not aiohttp's
-GRACE_S = 0.5  # for bytes beyond the announced length, where the server says that it closes the connection
-MAX_DIGITS = 18  # of a length; longer ones are nonsense
-BODILESS = (204, 304)
-BROKEN = (aiohttp.ClientPayloadError, aiohttp.ClientOSError, aiohttp.ServerDisconnectedError)
+EXTRA_BYTES_WAIT_S = 0.5  # how long to wait for bytes beyond the announced length
+MAX_LENGTH_DIGITS = 18
+BODILESS_STATUSES = (204, 304)
+CONNECTION_ERRORS = (aiohttp.ClientPayloadError, aiohttp.ClientOSError, aiohttp.ServerDisconnectedError)
 
 
 class Handler(BaseDownloadHandler):
-    """HTTP(S) over aiohttp.
+    """Downloads HTTP and HTTPS with aiohttp.
 
-    Chosen over Scrapy's default as the resolver and the socket are ours: the address that was checked is the one that
-    is connected to, and this holds for one crawl and not for the whole process. The limit of time is for the whole
-    response, so that a slow drip is cut off. From Request.meta it reads "download_timeout", "download_maxsize" and
-    "cut_bytes", the length at which the body ends without a failure. It writes "cut_off_at", which a retry takes over.
+    Unlike Scrapy's handler, it lets us choose the resolver and the socket for one crawl, so the address that was
+    checked is the one that is connected to. The timeout covers the whole response, which stops a slow drip.
+
+    It reads these keys of Request.meta: "download_timeout", "download_maxsize", and "cut_bytes", a length at which the
+    body is cut off without an error. It writes "cut_off_at", the length of a truncated body, for the retry.
     """
 
     lazy = False
@@ -58,60 +50,54 @@ class Handler(BaseDownloadHandler):
         settings = crawler.settings
         self._crawler = crawler
         self._allowed = allowed_hosts(settings.getlist("ALLOWED_PRIVATE_HOSTS"))
-        self._paces = paces(crawler)
+        self._throttles = get_throttles(crawler)
         self._max_bytes = settings.getint("DOWNLOAD_MAXSIZE")
         self._timeout_s = settings.getfloat("DOWNLOAD_TIMEOUT")
-        self._is_verified = settings.getbool("DOWNLOAD_VERIFY_CERTIFICATES")
-        self._proxy = proxy(settings.get("PROXY") or "")
-
-    @cached_property
-    def _public(self) -> aiohttp.ClientSession:
-        if self._proxy:  # it resolves the names, and guards private addresses in our place
-            connector = aiohttp.TCPConnector(limit=0, resolver=aiohttp.ThreadedResolver(), ssl=self._is_verified)
-            return _session(connector, self._proxy)
-        # No limits of number here: waiting for a connection would count as time of the response. `Pace` limits it.
-        connector = aiohttp.TCPConnector(
-            limit=0,
-            ttl_dns_cache=DNS_TTL_S,
-            resolver=PublicResolver(),
-            socket_factory=public_socket,
-            ssl=self._is_verified,
-        )
-        return _session(connector)
-
-    @cached_property
-    def _exempt(self) -> aiohttp.ClientSession:
-        """For ALLOWED_PRIVATE_HOSTS only."""
-        return _session(aiohttp.TCPConnector(limit=0, resolver=aiohttp.ThreadedResolver(), ssl=self._is_verified))
+        self._verify_certificates = settings.getbool("DOWNLOAD_VERIFY_CERTIFICATES")
+        self._proxy = parse_proxy(settings.get("PROXY") or "")
+        self._sessions: dict[bool, aiohttp.ClientSession] = {}  # by `is_exempt`
 
     async def download_request(self, request: Request) -> Response:
-        """The response, whatever its status. Raises Unfetched, or one of Scrapy's errors that are worth a retry."""
-        target = check(request.url, self._allowed)
-        if self._paces.is_stopping():
-            # Scrapy has up to CONCURRENT_REQUESTS waiting here, and would let them go at DOWNLOAD_DELAY one by one.
+        """The response, whatever its status. Raises FetchError, or one of Scrapy's errors if a retry may help."""
+        target = check_url(request.url, self._allowed)
+        if self._throttles.is_stopping():
+            # Up to CONCURRENT_REQUESTS are waiting, and Scrapy would release them one DOWNLOAD_DELAY apart.
             self._crawler.engine.downloader.slots[request.meta["download_slot"]].delay = 0.0
-            raise Stopped(f"{request.url!r} was not asked: the crawl has been stopped; crawl the site again")
-        async with self._paces.of(target.slot).turn():
-            with named(request.url):
+            raise Stopped(f"{request.url!r} was not requested, because the crawl was stopped")
+        async with self._throttles.get(target.slot).acquire():
+            with translate_errors(request.url):
                 if target.slot in self._allowed:
-                    return await self._transfer(self._exempt, request)
-                return await self._from_outside(request, target.host)
+                    return await self._download(self._session(is_exempt=True), request)
+                return await self._download_public(request, target.host)
 
-    async def _from_outside(self, request: Request, host: str) -> Response:
-        """The response of a public host. Raises Offline if no host answers this machine."""
+    async def close(self) -> None:
+        """Close the connections that are kept alive."""
+        for session in self._sessions.values():
+            await session.close()
+
+    def _session(self, *, is_exempt: bool) -> aiohttp.ClientSession:
+        """is_exempt: for ALLOWED_PRIVATE_HOSTS, which are reached directly. A proxy must check addresses itself."""
+        if is_exempt not in self._sessions:
+            proxy = None if is_exempt else self._proxy
+            public_only = not is_exempt and proxy is None
+            connector = create_connector(public_only=public_only, verify_certificates=self._verify_certificates)
+            self._sessions[is_exempt] = create_crawl_session(connector, proxy)
+        return self._sessions[is_exempt]
+
+    async def _download_public(self, request: Request, host: str) -> Response:
         if network.is_down:
-            raise Offline(f"{request.url!r} was not asked: no host answers; see that this machine has a network")
+            raise Offline(f"{request.url!r} was not requested, because no host answers. Check the network connection")
         try:
-            response = await self._transfer(self._public, request)
+            response = await self._download(self._session(is_exempt=False), request)
         except (TimeoutError, aiohttp.ClientConnectorError):
-            network.failed(host)
+            network.record_failure(host)
             raise
-        network.answered()
+        network.record_success()
         return response
 
-    async def _transfer(self, session: aiohttp.ClientSession, request: Request) -> Response:
+    async def _download(self, session: aiohttp.ClientSession, request: Request) -> Response:
         timeout = aiohttp.ClientTimeout(total=request.meta.get("download_timeout") or self._timeout_s)
-        begun_s = time.monotonic()
+        start_s = time.monotonic()
         async with session.request(
             request.method,
             URL(request.url, encoded=True),
@@ -119,65 +105,58 @@ class Handler(BaseDownloadHandler):
             headers=request.headers.to_tuple_list(),
             timeout=timeout,
             allow_redirects=False,
-        ) as answer:
-            request.meta["download_latency"] = time.monotonic() - begun_s
-            headers = Headers(list(answer.raw_headers))
-            announced = headers.pop(ANNOUNCED, None)
-            if announced:
-                headers["Content-Length"] = announced
-            body, flags = await self._body(request, answer, headers)
-            version = answer.version
-        kind = responsetypes.from_args(headers=headers, url=request.url, body=body)
-        protocol = f"HTTP/{version.major}.{version.minor}" if version else None
-        return kind(url=request.url, status=answer.status, headers=headers, body=body, flags=flags, protocol=protocol)
+        ) as response:
+            request.meta["download_latency"] = time.monotonic() - start_s
+            headers = Headers(list(response.raw_headers))
+            if length := headers.pop(ANNOUNCED_LENGTH, None):
+                headers["Content-Length"] = length
+            body, flags = await self._read_body(request, response, headers)
+        cls = responsetypes.from_args(headers=headers, url=request.url, body=body)
+        protocol = f"HTTP/{response.version.major}.{response.version.minor}" if response.version else None
+        return cls(url=request.url, status=response.status, headers=headers, body=body, flags=flags, protocol=protocol)
 
-    async def _body(
-        self, request: Request, answer: aiohttp.ClientResponse, headers: Headers
+    async def _read_body(
+        self, request: Request, response: aiohttp.ClientResponse, headers: Headers
     ) -> tuple[bytes, list[str]]:
-        if request.method == "HEAD" or answer.status in BODILESS:
+        """The body and the flags of the Scrapy response. Raises TooLarge, ResponseDataLossError."""
+        if request.method == "HEAD" or response.status in BODILESS_STATUSES:
             return b"", []
         cut_bytes = request.meta.get("cut_bytes")
         limit = cut_bytes or request.meta.get("download_maxsize") or self._max_bytes
-        announced = _length(headers)
+        announced = _content_length(headers)
         if cut_bytes is None and (announced or 0) > limit:
             raise TooLarge(f"{request.url!r} announces {announced} bytes, more than {limit}; see DOWNLOAD_MAXSIZE")
-        body, is_ended = await _read(answer.content, announced, limit)
+        body, ended_normally = await _read_stream(response.content, announced, limit)
         if len(body) > limit and cut_bytes is None:
             raise TooLarge(f"{request.url!r} sends more than {limit} bytes; see DOWNLOAD_MAXSIZE")
-        if len(body) > limit or (is_ended and len(body) >= (announced or 0)):
+        if len(body) > limit or (ended_normally and len(body) >= (announced or 0)):
             return body[:limit], []
-        is_all = request.meta.get("cut_off_at") == len(body)
-        if answer.status == 200 and not is_whole(body, headers, limit, is_all=is_all):
+        is_repeated = request.meta.get("cut_off_at") == len(body)
+        if response.status == 200 and not is_complete(body, headers, limit, is_repeated=is_repeated):
             request.meta["cut_off_at"] = len(body)
             raise ResponseDataLossError(f"{request.url!r} was cut off after {len(body)} bytes")
         return body, ["dataloss"]
 
-    async def close(self) -> None:
-        """Close the connections that are kept open."""
-        for name in ("_public", "_exempt"):
-            if name in self.__dict__:
-                await self.__dict__[name].close()
 
-
-def _length(headers: Headers) -> int | None:
+def _content_length(headers: Headers) -> int | None:
     text = (headers.get("Content-Length") or b"").decode("latin-1")
-    return int(text) if text.isascii() and text.isdigit() and len(text) <= MAX_DIGITS else None
+    return int(text) if text.isascii() and text.isdigit() and len(text) <= MAX_LENGTH_DIGITS else None
 
 
-async def _read(content: aiohttp.StreamReader, announced: int | None, limit: int) -> tuple[bytes, bool]:
-    """All bytes up to one chunk over the limit, and whether they came to an orderly end."""
+async def _read_stream(stream: aiohttp.StreamReader, announced: int | None, limit: int) -> tuple[bytes, bool]:
+    """Read up to one chunk beyond the limit. Returns the bytes, and False if the connection broke."""
     chunks: list[bytes] = []
     size = 0
     while size <= limit:
-        is_complete = announced is not None and size >= announced
+        has_announced_length = announced is not None and size >= announced
         try:
-            async with asyncio.timeout(GRACE_S if is_complete else None):
-                chunk = await content.readany()
+            async with asyncio.timeout(EXTRA_BYTES_WAIT_S if has_announced_length else None):
+                chunk = await stream.readany()
         except TimeoutError:
-            if is_complete:
+            if has_announced_length:
                 break
             raise
-        except BROKEN:
+        except CONNECTION_ERRORS:
             return b"".join(chunks), False
         if not chunk:
             break
@@ -186,56 +165,22 @@ async def _read(content: aiohttp.StreamReader, announced: int | None, limit: int
     return b"".join(chunks), True
 
 
-def proxy(text: str) -> URL | None:
-    """The proxy that PROXY names; None if it is empty. Raises BadSetting."""
-    if not text:
-        return None
-    try:
-        url = URL(text)
-        is_proxy = url.scheme == "http" and bool(url.host) and url.path in ("", "/")
-    except ValueError:
-        is_proxy = False
-    if not is_proxy:
-        raise BadSetting("PROXY is no address of a proxy; write http://HOST:PORT")
-    return url
-
-
-def _session(connector: aiohttp.TCPConnector, proxy: URL | None = None) -> aiohttp.ClientSession:
-    # There is no public way to set it; the tests of short and long lengths fail if it stops working.
-    connector._factory = cast("partial[ResponseHandler]", partial(Connection, loop=asyncio.get_running_loop()))
-    session = aiohttp.ClientSession(
-        connector=connector,
-        cookie_jar=aiohttp.DummyCookieJar(),
-        auto_decompress=False,
-        skip_auto_headers=OWN_HEADERS,
-        trust_env=False,
-        proxy=proxy,
-        max_line_size=MAX_HEADER_BYTES,
-        max_field_size=MAX_HEADER_BYTES,
-        max_headers=MAX_HEADERS,
-        read_bufsize=READ_BYTES,
-    )
-    # It would repeat a broken request at once and uncounted; there is no public switch for this either.
-    session._retry_connection = False
-    return session
-
-
 @contextmanager
-def named(url: str) -> Iterator[None]:
-    """aiohttp's errors under Scrapy's names where a retry may help, under ours where none does."""
+def translate_errors(url: str) -> Iterator[None]:
+    """Turn aiohttp's errors into Scrapy's where a retry may help, and into a FetchError otherwise."""
     try:
         yield
     except TimeoutError as error:
         raise DownloadTimeoutError(f"{url!r} took too long; see DOWNLOAD_TIMEOUT") from error
     except aiohttp.ClientSSLError as error:
-        raise TlsFailed(f"{url!r} has no TLS connection that can be trusted ({error})") from error
+        raise TlsFailed(f"The TLS connection to {url!r} failed ({error})") from error
     except aiohttp.InvalidURL as error:
-        raise Forbidden(f"{url!r} is no URL that can be asked ({error}); leave it out") from error
+        raise Forbidden(f"{url!r} is not a valid URL ({error})") from error
     except aiohttp.ClientConnectorDNSError as error:
         raise CannotResolveHostError(str(error)) from error
     except aiohttp.ClientConnectorError as error:
         raise DownloadConnectionRefusedError(str(error)) from error
     except aiohttp.ClientResponseError as error:
-        raise NotHttp(f"{url!r} answers with what is no HTTP ({error.message[:100]})") from error
+        raise NotHttp(f"The response from {url!r} is not valid HTTP ({error.message[:100]})") from error
     except aiohttp.ClientError as error:
         raise DownloadFailedError(str(error)) from error

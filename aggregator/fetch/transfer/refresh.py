@@ -1,4 +1,4 @@
-"""Downloader middleware that treats a page as a redirect if it only sends its reader elsewhere."""
+"""Downloader middleware for pages that redirect with a Refresh header, a meta element or a script."""
 
 import json
 import re
@@ -9,17 +9,17 @@ from scrapy.crawler import Crawler
 from scrapy.exceptions import NotConfigured
 from scrapy.http import HtmlResponse, Response
 
-LARGEST = 16 * 1024  # bytes; a page that only sends elsewhere is small, and to search a story's page takes 3 ms
-FEWEST_WORDS = 50  # of a page with a text of its own; "click here if nothing happens" has fewer
-CHOICES, FOUND = 300, 302
-_META = "//meta[translate(@http-equiv, 'REFSH', 'refsh') = 'refresh']/@content"
-_WORDS = "//text()[not(ancestor::script or ancestor::style or ancestor::noscript or ancestor::title)]"
+MAX_BYTES = 16 * 1024  # a redirect page is small, and searching a story's page would take 3 ms
+MIN_CONTENT_WORDS = 50  # "click here if nothing happens" has fewer
+MULTIPLE_CHOICES, FOUND = 300, 302
+_META_REFRESH_XPATH = "//meta[translate(@http-equiv, 'REFSH', 'refsh') = 'refresh']/@content"
+_VISIBLE_TEXT_XPATH = "//text()[not(ancestor::script or ancestor::style or ancestor::noscript or ancestor::title)]"
 # "0; url='/news'", "0;/news", "5". Browsers read all of these.
-_REFRESH = re.compile(
+_REFRESH_VALUE = re.compile(
     r"""\s*(?P<delay_s>\d*)[\d.]*\s*(?:[;,\s]\s*(?:url\s*=\s*)?(?P<quote>["']?)(?P<url>.*?)(?P=quote))?\s*""",
     re.IGNORECASE | re.DOTALL,
 )
-_SCRIPT = re.compile(
+_SCRIPT_REDIRECT = re.compile(
     r"""\blocation(?:\.href)?\s*(?:=|\.(?:replace|assign)\()\s*(?P<quote>["'])(?P<url>(?:https?:)?\\?/[^"'\s]+)(?P=quote)"""
 )
 
@@ -27,12 +27,12 @@ _SCRIPT = re.compile(
 class Refresh:
     """Gives such a page status 302, so that it is followed and counted like any redirect, and its cookies are kept.
 
-    The page names another address in a Refresh header, a meta element or a script, and has no text of its own. A page
-    that sets a cookie and only loads itself again counts, too: it expects the cookie in the next request.
+    The page must have no content of its own. A page that sets a cookie and reloads itself is a redirect, too: it
+    expects the cookie in the next request.
     """
 
     def __init__(self, longest_s: int) -> None:
-        self._longest_s = longest_s
+        self._max_delay_s = longest_s
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> "Refresh":
@@ -42,45 +42,49 @@ class Refresh:
         return cls(crawler.settings.getint("METAREFRESH_MAXDELAY"))
 
     def process_response(self, request: Request, response: Response) -> Response:
-        """Return the response, as a redirect if it only sends its reader elsewhere."""
-        if response.status == CHOICES and "Location" in response.headers:  # the choice that the server prefers
+        """Return the response, as a redirect if that is all it does."""
+        if response.status == MULTIPLE_CHOICES and "Location" in response.headers:  # the server's preferred choice
             return response.replace(status=FOUND)
-        if response.status != 200 or len(response.body) > LARGEST:
+        if response.status != 200 or len(response.body) > MAX_BYTES:
             return response
-        target = self._target(response)
-        if target is None or (not target and "Set-Cookie" not in response.headers) or _has_text(response):
+        target = self._find_target(response)
+        is_plain_reload = target == "" and "Set-Cookie" not in response.headers
+        if target is None or is_plain_reload or _has_content(response):
             return response
         headers = response.headers.copy()
         headers["Location"] = target or response.url
         return response.replace(status=FOUND, headers=headers)
 
-    def _target(self, response: Response) -> str | None:
-        """The address to which the page sends its reader. Empty if it loads itself again, None if it names none."""
-        told = (response.headers.get("Refresh") or b"").decode("utf-8", "replace")
-        if isinstance(response, HtmlResponse) and b"refresh" in response.body.lower():
-            told = told or " ".join(texts(response, _META)[:1])
-        found = _REFRESH.fullmatch(told) if told.strip() else None
-        if found:
-            return (found["url"] or "").strip() if int(found["delay_s"] or 0) <= self._longest_s else None
-        return _by_script(response) if isinstance(response, HtmlResponse) and b"location" in response.body else None
+    def _find_target(self, response: Response) -> str | None:
+        """The URL that the page redirects to. Empty if it reloads itself, None if it does neither."""
+        refresh = (response.headers.get("Refresh") or b"").decode("utf-8", "replace")
+        if not refresh and isinstance(response, HtmlResponse) and b"refresh" in response.body.lower():
+            refresh = next(iter(select_texts(response, _META_REFRESH_XPATH)), "")
+        if refresh.strip() and (match := _REFRESH_VALUE.fullmatch(refresh)):
+            if int(match["delay_s"] or 0) > self._max_delay_s:
+                return None
+            return (match["url"] or "").strip()
+        if isinstance(response, HtmlResponse) and b"location" in response.body:
+            return _find_script_target(response)
+        return None
 
 
-def texts(page: HtmlResponse, path: str) -> list[str]:
-    """The texts that an XPath finds in a page.
-
-    The page's own selector would keep the page in memory until garbage is collected.
-    """
+def select_texts(page: HtmlResponse, path: str) -> list[str]:
+    """Like `page.xpath(path).getall()`, whose cached selector would keep the page alive in a reference cycle."""
     return Selector(text=page.text).xpath(path).getall()
 
 
-def _by_script(page: HtmlResponse) -> str | None:
-    found = _SCRIPT.search(" ".join(texts(page, "//script/text()")))
+def _find_script_target(page: HtmlResponse) -> str | None:
+    match = _SCRIPT_REDIRECT.search(" ".join(select_texts(page, "//script/text()")))
+    if match is None:
+        return None
     try:
-        return cast("str", json.loads(f'"{found["url"]}"')) if found else None  # a script may write "/" as "\/"
+        return cast("str", json.loads(f'"{match["url"]}"'))  # a script may write "/" as "\/"
     except ValueError:
         return None
 
 
-def _has_text(response: Response) -> bool:
-    words = " ".join(texts(response, _WORDS)) if isinstance(response, HtmlResponse) else ""
-    return len(words.split()) >= FEWEST_WORDS
+def _has_content(response: Response) -> bool:
+    if not isinstance(response, HtmlResponse):
+        return False
+    return len(" ".join(select_texts(response, _VISIBLE_TEXT_XPATH)).split()) >= MIN_CONTENT_WORDS

@@ -1,0 +1,1 @@
+"""Processes stored data again: archived pages (replay) and indexed stories (retag)."""

@@ -1,7 +1,7 @@
-"""Sends archived pages through the line again: after a crash, an outage, or with better stages."""
+"""Sends archived pages through the pipeline again: after a crash or an outage, or when the stages have improved."""
 
 import asyncio
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 
@@ -9,68 +9,70 @@ from aggregator.archive import runs
 from aggregator.archive.runs import DONE
 from aggregator.config import Config, project
 from aggregator.model import Page
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.run import Run
 from aggregator.pipeline.stage import Stage
 
-AT_ONCE = 200  # pages in the line at once: enough for full batches, few enough for the memory
+CONCURRENT_PAGES = 200  # enough for full index batches, few enough for the memory
 
 
-def replay(config: Config, paths: Sequence[Path]) -> Mapping[str, Tally]:
-    """Send files of the archive through the line. Returns the counts by site.
+def replay(config: Config, paths: Sequence[Path]) -> Mapping[str, CrawlCounts]:
+    """Send archive files through the pipeline. Returns the statistics by site.
 
-    Raises the error that made it impossible (ArchiveFull, IndexUnavailable). Unfinished files stay where they are.
+    Raises the error that stopped the run (ArchiveFull, IndexUnavailable). Unfinished files stay where they are.
     """
     with Run(config, archives=False) as run:
-        asyncio.run(Replay(run).files(paths))
+        asyncio.run(Replay(run).replay_files(paths))
     if run.error:
         raise run.error
     return run.tallies
 
 
 class Replay:
-    """Sends files of the archive through the stages of ITEM_PIPELINES."""
+    """Sends archive files through the stages of ITEM_PIPELINES, without Scrapy's engine."""
 
     def __init__(self, run: Run) -> None:
         self.run = run
-        self._stages = _stages(run)
+        self._stages = _load_stages(run)
 
-    async def files(self, paths: Sequence[Path]) -> None:
-        """Replay files, the oldest first. A file moves to `done/` when the index has all its pages.
+    async def replay_files(self, paths: Sequence[Path]) -> None:
+        """Replay files, the oldest first. A file moves to `done/` when all its pages are indexed.
 
-        A file that another process is replaying is left to that process.
+        Files that another process is replaying are skipped.
         """
         for path in sorted(paths, key=lambda path: path.name):
-            with runs.claimed(path) as is_ours:
-                if is_ours:
-                    path = await self._file(path)
+            with runs.try_lock(path) as has_lock:
+                if has_lock:
+                    path = await self._replay_file(path)
             if self.run.error:
                 return
-            if is_ours:
-                await asyncio.to_thread(self.run.gate.take_out, path)
+            if has_lock:
+                await asyncio.to_thread(
+                    self.run.gate.clean_archive_file, path
+                )  # removes the pages that were taken down
 
-    async def _file(self, path: Path) -> Path:
-        """Replay a file. Returns its path, which may have changed."""
-        await self._pages(runs.pages(path))
-        await asyncio.to_thread(self.run.settle)
+    async def _replay_file(self, path: Path) -> Path:
+        """Returns the path of the file, which may have moved."""
+        await self._replay_pages(runs.read_pages(path))
+        await asyncio.to_thread(self.run.flush_removals)
         if self.run.error or path.parent.name == DONE:
             return path
-        return runs.finish(self.run.config.archive_dir, path)
+        return runs.move_to_done(self.run.config.archive_dir, path)
 
-    async def _pages(self, pages: Iterable[Page]) -> None:
-        rest: Iterator[Page] = iter(pages)
-        while not self.run.error and (some := list(islice(rest, AT_ONCE))):
-            items = [Item.of(page) for page in some]
-            known = await self.run.known([item.record.url for item in items])
-            await asyncio.gather(*(self._through(Item.of(item.page, known.get(item.record.url))) for item in items))
+    async def _replay_pages(self, pages: Iterator[Page]) -> None:
+        while not self.run.error and (batch := list(islice(pages, CONCURRENT_PAGES))):
+            urls = [Item.of(page).record.url for page in batch]
+            records = await self.run.get_records(urls)
+            items = [Item.of(page, records.get(url)) for page, url in zip(batch, urls, strict=True)]
+            await asyncio.gather(*map(self._process, items))
 
-    async def _through(self, item: Item) -> None:
+    async def _process(self, item: Item) -> None:
         from scrapy.exceptions import DropItem
 
-        tally = self.run.tally(item.page.site)
-        tally.discovered += 1
-        tally.fetched += 1
+        stats = self.run.tally(item.page.site)
+        stats.discovered += 1
+        stats.fetched += 1
         try:
             for stage in self._stages:
                 item = await stage.process_item(item)
@@ -78,8 +80,8 @@ class Replay:
             return  # the stage has counted it
 
 
-def _stages(run: Run) -> list[Stage]:
-    """Our own stages in ITEM_PIPELINES, in order. Pipelines of others take no part in a replay."""
-    paths = sorted(run.config.item_pipelines, key=lambda path: run.config.item_pipelines[path])
-    stages = [project.load(path, "ITEM_PIPELINES") for path in paths]
-    return [stage(run) for stage in stages if issubclass(stage, Stage)]
+def _load_stages(run: Run) -> list[Stage]:
+    """The `Stage` subclasses in ITEM_PIPELINES, in order. Plain Scrapy pipelines take no part in a replay."""
+    priorities = run.config.item_pipelines
+    classes = [project.load(path, "ITEM_PIPELINES") for path in sorted(priorities, key=lambda path: priorities[path])]
+    return [cls(run) for cls in classes if issubclass(cls, Stage)]

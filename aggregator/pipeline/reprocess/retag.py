@@ -1,4 +1,4 @@
-"""Finds the people in stored stories again, after the gazetteer has changed."""
+"""Tags the people in stored stories again, after the gazetteer has changed."""
 
 import logging
 from collections.abc import Callable
@@ -7,57 +7,56 @@ from dataclasses import dataclass
 from itertools import islice
 
 from aggregator.config import Config
-from aggregator.index import Index, index_of
-from aggregator.index.queries.nodes import Everything
+from aggregator.index import Index, open_configured_index
 from aggregator.model import Story
-from aggregator.pipeline.workers.pool import Pool, UnreadablePage
+from aggregator.pipeline.workers.pool import ReaderPool, UnreadablePage
+from aggregator.query.nodes import Everything
 
 log = logging.getLogger(__name__)
-AT_ONCE = 200  # stories in memory and in the pool at once; a batch of the index has 500
+BATCH_SIZE = 200  # stories in memory and in the pool at once
 
 
 @dataclass(frozen=True, slots=True)
-class Retagged:
-    """The number of stories that were read, that changed, and that could not be read."""
+class RetagStats:
+    """How many stories were read, how many changed, and how many could not be processed."""
 
     read: int = 0
     changed: int = 0
     failed: int = 0
 
-    def __add__(self, other: "Retagged") -> "Retagged":
-        return Retagged(self.read + other.read, self.changed + other.changed, self.failed + other.failed)
+    def __add__(self, other: "RetagStats") -> "RetagStats":
+        return RetagStats(self.read + other.read, self.changed + other.changed, self.failed + other.failed)
 
 
-def retag(config: Config, told: Callable[[Retagged], None] = lambda so_far: None) -> Retagged:
-    """Find the people in every story of the index again, from its title and body, and store the stories that changed.
+def retag_index(config: Config, on_progress: Callable[[RetagStats], None] = lambda stats: None) -> RetagStats:
+    """Tag every story again from its stored text, and write back those that changed.
 
-    told: is called after each batch. What a crawl writes meanwhile is not overwritten. Raises BadSetting and
-    IndexUnavailable; the work can then be repeated.
+    on_progress: called after each batch. What a crawl writes in the meantime is not overwritten. Raises BadSetting and
+    IndexUnavailable; it is then safe to start over.
     """
-    index = index_of(config)
-    done = Retagged()
-    with closing(index), closing(Pool(config)) as pool:
+    stats = RetagStats()
+    with closing(open_configured_index(config)) as index, closing(ReaderPool(config)) as pool:
         pool.ready().result()
         index.refresh()
         stories = index.scan(Everything())
-        while batch := list(islice(stories, AT_ONCE)):
-            done += _batch(batch, index, pool)
-            told(done)
+        while batch := list(islice(stories, BATCH_SIZE)):
+            stats += _retag_batch(batch, index, pool)
+            on_progress(stats)
         index.refresh()
-    return done
+    return stats
 
 
-def _batch(batch: list[Story], index: Index, pool: Pool) -> Retagged:
-    coming = [(story, pool.retag(story)) for story in batch]
+def _retag_batch(batch: list[Story], index: Index, pool: ReaderPool) -> RetagStats:
+    futures = [(story, pool.retag(story)) for story in batch]
     changed: list[Story] = []
     failed = 0
-    for story, future in coming:
+    for story, future in futures:
         try:
             tagged = future.result()
         except UnreadablePage as error:
-            log.warning("not tagged anew: %s", error)
+            log.warning("could not retag a story: %s", error)
             failed += 1
             continue
         if tagged != story:
             changed.append(tagged)
-    return Retagged(len(batch), index.retag(changed) if changed else 0, failed)
+    return RetagStats(len(batch), index.retag(changed) if changed else 0, failed)

@@ -1,5 +1,11 @@
-"""Processes that do tasks. If one ends, only its own task is lost."""
+"""A process pool with a timeout for each task, in which a dying worker loses only its own task.
 
+Each worker has its own pipe. Pools that share one queue, such as `concurrent.futures` and pebble, break as a whole when
+a worker is killed at the wrong moment, for example by the out-of-memory killer.
+"""
+
+import pickle
+import signal
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
@@ -7,16 +13,15 @@ from dataclasses import dataclass, field
 from functools import partial
 from multiprocessing.connection import Connection
 from multiprocessing.context import BaseContext
-from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from threading import Lock, Thread
 from typing import Any
 
-MOST_TASKS = 500  # of a process before a fresh one takes its place: a reader grows by 40 MiB over a thousand pages
+MAX_TASKS_PER_WORKER = 500  # then it is replaced: library caches grow by 40 MiB over a thousand pages
 
 
 class ProcessExpired(Exception):
-    """The process that did a task has ended. exitcode: as `multiprocessing` has it, negative for a signal."""
+    """The worker died during a task. exitcode: as in `multiprocessing`, negative for a signal."""
 
     def __init__(self, exitcode: int | None) -> None:
         super().__init__(f"exit code {exitcode}")
@@ -25,19 +30,17 @@ class ProcessExpired(Exception):
 
 @dataclass(slots=True, eq=False)
 class _Task:
-    work: Callable[..., Any]
+    function: Callable[..., Any]
     arguments: tuple[Any, ...]
-    limit_s: float | None
-    explained: Callable[[BaseException], BaseException]
+    timeout_s: float | None
+    convert_error: Callable[[BaseException], BaseException]
     future: "Future[Any]" = field(default_factory=Future)
 
 
-class Processes:
-    """Up to `count` processes. Each is served by a thread, which starts another process if this one has ended.
+class ProcessPool:
+    """Up to *count* worker processes. One thread supervises each worker, and replaces it when it dies.
 
-    A process ends after MOST_TASKS, because its libraries keep more and more in memory.
-
-    start: is called first in each process, with `arguments`. Safe for threads.
+    start: called with *arguments* in each new worker. The pool is thread-safe. Ctrl-C does not reach the workers.
     """
 
     def __init__(
@@ -47,104 +50,120 @@ class Processes:
         start: Callable[..., None] | None = None,
         arguments: tuple[Any, ...] = (),
     ) -> None:
-        self._make = partial(_Worker, context, start, arguments)
+        self._context = context
+        self._new_worker = partial(_WorkerProcess, context, start, arguments)
         self._tasks: SimpleQueue[_Task | None] = SimpleQueue()
-        self._workers: dict[int, _Worker] = {}  # by the number of their thread
-        self._threads = [Thread(target=self._serve, args=(number,), daemon=True) for number in range(count)]
+        self._workers: dict[int, _WorkerProcess] = {}  # by the number of their thread
+        self._threads = [Thread(target=self._supervise, args=(number,), daemon=True) for number in range(count)]
         self._lock = Lock()
+        self._is_started = False
         self._is_closed = False
 
-    def schedule(
+    def submit(
         self,
-        work: Callable[..., Any],
+        function: Callable[..., Any],
         *arguments: Any,
-        limit_s: float | None = None,
-        explained: Callable[[BaseException], BaseException] = lambda error: error,
+        timeout_s: float | None = None,
+        convert_error: Callable[[BaseException], BaseException] = lambda error: error,
     ) -> "Future[Any]":
-        """A future for the result of `work`.
+        """A future for the result of *function*.
 
-        Its errors: those of `work`, TimeoutError, ProcessExpired, CancelledError. explained: turns each into another.
+        It fails with the function's error, TimeoutError, ProcessExpired or CancelledError, after *convert_error*.
         """
-        task = _Task(work, arguments, limit_s, explained)
+        task = _Task(function, arguments, timeout_s, convert_error)
         with self._lock:
             if self._is_closed:
-                task.future.set_exception(explained(CancelledError()))
+                task.future.set_exception(convert_error(CancelledError()))
                 return task.future
-            for thread in self._threads:
-                if thread.ident is None:
-                    thread.start()
+            if not self._is_started:
+                self._start_threads()
             self._tasks.put(task)
         return task.future
 
     def close(self) -> None:
-        """End all processes. Tasks that are not done get CancelledError."""
+        """Kill all workers. Unfinished tasks fail with CancelledError."""
         with self._lock:
             self._is_closed = True
             for worker in self._workers.values():
                 worker.process.kill()
             for _ in self._threads:
                 self._tasks.put(None)
-        for thread in self._threads:
-            if thread.ident is not None:
+        if self._is_started:
+            for thread in self._threads:
                 thread.join()
 
-    def _serve(self, number: int) -> None:
+    def _start_threads(self) -> None:
+        # Creating a lock starts the resource tracker of multiprocessing. If the first worker started it instead, that
+        # would unblock SIGINT again in `_supervise`.
+        with suppress(ImportError, OSError):  # some sandboxes have no semaphores
+            self._context.Lock()
+        for thread in self._threads:
+            thread.start()
+        self._is_started = True
+
+    def _supervise(self, number: int) -> None:
+        # The fork server inherits this thread's mask, so Ctrl-C cannot interrupt it while it imports modules.
+        signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
         while task := self._tasks.get():
             if task.future.set_running_or_notify_cancel():
-                try:
-                    if self._is_closed:  # no process is started for what still waits
-                        raise CancelledError
-                    result = self._worker(number).do(task)
-                except BaseException as error:  # noqa: BLE001 - whoever waits for the task gets it
-                    task.future.set_exception(task.explained(CancelledError() if self._is_closed else error))
-                else:
-                    task.future.set_result(result)
-            del task  # else its page is kept until the next one comes
+                self._run_task(number, task)
+            del task  # otherwise its arguments stay in memory until the next task arrives
 
-    def _worker(self, number: int) -> "_Worker":
+    def _run_task(self, number: int, task: _Task) -> None:
+        try:
+            if self._is_closed:  # do not start a worker for tasks that were still queued
+                raise CancelledError
+            result = self._live_worker(number).run(task)
+        except BaseException as error:  # noqa: BLE001 - the future gets it
+            task.future.set_exception(task.convert_error(CancelledError() if self._is_closed else error))
+        else:
+            task.future.set_result(result)
+
+    def _live_worker(self, number: int) -> "_WorkerProcess":
+        """The worker of a thread, replaced first if it has died or has done enough tasks."""
         worker = self._workers.get(number)
-        if worker and worker.tasks >= MOST_TASKS:
+        if worker and worker.task_count >= MAX_TASKS_PER_WORKER:
             worker.process.kill()
             worker.process.join()
-        if worker is None or worker.has_ended:
-            worker = self._make()
+        if worker is None or worker.has_died:
+            worker = self._new_worker()
             with self._lock:
                 self._workers[number] = worker
                 if self._is_closed:
                     worker.process.kill()
-            worker.answer(None)
+            worker.receive(timeout_s=None)  # wait until it has started
         return worker
 
 
-class _Worker:
-    """A process, and the connection to it."""
+class _WorkerProcess:
+    """A process and the pipe to it."""
 
     def __init__(self, context: Any, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> None:
-        self.tasks = 0  # that it was given
-        self._connection, theirs = context.Pipe()
-        self.process = context.Process(target=_work, args=(theirs, start, arguments), daemon=True)
+        self.task_count = 0
+        self._connection, child_end = context.Pipe()
+        self.process = context.Process(target=_worker_main, args=(child_end, start, arguments), daemon=True)
         self.process.start()
-        theirs.close()  # else the end of the process would not end the connection
+        child_end.close()  # otherwise the pipe would stay open when the process dies
 
     @property
-    def has_ended(self) -> bool:
-        """Whether a process that has nothing to do is no longer there."""
+    def has_died(self) -> bool:
+        """Only valid between tasks: an idle worker sends nothing, so a readable pipe is a closed one."""
         return bool(self._connection.poll())
 
-    def do(self, task: _Task) -> Any:
-        """The result of a task. Raises its error, TimeoutError, ProcessExpired."""
-        self.tasks += 1
-        with suppress(BrokenPipeError):  # `answer` tells why
-            self._connection.send((task.work, task.arguments))
-        result, error = self.answer(task.limit_s)
+    def run(self, task: _Task) -> Any:
+        """The result of a task. Raises its error, TimeoutError or ProcessExpired."""
+        self.task_count += 1
+        with suppress(BrokenPipeError):  # `receive` reports the exit code
+            self._connection.send((task.function, task.arguments))
+        result, error = self.receive(task.timeout_s)
         if error:
             raise error
         return result
 
-    def answer(self, limit_s: float | None) -> Any:
-        """The next message of the process. If none comes in time, the process is killed."""
+    def receive(self, timeout_s: float | None) -> Any:
+        """The next message from the process. If none arrives in time, the process is killed."""
         try:
-            if self._connection.poll(limit_s):
+            if self._connection.poll(timeout_s):
                 return self._connection.recv()
         except (EOFError, ConnectionResetError):
             self.process.join()
@@ -154,23 +173,24 @@ class _Worker:
         raise TimeoutError
 
 
-def _work(connection: Connection, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> None:
-    """Runs in a process: does the tasks that come, until the connection ends."""
+def _worker_main(connection: Connection, start: Callable[..., None] | None, arguments: tuple[Any, ...]) -> None:
+    """Run tasks until the pipe is closed."""
     if start:
         start(*arguments)
     connection.send(None)
     with suppress(EOFError):
         while True:
-            work, given = connection.recv()
-            connection.send_bytes(_answer(work, given))
+            function, task_arguments = connection.recv()
+            connection.send_bytes(_call_and_pickle(function, task_arguments))
 
 
-def _answer(work: Callable[..., Any], given: tuple[Any, ...]) -> memoryview:
+def _call_and_pickle(function: Callable[..., Any], arguments: tuple[Any, ...]) -> bytes:
+    """The pickled pair (result, error). An error that does not survive pickling becomes a RuntimeError."""
     try:
-        return ForkingPickler.dumps((work(*given), None))
-    except Exception as error:  # noqa: BLE001 - the main process is told
-        with suppress(Exception):  # some errors cannot be sent
-            told = ForkingPickler.dumps((None, error))
-            ForkingPickler.loads(told)
-            return told
-        return ForkingPickler.dumps((None, RuntimeError(f"{type(error).__name__}: {error}")))
+        return pickle.dumps((function(*arguments), None))
+    except Exception as error:  # noqa: BLE001 - the main process gets it
+        with suppress(Exception):
+            message = pickle.dumps((None, error))
+            pickle.loads(message)
+            return message
+        return pickle.dumps((None, RuntimeError(f"{type(error).__name__}: {error}")))

@@ -1,4 +1,4 @@
-"""What a site offers: its feeds, sitemaps and listings, and the stories that they link to."""
+"""Finds the URLs of new stories in a site's feeds, sitemaps and listing pages."""
 
 from typing import TYPE_CHECKING
 

@@ -1,4 +1,4 @@
-"""The whole text of a story in a feed, as a page that is read like any other."""
+"""Builds a page from the full text in a feed, so that it is processed like a fetched one."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -6,22 +6,19 @@ from html import escape
 
 from aggregator.model import Headline, Page
 
-LEAST_WORDS = 100  # of a text in a feed; less is a summary
+MIN_WORDS = 100  # a shorter text is a summary
 
 
-def article(link: str, site: str, now: datetime, headline: Headline, text: str) -> Page | None:
-    """The page that a feed's text makes; None if the text is too short to be the whole story.
-
-    text: HTML, as the feed has it.
-    """
-    if len(text.split()) < LEAST_WORDS:
+def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text: str) -> Page | None:
+    """None if the text is too short to be the full story. text: the HTML from the feed."""
+    if len(text.split()) < MIN_WORDS:
         return None
-    body = "".join(_markup(headline, text)).encode("utf-8", "replace")
+    body = "".join(_render_html(headline, text)).encode("utf-8", "replace")
     headers = {"content-type": "text/html; charset=utf-8"}
     return Page(link, body, site, now, headers=headers, listed=headline.published, headline=headline)
 
 
-def _markup(headline: Headline, text: str) -> Iterator[str]:
+def _render_html(headline: Headline, text: str) -> Iterator[str]:
     yield f'<!DOCTYPE html><html lang="{escape(headline.language)}"><head><title>{escape(headline.title)}</title>'
     yield f'<meta property="og:type" content="article"><meta property="og:title" content="{escape(headline.title)}">'
     if headline.published:

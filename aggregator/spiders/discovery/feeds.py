@@ -1,4 +1,4 @@
-"""Links in a feed: RSS and Atom in all their versions, and JSON Feed."""
+"""Parses feeds: all versions of RSS and Atom, and JSON Feed."""
 
 import io
 import json
@@ -16,109 +16,113 @@ from aggregator.fetch.transfer.decompress import GZIP_MAGIC, inflate
 from aggregator.model import Headline
 from aggregator.reading import jsonld
 from aggregator.reading.charset import decode
-from aggregator.spiders.discovery.links import Link, Undiscoverable, absolute, newest
-from aggregator.spiders.discovery.markup import mended, moment, narrow, whole
+from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url, newest_links
+from aggregator.spiders.discovery.markup import drop_truncated_entry, fix_declared_charset, fix_entities
+from aggregator.spiders.discovery.timestamps import parse_timestamp
 
-# Some servers have a web page at the same address, and send it to clients that prefer HTML.
+# Some servers have a web page at the same URL, and send it to clients that prefer HTML.
 ACCEPT = "application/rss+xml, application/atom+xml, application/feed+json, application/xml;q=0.9, */*;q=0.5"
-FEED_BYTES = 1024 * 1024  # characters that are read of an XML feed; feedparser takes up to 5 s for a hostile MiB
+MAX_XML_CHARS = 1024 * 1024  # feedparser takes up to 5 s for a hostile MiB
 MAX_ENTRIES = 500  # feeds have 10 to 100; at 0.2 ms each this is a tenth of a second
-PACKED_BYTES = 16 * FEED_BYTES  # that a feed may have once inflated
-_ENTRY = re.compile(r"<(?:\w+:)?(?:item|entry)[\s>]", re.IGNORECASE)
-# Everything before the outermost element is ignored: a warning of PHP, or entities that would expand.
-_ROOT = re.compile(r"<(?:\w+:)?(?:rss|feed|rdf)[\s>]", re.IGNORECASE)
-_NEXT = re.compile(
+MAX_DECOMPRESSED_BYTES = 16 * 1024 * 1024
+_BOM_AND_SPACE = "\ufeff \t\r\n"
+_ENTRY_TAG = re.compile(r"<(?:\w+:)?(?:item|entry)[\s>]", re.IGNORECASE)
+# Everything before the root element is ignored: a PHP warning, or entity declarations that would expand.
+_ROOT_TAG = re.compile(r"<(?:\w+:)?(?:rss|feed|rdf)[\s>]", re.IGNORECASE)
+_NEXT_PAGE = re.compile(
     r"""<(?:\w+:)?link\b(?=[^>]*\srel=["']next["'])[^>]*\shref=["']([^"']+)|"next_url"\s*:\s*"([^"]+)""", re.IGNORECASE
 )
-_SUCCESSOR = re.compile(r"<itunes:new-feed-url[^>]*>\s*(?:<!\[CDATA\[)?\s*([^<\]\s]+)", re.IGNORECASE)
-_PICTURE = re.compile(r"""<img\b(?![^>]*\s(?:width|height)=["']?1\b)[^>]*\ssrc=["']([^"']+)""", re.IGNORECASE)
+_NEW_FEED_URL = re.compile(r"<itunes:new-feed-url[^>]*>\s*(?:<!\[CDATA\[)?\s*([^<\]\s]+)", re.IGNORECASE)
+# An image with a width or height of 1 is a tracking pixel.
+_IMG_SRC = re.compile(r"""<img\b(?![^>]*\s(?:width|height)=["']?1\b)[^>]*\ssrc=["']([^"']+)""", re.IGNORECASE)
 
 
-def links(body: bytes, url: str, content_type: str = "") -> tuple[Link, ...]:
-    """The stories of a feed, newest first. url: of the feed, for its relative links.
-
-    Raises Undiscoverable if it is no feed.
-    """
-    said = {"content-type": content_type}
-    if body.startswith(GZIP_MAGIC):  # a file, or packed by a server that does not say so
-        body = inflate(body, PACKED_BYTES)
-    if body.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"{"):
-        return newest(_json_links(decode(body, said).lstrip("\ufeff \t\r\n"), url))
-    text = decode(narrow(body), said if b"\0" in body[:4] else {"content-type": narrow(content_type.encode()).decode()})
-    return newest(_xml_links(text.lstrip("\ufeff \t\r\n"), url))
-
-
-def following(body: bytes, url: str) -> str | None:
-    """The page of a feed that has its older stories, as RFC 5005 and JSON Feed name it; None if there is none."""
-    found = _NEXT.search(body.decode("utf-8", "replace"))
-    return absolute(unescape(found[1] or found[2].replace("\\/", "/")), url) if found else None
+def parse_feed(body: bytes, url: str, content_type: str = "") -> tuple[Link, ...]:
+    """The stories of the feed at *url*, newest first. Raises UnreadableSource if it is not a feed."""
+    if body.startswith(GZIP_MAGIC):  # a .gz file, or compressed without a Content-Encoding
+        body = inflate(body, MAX_DECOMPRESSED_BYTES)
+    if body.lstrip(_BOM_AND_SPACE.encode()).startswith(b"{"):
+        text = decode(body, {"content-type": content_type})
+        return newest_links(_parse_json_feed(text.lstrip(_BOM_AND_SPACE), url))
+    if b"\0" not in body[:4]:  # it is not UTF-16 or UTF-32, whatever the header says
+        content_type = fix_declared_charset(content_type.encode()).decode()
+    text = decode(fix_declared_charset(body), {"content-type": content_type})
+    return newest_links(_parse_xml_feed(text.lstrip(_BOM_AND_SPACE), url))
 
 
-def successor(body: bytes, url: str) -> str | None:
-    """The feed that has taken the place of the one at *url*, as this names it; None if it names none."""
-    found = _SUCCESSOR.search(body.decode("utf-8", "replace"))
-    return absolute(unescape(found[1]), url) if found else None
+def next_page_url(body: bytes, url: str) -> str | None:
+    """The page of the feed with older stories (RFC 5005 or JSON Feed), if there is one."""
+    match = _NEXT_PAGE.search(body.decode("utf-8", "replace"))
+    if match is None:
+        return None
+    return absolute_url(unescape(match[1] or match[2].replace("\\/", "/")), url)
 
 
-def _xml_links(text: str, url: str) -> Iterator[Link]:
-    root = _ROOT.search(text)
+def new_feed_url(body: bytes, url: str) -> str | None:
+    """The URL that the feed says it has moved to, if any."""
+    match = _NEW_FEED_URL.search(body.decode("utf-8", "replace"))
+    return absolute_url(unescape(match[1]), url) if match else None
+
+
+def _parse_xml_feed(text: str, url: str) -> Iterator[Link]:
+    if root := _ROOT_TAG.search(text):
+        text = text[root.start() :]
+    xml = fix_entities(drop_truncated_entry(_limit_size(text).encode("utf-8", "replace")))
     feed = feedparser.parse(
-        io.BytesIO(mended(whole(_cut(text[root.start() if root else 0 :]).encode("utf-8", "replace")))),
+        io.BytesIO(xml),
         response_headers={"content-type": "application/xml; charset=utf-8"},
-        sanitize_html=False,  # summaries are cleaned when a story is made of them, and this takes six times as long
+        sanitize_html=False,  # takes six times as long; a summary is cleaned when it becomes a story
         resolve_relative_uris=False,
     )
     if not feed.entries and not feed.get("version"):
-        raise Undiscoverable(f"{url!r} is no feed; name an RSS, Atom or JSON feed, or use listings")
-    language = str(feed.feed.get("language") or "")
-    home = absolute(str(feed.feed.get("link") or ""), url) if feed.version.startswith("rss") else None
-    is_elsewhere = home is not None and urlsplit(home).netloc != urlsplit(url).netloc  # a service keeps the feed
-    base = home if home and is_elsewhere else url
-    for entry, found in zip(feed.entries, _own([_said(entry, base) for entry in feed.entries], url), strict=True):
-        if found:
-            said = str((entry.get("title_detail") or {}).get("language") or language)
-            yield _link(entry, found, said, is_atom=feed.version.startswith("atom"))
+        raise UnreadableSource(f"{url!r} is not a feed. Give an RSS, Atom or JSON feed, or use `listings`")
+    feed_language = str(feed.feed.get("language") or "")
+    home = absolute_url(str(feed.feed.get("link") or ""), url) if feed.version.startswith("rss") else None
+    is_hosted_elsewhere = home is not None and urlsplit(home).netloc != urlsplit(url).netloc
+    base = home if home and is_hosted_elsewhere else url
+    story_urls = _choose_story_urls([_candidate_urls(entry, base) for entry in feed.entries], url)
+    for entry, story_url in zip(feed.entries, story_urls, strict=True):
+        if story_url:
+            language = str((entry.get("title_detail") or {}).get("language") or feed_language)
+            yield _xml_entry_to_link(entry, story_url, language, is_atom=feed.version.startswith("atom"))
 
 
-def _said(entry: Mapping[str, Any], base: str) -> list[str]:
-    """The addresses in an entry that may be the story's: its page, its link, and its id."""
-    pages = [
-        one for one in entry.get("links") or () if one.get("rel") == "alternate" and one.get("type") == "text/html"
-    ]
-    said = [entry.get("feedburner_origlink"), *(one.get("href") for one in pages[:1]), entry.get("link")]
-    return _absolute((*said, _page_id(entry)), base)
+def _candidate_urls(entry: Mapping[str, Any], base: str) -> list[str]:
+    """The URLs in an entry that may be the story's, the likeliest first."""
+    links = entry.get("links") or ()
+    pages = [link.get("href") for link in links if link.get("rel") == "alternate" and link.get("type") == "text/html"]
+    return _absolute_urls((entry.get("feedburner_origlink"), *pages[:1], entry.get("link"), _id_as_url(entry)), base)
 
 
-def _page_id(entry: Mapping[str, Any]) -> str:
-    """The id of an entry, if it is the address of a page."""
-    said = str(entry.get("id"))
-    return said if said.startswith(("http://", "https://")) else ""
+def _id_as_url(entry: Mapping[str, Any]) -> str:
+    entry_id = str(entry.get("id"))
+    return entry_id if entry_id.startswith(("http://", "https://")) else ""
 
 
-def _absolute(addresses: Iterable[Any], base: str) -> list[str]:
-    return [url for address in addresses if (url := absolute(str(address or ""), base))]
+def _absolute_urls(hrefs: Iterable[Any], base: str) -> list[str]:
+    return [url for href in hrefs if (url := absolute_url(str(href or ""), base))]
 
 
-def _own(entries: Sequence[Sequence[str]], feed: str) -> list[str | None]:
-    """The address of each entry's story: if possible one that no other entry has, and not the home page.
+def _choose_story_urls(candidates: Sequence[Sequence[str]], feed_url: str) -> list[str | None]:
+    """Pick one URL for each entry. Avoid the home page, the feed itself, and URLs that several entries share."""
+    uses = Counter(url for urls in candidates for url in set(urls))
 
-    feed: the URL of the feed, which is no story's address.
-    """
-    uses = Counter([feed, feed, *(url for urls in entries for url in set(urls))])
-
-    def doubts(url: str) -> tuple[bool, bool]:
+    def penalty(url: str) -> tuple[bool, bool]:
         parts = urlsplit(url)
-        return not (parts.path.strip("/") or parts.query), uses[url] > 1
+        is_home = not parts.path.strip("/") and not parts.query
+        return is_home, url == feed_url or uses[url] > 1
 
-    return [min(urls, key=doubts, default=None) for urls in entries]
+    return [min(urls, key=penalty, default=None) for urls in candidates]
 
 
-def _link(entry: Mapping[str, Any], url: str, language: str, *, is_atom: bool) -> Link:
-    published = moment(str(entry.get("published") or entry.get("created") or ""), language)
-    changed = moment(str(entry["updated"]), language) if published is None and "updated" in entry else None
-    if not is_atom:  # RSS has no date of changes, so this is the publication
-        published = published or changed
-    title = jsonld.text(entry.get("title"))
+def _xml_entry_to_link(entry: Mapping[str, Any], url: str, language: str, *, is_atom: bool) -> Link:
+    published = parse_timestamp(str(entry.get("published") or entry.get("created") or ""), language)
+    updated = None
+    if published is None and "updated" in entry:
+        updated = parse_timestamp(str(entry["updated"]), language)
+    if not is_atom:  # RSS has no modification date, so this is the publication
+        published = published or updated
+    title = jsonld.plain_text(entry.get("title"))
     content = max((str(part.get("value") or "") for part in entry.get("content") or ()), key=len, default="")
     authors = [str(author.get("name") or "") for author in entry.get("authors") or ()]
     if len(authors) == 1:  # feedparser's list is wrong: for "desk@paper.online (Ann Lee)" it has "ne (Ann Lee"
@@ -127,85 +131,90 @@ def _link(entry: Mapping[str, Any], url: str, language: str, *, is_atom: bool) -
         title,
         summary=str(entry.get("summary") or ""),
         published=published,
-        authors=tuple(jsonld.text(author) for author in authors if author),
+        authors=tuple(jsonld.plain_text(author) for author in authors if author),
         section=next((str(tag["term"]) for tag in entry.get("tags") or () if tag.get("term")), ""),
-        image=_image(entry),
+        image=_find_image(entry),
         language=language,
     )
-    return Link(url, published or changed, title, headline, content)
+    return Link(url, published or updated, title, headline, content)
 
 
-def _image(entry: Mapping[str, Any]) -> str:
-    """The address of the entry's main or widest picture, else of one in its summary; empty if it has none."""
-    enclosed = (one for one in entry.get("links") or () if one.get("rel") == "enclosure")
-    media = [one for one in (*(entry.get("media_content") or ()), *enclosed) if _is_picture(one)]
-    best = max(media or entry.get("media_thumbnail") or (), key=_rank, default=None)
-    if best is None:
-        shown = _PICTURE.search(str(entry.get("summary") or ""))
-        return unescape(shown[1]) if shown else ""
-    return _address_of(best)
+def _find_image(entry: Mapping[str, Any]) -> str:
+    """The URL of the entry's default or widest image, else of one in its summary. Empty if it has none."""
+    enclosures = (link for link in entry.get("links") or () if link.get("rel") == "enclosure")
+    images = [medium for medium in (*(entry.get("media_content") or ()), *enclosures) if _is_image(medium)]
+    best = max(images or entry.get("media_thumbnail") or (), key=_image_rank, default=None)
+    if best is not None:
+        return _media_url(best)
+    match = _IMG_SRC.search(str(entry.get("summary") or ""))
+    return unescape(match[1]) if match else ""
 
 
-def _address_of(medium: Mapping[str, Any]) -> str:
+def _media_url(medium: Mapping[str, Any]) -> str:
     return str(medium.get("url") or medium.get("href") or "")
 
 
-def _is_picture(medium: Mapping[str, Any]) -> bool:
-    kind = medium.get("medium") or medium.get("type") or guess_type(urlsplit(_address_of(medium)).path)[0] or "image"
-    return str(kind).startswith("image")
+def _is_image(medium: Mapping[str, Any]) -> bool:
+    media_type = medium.get("medium") or medium.get("type") or guess_type(urlsplit(_media_url(medium)).path)[0]
+    return not media_type or str(media_type).startswith("image")
 
 
-def _rank(medium: Mapping[str, Any]) -> tuple[bool, int]:
+def _image_rank(medium: Mapping[str, Any]) -> tuple[bool, int]:
     width = str(medium.get("width") or "")
     return medium.get("isdefault") == "true", int(width) if width.isdecimal() else 0
 
 
-def _cut(text: str) -> str:
-    """The text with as many entries as are read, from both ends: some feeds have their newest at the end."""
-    starts = [match.start() for match in _ENTRY.finditer(text)]
-    if len(starts) <= MAX_ENTRIES and len(text) <= FEED_BYTES:
+def _limit_size(text: str) -> str:
+    """Drop entries from the middle until the feed is within the limits. The newest may be at either end."""
+    starts = [match.start() for match in _ENTRY_TAG.finditer(text)]
+    if len(starts) <= MAX_ENTRIES and len(text) <= MAX_XML_CHARS:
         return text
     if not starts:
-        return text[:FEED_BYTES]
+        return text[:MAX_XML_CHARS]
     entries = [text[start:end] for start, end in zip(starts, [*starts[1:], len(text)], strict=True)]
-    first, last, left = 0, len(entries), FEED_BYTES - starts[0]
-    while first < last and first + len(entries) - last < MAX_ENTRIES:
-        is_front = first <= len(entries) - last
-        left -= len(entries[first if is_front else last - 1])
-        if left < 0:
+    head: list[str] = []
+    tail: list[str] = []
+    remaining_chars = MAX_XML_CHARS - starts[0]
+    for count in range(min(len(entries), MAX_ENTRIES)):
+        if count % 2 == 0:
+            side, entry = head, entries[len(head)]
+        else:
+            side, entry = tail, entries[-1 - len(tail)]
+        remaining_chars -= len(entry)
+        if remaining_chars < 0:
             break
-        first, last = (first + 1, last) if is_front else (first, last - 1)
-    return text[: starts[0]] + "".join((*entries[:first], *entries[last:]))
+        side.append(entry)
+    return "".join((text[: starts[0]], *head, *reversed(tail)))
 
 
-def _json_links(text: str, url: str) -> Iterator[Link]:
+def _parse_json_feed(text: str, url: str) -> Iterator[Link]:
     try:
         feed = json.loads(text)
         items = feed["items"]
     except (ValueError, KeyError, TypeError, RecursionError) as error:
-        raise Undiscoverable(f"{url!r} is no JSON Feed ({type(error).__name__}); it needs a list of items") from error
-    entries = [item for item in (items if isinstance(items, list) else ())[:MAX_ENTRIES] if isinstance(item, dict)]
-    said = [_absolute((item.get("url"), _page_id(item), item.get("external_url")), url) for item in entries]
-    for fields, found in zip(entries, _own(said, url), strict=True):
-        if found:
-            yield _json_link(fields, found, str(feed.get("language") or ""))
+        raise UnreadableSource(f"{url!r} is not a JSON Feed with a list of items ({type(error).__name__})") from error
+    if not isinstance(items, list):
+        return
+    items = [item for item in items[:MAX_ENTRIES] if isinstance(item, dict)]
+    candidates = [_absolute_urls((item.get("url"), _id_as_url(item), item.get("external_url")), url) for item in items]
+    for item, story_url in zip(items, _choose_story_urls(candidates, url), strict=True):
+        if story_url:
+            yield _json_item_to_link(item, story_url, str(feed.get("language") or ""))
 
 
-def _json_link(fields: Mapping[str, Any], url: str, language: str) -> Link:
-    published = moment(str(fields.get("date_published") or ""))
-    title, content = (
-        jsonld.text(fields.get("title")),
-        str(fields.get("content_html") or fields.get("content_text") or ""),
-    )
-    authors = fields.get("authors") if isinstance(fields.get("authors"), list) else [fields.get("author")]
-    tags = fields.get("tags")
+def _json_item_to_link(item: Mapping[str, Any], url: str, language: str) -> Link:
+    published = parse_timestamp(str(item.get("date_published") or ""))
+    title = jsonld.plain_text(item.get("title"))
+    content = str(item.get("content_html") or item.get("content_text") or "")
+    authors = item["authors"] if isinstance(item.get("authors"), list) else [item.get("author")]
+    tags = item.get("tags")
     headline = Headline(
         title,
-        summary=str(fields.get("summary") or ""),
+        summary=str(item.get("summary") or ""),
         published=published,
-        authors=tuple(str(one["name"]) for one in authors or () if isinstance(one, dict) and one.get("name")),
+        authors=tuple(str(author["name"]) for author in authors if isinstance(author, dict) and author.get("name")),
         section=str(tags[0]) if isinstance(tags, list) and tags else "",
-        image=str(fields.get("image") or ""),
-        language=str(fields.get("language") or language),
+        image=str(item.get("image") or ""),
+        language=str(item.get("language") or language),
     )
-    return Link(url, published or moment(str(fields.get("date_modified") or "")), title, headline, content)
+    return Link(url, published or parse_timestamp(str(item.get("date_modified") or "")), title, headline, content)

@@ -1,4 +1,4 @@
-"""A link to a story, with all that a feed, sitemap or listing says of the story."""
+"""A link to a story, with the metadata that a feed, sitemap or listing page gives."""
 
 import re
 from collections.abc import Iterable
@@ -9,22 +9,22 @@ from operator import itemgetter
 
 from aggregator.errors import BadInput
 from aggregator.model import Headline
-from aggregator.text.urls import joined
+from aggregator.text.urls import join_url
 
-_CDATA = re.compile(r"\s*<?!?\[!?CDATA[\[:]\s*(.*?)\s*\]+>?\s*", re.DOTALL)  # that was escaped, and so is text
-MAX_LINKS = 2000  # of one feed, sitemap or listing; the newest of a longer one
+MAX_LINKS = 2000  # of one feed, sitemap or listing; of a longer one, the newest are kept
+_ESCAPED_CDATA = re.compile(r"\s*<?!?\[!?CDATA[\[:]\s*(.*?)\s*\]+>?\s*", re.DOTALL)
 
 
-class Undiscoverable(BadInput):
-    """A feed, sitemap or listing that cannot be read."""
+class UnreadableSource(BadInput):
+    """A feed, sitemap or listing page cannot be parsed."""
 
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """url: absolute. published: when it was published or last changed, None if not said. title: empty if not said.
+    """url: absolute. published: the time of publication or of the last change, if given. title: may be empty.
 
-    headline: what a feed or news sitemap says of the story; None if that is no more than its address.
-    text: the whole text as HTML, where a feed carries it; else empty.
+    headline: the metadata from a feed or news sitemap; None if there is only a URL.
+    text: the full text as HTML if a feed carries it, otherwise empty.
     """
 
     url: str
@@ -34,25 +34,25 @@ class Link:
     text: str = field(default="", compare=False)
 
 
-def absolute(href: str, base: str) -> str | None:
-    """The web address that *href* means on the page at *base*; None if it is none (empty, mailto:, broken)."""
-    return joined(base, _CDATA.sub(r"\1", href)) or None
+def absolute_url(href: str, base: str) -> str | None:
+    """Resolve *href* against *base*. None if it is not a web URL (empty, mailto:, invalid)."""
+    return join_url(base, _ESCAPED_CDATA.sub(r"\1", href)) or None
 
 
-def newest(links: Iterable[Link], limit: int = MAX_LINKS) -> tuple[Link, ...]:
-    """The newest links first, those without a time after them in their own order; each URL once.
+def newest_links(links: Iterable[Link], limit: int = MAX_LINKS) -> tuple[Link, ...]:
+    """At most *limit* links with unique URLs: the dated ones, newest first, then the undated ones in their order.
 
-    Of more than *limit* without a time, the first and the last are taken in turns: new ones are added at one of the
-    ends.
+    If there are too many undated links, they are taken from both ends in turn, because new ones may be at either.
     """
-    once: dict[str, Link] = {}
+    unique: dict[str, Link] = {}
     for link in links:
-        once.setdefault(link.url, link)
-    timed = [(link.published, link) for link in once.values() if link.published]
-    dated = [link for _, link in sorted(timed, key=itemgetter(0), reverse=True)[:limit]]
-    undated = [link for link in once.values() if not link.published]
-    left = limit - len(dated)
-    if len(undated) > left:
-        ends = zip_longest(undated[: left - left // 2], undated[: -(left // 2) - 1 : -1])
-        undated = [link for pair in ends for link in pair if link]
+        unique.setdefault(link.url, link)
+    with_dates = [(link.published, link) for link in unique.values() if link.published]
+    dated = [link for _, link in sorted(with_dates, key=itemgetter(0), reverse=True)[:limit]]
+    undated = [link for link in unique.values() if not link.published]
+    room = limit - len(dated)
+    if len(undated) > room:
+        from_start = undated[: room - room // 2]
+        from_end = undated[::-1][: room // 2]
+        undated = [link for pair in zip_longest(from_start, from_end) for link in pair if link]
     return (*dated, *undated)

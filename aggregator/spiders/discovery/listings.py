@@ -1,4 +1,4 @@
-"""Links on a listing page, and where it goes on."""
+"""Parses a listing page: its links, and the URL of its next page."""
 
 import re
 from collections.abc import Iterator
@@ -8,17 +8,17 @@ from typing import Any
 
 from lxml import etree
 
-from aggregator.spiders.discovery.links import MAX_LINKS, Link, Undiscoverable, absolute
-from aggregator.spiders.discovery.markup import tree
+from aggregator.spiders.discovery.links import MAX_LINKS, Link, UnreadableSource, absolute_url
+from aggregator.spiders.discovery.markup import parse_html
 from aggregator.text.urls import is_story_like
 
-MAX_ANCHORS = 20_000  # looked at on one page; real ones have some hundreds
-_NUMBER = re.compile(  # "/page/2", "?page=2", "&paged=2", "/seite-2"
-    r"(?P<lead>[/?&])(?:page|paged|pagenum|pg|p|pagina|seite|side|offset)[/=-]?(?P<number>\d{1,5})(?=[/&]|$)",
+MAX_ANCHORS = 20_000  # real pages have some hundreds
+_PAGE_NUMBER = re.compile(  # "/page/2", "?page=2", "&paged=2", "/seite-2"
+    r"(?P<separator>[/?&])(?:page|paged|pagenum|pg|p|pagina|seite|side|offset)[/=-]?(?P<number>\d{1,5})(?=[/&]|$)",
     re.IGNORECASE,
 )
-_DATA = re.compile(r'"(?:url|href|link|permalink|path)"\s*:\s*"([^"\s]+)"')  # in the data of a page
-_NEXT = re.compile(
+_JSON_URL = re.compile(r'"(?:url|href|link|permalink|path)"\s*:\s*"([^"\s]+)"')
+_NEXT_LABEL = re.compile(
     r"(?:next|older|more|siguientes?|suivante?s?|weiter|ältere|load more|show more)"
     r"(?: (?:page|posts?|stories|entries|articles|news|página))?",
     re.IGNORECASE,
@@ -27,64 +27,64 @@ _NEXT = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Listing:
-    """links: all that lead to other pages, in the order of the page. next: the page with older stories, if any."""
+    """links: all links to other pages, in document order. next: the page with older stories, if any."""
 
     links: tuple[Link, ...]
     next: str | None
 
 
-def read(body: bytes, url: str, content_type: str = "") -> Listing:
-    """What a listing page at *url* links to; which links are stories is for the caller to say.
-
-    Raises Undiscoverable if it is no HTML.
-    """
+def parse_listing(body: bytes, url: str, content_type: str = "") -> Listing:
+    """The caller decides which links are stories. Raises UnreadableSource if the page is not HTML."""
     try:
-        page = tree(body, content_type)
+        page = parse_html(body, content_type)
     except (etree.ParserError, ValueError) as error:
-        raise Undiscoverable(f"the listing {url!r} is no HTML ({error})") from error
-    base = absolute(page.xpath("string(//base/@href)"), url) or url
+        raise UnreadableSource(f"The listing {url!r} is not HTML ({error})") from error
+    base = absolute_url(page.xpath("string(//base/@href)"), url) or url
     anchors = page.xpath("//a[@href] | //link[@href][@rel]")[:MAX_ANCHORS]
-    titles: dict[str, str] = {}
+    titles: dict[str, str] = {}  # by URL, the longest link text
     for anchor in anchors:
-        found = absolute(anchor.get("href"), base) if anchor.tag == "a" else None
-        if found and len(titles) < MAX_LINKS:
+        target = absolute_url(anchor.get("href"), base) if anchor.tag == "a" else None
+        if target and len(titles) < MAX_LINKS:
             title = " ".join(anchor.text_content().split())
-            titles[found] = max(titles.get(found, ""), title, key=len)
-    if not any(map(is_story_like, titles)):  # a script writes the links
+            titles[target] = max(titles.get(target, ""), title, key=len)
+    if not any(map(is_story_like, titles)):  # a script renders the links from embedded JSON
         data = " ".join(page.xpath("//script[contains(@type, 'json')]/text()"))
-        links = (absolute(found[1].replace("\\/", "/"), base) for found in _DATA.finditer(data))
-        titles.update(dict.fromkeys(islice(filter(None, links), MAX_LINKS), ""))
-    return Listing(tuple(Link(found, None, title) for found, title in titles.items()), _next(anchors, base, url))
+        targets = (absolute_url(match[1].replace("\\/", "/"), base) for match in _JSON_URL.finditer(data))
+        titles.update(dict.fromkeys(islice(filter(None, targets), MAX_LINKS), ""))
+    links = tuple(Link(target, None, title) for target, title in titles.items())
+    return Listing(links, _find_next_page(anchors, base, url))
 
 
-def _next(anchors: list[Any], base: str, url: str) -> str | None:
-    """By what is surest: rel=next, the number after this page's, the words for it."""
-    place, number = _numbered(url)
-    candidates: list[str | None] = [None, None, None]
+def _find_next_page(anchors: list[Any], base: str, url: str) -> str | None:
+    """Prefer rel="next", then a link with the next page number, then a label such as "older posts"."""
+    listing_url, number = _split_page_number(url)
+    by_number = by_label = None
     for anchor in anchors:
-        found = absolute(anchor.get("href"), base)
-        if not found or found.partition("#")[0] == url:
+        target = absolute_url(anchor.get("href"), base)
+        if not target or target.partition("#")[0] == url:
             continue
-        signs = (
-            "next" in (anchor.get("rel") or "").lower().split(),
-            anchor.tag == "a" and _numbered(found) == (place, number + 1),
-            anchor.tag == "a" and any(_NEXT.fullmatch(words) for words in _words(anchor)),
-        )
-        for rank, is_next in enumerate(signs):
-            if is_next and candidates[rank] is None:
-                candidates[rank] = found
-    return next(filter(None, candidates), None)
+        if "next" in (anchor.get("rel") or "").lower().split():
+            return target
+        if anchor.tag != "a":
+            continue
+        if not by_number and _split_page_number(target) == (listing_url, number + 1):
+            by_number = target
+        if not by_label and any(_NEXT_LABEL.fullmatch(label) for label in _labels(anchor)):
+            by_label = target
+    return by_number or by_label
 
 
-def _numbered(url: str) -> tuple[str, int]:
-    """The address without its page number, and the number; 1 if it has none."""
-    match = _NUMBER.search(url)
+def _split_page_number(url: str) -> tuple[str, int]:
+    """The URL without its page number, and the number, which is 1 if it has none."""
+    match = _PAGE_NUMBER.search(url)
     if not match:
         return url.rstrip("/?&"), 1
-    rest = url[match.end() :].lstrip("/&")
-    return (url[: match.start()].rstrip("/?&") + (match["lead"] + rest if rest else "")), int(match["number"])
+    listing_url = url[: match.start()].rstrip("/?&")
+    if rest := url[match.end() :].lstrip("/&"):
+        listing_url += match["separator"] + rest
+    return listing_url, int(match["number"])
 
 
-def _words(anchor: Any) -> Iterator[str]:
+def _labels(anchor: Any) -> Iterator[str]:
     for text in (anchor.text_content()[:40], anchor.get("aria-label") or "", anchor.get("title") or ""):
         yield " ".join(re.sub(r"[^\w ]", " ", text).split())

@@ -1,4 +1,4 @@
-"""What a site says of itself: where it lists its stories, and which pages are its stories."""
+"""The spec of a site: where it lists its stories, and which URLs are its stories."""
 
 import re
 from collections import Counter
@@ -12,35 +12,36 @@ from scrapy import Spider
 
 from aggregator.config import Config
 from aggregator.spiders.discovery.links import Link
-from aggregator.text.urls import BadUrl, is_story_like, joined, site_of
+from aggregator.text.urls import BadUrl, is_story_like, join_url, site_of
 
-MOVED = 0.25  # share of the links of a source that are on a new domain, if the site is moving there
-FEED_HOST = re.compile(r"^(?:feeds?|rss)\.")  # beside the host that people read
+MOVED_SHARE = 0.25  # if more of a source's links are on a new domain, the site is moving there
+FEED_SUBDOMAIN = re.compile(r"^(?:feeds?|rss)\.")
 
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """One way to discover the stories of a site."""
+    """A feed, sitemap or listing page in which stories are discovered."""
 
     kind: Literal["feed", "sitemap", "listing"]
     url: str
 
 
 class Site(Spider):
-    """A site, as its spec has it: data alone, the class attributes below.
+    """A site, described only by the class attributes below.
 
     outlet: its exact name, as feed readers show it; may be empty.
-    home: URL of its home page; if empty, that of `allowed_domains` or of its first source.
-    feeds, sitemaps, listings: URLs. If none of them works, others are looked for on the home page and in robots.txt.
-    verified: the day on which `aggregator sites check` saw the site live; None if it never did.
-    sections: names in a story's path, one of which it must have (of a whole paper).
-    allow, deny: regular expressions searched in a story's URL; the first must match one, the second none.
-    Where `allow` is given, the links of listings need not look like a story's.
-    allowed_domains: domains whose stories count; those of home, feeds, sitemaps and listings if empty.
-    listing_depth: pages of a listing; LISTING_DEPTH if 0. max_age_days: older dated links are left out.
-    every: a fixed pace, as EVERY has it ("30m", "*/15 6-22 * * *"); empty: it is learnt.
-    has_whole_feed: the feeds carry whole stories, which are read in place of the site's pages.
-    closed_since: the month ("2025-06") since which the outlet publishes nothing; the site is known and not crawled.
+    home: the URL of its home page. By default it is derived from `allowed_domains` or the first source.
+    feeds, sitemaps, listings: URLs. If none of them works, the home page and robots.txt are searched for others.
+    verified: the day on which `aggregator sites check` last succeeded, or None.
+    sections: path segments, one of which a story's URL must have. For sites that also cover other topics.
+    allow, deny: regular expressions. A story's URL must match one of the first, and none of the second.
+        If `allow` is given, links on listing pages need not look like story URLs.
+    allowed_domains: the domains of its stories. By default, those of `home` and the sources.
+    listing_depth: how many pages of a listing are read; 0 means LISTING_DEPTH.
+    max_age_days: links with an older date are skipped.
+    every: a fixed crawl interval, as in EVERY ("30m", "*/15 6-22 * * *"). By default the interval is learnt.
+    has_whole_feed: the feeds carry the full text, which is used instead of fetching the pages.
+    closed_since: the month ("2025-06") in which the outlet stopped publishing. The site is listed but not crawled.
     """
 
     outlet: str = ""
@@ -63,92 +64,107 @@ class Site(Spider):
 
     @cached_property
     def config(self) -> Config:
-        """The settings of this crawl, in which the spider's own win over the project's. Raises BadSetting."""
-        return Config.checked(self.crawler.settings)
+        """The validated settings of this crawl, including the spider's `custom_settings`. Raises BadSetting."""
+        return Config.from_settings(self.crawler.settings)
 
     @property
     def sources(self) -> tuple[Source, ...]:
-        """Those that the spec names, in the order in which they are asked."""
+        """The sources of the spec, in the order in which they are polled."""
         return (
-            *(Source("feed", joined("", url) or url) for url in self.feeds),  # "feed://…" means http
+            *(Source("feed", join_url("", url) or url) for url in self.feeds),  # "feed://…" means http
             *(Source("sitemap", url) for url in self.sitemaps),
             *(Source("listing", url) for url in self.listings),
         )
 
     @property
-    def front(self) -> str:
-        """The URL of the home page."""
+    def home_url(self) -> str:
+        """`home`, or a guess if that is empty."""
         if self.home:
             return self.home
-        first = urlsplit(next((source.url for source in self.sources), ""))
-        host = self.allowed_domains[0] if self.allowed_domains else FEED_HOST.sub("", first.netloc)
+        first = urlsplit(self.sources[0].url if self.sources else "")
+        host = self.allowed_domains[0] if self.allowed_domains else FEED_SUBDOMAIN.sub("", first.netloc)
         return f"{first.scheme or 'https'}://{host}/"
 
     @cached_property
     def moved_to(self) -> set[str]:
-        """Domains to which the old ones were seen to redirect: the site has moved, and both mean the same."""
+        """The domains that the site has moved to. They count as its own."""
         return set()
 
     @cached_property
-    def _led_to(self) -> set[str]:
-        """Domains to which a source of the site redirects, though its links are still those of the old one."""
+    def _redirect_domains(self) -> set[str]:
+        """Domains that a source redirects to, although its links still point to the old domain."""
         return set()
 
     @cached_property
-    def _domains(self) -> frozenset[str | None]:
-        named = (f"https://{domain}" for domain in self.allowed_domains)
-        sources = filter(None, (self.home, *(source.url for source in self.sources)))
-        return frozenset(map(_site, named if self.allowed_domains else sources)) - {None}
+    def _spec_domains(self) -> frozenset[str]:
+        if self.allowed_domains:
+            urls = [f"https://{domain}" for domain in self.allowed_domains]
+        else:
+            urls = [self.home, *(source.url for source in self.sources)]
+        return frozenset(domain for url in urls if url and (domain := _domain(url)))
 
     def is_ours(self, url: str) -> bool:
         """Whether the URL belongs to this site."""
-        site = _site(url)
-        return site is not None and bool((self._domains | self.moved_to) & {site, site.rpartition(":")[0]})
+        domain = _domain(url)
+        if domain is None:
+            return False
+        without_port = domain.rpartition(":")[0]
+        return not (self._spec_domains | self.moved_to).isdisjoint((domain, without_port))
 
     def is_story(self, url: str) -> bool:
-        """Whether a link may be followed: of this site, in its sections, allowed and not denied."""
-        parts = urlsplit(url).path.lower().split("/")
+        """Whether a link may be followed: it is on this site, in its sections, allowed and not denied."""
+        segments = urlsplit(url).path.lower().split("/")
         return (
             self.is_ours(url)
-            and (not self.sections or any(section in parts for section in self.sections))
+            and (not self.sections or any(section in segments for section in self.sections))
             and (not self.allow or any(re.search(pattern, url) for pattern in self.allow))
             and not any(re.search(pattern, url) for pattern in self.deny)
         )
 
     def looks_like_story(self, url: str) -> bool:
-        """Whether a link of a listing leads to a story, as far as its address tells."""
+        """Whether a link on a listing page leads to a story, judging by its URL."""
         return bool(self.allow) or is_story_like(url)
 
-    def follow(self, asked: str, answered: str, links: Iterable[Link]) -> None:
-        """Note a move: a source of this site led to another domain, on which many of its links are."""
-        site = _site(answered)
-        if site and self.is_ours(asked) and not self.is_ours(answered):
-            sites = Counter(_site(link.url) for link in links)
-            (self.moved_to if sites[site] > MOVED * sites.total() else self._led_to).add(site)
+    def detect_move(self, requested_url: str, final_url: str, links: Iterable[Link]) -> None:
+        """Call for each source. The site has moved if the source redirects to a domain that has many of its links."""
+        domain = _domain(final_url)
+        if not domain or not self.is_ours(requested_url) or self.is_ours(final_url):
+            return
+        link_domains = Counter(_domain(link.url) for link in links)
+        if link_domains[domain] > MOVED_SHARE * link_domains.total():
+            self.moved_to.add(domain)
+        else:
+            self._redirect_domains.add(domain)
 
-    def has_moved(self, asked: str, answered: str) -> bool:
-        """Whether a story of this site was found on the domain to which its sources redirect, under the same path."""
-        path, found = (urlsplit(url).path.strip("/").lower() for url in (asked, answered))
-        site = _site(answered) or ""
-        if path != found or site not in self._led_to:
+    def confirm_move(self, requested_url: str, final_url: str) -> bool:
+        """Accept a new domain if a story redirects to the same path there, and a source has redirected there, too."""
+        domain = _domain(final_url) or ""
+        if not _have_same_path(requested_url, final_url) or domain not in self._redirect_domains:
             return False
-        self.moved_to.add(site)
+        self.moved_to.add(domain)
         return True
 
-    def named(self, asked: str, answered: str) -> str:
-        """The address of a page; the one that was asked for if the site has moved since and its path is the same."""
-        path, found = (urlsplit(url).path.strip("/").lower() for url in (asked, answered))
-        return asked if _site(answered) in self.moved_to and path == found else answered
+    def stable_url(self, requested_url: str, final_url: str) -> str:
+        """The URL to store a page under. If only the site's domain has moved, it stays the requested one."""
+        if _domain(final_url) in self.moved_to and _have_same_path(requested_url, final_url):
+            return requested_url
+        return final_url
 
-    def names(self, canonical_url: str) -> Iterator[str]:
-        """The other canonical URLs that a story of a site that has moved may be known by."""
-        site = _site(canonical_url) or ""
-        for other in (self._domains | self.moved_to) - {site, None} if self.moved_to else ():
-            yield canonical_url.replace(site, str(other), 1)
+    def alternative_urls(self, canonical_url: str) -> Iterator[str]:
+        """The same URL on the other domains of a site that has moved."""
+        if not self.moved_to:
+            return
+        domain = _domain(canonical_url) or ""
+        for other in (self._spec_domains | self.moved_to) - {domain}:
+            yield canonical_url.replace(domain, other, 1)
 
 
-def _site(url: str) -> str | None:
-    """The site of a URL; None if that is no address, which the asking for it will tell."""
+def _have_same_path(first_url: str, second_url: str) -> bool:
+    return urlsplit(first_url).path.strip("/").lower() == urlsplit(second_url).path.strip("/").lower()
+
+
+def _domain(url: str) -> str | None:
+    """None for an invalid URL, which is reported when it is requested."""
     try:
         return site_of(url)
     except BadUrl:

@@ -1,4 +1,4 @@
-"""Links in a sitemap: an index, a list of pages, the news extension, plain text; gzipped or not."""
+"""Parses sitemaps: indexes, URL sets, the news extension and plain text, gzipped or not."""
 
 import io
 import re
@@ -13,63 +13,67 @@ from lxml import etree
 from aggregator.fetch.transfer.decompress import GZIP_MAGIC, inflate
 from aggregator.model import Headline
 from aggregator.reading import jsonld
-from aggregator.spiders.discovery import feeds
-from aggregator.spiders.discovery.links import Link, Undiscoverable, absolute, newest
-from aggregator.spiders.discovery.markup import mended, moment, narrow, whole
-from aggregator.text.printable import letters
+from aggregator.spiders.discovery.feeds import parse_feed
+from aggregator.spiders.discovery.links import Link, UnreadableSource, absolute_url, newest_links
+from aggregator.spiders.discovery.markup import drop_truncated_entry, fix_declared_charset, fix_entities
+from aggregator.spiders.discovery.timestamps import parse_timestamp
+from aggregator.text.printable import comparison_key
 
-MAX_PAGES = 50_000  # in one sitemap, as its standard says
-MAX_BYTES = 50 * 1024 * 1024  # of one, as its standard says
-MAX_CHANGES = 500  # pages that a site can have changed in a day; where more are said to be, the system dates them anew
+MAX_PAGES = 50_000  # the limits of the sitemap protocol
+MAX_BYTES = 50 * 1024 * 1024
+MAX_CHANGES_PER_DAY = 500  # if <lastmod> claims more, it is the time when the sitemap was generated
 DAY = timedelta(days=1)
-_FEED = re.compile(rb"<(?:rss|feed|rdf:RDF)[\s>]", re.IGNORECASE)  # which the standard allows in place of a sitemap
-_BEGIN = re.compile(rb"<\?xml\s|<(?:\w+:)?(?:urlset|sitemapindex)[\s>]", re.IGNORECASE)
-_MAP = re.compile(r"\.xml(?:\.gz)?$", re.IGNORECASE)  # some sites list sitemaps among their pages
-_SNIFFED_BYTES = 1000  # the outermost element begins there
+_SNIFFED_BYTES = 1000  # the root element starts within these
+_FEED_ROOT = re.compile(rb"<(?:rss|feed|rdf:RDF)[\s>]", re.IGNORECASE)  # the protocol allows a feed as a sitemap
+_XML_START = re.compile(rb"<\?xml\s|<(?:\w+:)?(?:urlset|sitemapindex)[\s>]", re.IGNORECASE)
+_SITEMAP_PATH = re.compile(r"\.xml(?:\.gz)?$", re.IGNORECASE)  # some sites list sitemaps among their pages
 
 
 @dataclass(frozen=True, slots=True)
 class Sitemap:
-    """children: sitemaps, if this is an index; links: pages. Both newest first."""
+    """children: other sitemaps, if this is an index. links: pages. Both are sorted newest first."""
 
     children: tuple[Link, ...]
     links: tuple[Link, ...]
 
 
-def read(body: bytes, url: str, limit: int) -> Sitemap:
-    """What a sitemap lists. limit: bytes that it may have once inflated.
-
-    Raises Undiscoverable if it is no sitemap, and what `inflate` raises if it is too large or broken.
-    """
-    for _ in range(2):  # some are packed twice
+def parse_sitemap(body: bytes, url: str, limit: int) -> Sitemap:
+    """limit: the maximum bytes after decompression. Raises UnreadableSource, TooLarge, BadEncoding."""
+    for _ in range(2):  # some are gzipped twice
         if body.startswith(GZIP_MAGIC):
             body = inflate(body, limit)
-    start = body.lstrip(b"\xef\xbb\xbf \t\r\n")
-    if b"<" not in start[:_SNIFFED_BYTES] and b"http" in start[:_SNIFFED_BYTES].lower():
-        lines = start.decode("utf-8", "replace").split()[:MAX_PAGES]
-        return Sitemap((), newest(Link(line) for line in lines if line[:4].lower() == "http"))
-    if _FEED.search(start, 0, _SNIFFED_BYTES):
-        return Sitemap((), feeds.links(start, url))
+    body = body.lstrip(b"\xef\xbb\xbf \t\r\n")
+    head = body[:_SNIFFED_BYTES]
+    if b"<" not in head and b"http" in head.lower():
+        lines = body.decode("utf-8", "replace").split()[:MAX_PAGES]
+        return Sitemap((), newest_links(Link(line) for line in lines if line[:4].lower() == "http"))
+    if _FEED_ROOT.search(head):
+        return Sitemap((), parse_feed(body, url))
+    if start := _XML_START.search(head):  # skip a PHP warning or a comment
+        body = body[start.start() :]
     children: list[Link] = []
     links: list[Link] = []
-    begin = _BEGIN.search(start, 0, _SNIFFED_BYTES)  # after a warning of PHP, or a comment
-    for name, link in _entries(mended(whole(narrow(start[begin.start() if begin else 0 :]))), url):
-        (children if name == "sitemap" or _MAP.search(urlsplit(link.url).path) else links).append(link)
+    for tag, link in _parse_entries(fix_entities(drop_truncated_entry(fix_declared_charset(body))), url):
+        if tag == "sitemap" or _SITEMAP_PATH.search(urlsplit(link.url).path):
+            children.append(link)
+        else:
+            links.append(link)
         if len(links) + len(children) >= MAX_PAGES:
             break
-    return Sitemap(newest(children), newest(_believed(links)))
+    return Sitemap(newest_links(children), newest_links(_drop_implausible_dates(links)))
 
 
-def _believed(links: list[Link]) -> list[Link]:
-    """The links without their last changes, if more of them than can be are said to have changed on one day."""
+def _drop_implausible_dates(links: list[Link]) -> list[Link]:
+    """Remove the <lastmod> dates if too many pages claim to have changed on the latest day."""
     changes = [link.published for link in links if link.published and not link.headline]
     latest = max(changes, default=None)
-    if latest is None or sum(latest - change < DAY for change in changes) <= MAX_CHANGES:
+    if latest is None or sum(latest - change < DAY for change in changes) <= MAX_CHANGES_PER_DAY:
         return links
     return [link if link.headline else replace(link, published=None) for link in links]
 
 
-def _entries(body: bytes, url: str) -> Iterator[tuple[str, Link]]:
+def _parse_entries(body: bytes, url: str) -> Iterator[tuple[str, Link]]:
+    """Each link with the tag of its entry, "url" or "sitemap"."""
     events = etree.iterparse(
         io.BytesIO(body),
         tag=("{*}url", "{*}sitemap", "{*}urlset", "{*}sitemapindex"),
@@ -79,47 +83,47 @@ def _entries(body: bytes, url: str) -> Iterator[tuple[str, Link]]:
         load_dtd=False,
         remove_comments=True,
     )
+    is_sitemap = False
     try:
-        is_sitemap = False
         for _, element in events:
-            name = etree.QName(element).localname
             is_sitemap = True
-            if name in ("url", "sitemap"):
-                yield from ((name, link) for link in _links(element, url))
+            tag = etree.QName(element).localname
+            if tag in ("url", "sitemap"):
+                yield from ((tag, link) for link in _entry_links(element, url))
             element.clear()
     except etree.XMLSyntaxError as error:
-        raise Undiscoverable(f"the sitemap {url!r} is broken ({error})") from error
+        raise UnreadableSource(f"The sitemap {url!r} is not valid XML ({error})") from error
     if not is_sitemap:
-        raise Undiscoverable(f"{url!r} is no sitemap; name one, or use feeds or listings")
+        raise UnreadableSource(f"{url!r} is not a sitemap. Give a sitemap, or use `feeds` or `listings`")
 
 
-def _links(element: Any, url: str) -> Iterator[Link]:
-    """The link of an entry, and those of entries that begin in it because a template never closes one."""
-    places = element.findall("{*}loc")
-    if link := _link(element, url):
+def _entry_links(entry: Any, url: str) -> Iterator[Link]:
+    """The link of an entry, and those of the entries that ended up inside it because it was never closed."""
+    if link := _entry_to_link(entry, url):
         yield link
-    yield from (Link(found) for place in places[1:] if (found := absolute(place.text or "", url)))
+    for location in entry.findall("{*}loc")[1:]:
+        if page_url := absolute_url(location.text or "", url):
+            yield Link(page_url)
 
 
-def _link(element: Any, url: str) -> Link | None:
-    found = absolute(element.findtext("{*}loc") or element.text or "", url)
-    if not found:
+def _entry_to_link(entry: Any, url: str) -> Link | None:
+    page_url = absolute_url(entry.findtext("{*}loc") or entry.text or "", url)
+    if not page_url:
         return None
-    news = _news(element)
-    title = jsonld.text(news.get("title"))
-    published = moment(news.get("publicationdate", ""))
-    changed = moment(element.findtext("{*}lastmod") or "") if published is None else None
+    news = _news_fields(entry)
+    title = jsonld.plain_text(news.get("title"))
+    published = parse_timestamp(news.get("publicationdate", ""))
     headline = None
     if title or published:
-        image = element.findtext("{*}image/{*}loc") or ""
+        image = entry.findtext("{*}image/{*}loc") or ""
         headline = Headline(title, published=published, image=image.strip(), language=news.get("language", "").strip())
-    return Link(found, published or changed, title, headline)
+    return Link(page_url, published or parse_timestamp(entry.findtext("{*}lastmod") or ""), title, headline)
 
 
-def _news(element: Any) -> dict[str, str]:
-    """What the news extension says of a page, by the letters of its fields' names.
+def _news_fields(entry: Any) -> dict[str, str]:
+    """The fields of the news extension, by name with only the letters left ("publicationdate").
 
-    lxml puts the namespace before a name, or the prefix if that was not declared; "news" is in both.
+    lxml puts the namespace before a tag, or the prefix if that was not declared. Both contain "news".
     """
-    fields = (field for field in element.iter(etree.Element) if "news" in field.tag)
-    return {letters(re.split("[}:]", field.tag)[-1]): field.text or "" for field in fields}
+    fields = (field for field in entry.iter(etree.Element) if "news" in field.tag)
+    return {comparison_key(re.split("[}:]", field.tag)[-1]): field.text or "" for field in fields}

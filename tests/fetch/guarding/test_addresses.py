@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.fetch.guarding.addresses import is_public, literal
+from aggregator.fetch.guarding.addresses import is_public, parse_ip_literal
 
 
 @pytest.mark.parametrize(
@@ -79,7 +79,7 @@ def test_what_python_calls_private_is_never_public(address: ipaddress.IPv4Addres
     ],
 )
 def test_a_host_spells_the_address_that_an_operating_system_reads(host: str, address: str | None) -> None:
-    found = literal(host)
+    found = parse_ip_literal(host)
     assert found == address or (found and address and ipaddress.ip_address(found) == ipaddress.ip_address(address))
 
 
@@ -88,13 +88,13 @@ def test_a_host_spells_the_address_that_an_operating_system_reads(host: str, add
 )
 def test_what_looks_like_an_address_and_is_none_is_refused(host: str) -> None:
     with pytest.raises(ValueError, match=r"."):
-        literal(host)
+        parse_ip_literal(host)
 
 
 @given(st.text(max_size=40))
 def test_no_host_makes_literal_fail_otherwise_than_by_value_error(host: str) -> None:
     try:
-        found = literal(host)
+        found = parse_ip_literal(host)
     except ValueError:
         return
     assert found is None or ipaddress.ip_address(found)

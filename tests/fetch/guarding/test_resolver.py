@@ -47,7 +47,7 @@ def test_a_name_with_private_addresses_only_is_forbidden(monkeypatch: pytest.Mon
 
 @pytest.mark.parametrize("host", ["a" * 64 + ".example", "news..example", "news\udcff.example"])
 def test_what_can_be_no_host_name_is_forbidden(host: str) -> None:
-    with pytest.raises(Forbidden, match="no host name"):
+    with pytest.raises(Forbidden, match="not a valid host name"):
         asyncio.run(PublicResolver().resolve(host, 80))
 
 

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from aggregator.errors import BadSetting, ForbiddenAddress
 from aggregator.fetch.failures import Forbidden
-from aggregator.fetch.guarding.targets import allowed_hosts, check, target
+from aggregator.fetch.guarding.targets import allowed_hosts, check_url, parse_target
 
 
 @pytest.mark.parametrize(
@@ -20,7 +20,7 @@ from aggregator.fetch.guarding.targets import allowed_hosts, check, target
     ],
 )
 def test_a_public_url_has_one_slot_for_each_host_and_port(url: str, slot: str) -> None:
-    assert check(url, ()).slot == slot
+    assert check_url(url, ()).slot == slot
 
 
 @pytest.mark.parametrize(
@@ -48,7 +48,7 @@ def test_a_public_url_has_one_slot_for_each_host_and_port(url: str, slot: str) -
 )
 def test_what_is_no_plain_web_url_is_forbidden(url: str) -> None:
     with pytest.raises(Forbidden):
-        target(url)
+        parse_target(url)
 
 
 @pytest.mark.parametrize(
@@ -69,18 +69,18 @@ def test_what_is_no_plain_web_url_is_forbidden(url: str) -> None:
 )
 def test_private_addresses_and_ports_of_other_services_are_forbidden(url: str) -> None:
     with pytest.raises(ForbiddenAddress, match=r"."):
-        check(url, ())
+        check_url(url, ())
 
 
 def test_exactly_the_pair_that_is_allowed_may_be_reached() -> None:
     allowed = allowed_hosts(["127.0.0.1:8901", " LOCALHOST:9 ", "[::1]:8901"])
-    assert check("http://127.0.0.1:8901/a", allowed).slot == "127.0.0.1:8901"
-    assert check("http://2130706433:8901/a", allowed).slot == "127.0.0.1:8901"
-    assert check("http://localhost:9/a", allowed).slot == "localhost:9"
-    assert check("http://[::1]:8901/a", allowed).slot == "[::1]:8901"
+    assert check_url("http://127.0.0.1:8901/a", allowed).slot == "127.0.0.1:8901"
+    assert check_url("http://2130706433:8901/a", allowed).slot == "127.0.0.1:8901"
+    assert check_url("http://localhost:9/a", allowed).slot == "localhost:9"
+    assert check_url("http://[::1]:8901/a", allowed).slot == "[::1]:8901"
     for url in ("http://127.0.0.1:8902/", "http://127.0.0.2:8901/", "http://127.0.0.1/", "http://[::1]/"):
         with pytest.raises(Forbidden, match="ALLOWED_PRIVATE_HOSTS"):
-            check(url, allowed)
+            check_url(url, allowed)
 
 
 @pytest.mark.parametrize(
@@ -95,7 +95,7 @@ def test_an_allowed_host_without_a_port_is_a_bad_setting(entry: str) -> None:
 def test_no_text_makes_the_check_fail_otherwise_than_by_forbidden(text: str) -> None:
     for url in (text, f"http://{text}", f"http://{text}/", f"http://news.example/{text}"):
         try:
-            found = check(url, ())
+            found = check_url(url, ())
         except Forbidden:
             continue
         assert found.scheme in ("http", "https")

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from aggregator.fetch.transfer.connection import ANNOUNCED
+from aggregator.fetch.transfer.connection import ANNOUNCED_LENGTH
 from tests import hostile
 from tests.exchange import HTML, STORY, Exchange
 from tests.fetch.crawls import Crawl, Crawls
@@ -114,5 +114,5 @@ def test_a_redirect_with_a_body_cut_off_is_followed(
 def test_a_made_up_header_of_ours_does_no_harm(
     crawls: Crawls, server: HostileServer, monkeypatch: pytest.MonkeyPatch, value: str
 ) -> None:
-    crawl = crawl_raw(crawls, server, monkeypatch, head("Connection: close", f"{ANNOUNCED}: {value}") + BODY)
+    crawl = crawl_raw(crawls, server, monkeypatch, head("Connection: close", f"{ANNOUNCED_LENGTH}: {value}") + BODY)
     assert crawl.outcomes[server.url("/raw")].body == BODY

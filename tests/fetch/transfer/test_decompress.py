@@ -83,7 +83,7 @@ def test_two_encodings_are_undone_from_the_last_to_the_first() -> None:
 
 
 def test_more_than_two_encodings_are_a_bad_encoding() -> None:
-    with pytest.raises(BadEncoding, match="encoded as"):
+    with pytest.raises(BadEncoding, match="more than 2 encodings"):
         inflate(gzip.compress(b"x"), 100, ("gzip",) * 3)
 
 

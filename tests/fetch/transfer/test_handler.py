@@ -17,9 +17,9 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
-from aggregator.fetch.failures import Unfetched
-from aggregator.fetch.reasons import REASONS, reason
-from aggregator.fetch.transfer.handler import named
+from aggregator.fetch.failures import FetchError
+from aggregator.fetch.reasons import REASONS, failure_reason
+from aggregator.fetch.transfer.handler import translate_errors
 from tests import hostile
 from tests.exchange import STORY, Exchange
 from tests.fetch.crawls import Crawls
@@ -152,7 +152,7 @@ def test_a_host_where_nobody_listens_is_refused(crawls: Crawls) -> None:
     assert crawl.outcomes[f"http://{address}/"].reason == "refused"
 
 
-NAMED: tuple[type[BaseException], ...] = (Unfetched, ZeroDivisionError, *(kind for kind, _ in REASONS))
+NAMED: tuple[type[BaseException], ...] = (FetchError, ZeroDivisionError, *(kind for kind, _ in REASONS))
 KEY = ConnectionKey("news.example", 443, True, True, None, None, None)
 
 
@@ -171,9 +171,9 @@ KEY = ConnectionKey("news.example", 443, True, True, None, None, None)
     ],
 )
 def test_every_error_of_a_transfer_has_its_reason(error: Exception, expected: str) -> None:
-    with pytest.raises(NAMED) as caught, named("https://news.example/"):
+    with pytest.raises(NAMED) as caught, translate_errors("https://news.example/"):
         raise error
-    assert reason(caught.value) == expected
+    assert failure_reason(caught.value) == expected
 
 
 def test_a_stopped_crawl_does_not_wait_for_a_long_pause(crawls: Crawls, server: HostileServer) -> None:

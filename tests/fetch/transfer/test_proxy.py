@@ -3,7 +3,7 @@
 import pytest
 
 from aggregator.errors import BadSetting
-from aggregator.fetch.transfer.handler import proxy
+from aggregator.fetch.transfer.sessions import parse_proxy
 from tests.fetch.crawls import Crawls
 from tests.spiders.paper import Paper
 
@@ -37,4 +37,4 @@ def test_an_allowed_private_host_is_asked_directly(crawls: Crawls) -> None:
 @pytest.mark.parametrize("text", ["proxy", "socks5://a.example:1", "http://", "http://a.example/path", "http://["])
 def test_what_is_no_proxy_is_a_named_error(text: str) -> None:
     with pytest.raises(BadSetting, match="PROXY"):
-        proxy(text)
+        parse_proxy(text)

@@ -8,15 +8,15 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, Archive
+from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
 from aggregator.model import Page, Story, to_dict
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
+from aggregator.query.nodes import Everything
 from aggregator.stage import Item
 from pipelines.archive import Archive as ArchiveStage
 
@@ -49,14 +49,14 @@ def told(number: int) -> str:
 
 def left_behind(config: Config, *pages: Page) -> Path:
     """A file as a killed run leaves it."""
-    run = Archive(config.archive_dir)
+    run = ArchiveWriter(config.archive_dir)
     for one in pages:
         run.write(one)
     run.close(is_done=False)
     return run.path
 
 
-def replayed(config: Config, *paths: Path) -> Mapping[str, Tally]:
+def replayed(config: Config, *paths: Path) -> Mapping[str, CrawlCounts]:
     return replay(config, paths)
 
 
@@ -73,14 +73,14 @@ def test_what_a_killed_run_left_is_indexed_and_done(config: Config) -> None:
     tally = replayed(config, path)["news"]
     assert (tally.fetched, tally.new, tally.pending) == (2, 2, 0)
     assert {story.title for story in stored(config)} == {"a", "b"}
-    assert runs.leftovers(config.archive_dir) == ()
-    assert len(runs.files(config.archive_dir, DONE)) == 1
+    assert runs.unfinished_files(config.archive_dir) == ()
+    assert len(runs.list_files(config.archive_dir, DONE)) == 1
 
 
 def test_the_page_log_knows_what_became_of_each_page(config: Config) -> None:
     replayed(config, left_behind(config, page("a", "one two three"), page("b", "DROP"), page("c", "FAIL")))
     index = open_index(config.index)
-    records = index.records([f"https://news.example/{name}" for name in "abc"])
+    records = index.get_pages([f"https://news.example/{name}" for name in "abc"])
     index.close()
     assert [record.outcome for record in records if record] == ["new", "listing", "quarantined"]
     assert records[0] is not None
@@ -93,7 +93,7 @@ def test_replaying_everything_again_changes_nothing(config: Config) -> None:
     texts = [page("a", "one two three"), page("b", "one two three", minutes=1), page("a", "news at last", minutes=9)]
     replayed(config, left_behind(config, *texts))
     before = [to_dict(story) for story in stored(config)]
-    tally = replayed(config, *runs.files(config.archive_dir, DONE))["news"]
+    tally = replayed(config, *runs.list_files(config.archive_dir, DONE))["news"]
     assert [to_dict(story) for story in stored(config)] == before
     assert tally.pending == 0
 
@@ -103,7 +103,7 @@ def test_an_index_rebuilt_from_the_archive_is_equal(config: Config, tmp_path: Pa
     second = left_behind(config, *(page(f"s{n}", told(n % 3), minutes=60 + n, site=f"news{n}") for n in range(12)))
     replayed(config, first, second)
     rebuilt = config.model_copy(update={"index": f"embedded:{tmp_path / 'rebuilt'}"})
-    replayed(rebuilt, *runs.files(config.archive_dir, DONE))
+    replayed(rebuilt, *runs.list_files(config.archive_dir, DONE))
     assert [to_dict(story) for story in stored(rebuilt)] == [to_dict(story) for story in stored(config)]
     assert any(story.revision == 2 for story in stored(rebuilt))
     assert any(story.duplicate_of for story in stored(rebuilt))
@@ -146,12 +146,12 @@ def test_many_stories_gone_in_one_run_are_an_outage(config: Config) -> None:
 def test_a_bad_page_is_kept_with_its_error_and_read_again_later(config: Config) -> None:
     tally = replayed(config, left_behind(config, page("a", "one two three"), page("bad", "CRASH")))["news"]
     assert (tally.new, tally.quarantined) == (1, 1)
-    (kept,) = runs.unlocked(config.archive_dir, QUARANTINE)
-    assert [found.url for found in runs.pages(kept)] == ["https://news.example/bad"]
+    (kept,) = runs.unlocked_files(config.archive_dir, QUARANTINE)
+    assert [found.url for found in runs.read_pages(kept)] == ["https://news.example/bad"]
     better = config.model_copy(update={"read_stages": ("pipelines.extract.Extract",), "obey_noindex": False})
     again = replayed(better, kept)["news"]
     assert again.dropped.total() + again.new == 1
-    assert runs.files(config.archive_dir, QUARANTINE) == ()
+    assert runs.list_files(config.archive_dir, QUARANTINE) == ()
 
 
 class FailingIndex:
@@ -182,7 +182,7 @@ def test_an_index_that_goes_away_leaves_the_file_where_it_is(config: Config, awa
     path = left_behind(config, page("a", "one two three"))
     with pytest.raises(IndexUnavailable, match="the index is away"):
         replayed(config, path)
-    assert runs.leftovers(config.archive_dir) == (path,)
+    assert runs.unfinished_files(config.archive_dir) == (path,)
     assert stored(config) == []
 
 
@@ -192,7 +192,7 @@ def test_a_run_whose_index_went_away_is_finished_by_the_next(config: Config, mon
         path = left_behind(config, page("a", "one two three"))
         with pytest.raises(IndexUnavailable):
             replayed(config, path)
-    replayed(config, *runs.leftovers(config.archive_dir))
+    replayed(config, *runs.unfinished_files(config.archive_dir))
     assert [story.title for story in stored(config)] == ["a"]
 
 
@@ -214,7 +214,7 @@ def test_a_full_archive_stops_the_run_before_the_page_is_processed(config: Confi
         run._archive.write = full  # type: ignore[method-assign,assignment]
         assert asyncio.run(one(run)).startswith("not stored")
         assert isinstance(run.error, ArchiveFull)
-    assert runs.files(config.archive_dir, INCOMING, DONE) == ()
+    assert runs.list_files(config.archive_dir, INCOMING, DONE) == ()
 
 
 def test_a_stage_that_cannot_be_imported_is_named(config: Config) -> None:
@@ -225,9 +225,9 @@ def test_a_stage_that_cannot_be_imported_is_named(config: Config) -> None:
 
 def test_a_file_that_another_process_replays_is_left_to_it(config: Config) -> None:
     path = left_behind(config, page("a", told(1)))
-    with runs.claimed(path) as is_ours:
+    with runs.try_lock(path) as is_ours:
         assert is_ours
         assert not replayed(config, path)
     assert replayed(config, path)["news"].new == 1
-    with runs.claimed(path) as is_ours:
+    with runs.try_lock(path) as is_ours:
         assert not is_ours  # it is in done/ by now

@@ -9,13 +9,13 @@ import pytest
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.index import Search, open_index
-from aggregator.index.queries.nodes import Everything, Exact
 from aggregator.model import Story
 from aggregator.people.gazetteer.changes.operations import Add, Merge
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.pipeline import Line
+from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.reprocess import retag as module
-from aggregator.pipeline.reprocess.retag import Retagged, retag
+from aggregator.pipeline.reprocess.retag import RetagStats, retag_index
+from aggregator.query.nodes import Everything, Exact
 from tests import newsroom
 from tests.index.conftest import BACKENDS, addressed
 
@@ -52,38 +52,38 @@ def stored(config: Config) -> dict[str, Story]:
 
 def test_stories_are_tagged_anew_and_only_those_that_changed_are_written(config: Config) -> None:
     before = stored(config)
-    assert retag(config) == Retagged(read=3, changed=2)
+    assert retag_index(config) == RetagStats(read=3, changed=2)
     after = stored(config)
     assert {person.id for person in after["stale"].people} == {"odalys-merrowick", "tavian-brightwater"}
     assert after["stale"].mentions[0].text == "Odalys Merrowick"
-    assert after["stale"] == Line.of(config).retag(before["stale"])  # all that the stages find is stored
+    assert after["stale"] == ReadPipeline.of(config).retag(before["stale"])  # all that the stages find is stored
     assert replace(after["stale"], people=(), mentions=()) == before["stale"]
     assert [name.name for name in after["other"].names] == ["Bram Osterley"]
     assert replace(after["other"], names=()) == before["other"]
     assert after["nobody"] == before["nobody"]
-    assert retag(config) == Retagged(read=3, changed=0)
+    assert retag_index(config) == RetagStats(read=3, changed=0)
 
 
 def test_a_change_of_the_gazetteer_reaches_the_stories_and_its_undo_too(config: Config) -> None:
-    retag(config)
+    retag_index(config)
     journal = Journal(config.people_file)
     journal.write(Add("Bram Osterley", occupations=("baker",)))
     journal.write(Merge("tavian-brightwater", "odalys-merrowick"))
-    assert retag(config).changed == 2
+    assert retag_index(config).changed == 2
     index = open_index(config.index)
     assert index.search(Search(Exact("celebrity", "bram-osterley"))).total == 1
     assert index.search(Search(Exact("celebrity", "tavian-brightwater"))).total == 0
     index.close()
     journal.undo()
-    assert retag(config).changed == 1
+    assert retag_index(config).changed == 1
     assert {person.id for person in stored(config)["stale"].people} == {"odalys-merrowick", "tavian-brightwater"}
 
 
 def test_what_a_crawl_writes_meanwhile_is_kept(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "AT_ONCE", 1)
+    monkeypatch.setattr(module, "BATCH_SIZE", 1)
     order: list[str] = []
 
-    def crawl(so_far: Retagged) -> None:
+    def crawl(so_far: RetagStats) -> None:
         """After the first story, all of them have another text, and there is a new one."""
         if so_far.read == 1:
             index = open_index(config.index)
@@ -92,7 +92,7 @@ def test_what_a_crawl_writes_meanwhile_is_kept(config: Config, monkeypatch: pyte
             index.close()
         order.append(f"{so_far.read}")
 
-    assert retag(config, crawl).read == 3
+    assert retag_index(config, crawl).read == 3
     assert order == ["1", "2", "3"]
     now = stored(config)
     assert len(now) == 4
@@ -109,17 +109,17 @@ def test_a_story_that_cannot_be_tagged_costs_that_story_only(config: Config) -> 
     index.put([newsroom.story("bad", title="FAIL", people=()), newsroom.story("worse", title="CRASH", people=())])
     index.close()
     odd = config.model_copy(update={"read_stages": ("tests.odd_stages.Odder",)})
-    assert retag(odd) == Retagged(read=5, changed=3, failed=2)
+    assert retag_index(odd) == RetagStats(read=5, changed=3, failed=2)
     assert [person.id for person in stored(config)["nobody"].people] == ["A lamp is lit"]
     assert stored(config)["bad"].people == ()
 
 
 def test_a_stage_that_needs_the_page_changes_nothing(config: Config) -> None:
     page = config.model_copy(update={"read_stages": ("pipelines.extract.Extract", "pipelines.date.Date")})
-    assert retag(page) == Retagged(read=3, changed=0)
+    assert retag_index(page) == RetagStats(read=3, changed=0)
 
 
 def test_a_gazetteer_that_cannot_be_read_is_refused_at_once(config: Config) -> None:
     config.people_file.write_text("[[person\n", encoding="utf-8")
     with pytest.raises(BadSetting, match=r"people\.toml"):
-        retag(config)
+        retag_index(config)

@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 import pytest
 
 from aggregator.model import Headline
-from aggregator.spiders.discovery.feeds import FEED_BYTES, MAX_ENTRIES, following, links
-from aggregator.spiders.discovery.links import Link, Undiscoverable
+from aggregator.spiders.discovery.feeds import MAX_ENTRIES, MAX_XML_CHARS, next_page_url, parse_feed
+from aggregator.spiders.discovery.links import Link, UnreadableSource
 
 URL = "https://www.example.com/celebrity/feed"
 RSS = """<?xml version="1.0" encoding="{encoding}"?>
@@ -24,7 +24,7 @@ RSS = """<?xml version="1.0" encoding="{encoding}"?>
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "windows-1252"])
 def test_an_rss_feed_gives_its_links_newest_first_whatever_its_charset(encoding: str) -> None:
-    found = links(RSS.format(encoding=encoding).encode(encoding), URL)
+    found = parse_feed(RSS.format(encoding=encoding).encode(encoding), URL)
     assert found == (
         Link("https://www.example.com/b", datetime(2026, 11, 21, 9, 30, tzinfo=UTC), "Newer"),
         Link("https://www.example.com/a?x=1&y=2", datetime(2026, 11, 20, 14, 30, tzinfo=UTC), "Nova & Vale – café"),
@@ -37,7 +37,7 @@ def test_an_atom_feed_gives_its_alternate_links_and_its_updates_where_nothing_is
     <entry><title>A</title><link rel="self" href="/api/a"/><link rel="alternate" href="../a"/>
     <published>2026-11-20T10:00:00+01:00</published><updated>2026-11-22T10:00:00Z</updated></entry>
     <entry><title>B</title><link href="/b"/><updated>2026-11-21T10:00:00Z</updated></entry></feed>"""
-    assert [(link.url, link.published) for link in links(feed.encode(), URL)] == [
+    assert [(link.url, link.published) for link in parse_feed(feed.encode(), URL)] == [
         ("https://www.example.com/b", datetime(2026, 11, 21, 10, tzinfo=UTC)),
         ("https://www.example.com/a", datetime(2026, 11, 20, 9, tzinfo=UTC)),
     ]
@@ -46,7 +46,7 @@ def test_an_atom_feed_gives_its_alternate_links_and_its_updates_where_nothing_is
 def test_an_rdf_feed_is_read() -> None:
     feed = """<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#" xmlns="http://purl.org/rss/1.0/">
     <channel><title>Paper</title></channel><item><title>A</title><link>/a</link></item></rdf:RDF>"""
-    assert [link.url for link in links(feed.encode(), URL)] == ["https://www.example.com/a"]
+    assert [link.url for link in parse_feed(feed.encode(), URL)] == ["https://www.example.com/a"]
 
 
 def test_a_json_feed_is_read_and_its_broken_items_are_left_out() -> None:
@@ -58,7 +58,7 @@ def test_a_json_feed_is_read_and_its_broken_items_are_left_out() -> None:
         {"title": "no address"},
         "no item",
     ]
-    assert links(json.dumps({"items": items}).encode(), URL) == (
+    assert parse_feed(json.dumps({"items": items}).encode(), URL) == (
         Link("https://www.example.com/b", datetime(2026, 11, 21, tzinfo=UTC)),
         Link("https://www.example.com/a", datetime(2026, 11, 20, 8, tzinfo=UTC), "A"),
         Link("https://www.example.com/c"),
@@ -66,49 +66,49 @@ def test_a_json_feed_is_read_and_its_broken_items_are_left_out() -> None:
 
 
 def test_a_feed_without_entries_is_a_feed() -> None:
-    assert links(b'<rss version="2.0"><channel><title>x</title></channel></rss>', URL) == ()
-    assert links(b'{"items": []}', URL) == ()
-    assert links(b'{"items": null}', URL) == ()
+    assert parse_feed(b'<rss version="2.0"><channel><title>x</title></channel></rss>', URL) == ()
+    assert parse_feed(b'{"items": []}', URL) == ()
+    assert parse_feed(b'{"items": null}', URL) == ()
 
 
 def test_a_feed_that_is_not_well_formed_and_cut_off_gives_its_whole_links() -> None:
     feed = (
         b"\n\n<rss><channel><title>Tea & cake</title><item><title>A</title><link>/a?b=1&c=2</link></item><item><link>/b"
     )
-    assert [link.url for link in links(feed, URL)] == ["https://www.example.com/a?b=1&c=2"]
+    assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/a?b=1&c=2"]
 
 
 @pytest.mark.parametrize("before", ["<br/>\n<b>Warning</b>: x in <b>/srv/feed.php</b>\n", "<!-- cached -->\n\n"])
 def test_what_stands_before_a_feed_does_no_harm(before: str) -> None:
     feed = f'{before}<?xml version="1.0"?><rss><channel><item><link>/a</link></item></channel></rss>'
-    assert [link.url for link in links(feed.encode(), URL)] == ["https://www.example.com/a"]
+    assert [link.url for link in parse_feed(feed.encode(), URL)] == ["https://www.example.com/a"]
 
 
 def test_a_bare_ampersand_is_no_entity() -> None:
     feed = b"<rss><channel><item><link>/story.php?id=5&copy=1</link></item></channel></rss>"
-    assert [link.url for link in links(feed, URL)] == ["https://www.example.com/story.php?id=5&copy=1"]
+    assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/story.php?id=5&copy=1"]
 
 
 def test_an_address_that_is_cut_off_is_none() -> None:
     feed = b"<rss><channel><item><link>/a</link></item><item><link>/nova-va"
-    assert [link.url for link in links(feed, URL)] == ["https://www.example.com/a"]
+    assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/a"]
 
 
 def test_a_link_that_stands_twice_is_one() -> None:
     feed = b"<rss><channel><item><link>/a</link></item><item><link>/a</link></item></channel></rss>"
-    assert len(links(feed, URL)) == 1
+    assert len(parse_feed(feed, URL)) == 1
 
 
 def test_an_impossible_time_is_no_time() -> None:
     feed = b"<rss><channel><item><link>/a</link><pubDate>Fri, 99 Foo 0000 99:99:99</pubDate></item></channel></rss>"
-    assert links(feed, URL) == (Link("https://www.example.com/a"),)
+    assert parse_feed(feed, URL) == (Link("https://www.example.com/a"),)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "utf-32"])
 @pytest.mark.parametrize("word", ["<!ENTITY", "<!entity"])
 def test_entities_that_a_feed_declares_are_not_expanded(encoding: str, word: str) -> None:
     feed = f'<!DOCTYPE rss [{word} a "aaaa">]><rss><item><title>&a; &nbsp;b</title><link>/a</link></item></rss>'
-    (link,) = links(feed.encode(encoding), URL)
+    (link,) = parse_feed(feed.encode(encoding), URL)
     assert link.title == "&a; b"
 
 
@@ -117,27 +117,27 @@ def test_entities_that_a_feed_declares_are_not_expanded(encoding: str, word: str
     [b"", b"<html><body><p>Not found</p></body></html>", b"plain text", b"{]", b"{}", b'{"items":' + b"[" * 100_000],
 )
 def test_what_is_no_feed_raises_the_named_error(body: bytes) -> None:
-    with pytest.raises(Undiscoverable, match=r"www\.example\.com"):
-        links(body, URL)
+    with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
+        parse_feed(body, URL)
 
 
 @pytest.mark.parametrize(("kind", "root"), [("item", "rss"), ("entry", "feed"), ("item", "rdf:RDF")])
 def test_a_very_long_feed_is_read_up_to_its_bound(kind: str, root: str) -> None:
     link = '<link href="/a{n}"/>' if kind == "entry" else "<link>/a{n}</link>"
     entries = "".join(f"<{kind}><title>x</title>{link.format(n=n)}</{kind}>" for n in range(MAX_ENTRIES + 300))
-    assert len(links(f"<{root}>{entries}</{root}>".encode(), URL)) == MAX_ENTRIES
+    assert len(parse_feed(f"<{root}>{entries}</{root}>".encode(), URL)) == MAX_ENTRIES
 
 
 def test_a_large_json_feed_is_read_whole() -> None:
     items = [{"url": f"/a{n}", "content_html": "x" * 30_000} for n in range(60)]
-    assert len(links(b"\xef\xbb\xbf" + json.dumps({"items": items}).encode(), URL)) == 60
+    assert len(parse_feed(b"\xef\xbb\xbf" + json.dumps({"items": items}).encode(), URL)) == 60
 
 
 def test_of_a_very_large_feed_the_beginning_is_read() -> None:
     entries = "".join(f"<item><link>/a{n}</link><description>{'x' * 30_000}</description></item>" for n in range(60))
     feed = f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode()
-    assert len(feed) > FEED_BYTES
-    assert 20 < len(links(feed, URL)) < 60
+    assert len(feed) > MAX_XML_CHARS
+    assert 20 < len(parse_feed(feed, URL)) < 60
 
 
 def test_a_link_has_all_that_the_feed_says_of_the_story() -> None:
@@ -149,7 +149,7 @@ def test_a_link_has_all_that_the_feed_says_of_the_story() -> None:
     <dc:creator>Ada Quill</dc:creator><category>Musique</category><pubDate>Sat, 20 Jun 2026 11:00:00 CEST</pubDate>
     <media:thumbnail url="https://www.example.com/small.jpg"/>
     <media:content url="https://www.example.com/large.jpg" medium="image"/></item></channel></rss>"""
-    (link,) = links(feed, URL, "application/rss+xml; charset=utf-16")
+    (link,) = parse_feed(feed, URL, "application/rss+xml; charset=utf-16")
     assert link.url == "https://www.example.com/a?x=1&y=2"
     assert link.headline == Headline(
         title="Café & Vale",
@@ -165,7 +165,7 @@ def test_a_link_has_all_that_the_feed_says_of_the_story() -> None:
 
 def test_a_long_feed_is_read_from_both_ends() -> None:
     entries = "".join(f"<item><link>/a{n}</link></item>" for n in range(2 * MAX_ENTRIES))
-    found = {link.url for link in links(f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode(), URL)}
+    found = {link.url for link in parse_feed(f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode(), URL)}
     assert {"https://www.example.com/a0", f"https://www.example.com/a{2 * MAX_ENTRIES - 1}"} <= found
     assert f"https://www.example.com/a{MAX_ENTRIES}" not in found
 
@@ -187,7 +187,7 @@ def rss(item: str, more: str = "") -> bytes:
     ],
 )
 def test_a_title_is_plain_text_however_often_the_feed_has_escaped_it(title: str) -> None:
-    (link,) = links(rss(f"<title>{title}</title><link>/a</link>"), URL)
+    (link,) = parse_feed(rss(f"<title>{title}</title><link>/a</link>"), URL)
     assert link.title == "Vale & Nova’s ark"
 
 
@@ -203,7 +203,7 @@ def test_a_title_is_plain_text_however_often_the_feed_has_escaped_it(title: str)
 )
 @pytest.mark.parametrize("feed", [URL, "https://feeds.example.com/all.xml"])
 def test_an_item_leads_to_its_story_and_not_to_the_home_page_or_the_host_of_the_feed(item: str, feed: str) -> None:
-    assert [link.url for link in links(rss(item), feed)] == ["https://www.example.com/a-1"]
+    assert [link.url for link in parse_feed(rss(item), feed)] == ["https://www.example.com/a-1"]
 
 
 @pytest.mark.parametrize(
@@ -214,13 +214,13 @@ def test_an_item_leads_to_its_story_and_not_to_the_home_page_or_the_host_of_the_
     ],
 )
 def test_a_relative_link_is_that_of_the_feed_or_of_its_site_if_another_host_keeps_the_feed(feed: str, url: str) -> None:
-    assert [link.url for link in links(rss("<link>a-1</link>"), feed)] == [url]
+    assert [link.url for link in parse_feed(rss("<link>a-1</link>"), feed)] == [url]
 
 
 def test_the_text_of_an_enclosure_is_no_address_of_a_story() -> None:
     feed = b"""<feed xmlns="http://www.w3.org/2005/Atom"><entry><title>A</title><link rel="alternate" href="/a"/>
     <link rel="enclosure" type="image/jpeg">https://pictures.example.com/a.jpg</link></entry></feed>"""
-    assert [link.url for link in links(feed, URL)] == ["https://www.example.com/a"]
+    assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/a"]
 
 
 @pytest.mark.parametrize(
@@ -238,20 +238,22 @@ def test_what_an_item_says_is_understood_however_it_is_said(item: str, field: st
     spaces = 'xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:media="http://search.yahoo.com/mrss/"'
     spaces += ' xmlns:dct="http://purl.org/dc/terms/"'
     feed = f'<rss version="2.0" {spaces}><channel><item><link>/a</link>{item}</item></channel></rss>'
-    (link,) = links(feed.encode(), URL)
+    (link,) = parse_feed(feed.encode(), URL)
     assert getattr(link.headline, field) == expected
 
 
 def test_an_address_that_several_items_share_is_that_of_no_story() -> None:
     items = "".join(f"<item><link>/all</link><guid>https://www.example.com/a-{n}</guid></item>" for n in (1, 2))
     own = f"<item><link>{URL}</link><guid>https://www.example.com/a-3</guid></item>"
-    found = links(f"<rss><channel>{items}{own}</channel></rss>".encode(), URL)
+    found = parse_feed(f"<rss><channel>{items}{own}</channel></rss>".encode(), URL)
     assert [link.url for link in found] == [f"https://www.example.com/a-{n}" for n in (1, 2, 3)]
 
 
 def test_a_json_item_that_only_points_elsewhere_is_the_page_of_its_id() -> None:
     item = {"id": "https://www.example.com/a-1", "external_url": "https://elsewhere.example.org/b"}
-    assert [link.url for link in links(json.dumps({"items": [item]}).encode(), URL)] == ["https://www.example.com/a-1"]
+    assert [link.url for link in parse_feed(json.dumps({"items": [item]}).encode(), URL)] == [
+        "https://www.example.com/a-1"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -263,15 +265,15 @@ def test_a_json_item_that_only_points_elsewhere_is_the_page_of_its_id() -> None:
     ],
 )
 def test_the_page_with_older_stories_is_found(feed: bytes) -> None:
-    assert following(feed, "https://www.example.com/feed") == "https://www.example.com/feed?page=2&x=1"
-    assert following(feed.replace(b"next", b"prev"), URL) is None
+    assert next_page_url(feed, "https://www.example.com/feed") == "https://www.example.com/feed?page=2&x=1"
+    assert next_page_url(feed.replace(b"next", b"prev"), URL) is None
 
 
 def test_a_packed_feed_is_read() -> None:
-    assert links(gzip.compress(rss("<link>/a</link>")), URL) == (Link("https://www.example.com/a"),)
+    assert parse_feed(gzip.compress(rss("<link>/a</link>")), URL) == (Link("https://www.example.com/a"),)
 
 
 def test_an_item_may_be_in_another_language_than_the_feed() -> None:
-    (link,) = links(rss("<title xml:lang='fr'>A</title><link>/a</link>", "<language>en</language>"), URL)
+    (link,) = parse_feed(rss("<title xml:lang='fr'>A</title><link>/a</link>", "<language>en</language>"), URL)
     assert link.headline
     assert link.headline.language == "fr"

@@ -2,8 +2,8 @@
 
 import pytest
 
-from aggregator.spiders.discovery.links import MAX_LINKS, Link, Undiscoverable
-from aggregator.spiders.discovery.listings import read
+from aggregator.spiders.discovery.links import MAX_LINKS, Link, UnreadableSource
+from aggregator.spiders.discovery.listings import parse_listing
 
 URL = "https://www.example.com/celebrity/"
 
@@ -12,7 +12,7 @@ def test_a_listing_gives_its_links_with_their_longest_text() -> None:
     page = b"""<html><body><a href="/a-story"><img src="x.jpg"></a><a href="/a-story">Nova  Vale <b>leaves</b></a>
     <a href="other">Other</a><a href="#top">Up</a><a href="mailto:a@example.com">Mail</a>
     <a>No address</a><a href="">Empty</a></body></html>"""
-    assert read(page, URL).links == (
+    assert parse_listing(page, URL).links == (
         Link("https://www.example.com/a-story", None, "Nova Vale leaves"),
         Link("https://www.example.com/celebrity/other", None, "Other"),
         Link("https://www.example.com/celebrity/#top", None, "Up"),
@@ -21,7 +21,7 @@ def test_a_listing_gives_its_links_with_their_longest_text() -> None:
 
 def test_the_base_of_the_page_is_the_base_of_its_links() -> None:
     page = b'<html><head><base href="https://cdn.example.com/x/"></head><body><a href="y">A story</a></body></html>'
-    assert read(page, URL).links[0].url == "https://cdn.example.com/x/y"
+    assert parse_listing(page, URL).links[0].url == "https://cdn.example.com/x/y"
 
 
 @pytest.mark.parametrize(
@@ -62,30 +62,30 @@ def test_the_base_of_the_page_is_the_base_of_its_links() -> None:
 def test_the_next_page_is_found_by_its_relation_its_number_or_its_words(
     url: str, markup: str, expected: str | None
 ) -> None:
-    assert read(f"<html><body>{markup}</body></html>".encode(), url).next == expected
+    assert parse_listing(f"<html><body>{markup}</body></html>".encode(), url).next == expected
 
 
 def test_a_page_in_a_legacy_charset_is_decoded() -> None:
     page = '<html><head><meta charset="windows-1252"></head><body><a href="/a">Farándula</a></body></html>'
-    assert read(page.encode("windows-1252"), URL).links[0].title == "Farándula"
+    assert parse_listing(page.encode("windows-1252"), URL).links[0].title == "Farándula"
 
 
 def test_a_page_of_links_only_is_bounded() -> None:
     page = "".join(f'<a href="/{n}">x</a>' for n in range(MAX_LINKS + 1_000)).encode()
-    assert len(read(page, URL).links) == MAX_LINKS
+    assert len(parse_listing(page, URL).links) == MAX_LINKS
 
 
 @pytest.mark.parametrize("body", [b"", b"   ", b"<!-- -->"])
 def test_what_is_no_page_raises_the_named_error(body: bytes) -> None:
-    with pytest.raises(Undiscoverable, match=r"www\.example\.com"):
-        read(body, URL)
+    with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
+        parse_listing(body, URL)
 
 
 @pytest.mark.parametrize("body", [b"\x00\x01\x02\xff" * 50, b"{}", b"<" * 5000, b"<a href='http://[x'>y</a>"])
 def test_nonsense_has_no_links(body: bytes) -> None:
-    assert read(body, URL).links == ()
+    assert parse_listing(body, URL).links == ()
 
 
 def test_a_page_may_begin_like_xml() -> None:
     page = b'<?xml version="1.0" encoding="iso-8859-1"?><html><body><a href="/a-story">Caf\xe9</a></body></html>'
-    assert read(page, URL).links == (Link("https://www.example.com/a-story", None, "Caf\u00e9"),)
+    assert parse_listing(page, URL).links == (Link("https://www.example.com/a-story", None, "Caf\u00e9"),)

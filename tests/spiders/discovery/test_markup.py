@@ -4,7 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from aggregator.spiders.discovery.markup import mended, moment, narrow
+from aggregator.spiders.discovery.markup import fix_declared_charset, fix_entities
+from aggregator.spiders.discovery.timestamps import parse_timestamp
 
 NINE = datetime(2026, 6, 20, 9, tzinfo=UTC)
 
@@ -48,12 +49,12 @@ NINE = datetime(2026, 6, 20, 9, tzinfo=UTC)
     ],
 )
 def test_a_moment_is_the_same_in_every_way_that_feeds_write_it(text: str) -> None:
-    assert moment(text) == NINE
+    assert parse_timestamp(text) == NINE
 
 
 def test_days_and_months_are_read_in_the_language_of_the_feed() -> None:
-    assert moment("Po, 1 srpna 2026 09:00:00 GMT", "cs-CZ") == datetime(2026, 8, 1, 9, tzinfo=UTC)
-    assert moment("Cmt, 20 Haz 2026 12:00:00 +0300", "tr") == NINE
+    assert parse_timestamp("Po, 1 srpna 2026 09:00:00 GMT", "cs-CZ") == datetime(2026, 8, 1, 9, tzinfo=UTC)
+    assert parse_timestamp("Cmt, 20 Haz 2026 12:00:00 +0300", "tr") == NINE
 
 
 @pytest.mark.parametrize(
@@ -67,7 +68,7 @@ def test_days_and_months_are_read_in_the_language_of_the_feed() -> None:
     ],
 )
 def test_the_language_and_the_day_of_the_week_tell_the_day_from_the_month(text: str, language: str, month: int) -> None:
-    found = moment(text, language)
+    found = parse_timestamp(text, language)
     assert found
     assert found.month == month
 
@@ -80,20 +81,20 @@ def test_the_language_and_the_day_of_the_week_tell_the_day_from_the_month(text: 
     ],
 )
 def test_what_names_no_day_is_no_moment(text: str) -> None:
-    assert moment(text) is None
+    assert parse_timestamp(text) is None
 
 
 def test_bare_ampersands_and_entities_of_html_become_xml() -> None:
-    assert mended(b"a?x=1&y=2&amp;z=3 caf&eacute; &#230;&#xe6; &nope; &") == (
+    assert fix_entities(b"a?x=1&y=2&amp;z=3 caf&eacute; &#230;&#xe6; &nope; &") == (
         b"a?x=1&amp;y=2&amp;z=3 caf&#233; &#230;&#xe6; &amp;nope; &amp;"
     )
 
 
 def test_what_stands_in_cdata_is_left_as_it_is() -> None:
-    assert mended(b"<![CDATA[?a=1&b=2]]>&") == b"<![CDATA[?a=1&b=2]]>&amp;"
+    assert fix_entities(b"<![CDATA[?a=1&b=2]]>&") == b"<![CDATA[?a=1&b=2]]>&amp;"
 
 
 def test_a_wide_charset_is_believed_only_of_letters_that_are_wide() -> None:
     declared = '<?xml version="1.0" encoding="UTF-16"?><rss/>'
-    assert narrow(declared.encode()) == declared.replace("UTF-16", "utf-8").encode()
-    assert narrow(declared.encode("utf-16")) == declared.encode("utf-16")
+    assert fix_declared_charset(declared.encode()) == declared.replace("UTF-16", "utf-8").encode()
+    assert fix_declared_charset(declared.encode("utf-16")) == declared.encode("utf-16")

@@ -7,8 +7,8 @@ import pytest
 
 from aggregator.fetch.failures import TooLarge
 from aggregator.spiders.discovery import sitemaps
-from aggregator.spiders.discovery.links import MAX_LINKS, Link, Undiscoverable
-from aggregator.spiders.discovery.sitemaps import MAX_CHANGES, read
+from aggregator.spiders.discovery.links import MAX_LINKS, Link, UnreadableSource
+from aggregator.spiders.discovery.sitemaps import MAX_CHANGES_PER_DAY, parse_sitemap
 
 URL = "https://www.example.com/sitemap.xml"
 NAMESPACE = 'xmlns="http://www.sitemaps.org/schemas/sitemap/0.9"'
@@ -24,7 +24,7 @@ PAGES = f"""<?xml version="1.0" encoding="UTF-8"?>
 
 
 def test_a_sitemap_gives_its_pages_newest_first() -> None:
-    assert read(PAGES.encode(), URL, LIMIT).links == (
+    assert parse_sitemap(PAGES.encode(), URL, LIMIT).links == (
         Link("https://www.example.com/new", datetime(2026, 11, 21, 15, tzinfo=UTC)),
         Link("https://www.example.com/old", datetime(2026, 11, 1, tzinfo=UTC)),
         Link("https://www.example.com/undated"),
@@ -32,7 +32,7 @@ def test_a_sitemap_gives_its_pages_newest_first() -> None:
 
 
 def test_a_gzipped_sitemap_is_the_same_sitemap() -> None:
-    assert read(gzip.compress(PAGES.encode()), URL, LIMIT) == read(PAGES.encode(), URL, LIMIT)
+    assert parse_sitemap(gzip.compress(PAGES.encode()), URL, LIMIT) == parse_sitemap(PAGES.encode(), URL, LIMIT)
 
 
 def test_a_news_sitemap_gives_title_and_publication() -> None:
@@ -41,7 +41,7 @@ def test_a_news_sitemap_gives_title_and_publication() -> None:
     <news:publication><news:name>Paper</news:name></news:publication>
     <news:publication_date>2026-11-20T08:00Z</news:publication_date>
     <news:title>Nova &amp; Vale</news:title></news:news></url></urlset>"""
-    assert read(news.encode(), URL, LIMIT).links == (
+    assert parse_sitemap(news.encode(), URL, LIMIT).links == (
         Link("https://www.example.com/a", datetime(2026, 11, 20, 8, tzinfo=UTC), "Nova & Vale"),
     )
 
@@ -49,7 +49,7 @@ def test_a_news_sitemap_gives_title_and_publication() -> None:
 def test_an_index_gives_its_sitemaps_newest_first_and_no_pages() -> None:
     index = f"""<sitemapindex {NAMESPACE}><sitemap><loc>/a.xml</loc><lastmod>2026-10-01</lastmod></sitemap>
     <sitemap><loc>/b.xml.gz</loc><lastmod>2026-11-01</lastmod></sitemap></sitemapindex>"""
-    sitemap = read(index.encode(), URL, LIMIT)
+    sitemap = parse_sitemap(index.encode(), URL, LIMIT)
     assert [child.url for child in sitemap.children] == [
         "https://www.example.com/b.xml.gz",
         "https://www.example.com/a.xml",
@@ -58,28 +58,28 @@ def test_an_index_gives_its_sitemaps_newest_first_and_no_pages() -> None:
 
 
 def test_a_sitemap_without_its_namespace_is_read() -> None:
-    assert len(read(b"<urlset><url><loc>/a</loc></url></urlset>", URL, LIMIT).links) == 1
+    assert len(parse_sitemap(b"<urlset><url><loc>/a</loc></url></urlset>", URL, LIMIT).links) == 1
 
 
 def test_a_plain_text_sitemap_is_read() -> None:
     text = b"\xef\xbb\xbfhttps://www.example.com/a\nhttps://www.example.com/b\n"
-    assert [link.url for link in read(text, URL, LIMIT).links] == [
+    assert [link.url for link in parse_sitemap(text, URL, LIMIT).links] == [
         "https://www.example.com/a",
         "https://www.example.com/b",
     ]
 
 
 def test_an_empty_sitemap_has_no_pages() -> None:
-    assert read(f"<urlset {NAMESPACE}></urlset>".encode(), URL, LIMIT).links == ()
+    assert parse_sitemap(f"<urlset {NAMESPACE}></urlset>".encode(), URL, LIMIT).links == ()
 
 
 def test_a_sitemap_that_was_cut_off_gives_what_is_there() -> None:
-    assert len(read(PAGES[:-150].encode(), URL, LIMIT).links) >= 1
+    assert len(parse_sitemap(PAGES[:-150].encode(), URL, LIMIT).links) >= 1
 
 
 def test_of_a_sitemap_with_very_many_pages_the_newest_are_taken() -> None:
     places = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-{1 + n % 28:02}</lastmod></url>" for n in range(6000))
-    found = read(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links
+    found = parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links
     assert len(found) == MAX_LINKS
     assert min(link.published for link in found if link.published) >= datetime(2026, 11, 19, tzinfo=UTC)
 
@@ -87,7 +87,7 @@ def test_of_a_sitemap_with_very_many_pages_the_newest_are_taken() -> None:
 def test_more_entries_than_the_standard_allows_are_not_read(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sitemaps, "MAX_PAGES", 500)
     places = "<url><loc>/a</loc></url>" * 501 + "<url><loc>/last</loc></url>"
-    found = read(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, 8 * LIMIT).links
+    found = parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, 8 * LIMIT).links
     assert [link.url for link in found] == ["https://www.example.com/a"]
 
 
@@ -96,21 +96,21 @@ def test_entities_are_not_expanded() -> None:
     laughs = f'<!DOCTYPE urlset [<!ENTITY l0 "ha">{lines}<!ENTITY f SYSTEM "file:///etc/passwd">]>'
     sitemap = f"{laughs}<urlset><url><loc>/a&l8;&f;</loc></url><url><loc>/b</loc></url></urlset>"
     try:
-        found = read(sitemap.encode(), URL, LIMIT).links
-    except Undiscoverable:
+        found = parse_sitemap(sitemap.encode(), URL, LIMIT).links
+    except UnreadableSource:
         return
     assert all(len(link.url) < 100 for link in found)
 
 
 def test_a_bomb_is_too_large() -> None:
     with pytest.raises(TooLarge):
-        read(gzip.compress(b" " * 5 * LIMIT), URL, LIMIT)
+        parse_sitemap(gzip.compress(b" " * 5 * LIMIT), URL, LIMIT)
 
 
 @pytest.mark.parametrize("body", [b"", b"<html><body>Not found</body></html>", b"\x00\x01\x02", b"{}"])
 def test_what_is_no_sitemap_raises_the_named_error(body: bytes) -> None:
-    with pytest.raises(Undiscoverable, match=r"www\.example\.com"):
-        read(body, URL, LIMIT)
+    with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
+        parse_sitemap(body, URL, LIMIT)
 
 
 def test_last_changes_are_not_believed_if_more_pages_than_can_be_changed_on_one_day() -> None:
@@ -118,20 +118,20 @@ def test_last_changes_are_not_believed_if_more_pages_than_can_be_changed_on_one_
         places = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-21T04:00:00Z</lastmod></url>" for n in range(count))
         return f"<urlset {NAMESPACE}>{places}</urlset>".encode()
 
-    assert all(link.published for link in read(sitemap(MAX_CHANGES), URL, LIMIT).links)
-    assert not any(link.published for link in read(sitemap(MAX_CHANGES + 1), URL, LIMIT).links)
+    assert all(link.published for link in parse_sitemap(sitemap(MAX_CHANGES_PER_DAY), URL, LIMIT).links)
+    assert not any(link.published for link in parse_sitemap(sitemap(MAX_CHANGES_PER_DAY + 1), URL, LIMIT).links)
 
 
 def test_of_very_many_undated_pages_both_ends_are_taken_in_turns() -> None:
     places = "".join(f"<url><loc>/{n}</loc></url>" for n in range(6_000))
-    found = [link.url for link in read(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links]
+    found = [link.url for link in parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links]
     assert len(found) == len(set(found)) == MAX_LINKS
     assert found[:4] == [f"https://www.example.com/{n}" for n in (0, 5_999, 1, 5_998)]
 
 
 def test_an_address_has_its_ampersands_and_letters_whole() -> None:
     text = f"<urlset {NAMESPACE}><url><loc>/story.php?id=5&lang=en</loc></url><url><loc>/s&aelig;l</loc></url></urlset>"
-    assert [link.url for link in read(text.encode(), URL, LIMIT).links] == [
+    assert [link.url for link in parse_sitemap(text.encode(), URL, LIMIT).links] == [
         "https://www.example.com/story.php?id=5&lang=en",
         "https://www.example.com/sæl",
     ]
@@ -140,7 +140,7 @@ def test_an_address_has_its_ampersands_and_letters_whole() -> None:
 @pytest.mark.parametrize("tail", [b"", b"<!-- cached -->"])
 def test_a_sitemap_that_is_packed_twice_is_read(tail: bytes) -> None:
     packed = gzip.compress(gzip.compress(PAGES.encode())) + tail
-    assert read(packed, URL, LIMIT) == read(PAGES.encode(), URL, LIMIT)
+    assert parse_sitemap(packed, URL, LIMIT) == parse_sitemap(PAGES.encode(), URL, LIMIT)
 
 
 NEWS = """<news:news><news:publication><news:name>Paper</news:name><news:language>en</news:language></news:publication>
@@ -162,50 +162,56 @@ DECLARED = 'xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"'
 )
 def test_the_news_of_a_sitemap_are_read_whatever_its_names_look_like(declared: str, news: str) -> None:
     text = f"<urlset {NAMESPACE} {declared}><url><loc>/a</loc><lastmod>2026-11-22</lastmod>{news}</url></urlset>"
-    (link,) = read(text.encode(), URL, LIMIT).links
+    (link,) = parse_sitemap(text.encode(), URL, LIMIT).links
     assert (link.published, link.title) == (datetime(2026, 11, 20, 8, tzinfo=UTC), "Nova & Vale")
 
 
 def test_the_title_of_a_picture_or_video_is_not_that_of_the_story() -> None:
     video = "<video:video><video:title>Ark</video:title><video:publication_date>2026-11-20</video:publication_date>"
     text = f'<urlset {NAMESPACE} xmlns:video="v"><url><loc>/a</loc>{video}</video:video></url></urlset>'
-    assert read(text.encode(), URL, LIMIT).links == (Link("https://www.example.com/a"),)
+    assert parse_sitemap(text.encode(), URL, LIMIT).links == (Link("https://www.example.com/a"),)
 
 
 def test_an_address_that_is_cut_off_is_none() -> None:
     cut = b"<urlset><url><loc>/a</loc></url><url><loc>/nova-va"
-    assert [link.url for link in read(cut, URL, LIMIT).links] == ["https://www.example.com/a"]
+    assert [link.url for link in parse_sitemap(cut, URL, LIMIT).links] == ["https://www.example.com/a"]
 
 
 def test_what_stands_before_a_sitemap_does_no_harm() -> None:
-    assert read(b"<br />\n<b>Notice</b>: x\n" + PAGES.encode(), URL, LIMIT) == read(PAGES.encode(), URL, LIMIT)
+    assert parse_sitemap(b"<br />\n<b>Notice</b>: x\n" + PAGES.encode(), URL, LIMIT) == parse_sitemap(
+        PAGES.encode(), URL, LIMIT
+    )
     text = b"# all pages\nhttps://www.example.com/a\n"
-    assert read(text, URL, LIMIT).links == (Link("https://www.example.com/a"),)
+    assert parse_sitemap(text, URL, LIMIT).links == (Link("https://www.example.com/a"),)
 
 
 def test_sitemaps_that_are_listed_as_pages_are_sitemaps() -> None:
-    found = read(b"<urlset><url><loc>/news-1.xml.gz</loc></url><url><loc>/a</loc></url></urlset>", URL, LIMIT)
+    found = parse_sitemap(b"<urlset><url><loc>/news-1.xml.gz</loc></url><url><loc>/a</loc></url></urlset>", URL, LIMIT)
     assert [link.url for link in found.children] == ["https://www.example.com/news-1.xml.gz"]
     assert [link.url for link in found.links] == ["https://www.example.com/a"]
 
 
 def test_a_feed_may_stand_in_place_of_a_sitemap() -> None:
     feed = b'<?xml version="1.0"?><rss><channel><item><title>A</title><link>/a</link></item></channel></rss>'
-    assert read(feed, URL, LIMIT).links == (Link("https://www.example.com/a", title="A"),)
+    assert parse_sitemap(feed, URL, LIMIT).links == (Link("https://www.example.com/a", title="A"),)
 
 
 def test_a_sitemap_in_an_index_may_lack_the_element_of_its_address() -> None:
     index = f"<sitemapindex {NAMESPACE}><sitemap>https://www.example.com/a.xml</sitemap></sitemapindex>"
-    assert [child.url for child in read(index.encode(), URL, LIMIT).children] == ["https://www.example.com/a.xml"]
+    assert [child.url for child in parse_sitemap(index.encode(), URL, LIMIT).children] == [
+        "https://www.example.com/a.xml"
+    ]
 
 
 def test_an_entry_that_is_never_closed_hides_none_after_it() -> None:
-    found = read(b"<urlset><url><loc>/a</loc><loc>/b</loc></url></urlset>", URL, LIMIT).links
+    found = parse_sitemap(b"<urlset><url><loc>/a</loc><loc>/b</loc></url></urlset>", URL, LIMIT).links
     assert [link.url for link in found] == ["https://www.example.com/a", "https://www.example.com/b"]
 
 
 @pytest.mark.parametrize("loc", ["&lt;![CDATA[{}]]&gt;", "[!CDATA:{}]", "<![CDATA[ {} ]]>"])
 def test_an_address_is_found_in_marks_that_a_template_has_escaped(loc: str) -> None:
     page = "https://www.example.com/a"
-    (link,) = read(f"<urlset {NAMESPACE}><url><loc>{loc.format(page)}</loc></url></urlset>".encode(), URL, LIMIT).links
+    (link,) = parse_sitemap(
+        f"<urlset {NAMESPACE}><url><loc>{loc.format(page)}</loc></url></urlset>".encode(), URL, LIMIT
+    ).links
     assert link.url == page

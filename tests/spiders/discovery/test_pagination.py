@@ -2,7 +2,7 @@
 
 import pytest
 
-from aggregator.spiders.discovery.parts import following, joined
+from aggregator.spiders.discovery.pagination import merge_pages, next_page_url
 
 URL = "https://news.example.com/2026/11/nova-vale-leaves"
 
@@ -21,7 +21,7 @@ URL = "https://news.example.com/2026/11/nova-vale-leaves"
 )
 def test_the_next_page_of_a_story_has_its_path_and_the_next_number(url: str, href: str, expected: str | None) -> None:
     body = f'<head><link rel="prev" href="/x"><link rel="next" href="{href}"></head>'.encode()
-    assert following(body, url) == expected
+    assert next_page_url(body, url) == expected
 
 
 def page(text: str) -> bytes:
@@ -31,7 +31,7 @@ def page(text: str) -> bytes:
 
 
 def test_the_texts_of_all_pages_stand_in_one_article_under_one_headline() -> None:
-    whole = joined(URL, page("She left."), [page("Café")], "text/html; charset=utf-8").decode()
+    whole = merge_pages(URL, page("She left."), [page("Café")], "text/html; charset=utf-8").decode()
     assert whole.count("<h1>") == 1
     assert whole.index("She left.") < whole.index("Café") < whole.index("</article>")
     assert "Pages:" not in whole
@@ -39,14 +39,14 @@ def test_the_texts_of_all_pages_stand_in_one_article_under_one_headline() -> Non
 
 def test_pages_without_a_single_article_are_left_apart() -> None:
     first = b"<body><p>She left.</p></body>"
-    assert joined(URL, first, [page("Two")], "text/html") is first
+    assert merge_pages(URL, first, [page("Two")], "text/html") is first
 
 
 def test_the_next_month_of_a_calendar_is_no_further_page() -> None:
     page = b'<link rel="next" href="/calendar/2026/12">'
-    assert following(page, "https://quay.example/calendar/2026/11") is None
+    assert next_page_url(page, "https://quay.example/calendar/2026/11") is None
 
 
 def test_the_letter_case_of_markup_means_nothing() -> None:
     page = b'<LINK rel="Next" HREF="/2026/11/nova-vale-leaves/2">'
-    assert following(page, URL) == f"{URL}/2"
+    assert next_page_url(page, URL) == f"{URL}/2"

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from aggregator.fetch.failures import LeftAlone, Stopped, TooLarge
-from aggregator.fetch.pace import MAX_FAILURES, MAX_REFUSALS, Pace, Paces
+from aggregator.fetch.failures import HostSkipped, Stopped, TooLarge
+from aggregator.fetch.throttle import MAX_BUSY, MAX_FAILURES, HostThrottle, HostThrottles
 
 
 class Time:
@@ -27,20 +27,20 @@ class Time:
 
 def pace(
     time: Time, limit: int = 2, pause_max_s: float = 100.0, is_stopping: Callable[[], bool] = lambda: False
-) -> Pace:
-    return Pace("news.example:80", limit, pause_max_s, is_stopping, time, time.sleep)
+) -> HostThrottle:
+    return HostThrottle("news.example:80", limit, pause_max_s, is_stopping, time, time.sleep)
 
 
 def run(coroutine: Coroutine[Any, Any, None]) -> None:
     asyncio.run(coroutine)
 
 
-async def starts(one: Pace, time: Time, number: int) -> list[float]:
+async def starts(one: HostThrottle, time: Time, number: int) -> list[float]:
     """When each of some requests made at once could start, in seconds from now."""
     begun_s, found = time.now_s, list[float]()
 
     async def ask() -> None:
-        async with one.turn():
+        async with one.acquire():
             found.append(time.now_s - begun_s)
 
     await asyncio.gather(*(ask() for _ in range(number)))
@@ -53,7 +53,7 @@ def test_no_more_transfers_than_the_limit_run_at_once() -> None:
 
         async def ask() -> None:
             nonlocal open_now, most
-            async with one.turn():
+            async with one.acquire():
                 open_now += 1
                 most = max(most, open_now)
                 for _ in range(5):
@@ -88,7 +88,7 @@ def test_a_pause_holds_up_all_requests_and_the_longest_one_counts() -> None:
     async def check() -> None:
         time = Time()
         one = pace(time)
-        one.ask_pause(7.0)
+        one.obey_retry_after(7.0)
         one.pause(3.0)
         assert await starts(one, time, 3) == [7.0] * 3
 
@@ -112,10 +112,10 @@ def test_a_host_that_asks_for_too_long_a_pause_is_left_alone(caplog: pytest.LogC
     async def check() -> None:
         time = Time()
         one = pace(time, pause_max_s=100.0)
-        one.ask_pause(101.0)
-        one.close("something else")
+        one.obey_retry_after(101.0)
+        one.give_up("something else")
         for _ in range(2):
-            with pytest.raises(LeftAlone, match="asks to wait for 101 s"):
+            with pytest.raises(HostSkipped, match="asks to wait for 101 s"):
                 await starts(one, time, 1)
 
     run(check())
@@ -127,8 +127,8 @@ def test_a_host_that_asks_for_the_longest_pause_again_and_again_is_left_alone() 
     one = pace(time := Time(), pause_max_s=100.0)
     granted = []
     for _ in range(4):
-        one.ask_pause(100.0)
-        granted.append(not one.is_closed)
+        one.obey_retry_after(100.0)
+        granted.append(not one.is_given_up)
         time.now_s += 100.0
     assert granted == [True, True, True, False]
 
@@ -136,8 +136,8 @@ def test_a_host_that_asks_for_the_longest_pause_again_and_again_is_left_alone() 
 def test_many_requests_that_are_refused_at_once_count_as_one_pause() -> None:
     one = pace(Time(), pause_max_s=100.0)
     for _ in range(20):
-        one.ask_pause(90.0)
-    assert not one.is_closed
+        one.obey_retry_after(90.0)
+    assert not one.is_given_up
 
 
 def test_requests_that_wait_end_when_the_crawl_is_stopped() -> None:
@@ -160,9 +160,9 @@ def test_a_stopping_crawl_still_ends_what_need_not_wait() -> None:
     run(check())
 
 
-async def fail(one: Pace, error: Exception) -> None:
+async def fail(one: HostThrottle, error: Exception) -> None:
     with pytest.raises(type(error)):
-        async with one.turn():
+        async with one.acquire():
             raise error
 
 
@@ -172,7 +172,7 @@ def test_a_host_that_fails_again_and_again_is_left_alone() -> None:
         one = pace(time)
         for _ in range(MAX_FAILURES):
             await fail(one, OSError("gone"))
-        with pytest.raises(LeftAlone, match="in a row"):
+        with pytest.raises(HostSkipped, match="in a row"):
             await starts(one, time, 1)
 
     run(check())
@@ -197,14 +197,14 @@ def test_one_answer_in_between_keeps_a_failing_host(is_refused: bool) -> None:
 
 def test_a_host_that_refuses_again_and_again_is_left_alone() -> None:
     one = pace(Time())
-    for is_refusal in [True] * (MAX_REFUSALS - 1) + [False] + [True] * (MAX_REFUSALS - 1):
-        one.answered(is_refusal)
-    assert not one.is_closed
-    one.answered(is_refusal=True)
-    assert one.is_closed
+    for is_refusal in [True] * (MAX_BUSY - 1) + [False] + [True] * (MAX_BUSY - 1):
+        one.track_busy(is_refusal)
+    assert not one.is_given_up
+    one.track_busy(is_busy=True)
+    assert one.is_given_up
 
 
 def test_each_host_and_port_has_one_pace() -> None:
-    paces = Paces(0, 10.0, lambda: False)
-    assert paces.of("a:80") is paces.of("a:80")
-    assert paces.of("a:80") is not paces.of("a:81")
+    paces = HostThrottles(0, 10.0, lambda: False)
+    assert paces.get("a:80") is paces.get("a:80")
+    assert paces.get("a:80") is not paces.get("a:81")

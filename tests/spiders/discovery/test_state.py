@@ -8,8 +8,8 @@ import pytest
 
 from aggregator.index import Index, open_index
 from aggregator.spiders.discovery.links import Link
-from aggregator.spiders.discovery.memory import PATIENCE, Memory, seen
 from aggregator.spiders.discovery.site import Source
+from aggregator.spiders.discovery.state import SEARCH_AFTER, DiscoveryState, hash_feed_items
 
 NOW = datetime(2026, 11, 20, 12, tzinfo=UTC)
 HOUR = timedelta(hours=1)
@@ -31,39 +31,41 @@ def links(*numbers: int) -> list[Link]:
 
 
 def test_it_is_kept_until_the_spec_names_other_sources(index: Index) -> None:
-    memory = Memory.of(index, "news", SPEC)
-    Memory(memory.spec, found=(Source("sitemap", "https://news.example.com/map.xml"),), worked=NOW).write(index, "news")
-    assert Memory.of(index, "news", SPEC).worked == NOW
-    assert Memory.of(index, "news", SPEC).found[0].kind == "sitemap"
-    assert Memory.of(index, "news", ()).found == ()
+    memory = DiscoveryState.load(index, "news", SPEC)
+    DiscoveryState(memory.spec, found=(Source("sitemap", "https://news.example.com/map.xml"),), worked=NOW).save(
+        index, "news"
+    )
+    assert DiscoveryState.load(index, "news", SPEC).worked == NOW
+    assert DiscoveryState.load(index, "news", SPEC).found[0].kind == "sitemap"
+    assert DiscoveryState.load(index, "news", ()).found == ()
 
 
 def test_other_sources_are_looked_for_at_once_if_none_ever_worked_else_after_a_day() -> None:
-    assert Memory().may_search(NOW)
-    assert not Memory(worked=NOW - HOUR).may_search(NOW)
-    assert Memory(worked=NOW - PATIENCE).may_search(NOW)
-    assert not Memory(worked=NOW - 2 * PATIENCE, sought=NOW - HOUR).may_search(NOW)
+    assert DiscoveryState().may_search(NOW)
+    assert not DiscoveryState(worked=NOW - HOUR).may_search(NOW)
+    assert DiscoveryState(worked=NOW - SEARCH_AFTER).may_search(NOW)
+    assert not DiscoveryState(worked=NOW - 2 * SEARCH_AFTER, sought=NOW - HOUR).may_search(NOW)
 
 
 def test_two_looks_at_a_feed_that_share_no_item_have_missed_stories() -> None:
-    memory = Memory(seen=seen({FEED: links(1, 2, 3)}))
-    assert not memory.missed(FEED, links(3, 4, 5, 6))
-    assert memory.missed(FEED, links(4, 5))
-    assert not memory.missed(FEED, [])
-    assert not memory.missed("https://news.example.com/other", links(4, 5))
+    memory = DiscoveryState(seen=hash_feed_items({FEED: links(1, 2, 3)}))
+    assert not memory.has_gap(FEED, links(3, 4, 5, 6))
+    assert memory.has_gap(FEED, links(4, 5))
+    assert not memory.has_gap(FEED, [])
+    assert not memory.has_gap("https://news.example.com/other", links(4, 5))
 
 
 def test_the_pause_is_halved_when_stories_were_missed_and_then_grows_until_it_is_none() -> None:
-    memory = Memory(looked=NOW - 4 * HOUR).paused(NOW, has_missed=True)
+    memory = DiscoveryState(looked=NOW - 4 * HOUR).with_next_pause(NOW, has_missed=True)
     assert memory.pause_s == 2 * 3600
-    longer = memory.paused(NOW, has_missed=False)
+    longer = memory.with_next_pause(NOW, has_missed=False)
     assert longer.pause_s == pytest.approx(2.5 * 3600)
     for _ in range(20):
-        longer = longer.paused(NOW, has_missed=False)
+        longer = longer.with_next_pause(NOW, has_missed=False)
     assert longer.pause_s is None
 
 
 def test_of_very_long_feeds_so_much_is_remembered_that_it_fits_the_register(index: Index) -> None:
     feeds = {f"{FEED}/{number}": links(*range(500)) for number in range(20)}
-    Memory(seen=seen(feeds)).write(index, "news")
-    assert index.entry("sources", "news") is not None
+    DiscoveryState(seen=hash_feed_items(feeds)).save(index, "news")
+    assert index.get_entry("sources", "news") is not None

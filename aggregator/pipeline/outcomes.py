@@ -1,0 +1,34 @@
+"""Names and counts the outcome of a page that was indexed."""
+
+from aggregator.errors import NOT_REQUESTED
+from aggregator.model import HEADLINE, Page, Story
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline.error_pages import is_error
+
+
+def classify_outcome(extracted: Story, stored: Story) -> str:
+    """One of "new", "changed" and "unchanged"."""
+    if stored.revised != extracted.fetched:
+        return "unchanged"
+    return "new" if stored.revision == 1 else "changed"
+
+
+def count_indexed(stats: CrawlCounts, page: Page, story: Story, outcome: str) -> None:
+    """Add an indexed page to the statistics of its site."""
+    if story.kind == HEADLINE:
+        stats.headlines[_headline_reason(page)] += 1
+    elif outcome == "new":
+        stats.new += 1
+    elif outcome == "changed":
+        stats.changed += 1
+    else:
+        stats.unchanged += 1
+    if is_error(page):
+        stats.mistaken += 1
+
+
+def _headline_reason(page: Page) -> str:
+    """Why only the headline of a page was stored."""
+    if page.status == NOT_REQUESTED:
+        return "not asked"
+    return f"http {page.status}" if page.status >= 400 else "no text"

@@ -1,0 +1,67 @@
+"""Writes the stories and page log records of a run to the index, in batches and off the event loop."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.model import PageRecord, Story
+from aggregator.pipeline.batch import Batch
+from aggregator.pipeline.item import Item
+from aggregator.pipeline.story_ids import StoryIdResolver
+
+BATCH_WAIT_S = 0.05  # how long a story waits for others
+BATCH_PAUSE_S = 0.5  # between two batches: a story in a batch of 10 costs half as much as in one of 2
+
+
+class BatchedIndexWriter:
+    """Concurrent writes share one call to the index. All methods raise IndexUnavailable."""
+
+    def __init__(self, index: Index) -> None:
+        self._index = index
+        self._ids = StoryIdResolver(index)
+        self._stories = Batch(self._put_items, wait_s=BATCH_WAIT_S, apart_s=BATCH_PAUSE_S)
+        self._records = Batch(self._put_records, wait_s=BATCH_WAIT_S, apart_s=BATCH_PAUSE_S)
+
+    async def write_story(self, item: Item) -> Story:
+        """The item's story as it was stored. Raises SoftError, or BadInput if the index rejects it."""
+        return await self._stories(item)
+
+    async def write_record(self, record: PageRecord) -> None:
+        """Write a record to the page log."""
+        await self._records(record)
+
+    def finish(self) -> Mapping[str, int]:
+        """Wait until the stories are clustered and searchable. Returns, by site, how many moved to another URL."""
+        self._index.refresh()
+        moved = self._ids.merge_moved()
+        if moved:
+            self._index.refresh()
+        return moved
+
+    def _put_items(self, items: Sequence[Item]) -> Sequence[Story | Exception]:
+        """For each item, its story as it was stored, or the reason why it was not."""
+        results = self._ids.resolve(items)
+        stored = iter(self._put_stories([result for result in results if isinstance(result, Story)]))
+        return [next(stored) if isinstance(result, Story) else result for result in results]
+
+    def _put_stories(self, stories: Sequence[Story]) -> Sequence[Story | Exception]:
+        """If the index rejects the batch, retry each story alone, so that only the bad one fails."""
+        try:
+            return self._index.put(stories)
+        except BadInput as error:
+            if len(stories) == 1:
+                return [error]
+            return [self._put_stories([story])[0] for story in stories]
+
+    def _put_records(self, records: Sequence[PageRecord]) -> list[None]:
+        self._index.put_pages(records)
+        return [None] * len(records)
+
+
+def clamp_future_date(story: Story, record: PageRecord) -> Story:
+    """Replace a publication time in the future by the time when the story was first fetched."""
+    if story.published is None or story.published <= story.fetched or story.published_precision == "day":
+        return story
+    stored_date = record.published if record.story else None
+    return replace(story, published=min(stored_date or story.fetched, story.fetched))

@@ -1,0 +1,99 @@
+"""Writes discovered story links to the page log, so that an interrupted crawl loses none of them."""
+
+import asyncio
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from aggregator.model import PageRecord
+from aggregator.pipeline.run import Run
+from aggregator.spiders.discovery.links import Link
+from aggregator.spiders.discovery.site import Site
+from aggregator.text.urls import canonical, strip_trackers
+
+LOOKUP_BATCH_SIZE = 1000  # URLs in one query of the page log
+MAX_FUTURE = timedelta(days=1)  # a link that is dated further ahead counts as undated
+
+
+@dataclass(frozen=True, slots=True)
+class DiscoveredStory:
+    """A link to a story, with its record in the page log."""
+
+    link: Link
+    record: PageRecord
+
+
+@dataclass(frozen=True, slots=True)
+class LinkCounts:
+    """stories: the story links in a document. unknown: those that were not yet in the page log."""
+
+    stories: int = 0
+    unknown: int = 0
+
+
+class LinkRecorder:
+    """Collects the stories that one crawl discovers on a site. found: by canonical URL."""
+
+    def __init__(self, spider: Site, run: Run, now: datetime) -> None:
+        self.found: dict[str, DiscoveredStory] = {}
+        self._spider = spider
+        self._run = run
+        self._now = now
+
+    async def add_links(self, links: Iterable[Link], since: datetime | None = None) -> LinkCounts:
+        """Keep the links that lead to stories, and add the unknown ones to the page log as due.
+
+        since: skip links that are older or undated. Raises IndexUnavailable.
+        """
+        stories = await asyncio.to_thread(self._select_stories, links, since)  # 2000 links take 0.1 s
+        new_links = {url: link for url, link in stories.items() if url not in self.found}
+        records = await self._get_records(tuple(new_links))
+        unknown = [self._new_record(url, link) for url, link in new_links.items() if url not in records]
+        await asyncio.gather(*map(self._run.write_record, unknown))
+        records.update((record.url, record) for record in unknown)
+        for url, link in new_links.items():
+            self.found[records[url].url] = DiscoveredStory(link, records[url])
+        return LinkCounts(len(stories), len(unknown))
+
+    def is_recent(self, link: Link) -> bool:
+        """Whether a link is undated, or within the site's `max_age_days`."""
+        return link.published is None or link.published >= self._now - timedelta(days=self._spider.max_age_days)
+
+    def _select_stories(self, links: Iterable[Link], since: datetime | None) -> dict[str, Link]:
+        stories: dict[str, Link] = {}
+        for link in links:
+            is_new = since is None or (link.published is not None and link.published >= since)
+            if is_new and self.is_recent(link) and self._spider.is_story(link.url):
+                url = canonical(link.url)  # `is_story` has checked that it is valid
+                is_taken_down = self._run.gate.takedowns.has(self._spider.name, url)
+                if not is_taken_down:
+                    stories.setdefault(url, link)
+        return stories
+
+    async def _get_records(self, urls: Sequence[str]) -> dict[str, PageRecord]:
+        """The records of canonical URLs. If the site has moved, they are also looked up under its other domains."""
+        records = await self._lookup(urls)
+        missing = [url for url in urls if url not in records]
+        current_urls = {alternative: url for url in missing for alternative in self._spider.alternative_urls(url)}
+        for alternative, record in (await self._lookup(tuple(current_urls))).items():
+            records[current_urls[alternative]] = record
+        return records
+
+    async def _lookup(self, urls: Sequence[str]) -> dict[str, PageRecord]:
+        records: dict[str, PageRecord] = {}
+        for start in range(0, len(urls), LOOKUP_BATCH_SIZE):
+            records.update(await self._run.get_records(urls[start : start + LOOKUP_BATCH_SIZE]))
+        return records
+
+    def _new_record(self, canonical_url: str, link: Link) -> PageRecord:
+        date = link.published if link.published and link.published <= self._now + MAX_FUTURE else None
+        address = strip_trackers(link.url)
+        return PageRecord(
+            url=canonical_url,
+            site=self._spider.name,
+            first_seen=self._now,
+            published=date,  # until the page is read, so that the newest pages are fetched first
+            listed=date if link.headline else None,  # a plain sitemap gives the last change, not the publication
+            next_due=self._now,
+            address="" if address == canonical_url else address,
+        )

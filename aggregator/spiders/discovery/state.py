@@ -1,0 +1,96 @@
+"""What discovery remembers about a site between crawls. It is one entry in the index's key-value store."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime, timedelta
+from hashlib import sha256
+from itertools import islice
+from typing import Self
+
+from aggregator.index import Index
+from aggregator.model import from_dict, to_dict
+from aggregator.spiders.discovery.links import Link
+from aggregator.spiders.discovery.site import Source
+from aggregator.store.entries import update_entry
+from aggregator.text.urls import BadUrl, canonical
+
+KIND = "sources"  # of the entries in the key-value store
+SEARCH_AFTER = timedelta(days=1)  # of failing sources, and the minimum time between two searches for others
+MAX_SEEN_ITEMS = 2000  # of all feeds of a site; an entry has room for twice as many
+PAUSE_GROWTH = 1.25  # factor for each poll that missed nothing
+MAX_PAUSE = timedelta(days=1)
+
+
+@dataclass(frozen=True, slots=True)
+class DiscoveryState:
+    """The field names are stored, and must not change.
+
+    spec: a hash of the sources in the site's spec. If they change, the state is reset.
+    found: working sources that were discovered automatically, and are used instead of the spec's failing ones.
+    looked: the last poll. worked: the last poll that could read a source. sought: the last search for other sources.
+    domains: those that the site has moved to.
+    seen: by feed URL, short hashes of the feed's items.
+    pause_s: seconds until the next poll, if stories were missed recently; otherwise None.
+    """
+
+    spec: str = ""
+    found: tuple[Source, ...] = ()
+    looked: datetime | None = None
+    worked: datetime | None = None
+    sought: datetime | None = None
+    domains: tuple[str, ...] = ()
+    seen: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    pause_s: float | None = None
+
+    @classmethod
+    def load(cls, index: Index, site: str, sources: Iterable[Source]) -> Self:
+        """The state of a site whose spec has these sources. Raises IndexUnavailable."""
+        spec_hash = _short_hash(" ".join(source.url for source in sources))
+        entry = index.get_entry(KIND, site)
+        stored = from_dict(cls, entry.value) if entry else None
+        return stored if stored and stored.spec == spec_hash else cls(spec_hash)
+
+    def save(self, index: Index, site: str) -> None:
+        """Raises IndexUnavailable."""
+        update_entry(index, KIND, site, lambda _: to_dict(self))
+
+    def is_failing(self, now: datetime) -> bool:
+        """Whether no source could be read for a day, or ever."""
+        return self.worked is None or now - self.worked >= SEARCH_AFTER
+
+    def may_search(self, now: datetime) -> bool:
+        """Whether it is time to search for other sources, if none can be read now."""
+        return self.is_failing(now) and (self.sought is None or now - self.sought >= SEARCH_AFTER)
+
+    def has_gap(self, feed: str, links: Iterable[Link]) -> bool:
+        """Whether stories were missed: the feed has no item in common with its last version."""
+        previous = set(self.seen.get(feed, ()))
+        current = _hash_links(links, MAX_SEEN_ITEMS)
+        return bool(previous and current) and previous.isdisjoint(current)
+
+    def with_next_pause(self, now: datetime, has_missed: bool) -> Self:
+        """Halve the time between polls if stories were missed. Otherwise let it grow again."""
+        if has_missed and self.looked:
+            return replace(self, pause_s=(now - self.looked).total_seconds() / 2)
+        pause_s = (self.pause_s or 0.0) * PAUSE_GROWTH
+        return replace(self, pause_s=pause_s if 0 < pause_s < MAX_PAUSE.total_seconds() else None)
+
+
+def hash_feed_items(links: Mapping[str, Iterable[Link]]) -> dict[str, tuple[str, ...]]:
+    """The value for `DiscoveryState.seen`. links: by feed URL."""
+    return {feed: _hash_links(feed_links, MAX_SEEN_ITEMS // len(links)) for feed, feed_links in links.items()}
+
+
+def _hash_links(links: Iterable[Link], limit: int) -> tuple[str, ...]:
+    return tuple(_short_hash(_normalise(link.url)) for link in islice(links, limit))
+
+
+def _normalise(url: str) -> str:
+    try:
+        return canonical(url)
+    except BadUrl:
+        return url
+
+
+def _short_hash(text: str) -> str:
+    return sha256(text.encode("utf-8", "replace")).hexdigest()[:12]

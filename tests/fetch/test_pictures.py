@@ -1,0 +1,29 @@
+"""Pictures are fetched under the crawler's rules. The pages that show them are tested in tests/web/."""
+
+import asyncio
+from pathlib import Path
+
+from aggregator.fetch.pictures import PictureCache
+from tests.spiders.paper import Paper
+
+URL = "http://news.example/a.svg"  # only the proxy knows this host
+
+
+def test_pictures_and_their_robots_txt_go_through_the_proxy(tmp_path: Path) -> None:
+    with Paper() as proxy:
+        asyncio.run(PictureCache(tmp_path, "", delay_s=0.0, proxy=f"http://{proxy.address}").get(URL))
+        assert [path for path, _ in proxy.asked] == ["http://news.example/robots.txt", URL]
+
+
+def test_a_private_address_is_rejected_before_it_reaches_the_proxy(tmp_path: Path) -> None:
+    with Paper() as private, Paper() as proxy:
+        cache = PictureCache(tmp_path, "", delay_s=0.0, proxy=f"http://{proxy.address}")
+        assert asyncio.run(cache.get(private.url("/a.svg"))) is None
+        assert (private.asked, proxy.asked) == ([], [])
+
+
+def test_an_allowed_private_host_is_reached_directly(tmp_path: Path) -> None:
+    with Paper() as own, Paper() as proxy:
+        cache = PictureCache(tmp_path, "", [own.address], delay_s=0.0, proxy=f"http://{proxy.address}")
+        asyncio.run(cache.get(own.url("/a.svg")))
+        assert ([path for path, _ in own.asked], proxy.asked) == (["/robots.txt", "/a.svg"], [])
