@@ -4,7 +4,7 @@ from aggregator.spiders.base import NewsSpider
 
 
 class Bbc(NewsSpider):
-    """BBC News: entertainment and arts desk; the feed has a host of its own. English, UK."""
+    """BBC News: entertainment and arts desk; the feed is on a separate host. English, UK."""
 
     name = "bbc"
     feeds = ("https://feeds.bbci.co.uk/news/entertainment_and_arts/rss.xml",)

@@ -4,7 +4,7 @@ from aggregator.spiders.base import NewsSpider
 
 
 class EntertainmentWeekly(NewsSpider):
-    """Entertainment Weekly: film, television and music magazine; its owner keeps its feed. English, US."""
+    """Entertainment Weekly: film, television and music magazine; its owner hosts the feed. English, US."""
 
     name = "ew"
     feeds = ("https://feeds-api.dotdashmeredith.com/v1/rss/google/06e092d0-4dff-468a-93db-8d6a995730b4",)

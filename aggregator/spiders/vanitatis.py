@@ -4,7 +4,7 @@ from aggregator.spiders.base import NewsSpider
 
 
 class Vanitatis(NewsSpider):
-    """Vanitatis: the celebrity site of El Confidencial, on a host of its own. Spanish, Spain."""
+    """Vanitatis: the celebrity site of El Confidencial, on a separate host. Spanish, Spain."""
 
     name = "vanitatis"
     feeds = ("https://rss.vanitatis.elconfidencial.com/noticias/",)

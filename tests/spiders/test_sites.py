@@ -84,3 +84,14 @@ def test_a_site_is_unverified_until_it_was_seen_live() -> None:
         assert site.verified is None or re.fullmatch(r"20\d\d-\d\d-\d\d", site.verified), site.name
         assert re.fullmatch(r"[a-z]{2}", site.language), site.name
         assert re.fullmatch(r"[A-Z]{2}", site.country), site.name
+
+
+def test_the_docs_list_exactly_the_shipped_sites() -> None:
+    page = (Path(__file__).parents[2] / "docs" / "sites.md").read_text(encoding="utf-8")
+    rows = [line for line in page.partition("## Shipped sites")[2].splitlines() if "`" in line]
+    expected = [
+        f"| {(site.__doc__ or '').partition(':')[0]} | `{site.name}` | {site.language} | {site.country} "
+        f"| {site.closed_since} |"
+        for site in sorted(REAL, key=lambda site: site.name)
+    ]
+    assert rows == expected

@@ -15,7 +15,7 @@ ZONE_OFFSETS_MIN = {  # minutes ahead of UTC, for the zone names that the standa
 }  # fmt: skip
 MIN_YEAR = 1991  # systems that know no date write 1970, or a year near 0
 # Tried after the feed's own language. Names of days and months should be English, but often are not.
-FALLBACK_LANGUAGES = ("de", "fr", "es", "it", "pt", "nl", "pl", "ru", "sv", "da", "fi", "cs", "tr")
+FALLBACK_LANGUAGES = ("de", "fr", "es", "it", "pt", "nl", "pl", "ru", "sv", "da", "fi", "cs", "tr", "zh")
 _ZONE_NAME = re.compile(rf"\s(?:(?:GMT|UTC)(?=[+-]\d)|({'|'.join(ZONE_OFFSETS_MIN)})(?=\s\d{{4}}$|$))")
 _LOOSE_OFFSET = re.compile(r"-?([+-])(\d?\d):?(\d\d)$")  # "+5:30", "--0500"; RFC 822 needs four digits
 _HOUR_OFFSET = re.compile(r"(?<=:\d\d\s)([+-]\d\d?)$")  # what is left of "GMT+1"
