@@ -29,7 +29,7 @@ from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.pipeline.writer import BatchedIndexWriter, clamp_future_date
 from aggregator.revisions.removal import GONE_STATUSES
 from aggregator.schedule.crawl_leases import CrawlLeases
-from aggregator.search.sites import keep, title
+from aggregator.search.sites import name_from_docstring, store_site_names
 from aggregator.store.lease import LeaseHeld, LeaseLost
 
 if TYPE_CHECKING:
@@ -275,8 +275,8 @@ class Run:
     def _store_outlet_name(self, site: str, docstring: str | None) -> None:
         """Digests, feeds and web pages show this name, which comes from the spider's docstring."""
         try:
-            if name := title(docstring):
-                keep(self.index, {site: name})
+            if name := name_from_docstring(docstring):
+                store_site_names(self.index, {site: name})
         except AggregatorError as error:
             log.warning("could not store the outlet name site=%s: %s", site, error)
 

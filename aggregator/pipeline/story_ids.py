@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import islice
 
-from aggregator.clusters.copies import NEAR_DUPLICATE, Text, likeness
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
 from aggregator.drops import SoftError
 from aggregator.index import Index
 from aggregator.model import HEADLINE, NOT_OF_THE_PAGE, PageRecord, Story
@@ -185,7 +185,7 @@ def _have_same_text(first: Story, second: Story) -> bool:
         return True
     if HEADLINE in (first.kind, second.kind):
         return _term_similarity(first, second) >= RELATED
-    return likeness(Text.of(first.body), Text.of(second.body), 1.0) >= NEAR_DUPLICATE
+    return duplicate_probability(ShingledText.of(first.body), ShingledText.of(second.body), 1.0) >= NEAR_DUPLICATE
 
 
 def _may_share_url(first: Story, second: Story) -> bool:
