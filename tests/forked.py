@@ -20,6 +20,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import cache
 from importlib import import_module, invalidate_caches
+from itertools import pairwise
 from multiprocessing import forkserver, resource_tracker, util
 from pathlib import Path
 from pkgutil import walk_packages
@@ -161,6 +162,7 @@ def _start(listener: int) -> "subprocess.Popen[bytes]":
 # The rest runs in the server and its children.
 
 _status = [0]
+_open_files: set[int] = set()  # descriptors that the imports left open, such as that of the gazetteer
 
 
 def serve(listener: socket.socket) -> None:
@@ -171,6 +173,7 @@ def serve(listener: socket.socket) -> None:
             import_module(module.name)
     for name in [name for name in sys.modules if name in PROJECT_MODULES or name.partition(".")[0] in PROJECT_MODULES]:
         del sys.modules[name]
+    _open_files.update(number for number in range(3, FIRST_FREE_FD) if os.path.isfile(number))
     gc.freeze()  # a collector that looks at shared objects writes to them, and so copies them
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     while sys.stdin not in select([listener, sys.stdin], [], [])[0]:
@@ -263,9 +266,10 @@ def _spawn(path: str, arguments: Sequence[str], descriptors: Sequence[int]) -> i
 
 
 def _keep(descriptors: Mapping[int, int]) -> None:
-    """Close all descriptors but these, which get other numbers. descriptors: the old number of each new one."""
+    """Close all descriptors but these and `_open_files`. descriptors: the old number of each new one."""
     moved = {number: fcntl.fcntl(old, fcntl.F_DUPFD, FIRST_FREE_FD) for number, old in descriptors.items()}
-    os.closerange(0, FIRST_FREE_FD)
+    for kept_before, kept_after in pairwise((-1, *sorted(_open_files), FIRST_FREE_FD)):
+        os.closerange(kept_before + 1, kept_after)
     for number, old in moved.items():
         os.dup2(old, number)
         os.close(old)

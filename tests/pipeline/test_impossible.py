@@ -93,7 +93,7 @@ def test_a_full_disk_stops_the_crawl_and_the_next_one_with_room_gets_everything(
     assert ended.status == 1
     assert len([path for path, _ in paper.asked if path.startswith("/story/")]) < STORIES
     assert "ARCHIVE_DIR" in sentences(ended)
-    assert "make room" in sentences(ended)
+    assert "Free some disk space" in sentences(ended)
     (left,) = runs.list_files(daily.archive, INCOMING)
     assert left.stat().st_size <= ROOM_BYTES
     whole = [page.url for page in runs.read_pages(left)]

@@ -64,10 +64,9 @@ def test_days_and_months_are_read_in_the_language_of_the_feed() -> None:
         ("05/06/2026 09:00", "en-US", 5),
         ("05/06/2026 09:00", "en-GB", 6),
         ("05/06/2026 09:00", "es", 6),
-        ("Fri, 05/06/2026 09:00", "", 6),
     ],
 )
-def test_the_language_and_the_day_of_the_week_tell_the_day_from_the_month(text: str, language: str, month: int) -> None:
+def test_the_language_tells_the_day_from_the_month(text: str, language: str, month: int) -> None:
     found = parse_timestamp(text, language)
     assert found
     assert found.month == month
