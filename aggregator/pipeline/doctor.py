@@ -22,9 +22,9 @@ from aggregator.operations.health.quality import measure_quality
 from aggregator.people import load
 from aggregator.people.gazetteer.version import told
 from aggregator.pipeline.crawl import build_plan, site_names
-from aggregator.watch import watches
-from aggregator.watch.digests import everything
-from aggregator.watch.ledger import parked
+from aggregator.watch import list_watches
+from aggregator.watch.digests import digest_channels
+from aggregator.watch.state import suspended_channels
 
 Status = Literal["ok", "warn", "bad"]
 OLDEST_PYTHON = (3, 11)
@@ -162,9 +162,9 @@ def _check_schedule(config: Config) -> CheckResult:
 
 def _check_channels(config: Config) -> CheckResult:
     with closing(open_configured_index(config)) as index:
-        channels = {channel for watch in watches(index) for channel in watch.places}
-        suspended = list(parked(index))
-    channels.update(everything(config))
+        channels = {channel for watch in list_watches(index) for channel in watch.parsed_channels}
+        suspended = list(suspended_channels(index))
+    channels.update(digest_channels(config))
     if incident_channel := health_channel(config):
         channels.add(incident_channel)
     Sender(config).check(list(channels))
