@@ -166,7 +166,7 @@ def _row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
             return None
     found = page_features(reading, reading.story.title, reading.story.body, visible_text(reading.body))
     return weights.Row(
-        name.replace("news", ""),
+        "" if name in ("news", "gossip") else name,
         page.truth.get("kind", "article") == "article",
         weights.fold(page.publisher),
         dict(found),

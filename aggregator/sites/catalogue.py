@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from aggregator.errors import BadSetting
 from aggregator.pipeline import specs as written
-from aggregator.search.sites import title
+from aggregator.search.sites import name_from_docstring
 
 if TYPE_CHECKING:
     from aggregator.spiders.base import NewsSpider
@@ -54,7 +54,7 @@ def outlet_names(modules: Sequence[str]) -> dict[str, str]:
 
     Raises BadSetting if a module cannot be imported.
     """
-    return {site.name: title(site.title) for site in catalogue(modules, {})}
+    return {site.name: name_from_docstring(site.title) for site in catalogue(modules, {})}
 
 
 def _walk(name: str) -> Iterator[ModuleType]:

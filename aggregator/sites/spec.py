@@ -69,7 +69,7 @@ def spec_source(name: str, found: Found, language: str = LANGUAGE, country: str 
 def folder_of_specs(home: Path) -> Path:
     """Where the project at *home* keeps its own sites: its `spiders/`, else the one that comes with the program."""
     own = home / "spiders"
-    return own if own.is_dir() else project.HERE / "spiders"
+    return own if own.is_dir() else project.PACKAGE_DIR / "spiders"
 
 
 def write_spec(folder: Path, name: str, source: str) -> Path:

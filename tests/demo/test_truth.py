@@ -169,5 +169,6 @@ def test_nobody_is_tagged_who_is_only_in_what_surrounds_a_story(
     stories: tuple[tuple[str, Draft, Story], ...],
 ) -> None:
     for place, draft, story in stories:
-        own = tagger().tag(draft.title, told_text(draft)).people
+        captions = [block.text for block in draft.blocks if draft.kind == "gallery" and block.kind == "heading"]
+        own = tagger().tag(draft.title, "\n\n".join((told_text(draft), *captions))).people
         assert roles(story.people) == roles(own), place

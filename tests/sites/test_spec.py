@@ -119,6 +119,6 @@ def test_a_spec_that_cannot_be_written_is_a_named_error(tmp_path: Path, folder: 
 
 
 def test_a_project_of_ones_own_has_its_own_folder_of_specs(tmp_path: Path) -> None:
-    assert folder_of_specs(tmp_path) == project.HERE / "spiders"
+    assert folder_of_specs(tmp_path) == project.PACKAGE_DIR / "spiders"
     (tmp_path / "spiders").mkdir()
     assert folder_of_specs(tmp_path) == tmp_path / "spiders"
