@@ -57,6 +57,8 @@ class ReaderKnowledge:
             new = [fact for fact in new if not fact.key.startswith(ORIGIN)]
         # "TMZ had it first; People credits it" makes "People credits TMZ" redundant.
         redundant = {CREDIT + fact.key.removeprefix(ORIGIN) for fact in new if fact.key.startswith(ORIGIN)}
+        # A quoted statement says more than that its story has a source of its own.
+        redundant |= {REPORT + short_id(fact.story) for fact in new if fact.quote}
         return tuple(fact for fact in new if fact.key not in redundant)
 
     def _is_from_old_text(self, fact: Fact) -> bool:

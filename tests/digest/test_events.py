@@ -42,7 +42,7 @@ def test_an_event_is_told_by_who_broke_it_with_the_others_to_be_followed(index: 
     together(index, *(told(site, NOON + hours * HOUR) for hours, site in enumerate(("quay", "port", "pier", "dock"))))
     (event,) = day(index)
     assert (event.lead.title, event.lead.outlet) == ("quay tells", "quay")
-    assert event.broke.startswith("quay had it first")
+    assert event.broke.startswith("Earliest we saw: quay")
     assert outlets(event.others) == ["port", "pier", "dock"]
     assert (event.first, event.more, event.people) == (None, 0, ("Odalys Merrowick",))
 
@@ -79,21 +79,25 @@ def test_an_event_is_told_in_the_readers_language_if_an_outlet_does(index: Index
     together(index, told("muelle", language="es"), told("quay", NOON + HOUR))
     edition = composed(index, told("port"), told("puerto", language="es", people=()), told("pier"))
     assert [event.lead.outlet for event in edition.events] == ["quay", "pier", "port", "puerto"]
-    assert (edition.events[0].by, edition.events[0].further) == ("muelle", 0)
+    assert (edition.events[0].earliest, edition.events[0].further) == ("muelle", 0)
 
 
 def test_an_outlet_is_called_as_its_pages_call_it(index: Index) -> None:
     named = {"publisher": "The Quay Post"}
     together(index, told("quaypost", **named), told("port", NOON + HOUR))
     (event,) = composed(index).events
-    assert (event.lead.outlet, event.by, event.credit) == ("The Quay Post", "The Quay Post", "First at The Quay Post")
+    assert (event.lead.outlet, event.earliest, event.credit) == (
+        "The Quay Post",
+        "The Quay Post",
+        "The Quay Post, the earliest we saw",
+    )
 
 
 def test_who_broke_it_on_an_earlier_day_is_named_and_linked_to(index: Index) -> None:
     together(index, told("quay", NOON - DAY, title="It began"), told("port", NOON))
     (event,) = day(index)
     assert event.lead.outlet == "port"
-    assert event.broke.startswith("quay had it first")
+    assert event.broke.startswith("Earliest we saw: quay")
     assert event.first is not None
     assert (event.first.title, event.first.outlet, event.others, event.more) == ("It began", "quay", (), 0)
 
@@ -116,7 +120,7 @@ def test_an_outlet_that_is_credited_and_not_crawled_broke_it(index: Index) -> No
 def test_who_broke_it_may_be_undecided(index: Index) -> None:
     together(index, told("quay"), told("port"))
     (event,) = day(index)
-    assert event.broke.startswith("Who had it first is open: ")
+    assert event.broke.startswith("It is not clear who had it first: ")
 
 
 def test_what_only_one_outlet_has_was_broken_by_nobody(index: Index) -> None:
@@ -155,7 +159,7 @@ def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
     before = [told(f"old{n}", NOON - DAY + n * HOUR) for n in range(3)]
     together(index, *before, *(told(f"new{n}", NOON + n * HOUR) for n in range(4)))
     (event,) = day(index)
-    assert event.broke.startswith("old0 had it first")
+    assert event.broke.startswith("Earliest we saw: old0")
     assert (event.lead.outlet, outlets(event.others), event.more) == ("new0", ["new1"], 2)
 
 

@@ -22,7 +22,7 @@ def test_what_told_of_it_is_a_neutral_sentence_wherever_it_stood() -> None:
     (event,) = edition.events
     for entry in (event.lead, *(section.entries[0] for section in edition.sections)):
         assert (entry.title, entry.excerpt, entry.url, entry.authors) == (
-            "A story that was taken out on request", "", "", (),
+            "A story that was removed on request", "", "", (),
         )  # fmt: skip
     assert event.others == EDITION.events[0].others
     assert edition.stories == EDITION.stories
@@ -31,7 +31,7 @@ def test_what_told_of_it_is_a_neutral_sentence_wherever_it_stood() -> None:
 def test_a_link_is_taken_out_by_its_address() -> None:
     edition = redact_edition(EDITION, lambda id, url: url == LINK.url)
     assert [link.title for link in edition.events[0].others] == [
-        "A story that was taken out on request", EDITION.events[0].others[1].title,
+        "A story that was removed on request", EDITION.events[0].others[1].title,
     ]  # fmt: skip
     assert edition.events[0].lead == ENTRY
 

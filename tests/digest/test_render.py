@@ -69,8 +69,15 @@ EDITION = Edition(
     newcomers=(NewName("Ida <b>Umber</b>", 9, ("a", "b", "c", "d", "e")),),
 )
 CHOSEN = replace(EDITION, people=("odalys-merrowick", "tavian-brightwater"), events=())
-CHANGE = StoryChange("1", "A <b>title</b>", "https://news.example/a", "quaystreet", "corrected", ENTRY.published or EPOCH,
-                "Correction: <i>Friday</i>\x1b[31m.")  # fmt: skip
+CHANGE = StoryChange(
+    "1",
+    "A <b>title</b>",
+    "https://news.example/a",
+    "quaystreet",
+    "corrected",
+    ENTRY.published or EPOCH,
+    "Correction: <i>Friday</i>\x1b[31m.",
+)
 EMPTY = Edition(date(2026, 11, 21), "UTC", UNTIL + timedelta(days=1), 0, 0)
 
 
@@ -106,7 +113,7 @@ def test_an_event_is_told_with_who_wrote_it_who_had_it_first_and_how_many_others
 
 def test_only_the_first_event_has_two_sentences() -> None:
     edition = replace(EDITION, events=(EVENT, replace(EVENT, id="c2")))
-    assert found(render(edition, "html"), "//p[@class='says']/text()") == [
+    assert found(render(edition, "html"), "//p[@class='excerpt']/text()") == [
         "She opened a bakery. It smells.", "She opened a bakery."
     ]  # fmt: skip
     assert render(edition, "markdown").count("It smells.") == render(edition, "text").count("It smells.") == 1
@@ -131,7 +138,7 @@ def test_the_other_outlets_are_linked_to_where_there_are_pages() -> None:
 def test_a_headline_stands_in_the_direction_of_its_language(language: str, turned: str) -> None:
     event = replace(EVENT, lead=replace(ENTRY, language=language))
     page = render(replace(EDITION, events=(event,), also=(replace(BRIEF, language=language),)), "html")
-    assert found(page, "//article/h2/@dir | //p[@class='says']/@dir | //li/a/@dir") == [turned] * 3
+    assert found(page, "//article/h2/@dir | //p[@class='excerpt']/@dir | //li/a/@dir") == [turned] * 3
     assert found(page, "//article/h2/@lang") == [language]
 
 
@@ -139,10 +146,10 @@ def test_what_is_left_out_is_said() -> None:
     edition = replace(EDITION, also=(BRIEF,), left_out=29)
     page = render(edition, "html")
     assert " ".join(found(page, "string(//section[@id='also'])").split()) == (
-        "Also A ferry <b>sails</b> Glimmer, +3 outlets Left out: 29 more events."
+        "Also A ferry <b>sails</b> Glimmer, +3 outlets Not shown: 29 more events."
     )
     for form in ("markdown", "text"):
-        assert "Left out: 29 more events" in render(edition, form)
+        assert "Not shown: 29 more events" in render(edition, form)
         assert "Left out" not in render(EDITION, form)
 
 
@@ -186,9 +193,9 @@ def test_what_there_is_none_of_has_no_heading() -> None:
 
 
 def test_only_a_digest_for_some_celebrities_has_more_of_each() -> None:
-    assert "More of" not in render(EDITION, "html")
+    assert "More about" not in render(EDITION, "html")
     page = render(CHOSEN, "html")
-    assert found(page, "//h2[@class='section']/text()")[:1] == ["More of Odalys <b>Merrowick</b>"]
+    assert found(page, "//h2[@class='section']/text()")[:1] == ["More about Odalys <b>Merrowick</b>"]
     assert len(found(page, "//section[@id='odalys-merrowick']//li")) == 1
 
 
@@ -216,7 +223,7 @@ def test_a_target_that_is_no_web_address_is_not_linked_to() -> None:
 def test_markdown_shows_every_sign_of_a_title_as_it_is() -> None:
     text = render(CHOSEN, "markdown")
     assert "# Celebrity digest, Friday, 20 November 2026\n" in text
-    assert "## More of Odalys \\<b\\>Merrowick\\</b\\>\n" in text
+    assert "## More about Odalys \\<b\\>Merrowick\\</b\\>\n" in text
     assert (
         '- [A \\<script\\>alert\\("1"\\)\\</script\\> \\[title\\]\\(javascript:x\\) \\*stars\\* \\& \\`code\\`]('
         in text
@@ -275,7 +282,7 @@ def test_json_holds_the_whole_edition() -> None:
 
 @pytest.mark.parametrize("form", ["html", "markdown", "atom"])
 def test_an_empty_day_says_so(form: Format) -> None:
-    assert "No story of this day" in render(EMPTY, form)
+    assert "No story from this day" in render(EMPTY, form)
     assert "is about them." in render(replace(EMPTY, people=("odalys-merrowick",)), form)
 
 

@@ -8,8 +8,9 @@ import pytest
 from aggregator.config import Config
 from aggregator.index import open_index
 from aggregator.watch import remove_watch
+from tests.digest.conftest import labelled
 from tests.newsroom import NOON
-from tests.watch.conftest import HOUR, MINUTE, Desk, credit, together, told
+from tests.watch.conftest import HOUR, MINUTE, Desk, together, told
 
 BACKENDS = ["embedded", pytest.param("elasticsearch", marks=pytest.mark.elasticsearch)]
 
@@ -26,9 +27,9 @@ def test_a_watch_tells_the_same_on_both(
     desk.round()
     desk.round(NOON + 2 * HOUR)
     assert desk.titles() == [["quay tells"]]
-    together(index, told("quay"), told("dock", NOON + 2 * HOUR, attributions=credit("quay", stance="denied")))
+    together(index, told("quay"), labelled(told("dock", NOON + 2 * HOUR), "denial", "She denied it."))
     desk.round(NOON + 3 * HOUR)
-    assert any("was denied" in one for one in desk.news())
+    assert desk.news() == ["Denial reported: “She denied it.” (dock)"]
     remove_watch(index, "harbour")
     assert index.list_entries("alert") == ()
     index.close()

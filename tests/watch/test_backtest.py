@@ -14,8 +14,8 @@ def test_the_events_of_the_last_week_are_told_those_of_most_outlets_first(index:
     past = backtest_last_week(index, Words("tells"), NOON + timedelta(hours=1))
     assert past.events == 3
     assert past.titles[0] == "pier tells"
-    assert str(past).startswith("last week it would have told of 3 events: pier tells; ")
+    assert str(past).startswith("last week it would have reported 3 events: pier tells; ")
 
 
 def test_a_week_without_events_says_so(index: Index) -> None:
-    assert str(backtest_last_week(index, Words("tells"), NOON)) == "last week it would have told nothing"
+    assert str(backtest_last_week(index, Words("tells"), NOON)) == "last week it would have reported nothing"

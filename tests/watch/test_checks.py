@@ -6,9 +6,10 @@ import pytest
 
 from aggregator.errors import UnknownWatch
 from aggregator.index import Index
-from aggregator.model import Absence, Claim, Notice
+from aggregator.model import Absence, Notice
 from aggregator.watch import pause_watch, remove_watch, resume_watch
 from aggregator.watch.checks import check_watches, preview
+from tests.digest.conftest import labelled
 from tests.newsroom import NOON, story
 from tests.watch.conftest import DAY, HOUR, MINUTE, Desk, credit, together, told
 
@@ -84,12 +85,12 @@ def test_an_event_that_was_told_is_told_again_only_with_what_is_new(desk: Desk) 
     together(desk.index, told("quay"), told("port", NOON + MINUTE), follower)
     desk.round(NOON + 2 * HOUR)
     assert len(desk.messages()) == 1  # it came later and has no source of its own
-    denial = told("dock", NOON + 2 * HOUR, attributions=credit("quay", stance="denied"))
+    denial = labelled(told("dock", NOON + 2 * HOUR), "denial", "She denied it.")
     together(desk.index, told("quay"), denial)
     desk.round(NOON + 3 * HOUR)
     (alert,) = desk.messages()[-1]["alerts"]
     assert (alert["update"], alert["title"]) == (True, "dock tells")
-    assert any("what quay reported was denied" in one for one in alert["news"])
+    assert alert["news"] == ["Denial reported: “She denied it.” (dock)"]
     desk.round(NOON + 4 * HOUR)
     assert len(desk.messages()) == 2
 
@@ -102,17 +103,7 @@ def test_a_new_report_with_sources_of_its_own_is_an_update(desk: Desk) -> None:
     body = f'"She never wanted to move out of the old house by the sea," a friend told us. {insider.body}'
     together(desk.index, told("quay"), replace(insider, body=body))
     desk.round(NOON + 2 * HOUR)
-    assert desk.news() == ["port has a quotation and an insider of its own, and credits nobody"]
-
-
-def test_that_a_rumour_was_denied_is_an_update_and_the_rumour_alone_is_none(desk: Desk) -> None:
-    desk.watch()
-    rumour, denial = Claim("rumour", "insider"), Claim("denied", "none", "spokesperson")
-    together(desk.index, told("quay", main_claim=rumour))
-    desk.round()
-    together(desk.index, told("quay", main_claim=rumour), told("port", NOON + 3 * HOUR, main_claim=denial))
-    desk.round(NOON + 4 * HOUR)
-    assert desk.news() == ["now denied by a representative, 3 hours after the first report"]
+    assert desk.news() == ["port has a quotation and an insider of its own, and credits no other outlet"]
 
 
 def test_a_credit_that_was_overlooked_in_a_story_that_was_told_is_no_update(desk: Desk) -> None:
@@ -131,7 +122,7 @@ def test_that_the_origin_is_known_is_an_update(desk: Desk) -> None:
     undated: dict[str, Any] = {"published": None}
     together(desk.index, told("quay", **undated), told("port", NOON + MINUTE, **undated))
     desk.round()
-    assert "is open" in desk.messages()[0]["alerts"][0]["broke"]
+    assert "is not clear" in desk.messages()[0]["alerts"][0]["broke"]
     credits = [told(site, NOON + HOUR, attributions=credit("quay")) for site in ("pier", "dock", "mole")]
     together(desk.index, told("quay", **undated), *credits)
     desk.round(NOON + 2 * HOUR)
@@ -180,9 +171,9 @@ def test_an_event_that_went_on_from_before_the_watch_is_told_with_what_is_new_of
     together(desk.index, old, told("port", NOON))
     desk.round()
     assert desk.messages() == []
-    together(desk.index, old, told("pier", NOON + HOUR, attributions=credit("quay", stance="confirmed")))
+    together(desk.index, old, labelled(told("pier", NOON + HOUR), "on_record", "Her agent confirmed it."))
     desk.round(NOON + 2 * HOUR)
-    assert any("was confirmed" in one for one in desk.news())
+    assert desk.news() == ["On the record: “Her agent confirmed it.” (pier)"]
 
 
 def test_clusters_that_become_one_are_not_told_again(desk: Desk) -> None:

@@ -80,7 +80,7 @@ def test_what_was_sent_and_not_noted_is_sent_again_by_the_same_id(desk: Desk, mo
         send(*arguments)
         raise Dies
 
-    dying(desk, monkeypatch, sent_and_killed, "posting.Sender.send", NOON + HOUR)
+    dying(desk, monkeypatch, sent_and_killed, "delivery.Sender.send", NOON + HOUR)
     assert desk.round(NOON + HOUR + MINUTE).busy == 1  # the dead one is taken for alive until its claim expires
     assert desk.round(NOON + HOUR + CLAIM_TIMEOUT + MINUTE).delivered == 1
     first, second = desk.messages()
@@ -88,7 +88,7 @@ def test_what_was_sent_and_not_noted_is_sent_again_by_the_same_id(desk: Desk, mo
     assert desk.round(NOON + 3 * HOUR).delivered == 0
 
 
-@pytest.mark.parametrize("step", ["ledger.Book.add", "ledger.Book.amend"])
+@pytest.mark.parametrize("step", ["state.ClaimedWatch.add", "state.ClaimedWatch.update_state"])
 def test_a_crash_before_or_after_a_bulletin_is_kept_neither_loses_nor_doubles_it(
     desk: Desk, monkeypatch: pytest.MonkeyPatch, step: str
 ) -> None:
@@ -152,10 +152,10 @@ def test_a_dead_channel_is_parked_told_and_tried_again_when_it_is_resumed(
     with caplog.at_level(logging.WARNING):
         rounds = [desk.round(NOON + HOUR + n * HOUR, **allowed) for n in range(76)]
     (line,) = rounds[-1].parked
-    assert line == f"harbour http://{hook.private}/…: {hook.private} answered with status 500"
+    assert line == f"harbour http://{hook.private}/…: {hook.private} responded with status 500"
     tries = len(hook.got)
     assert 70 <= tries <= 76  # for three days
-    assert "channel parked watch=harbour" in caplog.text
+    assert "channel suspended watch=harbour" in caplog.text
     assert "key=secret" not in caplog.text
     assert desk.titles() == [["quay tells"]]  # the other channel has it
     hook.statuses = [204]
@@ -232,7 +232,7 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
     down = {**by_mail(mailbox), "mail_server": "smtp://127.0.0.1:1"}
     account = desk.round(**down)
     assert (account.failed, len(asked)) == (3, 1)
-    assert "no mail is sent: 127.0.0.1:1 takes no mail from us" in account.faults[0]
+    assert "no mail is sent: cannot connect or log in to the mail server 127.0.0.1:1" in account.faults[0]
     for hour in range(2, 20):
         account = desk.round(NOON + hour * HOUR, **down)
     assert account.parked == ()

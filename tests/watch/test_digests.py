@@ -38,7 +38,7 @@ def test_a_digest_that_was_mailed_is_read_back(desk: Desk, mailbox: Mailbox) -> 
     (mail,) = mailbox.mails
     assert mail["Subject"] == "Odalys Merrowick opens a bakery"
     text, page = (part.get_content().replace("\r\n", "\n") for part in mail.iter_parts())
-    assert text.startswith("CELEBRITY NEWS\nFriday, 20 November 2026 (UTC)\n\n2 events, 1 minute\n")
+    assert text.startswith("CELEBRITY NEWS\nFriday, 20 November 2026 (UTC)\n\n2 events, 1 minute to read\n")
     assert "\n\nquaystreet\nhttps://www.quaystreet.example/celebrity/bakery\n" in text
     assert found(page, "//article/h2/a/@href") == [
         "https://www.quaystreet.example/celebrity/bakery", "https://www.port.example/celebrity/news"
@@ -183,7 +183,7 @@ def test_the_digest_of_everything_goes_to_a_webhook(desk: Desk, hook: Hook) -> N
 
 
 def test_a_channel_of_everything_that_cannot_be_is_refused(desk: Desk) -> None:
-    for channel, told_ in (("feed", "has no feed"), ("pigeon", "DIGEST_TO: 'pigeon'")):
+    for channel, told_ in (("feed", "only a watch can have a feed"), ("pigeon", "DIGEST_TO: invalid channel 'pigeon'")):
         with pytest.raises(BadSetting, match=told_):
             list(digests(desk, digest_to=(channel,)).send_due())
 

@@ -33,7 +33,7 @@ def test_text_of_pages_is_text_and_nothing_but_web_addresses_is_linked_to() -> N
     page = render_bulletin(BULLETIN, "https://news.example").html
     assert found(page, "//script | //b | //i | //img | //link") == []
     assert found(page, "//h2/a/@href") == ["https://news.example/a?q='2'%22%3Cx%3E", "#"]
-    assert found(page, "//a[text()='All of it']/@href") == [
+    assert found(page, "//a[text()='Full coverage']/@href") == [
         "https://news.example/clusters/c1", "https://news.example/clusters/c2"
     ]  # fmt: skip
     assert "<script" in found(page, "string(//h2)")
@@ -43,7 +43,7 @@ def test_a_bulletin_says_of_each_event_what_is_new_who_tells_it_and_who_broke_it
     text = render_bulletin(BULLETIN).text
     first, second, *_ = text.split("\n\n\n")
     assert "quay <b>street</b>, 20 November, 12:00" in first
-    assert "Quay had it first, at 12:00.\n3 outlets tell of it." in first
+    assert "Quay had it first, at 12:00.\nCovered by 3 outlets." in first
     assert second.strip().startswith("UPDATE: A <script>")
     assert "* Port tells of a denial." in second
     assert "javascript" not in text
@@ -120,5 +120,5 @@ def test_text_from_right_to_left_has_its_direction_in_a_mail_beside_english() ->
 
 def test_a_message_says_what_its_watch_looks_for() -> None:
     message = render_bulletin(BULLETIN, query='"red carpet" <b>')
-    assert 'It looks for: "red carpet" <b>\n' in message.text
+    assert 'It searches for: "red carpet" <b>\n' in message.text
     assert found(message.html, "string(//footer/q)") == '"red carpet" <b>'

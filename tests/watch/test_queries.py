@@ -62,12 +62,12 @@ def test_who_was_recognised_is_told(meanings: WatchQueryParser) -> None:
         ('"no end', "do not match"),
         ("colour:red", "there is no field 'colour'"),
         ('celebrity:"Nobody Known"', "No celebrity called 'Nobody Known' is known"),
-        ("published:someday", "it is no date"),
+        ("published:someday", "it is not a date"),
         ("bakery^4", "Weights"),
-        ("bakery last week", "in quotes it is looked for as words"),
-        ("bakery published:2025", "nothing that is new can be of the time"),
-        ("bakery since 5/12", "may be two days"),
-        ("   ", "asks for every story"),
+        ("bakery last week", "put it in quotes"),
+        ("bakery published:2025", "is in the past"),
+        ("bakery since 5/12", "is ambiguous"),
+        ("   ", "matches every story"),
         ("*", "all stories are shown"),
     ],
 )
@@ -81,9 +81,9 @@ def test_a_query_that_would_be_taken_otherwise_is_refused_with_the_reason(
 def test_a_time_that_lasts_is_left_out_and_said(meanings: WatchQueryParser) -> None:
     standing = meanings.parse("bakery or lighthouse today")
     assert standing.node == meanings.parse("bakery OR lighthouse").node
-    assert standing.notes == ("'today' is left out, because a watch tells only of what is new.",)
+    assert standing.notes == ("'today' is ignored, because a watch reports only new stories.",)
 
 
 def test_the_address_of_a_story_is_refused(meanings: WatchQueryParser) -> None:
-    with pytest.raises(BadInput, match="write words of its headline"):
+    with pytest.raises(BadInput, match="use words from its headline"):
         meanings.parse("https://www.quaystreet.example/celebrity/bakery")

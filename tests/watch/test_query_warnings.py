@@ -27,9 +27,9 @@ def doubted(index: Index, query: str) -> list[str]:
 @pytest.mark.parametrize(
     ("query", "told"),
     [
-        ("odalys merowick bakery", ["'odalys merowick' is nobody's name; did you mean Odalys Merrowick?"]),
-        ("bakkery OR harbour", ["no story has 'bakkery' yet; see that it is spelt right."]),
-        ("site:quaystret bakery", ["no story is of the site 'quaystret' yet; did you mean quaystreet?"]),
+        ("odalys merowick bakery", ["'odalys merowick' is not a known name; did you mean Odalys Merrowick?"]),
+        ("bakkery OR harbour", ["no story contains 'bakkery' yet; check the spelling."]),
+        ("site:quaystret bakery", ["there is no story from the site 'quaystret' yet; did you mean quaystreet?"]),
         ("odalys merrowick bakery site:quaystreet", []),
         ("bakery -flurbish", []),
         (

@@ -19,7 +19,7 @@ def test_what_was_told_of_an_unwanted_story_is_a_neutral_sentence(desk: Desk) ->
     assert redact_alerts(desk.index, is_unwanted) == 0
     (slot,) = load_bulletins(desk.index, "harbour")
     alerts = {alert.title: alert for alert in slot.outgoing.bulletin.alerts}
-    assert set(alerts) == {"A story that was taken out on request", "port tells"}
-    assert alerts["A story that was taken out on request"].url == ""
+    assert set(alerts) == {"A story that was removed on request", "port tells"}
+    assert alerts["A story that was removed on request"].url == ""
     assert [slot.outgoing.bulletin.id] == before
     assert desk.round(NOON + 2 * HOUR).told == 0  # it is known still

@@ -40,7 +40,7 @@ def test_a_name_is_taken_once_and_a_malformed_watch_not_kept(index: Index) -> No
     add_watch(index, WATCH)
     with pytest.raises(BadInput, match="already"):
         add_watch(index, WATCH)
-    with pytest.raises(BadInput, match="is no name"):
+    with pytest.raises(BadInput, match="invalid watch name"):
         add_watch(index, replace(WATCH, name="Not This"))
     assert len(list_watches(index)) == 1
 
@@ -50,7 +50,7 @@ def test_a_change_keeps_the_name_and_the_secret(index: Index) -> None:
     changed = update_watch(index, "harbour", lambda one: replace(one, name="x", pace="daily"))
     assert changed == replace(WATCH, pace="daily") == get_watch(index, "harbour")
     assert get_secret(index, "harbour") == made
-    with pytest.raises(BadInput, match="is no pace"):
+    with pytest.raises(BadInput, match="unknown pace"):
         update_watch(index, "harbour", lambda one: replace(one, pace="never"))  # type: ignore[arg-type]
     assert get_watch(index, "harbour") == changed
 

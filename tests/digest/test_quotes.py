@@ -1,0 +1,127 @@
+"""A digest shows a label only with its sentence and outlet, and gives no verdict."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from aggregator.digest import FORMATS, DigestStore, Edition, Format, StoredDigest, events, gather, render
+from aggregator.digest.composing import compose
+from aggregator.digest.order import ReaderProfile
+from aggregator.digest.redaction import redact_edition
+from aggregator.index import Index
+from aggregator.model import Absence, Attribution, to_dict
+from aggregator.watch.digests import digest_message
+from tests.digest.conftest import DAY, UTC_CLOCK, composed, labelled
+from tests.digest.test_render import EDITION
+from tests.newsroom import NOON
+from tests.watch.conftest import DAY as ONE_DAY
+from tests.watch.conftest import HOUR, together, told
+
+RUMOUR = labelled(told("quay"), "unnamed_source", "A source says that Merrowick is selling the bakery.")
+SENTENCE = "Her publicist said the bakery is <not> for sale."
+DENIAL = labelled(told("port", NOON + HOUR), "denial", SENTENCE, "Her publicist")
+
+
+@pytest.fixture
+def denied(index: Index) -> Edition:
+    together(index, RUMOUR, DENIAL)
+    return composed(index)
+
+
+@pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
+def test_a_denial_is_quoted_and_credited_to_its_outlet(denied: Edition, form: Format) -> None:
+    text = render(denied, form)
+    after_label = text.partition("Denial reported")[2]
+    assert "“Her publicist said the bakery is" in after_label
+    assert "port" in after_label.partition("”")[2]
+    assert "Unnamed source" not in text
+    assert form == "text" or "<not>" not in text
+
+
+def test_json_and_chat_messages_have_the_quotation(denied: Edition) -> None:
+    (event,) = json.loads(render(denied, "json"))["events"]
+    assert (event["word"], event["lead"]["outlet"]) == (None, "quay")
+    assert event["quote"] == {
+        "story": DENIAL.id,
+        "url": DENIAL.url,
+        "outlet": "port",
+        "label": "denial",
+        "sentence": SENTENCE,
+        "speaker": "Her publicist",
+    }
+    assert digest_message(denied).headlines[0].note.endswith(f"Denial reported: “{SENTENCE}” (port)")
+
+
+def test_without_a_denial_only_the_linked_story_is_quoted(index: Index) -> None:
+    statement = labelled(told("port", NOON + HOUR), "on_record", '"I am selling," Merrowick said.')
+    together(index, RUMOUR, statement)
+    together(index, told("pier"), labelled(told("dock", NOON + HOUR), "reportedly", "He reportedly left."))
+    labels = {event.lead.outlet: event.quote and event.quote.label for event in composed(index).events}
+    assert labels == {"quay": "unnamed_source", "pier": None}
+
+
+def test_a_denial_counts_up_to_the_end_of_the_day_unless_it_was_removed(index: Index) -> None:
+    earlier = labelled(told("pier", NOON - ONE_DAY), "denial", "He denied it.")
+    later = labelled(told("dock", NOON + ONE_DAY), "denial", "She denied it too.")
+    together(index, earlier, RUMOUR, replace(DENIAL, absences=(Absence(NOON + 2 * HOUR, "http 410"),)), later)
+    (event,) = composed(index).events
+    assert event.quote is not None
+    assert event.quote.sentence == "He denied it."
+
+
+def test_a_denial_is_shown_even_if_its_story_does_not_match_the_digest(index: Index) -> None:
+    together(index, RUMOUR, replace(DENIAL, people=()))
+    index.refresh()
+    (event,) = compose(index, gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]), per_person=5).events
+    assert (event.others, event.quote and event.quote.story) == ((), DENIAL.id)
+
+
+@pytest.mark.parametrize("form", ["html", "markdown", "text"])
+def test_a_headline_under_also_has_its_denial(index: Index, monkeypatch: pytest.MonkeyPatch, form: Format) -> None:
+    monkeypatch.setattr(events, "MAX_EVENTS", 0)
+    together(index, RUMOUR, DENIAL)
+    assert "“Her publicist said" in render(composed(index), form)
+
+
+def test_a_very_long_sentence_is_left_out_with_its_label(index: Index) -> None:
+    edition = composed(index, labelled(told("quay"), "denial", "He denied it " + "again and " * 200 + "again."))
+    assert "Denial" not in render(edition, "text")
+
+
+def test_rumours_can_be_left_out(index: Index) -> None:
+    edition = composed(index, RUMOUR, DENIAL, told("pier"), reader=ReaderProfile(include_rumours=False))
+    assert {event.lead.outlet for event in edition.events} == {"port", "pier"}
+
+
+def test_first_needs_a_credit(index: Index) -> None:
+    credit = Attribution("quay", "outlet_itself", 0, 5, "quay", cue="reports")
+    together(index, told("quay"), told("port", NOON + HOUR, attributions=(credit,)))
+    together(index, told("pier"), told("dock", NOON + HOUR))
+    assert {event.credit for event in composed(index).events} == {"First at quay", "pier, the earliest we saw"}
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_a_takedown_removes_a_quotation_under_another_outlets_headline(denied: Edition, form: Format) -> None:
+    text = render(redact_edition(denied, lambda id, url: id == DENIAL.id), form)
+    assert "quay tells" in text
+    assert "publicist said" not in text
+    assert "Denial" not in text
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_a_stored_verdict_and_an_unproven_first_are_not_shown_again(tmp_path: Path, form: Format) -> None:
+    fields = to_dict(StoredDigest(EDITION, ()))
+    event = fields["edition"]["events"][0]
+    del event["quote"], event["earliest"]
+    event.update(word={"word": "Seen in public", "more": "", "status": "confirmed"}, by="Tattle")
+    event.update(broke="Tattle had it first, at 12:00")
+    store = DigestStore(tmp_path, "UTC")
+    store.path(DAY).parent.mkdir(parents=True)
+    store.path(DAY).write_text(json.dumps(fields), encoding="utf-8")
+    digest = store.load(DAY)
+    assert digest is not None
+    assert digest.edition.events[0].lead == EDITION.events[0].lead
+    text = render(digest.edition, form)
+    assert not [phrase for phrase in ("Seen in public", "confirmed", "Tattle") if phrase in text]
