@@ -1,9 +1,9 @@
-"""Does `aggregator run` stay as it is: `python -m benchmarks.daemon [--minutes 20]`.
+"""Checks that `aggregator run` doesn't leak memory: `python -m benchmarks.daemon [--minutes 20]`.
 
-Runs the daemon over ten local sites, each of which publishes a story every few seconds and is crawled once a minute,
-with alerts each minute. Every ten seconds its memory is read (of the daemon itself, and of all its processes together),
-and its metrics are scraped. Prints them minute by minute, then the most memory of the last quarter beside that of the
-second: flat is 1. Exits 1 if a floor fell.
+Runs the daemon on ten local sites. Each publishes a story every few seconds and is crawled once a minute, and watches
+are checked every minute. Memory (of the daemon, and of all its processes) and metrics are sampled every ten seconds.
+The result is the peak memory of the last quarter divided by that of the second quarter, so 1 means no growth.
+Exits with 1 if a result is below its floor.
 """
 
 import argparse
@@ -28,13 +28,13 @@ from tests.schedule.town import Printed, Town
 
 ROOT = Path(__file__).parent.parent
 SITES = 10
-EVERY_S = 10.0  # between two looks
-BETWEEN_S = 6  # two stories of a site
+SAMPLE_INTERVAL_S = 10.0
+STORY_INTERVAL_S = 6
 DRAIN_S = 30
 
 
 def environment(folder: Path, town: Town) -> dict[str, str]:
-    """A project of its own, with the sites of the town."""
+    """Write spiders for the local sites, and return the environment of a project that uses them."""
     package = folder / "town_sites"
     package.mkdir()
     (package / "__init__.py").write_text('"""The town."""\n')
@@ -62,47 +62,46 @@ def environment(folder: Path, town: Town) -> dict[str, str]:
 def memory(process: psutil.Process) -> tuple[float, float]:
     """(MiB of the daemon, MiB of it and all its children), proportional."""
     own = process.memory_full_info().pss
-    whole = own
+    total = own
     for child in process.children(recursive=True):
         try:
-            whole += child.memory_full_info().pss
-        except psutil.Error:  # ended meanwhile
+            total += child.memory_full_info().pss
+        except psutil.Error:  # it has exited
             continue
-    return own / 2**20, whole / 2**20
+    return own / 2**20, total / 2**20
 
 
-def scraped(port: int) -> int:
-    """How many samples the daemon tells; 0 if it does not answer yet."""
+def count_metrics(port: int) -> int:
+    """The number of metric samples that the daemon serves; 0 if it is not up yet."""
     try:
-        with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as answer:
-            lines = answer.read().decode().splitlines()
+        with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as response:
+            lines = response.read().decode().splitlines()
     except URLError:
         return 0
     return sum(not line.startswith("#") for line in lines)
 
 
-def watched(process: psutil.Process, port: int, minutes: float) -> list[tuple[float, float]]:
-    """The memory at each look; each minute is told."""
-    seen, begun, told = [], time.monotonic(), 0
-    while (passed := time.monotonic() - begun) < 60 * minutes:
-        time.sleep(EVERY_S)
-        seen.append(memory(process))
-        samples = scraped(port)
-        if passed // 60 >= told:
-            own, whole = seen[-1]
-            print(f"minute {told:3d}: daemon {own:6.1f} MiB, all {whole:7.1f} MiB, {samples} samples", flush=True)
-            told += 1
-    return seen
+def sample_memory(process: psutil.Process, port: int, minutes: float) -> list[tuple[float, float]]:
+    """The memory at each sample. Prints a line every minute."""
+    readings, start, minute = [], time.monotonic(), 0
+    while (elapsed_s := time.monotonic() - start) < 60 * minutes:
+        time.sleep(SAMPLE_INTERVAL_S)
+        readings.append(memory(process))
+        samples = count_metrics(port)
+        if elapsed_s // 60 >= minute:
+            own, total = readings[-1]
+            print(f"minute {minute:3d}: daemon {own:6.1f} MiB, all {total:7.1f} MiB, {samples} samples", flush=True)
+            minute += 1
+    return readings
 
 
-def flatness(seen: Sequence[float]) -> float:
-    """The most of the last quarter over that of the second."""
-    quarter = len(seen) // 4
-    return max(seen[-quarter:]) / max(seen[quarter : 2 * quarter])
+def growth(readings: Sequence[float]) -> float:
+    """The peak of the last quarter divided by that of the second."""
+    quarter = len(readings) // 4
+    return max(readings[-quarter:]) / max(readings[quarter : 2 * quarter])
 
 
 def main() -> None:
-    """Run it."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--minutes", type=float, default=20.0)
     options = parser.parse_args()
@@ -112,9 +111,9 @@ def main() -> None:
         Town(SITES, 1, 1, start, lambda: datetime.now(UTC)) as town,
     ):
         for site in town.sites:
-            numbers = range(int(60 * (options.minutes + 2) / BETWEEN_S))
+            numbers = range(int(60 * (options.minutes + 2) / STORY_INTERVAL_S))
             site.stories = [
-                Printed(f"/story/{n}-of-the-town", start + timedelta(seconds=BETWEEN_S * n)) for n in numbers
+                Printed(f"/story/{n}-of-the-town", start + timedelta(seconds=STORY_INTERVAL_S * n)) for n in numbers
             ]
         folder, port = Path(name), _free_port()
         with (folder / "log").open("wb") as log:
@@ -122,8 +121,8 @@ def main() -> None:
                 [sys.executable, "-m", "aggregator", "run", "--metrics", str(port)],
                 cwd=ROOT, env=environment(folder, town), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
             )  # fmt: skip
-        seen = watched(psutil.Process(daemon.pid), port, options.minutes)
-        samples, asked = scraped(port), time.monotonic()
+        readings = sample_memory(psutil.Process(daemon.pid), port, options.minutes)
+        samples, stopped_at = count_metrics(port), time.monotonic()
         daemon.send_signal(signal.SIGTERM)
         status = daemon.wait(4 * DRAIN_S)
         index = open_index(f"embedded:{folder}/index")
@@ -134,10 +133,10 @@ def main() -> None:
         samples=samples,
         stories_per_minute=stories / options.minutes,
     )
-    results.tell(f"ended with {status} after {time.monotonic() - asked:.0f} s", status=status)
-    for place, who in enumerate(("daemon", "all")):
-        flat = flatness([one[place] for one in seen])
-        results.tell(f"memory of the last quarter over the second, {who}: {flat:.2f}", **{f"{who}_growth": flat})
+    results.tell(f"ended with {status} after {time.monotonic() - stopped_at:.0f} s", status=status)
+    for column, scope in enumerate(("daemon", "all")):
+        ratio = growth([reading[column] for reading in readings])
+        results.tell(f"memory of the last quarter over the second, {scope}: {ratio:.2f}", **{f"{scope}_growth": ratio})
     fallen = results.fallen("daemon")
     print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
     sys.exit(bool(fallen))

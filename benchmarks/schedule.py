@@ -1,11 +1,10 @@
-"""How soon a story is in the index: `python -m benchmarks.schedule [--days 28] [--seeds 5]`.
+"""Simulates how soon a story is indexed: `python -m benchmarks.schedule [--days 28] [--seeds 5]`.
 
-Thirty invented sites publish with daily rhythms: editors of one or two shifts, night desks, round the clock, with and
-without week-ends, 2 to 120 stories a day, in bursts, more on one day than on another. Each is crawled at the learnt
-pace, of which only the stories that the crawls found are known, and beside it once an hour. The clock is the
-simulation's own. Told are the delay from publication to the crawl that finds a story, and the crawls, each of which
-is a request for a feed (those for stories are the same); the first week, in which the rhythms are learnt, apart.
-Exits 1 if a floor fell.
+Thirty invented sites publish 2 to 120 stories a day: in shifts, at night or around the clock, with or without weekends,
+and in bursts. Each is crawled once an hour, and separately at intervals learned only from the stories found so far.
+Reports the delay from publication to the crawl that finds a story, and the number of crawls, each of which is one feed
+request. The first week, in which the intervals are learned, is reported separately. Exits with 1 if a result is below
+its floor.
 """
 
 import argparse
@@ -33,13 +32,13 @@ SHIFTS = ((8, 18), (6, 14), (14, 23), (9, 13), (20, 4), (0, 24))  # hours UTC at
 
 @dataclass(slots=True)
 class Site:
-    """published: moments in order, in the two days before START too, which the feed still holds."""
+    """published: sorted times, including the two days before START, which the feed still lists."""
 
     published: list[datetime]
     crawled: list[datetime] = field(default_factory=list)
 
     def seen(self, now: datetime) -> Sequence[datetime]:
-        """What a crawl at *now* leaves known: of the first crawl, the last 20 stories and what came after."""
+        """The stories found by now: the last 20 before the first crawl, and all later ones."""
         first = bisect_right(self.published, self.crawled[0])
         return self.published[max(0, first - 20) : bisect_right(self.published, now)]
 
@@ -47,60 +46,61 @@ class Site:
         """As `aggregator.schedule` learns it from the index."""
         start = (now - WINDOW).replace(minute=0, second=0, microsecond=0)
         counts = [0] * (WINDOW // HOUR + 1)
-        for moment in self.seen(now):
-            if moment >= start:
-                counts[(moment - start) // HOUR] += 1
+        for timestamp in self.seen(now):
+            if timestamp >= start:
+                counts[(timestamp - start) // HOUR] += 1
         return estimate_rhythm(counts, start, now, self.crawled[0])
 
     def delays_s(self, start: datetime, end: datetime) -> list[float]:
-        """Of the stories published in a time."""
-        told = [moment for moment in self.published if start <= moment < end]
-        places = [bisect_right(self.crawled, moment) for moment in told]
-        return [
-            (self.crawled[place] - moment).total_seconds()
-            for moment, place in zip(told, places, strict=True)
-            if place < len(self.crawled)
-        ]
+        """The delay of each story published in a period."""
+        delays = []
+        for published in self.published:
+            next_crawl = bisect_right(self.crawled, published)
+            if start <= published < end and next_crawl < len(self.crawled):
+                delays.append((self.crawled[next_crawl] - published).total_seconds())
+        return delays
 
 
-def site(chance: random.Random, days: int) -> Site:
-    """One that publishes at its own hours; an event brings several stories within an hour or two."""
-    rate = min(120.0, max(2.0, chance.lognormvariate(3.0, 0.9)))
-    begin, end = chance.choice(SHIFTS)
-    begin += chance.randrange(-2, 3)
-    length, night, weekend = (end - begin) % 24 or 24, chance.uniform(0.02, 0.2), chance.choice((1.0, 0.6, 0.25))
+def random_site(rng: random.Random, days: int) -> Site:
+    """A site with its own working hours. An event brings several stories within an hour or two."""
+    rate = min(120.0, max(2.0, rng.lognormvariate(3.0, 0.9)))
+    begin, end = rng.choice(SHIFTS)
+    begin += rng.randrange(-2, 3)
+    length, night, weekend = (end - begin) % 24 or 24, rng.uniform(0.02, 0.2), rng.choice((1.0, 0.6, 0.25))
     hours = [1.0 if (hour - begin) % 24 < length else night for hour in range(24)]
-    hours = [share * chance.uniform(0.5, 1.5) for share in hours]
+    hours = [share * rng.uniform(0.5, 1.5) for share in hours]
     published: list[datetime] = []
     for number in range(-2, days + 1):
         day = START + number * A_DAY
-        today = rate * chance.gammavariate(4, 0.25) * (weekend if day.weekday() >= 5 else 1.0)
+        today = rate * rng.gammavariate(4, 0.25) * (weekend if day.weekday() >= 5 else 1.0)
         for hour, share in enumerate(hours):
-            published += _hour(chance, day + hour * HOUR, today * share / sum(hours))
+            published += _publish_times(rng, day + hour * HOUR, today * share / sum(hours))
     return Site(sorted(published))
 
 
-def _hour(chance: random.Random, start: datetime, expected: float) -> list[datetime]:
-    told, elapsed = [], chance.expovariate(1.0)
+def _publish_times(rng: random.Random, start: datetime, expected: float) -> list[datetime]:
+    times, elapsed = [], rng.expovariate(1.0)
     while elapsed < expected:
-        moment = start + HOUR * (elapsed / expected)
-        told += [moment] if chance.random() > 0.1 else [moment, *(moment + HOUR * chance.random() for _ in range(2))]
-        elapsed += chance.expovariate(1.0) * (1.2 if len(told) > 1 else 1.0)
-    return told
+        timestamp = start + HOUR * (elapsed / expected)
+        times.append(timestamp)
+        if rng.random() <= 0.1:  # a burst
+            times += [timestamp + HOUR * rng.random() for _ in range(2)]
+        elapsed += rng.expovariate(1.0) * (1.2 if len(times) > 1 else 1.0)
+    return times
 
 
-def hourly(sites: Sequence[Site], end: datetime, chance: random.Random) -> None:
-    """Crawl each once an hour, at a minute of its own."""
-    for one in sites:
-        moment = START + HOUR * chance.random()
-        while moment < end:
-            one.crawled.append(moment)
-            moment += HOUR
+def hourly(sites: Sequence[Site], end: datetime, rng: random.Random) -> None:
+    """Crawl each site once an hour, starting at a random minute."""
+    for site in sites:
+        timestamp = START + HOUR * rng.random()
+        while timestamp < end:
+            site.crawled.append(timestamp)
+            timestamp += HOUR
 
 
-def at_learnt_pace(sites: Sequence[Site], end: datetime, chance: random.Random) -> None:
-    """Crawl each when the learnt pace says, which is asked anew after every crawl, as the schedule does."""
-    queue: list[tuple[datetime, int]] = [(START + HOUR * chance.random(), number) for number in range(len(sites))]
+def at_learnt_pace(sites: Sequence[Site], end: datetime, rng: random.Random) -> None:
+    """Crawl at learned intervals, updated after every crawl as the scheduler does."""
+    queue: list[tuple[datetime, int]] = [(START + HOUR * rng.random(), number) for number in range(len(sites))]
     queue.sort()
     rhythms = [Rhythm() for _ in sites]
     while queue and queue[0][0] < end:
@@ -113,7 +113,7 @@ def at_learnt_pace(sites: Sequence[Site], end: datetime, chance: random.Random) 
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """Of a time. delays in minutes. crawls: of a site and day."""
+    """The delays of a period, in minutes. crawls: per site and day."""
 
     median: float
     p95: float
@@ -122,9 +122,8 @@ class Outcome:
 
 
 def outcome(sites: Sequence[Site], start: datetime, end: datetime) -> Outcome:
-    """What came of the crawls of all sites."""
-    delays = sorted(delay / 60 for one in sites for delay in one.delays_s(start, end - BOUNDS.maximum))
-    crawls = sum(start <= moment < end for one in sites for moment in one.crawled)
+    delays = sorted(delay / 60 for site in sites for delay in site.delays_s(start, end - BOUNDS.maximum))
+    crawls = sum(start <= timestamp < end for site in sites for timestamp in site.crawled)
     return Outcome(
         median(delays),
         quantiles(delays, n=20)[-1],
@@ -137,56 +136,56 @@ Crawling = Callable[[Sequence[Site], datetime, random.Random], None]
 
 
 def run(crawling: Crawling, seed: int, days: int) -> tuple[Outcome, Outcome]:
-    """(the first week, what came after it) of one simulation."""
-    chance = random.Random(seed)
-    sites = [site(chance, days) for _ in range(SITES)]
+    """The outcomes of one simulation: in the first week, and after it."""
+    rng = random.Random(seed)
+    sites = [random_site(rng, days) for _ in range(SITES)]
     end = START + days * A_DAY
     crawling(sites, end, random.Random(seed))
     return outcome(sites, START, START + LEARNING), outcome(sites, START + LEARNING, end)
 
 
 def main() -> None:
-    """Run it."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--days", type=int, default=28)
     parser.add_argument("--seeds", type=int, default=5)
     options = parser.parse_args()
     results = Results()
-    told = {
+    outcomes = {
         name: [run(crawling, seed, options.days) for seed in range(options.seeds)]
         for name, crawling in (("hourly", hourly), ("learnt", at_learnt_pace))
     }
     for week, when in enumerate(("first week", "afterwards")):
-        ours, fixed = (_mean([each[week] for each in told[name]]) for name in ("learnt", "hourly"))
-        _tell(results, when, "first_week_" if not week else "", ours, fixed)
+        ours, fixed = (_mean([each[week] for each in outcomes[name]]) for name in ("learnt", "hourly"))
+        _report(results, when, "first_week_" if not week else "", ours, fixed)
     fallen = results.fallen("schedule")
     print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
     sys.exit(bool(fallen))
 
 
-def _tell(results: Results, when: str, prefix: str, ours: Outcome, fixed: Outcome) -> None:
-    for name, one in (("hourly", fixed), ("learnt", ours)):
+def _report(results: Results, when: str, prefix: str, ours: Outcome, fixed: Outcome) -> None:
+    for name, result in (("hourly", fixed), ("learnt", ours)):
         results.tell(
-            f"{when:10} {name}: median {one.median:5.1f} min, p95 {one.p95:5.1f}, mean {one.mean:5.1f}, "
-            f"{one.crawls:.1f} crawls of a site a day"
+            f"{when:10} {name}: median {result.median:5.1f} min, p95 {result.p95:5.1f}, mean {result.mean:5.1f}, "
+            f"{result.crawls:.1f} crawls of a site a day"
         )
     ratios = {
         f"{name}_ratio": getattr(ours, field) / getattr(fixed, field)
         for name, field in (("median", "median"), ("p95", "p95"), ("mean", "mean"), ("requests", "crawls"))
     }
-    told = ", ".join(f"{name.removesuffix('_ratio')} x {ratio:.2f}" for name, ratio in ratios.items())
+    summary = ", ".join(f"{name.removesuffix('_ratio')} x {ratio:.2f}" for name, ratio in ratios.items())
     results.tell(
-        f"{when:10} learnt beside hourly: {told}", **{f"{prefix}{name}": ratio for name, ratio in ratios.items()}
+        f"{when:10} learnt relative to hourly: {summary}",
+        **{f"{prefix}{name}": ratio for name, ratio in ratios.items()},
     )
 
 
 def _mean(outcomes: Sequence[Outcome]) -> Outcome:
     count = len(outcomes)
     return Outcome(
-        sum(one.median for one in outcomes) / count,
-        sum(one.p95 for one in outcomes) / count,
-        sum(one.mean for one in outcomes) / count,
-        sum(one.crawls for one in outcomes) / count,
+        sum(result.median for result in outcomes) / count,
+        sum(result.p95 for result in outcomes) / count,
+        sum(result.mean for result in outcomes) / count,
+        sum(result.crawls for result in outcomes) / count,
     )
 
 

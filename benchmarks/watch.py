@@ -1,4 +1,4 @@
-"""What a command and all its children cost: wall and CPU seconds, and their memory together."""
+"""Measures a command and its child processes: wall time, CPU time and peak memory."""
 
 import os
 import subprocess
@@ -11,9 +11,9 @@ from pathlib import Path
 
 import psutil
 
-EVERY_S = 0.05  # how often CPU seconds are read; a process that ends between two readings keeps its last one
-MEMORY_EVERY = 4  # readings of CPU to one of memory, which is dearer
-SOON_S, SOON = 0.01, 30  # the first readings come sooner, all with memory: a small program has ended before the others
+SAMPLE_INTERVAL_S = 0.05  # a process that exits between two samples keeps its last one
+MEMORY_SAMPLE_STEP = 4  # memory is expensive to read, so only every fourth sample has it
+EARLY_INTERVAL_S, EARLY_SAMPLES = 0.01, 30  # frequent and all with memory, so that short commands are measured too
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +38,7 @@ def measured(
     cwd: Path | None = None,
     given: Path | None = None,
 ) -> Cost:
-    """Run a command to its end and watch its tree of processes. given: the file on its standard input; else ours."""
+    """Run a command and sample its process tree. given: a file for its standard input."""
     began = time.time()
     env = {**os.environ, **(environment or {})}
     with given.open() if given else nullcontext() as stdin:
@@ -51,35 +51,35 @@ def measured(
             stderr=subprocess.STDOUT,
             text=True,
         )
-    watch = _Watch(process.pid)
-    watch.start()
+    sampler = _Sampler(process.pid)
+    sampler.start()
     output, _ = process.communicate()
     ended = time.time()
-    watch.stop()
-    return Cost(began, ended, watch.cpu_s, watch.peak_bytes, process.returncode, output)
+    sampler.stop()
+    return Cost(began, ended, sampler.cpu_s, sampler.peak_bytes, process.returncode, output)
 
 
-class _Watch(threading.Thread):
+class _Sampler(threading.Thread):
     def __init__(self, pid: int) -> None:
         super().__init__(daemon=True)
         self.peak_bytes = 0
         self._root = psutil.Process(pid)
-        self._seen: dict[tuple[int, float], float] = {}
+        self._cpu_s_by_process: dict[tuple[int, float], float] = {}
         self._stopped = threading.Event()
 
     @property
     def cpu_s(self) -> float:
-        return sum(self._seen.values())
+        return sum(self._cpu_s_by_process.values())
 
     def stop(self) -> None:
         self._stopped.set()
         self.join()
 
     def run(self) -> None:
-        readings = 0
-        while not self._stopped.wait(SOON_S if readings < SOON else EVERY_S):
-            with_memory = readings < SOON or readings % MEMORY_EVERY == 0
-            readings += 1
+        samples = 0
+        while not self._stopped.wait(EARLY_INTERVAL_S if samples < EARLY_SAMPLES else SAMPLE_INTERVAL_S):
+            with_memory = samples < EARLY_SAMPLES or samples % MEMORY_SAMPLE_STEP == 0
+            samples += 1
             memory = sum(self._read(process, with_memory) for process in self._tree())
             self.peak_bytes = max(self.peak_bytes, memory)
 
@@ -92,7 +92,7 @@ class _Watch(threading.Thread):
     def _read(self, process: psutil.Process, with_memory: bool) -> int:
         try:
             times = process.cpu_times()
-            self._seen[process.pid, process.create_time()] = times.user + times.system
+            self._cpu_s_by_process[process.pid, process.create_time()] = times.user + times.system
             return int(process.memory_full_info().pss) if with_memory else 0
         except psutil.Error:
             return 0

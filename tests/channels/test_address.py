@@ -47,7 +47,7 @@ def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, 
     ],
 )
 def test_what_is_no_channel_is_refused_with_what_to_write(text: str) -> None:
-    with pytest.raises(BadInput, match=r"write |URL of a webhook"):
+    with pytest.raises(BadInput, match=r"use |separate channel"):
         parse_channel(text)
 
 

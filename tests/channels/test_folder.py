@@ -57,5 +57,5 @@ def test_a_folder_that_cannot_be_made_is_told(tmp_path: Path) -> None:
 
 def test_a_folder_in_which_nobody_can_write_is_not_said_to_be_full(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
-    with pytest.raises(NotDelivered, match="name a folder in which this user may write"):
+    with pytest.raises(NotDelivered, match="choose a folder that this user can write to"):
         append(MESSAGE, tmp_path / "file" / "alerts")

@@ -65,7 +65,7 @@ def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
 def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
     office = MailServer.from_config(config(mailbox, mail_user=USER, mail_password="hunter2"))
-    with pytest.raises(MailUnavailable, match="takes no mail from us") as told:
+    with pytest.raises(MailUnavailable, match="cannot connect or log in") as told:
         office.send(MESSAGE, "ada@example.org")
     assert "hunter2" not in f"{told.value} {caplog.text} {office!r}"
     assert mailbox.raw == []
@@ -90,7 +90,7 @@ def test_what_a_server_refuses_is_not_delivered(mailbox: Mailbox) -> None:
     mailbox.refusing = "552 too much"
     with pytest.raises(NotDelivered, match="too much"):
         MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
-    with pytest.raises(MailUnavailable, match="takes no mail from us"):
+    with pytest.raises(MailUnavailable, match="cannot connect or log in"):
         MailServer.from_config(config(mailbox, mail_server="smtp://127.0.0.1:1")).send(MESSAGE, "ada@example.org")
 
 
@@ -110,7 +110,7 @@ def test_a_subject_is_not_endless() -> None:
 
 
 def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
-    with pytest.raises(NotDelivered, match="longer than"):
+    with pytest.raises(NotDelivered, match="larger than"):
         build_email(replace(MESSAGE, text="a" * 3_000_000), "news@example.org", "ada@example.org")
     with pytest.raises(NotDelivered, match="cannot be written to"):
         build_email(MESSAGE, "news@example.org", "ada@example.org\r\nBcc: eve@example.org")
@@ -121,11 +121,11 @@ def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
     [
         ({"mail_server": ""}, "are not set"),
         ({"mail_from": ""}, "are not set"),
-        ({"mail_server": "mail.example.org"}, "names no server"),
-        ({"mail_server": "http://mail.example.org"}, "names no server"),
-        ({"mail_server": "smtp://mail.example.org:port"}, "names no server"),
-        ({"mail_server": "smtp://"}, "names no server"),
-        ({"mail_from": "news"}, "MAIL_FROM: 'news' is no mail address"),
+        ({"mail_server": "mail.example.org"}, "invalid URL"),
+        ({"mail_server": "http://mail.example.org"}, "invalid URL"),
+        ({"mail_server": "smtp://mail.example.org:port"}, "invalid URL"),
+        ({"mail_server": "smtp://"}, "invalid URL"),
+        ({"mail_from": "news"}, "MAIL_FROM: invalid mail address 'news'"),
         ({"mail_server": "plain://mail.example.org", "mail_user": "ada"}, "not sent without TLS"),
         ({"mail_ca_certs": "/nowhere/ca.pem"}, "MAIL_CA_CERTS"),
     ],

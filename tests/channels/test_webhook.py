@@ -47,7 +47,7 @@ def test_a_webhook_over_tls_is_verified() -> None:
 @pytest.mark.parametrize("status", [301, 302, 307, 308, 400, 410, 429, 500, 503])
 def test_only_2xx_is_delivered_and_no_redirect_followed(hook: Hook, status: int) -> None:
     hook.statuses = [status]
-    with pytest.raises(NotDelivered, match=f"answered with status {status}"):
+    with pytest.raises(NotDelivered, match=f"responded with status {status}"):
         WebhookClient((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
     assert len(hook.got) == 1
 
@@ -91,7 +91,7 @@ def test_an_answer_without_end_is_not_read(monkeypatch: pytest.MonkeyPatch) -> N
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
         monkeypatch.setattr("aggregator.channels.webhook.TIMEOUT_S", 0.2)
-        with pytest.raises(NotDelivered, match="did not answer"):
+        with pytest.raises(NotDelivered, match="did not respond"):
             WebhookClient((f"127.0.0.1:{port}",)).post(MESSAGE, f"http://127.0.0.1:{port}/", SECRET, NOON)
 
 

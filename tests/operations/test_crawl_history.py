@@ -86,7 +86,7 @@ def test_a_crawl_that_did_nothing_is_none(index: Index) -> None:
 
 def test_an_index_that_is_away_stops_no_crawl(index: Index, caplog: pytest.LogCaptureFixture) -> None:
     class Away:
-        def entry(self, kind: str, key: str) -> None:
+        def get_entry(self, kind: str, key: str) -> None:
             raise IndexUnavailable("away")
 
     record_run(Away(), {"daily": CrawlCounts(sources=1)}, PipelineTimings(), AT)  # type: ignore[arg-type]

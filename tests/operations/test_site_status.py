@@ -47,7 +47,7 @@ def test_a_crawl_shows_what_a_site_gives(tally: CrawlCounts, shown: SiteStatus |
 )
 def test_the_time_since_is_told_as_a_person_would(days: int, words: str) -> None:
     since = NOON - timedelta(days=days)
-    assert format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"refuses programs since {words}: headlines only"
+    assert format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"blocks crawlers since {words}: headlines only"
 
 
 def test_each_kind_of_site_that_does_not_work_has_an_advice() -> None:

@@ -43,7 +43,7 @@ class Doing:
     is_enough: Event = field(default_factory=Event)
     go_on: Event = field(default_factory=Event)
 
-    def do(self, job: str) -> JobExit:
+    def run(self, job: str) -> JobExit:
         self.at_once += 1
         self.most_at_once = max(self.most_at_once, self.at_once)
         self.done.append(job)

@@ -104,7 +104,7 @@ def test_a_backup_that_fails_leaves_nothing(
         with pytest.raises(ArchiveFull, match=r"cannot be written \(No space left on device\)"):
             create_backup(index, config, folder, NOW)
     assert [path.name for path in folder.iterdir()] == [".lock"]
-    with pytest.raises(BadInput, match="is no backup and has none"):
+    with pytest.raises(BadInput, match="no backup found"):
         find_latest_backup(folder)
     (folder / "killed.part").mkdir()
     made = create_backup(index, config, folder, NOW)
@@ -115,7 +115,7 @@ def test_a_backup_that_fails_leaves_nothing(
 def test_two_at_once_do_not_disturb_each_other(house: Path, config: Config, index: Index, tmp_path: Path) -> None:
     with (tmp_path / ".lock").open("wb") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        with pytest.raises(BadInput, match="another backup is being made"):
+        with pytest.raises(BadInput, match="another backup is running"):
             create_backup(index, config, tmp_path, NOW)
 
 

@@ -55,7 +55,7 @@ def cut(path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("damage", "said"),
-    [(flipped, "is not what was written"), (cut, "bytes instead of"), (Path.unlink, "cannot be read (No such file")],
+    [(flipped, "has the wrong checksum"), (cut, "bytes instead of"), (Path.unlink, "cannot be read (No such file")],
 )
 @pytest.mark.parametrize("part", ["index/", "archive/done/", "project/settings/crawl.py"])
 def test_a_damaged_backup_is_refused_with_what_is_wrong(
@@ -86,19 +86,19 @@ def test_a_manifest_that_leads_out_of_the_backup_is_refused(made: BackupResult, 
     manifest = json.loads((made.path / "manifest.json").read_text())
     manifest["files"][name] = manifest["files"]["project/scrapy.cfg"]
     (made.path / "manifest.json").write_text(json.dumps(manifest))
-    with pytest.raises(BadInput, match="which lies outside of it"):
+    with pytest.raises(BadInput, match="which is outside the backup"):
         verify_backup(made.path)
 
 
 def test_a_manifest_of_another_version_is_refused(made: BackupResult) -> None:
     manifest = json.loads((made.path / "manifest.json").read_text())
     (made.path / "manifest.json").write_text(json.dumps({**manifest, "version": 99}))
-    with pytest.raises(BadInput, match="has version 99, this program reads 1"):
+    with pytest.raises(BadInput, match="has version 99, but only version 1"):
         verify_backup(made.path)
 
 
 def test_nothing_that_is_there_is_written_over(made: BackupResult, config: Config, tmp_path: Path) -> None:
-    with pytest.raises(BadInput, match=r"INDEX: .* is there already"):
+    with pytest.raises(BadInput, match=r"INDEX: .* already exists"):
         restore(made.path, made.manifest, config)
     other = configured(tmp_path / "other")
     with pytest.raises(BadInput, match=r"ARCHIVE_DIR: .* is not empty"):
@@ -119,7 +119,7 @@ def test_a_project_is_restored_into_an_empty_folder_only(made: BackupResult, tmp
     home.mkdir()
     restore_project(made.path, made.manifest, home)
     assert (home / "settings" / "crawl.py").read_bytes() == (made.path / "project/settings/crawl.py").read_bytes()
-    with pytest.raises(BadInput, match="is no project, and not empty"):
+    with pytest.raises(BadInput, match="is neither a project nor empty"):
         restore_project(made.path, made.manifest, home)
 
 

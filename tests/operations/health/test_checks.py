@@ -39,7 +39,7 @@ def test_a_site_is_silent_by_its_own_pace(index: Index, crawled: Crawled) -> Non
     later = NOW + 6 * HOUR
     (opened,) = check_health(index, later).opened
     assert (opened.site, opened.cause) == ("often", "silence")
-    assert opened.detail == "no story for 15 hours, where it had 10.7 stories a day before"
+    assert opened.detail == "no story for 15 hours; it usually has 10.7 a day"
     assert check_health(index, later).opened == ()
     assert check_health(index, later).still_open == 1
 
@@ -74,7 +74,7 @@ def test_a_refusal_counts_when_two_crawls_say_so(index: Index, crawled: Crawled,
     crawled(WELL, refused(reason), refused(reason))
     (opened,) = check_health(index, NOW).opened
     assert opened.cause == cause
-    assert "71% of what was asked for" in opened.detail
+    assert "71% of the requests" in opened.detail
     crawled(WELL)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == [cause]
 
@@ -152,7 +152,7 @@ def test_a_site_that_never_had_a_story_is_silent_after_three_crawls(index: Index
     assert check_health(index, NOW).opened == ()
     crawled(CrawlCounts(sources=1))
     (opened,) = check_health(index, NOW).opened
-    assert (opened.cause, opened.detail) == ("silence", "no story of it was found, in 3 crawls")
+    assert (opened.cause, opened.detail) == ("silence", "no story was found in 3 crawls")
     published(index, HOUR)
     crawled(WELL)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == ["silence"]
@@ -166,7 +166,7 @@ def test_a_site_is_named_from_its_first_failure_on_until_there_is_an_incident(in
     crawled(WELL)
     assert named() == ()
     crawled(DEAD)
-    assert named() == ("quaystreet has no feed, sitemap or listing that can be read since 12:00 (http 404)",)
+    assert named() == ("quaystreet has no readable feed, sitemap or listing since 12:00 (http 404)",)
     crawled(DEAD, DEAD)
     assert (named(), causes(load_incidents(index))) == ((), [("quaystreet", "unreachable")])
 
@@ -193,6 +193,6 @@ def test_pages_that_suddenly_have_no_text_are_a_changed_layout(index: Index, cra
 def test_a_site_that_begins_to_refuse_programs_is_named_for_two_days(index: Index, crawled: Crawled) -> None:
     crawled(WELL, CrawlCounts(sources=1, discovered=2, fetched=2, headlines=Counter({"http 403": 2})))
     (line,) = failing(index, (), NOW, ZoneInfo("UTC"))
-    assert line == "quaystreet refuses programs since 12:00: headlines only (http 403)"
+    assert line == "quaystreet blocks crawlers since 12:00: headlines only (http 403)"
     crawled(CrawlCounts(sources=1, discovered=2, fetched=2, headlines=Counter({"http 403": 2})), until=NOW + 3 * DAY)
     assert failing(index, (), NOW + 3 * DAY, ZoneInfo("UTC")) == ()

@@ -34,9 +34,9 @@ def test_one_message_when_it_opens_and_one_when_it_has_healed(index: Index, conf
     for hours in range(3, 6):
         check_and_notify(index, config, NOW + hours * HOUR)
     opened, healed = told(config)
-    assert opened["subject"] == "certificate at quaystreet"
+    assert opened["subject"] == "quaystreet: certificate incident opened"
     assert opened["incidents"][0]["cause"] == "certificate"
-    assert healed["subject"] == "quaystreet is well again (certificate)"
+    assert healed["subject"] == "quaystreet: certificate incident resolved"
     assert opened["id"] != healed["id"]
 
 
@@ -45,7 +45,7 @@ def test_what_opens_at_once_is_one_message(index: Index, config: Config, crawled
         crawled(refused("robots"), refused("robots"), site=site)
     check_and_notify(index, config, NOW)
     (one,) = told(config)
-    assert one["subject"] == "robots at a, and 2 more"
+    assert one["subject"] == "a: robots incident opened, and 2 more"
     assert [each["site"] for each in one["incidents"]] == ["a", "b", "c"]
 
 
@@ -110,5 +110,5 @@ def test_it_comes_by_mail(index: Index, config: Config, crawled: Crawled) -> Non
         server.stop()
     (raw,) = box.mails
     mail_read = message_from_bytes(raw)
-    assert mail_read["Subject"] == "certificate at quaystreet"
+    assert mail_read["Subject"] == "quaystreet: certificate incident opened"
     assert mail_read["To"] == "ops@example.org"

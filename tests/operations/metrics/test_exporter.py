@@ -50,7 +50,7 @@ def test_the_calls_of_this_process_are_measured(exposed: MetricsExporter) -> Non
 
 def test_an_index_that_is_away_is_told_and_no_error(index: Index, tmp_path: Path) -> None:
     class Away:
-        def entries(self, kind: str) -> None:
+        def list_entries(self, kind: str) -> None:
             raise IndexUnavailable("away")
 
     found = numbers(MetricsExporter(Away(), tmp_path).text())  # type: ignore[arg-type]
@@ -78,7 +78,7 @@ def test_a_process_without_pages_answers_at_a_port(exposed: MetricsExporter) -> 
     try:
         with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as answer:
             assert numbers(answer.read())["aggregator_index_up",] == 1
-        with pytest.raises(BadInput, match="cannot be listened on"):
+        with pytest.raises(BadInput, match="cannot listen on"):
             serve_metrics(exposed, "127.0.0.1", port)
     finally:
         close()

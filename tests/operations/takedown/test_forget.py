@@ -206,7 +206,7 @@ def test_what_is_lifted_may_be_crawled_again_and_is_still_listed(config: Config,
     assert replayed(config, left_behind(config, page("a", "one")))["news"].new == 1
     (entry,) = records.load_takedowns(index)
     assert (entry.lifted, entry.lifted_why) == (NOW, "a mistake")
-    with pytest.raises(BadInput, match="is not kept away"):
+    with pytest.raises(BadInput, match="has not been taken down"):
         records.lift_takedown(index, A, NOW, "desk", "")
 
 
