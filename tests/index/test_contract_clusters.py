@@ -11,7 +11,7 @@ from aggregator.model import Story
 from aggregator.query.nodes import Everything
 from aggregator.search.analytics.hot_clusters import regroup
 from tests.index.conftest import emptied
-from tests.index.stories import grouped, report
+from tests.index.stories import grouped, report, wire
 from tests.invented import events
 
 WEDDING = (
