@@ -1,7 +1,7 @@
-# All of it on one machine, for those who have a container engine: docker compose up -d --build --wait
+# Everything on one machine: docker compose up -d --build --wait
 # Only Elasticsearch, with the program outside: docker compose up -d --wait elasticsearch, and INDEX=http://127.0.0.1:9200/stories
 # Security is off: only this machine can reach the ports. A server that others reach needs TLS, an API key and a password.
-# Your settings: a file .env beside this one with AGGREGATOR_CONTACT=… and whatever else docs/settings.md names.
+# Your settings: a file .env beside this one with AGGREGATOR_CONTACT=… and any other setting of docs/settings.md.
 x-aggregator: &aggregator
   build:
     context: .
@@ -14,7 +14,7 @@ x-aggregator: &aggregator
     AGGREGATOR_INDEX: http://elasticsearch:9200/stories
     AGGREGATOR_BROKER: redis://redis:6379/0
   volumes:
-    - var:/project/var # archive, digests, people; each worker writes runs of its own into it
+    - var:/project/var # archive, digests, people; each worker writes its own WARC files
   depends_on:
     elasticsearch: {condition: service_healthy}
     redis: {condition: service_healthy}
@@ -22,7 +22,7 @@ x-aggregator: &aggregator
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  stop_grace_period: 40s # a crawl that is told to end takes up to 25
+  stop_grace_period: 40s # a crawl needs up to 25 s to shut down
   restart: unless-stopped
 
 services:
@@ -31,7 +31,7 @@ services:
     environment:
       discovery.type: single-node
       xpack.security.enabled: "false"
-      action.auto_create_index: "false" # a write to a wrong name fails instead of making an index
+      action.auto_create_index: "false" # a write to a wrong name fails instead of creating an index
       ES_JAVA_OPTS: -Xms1g -Xmx1g
     ports:
       - "127.0.0.1:9200:9200"
@@ -47,7 +47,7 @@ services:
 
   redis:
     image: redis:8-alpine
-    command: [redis-server, --appendonly, "yes"] # the queue outlives a restart
+    command: [redis-server, --appendonly, "yes"] # the queue survives a restart
     volumes:
       - queue:/data
     healthcheck:

@@ -1,4 +1,4 @@
-# Puts what is due into the queue. Of several one does it at a time; another takes over when it ends.
+# Queues the jobs that are due. With several replicas, one is active and another takes over when it stops.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# Without a broker: what is due is crawled by a job every few minutes. Leave worker.yaml and beat.yaml out then, or this one.
+# Without a broker: a job crawls the due sites every few minutes. Use either this or worker.yaml with beat.yaml.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -15,7 +15,7 @@ spec:
   failedJobsHistoryLimit: 3
   jobTemplate:
     spec:
-      backoffLimit: 0  # the next one does what is left
+      backoffLimit: 0  # the next job does the rest
       activeDeadlineSeconds: 7200
       ttlSecondsAfterFinished: 86400
       template:
@@ -38,7 +38,7 @@ spec:
           containers:
             - name: crawl
               image: aggregator:latest  # yours, by its digest
-              command: [sh, -c]  # 3: done, and some site needs a look, which `aggregator health` tells
+              command: [sh, -c]  # status 3: finished, but a site failed; see `aggregator health`
               args: ["for what in crawl job; do aggregator $what --due || test $? -eq 3 || exit 1; done"]
               resources:
                 requests: {cpu: 500m, memory: 1Gi}

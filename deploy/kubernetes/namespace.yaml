@@ -1,4 +1,4 @@
-# Everything runs in one namespace, which takes only pods that are hardened.
+# Everything runs in one namespace, which accepts only hardened pods.
 apiVersion: v1
 kind: Namespace
 metadata:

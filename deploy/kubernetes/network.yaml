@@ -1,4 +1,4 @@
-# Who may talk to whom. First nobody; then each what it needs. It needs a network plugin that knows policies.
+# Denies all traffic, then allows what each pod needs. Requires a network plugin that supports policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -27,7 +27,7 @@ spec:
       ports:
         - {protocol: TCP, port: 8900}
 ---
-# All of ours: names, Elasticsearch, Redis. Both are taken to be in namespaces that have the label.
+# All pods may reach DNS, and Elasticsearch and Redis in namespaces that have the label.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -52,7 +52,7 @@ spec:
         - {protocol: TCP, port: 9200}
         - {protocol: TCP, port: 6379}
 ---
-# What crawls reaches the web, and the mail server, and nothing private.
+# Crawling pods may reach the web and the mail server, but no private address.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

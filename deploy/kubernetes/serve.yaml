@@ -42,11 +42,11 @@ spec:
           args: [serve, --host, "0.0.0.0"]
           ports:
             - {name: http, containerPort: 8900}
-          startupProbe:  # reading who is known takes a second or two
+          startupProbe:  # loading the gazetteer takes a second or two
             httpGet: {path: /healthz, port: http}
             periodSeconds: 2
             failureThreshold: 60
-          readinessProbe:  # without the index it answers nobody, and is not restarted for that
+          readinessProbe:  # without the index, the pod gets no traffic but is not restarted
             httpGet: {path: /readyz, port: http}
             periodSeconds: 10
             timeoutSeconds: 5

@@ -1,5 +1,5 @@
-# Settings, by their names in docs/settings.md with AGGREGATOR_ before them. What is secret is in the Secret "aggregator",
-# which docs/containers.md says how to make: AGGREGATOR_INDEX, AGGREGATOR_INDEX_API_KEY, AGGREGATOR_BROKER, AGGREGATOR_MAIL_PASSWORD.
+# Settings, named as in docs/settings.md with the prefix AGGREGATOR_. Secrets go into the Secret "aggregator"
+# (see docs/containers.md): AGGREGATOR_INDEX, AGGREGATOR_INDEX_API_KEY, AGGREGATOR_BROKER, AGGREGATOR_MAIL_PASSWORD.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,4 +10,4 @@ data:
   AGGREGATOR_CONTACT: "https://example.org/crawler"  # yours: sites see it
   AGGREGATOR_TIMEZONE: "UTC"
   AGGREGATOR_LOG_STYLE: "json"
-  AGGREGATOR_READ_PROCESSES: "2"  # as many as a pod may use cores; by itself it would count those of the node
+  AGGREGATOR_READ_PROCESSES: "2"  # the pod's CPU limit; the default would count the cores of the node

@@ -1,4 +1,4 @@
-# Does the jobs that beat puts into the queue, on as many nodes as you like. It drains within 30 seconds.
+# Runs the jobs that beat queues, on any number of nodes. It drains within 30 seconds.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

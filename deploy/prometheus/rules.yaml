@@ -1,5 +1,5 @@
 # Alerts over the metrics of `aggregator serve`; docs/monitoring.md says what each metric is.
-# What ails single sites is found by `aggregator health` against each site's own past, not by limits here.
+# Problems of single sites are found by `aggregator health`, which compares each site with its own history.
 groups:
   - name: aggregator
     rules:
@@ -8,28 +8,28 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is down"
           action: "look at its log; `aggregator doctor` says what is missing"
       - alert: AggregatorIndexDown
         expr: aggregator_index_up == 0
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "the index does not answer {{ $labels.instance }}"
+          summary: "{{ $labels.instance }} cannot reach the index"
           action: "see to Elasticsearch, or the disk of the embedded index; what is fetched meanwhile waits in incoming/"
       - alert: AggregatorNoNews
         expr: time() - max(aggregator_site_newest_story_timestamp_seconds) > 6 * 3600
         for: 30m
         labels: {severity: page}
         annotations:
-          summary: "no site has brought a story for six hours"
+          summary: "no new story for six hours"
           action: "see `aggregator schedule`, or whatever starts the crawls"
       - alert: AggregatorNoCrawl
         expr: time() - max(aggregator_site_last_crawl_timestamp_seconds) > 3 * 3600
         for: 15m
         labels: {severity: page}
         annotations:
-          summary: "no crawl has ended for three hours"
+          summary: "no crawl has finished for three hours"
           action: "see that `aggregator run`, the workers or the timer live"
       - alert: AggregatorScheduleBehind
         expr: max by (task) (aggregator_schedule_lag_seconds) > 3600
@@ -52,7 +52,7 @@ groups:
         for: 1h
         labels: {severity: warn}
         annotations:
-          summary: "runs wait to be indexed, and they become more"
+          summary: "the backlog of archived crawls to index is growing"
           action: "`aggregator replay` finishes them; see why the index does not keep up"
       - alert: AggregatorQuarantineGrows
         expr: sum(max by (site) (increase(aggregator_pages_quarantined_total[1d]))) > 50
@@ -67,14 +67,14 @@ groups:
         for: 10m
         labels: {severity: warn}
         annotations:
-          summary: "the index refuses calls"
+          summary: "the index is rejecting requests"
           action: "it is too busy, or its disk is full"
       - alert: AggregatorSlow
         expr: histogram_quantile(0.95, sum by (le) (rate(aggregator_http_seconds_bucket[10m]))) > 2
         for: 15m
         labels: {severity: warn}
         annotations:
-          summary: "one answer in twenty takes more than two seconds"
+          summary: "the 95th percentile of response times is above two seconds"
           action: "see aggregator_index_seconds: is it the index?"
       - alert: AggregatorSiteAils
         expr: max by (site, cause) (aggregator_incidents) > 0
