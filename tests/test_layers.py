@@ -2,6 +2,7 @@
 
 import ast
 import re
+import tomllib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from functools import cache
@@ -14,15 +15,15 @@ MAY_NOT = {
     "pipelines": {"settings", "tests", "benchmarks"},
     "settings": {"aggregator", "pipelines", "tests", "benchmarks"},
 }
-DOORS = {
+IMPORTERS = {
     "scrapy": (
         "aggregator/spiders/",
         "aggregator/fetch/",
         "aggregator/demo/spiders/",
-        "aggregator/line/stage.py",
-        "aggregator/line/run.py",
-        "aggregator/line/crawl.py",
-        "aggregator/line/again/replay.py",
+        "aggregator/pipeline/stage.py",
+        "aggregator/pipeline/run.py",
+        "aggregator/pipeline/crawl.py",
+        "aggregator/pipeline/reprocess/replay.py",
     ),
     "twisted": ("aggregator/fetch/", "aggregator/spiders/"),
     "aiohttp": ("aggregator/fetch/", "aggregator/channels/webhook.py"),
@@ -30,9 +31,8 @@ DOORS = {
     "trafilatura": ("aggregator/reading/trafilatura_adapter.py",),
     "dateparser": ("aggregator/text/date_parsing.py",),
     "elasticsearch": ("aggregator/index/elastic",),
-    "tantivy": ("aggregator/index/",),
-    "luqum": ("aggregator/index/queries/query.py", "aggregator/index/queries/dates.py"),
-    "isal": ("aggregator/deflate.py",),
+    "tantivy": ("aggregator/index/", "aggregator/query/analysis.py"),
+    "luqum": ("aggregator/query/",),
     "warcio": ("aggregator/archive/runs.py",),
     "celery": ("aggregator/schedule/tasks.py",),
     "kombu": ("aggregator/schedule/tasks.py",),
@@ -48,11 +48,11 @@ DOORS = {
     "rich": ("aggregator/cli/",),
 }
 PATHS = sorted(str(path.relative_to(ROOT)) for package in MAY_NOT for path in (ROOT / package).rglob("*.py"))
-TABLE = re.compile(r"^\| (\d+) \| (`.+`) \| .+ \|$", re.MULTILINE)  # in docs/design.md, from the ground up
-FLOOR = {
-    room.strip("`/"): int(floor)
-    for floor, rooms in TABLE.findall((ROOT / "docs" / "design.md").read_text(encoding="utf-8"))
-    for room in rooms.split()
+TABLE = re.compile(r"^\| (\d+) \| (`.+`) \| .+ \|$", re.MULTILINE)  # in docs/design.md, lowest layer first
+LAYER = {
+    package.strip("`/"): int(layer)
+    for layer, names in TABLE.findall((ROOT / "docs" / "design.md").read_text(encoding="utf-8"))
+    for package in names.split()
 }
 FILES = {
     path.removesuffix(".py").replace("/", "."): path for path in PATHS if path.startswith("aggregator/")
@@ -96,7 +96,7 @@ def is_file(name: str) -> bool:
     return name in FILES or f"{name}.__init__" in FILES
 
 
-def room_of(file: str) -> str:
+def package_of(file: str) -> str:
     """The folder or file at the top of the program that a file belongs to."""
     return file.split(".")[1]
 
@@ -106,13 +106,17 @@ def test_a_package_imports_only_what_it_may() -> None:
     assert not {path: names for path, names in wrong.items() if names}
 
 
-def test_a_big_library_has_one_door() -> None:
-    used = ((path, library) for path in PATHS for library in packages(path) & DOORS.keys())
-    wrong = [f"{path} imports {one}; go through {DOORS[one]}" for path, one in used if not path.startswith(DOORS[one])]
+def test_a_big_library_is_imported_only_where_it_is_listed() -> None:
+    used = ((path, library) for path in PATHS for library in packages(path) & IMPORTERS.keys())
+    wrong = [
+        f"{path} imports {one}; go through {IMPORTERS[one]}"
+        for path, one in used
+        if not path.startswith(IMPORTERS[one])
+    ]
     assert not wrong
 
 
-def test_every_import_is_seen_wherever_it_stands() -> None:
+def test_every_import_is_seen_wherever_it_is() -> None:
     assert {"aggregator/archive/runs.py", "pipelines/read.py", "settings/crawl.py"} <= set(PATHS)
     within = (
         "try:\n  import a\nexcept E:\n  import b\nelse:\n  import c\nfinally:\n  import d",
@@ -122,23 +126,35 @@ def test_every_import_is_seen_wherever_it_stands() -> None:
     assert {one.names[0].name for one in imports(ast.parse("\n".join(within)).body)} == set("abcdef")
 
 
-def test_a_file_imports_only_from_floors_below() -> None:
+def test_a_file_imports_only_from_layers_below() -> None:
     wrong = [
-        f"{file} (floor {FLOOR[room_of(file)]}) imports {other}, which does not stand below it"
+        f"{file} (layer {LAYER[package_of(file)]}) imports {other}, which is not below it"
         for file in FILES.keys() - {"aggregator.__init__"}
         for other in files(file)
-        if room_of(other) not in (room_of(file), "__init__") and FLOOR[room_of(other)] >= FLOOR[room_of(file)]
+        if package_of(other) not in (package_of(file), "__init__")
+        and LAYER[package_of(other)] >= LAYER[package_of(file)]
     ]
     assert not wrong
 
 
-def test_nothing_within_a_folder_goes_in_a_circle() -> None:
-    circles: dict[str, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
+def test_no_package_has_an_import_cycle() -> None:
+    graphs: dict[str, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
     for file in FILES:
         for other in files(file):
             mine, theirs = file.split("."), other.split(".")
             depth = next((at for at, pair in enumerate(zip(mine, theirs, strict=False)) if pair[0] != pair[1]), None)
             if depth is not None and "__init__" not in (mine[depth], theirs[depth]):
-                circles[".".join(mine[:depth])][mine[depth]].add(theirs[depth])
-    for graph in circles.values():
+                graphs[".".join(mine[:depth])][mine[depth]].add(theirs[depth])
+    for graph in graphs.values():
         TopologicalSorter(graph).prepare()  # raises CycleError, which names them
+
+
+def test_the_table_lists_every_package() -> None:
+    assert {package_of(file) for file in FILES} - {"__init__"} == set(LAYER)
+
+
+def test_every_dependency_is_explained() -> None:
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
+    names = {re.split(r"[<>=; ]", dependency)[0] for dependency in project["dependencies"]}
+    page = (ROOT / "docs" / "why.md").read_text().casefold()
+    assert not {name for name in names if name.casefold() not in page}
