@@ -18,7 +18,7 @@ from itertools import islice
 from pathlib import Path
 
 from aggregator.index import open_index
-from aggregator.operations.metrics import Exposed
+from aggregator.operations.metrics import MetricsExporter
 from benchmarks.corpus import A_DAY, START, Corpus
 from benchmarks.results import Results
 
@@ -77,7 +77,7 @@ def _used(command: str, arguments: Sequence[str], environment: Mapping[str, str]
 def metrics(results: Results, folder: Path) -> None:
     """Tell how long one answer to a monitor takes."""
     with closing(open_index(f"embedded:{folder}")) as index:
-        exposed = Exposed(index, folder / "nothing")
+        exposed = MetricsExporter(index, folder / "nothing")
         began = time.process_time()
         exposed.text()
         took = 1000 * (time.process_time() - began)

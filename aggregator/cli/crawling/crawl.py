@@ -15,7 +15,7 @@ from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.output import data, note
 from aggregator.config import Config
 from aggregator.errors import BadSetting
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
 
 SITE_FAILED = 3  # exit status: the crawl ended, but at least one site failed
 INTERRUPTED = 130  # exit status after Ctrl-C; a shell then skips the next command
@@ -57,8 +57,8 @@ def crawl(
 
 
 def _crawl(config: Config, console: Console, sites: Sequence[str], form: str, *, due: bool) -> None:
-    from aggregator.line import crawl as crawling
-    from aggregator.line.run import Run
+    from aggregator.pipeline import crawl as crawling
+    from aggregator.pipeline.run import Run
 
     is_watched = console.is_terminal or form == "json"  # cron would send each line as a mail
     names, now = crawling.chosen(config, sites), datetime.now(UTC) if due else None
@@ -83,7 +83,7 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], form: str, *,
         raise typer.Exit(status)
 
 
-def _status(tallies: Mapping[str, Tally]) -> int:
+def _status(tallies: Mapping[str, CrawlCounts]) -> int:
     """The exit status of a crawl that came to its end."""
     for site, tally in tallies.items():
         if tally.is_empty:
@@ -95,14 +95,16 @@ def _status(tallies: Mapping[str, Tally]) -> int:
 
 def _due(config: Config, names: Collection[str], now: datetime, *, is_told: bool) -> tuple[str, ...]:
     """The sites among these names that are due. is_told: if none is, a note says which is next and when."""
-    from aggregator.line.crawl import plan
+    from aggregator.pipeline.crawl import plan
     from aggregator.schedule import queue
 
     with opened(config) as index:
         jobs = [job for job in plan(config).jobs(index, now) if job.site in names]
         for job in jobs:
             if job.due > now:
-                queue.taken(index, job.name)  # a job that is due is taken off by the process that gets its lease
+                queue.mark_dequeued(
+                    index, job.name
+                )  # a job that is due is taken off by the process that gets its lease
     if is_told and jobs and jobs[0].due > now:
         note(f"nothing is due; the next is {jobs[0].site}, at {jobs[0].due:%Y-%m-%d %H:%M:%S} UTC")
     return tuple(job.site for job in jobs if job.due <= now)

@@ -38,7 +38,7 @@ def replay(
 
         aggregator replay --only people
     """
-    from aggregator.line.again.replay import replay as send
+    from aggregator.pipeline.reprocess.replay import replay as send
 
     if sum((bool(run), everything, quarantined, only is not None)) > 1:
         raise BadInput("--run, --all, --quarantined and --only exclude each other; give one of them")
@@ -56,7 +56,7 @@ def replay(
 
 
 def _tag_anew(config: Config, console: Console) -> None:
-    from aggregator.line.again.retag import retag
+    from aggregator.pipeline.reprocess.retag import retag
 
     with console.status("tagging the stories of the index anew") as status:
         done = retag(config, lambda so_far: status.update(f"{so_far.read} stories, {so_far.changed} changed"))

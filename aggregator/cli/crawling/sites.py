@@ -17,8 +17,8 @@ from aggregator.cli.terminal.output import data, note
 from aggregator.config import Config, project
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.text import jsonlines
-from aggregator.text.files import save, unpacked
-from aggregator.text.printable import plain
+from aggregator.text.files import readable_file, save
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.sites.catalogue import SiteInfo
@@ -54,7 +54,7 @@ def list_sites(
         return
     width = max((len(site.name) for site in sites), default=0)
     data(
-        f"{site.name:<{width}}  {site.language}-{site.country}  {_state(site):<10}  {plain(site.title)}"
+        f"{site.name:<{width}}  {site.language}-{site.country}  {_state(site):<10}  {sanitize(site.title)}"
         f"{' · ' if site.name in seen else ''}{seen.get(site.name, '')}\n"
         for site in sites
     )
@@ -159,7 +159,7 @@ def import_feeds(
     from aggregator.sites.spec import MAX_SOURCES
 
     config = Config.load()
-    with unpacked(file) as path:
+    with readable_file(file) as path:
         body = path.read_bytes()
         feeds = read_opml(body) if is_opml(body) else read_list(path, note)
     known = specs(config.spider_modules)
@@ -196,13 +196,17 @@ def export_feeds(
 
 def _seen(config: Config) -> dict[str, str]:
     """The sentence that tells what the last crawls showed, by the name of the site."""
-    from aggregator.operations.accounts import accounts
-    from aggregator.operations.standing import told
+    from aggregator.operations.crawl_history import load_histories
+    from aggregator.operations.site_status import format_status
 
     now, zone = datetime.now(UTC), ZoneInfo(config.timezone)
     try:
         with opened(config) as index:
-            return {one.site: told(one.standing, one.since, now, zone) for one in accounts(index) if one.standing}
+            return {
+                one.site: format_status(one.standing, one.since, now, zone)
+                for one in load_histories(index)
+                if one.standing
+            }
     except AggregatorError as error:
         note(f"what the last crawls showed is not known: {error}")
         return {}
@@ -213,7 +217,7 @@ def _state(site: "SiteInfo") -> str:
 
 
 def _chosen(config: Config, names: Sequence[str]) -> "list[type[NewsSpider]]":
-    from aggregator.line.crawl import chosen
+    from aggregator.pipeline.crawl import chosen
     from aggregator.sites.catalogue import specs
 
     known = specs(config.spider_modules)
@@ -231,13 +235,13 @@ def _print(checked: "Check") -> None:
     from aggregator.digest.excerpt import excerpt
     from aggregator.sites.check import NEEDED
 
-    data([f"{plain(checked.site)}\n"])
+    data([f"{sanitize(checked.site)}\n"])
     for finding in checked.findings:
         is_needed = finding.field in NEEDED or " " in finding.field or finding.field == "story"
         status = "ok" if not finding.problem else "bad" if is_needed else "none"
-        data([f"  {status:<4} {plain(finding.field)}: {plain(finding.problem or finding.said)}\n"])
+        data([f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.said)}\n"])
     if checked.story:
-        data([f"  it begins: {plain(excerpt(checked.story.body))}\n"])
+        data([f"  it begins: {sanitize(excerpt(checked.story.body))}\n"])
 
 
 def _written(found: "Found", taken: set[str]) -> str:

@@ -12,7 +12,7 @@ from aggregator.config import Config
 from aggregator.model import Cluster, to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 MAX_LIMIT = 200  # clusters
 PEOPLE = 3  # of a cluster that are shown
@@ -77,12 +77,12 @@ def _print(clusters: tuple[Cluster, ...], clock: Clock) -> None:
 
     out = console()
     for one in clusters:
-        out.print(Text(plain(one.headline), "bold"))
+        out.print(Text(sanitize(one.headline), "bold"))
         stories, outlets = _counted(one.size, "story", "stories"), _counted(len(one.outlets), "outlet", "outlets")
         under(out, Text(f"{stories} at {outlets} · latest {moment(one.last_seen, clock)} · heat {one.heat:.2f}", "dim"))
         if one.people:
-            under(out, Text(plain(", ".join(person.name for person in one.people[:PEOPLE])), "cyan"))
-        under(out, Text(f"aggregator clusters show {plain(one.id)}", "green"))
+            under(out, Text(sanitize(", ".join(person.name for person in one.people[:PEOPLE])), "cyan"))
+        under(out, Text(f"aggregator clusters show {sanitize(one.id)}", "green"))
         out.print()
 
 

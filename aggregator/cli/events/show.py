@@ -13,10 +13,10 @@ from aggregator.index import Index
 from aggregator.model import Story, to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
-    from aggregator.clusters.coverage import Coverage, Entry
+    from aggregator.clusters.coverage import Coverage, TimelineEntry
 
 MAX_STORIES = 500  # of a cluster that are weighed, the first by date; weighing so many takes seconds
 
@@ -79,20 +79,20 @@ def _print(found: "Coverage", clock: Clock) -> None:
 
     out = console()
     entries = {entry.story: entry for entry in found.timeline}
-    out.print(Text(plain(entries[found.origin.story or found.timeline[0].story].title), "bold"))
-    out.print(Text(plain(found.origin.reason)))
+    out.print(Text(sanitize(entries[found.origin.story or found.timeline[0].story].title), "bold"))
+    out.print(Text(sanitize(found.origin.reason)))
     seen, dated = entries[found.first_seen], entries[found.first_dated or found.first_seen]
     if seen.seen < dated.seen:
-        out.print(Text(plain(f"seen first: {seen.name}; first by its own date: {dated.name}")))
+        out.print(Text(sanitize(f"seen first: {seen.name}; first by its own date: {dated.name}")))
     out.print()
     table = Table("dated", "seen", "outlet", "part", "why", "new", box=None, padding=(0, 2, 0, 0))
     table.header_style = "dim"
     for entry in found.timeline:
-        table.add_row(*(Text(plain(cell), overflow="fold") for cell in _cells(entry, clock)))
+        table.add_row(*(Text(sanitize(cell), overflow="fold") for cell in _cells(entry, clock)))
     out.print(table)
 
 
-def _cells(entry: "Entry", clock: Clock) -> tuple[str, ...]:
+def _cells(entry: "TimelineEntry", clock: Clock) -> tuple[str, ...]:
     """The cells of a row. The reason is left out where it stands above the table: for who had it first."""
     from aggregator.cli.finding.found import moment
 

@@ -100,14 +100,14 @@ def send(
 
         aggregator digest send --date 2026-11-05 --watch harbour
     """
-    from aggregator.channels import parse
+    from aggregator.channels import parse_channel
     from aggregator.watch import named
     from aggregator.watch.digests import Digests, everything
 
     config = Config.load()
     with opened(config) as index:
         wanted = named(index, watch) if watch else None
-        channels = [parse(rooted(one)) for one in to] if to else wanted.places if wanted else everything(config)
+        channels = [parse_channel(rooted(one)) for one in to] if to else wanted.places if wanted else everything(config)
         if not channels:
             raise BadInput("the digest goes nowhere; give --to CHANNEL, or set DIGEST_TO")
         if wanted is None and any(channel.kind == "feed" for channel in channels):

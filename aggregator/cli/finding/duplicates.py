@@ -46,7 +46,7 @@ def _texts(path: Path) -> dict[Any, tuple[Text, Known]]:
         fields = line.fields
         if fields is None or not isinstance(fields.get("id"), str | int):
             raise BadInput(f"{path}: {line.error or f'line {line.number} has no id'}; write {{id, title, text}}")
-        title, text = (jsonlines.text(fields, name) for name in ("title", "text"))
+        title, text = (jsonlines.get_text(fields, name) for name in ("title", "text"))
         texts[fields["id"]] = Text.of(text), window.add(Told(repr(fields["id"]), profile(title, text)))
     return texts
 

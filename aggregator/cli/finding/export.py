@@ -16,11 +16,11 @@ from aggregator.cli.arguments.selection import Selection
 from aggregator.cli.terminal.output import data, doing, note
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.line import exported as exporting
 from aggregator.model import Story
-from aggregator.text.days import Clock, instant
-from aggregator.text.files import PACKED, save
-from aggregator.text.spreadsheet import LONGEST_CELL
+from aggregator.pipeline import exports as exporting
+from aggregator.text.days import Clock, parse_iso_datetime
+from aggregator.text.files import GZIP_SUFFIX, save
+from aggregator.text.spreadsheet import MAX_CELL_CHARS
 
 Form = Literal["jsonl", "json", "csv", "tsv", "xlsx"]
 FORMS: tuple[Form, ...] = get_args(Form)
@@ -120,7 +120,7 @@ def _pieces(stories: Iterable[Story], form: Form, *, excel: bool) -> Iterable[st
 
 def _by_ending(out: Path | None) -> Form:
     """The format that the name of a file asks for. Raises BadInput for that of another spreadsheet."""
-    ending = Path(out.name.lower().removesuffix(PACKED)).suffix if out else ""
+    ending = Path(out.name.lower().removesuffix(GZIP_SUFFIX)).suffix if out else ""
     if ending in (".xls", ".ods", ".numbers"):
         raise BadInput(f"no spreadsheet {ending} can be written; end the name in .xlsx, which every program opens")
     if ending and ending not in ENDINGS:
@@ -129,11 +129,11 @@ def _by_ending(out: Path | None) -> Form:
 
 
 def _workbook(stories: Iterable[Story]) -> bytes:
-    from aggregator.text.spreadsheet import workbook
+    from aggregator.text.spreadsheet import build_workbook
 
-    content, cut = workbook(map(_dated, exporting.table(stories)))
+    content, cut = build_workbook(map(_dated, exporting.table(stories)))
     if cut:
-        note(f"{cut} texts were cut after the {LONGEST_CELL:,} characters of a cell; JSON Lines have them whole")
+        note(f"{cut} texts were cut after the {MAX_CELL_CHARS:,} characters of a cell; JSON Lines have them whole")
     return content
 
 
@@ -142,7 +142,7 @@ def _dated(row: list[str]) -> list[str | date]:
     cells: list[str | date] = [*row]
     for at, name in enumerate(exporting.STORED):
         if name in TIMES and row[at] and row[at] != name:
-            moment = instant(row[at]).replace(tzinfo=None, microsecond=0)
+            moment = parse_iso_datetime(row[at]).replace(tzinfo=None, microsecond=0)
             cells[at] = moment if moment.time() > time() else moment.date()
     return cells
 
@@ -151,7 +151,7 @@ def _watched(rows: Iterable[str]) -> Iterator[str]:
     """The rows of a CSV. A note says how many are longer than a spreadsheet can show."""
     long = 0
     for row in rows:
-        long += len(row) > LONGEST_CELL
+        long += len(row) > MAX_CELL_CHARS
         yield row
     if long:
-        note(f"{long} rows may have a text too long for a cell of Excel ({LONGEST_CELL:,} characters); XLSX cuts it")
+        note(f"{long} rows may have a text too long for a cell of Excel ({MAX_CELL_CHARS:,} characters); XLSX cuts it")

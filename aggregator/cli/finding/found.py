@@ -19,7 +19,7 @@ from aggregator.index.texts.marks import Mark, marks
 from aggregator.model import Story
 from aggregator.search.analytics.hot_clusters import others
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:  # most commands that show stories do not search
     from aggregator.search import Finding
@@ -54,7 +54,9 @@ def show(
         others = _others(finding.events.get(hit.story.cluster or ""))
         for line in (*_lines(hit, clock, outlets), *others, *_why(hit, reasons.get(hit.story.id, ()))):
             under(out, line)
-        out.print(_indented(Text(plain(hit.story.url), "dim underline")), soft_wrap=True)  # not wrapped, to be clicked
+        out.print(
+            _indented(Text(sanitize(hit.story.url), "dim underline")), soft_wrap=True
+        )  # not wrapped, to be clicked
         out.print()
     for told in facets(answer, names):
         out.print(told)
@@ -67,7 +69,7 @@ def near(offered: "Near", clock: Clock) -> Iterator[str]:
     yield f"close, but not what you asked. {offered.told}"
     for hit in offered.answer.hits:
         story = hit.story
-        yield f"  {plain(story.title)} · {plain(story.site)} · {published(story, clock)}\n  {plain(story.url)}"
+        yield f"  {sanitize(story.title)} · {sanitize(story.site)} · {published(story, clock)}\n  {sanitize(story.url)}"
 
 
 def under(out: Console, line: Text) -> None:
@@ -81,7 +83,7 @@ def facets(answer: Answer, names: Names) -> Iterator[str]:
     for facet in answer.facets:
         if facet.counts:
             counts = ((_shown(facet.field, value, told, names), count) for value, count in facet.counts)
-            yield f"{facet.field}: " + ", ".join(f"{plain(value)} ({count})" for value, count in counts)
+            yield f"{facet.field}: " + ", ".join(f"{sanitize(value)} ({count})" for value, count in counts)
 
 
 def _shown(field: FacetField, value: str, told: Mapping[str, str], names: Names) -> str:
@@ -129,14 +131,14 @@ def _lines(hit: Hit, clock: Clock, outlets: Mapping[str, str]) -> Iterator[Text]
     where = [outlets.get(story.site, story.site), published(story, clock)]
     where += [f"by {', '.join(story.authors)}"] if story.authors else []
     where += [f"{story.duplicate_kind} of {story.duplicate_of}"] if story.duplicate_of else []
-    about = Text(plain(" · ".join(where)), "dim")
+    about = Text(sanitize(" · ".join(where)), "dim")
     for mark in marks(story):
         about.append(f" · {MARKED[mark]}", "bold red")
     yield about
     if story.people:
         names = [f"{person.name}{'*' if person.role == 'about' else ''}" for person in story.people]
         more = f" and {len(names) - PEOPLE} more" if len(names) > PEOPLE else ""
-        yield Text(plain(", ".join(names[:PEOPLE])) + more, "cyan")
+        yield Text(sanitize(", ".join(names[:PEOPLE])) + more, "cyan")
     for excerpt in hit.excerpts:
         yield marked(excerpt)
 
@@ -144,12 +146,12 @@ def _lines(hit: Hit, clock: Clock, outlets: Mapping[str, str]) -> Iterator[Text]
 def _others(spread: Spread | None) -> Iterator[Text]:
     """How many other outlets tell of the event, and the command that shows them."""
     if spread and (told := others(spread)):
-        yield Text(f"and {told}: aggregator search cluster:{plain(spread.cluster)}", "green")
+        yield Text(f"and {told}: aggregator search cluster:{sanitize(spread.cluster)}", "green")
 
 
 def _why(hit: Hit, reasons: "Reasons") -> Iterator[Text]:
     if reasons:
-        told = ", ".join(f"{plain(label)} {score:g}" for label, score in reasons)
+        told = ", ".join(f"{sanitize(label)} {score:g}" for label, score in reasons)
         yield Text(f"score {hit.score:.4g}: {told}", "dim")
 
 
@@ -159,7 +161,7 @@ def _indented(line: Text) -> Text:
 
 def kept(piece: str) -> str:
     """The same as `plain`, but a blank at either end stays, because it separates the piece from the next one."""
-    inside = plain(piece)
+    inside = sanitize(piece)
     if not inside:
         return " " if piece else ""
     return f"{' ' if piece[0].isspace() else ''}{inside}{' ' if piece[-1].isspace() else ''}"

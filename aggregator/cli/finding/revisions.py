@@ -13,7 +13,7 @@ from aggregator.cli.finding import found
 from aggregator.index.texts.worddiff import Op, Piece, diff
 from aggregator.model import Edit, Revision, Story, to_dict
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 CONTEXT = 12  # unchanged words that are shown on each side of a change
 STYLES: dict[Op, str] = {"same": "", "gone": "red strike", "new": "green"}
@@ -27,8 +27,8 @@ def texts(story: Story, clock: Clock, out: Console) -> None:
     for revision in story.revisions:
         out.print()
         out.print(Text(f"revision {revision.number}, {found.moment(revision.fetched, clock)}", "bold"))
-        out.print(Text(plain(revision.title)))
-        out.print(Text(plain(revision.body)))
+        out.print(Text(sanitize(revision.title)))
+        out.print(Text(sanitize(revision.body)))
 
 
 def changes(story: Story, clock: Clock, out: Console) -> None:

@@ -19,8 +19,8 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
 from aggregator.index.queries.nodes import Everything, Words
-from aggregator.line import exported as records
 from aggregator.model import Story
+from aggregator.pipeline import exports as records
 from aggregator.search import Finding, Question, Searcher
 from aggregator.search.analytics.timeline import Unit
 from aggregator.search.lookup import speaker

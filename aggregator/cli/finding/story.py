@@ -19,7 +19,7 @@ from aggregator.index.pagelog import story_at
 from aggregator.model import Story, to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 from aggregator.text.urls import BadUrl
 
 
@@ -70,15 +70,15 @@ def stored(index: Index, which: str) -> Story:
 
 
 def _print(story: Story, clock: Clock, out: Console) -> None:
-    out.print(Text(plain(story.title), "bold"))
+    out.print(Text(sanitize(story.title), "bold"))
     fields = Table.grid(padding=(0, 2))
     for name, value in _facts(story, clock):
         if value:
-            fields.add_row(Text(name, "dim"), Text(plain(value), overflow="fold"))
+            fields.add_row(Text(name, "dim"), Text(sanitize(value), overflow="fold"))
     out.print(fields)
     for paragraph in story.body.split("\n\n"):
         out.print()
-        out.print(Text(plain(paragraph)))
+        out.print(Text(sanitize(paragraph)))
 
 
 def _facts(story: Story, clock: Clock) -> tuple[tuple[str, str], ...]:

@@ -13,7 +13,7 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -68,5 +68,5 @@ def _show(found: "Sequence[Trending]", names: Names) -> None:
     table.header_style = "dim"
     for one in found:
         cells = (names.shown(one.id), f"{one.stories}", f"{one.expected:.1f}", f"{one.lift:.1f}", f"{one.surprise:.1f}")
-        table.add_row(*map(Text, map(plain, cells)))
+        table.add_row(*map(Text, map(sanitize, cells)))
     console().print(table)

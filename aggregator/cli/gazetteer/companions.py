@@ -12,7 +12,7 @@ from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.search.analytics.companions import Companion, Company
@@ -90,7 +90,7 @@ def _show(seen: "Company", names: Names, clock: Clock) -> None:
     for one in seen.companions:
         moments = (f"{found.moment(when, clock):.10}" for when in (one.first, one.last))
         cells = (names.shown(one.id), f"{one.stories}", f"{one.share:.0%}", *moments, one.trend, _bars(one.over))
-        table.add_row(*map(Text, map(plain, cells)))
+        table.add_row(*map(Text, map(sanitize, cells)))
     if seen.companions:
         console().print(table)
 

@@ -10,7 +10,7 @@ from aggregator.cli.arguments.options import Fields
 from aggregator.cli.terminal.output import data, note
 from aggregator.config import Config
 from aggregator.text import jsonlines
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.people.gazetteer.changes.operations import Operation
@@ -161,7 +161,7 @@ def undo(
     from aggregator.people.gazetteer.journal import Journal
 
     one, undone = Journal(Config.load().people_file).undo(number, reason)
-    data([f"{one.number} {plain(one.operation.told())}: {plain(undone.operation.told())}\n"])
+    data([f"{one.number} {sanitize(one.operation.told())}: {sanitize(undone.operation.told())}\n"])
 
 
 def log(
@@ -180,7 +180,7 @@ def log(
     found = Journal(Config.load().people_file).read()
     data(_lines(found) if form == "text" else _jsonl(found))
     for fault in found.unreadable:
-        note(plain(fault))
+        note(sanitize(fault))
 
 
 def write(operation: "Operation", reason: str) -> None:
@@ -194,7 +194,7 @@ def note_down(operation: "Operation", reason: str) -> None:
     from aggregator.people.gazetteer.journal import Journal
 
     one = Journal(Config.load().people_file).write(operation, reason)
-    data([f"{one.number} {plain(one.operation.told())}\n"])
+    data([f"{one.number} {sanitize(one.operation.told())}\n"])
 
 
 def tell_next() -> None:
@@ -213,8 +213,8 @@ def _texts(given: Sequence[str] | None) -> tuple[str, ...]:
 def _lines(found: "Record") -> list[str]:
     undone = found.undone
     return [
-        f"{one.number:>4}  {one.at:%Y-%m-%d %H:%M}  {plain(one.operation.told())}"
-        f"{' (undone)' if one.number in undone else ''}{'  # ' if one.reason else ''}{plain(one.reason)}\n"
+        f"{one.number:>4}  {one.at:%Y-%m-%d %H:%M}  {sanitize(one.operation.told())}"
+        f"{' (undone)' if one.number in undone else ''}{'  # ' if one.reason else ''}{sanitize(one.reason)}\n"
         for one in found.done
     ]
 

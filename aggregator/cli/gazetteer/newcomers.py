@@ -16,7 +16,7 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.model import to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.search.analytics.newcomers import Proposal
@@ -135,13 +135,13 @@ def _show(one: "Proposal", names: Names, clock: Clock) -> None:
     from aggregator.cli.finding import found
 
     out = console()
-    out.print(Text(plain(one.name), "bold"))
+    out.print(Text(sanitize(one.name), "bold"))
     moments = " to ".join(f"{found.moment(when, clock):.10}" for when in (one.first, one.last))
     stories = "1 story" if one.stories == 1 else f"{one.stories} stories"
-    out.print(Text(f"    {stories} ({one.about} about), {', '.join(map(plain, one.outlets))}, {moments}"))
+    out.print(Text(f"    {stories} ({one.about} about), {', '.join(map(sanitize, one.outlets))}, {moments}"))
     if one.people:
-        out.print(Text(f"    with {', '.join(plain(names.shown(slug)) for slug in one.people)}", "cyan"))
+        out.print(Text(f"    with {', '.join(sanitize(names.shown(slug)) for slug in one.people)}", "cyan"))
     if one.guess:
-        out.print(Text(f"    perhaps {plain(names.shown(one.guess.person))}: {plain(one.guess.why)}", "yellow"))
+        out.print(Text(f"    perhaps {sanitize(names.shown(one.guess.person))}: {sanitize(one.guess.why)}", "yellow"))
     for context in one.contexts:
-        out.print(Text(f"    {plain(context.site)}: {plain(context.text)}", "dim"))
+        out.print(Text(f"    {sanitize(context.site)}: {sanitize(context.text)}", "dim"))

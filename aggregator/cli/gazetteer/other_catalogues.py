@@ -9,7 +9,7 @@ from aggregator.cli.gazetteer.edit import Reason
 from aggregator.cli.terminal.output import data, note
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.people.gazetteer.changes.imported import Brought
@@ -55,13 +55,18 @@ def import_(
     account, done = take(Config.load().people_file, path, least=least, reason=reason, told=told)
     _note(account)
     if done is not None:
-        data([f"{done.number} {plain(done.operation.told())}\n"])
+        data([f"{done.number} {sanitize(done.operation.told())}\n"])
         note("`aggregator replay --only people` tags the stories of the index anew")
 
 
 def _show(one: "Brought") -> None:
     facts = [*one.aliases, *([f"born {one.born}"] if one.born else []), *([one.qid] if one.qid else [])]
-    data([plain(f"{'+' if one.is_new else ' '} {one.id}: {one.name}{' | ' if facts else ''}{', '.join(facts)}") + "\n"])
+    data(
+        [
+            sanitize(f"{'+' if one.is_new else ' '} {one.id}: {one.name}{' | ' if facts else ''}{', '.join(facts)}")
+            + "\n"
+        ]
+    )
 
 
 def _note(account: "Account") -> None:
@@ -80,6 +85,6 @@ def _note(account: "Account") -> None:
         if count:
             note(f"  {count} {what}")
     for row in account.unread:
-        note(f"  {f'line {row.line}' if row.line else f'row {row.row}'} {plain(row.why)}")
+        note(f"  {f'line {row.line}' if row.line else f'row {row.row}'} {sanitize(row.why)}")
     if account.unreadable > len(account.unread):
         note(f"  and {account.unreadable - len(account.unread)} more")

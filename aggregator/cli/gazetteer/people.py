@@ -16,7 +16,7 @@ from aggregator.config import Config
 from aggregator.errors import BadGazetteer
 from aggregator.model import Person
 from aggregator.text import jsonlines
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from aggregator.people import Gazetteer
@@ -47,7 +47,7 @@ def tag() -> None:
     from aggregator.people.wire import tag_lines
 
     names = Names(Config.load())
-    texts = (line.decode("utf-8-sig", "replace") for line in jsonlines.lines(sys.stdin.buffer))
+    texts = (line.decode("utf-8-sig", "replace") for line in jsonlines.read_lines(sys.stdin.buffer))
     data(f"{line}\n" for line in tag_lines(texts, Tagger(names.gazetteer)))
 
 
@@ -68,7 +68,7 @@ def find(whom: Whom) -> None:
     names, name = Names(Config.load()), " ".join(whom)
     for person in names.people(name) or names.partly(name) or names.wanted(name):
         facts = _facts(person, names.gazetteer)
-        data([f"{plain(person.name)}\n", *(f"  {fact:<12}{plain(value)}\n" for fact, value in facts if value)])
+        data([f"{sanitize(person.name)}\n", *(f"  {fact:<12}{sanitize(value)}\n" for fact, value in facts if value)])
 
 
 @app.command()
@@ -91,10 +91,10 @@ def check() -> None:
             return
     clashes, gazetteer = examined(config.people_file)
     if clashes:
-        data(f"{plain(fault)}\n" for fault in clashes)
+        data(f"{sanitize(fault)}\n" for fault in clashes)
         raise BadGazetteer(f"{len(clashes)} contradictions make the gazetteer unusable; mend them")
     found = faults(gazetteer, today)
-    data(f"{plain(fault)}\n" for fault in found)
+    data(f"{sanitize(fault)}\n" for fault in found)
     if found:
         note(f"{len(found)} faults in {told(names.gazetteer)}")
         raise typer.Exit(1)

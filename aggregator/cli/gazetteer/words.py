@@ -10,7 +10,7 @@ from aggregator.cli.terminal.output import console, data, note
 from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.text import jsonlines
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 MAX_LIMIT = 100  # words
 
@@ -39,6 +39,6 @@ def words(
         data(f"{jsonlines.dump(to_dict(one))}\n" for one in found)
         return
     for one in found:
-        console().print(f"{plain(one.text)} ({one.stories})", markup=False, highlight=False)
+        console().print(f"{sanitize(one.text)} ({one.stories})", markup=False, highlight=False)
     if not found:
         note("too few stories for a word to be typical of them")

@@ -17,7 +17,7 @@ def attributions() -> None:
         aggregator attributions < stories.jsonl > credits.jsonl
     """
     from aggregator.attribution import Attributor, load
-    from aggregator.attribution.wire import attribute_lines
+    from aggregator.attribution.jsonl import attribute_lines
     from aggregator.claims import main_claim
 
     attributor = Attributor(load())

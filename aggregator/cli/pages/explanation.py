@@ -15,17 +15,17 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.model import Mention, Story
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
-    from aggregator.line.workers.pool import Explained, Pool
+    from aggregator.pipeline.workers.pool import Explained, Pool
     from aggregator.reading import Note
-    from aggregator.reading.files import Given
+    from aggregator.reading.files import PageInput
 
 LONGEST = 160  # characters of a candidate that are shown; a description may have thousands
 
 
-def explain(config: Config, pages: "Iterable[Given]", is_compared: bool = False) -> bool:
+def explain(config: Config, pages: "Iterable[PageInput]", is_compared: bool = False) -> bool:
     """Print how each page is read. Returns whether at least one could be read. A page that hangs or crashes affects no
     other.
 
@@ -33,7 +33,7 @@ def explain(config: Config, pages: "Iterable[Given]", is_compared: bool = False)
     can be read.
     """
     from aggregator.cli.pages.many_pages import begun
-    from aggregator.line.workers.pool import Pool
+    from aggregator.pipeline.workers.pool import Pool
 
     pool = Pool(config.model_copy(update={"read_processes": 1}))  # pages are explained one after the other
     out, could = console(), False
@@ -46,20 +46,20 @@ def explain(config: Config, pages: "Iterable[Given]", is_compared: bool = False)
     return could
 
 
-def _explained(out: Console, pool: "Pool", given: "Given", is_compared: bool) -> bool:
-    out.print(Text(plain(f"{given.id}"), "bold reverse"))
+def _explained(out: Console, pool: "Pool", given: "PageInput", is_compared: bool) -> bool:
+    out.print(Text(sanitize(f"{given.id}"), "bold reverse"))
     if given.page is None:
-        out.print(Text(plain(f"error: {given.error}"), "red"))
+        out.print(Text(sanitize(f"error: {given.error}"), "red"))
         return False
     out.print(_fields((("url", given.page.url), ("page", f"{len(given.page.body)} bytes, status {given.page.status}"))))
     try:
         explained = pool.explain(given.page).result()
         bare = pool.bare(given.page).result() if is_compared else None
     except Drop as drop:
-        out.print(Text(f"dropped: {drop.reason} ({drop.kind})", "yellow"), Text(plain(str(drop))))
+        out.print(Text(f"dropped: {drop.reason} ({drop.kind})", "yellow"), Text(sanitize(str(drop))))
         return True
     except AggregatorError as error:
-        out.print(Text(plain(f"error: {error}"), "red"))
+        out.print(Text(sanitize(f"error: {error}"), "red"))
         return False
     _stages(out, explained)
     out.print(_text(explained.story) if bare is None else compared(explained.story.body, bare))
@@ -80,7 +80,7 @@ def _stages(out: Console, explained: "Explained") -> None:
 
 
 def _text(story: Story) -> Text:
-    return Text("\n" + "\n\n".join(map(plain, story.body.split("\n\n"))))
+    return Text("\n" + "\n\n".join(map(sanitize, story.body.split("\n\n"))))
 
 
 def _heading(out: Console, text: str) -> None:
@@ -134,7 +134,7 @@ def _fields(facts: Iterable[tuple[str, str]]) -> Table:
     table = Table.grid(padding=(0, 2))
     for name, value in facts:
         if value:
-            table.add_row(Text(name, "dim"), Text(plain(value), overflow="fold"))
+            table.add_row(Text(name, "dim"), Text(sanitize(value), overflow="fold"))
     return table
 
 
@@ -146,7 +146,7 @@ def _candidates(notes: Iterable["Note"]) -> Table:
             sure = f"{weighed.confidence:.2f}"
             cells = (weighed.value[:LONGEST], weighed.source, sure, weighed.reason)
             taken = "taken" if weighed.is_chosen else "left"
-            shown = [Text(plain(cell), overflow="fold") for cell in ("" if place else field, taken, *cells)]
+            shown = [Text(sanitize(cell), overflow="fold") for cell in ("" if place else field, taken, *cells)]
             table.add_row(*shown, style="" if weighed.is_chosen else "dim")
     return table
 
@@ -159,9 +159,9 @@ def _people(story: Story) -> Table:
         named = [mention for mention in story.mentions if mention.person == person.id]
         first = (person.name, person.role, f"{person.salience:.2f}")
         for place, mention in enumerate(named):
-            table.add_row(*map(Text, map(plain, (*(("", "", "") if place else first), *_mention(mention)))))
+            table.add_row(*map(Text, map(sanitize, (*(("", "", "") if place else first), *_mention(mention)))))
         if not named:
-            table.add_row(*map(Text, map(plain, first)))
+            table.add_row(*map(Text, map(sanitize, first)))
     return table
 
 
@@ -175,7 +175,7 @@ def _attributions(story: Story) -> Table:
         said = ", ".join(word for word in ("own" if one.self_credit else "", one.stance or "") if word)
         where = f"{one.field} {one.start}-{one.end}"
         cells = (one.outlet, one.kind, where, one.text, one.cue, claim, said)
-        table.add_row(*(Text(plain(cell), overflow="fold") for cell in cells))
+        table.add_row(*(Text(sanitize(cell), overflow="fold") for cell in cells))
     return table
 
 
@@ -190,7 +190,7 @@ def compared(body: str, bare: Sequence[str]) -> Text:
 
     body: our text, with a blank line between paragraphs. bare: the lines of trafilatura.
     """
-    ours, theirs = [plain(line) for line in body.split("\n\n") if line], list(map(plain, bare))
+    ours, theirs = [sanitize(line) for line in body.split("\n\n") if line], list(map(sanitize, bare))
     out = Text("\nbeside bare trafilatura: ", "bold")
     out.append(f"{len(theirs)} lines there, {len(ours)} here\n", "dim")
     for sign, style, line in _lines(theirs, ours):

@@ -8,21 +8,21 @@ from typing import Any
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
-from aggregator.line.exported import outcome
-from aggregator.line.workers.pool import Pool
 from aggregator.model import Story
-from aggregator.reading.files import Given
+from aggregator.pipeline.exports import outcome
+from aggregator.pipeline.workers.pool import Pool
+from aggregator.reading.files import PageInput
 
 AHEAD = 8  # pages loaded in advance for each process: enough to keep it busy, few enough for the memory
 
 
-def outcomes(config: Config, pages: Iterable[Given]) -> Iterator[dict[str, Any]]:
+def outcomes(config: Config, pages: Iterable[PageInput]) -> Iterator[dict[str, Any]]:
     """The outcome of each page, in the order given, with the field names of `records.READ`. One bad page stops nothing.
 
     Raises BadSetting before the first page if no page can be read.
     """
     pool = Pool(config)
-    waiting: deque[tuple[Given, Future[Story] | None]] = deque()
+    waiting: deque[tuple[PageInput, Future[Story] | None]] = deque()
     try:
         for given in begun(pool, pages):
             waiting.append((given, pool.submit(given.page) if given.page else None))
@@ -34,7 +34,7 @@ def outcomes(config: Config, pages: Iterable[Given]) -> Iterator[dict[str, Any]]
         pool.close()
 
 
-def begun(pool: Pool, pages: Iterable[Given]) -> Iterator[Given]:
+def begun(pool: Pool, pages: Iterable[PageInput]) -> Iterator[PageInput]:
     """Yields the same pages.
 
     Before the first page that is to be read, it waits until the pool is ready. Raises BadSetting.
@@ -47,7 +47,7 @@ def begun(pool: Pool, pages: Iterable[Given]) -> Iterator[Given]:
         yield given
 
 
-def _outcome(given: Given, reading: "Future[Story] | None") -> dict[str, Any]:
+def _outcome(given: PageInput, reading: "Future[Story] | None") -> dict[str, Any]:
     if reading is None:
         return outcome(given.id, given.url, error=given.error)
     try:

@@ -17,7 +17,7 @@ from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.model import Page
 from aggregator.reading import files
-from aggregator.reading.files import Given
+from aggregator.reading.files import PageInput
 from aggregator.text import jsonlines
 from aggregator.text.urls import BadUrl, canonical
 
@@ -91,15 +91,15 @@ def read(
 @contextmanager
 def _given(
     config: Config, named: Sequence[str], manifest: str | None, url: str | None, is_text: bool
-) -> Iterator[Iterator[Given]]:
+) -> Iterator[Iterator[PageInput]]:
     now = datetime.now(UTC)
     if not manifest:
-        yield _named(config, named, url, files.text_page if is_text else files.page, now)
+        yield _named(config, named, url, files.text_page if is_text else files.page_from_bytes, now)
     elif manifest == STDIN:
-        yield files.of_manifest(sys.stdin.buffer, Path(), config.download_maxsize, now)
+        yield files.read_manifest(sys.stdin.buffer, Path(), config.download_maxsize, now)
     else:
         with _opened(Path(manifest)) as file:
-            yield files.of_manifest(file, Path(manifest).parent, config.download_maxsize, now)
+            yield files.read_manifest(file, Path(manifest).parent, config.download_maxsize, now)
 
 
 def _opened(manifest: Path) -> BinaryIO:
@@ -112,7 +112,7 @@ def _opened(manifest: Path) -> BinaryIO:
 
 def _named(
     config: Config, named: Sequence[str], url: str | None, made: Callable[[bytes, str, datetime], Page], now: datetime
-) -> Iterator[Given]:
+) -> Iterator[PageInput]:
     addresses = [name for name in named if _is_of_the_web(name)]
     fetched = _fetched(config, addresses) if addresses else {}
     for name in named:
@@ -122,9 +122,9 @@ def _named(
         try:
             if _is_address(name):
                 canonical(name)  # raises BadUrl with the reason
-            yield Given(name, url or name, made(_body(name, config.download_maxsize), url or name, now))
+            yield PageInput(name, url or name, made(_body(name, config.download_maxsize), url or name, now))
         except AggregatorError as error:
-            yield Given(name, url or name, None, str(error))
+            yield PageInput(name, url or name, None, str(error))
 
 
 def _is_address(name: str) -> bool:
@@ -139,20 +139,24 @@ def _is_of_the_web(name: str) -> bool:
 
 
 def _body(name: str, limit: int) -> bytes:
-    return files.inflated(sys.stdin.buffer, limit, "stdin") if name == STDIN else files.body(Path(name), limit)
+    return (
+        files.read_and_inflate(sys.stdin.buffer, limit, "stdin")
+        if name == STDIN
+        else files.read_page_file(Path(name), limit)
+    )
 
 
-def _fetched(config: Config, addresses: Sequence[str]) -> dict[str, Given]:
+def _fetched(config: Config, addresses: Sequence[str]) -> dict[str, PageInput]:
     """The pages at these addresses, fetched as a crawl does. A page that cannot be fetched has its error instead."""
     from aggregator.spiders import visit
 
-    found = {address: Given(address, address, None, "not fetched: it was stopped") for address in addresses}
+    found = {address: PageInput(address, address, None, "not fetched: it was stopped") for address in addresses}
 
     async def keep(ask: visit.Ask, address: str) -> None:
         try:
-            found[address] = Given(address, address, await ask(address))
+            found[address] = PageInput(address, address, await ask(address))
         except visit.NotHad as error:
-            found[address] = Given(address, address, None, f"not fetched: {error} {address}")
+            found[address] = PageInput(address, address, None, f"not fetched: {error} {address}")
 
     async def all_of_them(ask: visit.Ask) -> None:
         await asyncio.gather(*(keep(ask, address) for address in found))

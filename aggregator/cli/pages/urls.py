@@ -44,7 +44,7 @@ def _answer(line: jsonlines.Line) -> dict[str, Any]:
     try:
         if line.fields is None:
             raise BadInput(line.error)
-        pair = {name: jsonlines.text(line.fields, name) for name in ("a", "b")}
+        pair = {name: jsonlines.get_text(line.fields, name) for name in ("a", "b")}
         return {**pair, "same": _same(pair["a"], pair["b"])}
     except BadInput as error:
         return {"line": line.number, "error": str(error)}

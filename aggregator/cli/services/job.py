@@ -40,15 +40,15 @@ def job(
         aggregator job --due
     """
     from aggregator.schedule.timing.plan import Plan
-    from aggregator.schedule.work.chores import CHORES
+    from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS
 
     config = Config.load()
     is_told = bool(names) or sys.stderr.isatty()  # cron would send each line as a mail
     names = names or [name for name, every in config.jobs.items() if every and due]
-    unknown = [name for name in names if name not in CHORES]
+    unknown = [name for name in names if name not in MAINTENANCE_JOBS]
     if unknown or not (names or due):
         told = f"job {unknown[0]!r} is not known" if unknown else "no job is named; give one, or --due"
-        raise BadInput(f"{told}; there are {', '.join(CHORES)}")
+        raise BadInput(f"{told}; there are {', '.join(MAINTENANCE_JOBS)}")
     console = Console(stderr=True)
     log.start(console, config.log_level)
     with log.held(console) if due else nullcontext(), opened(config) as index:
@@ -64,22 +64,22 @@ def _did(name: str, index: "Index", config: Config, plan: "Plan | None", *, is_n
     plan: if given, the job is done only if it is due by this plan. is_told: print the result even if all is well.
     """
     from aggregator.index.leases.lease import Held
-    from aggregator.schedule.work.chores import do
+    from aggregator.schedule.work.maintenance import run_job
 
     def is_due(now: datetime) -> bool:
         return plan is None or any(one.name == name and one.due <= now for one in plan.jobs(index, now))
 
     if not is_due(datetime.now(UTC)):
-        queue.taken(index, name)
+        queue.mark_dequeued(index, name)
         if is_told:
             note(f"{name} is not due")
         return True
     try:
-        told = do(name, index, config, lambda: datetime.now(UTC), is_due)
+        told = run_job(name, index, config, lambda: datetime.now(UTC), is_due)
     except Held as other:
         if is_told:
             note(f"{other}; it is left alone")
         return True
     if is_told or told.is_failed:
-        data([f"{name}: {told.account}\n" if is_named else f"{told.account}\n"])
+        data([f"{name}: {told.summary}\n" if is_named else f"{told.summary}\n"])
     return not told.is_failed

@@ -32,14 +32,16 @@ def run(
 
         aggregator run --metrics 9100
     """
-    from aggregator.line.crawl import plan
-    from aggregator.schedule.children import Children
+    from aggregator.pipeline.crawl import plan
     from aggregator.schedule.daemon import Daemon
+    from aggregator.schedule.runner import JobRunner
 
     config = Config.load()
     log.start_dated("INFO")
     sites = plan(config).sites
-    daemon = Daemon(lambda: opened(config), lambda: plan(config), Children(config.crawl_limit_s), config.crawls_at_once)
+    daemon = Daemon(
+        lambda: opened(config), lambda: plan(config), JobRunner(config.crawl_limit_s), config.crawls_at_once
+    )
     for sign in (signal.SIGTERM, signal.SIGINT):
         signal.signal(sign, lambda *_: daemon.stop())
     note(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
@@ -51,11 +53,11 @@ def run(
 def _told(config: Config, host: str, port: int) -> Iterator[None]:
     """Serve metrics for a monitor while the block runs."""
     from aggregator.cli.services.schedule import lags
-    from aggregator.operations.metrics import Exposed
-    from aggregator.operations.metrics.exposed import listen
+    from aggregator.operations.metrics import MetricsExporter
+    from aggregator.operations.metrics.exporter import serve_metrics
 
     with opened(config) as index:
-        close = listen(Exposed(index, config.archive_dir, partial(lags, config)), host, port)
+        close = serve_metrics(MetricsExporter(index, config.archive_dir, partial(lags, config)), host, port)
         try:
             yield
         finally:

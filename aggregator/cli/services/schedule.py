@@ -16,7 +16,7 @@ from aggregator.text.days import Clock
 if TYPE_CHECKING:
     from aggregator.index.leases.lease import Lease
     from aggregator.schedule.job import Job
-    from aggregator.schedule.timing.past import Past
+    from aggregator.schedule.timing.history import JobRecord
 
 
 def schedule(
@@ -31,15 +31,15 @@ def schedule(
         aggregator schedule --format jsonl
     """
     from aggregator.index.leases.lease import held
-    from aggregator.line.crawl import plan
-    from aggregator.schedule.timing.past import Pasts
+    from aggregator.pipeline.crawl import plan
+    from aggregator.schedule.timing.history import JobHistory
 
     config = Config.load()
     clock = Clock.of(config.timezone)
     now = clock.now
     with opened(config) as index:
         jobs = plan(config).jobs(index, now)
-        pasts, leases = Pasts(index).all(), held(index, now)
+        pasts, leases = JobHistory(index).all(), held(index, now)
     rows = [_row(job, pasts.get(job.name), leases) for job in jobs]
     if form != "table":
         data(f"{jsonlines.dump(row)}\n" for row in rows)
@@ -47,7 +47,7 @@ def schedule(
         _print(rows, clock)
 
 
-def _row(job: "Job", past: "Past | None", leases: "Mapping[str, Lease]") -> dict[str, Any]:
+def _row(job: "Job", past: "JobRecord | None", leases: "Mapping[str, Lease]") -> dict[str, Any]:
     lease = leases.get(job.name)
     return {
         "job": job.name,
@@ -67,7 +67,7 @@ def _print(rows: list[dict[str, Any]], clock: Clock) -> None:
     from rich.table import Table
     from rich.text import Text
 
-    from aggregator.text.printable import plain
+    from aggregator.text.printable import sanitize
 
     table = Table(box=None, padding=(0, 2, 0, 0))
     for column in ("job", "due", "last", "by", "account"):
@@ -78,7 +78,7 @@ def _print(rows: list[dict[str, Any]], clock: Clock) -> None:
         by = f"at it: {row['held_by']}" if row["held_by"] else row["by"] or ""
         failed = f"failed {row['failures']} time{'s' if row['failures'] > 1 else ''}" if row["failures"] else ""
         account = "; ".join(filter(None, (failed, row["account"])))
-        cells = (row["job"], state, began, plain(by), plain(account))
+        cells = (row["job"], state, began, sanitize(by), sanitize(account))
         table.add_row(*(Text(cell) for cell in cells))
     console().print(table)
 
@@ -89,6 +89,6 @@ def _moment(text: str | None, clock: Clock) -> str:
 
 def lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
     """How far each job is behind. Raises BadSetting, IndexUnavailable."""
-    from aggregator.line.crawl import plan  # reads all sites, which only a monitor needs
+    from aggregator.pipeline.crawl import plan  # reads all sites, which only a monitor needs
 
     return plan(config).lags(index, now)

@@ -26,7 +26,7 @@ def serve(
         aggregator serve --host 0.0.0.0 --port 80
     """
     from aggregator.cli.services.schedule import lags
-    from aggregator.operations.metrics import Exposed
+    from aggregator.operations.metrics import MetricsExporter
     from aggregator.people import load
     from aggregator.sites.catalogue import outlet_names
     from aggregator.web.app import create
@@ -36,7 +36,7 @@ def serve(
     config = Config.load()
     log.start_dated(config.log_level)
     with listening(host, port) as requests, opened(config) as index, suppress(KeyboardInterrupt):
-        exposed = Exposed(index, config.archive_dir, partial(lags, config))
+        exposed = MetricsExporter(index, config.archive_dir, partial(lags, config))
         names = outlet_names(config.spider_modules)
         now = partial(Clock.of, config.timezone)
         desk = Desk(config, exposed.index, load(config.people_file), now, names=names)

@@ -25,11 +25,11 @@ def worker(
 
         aggregator worker --name second@%h
     """
-    from aggregator.schedule.tasks import work
+    from aggregator.schedule.tasks import run_worker
 
     config = Config.load()
     log.start_dated("INFO")
-    work(config, ("--hostname", name) if name else ())
+    run_worker(config, ("--hostname", name) if name else ())
 
 
 def beat() -> None:
@@ -41,7 +41,7 @@ def beat() -> None:
 
         aggregator beat
     """
-    from aggregator.line.crawl import plan
+    from aggregator.pipeline.crawl import plan
     from aggregator.schedule.beat import Beat
     from aggregator.schedule.tasks import Broker
 

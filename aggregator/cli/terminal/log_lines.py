@@ -7,8 +7,8 @@ import traceback
 from datetime import UTC, datetime
 from typing import Any
 
-from aggregator.line import run_name
-from aggregator.text.printable import plain
+from aggregator.pipeline import run_name
+from aggregator.text.printable import sanitize
 
 LONGEST = 2000  # characters of a message
 HIDDEN = "***"
@@ -41,7 +41,7 @@ class Lines(logging.Formatter):
         told: dict[str, Any] = {
             "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,
-            **_parts(hidden(plain(record.getMessage()))[:LONGEST]),
+            **_parts(hidden(sanitize(record.getMessage()))[:LONGEST]),
             "logger": record.name,
         }
         spider = getattr(getattr(record, "spider", None), "name", "")
@@ -77,6 +77,6 @@ def _value(text: str) -> str | int:
 def _error(error: BaseException) -> dict[str, Any]:
     frames = traceback.extract_tb(error.__traceback__)[-10:]
     return {
-        "error": hidden(plain(f"{type(error).__name__}: {error}"))[:LONGEST],
+        "error": hidden(sanitize(f"{type(error).__name__}: {error}"))[:LONGEST],
         "where": [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in frames],
     }

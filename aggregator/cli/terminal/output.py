@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import typer
 
 from aggregator.errors import BadInput
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 if TYPE_CHECKING:
     from rich.console import Console
@@ -18,7 +18,7 @@ WIDE = 160  # columns of a table that is written to a file or another program
 
 def lines(text: str) -> str:
     """Text that is safe to print, line by line."""
-    return "\n".join(plain(line) for line in text.split("\n"))
+    return "\n".join(sanitize(line) for line in text.split("\n"))
 
 
 def data(pieces: Iterable[str]) -> None:

@@ -10,8 +10,8 @@ from rich.live import Live
 from rich.table import Table
 
 from aggregator.drops import NoIndex
-from aggregator.operations.standing import ADVICE, WORDS, Standing, standing
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.site_status import ADVICE, STATUS_TEXTS, SiteStatus, site_status
 
 REFRESHES = 2  # times a second
 LEFT = {  # by counts of a tally
@@ -27,7 +27,7 @@ COLUMNS = ("discovered", "not\ndue", "fetched", "unchanged", "new", "changed", "
 
 
 @contextmanager
-def live(console: Console, tallies: Mapping[str, Tally]) -> Iterator[None]:
+def live(console: Console, tallies: Mapping[str, CrawlCounts]) -> Iterator[None]:
     """Show a table of the counts while the block runs. Shows nothing if the console is no terminal."""
     if not console.is_terminal:
         yield
@@ -36,10 +36,10 @@ def live(console: Console, tallies: Mapping[str, Tally]) -> Iterator[None]:
         yield
 
 
-def table(tallies: Mapping[str, Tally]) -> RenderableType:
+def table(tallies: Mapping[str, CrawlCounts]) -> RenderableType:
     """One row for each site, and a last one with the sums."""
     shown = Table(box=box.SIMPLE, padding=0, show_edge=False, show_footer=len(tallies) > 1)
-    total = Tally()
+    total = CrawlCounts()
     for tally in tuple(tallies.values()):
         total.add(tally)
     shown.add_column("site", footer="all", no_wrap=True)
@@ -50,12 +50,12 @@ def table(tallies: Mapping[str, Tally]) -> RenderableType:
     return shown
 
 
-def report(console: Console, tallies: Mapping[str, Tally]) -> None:
+def report(console: Console, tallies: Mapping[str, CrawlCounts]) -> None:
     """Print the summary at the end of a crawl."""
     if not tallies:
         console.print("no page in it")
         return
-    if len(tallies) > 1 and all(standing(tally) == "unreachable" for tally in tallies.values()):
+    if len(tallies) > 1 and all(site_status(tally) == "unreachable" for tally in tallies.values()):
         reasons = sum((tally.discovery_failed for tally in tallies.values()), Counter[str]())
         told = f"none of the {len(tallies)} sites answers, and nothing was fetched: {_counted(reasons)}"
         advice = "see that this machine has a network, or set PROXY if it is behind a proxy, then crawl again"
@@ -66,7 +66,7 @@ def report(console: Console, tallies: Mapping[str, Tally]) -> None:
         console.print(line, markup=False, highlight=False)
 
 
-def summary(tallies: Mapping[str, Tally]) -> Iterator[str]:
+def summary(tallies: Mapping[str, CrawlCounts]) -> Iterator[str]:
     """What the table does not show, one sentence a line: why pages were dropped or failed, and what is left to do."""
     yield from (f"{tally.held}; it is left alone" for tally in tallies.values() if tally.held)
     yield from standings(tallies)
@@ -86,21 +86,21 @@ def summary(tallies: Mapping[str, Tally]) -> Iterator[str]:
                 yield f"{site}: {count} {sentence}"
 
 
-def standings(tallies: Mapping[str, Tally]) -> Iterator[str]:
+def standings(tallies: Mapping[str, CrawlCounts]) -> Iterator[str]:
     """How many sites work, and which do not, with what to do about each kind; nothing if all of them work."""
-    found: dict[Standing, list[str]] = {}
+    found: dict[SiteStatus, list[str]] = {}
     for site, tally in sorted(tallies.items()):
-        if shown := standing(tally):
+        if shown := site_status(tally):
             found.setdefault(shown, []).append(site)
     if found.keys() <= {"works"}:
         return
     if works := found.pop("works", None):
         yield f"{len(works)} of {len(tallies)} sites work"
     for shown, sites in sorted(found.items()):
-        yield f"{WORDS[shown].format(since='')}: {', '.join(sites)}; {ADVICE[shown]}"
+        yield f"{STATUS_TEXTS[shown].format(since='')}: {', '.join(sites)}; {ADVICE[shown]}"
 
 
-def _cells(tally: Tally) -> tuple[str, ...]:
+def _cells(tally: CrawlCounts) -> tuple[str, ...]:
     counts = (tally.discovered, tally.not_due, tally.fetched, tally.unchanged, tally.new, tally.changed)
     return tuple(map(str, (*counts, tally.dropped.total() + tally.quarantined, tally.failed.total())))
 

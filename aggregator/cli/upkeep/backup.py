@@ -27,13 +27,13 @@ def backup(
 
         aggregator backup /mnt/backups/aggregator
     """
-    from aggregator.operations.backup import back_up
+    from aggregator.operations.backup import create_backup
 
     config = Config.load()
     log.start(Console(stderr=True), config.log_level)
     with opened(config) as index:
         with doing("copying the index") as progress:
-            made = back_up(index, config, folder, datetime.now(UTC), progress)
+            made = create_backup(index, config, folder, datetime.now(UTC), progress)
         if told := emptiness(index, config):  # as in a line of cron that is in another folder
             note(told)
     if sys.stderr.isatty():  # cron would send it as a mail each night
@@ -60,9 +60,9 @@ def restore(
     """
     from aggregator.operations import backup as backups
 
-    path = backups.latest(folder)
+    path = backups.find_latest_backup(folder)
     with doing(f"checking every byte of {path}"):
-        manifest = backups.checked(path)
+        manifest = backups.verify_backup(path)
     note(f"{path} is whole: {len(manifest.files)} files of {manifest.made:%Y-%m-%d %H:%M} UTC")
     if check:
         return

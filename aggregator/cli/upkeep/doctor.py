@@ -4,8 +4,8 @@ import typer
 from rich.text import Text
 
 from aggregator.cli.terminal.output import console
-from aggregator.line import doctor as checking
-from aggregator.text.printable import plain
+from aggregator.pipeline import doctor as checking
+from aggregator.text.printable import sanitize
 
 STYLES = {"ok": "green", "warn": "yellow", "bad": "bold red"}
 
@@ -23,9 +23,9 @@ def doctor() -> None:
     statuses = set()
     for finding in checking.findings():
         line = Text(f"{finding.status:<5}", STYLES[finding.status])
-        line.append(f"{finding.check:<11}{plain(finding.said)}", "")
+        line.append(f"{finding.check:<11}{sanitize(finding.said)}", "")
         if finding.advice:
-            line.append(f"; {plain(finding.advice)}", "bold")
+            line.append(f"; {sanitize(finding.advice)}", "bold")
         out.print(line)
         statuses.add(finding.status)
     if "bad" in statuses:

@@ -14,11 +14,11 @@ from aggregator.cli.terminal.output import confirm, data, doing, note
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.operations.takedown import forgotten
-from aggregator.operations.takedown.forgotten import Takedown
+from aggregator.operations.takedown import records
+from aggregator.operations.takedown.records import Takedown
 from aggregator.text import urls
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 
 def forget(
@@ -48,7 +48,7 @@ def forget(
     log.start(Console(stderr=True), config.log_level)
     with opened(config) as index:
         if show:
-            rows = [_row(one, Clock.of(config.timezone)) for one in forgotten.takedowns(index)]
+            rows = [_row(one, Clock.of(config.timezone)) for one in records.load_takedowns(index)]
             data(f"{row}\n" for row in rows)
             if not rows:
                 note("nothing was forgotten")
@@ -63,12 +63,12 @@ def forget(
 
 
 def _forget(config: Config, index: Index, asked: Takedown, is_dry: bool, is_agreed: bool) -> None:
-    from aggregator.operations.takedown.forget import forget as taken_out
+    from aggregator.operations.takedown.forget import take_down as taken_out
 
     if not is_dry:
         confirm(f"forget {asked.what} for ever?", is_agreed)
     with doing("looking through the archive") as progress:
-        account = taken_out(config, index, asked, is_dry=is_dry, told=progress)
+        account = taken_out(config, index, asked, dry_run=is_dry, progress=progress)
     counts = asdict(account)
     copies = counts.pop("copies")
     told = ", ".join(f"{number} {name}" for name, number in counts.items())
@@ -80,10 +80,10 @@ def _forget(config: Config, index: Index, asked: Takedown, is_dry: bool, is_agre
 
 
 def _lift(index: Index, asked: Takedown) -> None:
-    from aggregator.operations.takedown.target import let_in
+    from aggregator.operations.takedown.target import unblock_pages
 
-    lifted = forgotten.lift(index, asked.what, asked.at, asked.by, asked.reason)
-    let_in(index, lifted)
+    lifted = records.lift_takedown(index, asked.what, asked.at, asked.by, asked.reason)
+    unblock_pages(index, lifted)
     note(f"{lifted.what} may be crawled again")
 
 
@@ -91,14 +91,14 @@ def _asked(config: Config, index: Index, what: str, reason: str) -> Takedown:
     is_site = "/" not in what
     if is_site and not _is_known(config, index, what):
         raise BadInput(f"{what!r} is no site and no address; `aggregator sites list` shows the sites")
-    name = what if is_site else urls.canonical(urls.joined("", what) or what)
-    return Takedown(name, is_site, datetime.now(UTC), getpass.getuser(), plain(reason))
+    name = what if is_site else urls.canonical(urls.join_url("", what) or what)
+    return Takedown(name, is_site, datetime.now(UTC), getpass.getuser(), sanitize(reason))
 
 
 def _is_known(config: Config, index: Index, site: str) -> bool:
     """Whether this is the name of a site that has stories, is crawled now or was crawled before."""
     from aggregator.index.queries.nodes import Exact
-    from aggregator.line.crawl import known_sites
+    from aggregator.pipeline.crawl import known_sites
 
     has_stories = next(iter(index.scan(Exact("site", site))), None) is not None
     return has_stories or any(True for _ in index.noted(site)) or site in known_sites(config)
@@ -107,4 +107,4 @@ def _is_known(config: Config, index: Index, site: str) -> bool:
 def _row(one: Takedown, clock: Clock) -> str:
     when = one.at.astimezone(clock.zone)
     lifted = f"  (lifted {one.lifted.astimezone(clock.zone):%Y-%m-%d} by {one.lifted_by})" if one.lifted else ""
-    return f"{when:%Y-%m-%d %H:%M}  {plain(one.by)}  {plain(one.what)}  {plain(one.reason)}{plain(lifted)}".rstrip()
+    return f"{when:%Y-%m-%d %H:%M}  {sanitize(one.by)}  {sanitize(one.what)}  {sanitize(one.reason)}{sanitize(lifted)}".rstrip()

@@ -16,7 +16,7 @@ from aggregator.model import to_dict
 from aggregator.operations.health import Incident
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 SITE_FAILED = 3  # exit status: at least one site has a problem, as after a crawl
 
@@ -40,15 +40,15 @@ def health(
 
         aggregator health --tell --format json
     """
-    from aggregator.operations.health import failing, incidents, look, tell
+    from aggregator.operations.health import check_health, failing, load_incidents, send_notifications
 
     config, now = Config.load(), datetime.now(UTC)
     log.start(Console(stderr=True), config.log_level)
     with opened(config) as index:
-        look(index, now)
+        check_health(index, now)
         if send:
-            tell(index, config, now)
-        found = incidents(index)
+            send_notifications(index, config, now)
+        found = load_incidents(index)
         clock = Clock.of(config.timezone)
         early = failing(index, found, now, clock.zone)
         why = emptiness(index, config)
@@ -58,7 +58,7 @@ def health(
     elif shown:
         console().print(_table(shown, clock))
     for line in early:
-        said = f"{plain(line)}; it is no incident unless it lasts"
+        said = f"{sanitize(line)}; it is no incident unless it lasts"
         note(said) if form != "table" else data([f"{said}\n"])
     if any(one.is_open for one in found):
         raise typer.Exit(SITE_FAILED)
@@ -73,5 +73,5 @@ def _table(shown: list[Incident], clock: Clock) -> Table:
     for one in shown:
         ends = (one.opened, one.healed)
         since, healed = (f"{at.astimezone(clock.zone):%Y-%m-%d %H:%M}" if at else "" for at in ends)
-        table.add_row(plain(one.site), one.cause, since, healed, plain(one.detail))
+        table.add_row(sanitize(one.site), one.cause, since, healed, sanitize(one.detail))
     return table

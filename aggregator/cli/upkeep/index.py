@@ -8,7 +8,7 @@ import typer
 from aggregator.cli.arguments.opened import opened
 from aggregator.cli.terminal.output import data, doing, note
 from aggregator.config import Config
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 app = typer.Typer(name="index", no_args_is_help=True, help="Migrate, check, rebuild, compact and copy the index.")
 
@@ -64,7 +64,7 @@ def add(
 
         aggregator index add archive-of-2025.xlsx --site harbourpost
     """
-    from aggregator.line.records import add as added
+    from aggregator.pipeline.imports import add as added
 
     count, faults = 0, 0
     with opened(config := Config.load()) as index, doing("reading") as told:
@@ -93,7 +93,7 @@ def check() -> None:
 
     with doing("beginning") as told:
         faults = [*upkeep.check(Config.load(), told)]
-    data(f"{plain(fault.said)}; {fault.advice}\n" for fault in faults)
+    data(f"{sanitize(fault.said)}; {fault.advice}\n" for fault in faults)
     if faults:
         raise typer.Exit(1)
     data(["all is well\n"])

@@ -12,10 +12,10 @@ from aggregator.cli.arguments.options import Lines
 from aggregator.cli.terminal.output import console, data, note
 from aggregator.config import Config
 from aggregator.operations.health.quality import PAST_DAYS, RECENT_DAYS, SHARES, Quality
-from aggregator.operations.health.quality import quality as measured
+from aggregator.operations.health.quality import measure_quality as measured
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 SITE_FAILED = 3  # exit status: at least one site reads worse than before
 
@@ -65,11 +65,11 @@ def _table(told: tuple[Quality, ...]) -> Table:
     for one in told:
         pairs = [f"{getattr(one.recent, name):.0%} ({getattr(one.past, name):.0%})" for name in SHARES]
         table.add_row(
-            plain(one.site),
+            sanitize(one.site),
             f"{one.recent.stories} ({one.past.stories})",
             *pairs,
             f"{one.recent.words} ({one.past.words})",
             f"{sum(one.dropped.values())} of {one.pages}",
-            plain("; ".join(one.drifts)),
+            sanitize("; ".join(one.drifts)),
         )
     return table

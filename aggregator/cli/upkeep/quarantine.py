@@ -16,7 +16,7 @@ from aggregator.config import Config
 from aggregator.reading import charset
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import plain
+from aggregator.text.printable import sanitize
 
 MAX_CHARS = 4000  # characters of a page that are shown; --format json shows all of it
 app = typer.Typer(name="quarantine", no_args_is_help=True, help="Pages that could not be read, with their error.")
@@ -42,7 +42,7 @@ def list_unread(
         count += 1
         when = one.page.fetched.astimezone(clock.zone)
         row = (one.id, f"{when:%Y-%m-%d %H:%M}", one.page.site, one.page.url, one.error)
-        data(["  ".join(map(plain, row)) if form == "table" else jsonlines.dump(_fields(one)), "\n"])
+        data(["  ".join(map(sanitize, row)) if form == "table" else jsonlines.dump(_fields(one)), "\n"])
     if not count:
         note("nothing is in quarantine")
 
@@ -66,8 +66,8 @@ def show(
         data([jsonlines.dump(_fields(one) | {"text": text}), "\n"])
         return
     told = {name: value for name, value in _fields(one).items() if value}
-    data(f"{name}: {plain(str(value))}\n" for name, value in told.items())
-    data(["\n", *(f"{plain(line)}\n" for line in text[:MAX_CHARS].splitlines())])
+    data(f"{name}: {sanitize(str(value))}\n" for name, value in told.items())
+    data(["\n", *(f"{sanitize(line)}\n" for line in text[:MAX_CHARS].splitlines())])
     if len(text) > MAX_CHARS:
         note(f"{len(text) - MAX_CHARS} more characters; --format json has all of them")
 
@@ -87,7 +87,7 @@ def replay(
 
         aggregator quarantine replay 3fa9 77c0
     """
-    from aggregator.line.again.replay import replay as send
+    from aggregator.pipeline.reprocess.replay import replay as send
 
     config = Config.load()
     console = Console(stderr=True)

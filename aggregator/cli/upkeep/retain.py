@@ -24,7 +24,7 @@ def retain(
 
         aggregator retain
     """
-    from aggregator.operations.retention import retain as removed
+    from aggregator.operations.retention import apply_retention as removed
 
     config = Config.load()
     log.start(Console(stderr=True), config.log_level)
@@ -32,6 +32,6 @@ def retain(
         note("everything is kept for ever; set ARCHIVE_DAYS or INDEX_MONTHS in settings/operations.py")
         return
     with opened(config) as index:
-        gone = removed(index, config, datetime.now(UTC), is_dry=dry_run)
+        gone = removed(index, config, datetime.now(UTC), dry_run=dry_run)
     said = "would be removed" if dry_run else "removed"
     note(f"{said}: {gone.runs} runs of the archive ({readable(gone.size_bytes)}), {gone.stories} stories")

@@ -73,10 +73,10 @@ def test(name: Annotated[str, typer.Argument(metavar="NAME", help="Of the watch.
     for place in watch.places:
         try:
             Sender(config).send(message, place, key(place.text), now)
-            note(f"sent to {place.shown}")
+            note(f"sent to {place.display_name}")
         except NotDelivered as error:
             failed = True
-            note(f"not sent to {place.shown}: {error}")
+            note(f"not sent to {place.display_name}: {error}")
     if failed:
         raise typer.Exit(CHANNEL_FAILED)
 

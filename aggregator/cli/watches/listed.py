@@ -51,7 +51,7 @@ def import_(
 
     config, now, refused = Config.load(), datetime.now(UTC), 0
     with opened(config) as index:
-        for row in tables.read(file, COLUMNS, ("query",), note):
+        for row in tables.read_table(file, COLUMNS, ("query",), note):
             query = row.text("query")
             name = key(row.text("name") or query)  # without accents
             to = [one.strip() for text in row.fields.get("to", ("feed",)) for one in _PARTS.split(text) if one.strip()]
@@ -62,7 +62,7 @@ def import_(
                 add(index, watch)
                 data([f"{watch.name}\n"])
             except AggregatorError as error:
-                note(f"line {row.line}: {row.fault or error}")
+                note(f"line {row.line}: {row.error or error}")
                 refused += 1
     if refused:
         raise typer.Exit(REFUSED)

@@ -89,7 +89,7 @@ def shown_keys(name: Name) -> None:
 
     with opened(Config.load()) as index:
         watch, key = named(index, name), keys(index, name)
-    data(f"{key(place.text)}  {place.shown}\n" for place in watch.places if place.kind == "webhook")
+    data(f"{key(place.text)}  {place.display_name}\n" for place in watch.places if place.kind == "webhook")
 
 
 @app.command()
@@ -145,7 +145,7 @@ def _table(found: "tuple[Watch, ...]", last: Mapping[str, str]) -> None:
     for head in ("name", "query", "pace", "quiet", "last message", "to"):
         table.add_column(head)
     for watch in found:
-        places = ", ".join(place.shown for place in watch.places)
+        places = ", ".join(place.display_name for place in watch.places)
         pace = f"{watch.pace} (paused)" if watch.is_paused else watch.pace
         table.add_row(watch.name, watch.query, pace, watch.quiet, last.get(watch.name, "none yet"), places)
     console().print(table)
