@@ -1,79 +1,63 @@
-"""The command line: `aggregator COMMAND`. It only translates between a terminal and the other folders."""
+"""The `aggregator` command. This package only parses arguments and prints results; the other packages do the work."""
 
 import errno
-import gc
 import io
 import os
 import sys
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
-from aggregator.cli.compiled import kept
+from aggregator.cli.program import app as app
+from aggregator.cli.terminal.output import print_message
 from aggregator.errors import AggregatorError
-
-if TYPE_CHECKING:
-    from aggregator.cli.program import app as app
-else:
-    from aggregator.moved import first_used
-
-    __getattr__ = first_used(__name__, {"app": "program"})
-
-YOUNG = 50_000  # new objects before the collector looks for garbage; with Python's 700 a command takes a tenth longer
 
 
 def main() -> None:
-    """The console script. An error is printed as one sentence on stderr, with exit status 1 and never a traceback."""
-    os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "true")  # looking for plugins takes 20 ms
+    """Run a command. An error is printed to stderr as one line, with exit status 1.
+
+    If AGGREGATOR_DEBUG is set, the error is raised instead, so that Python prints the traceback.
+    """
+    if os.name == "nt":  # checked before a command imports fcntl
+        sys.exit("aggregator: Windows is not supported; use Linux, for example in WSL or a container")
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", errors="replace")
-    gc.set_threshold(YOUNG, 20, 20)
-    gc.disable()  # until the command is imported: nothing of its modules is garbage
     try:
-        with kept():
-            _run()
-    except AggregatorError as error:
-        _say(error)
+        app(prog_name="aggregator")
     except Exception as error:
         if os.environ.get("AGGREGATOR_DEBUG"):
             raise
-        _say(_unforeseen(error))
+        _exit_with_error(_format_error(error))
     finally:
-        if lost := _flush():
-            _say(lost)
+        if flush_error := _flush_stdout():
+            _exit_with_error(flush_error)
 
 
-def _run() -> None:
-    from aggregator.cli.program import app
-
-    app(prog_name="aggregator")
-
-
-def _say(error: object) -> NoReturn:
-    from aggregator.cli.terminal.output import note
-
-    lost = _flush()
-    note(f"aggregator: {lost or error}")
+def _exit_with_error(message: str) -> NoReturn:
+    flush_error = _flush_stdout()
+    print_message(f"aggregator: {flush_error or message}")
     sys.exit(1)
 
 
-def _unforeseen(error: Exception) -> str:
+def _format_error(error: Exception) -> str:
+    if isinstance(error, AggregatorError):
+        return str(error)
     if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
-        where = repr(str(error.filename)) if error.filename else "the output"
-        return f"{where} cannot be written ({error.strerror}); make room"
+        target = repr(str(error.filename)) if error.filename else "the output"
+        return f"{target} cannot be written ({error.strerror}); free some disk space"
     if isinstance(error, OSError) and error.filename and error.strerror:
-        return f"{str(error.filename)!r}: {error.strerror}; see that it may be read and written"
-    told = f"{type(error).__name__}: {error}"
-    return f"this should not happen ({told}); AGGREGATOR_DEBUG=1 shows where, please report it"
+        return f"{str(error.filename)!r}: {error.strerror}; check the path and its permissions"
+    summary = f"{type(error).__name__}: {error}"
+    return f"unexpected error ({summary}); run with AGGREGATOR_DEBUG=1 for a traceback, and please report it"
 
 
-def _flush() -> str:
-    """Write what is left in the buffer. Returns what is wrong if that is impossible, and the rest is thrown away.
+def _flush_stdout() -> str:
+    """Flush stdout. If that fails, discard the buffered output and return an error message.
 
-    It is no error if the reader has gone, as in `| head`.
+    A closed pipe, as in `| head`, is not an error.
     """
     try:
         sys.stdout.flush()
     except OSError as error:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        return "" if isinstance(error, BrokenPipeError) else _unforeseen(error)
+        return "" if isinstance(error, BrokenPipeError) else _format_error(error)
     return ""

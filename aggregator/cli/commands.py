@@ -1,11 +1,8 @@
-"""The commands. Each is imported when it is called: importing all of them takes longer than most commands do."""
+"""The table of commands. A command is imported only when it runs, so that it doesn't load what the others need."""
 
-import ast
-import gc
 from collections.abc import Iterator, MutableMapping
 from functools import cache
 from importlib import import_module
-from pathlib import Path
 from typing import Any, Final
 
 import typer
@@ -13,47 +10,51 @@ import typer.main
 from typer.core import TyperCommand, TyperGroup
 
 MARKUP: Final = "markdown"
-MODULES: Final = {  # command: its module, in the order of the help
-    "demo": "crawling.demo",
-    "crawl": "crawling.crawl",
-    "run": "services.run",
-    "schedule": "services.schedule",
-    "job": "services.job",
-    "worker": "services.worker",
-    "beat": "services.worker",
-    "replay": "crawling.replay",
-    "quarantine": "upkeep.quarantine",
-    "search": "finding.search",
-    "read": "pages.read",
-    "story": "finding.story",
-    "stats": "finding.stats",
-    "quality": "upkeep.quality",
-    "health": "upkeep.health",
-    "digest": "finding.digest",
-    "watch": "watches.watch",
-    "trending": "finding.trending",
-    "export": "finding.export",
-    "forget": "upkeep.forget",
-    "retain": "upkeep.retain",
-    "backup": "upkeep.backup",
-    "restore": "upkeep.backup",
-    "attributions": "pages.attributions",
-    "serve": "services.serve",
-    "mcp": "services.mcp",
-    "keys": "upkeep.keys",
-    "doctor": "upkeep.doctor",
-    "init": "crawling.init",
-    "people": "gazetteer.people",
-    "sites": "crawling.sites",
-    "duplicates": "finding.duplicates",
-    "clusters": "events.clusters",
-    "index": "upkeep.index",
-    "urls": "pages.urls",
+
+# Name: ("module:attribute" below aggregator.cli, its line in `aggregator --help`). The attribute is a function or a
+# Typer app, and a test checks that its own help starts with the same line.
+COMMANDS: Final = {
+    "demo": (
+        "crawling.demo:run_demo",
+        "Crawl four fictional outlets on this machine, then show a search and a digest.",
+    ),
+    "crawl": ("crawling.crawl:crawl_sites", "Crawl sites and index their new and changed stories."),
+    "run": ("services.run:run_scheduler", "Run scheduled crawls, digests, alerts and other jobs until stopped."),
+    "schedule": ("services.schedule:show_schedule", "Show when each job is due and the result of its last run."),
+    "job": ("services.job:run_jobs", "Run jobs such as digest, alerts or newcomers now."),
+    "worker": ("services.worker:start_worker", "Start a worker that runs jobs from the BROKER queue."),
+    "beat": ("services.worker:start_beat", "Send jobs to the BROKER queue when they are due."),
+    "replay": ("crawling.replay:replay_archive", "Run archived pages through the pipeline again, without fetching."),
+    "quarantine": ("maintenance.quarantine:app", "Inspect, retry or delete pages that could not be processed."),
+    "search": ("stories.search:search_stories", "Search the indexed stories."),
+    "read": ("pages.read:read_pages", "Show what the pipeline extracts from pages, without storing them."),
+    "story": ("stories.story:show_story", "Show a story with its metadata, people and revisions."),
+    "stats": ("stories.stats:show_stats", "Show statistics for the index, the archive and the gazetteer."),
+    "quality": ("maintenance.quality:show_quality", "Compare each site's recent extraction quality with its history."),
+    "health": ("maintenance.health:show_health", "Check all sites and list their open incidents."),
+    "digest": ("stories.digest:app", "Write the daily digest: top events, trending people and corrections."),
+    "watch": ("watches.watch:app", "Manage watches: saved searches that send alerts by mail, webhook, feed or file."),
+    "trending": ("stories.trending:show_trending", "List celebrities who are in the news more than usual."),
+    "export": ("stories.export:export_stories", "Export stories as JSON Lines, JSON, CSV, TSV or an Excel workbook."),
+    "forget": ("maintenance.forget:forget_stories", "Permanently delete a story or a whole site, and block it."),
+    "retain": ("maintenance.retain:delete_expired", "Delete data older than ARCHIVE_DAYS and INDEX_MONTHS."),
+    "backup": ("maintenance.backup:make_backup", "Back up the index, the archive, the digests and the project."),
+    "restore": ("maintenance.backup:restore_backup", "Verify a backup and restore it into an empty project."),
+    "attributions": ("pages.attributions:find_credits", "Find the outlets that texts credit, and label their claims."),
+    "serve": ("services.serve:serve_web", "Serve the web pages, the API and the feeds."),
+    "mcp": ("services.mcp:serve_mcp", "Give AI assistants read-only access through the Model Context Protocol."),
+    "keys": ("maintenance.keys:app", "Manage the API keys that allow write access."),
+    "doctor": ("maintenance.doctor:run_checks", "Check the settings, gazetteer, sites, index, archive and disk space."),
+    "init": ("crawling.init:create_project", "Create a project with its own settings, pipelines and spiders."),
+    "people": ("gazetteer.people:app", "Look up and edit the gazetteer of people, and tag texts."),
+    "sites": ("crawling.sites:app", "List, check and add sites."),
+    "duplicates": ("stories.duplicates:app", "Detect duplicate texts."),
+    "clusters": ("events.clusters:app", "List and inspect events: clusters of stories about the same news."),
+    "index": ("maintenance.index:app", "Import stories, and migrate, check, rebuild, compact or copy the index."),
+    "urls": ("pages.urls:app", "Check whether URLs point to the same page."),
 }
-NAMES: Final = tuple(MODULES)
 
-
-_OTHER_NAMES = {  # of formats, options and commands. A command that has such a name itself keeps it
+_SYNONYMS = {  # of formats, options and commands; a real option or command with such a name takes precedence
     "markdown": ("md",),
     "text": ("txt",),
     "html": ("htm",),
@@ -74,83 +75,81 @@ _OTHER_NAMES = {  # of formats, options and commands. A command that has such a 
     "list": ("ls",),
     "clusters": ("events",),
 }
-_ALSO_CALLED = {other: name for name, others in _OTHER_NAMES.items() for other in others}
+_CANONICAL_NAMES = {synonym: name for name, synonyms in _SYNONYMS.items() for synonym in synonyms}
 
 
-def normal(word: str) -> str:
-    """The usual spelling of a command, an option or its value: `json` for JSON, `markdown` for md."""
-    return _ALSO_CALLED.get(word.lower(), word.lower())
+def normalize_token(word: str) -> str:
+    """The canonical spelling of a command, an option or a choice: `json` for JSON, `markdown` for md."""
+    return _CANONICAL_NAMES.get(word.lower(), word.lower())
 
 
-class Commands(MutableMapping[str, Any]):
-    """Maps a command's name to the command. Its module offers it as a function of the same name, or as `app`."""
+def command_summary(name: str) -> str:
+    """The line about a command in `aggregator --help`."""
+    _, summary = COMMANDS[name]
+    return summary
+
+
+class LazyCommands(MutableMapping[str, Any]):
+    """Maps names to commands, and imports each command on first access."""
 
     def __init__(self) -> None:
-        self._made: dict[str, Any] = dict.fromkeys(NAMES)
+        self._loaded: dict[str, Any] = dict.fromkeys(COMMANDS)
 
     def __getitem__(self, name: str) -> Any:
-        if self._made[name] is None:
-            self._made[name] = _command(name)
-        return self._made[name]
+        if self._loaded[name] is None:
+            self._loaded[name] = _load_command(name)
+        return self._loaded[name]
 
     def __setitem__(self, name: str, command: Any) -> None:
-        self._made[name] = command
+        self._loaded[name] = command
 
     def __delitem__(self, name: str) -> None:
-        del self._made[name]
+        del self._loaded[name]
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._made)
+        return iter(self._loaded)
 
     def __len__(self) -> int:
-        return len(self._made)
+        return len(self._loaded)
 
 
-class OnDemand(TyperGroup):
-    """The group of all commands, which imports a command when it is called. `help COMMAND` is `COMMAND --help`."""
+class LazyGroup(TyperGroup):
+    """The top-level group, which imports only the command that runs."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(**options | {"commands": None})
-        self.commands = Commands()
+        self.commands = LazyCommands()
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        """Read `help COMMAND` as `COMMAND --help`. Say where an option belongs that stands before its command."""
-        ours = {name for option in self.get_params(ctx) for name in option.opts}
-        command = next((one for one in args if one in self.commands), None)
-        if command and args[0].startswith("-") and args[0].partition("=")[0] not in ours:
-            raise typer.BadParameter(f"{args[0]} belongs behind the command: aggregator {command} … {args[0]} …")
-        return super().parse_args(ctx, [*args[1:], "--help"] if args[:1] == ["help"] else args)
+        """Treat `help COMMAND` as `COMMAND --help`, and explain the mistake if an option precedes its command."""
+        own_options = {name for option in self.get_params(ctx) for name in option.opts}
+        command = next((arg for arg in args if arg in COMMANDS), None)
+        if command and args[0].startswith("-") and args[0].partition("=")[0] not in own_options:
+            raise typer.BadParameter(f"{args[0]} must come after the command: aggregator {command} … {args[0]} …")
+        if args[:1] == ["help"]:
+            args = [*args[1:], "--help"]
+        return super().parse_args(ctx, args)
 
     def format_help(self, ctx: Any, formatter: Any) -> None:
-        """Write the help. The text on each command is read from its module, which is not imported."""
-        real, self.commands = self.commands, {name: TyperCommand(name, help=told(name)) for name in NAMES}
+        """List the commands from the table, without importing them."""
+        commands = self.commands
+        self.commands = {name: TyperCommand(name, help=command_summary(name)) for name in COMMANDS}
         try:
             super().format_help(ctx, formatter)
         finally:
-            self.commands = real
-
-
-def told(name: str) -> str:
-    """The text of the help on a command: the `help` of its module's `app`, or else the docstring of its function."""
-    file = Path(__file__).parent / f"{MODULES[name].replace('.', '/')}.py"
-    module = ast.parse(file.read_text(encoding="utf-8"))
-    for node in module.body:
-        if isinstance(node, ast.Assign) and isinstance(node.value, ast.Call) and ast.unparse(node.targets[0]) == "app":
-            for option in node.value.keywords:
-                if option.arg == "help":
-                    return str(ast.literal_eval(option.value))
-    functions = (node for node in module.body if isinstance(node, ast.FunctionDef) and node.name == name)
-    return next(filter(None, map(ast.get_docstring, functions)), "")
+            self.commands = commands
 
 
 @cache
-def _command(name: str) -> Any:
-    module = import_module(f"aggregator.cli.{MODULES[name]}")
-    gc.freeze()  # a collector need not look through the modules
-    gc.enable()
+def _load_command(name: str) -> Any:
+    """Import a command. Its module may define COMMAND_CLASS to customise argument parsing."""
+    path, _ = COMMANDS[name]
+    module_name, _, attribute = path.partition(":")
+    module = import_module(f"aggregator.cli.{module_name}")
+    target = getattr(module, attribute)
     group = typer.Typer(rich_markup_mode=MARKUP)
-    if hasattr(module, "app"):
-        group.add_typer(module.app)
+    if isinstance(target, typer.Typer):
+        group.add_typer(target)
     else:
-        group.command(cls=getattr(module, "Command", None))(getattr(module, name))
+        group.command(name, cls=getattr(module, "COMMAND_CLASS", None))(target)
     return typer.main.get_group(group).commands[name]

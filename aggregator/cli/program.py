@@ -1,24 +1,24 @@
-"""The program as typer knows it: its own options, and all commands."""
+"""The top-level Typer app and its options."""
 
 from typing import Annotated
 
 import typer
 
-from aggregator.cli.commands import MARKUP, OnDemand, normal
+from aggregator.cli.commands import MARKUP, LazyGroup, normalize_token
 from aggregator.version import __version__
 
 app = typer.Typer(
     name="aggregator",
-    cls=OnDemand,
+    cls=LazyGroup,
     no_args_is_help=True,
     pretty_exceptions_enable=False,
     rich_markup_mode=MARKUP,
-    context_settings={"help_option_names": ["-h", "--help"], "token_normalize_func": normal},
+    context_settings={"help_option_names": ["-h", "--help"], "token_normalize_func": normalize_token},
 )
 
 
-def _version(is_asked: bool) -> None:
-    if is_asked:
+def _print_version(requested: bool) -> None:
+    if requested:
         print(f"aggregator {__version__}")
         raise typer.Exit
 
@@ -26,11 +26,11 @@ def _version(is_asked: bool) -> None:
 @app.callback()
 def program(
     version: Annotated[
-        bool, typer.Option("--version", callback=_version, is_eager=True, help="Say the version, and stop.")
+        bool, typer.Option("--version", callback=_print_version, is_eager=True, help="Show the version and exit.")
     ] = False,
 ) -> None:
-    """Celebrity news from many sites: crawl them, search by celebrity, read the digest of a day.
+    """Crawl celebrity news sites, search the stories by celebrity, and build a daily digest.
 
-    The settings are those of the nearest folder upward that has scrapy.cfg, settings/ and pipelines/,
-    else the ones that come with the program; AGGREGATOR_NAME in the environment wins over setting NAME.
+    Settings come from the nearest directory, at or above the current one, that contains scrapy.cfg, settings/ and
+    pipelines/. Outside a project, the defaults apply. The environment variable AGGREGATOR_NAME overrides setting NAME.
     """

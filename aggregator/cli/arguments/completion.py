@@ -1,43 +1,42 @@
-"""The suggestions of the shell when a user presses Tab."""
+"""Tab completion of site names and celebrities."""
 
 import re
 from collections.abc import Iterator
 from importlib.util import find_spec
 from pathlib import Path
 
+from aggregator.cli.arguments.names import PersonLookup
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
+from aggregator.search.suggest import Suggester
 
-_NAME = re.compile(r'^    name = "([^"\n]+)"', re.MULTILINE)  # the name of a site in its spec
+_SPIDER_NAME = re.compile(r'^    name = "([^"\n]+)"', re.MULTILINE)
 
 
-def sites(incomplete: str) -> list[str]:
-    """Names of sites that begin with this text.
-
-    They are read from the files of the specs: importing these takes half a second.
-    """
+def complete_site(incomplete: str) -> list[str]:
+    """The site names that start with this text."""
     try:
-        return sorted(name for name in _names() if name.startswith(incomplete))
+        return sorted(name for name in _scan_site_names() if name.startswith(incomplete))
     except (AggregatorError, ImportError, OSError):
         return []
 
 
-def celebrities(incomplete: str) -> list[tuple[str, str]]:
-    """(id, name) of the celebrities of whom any name begins with this text."""
-    from aggregator.cli.arguments.names import Names
-    from aggregator.search.suggest import Suggester
-
+def complete_celebrity(incomplete: str) -> list[tuple[str, str]]:
+    """(id, name) of the celebrities with an alias that starts with this text."""
     try:
-        suggester = Suggester(Names(Config.load()).gazetteer)
+        suggester = Suggester(PersonLookup(Config.load()).gazetteer)
     except AggregatorError:
         return []
-    found = suggester.suggest(incomplete.replace("-", " "))
-    return [(one.value, one.text) for one in found if one.kind == "celebrity"]
+    suggestions = suggester.suggest(incomplete.replace("-", " "))
+    return [(suggestion.value, suggestion.text) for suggestion in suggestions if suggestion.kind == "celebrity"]
 
 
-def _names() -> Iterator[str]:
+def _scan_site_names() -> Iterator[str]:
+    """Search the spiders' files for their names. Importing them would delay every Tab press by half a second."""
     for module in Config.load().spider_modules:
-        found = find_spec(module)
-        for folder in found.submodule_search_locations or () if found else ():
+        spec = find_spec(module)
+        if spec is None:
+            continue
+        for folder in spec.submodule_search_locations or ():
             for path in Path(folder).glob("*.py"):
-                yield from _NAME.findall(path.read_text(encoding="utf-8"))
+                yield from _SPIDER_NAME.findall(path.read_text(encoding="utf-8"))

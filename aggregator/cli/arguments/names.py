@@ -1,94 +1,92 @@
-"""Finds the people whom names in arguments mean. The gazetteer is read when the first name is looked up."""
+"""Resolves names on the command line to people in the gazetteer."""
 
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from aggregator.config import Config
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.model import Person
+from aggregator.people import load
+from aggregator.people.gazetteer import Gazetteer
+from aggregator.people.spelling.fold import folds, key
+from aggregator.search.lookup import meant
 
-if TYPE_CHECKING:
-    from aggregator.people.gazetteer import Gazetteer
-
-LONGEST = 100  # characters of an unknown name that a message repeats
-MOST_PARTLY = 20  # people who are shown for a part of a name
-NEAREST = 3  # known names that are offered in place of an unknown one
+MAX_NAME_CHARS = 100  # of a name that is repeated in an error message
+MAX_PARTIAL_MATCHES = 20
+MAX_SUGGESTIONS = 3
 
 
-class Names:
-    """Finds the people whom a name means."""
+class PersonLookup:
+    """Looks up people by alias or id. The gazetteer is loaded on first use, because many commands never need it."""
 
-    def __init__(self, config: Config, *, keeps: bool = True) -> None:
-        """keeps: as of `people.load`."""
+    def __init__(self, config: Config, *, write_cache: bool = True) -> None:
+        """write_cache: whether to cache the gazetteer, which is pointless if it is about to be edited."""
         self._config = config
-        self._keeps = keeps
+        self._write_cache = write_cache
 
     @cached_property
-    def gazetteer(self) -> "Gazetteer":
-        """Everybody who is known, including the user's own people. Raises BadGazetteer."""
-        from aggregator.people import load  # reading it takes longer than most searches
+    def gazetteer(self) -> Gazetteer:
+        """The built-in people and the project's own. Raises BadGazetteer."""
+        return load(self._config.people_file, keeps=self._write_cache)
 
-        return load(self._config.people_file, keeps=self._keeps)
-
-    def people(self, name: str) -> tuple[Person, ...]:
-        """The people whom an alias or an id means, the best known first. Empty if the name is unknown."""
+    def find_people(self, name: str) -> tuple[Person, ...]:
+        """The people with this alias or id, most famous first. Empty if the name is unknown."""
         return self.gazetteer.known(name)
 
-    def ids(self, name: str) -> tuple[str, ...]:
-        """The ids with which stories about these people are tagged. Ids that were merged into theirs are among them."""
+    def find_ids(self, name: str) -> tuple[str, ...]:
+        """The ids under which stories about these people are tagged, including ids that were merged into theirs."""
         return self.gazetteer.meant(name)
 
     def is_settled(self, name: str) -> bool:
-        """Whether somebody is known by the name, or it was decided that nobody is."""
+        """Whether the name is in the gazetteer, or was rejected as not being a person."""
         return self.gazetteer.is_settled(name)
 
-    def shown(self, slug: str) -> str:
-        """The name of the person with this id. Returns the id if the gazetteer no longer has the person."""
+    def display_name(self, person_id: str) -> str:
+        """The person's name, or the id itself if the person is no longer in the gazetteer."""
         try:
-            return self.gazetteer.person(slug).name
+            return self.gazetteer.person(person_id).name
         except UnknownPerson:
-            return slug
+            return person_id
 
-    def unknown(self, name: str) -> UnknownPerson:
-        """The error for an unknown name. Its message offers the nearest known names."""
-        near = self.nearest(name)
-        hint = f"did you mean {' or '.join(near)}?" if near else "add the person with `aggregator people add`"
-        return UnknownPerson(f"celebrity {name[:LONGEST]!r} is not known; {hint}")
+    def unknown_name_error(self, name: str) -> UnknownPerson:
+        """An error that suggests similar names."""
+        similar = self.similar_names(name)
+        hint = f"did you mean {' or '.join(similar)}?" if similar else "add the person with `aggregator people add`"
+        return UnknownPerson(f"unknown celebrity {name[:MAX_NAME_CHARS]!r}; {hint}")
 
-    def wanted(self, name: str) -> tuple[Person, ...]:
-        """The same as `people`, but raises UnknownPerson if there is nobody."""
-        found = self.people(name)
-        if not found:
-            raise self.unknown(name)
-        return found
+    def require_people(self, name: str) -> tuple[Person, ...]:
+        """Like `find_people`, but raises UnknownPerson if there are none."""
+        people = self.find_people(name)
+        if not people:
+            raise self.unknown_name_error(name)
+        return people
 
-    def wanted_ids(self, name: str) -> tuple[str, ...]:
-        """The same as `ids`, also of several names in one text. Raises UnknownPerson if one is unknown."""
-        from aggregator.search.lookup import meant  # with all that a query needs
+    def require_ids(self, name: str) -> tuple[str, ...]:
+        """Like `find_ids`, but accepts several names in one string, and raises UnknownPerson if any is unknown."""
+        ids_per_name = meant(name, self.gazetteer)
+        if not ids_per_name:
+            raise self.unknown_name_error(name)
+        return tuple(person_id for ids in ids_per_name for person_id in ids)
 
-        found = meant(name, self.gazetteer)
-        if not found:
-            raise self.unknown(name)
-        return tuple(slug for ids in found for slug in ids)
+    def find_partial_matches(self, name: str) -> tuple[Person, ...]:
+        """The people with an alias that contains all of these words, most famous first."""
+        words = set(key(name).split())
+        if not words:
+            return ()
+        outlines = list(self.gazetteer.outlines.values())
+        owners = [outline for outline in outlines for _ in outline.names]
+        aliases = folds([alias for outline in outlines for alias in outline.names])  # normalised in one batch
+        matches = {owner.slug: owner for owner, alias in zip(owners, aliases, strict=True) if words <= {*alias.split()}}
+        ranked = sorted(matches.values(), key=lambda outline: (-outline.fame, outline.names[0]))
+        return tuple(self.gazetteer.person(outline.slug) for outline in ranked[:MAX_PARTIAL_MATCHES])
 
-    def partly(self, name: str) -> tuple[Person, ...]:
-        """The people who have all of these words in one of their names, the best known first: "quill"."""
-        from aggregator.people.spelling.fold import folds, key
+    def require_one(self, name: str) -> Person:
+        """The only person with this name. Raises UnknownPerson, or BadInput if the name is ambiguous."""
+        people = self.require_people(name)
+        if len(people) > 1:
+            ids = ", ".join(person.id for person in people)
+            raise BadInput(f"{name[:MAX_NAME_CHARS]!r} matches {len(people)} people; use one of the ids {ids}")
+        return people[0]
 
-        words, outlines = set(key(name).split()), list(self.gazetteer.outlines.values())
-        forms = iter(folds([spelling for outline in outlines for spelling in outline.names]))
-        found = [one for one in outlines if [*filter(words.issubset, (next(forms).split() for _ in one.names))]]
-        found.sort(key=lambda one: (-one.fame, one.names[0]))
-        return tuple(self.gazetteer.person(one.slug) for one in found[:MOST_PARTLY]) if words else ()
-
-    def one(self, name: str) -> Person:
-        """The only person whom a name means. Raises UnknownPerson, or BadInput if it means several."""
-        found = self.wanted(name)
-        if len(found) > 1:
-            ids = ", ".join(person.id for person in found)
-            raise BadInput(f"{name[:LONGEST]!r} means {len(found)} people; give one of the ids {ids}")
-        return found[0]
-
-    def nearest(self, name: str) -> tuple[str, ...]:
-        """Known names that look like this one, the most similar first."""
-        return self.gazetteer.nearest(name, NEAREST)
+    def similar_names(self, name: str) -> tuple[str, ...]:
+        """Names in the gazetteer that are spelled similarly, closest first."""
+        return self.gazetteer.nearest(name, MAX_SUGGESTIONS)

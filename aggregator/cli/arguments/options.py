@@ -1,11 +1,11 @@
-"""Options that several commands share: which stories, which people, which channels."""
+"""Options and arguments that several commands share."""
 
 from pathlib import Path
 from typing import Annotated, Literal
 
 import typer
 
-from aggregator.cli.arguments import completion
+from aggregator.cli.arguments.completion import complete_celebrity, complete_site
 
 Celebrities = Annotated[
     list[str] | None,
@@ -13,13 +13,13 @@ Celebrities = Annotated[
         "--celebrity",
         "-c",
         metavar="NAME",
-        help="Who is named, by any alias; repeated: all of them.",
-        autocompletion=completion.celebrities,
+        help="Only stories that mention this person, by any alias. Repeat to require several people.",
+        autocompletion=complete_celebrity,
     ),
 ]
-Whom = Annotated[
+PersonName = Annotated[
     list[str],
-    typer.Argument(metavar="NAME", help="Any alias of the person, or the id.", autocompletion=completion.celebrities),
+    typer.Argument(metavar="NAME", help="The person's name, alias or id.", autocompletion=complete_celebrity),
 ]
 Sites = Annotated[
     list[str] | None,
@@ -27,39 +27,55 @@ Sites = Annotated[
         "--site",
         "-s",
         metavar="SITE",
-        help="Where it was published; repeated: any of them.",
-        autocompletion=completion.sites,
+        help="Only stories from this site. Can be repeated.",
+        autocompletion=complete_site,
     ),
 ]
+SiteNames = Annotated[
+    list[str] | None,
+    typer.Argument(metavar="SITE", help="Site names. Default: all sites.", autocompletion=complete_site),
+]
 Authors = Annotated[
-    list[str] | None, typer.Option("--author", metavar="NAME", help="Who wrote it; repeated: any of them.")
+    list[str] | None, typer.Option("--author", metavar="NAME", help="Only stories by this author. Can be repeated.")
 ]
 Languages = Annotated[
-    list[str] | None, typer.Option("--language", metavar="CODE", help='Its language, as "en"; repeated: any of them.')
+    list[str] | None,
+    typer.Option("--language", metavar="CODE", help='Only stories in this language, such as "en". Can be repeated.'),
 ]
 Since = Annotated[
-    str | None, typer.Option("--since", metavar="DATE", help='Published then or later: 2026-11-05, "2 weeks ago".')
+    str | None,
+    typer.Option("--since", metavar="DATE", help='Published on or after this date: 2026-11-05, "2 weeks ago".'),
 ]
 Until = Annotated[
-    str | None, typer.Option("--until", metavar="DATE", help="Published before; a day counts to its end: yesterday.")
+    str | None,
+    typer.Option("--until", metavar="DATE", help="Published before this time. A date includes the whole day."),
 ]
-
 Channels = Annotated[
     list[str] | None,
-    typer.Option("--to", metavar="CHANNEL", help="mail:ada@example.org, https://…, file:DIR or feed; may be repeated."),
+    typer.Option(
+        "--to",
+        metavar="CHANNEL",
+        help="Where to send alerts: mail:ADDRESS, https://…, file:DIR or feed. Can be repeated.",
+    ),
 ]
-
-Lines = Annotated[
+IndexAddress = Annotated[
+    str | None, typer.Option("--index", metavar="INDEX", help="Use this index instead of the INDEX setting.")
+]
+ListFormat = Annotated[
     Literal["table", "json", "jsonl"],
-    typer.Option("--format", "-f", help="How to print them; json and jsonl give an object a line."),
+    typer.Option("--format", "-f", help="Output format. Both json and jsonl print one object per line."),
 ]
-Fields = Annotated[
+DetailFormat = Annotated[
     Literal["text", "json", "jsonl"],
-    typer.Option("--format", "-f", help="How to print it; json and jsonl are the same."),
+    typer.Option("--format", "-f", help="Output format. json and jsonl are equivalent."),
 ]
+Verbose = Annotated[bool, typer.Option("--verbose", "-v", help="Log each story.")]
+Yes = Annotated[bool, typer.Option("--yes", "-y", help="Do not ask for confirmation.")]
 
 
-def rooted(channel: str) -> str:
-    """A channel as it is stored. The path of a folder becomes absolute; other channels stay as they are."""
+def absolute_channel(channel: str) -> str:
+    """Make the path of a `file:` channel absolute. Other channels are returned unchanged."""
     kind, _, folder = channel.partition(":")
-    return f"file:{Path(folder).expanduser().absolute()}" if kind == "file" and folder else channel
+    if kind == "file" and folder:
+        return f"file:{Path(folder).expanduser().absolute()}"
+    return channel

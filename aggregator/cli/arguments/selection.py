@@ -1,23 +1,23 @@
-"""The options by which several commands choose stories, as a part of a query."""
+"""Turns the filter options (--celebrity, --site, --since and others) into a query."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.opened import emptiness
-from aggregator.cli.terminal.output import note
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.project_index import empty_index_hint
+from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
 from aggregator.index.queries.fields import Lookup
 from aggregator.index.queries.nodes import Between, Exact, Node, both
-from aggregator.search import lookup as shared
+from aggregator.search import lookup as search_lookup
 from aggregator.text.days import Clock
 
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """The values of the options, as the user wrote them."""
+    """The values of the filter options, as the user typed them."""
 
     celebrities: Sequence[str] = ()
     sites: Sequence[str] = ()
@@ -26,17 +26,22 @@ class Selection:
     since: str | None = None
     until: str | None = None
 
-    def node(self, names: Names, clock: Clock, index: Index) -> Node:
-        """All options as one query. Raises UnknownPerson, BadInput.
+    def to_query(self, names: PersonLookup, clock: Clock, index: Index) -> Node:
+        """One query that combines all filters. Raises UnknownPerson, BadInput.
 
-        index: if the gazetteer does not know a name, the stories of this index that print it are meant. A note on
-        stderr then says so.
+        A celebrity who is not in the gazetteer matches the stories that print that name, with a message on stderr.
         """
-        return both(*self._parts(names, clock, index))
+        filters = [_celebrity_filter(name, names, index) for name in self.celebrities]
+        filters += search_lookup.filters(
+            {"site": self.sites, "author": self.authors, "language": self.languages}, index
+        )
+        if self.since or self.until:
+            filters.append(parse_date_range(self.since, self.until, clock))
+        return both(*filters)
 
-    def told(self) -> str:
-        """The options as a phrase for the user. Empty if none was given."""
-        asked = {
+    def describe(self) -> str:
+        """The filters as a phrase for the user. Empty if there are none."""
+        values = {
             "celebrity": " and ".join(self.celebrities),
             "site": " or ".join(self.sites),
             "author": " or ".join(self.authors),
@@ -44,53 +49,45 @@ class Selection:
             "since": self.since,
             "until": self.until,
         }
-        return ", ".join(f"{what} {value}" for what, value in asked.items() if value)
+        return ", ".join(f"{option} {value}" for option, value in values.items() if value)
 
-    def lacking(self, index: Index, config: Config) -> Iterator[str]:
-        """Lines for the user if no story was found: that there is none at all, or what was asked for."""
-        if told := emptiness(index, config):
-            yield told
+    def explain_no_results(self, index: Index, config: Config) -> Iterator[str]:
+        """Messages for an empty result: either the index is empty, or nothing matched the filters."""
+        if hint := empty_index_hint(index, config):
+            yield hint
         else:
-            yield from self.asked(index)
+            yield from self.describe_search(index)
 
-    def asked(self, index: Index, query: str = "") -> Iterator[str]:
-        """Lines on what was asked for in vain, with the outlets, authors or languages that have stories."""
-        asked = ", ".join(part for part in (query.strip(), self.told()) if part)
-        yield f"searched for: {asked or 'every story'}"
-        asked_for: tuple[tuple[FacetField, Sequence[str]], ...] = (
-            ("site", self.sites),
-            ("author", self.authors),
-            ("language", self.languages),
-        )
-        fields = tuple(field for field, values in asked_for if values)
-        for facet in index.search(Search(limit=1, folded=False, facets=fields)).facets if fields else ():
+    def describe_search(self, index: Index, query: str = "") -> Iterator[str]:
+        """Messages that repeat the search and list the sites, authors or languages that do have stories."""
+        description = ", ".join(part for part in (query.strip(), self.describe()) if part)
+        yield f"searched for: {description or 'every story'}"
+        filters: dict[FacetField, Sequence[str]] = {
+            "site": self.sites,
+            "author": self.authors,
+            "language": self.languages,
+        }
+        fields = tuple(field for field, values in filters.items() if values)
+        if not fields:
+            return
+        for facet in index.search(Search(limit=1, folded=False, facets=fields)).facets:
             yield f"{facet.field}s with stories: {', '.join(value for value, _ in facet.counts)}"
 
-    def _parts(self, names: Names, clock: Clock, index: Index) -> Iterator[Node]:
-        for name in self.celebrities:
-            yield _naming(name, names, index)
-        yield from shared.filters({"site": self.sites, "author": self.authors, "language": self.languages}, index)
-        if self.since or self.until:
-            yield between(self.since, self.until, clock)
+
+def make_query_lookup(names: PersonLookup, clock: Clock, index: Index | None = None) -> Lookup:
+    """The object that resolves people and dates in a query. With *index*, it also resolves outlet names to sites."""
+    return search_lookup.lookup(lambda: names.gazetteer, clock.period, index)
 
 
-def lookup(names: Names, clock: Clock, index: Index | None = None) -> Lookup:
-    """The lookup that reads the names and times in a query. index: its sites are found by their outlets' names."""
-    return shared.lookup(lambda: names.gazetteer, clock.period, index)
+def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Between:
+    """Parse --since and --until. Raises BadInput."""
+    return search_lookup.between(since, until, clock, "--")
 
 
-outlet = shared.outlet_name
-
-
-def between(since: str | None, until: str | None, clock: Clock) -> Between:
-    """The time between --since and --until. Raises BadInput."""
-    return shared.between(since, until, clock, "--")
-
-
-def _naming(name: str, names: Names, index: Index) -> Node:
-    found = shared.naming(name, names.gazetteer, index)
-    if found is None:
-        raise names.unknown(name)
-    if found == Exact("name", name):
-        note(f"note: {name!r} is nobody who is known; these are the stories that name somebody so")
-    return found
+def _celebrity_filter(name: str, names: PersonLookup, index: Index) -> Node:
+    query = search_lookup.naming(name, names.gazetteer, index)
+    if query is None:
+        raise names.unknown_name_error(name)
+    if query == Exact("name", name):
+        print_message(f"note: {name!r} is not in the gazetteer; showing the stories that contain this name")
+    return query

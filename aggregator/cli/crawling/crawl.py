@@ -9,37 +9,35 @@ from typing import Annotated, Literal
 import typer
 from rich.console import Console
 
-from aggregator.cli.arguments import completion
-from aggregator.cli.arguments.opened import opened
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import SiteNames
+from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log, progress
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.pipeline import crawl as crawling
+from aggregator.pipeline.run import Run
+from aggregator.schedule import queue
 
-SITE_FAILED = 3  # exit status: the crawl ended, but at least one site failed
-INTERRUPTED = 130  # exit status after Ctrl-C; a shell then skips the next command
 
-
-def crawl(
-    sites: Annotated[
-        list[str] | None,
-        typer.Argument(metavar="SITE", help="Names of sites; all if none is given.", autocompletion=completion.sites),
-    ] = None,
-    due: Annotated[bool, typer.Option("--due", help="Only those that are due now, by the schedule.")] = False,
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Show a line a story, and the politeness at work.")
+def crawl_sites(
+    sites: SiteNames = None,
+    due: Annotated[
+        bool, typer.Option("--due", help="Only crawl sites that are due. Meant for cron and timers.")
     ] = False,
-    form: Annotated[
-        Literal["table", "json"], typer.Option("--format", "-f", help="How to print the account at the end.")
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Log each story and each politeness delay.")] = False,
+    output_format: Annotated[
+        Literal["table", "json"], typer.Option("--format", "-f", help="Format of the final report.")
     ] = "table",
 ) -> None:
-    """Crawl sites: fetch what is new or due, read it, and index it.
+    """Crawl sites and index their new and changed stories.
 
-    Ctrl-C stops cleanly; a second one stops at once. Nothing that was fetched is lost: the next crawl finishes it.
-    A site that somebody crawls already is left alone, and the account says who. `--due` is for cron and timers.
-    Exit status: 0 all well, 3 some site failed, 130 interrupted, 1 a setting, the index or the archive makes work
-    impossible.
+    Press Ctrl-C once to stop gracefully, twice to stop immediately. Fetched pages are never lost: the next crawl
+    indexes them. A site that another process is crawling is skipped, and the report names that process.
+    Exit status: 0 on success, 3 if a site failed, 130 if interrupted, 1 for an error in the settings, the index or
+    the archive.
 
     Examples:
 
@@ -52,59 +50,50 @@ def crawl(
     config = Config.load()
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)
-    with log.held(console) if due and not verbose else nullcontext():
-        _crawl(config, console, sites or (), form, due=due)
+    with log.only_on_failure(console) if due and not verbose else nullcontext():
+        _crawl(config, console, sites or (), output_format, due=due)
 
 
-def _crawl(config: Config, console: Console, sites: Sequence[str], form: str, *, due: bool) -> None:
-    from aggregator.pipeline import crawl as crawling
-    from aggregator.pipeline.run import Run
-
-    is_watched = console.is_terminal or form == "json"  # cron would send each line as a mail
-    names, now = crawling.chosen(config, sites), datetime.now(UTC) if due else None
+def _crawl(config: Config, console: Console, sites: Sequence[str], output_format: str, *, due: bool) -> None:
+    quiet = due and not console.is_terminal and output_format != "json"  # cron mails any output
+    names = crawling.chosen(config, sites)
     if not names:
-        raise BadSetting("there is no site to crawl; `aggregator sites add URL` adds one, or mend SPIDER_MODULES")
-    crawling.finish_leftovers(config, lambda said: console.print(said) if is_watched or not due else None)
-    if now:
-        names = _due(config, names, now, is_told=is_watched)
-        if not names and not is_watched:
+        raise BadSetting("there is no site to crawl; add one with `aggregator sites add URL`, or check SPIDER_MODULES")
+    due_at = datetime.now(UTC) if due else None
+    crawling.finish_leftovers(config, lambda message: None if quiet else console.print(message))
+    if due_at:
+        names = _due_sites(config, names, due_at, quiet=quiet)
+        if quiet and not names:
             return
-    with Run(config, due=now) as run, progress.live(console, run.tallies):
+    with Run(config, due=due_at) as run, progress.live_table(console, run.tallies):
         if names:
             crawling.crawl(run, names)
-    status = INTERRUPTED if run.is_interrupted else _status(run.tallies)
-    if form == "json":
-        data([json.dumps({site: tally.to_dict() for site, tally in run.tallies.items()}, indent=2), "\n"])
-    elif is_watched or not due or status or run.error:
-        progress.report(console, run.tallies)
+    status = exit_status.INTERRUPTED if run.is_interrupted else _check_results(run.tallies)
+    if output_format == "json":
+        print_lines([json.dumps({site: counts.to_dict() for site, counts in run.tallies.items()}, indent=2)])
+    elif not quiet or status or run.error:
+        progress.print_report(console, run.tallies)
     if run.error:
         raise run.error
     if status:
         raise typer.Exit(status)
 
 
-def _status(tallies: Mapping[str, CrawlCounts]) -> int:
-    """The exit status of a crawl that came to its end."""
-    for site, tally in tallies.items():
-        if tally.is_empty:
-            note(
-                f"{site}: has no feed, sitemap or listing, so nothing is crawled; `aggregator sites add URL` finds them"
-            )
-    return SITE_FAILED if any(tally.is_failed or tally.is_empty for tally in tallies.values()) else 0
+def _check_results(counts_by_site: Mapping[str, CrawlCounts]) -> int:
+    """Report the sites without sources, and return the exit status of a finished crawl."""
+    for site, counts in counts_by_site.items():
+        if counts.is_empty:
+            print_message(f"{site}: has no feed, sitemap or listing to crawl; `aggregator sites add URL` can find them")
+    has_failure = any(counts.is_failed or counts.is_empty for counts in counts_by_site.values())
+    return exit_status.NEEDS_ATTENTION if has_failure else 0
 
 
-def _due(config: Config, names: Collection[str], now: datetime, *, is_told: bool) -> tuple[str, ...]:
-    """The sites among these names that are due. is_told: if none is, a note says which is next and when."""
-    from aggregator.pipeline.crawl import plan
-    from aggregator.schedule import queue
-
-    with opened(config) as index:
-        jobs = [job for job in plan(config).jobs(index, now) if job.site in names]
+def _due_sites(config: Config, names: Collection[str], now: datetime, *, quiet: bool) -> tuple[str, ...]:
+    with open_project_index(config) as index:
+        jobs = [job for job in crawling.plan(config).jobs(index, now) if job.site in names]
         for job in jobs:
-            if job.due > now:
-                queue.mark_dequeued(
-                    index, job.name
-                )  # a job that is due is taken off by the process that gets its lease
-    if is_told and jobs and jobs[0].due > now:
-        note(f"nothing is due; the next is {jobs[0].site}, at {jobs[0].due:%Y-%m-%d %H:%M:%S} UTC")
+            if job.due > now:  # a job that is due is dequeued by the process that gets its lease
+                queue.mark_dequeued(index, job.name)
+    if not quiet and jobs and jobs[0].due > now:
+        print_message(f"nothing is due; the next is {jobs[0].site}, at {jobs[0].due:%Y-%m-%d %H:%M:%S} UTC")
     return tuple(job.site for job in jobs if job.due <= now)

@@ -1,5 +1,6 @@
 """`aggregator demo`."""
 
+import asyncio
 import os
 import sys
 from datetime import UTC, datetime
@@ -11,28 +12,49 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
-from aggregator.cli.crawling.crawl import INTERRUPTED
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.crawling.crawl import crawl_sites
+from aggregator.cli.events.list import list_events
+from aggregator.cli.stories.digest import write_digest
+from aggregator.cli.stories.search import search_stories
+from aggregator.config import Config
+from aggregator.demo import project
+from aggregator.demo.outlets import FIRST_PORT, Outlets
+from aggregator.demo.ports import first_port, free_port
+from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
+from aggregator.digest.picture import pictures
+from aggregator.index.queries.nodes import Everything
 
-STAR = "Odessa Quill"  # the invented celebrity with the most stories
+CELEBRITY = "Odessa Quill"  # the fictional celebrity with the most stories
 COUPLE = "Marlessa"
+NEXT_STEPS = """
+cd {folder}
+{program} search split --facets
+{program} search '"private ceremony" OR wedding' --sort newest
+{program} digest                    # write yesterday's digest to var/digests
+{program} serve                     # browse the stories on the web
+{program} clusters show ID          # how outlets covered an event from the list above
+{program} stats
+
+cd {original_folder} && {program} crawl       # crawl the real sites
+"""
 
 
-def demo(
+def run_demo(
     folder: Annotated[
-        Path, typer.Argument(metavar="DIR", help="Where the demo's project is, or shall be written.")
+        Path, typer.Argument(metavar="DIR", help="Directory of the demo project. Created if necessary.")
     ] = Path("var/demo"),
     port: Annotated[
         int | None,
-        typer.Option(
-            min=0, max=65_532, help="First of the four ports of the outlets on 127.0.0.1; else free ones are found."
-        ),
+        typer.Option(min=0, max=65_532, help="First of four ports on 127.0.0.1 for the outlets. Default: free ports."),
     ] = None,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Begin anew: remove the demo's project first.")] = False,
-    stay: Annotated[bool, typer.Option("--stay", help="Keep the outlets and the web pages open until Ctrl-C.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Delete the demo project first.")] = False,
+    stay: Annotated[bool, typer.Option("--stay", help="Serve the outlets and the web pages until Ctrl-C.")] = False,
 ) -> None:
-    """Crawl four invented outlets on this machine, search them by celebrity, and show a small digest.
+    """Crawl four fictional outlets on this machine, then show a search and a digest.
 
-    No server and no network is needed. A second time only what changed is fetched.
+    The demo needs no server and no network. A second run fetches only what has changed.
 
     Examples:
 
@@ -40,105 +62,70 @@ def demo(
 
         aggregator demo --fresh
     """
-    from aggregator.demo import project
-    from aggregator.demo.outlets import FIRST_PORT, Outlets
-    from aggregator.demo.ports import first_port
-    from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
-
     console = Console()
     if fresh:
         project.remove(folder)
-    port = first_port(folder) if port is None else port
-    ours = project.DemoProject.at(folder, port, datetime.now(UTC))
-    began, program = Path.cwd(), _program()  # which may be named from here: ".venv/bin/aggregator"
+    if port is None:
+        port = first_port(folder)
+    demo_project = project.DemoProject.at(folder, port, datetime.now(UTC))
+    # Before changing directory, because the program may have been started by a relative path.
+    next_steps = NEXT_STEPS.format(
+        program=_program_command(), folder=quote(str(folder)), original_folder=quote(str(Path.cwd()))
+    )
     os.chdir(folder)
     os.environ[FIRST_PORT_VARIABLE] = str(port or FIRST_PORT)
-    with Outlets(ours.now, port) as outlets:
-        console.rule(f"crawling {len(outlets.addresses)} invented outlets on this machine", align="left")
-        status = _crawled()
-        if status == INTERRUPTED:
+    with Outlets(demo_project.now, port) as outlets:
+        console.rule(f"crawling {len(outlets.addresses)} fictional outlets on this machine", align="left")
+        status = _crawl()
+        if status == exit_status.INTERRUPTED:
             raise typer.Exit(status)
-        _keep_pictures()
-        _shown(console, ours.yesterday)
-        _next(console, program, began, folder)
+        _cache_images()
+        _run_examples(console, demo_project.yesterday)
+        console.rule("what to try next", align="left")
+        console.print(next_steps, soft_wrap=True, highlight=False, markup=False)
         if stay:
-            _served()
+            from aggregator.cli.services.serve import serve_web  # imports FastAPI
+
+            serve_web(port=free_port())
     if status:
         raise typer.Exit(status)
 
 
-def _crawled() -> int:
-    from aggregator.cli.crawling.crawl import crawl
-
+def _crawl() -> int:
+    """Crawl all sites and return the exit status."""
     try:
-        crawl()
-    except typer.Exit as ended:
-        return ended.exit_code
+        crawl_sites()
+    except typer.Exit as exit_request:
+        return exit_request.exit_code
     return 0
 
 
-def _served() -> None:
-    from aggregator.cli.services.serve import serve
-    from aggregator.demo.ports import free_port
-
-    serve(port=free_port())
-
-
-def _program() -> str:
-    """How to call this program from the shell in which it was called."""
+def _program_command() -> str:
+    """What the user must type to run this program again."""
     if which("aggregator"):
         return "aggregator"
     program = Path(sys.argv[0]).absolute()
-    return f"{quote(sys.executable)} -m aggregator" if program.name == "__main__.py" else quote(str(program))
+    if program.name == "__main__.py":
+        return f"{quote(sys.executable)} -m aggregator"
+    return quote(str(program))
 
 
-def _keep_pictures() -> None:
-    """Fetch the pictures of the stories now, because the outlets are gone when the pages are served."""
-    import asyncio
-
-    from aggregator.cli.arguments.opened import opened
-    from aggregator.config import Config
-    from aggregator.digest.picture import pictures
-    from aggregator.index.queries.nodes import Everything
-
+def _cache_images() -> None:
+    """Fetch the stories' images now, because the outlets are no longer running when the pages are served."""
     config = Config.load()
-    with opened(config) as index:
-        images = [story.image for story in index.scan(Everything()) if story.image]
+    with open_project_index(config) as index:
+        urls = [story.image for story in index.scan(Everything()) if story.image]
 
-    async def fetched() -> None:
-        await asyncio.gather(*map(pictures(config).at, images))
+    async def fetch_all() -> None:
+        await asyncio.gather(*map(pictures(config).at, urls))
 
-    asyncio.run(fetched())
+    asyncio.run(fetch_all())
 
 
-def _shown(console: Console, yesterday: str) -> None:
-    from aggregator.cli.events.list import listed
-    from aggregator.cli.finding.digest import write
-    from aggregator.cli.finding.search import search
-
-    console.rule(f'aggregator search --celebrity "{STAR}" --limit 5', align="left")
-    search(celebrity=[STAR], limit=5)
+def _run_examples(console: Console, yesterday: str) -> None:
+    console.rule(f'aggregator search --celebrity "{CELEBRITY}" --limit 5', align="left")
+    search_stories(celebrities=[CELEBRITY], limit=5)
     console.rule("aggregator clusters list --limit 5", align="left")
-    listed(limit=5)
+    list_events(limit=5)
     console.rule(f"aggregator digest --date {yesterday} --celebrity {COUPLE}", align="left")
-    write(yesterday, [COUPLE], "markdown", Path("-"))
-
-
-def _next(console: Console, program: str, began: Path, folder: Path) -> None:
-    console.rule("what to type next", align="left")
-    console.print(
-        f"""
-cd {quote(str(folder))}
-{program} search split --facets
-{program} search '"private ceremony" OR wedding' --sort newest
-{program} digest                    # yesterday's, as a page in var/digests
-{program} serve                     # the same as web pages
-{program} clusters show ID          # who broke it, who follows; an ID of the list above
-{program} stats
-
-cd {quote(str(began))} && {program} crawl       # the real sites
-""",
-        soft_wrap=True,
-        highlight=False,
-        markup=False,
-    )
+    write_digest(yesterday, [COUPLE], "markdown", Path("-"))

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from aggregator.cli.arguments import completion
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli.arguments.completion import complete_site
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
 from aggregator.errors import BadInput
 
@@ -18,22 +18,23 @@ if TYPE_CHECKING:
     from aggregator.spiders.base import NewsSpider
 
 
-def init(
-    folder: Annotated[Path, typer.Argument(metavar="DIR", help="A new or empty folder.")],
-    site: Annotated[
+def create_project(
+    folder: Annotated[Path, typer.Argument(metavar="DIR", help="A new or empty directory.")],
+    sites: Annotated[
         list[str] | None,
-        typer.Option("--site", "-s", metavar="NAME", help="Start with this site.", autocompletion=completion.sites),
+        typer.Option(
+            "--site", "-s", metavar="NAME", help="Include this site. Can be repeated.", autocompletion=complete_site
+        ),
     ] = None,
-    language: Annotated[
+    languages: Annotated[
         list[str] | None,
-        typer.Option("--language", "-l", metavar="CODE", help="Start with the sites in this language."),
+        typer.Option("--language", "-l", metavar="CODE", help="Include the sites in this language. Can be repeated."),
     ] = None,
 ) -> None:
-    """Write a project of your own: settings, stages and a place for your sites.
+    """Create a project with its own settings, pipelines and spiders.
 
-    In that folder, `aggregator` and `scrapy` use its settings and its spiders.
-    `--site` and `--language` may be repeated. Without them it asks on a terminal which sites to start with. Elsewhere
-    it takes all of them.
+    Inside the new directory, `aggregator` and `scrapy` use the project's settings and spiders. Without `--site` or
+    `--language`, the command asks which built-in sites to include. Without a terminal, it includes all of them.
 
     Examples:
 
@@ -41,42 +42,43 @@ def init(
 
         aggregator init chismes --language es --site tmz
     """
-    sites, languages = site or [], language or []
     if not sites and not languages and sys.stdin.isatty():
-        sites, languages = _asked()
-    data(f"{path}\n" for path in project.write(folder, _modules(sites, languages)))
-    note(f"next: cd {quote(str(folder))}, set CONTACT in settings/crawl.py, then `aggregator doctor`")
+        sites, languages = _prompt_for_sites()
+    print_lines(map(str, project.write(folder, _spider_modules(sites or (), languages or ()))))
+    print_message(f"next: cd {quote(str(folder))}, set CONTACT in settings/crawl.py, then run `aggregator doctor`")
 
 
-def _modules(sites: Collection[str], languages: Collection[str]) -> tuple[str, ...]:
-    """The modules of the shipped sites that were chosen, or the package of all. Raises BadInput."""
+def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple[str, ...]:
+    """The modules of the selected built-in spiders, or their whole package if none is selected. Raises BadInput."""
     if not sites and not languages:
         return project.SITES
-    known = _known()
-    spoken = {spec.language for spec in known.values()}
-    _refuse_unknown("site", sites, known, "`aggregator sites list` shows all")
-    _refuse_unknown("language", languages, spoken, f"there are sites in {', '.join(sorted(spoken))}")
-    chosen = (spec for name, spec in known.items() if name in sites or spec.language in languages)
-    return tuple(sorted(spec.__module__ for spec in chosen))
+    spiders = _builtin_spiders()
+    available_languages = sorted({spider.language for spider in spiders.values()})
+    _reject_unknown("site", sites, spiders, "see `aggregator sites list`")
+    _reject_unknown("language", languages, available_languages, f"there are sites in {', '.join(available_languages)}")
+    selected = (spider for name, spider in spiders.items() if name in sites or spider.language in languages)
+    return tuple(sorted(spider.__module__ for spider in selected))
 
 
-def _known() -> "Mapping[str, type[NewsSpider]]":
-    from aggregator.sites.catalogue import specs
+def _builtin_spiders() -> "Mapping[str, type[NewsSpider]]":
+    from aggregator.sites.catalogue import specs  # imports Scrapy
 
     return specs(project.SITES)
 
 
-def _refuse_unknown(what: str, given: Collection[str], known: Collection[str], hint: str) -> None:
-    for name in given:
-        if name not in known:
-            near = get_close_matches(name, known, 1)
-            raise BadInput(f"{what} {name!r} is not known; {f'did you mean {near[0]}?' if near else hint}")
+def _reject_unknown(kind: str, names: Collection[str], valid_names: Collection[str], hint: str) -> None:
+    for name in names:
+        if name in valid_names:
+            continue
+        if matches := get_close_matches(name, valid_names, 1):
+            hint = f"did you mean {matches[0]}?"
+        raise BadInput(f"unknown {kind} {name!r}; {hint}")
 
 
-def _asked() -> tuple[list[str], list[str]]:
-    """The sites and the languages that the user names. What is neither is taken for a site, which is then refused."""
-    known = _known()
-    spoken = sorted({spec.language for spec in known.values()})
-    question = f"Start with which sites? Names, or languages ({', '.join(spoken)}); Enter takes all {len(known)}"
+def _prompt_for_sites() -> tuple[list[str], list[str]]:
+    """Returns (sites, languages). Any word that is not a language code counts as a site name."""
+    spiders = _builtin_spiders()
+    codes = sorted({spider.language for spider in spiders.values()})
+    question = f"Which sites? Enter names or languages ({', '.join(codes)}), or nothing for all {len(spiders)}"
     words = typer.prompt(question, default="", show_default=False, err=True).replace(",", " ").lower().split()
-    return [word for word in words if word not in spoken], [word for word in words if word in spoken]
+    return [word for word in words if word not in codes], [word for word in words if word in codes]

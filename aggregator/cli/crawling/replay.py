@@ -8,27 +8,31 @@ from rich.console import Console
 
 from aggregator.archive import runs as archive
 from aggregator.archive.runs import DONE, QUARANTINE
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import Verbose
 from aggregator.cli.terminal import log, progress
 from aggregator.config import Config
 from aggregator.errors import BadInput
+from aggregator.pipeline.reprocess.retag import retag
 
 
-def replay(
-    run: Annotated[
-        list[str] | None, typer.Option("--run", help="Name of a run, as `aggregator stats` lists it; may be repeated.")
+def replay_archive(
+    runs: Annotated[
+        list[str] | None,
+        typer.Option("--run", help="Replay this run, as listed by `aggregator stats`. Can be repeated."),
     ] = None,
-    everything: Annotated[bool, typer.Option("--all", help="Every page of the archive, oldest run first.")] = False,
-    quarantined: Annotated[bool, typer.Option("--quarantined", help="The pages that could not be read.")] = False,
+    everything: Annotated[bool, typer.Option("--all", help="Replay the whole archive, oldest run first.")] = False,
+    quarantined: Annotated[bool, typer.Option("--quarantined", help="Replay the pages in quarantine.")] = False,
     only: Annotated[
-        Literal["people"] | None, typer.Option("--only", help="Find anew who is in the stories of the index.")
+        Literal["people"] | None, typer.Option("--only", help="Only tag the people in the indexed stories again.")
     ] = None,
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Show a line a story.")] = False,
+    verbose: Verbose = False,
 ) -> None:
-    """Send archived pages through the line again, without asking any site.
+    """Run archived pages through the pipeline again, without fetching.
 
-    Without an option: what earlier runs archived and did not index (the next crawl does that, too).
-    The same page may be replayed any number of times; the index stays the same. With `--only people` no archive is
-    needed: the stories of the index are tagged anew from their title and body, after the gazetteer has changed.
+    By default, this replays the pages that earlier runs archived but did not index, as the next crawl would. Replaying
+    a page twice has no further effect. Use `--only people` after editing the gazetteer: it works on the stored text
+    and does not need the archive.
 
     Examples:
 
@@ -38,37 +42,35 @@ def replay(
 
         aggregator replay --only people
     """
-    from aggregator.pipeline.reprocess.replay import replay as send
-
-    if sum((bool(run), everything, quarantined, only is not None)) > 1:
-        raise BadInput("--run, --all, --quarantined and --only exclude each other; give one of them")
+    if sum((bool(runs), everything, quarantined, only is not None)) > 1:
+        raise BadInput("--run, --all, --quarantined and --only are mutually exclusive; use one of them")
     config = Config.load()
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)
     if only:
-        _tag_anew(config, console)
+        _retag_stories(config, console)
         return
-    paths = _chosen(config.archive_dir, tuple(run or ()), everything, quarantined)
+    paths = _select_files(config.archive_dir, tuple(runs or ()), everything, quarantined)
     if not paths:
         console.print("nothing to replay")
         return
-    progress.report(console, send(config, paths))
+    from aggregator.pipeline.reprocess.replay import replay  # imports Scrapy
+
+    progress.print_report(console, replay(config, paths))
 
 
-def _tag_anew(config: Config, console: Console) -> None:
-    from aggregator.pipeline.reprocess.retag import retag
-
-    with console.status("tagging the stories of the index anew") as status:
-        done = retag(config, lambda so_far: status.update(f"{so_far.read} stories, {so_far.changed} changed"))
-    console.print(f"{done.read} stories, {done.changed} changed, {done.failed} could not be tagged", highlight=False)
-    if done.failed:
-        raise typer.Exit(3)
+def _retag_stories(config: Config, console: Console) -> None:
+    with console.status("tagging the indexed stories") as status:
+        total = retag(config, lambda counts: status.update(f"{counts.read} stories, {counts.changed} changed"))
+    console.print(f"{total.read} stories, {total.changed} changed, {total.failed} could not be tagged", highlight=False)
+    if total.failed:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _chosen(folder: Path, runs: tuple[str, ...], everything: bool, quarantined: bool) -> tuple[Path, ...]:
+def _select_files(folder: Path, runs: tuple[str, ...], everything: bool, quarantined: bool) -> tuple[Path, ...]:
     if runs:
         return archive.find(folder, runs)
     if quarantined:
         return archive.unlocked(folder, QUARANTINE)
-    left = archive.leftovers(folder)
-    return (*archive.files(folder, DONE), *left) if everything else left
+    unindexed = archive.leftovers(folder)
+    return (*archive.files(folder, DONE), *unindexed) if everything else unindexed

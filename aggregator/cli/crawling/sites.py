@@ -1,114 +1,105 @@
-"""`aggregator sites`: which sites there are, whether they are live, and new ones."""
+"""`aggregator sites`."""
 
-from collections.abc import Sequence
+from collections.abc import Collection
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 from zoneinfo import ZoneInfo
 
 import typer
 from rich.console import Console
 
-from aggregator.cli.arguments import completion
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.arguments.options import Lines
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import ListFormat, SiteNames
+from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config, project
+from aggregator.digest.excerpt import excerpt
 from aggregator.errors import AggregatorError, BadInput
+from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.site_status import format_status
+from aggregator.pipeline.crawl import chosen
+from aggregator.sites import spec
+from aggregator.sites.catalogue import SiteInfo, catalogue, specs
+from aggregator.sites.check import NEEDED, Check, look
+from aggregator.sites.check import check as check_spiders
+from aggregator.sites.found import Found
+from aggregator.sites.listed import read_list
+from aggregator.sites.opml import by_site, is_opml, key_of, read_opml, write_opml
+from aggregator.sites.pasted import page_of
+from aggregator.sites.verified import mark, verified
 from aggregator.text import jsonlines
 from aggregator.text.files import readable_file, save
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.sites.catalogue import SiteInfo
-    from aggregator.sites.check import Check
-    from aggregator.sites.found import Found
-    from aggregator.spiders.base import NewsSpider
+JSON_FIELDS = ("name", "title", "language", "country", "feeds", "sitemaps", "listings", "verified", "closed_since")
+MAX_NUMBERED_NAME_CHARS = 27  # leaves room for the number within the limit for site names
 
-SITE_FAILED = 3  # exit status: a site needs a look, as after a crawl
-app = typer.Typer(
-    name="sites", no_args_is_help=True, help="Which sites there are, whether they are live, and new ones."
-)
+app = typer.Typer(name="sites", no_args_is_help=True, help="List, check and add sites.")
 
 
 @app.command("list")
-def list_sites(
-    form: Lines = "table",
-) -> None:
-    """List the sites: name, language, what each is, and what the last crawls showed of it.
+def list_all_sites(output_format: ListFormat = "table") -> None:
+    """List the sites with their language, description and crawl status.
 
     Examples:
 
         aggregator sites list
     """
-    from aggregator.sites.catalogue import catalogue
-    from aggregator.sites.verified import verified
-
     config = Config.load()
-    sites, seen = catalogue(config.spider_modules, verified(project.home())), _seen(config)
-    if form != "table":
-        names = ("name", "title", "language", "country", "feeds", "sitemaps", "listings", "verified", "closed_since")
-        told = ({name: getattr(site, name) for name in names} | {"standing": seen.get(site.name)} for site in sites)
-        data(jsonlines.dump(fields) + "\n" for fields in told)
+    sites = catalogue(config.spider_modules, verified(project.home()))
+    statuses = _crawl_statuses(config)
+    if output_format != "table":
+        for site in sites:
+            fields = {name: getattr(site, name) for name in JSON_FIELDS}
+            print_lines([jsonlines.dump(fields | {"standing": statuses.get(site.name)})])
         return
-    width = max((len(site.name) for site in sites), default=0)
-    data(
-        f"{site.name:<{width}}  {site.language}-{site.country}  {_state(site):<10}  {sanitize(site.title)}"
-        f"{' · ' if site.name in seen else ''}{seen.get(site.name, '')}\n"
-        for site in sites
-    )
+    name_width = max((len(site.name) for site in sites), default=0)
+    print_lines(_format_site(site, name_width, statuses.get(site.name)) for site in sites)
     closed = sum(bool(site.closed_since) for site in sites)
     unverified = sum(not site.verified and not site.closed_since for site in sites)
-    note(
+    print_message(
         f"{len(sites)} sites, {unverified} unverified, {closed} closed and not crawled; "
-        "`aggregator sites check` sees whether they are live"
+        "verify them with `aggregator sites check`"
     )
 
 
-@app.command()
-def check(
-    sites: Annotated[
-        list[str] | None,
-        typer.Argument(metavar="SITE", help="Names of sites; all if none is given.", autocompletion=completion.sites),
-    ] = None,
-) -> None:
-    """Fetch the sources and one story of sites, and say field by field what is missing.
+@app.command("check")
+def verify_sites(sites: SiteNames = None) -> None:
+    """Fetch each site's feeds, sitemaps, listings and one story, and report missing fields.
 
-    A site with all that is needed is noted as verified. Exit status 3 if one is not.
+    A site that passes is marked as verified. Exits with status 3 if a site fails.
 
     Examples:
 
         aggregator sites check tmz
     """
-    from aggregator.sites import check as checking
-    from aggregator.sites.verified import mark
-
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
-    checks = checking.check(config, _chosen(config, sites or ()))
-    for checked in checks:
-        _print(checked)
-    good = [checked.site for checked in checks if checked.is_good]
-    if good:
-        mark(project.home(), dict.fromkeys(good, datetime.now(UTC).date().isoformat()))
-    note(f"{len(good)} of {len(checks)} sites are live and read well")
-    if len(good) < len(checks):
-        raise typer.Exit(SITE_FAILED)
+    spiders = specs(config.spider_modules)
+    results = check_spiders(config, [spiders[name] for name in chosen(config, sites or ()) if name in spiders])
+    for result in results:
+        _print_check(result)
+    passed = [result.site for result in results if result.is_good]
+    if passed:
+        mark(project.home(), dict.fromkeys(passed, datetime.now(UTC).date().isoformat()))
+    print_message(f"{len(passed)} of {len(results)} sites passed")
+    if len(passed) < len(results):
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
 @app.command()
 def add(
-    url: Annotated[str, typer.Argument(metavar="URL", help="Home page, section or feed of a site.")],
-    name: Annotated[str | None, typer.Option(help="Its name; else taken from the address.")] = None,
+    url: Annotated[str, typer.Argument(metavar="URL", help="The site's home page, a section page or a feed.")],
+    name: Annotated[str | None, typer.Option(help="Name of the site. Default: derived from the URL.")] = None,
     language: Annotated[
-        str | None,
-        typer.Option(metavar="CODE", help="The language of its stories; else that of the one that was read."),
+        str | None, typer.Option(metavar="CODE", help="Language of the site. Default: that of the sample story.")
     ] = None,
-    country: Annotated[str, typer.Option(metavar="CODE", help="Where it is published.")] = "US",
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show the file, and write none.")] = False,
+    country: Annotated[str, typer.Option(metavar="CODE", help="Country of the site.")] = "US",
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Print the spider instead of writing it.")] = False,
 ) -> None:
-    """Find the feeds and sitemaps of a site, show what is read from one story, and write its spec.
+    """Discover a site's feeds and sitemaps, extract a sample story, and generate a spider.
 
     Examples:
 
@@ -116,35 +107,36 @@ def add(
 
         aggregator sites add https://news.example/celebrity/ --name example --dry-run
     """
-    from aggregator.sites import spec
-    from aggregator.sites.check import look
-    from aggregator.sites.pasted import page_of
-
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
     url = page_of(url)
-    chosen = name or spec.name_of(url)
-    _refuse_known(config, chosen)
-    spec.refuse_malformed(chosen, language or spec.LANGUAGE, country)
-    seen = look(config, url)
-    _print(seen.check)
-    if why := next((one.problem for one in seen.check.findings if one.field == f"page {url}"), ""):
-        raise BadInput(f"no site is written: {url}: {why}; see that the address answers, or name another page")
-    read = seen.check.story.language if seen.check.story else None
-    source = spec.spec_source(chosen, seen.found, language or read or spec.LANGUAGE, country)
+    name = name or spec.name_of(url)
+    if name in specs(config.spider_modules):
+        raise BadInput(f"site {name!r} already exists; choose another name with --name, or edit its spider")
+    spec.refuse_malformed(name, language or spec.LANGUAGE, country)
+    discovery = look(config, url)
+    _print_check(discovery.check)
+    for finding in discovery.check.findings:
+        if finding.field == f"page {url}" and finding.problem:
+            raise BadInput(f"could not add {url}: {finding.problem}; check the URL, or try another page of the site")
+    sample_language = discovery.check.story.language if discovery.check.story else None
+    source = spec.spec_source(name, discovery.found, language or sample_language or spec.LANGUAGE, country)
     if dry_run:
-        data(["\n", source])
+        write_stdout(["\n", source])
         return
-    path = spec.write_spec(spec.folder_of_specs(project.home()), chosen, source)
-    data([f"written {path}\n"])
-    note(f"next: aggregator crawl {chosen}")
+    _write_spider(name, source)
+    print_message(f"next: aggregator crawl {name}")
 
 
 @app.command("import")
 def import_feeds(
-    file: Annotated[Path, typer.Argument(metavar="FILE", help="OPML, a table (CSV, xlsx), or a feed a line.")],
+    file: Annotated[
+        Path, typer.Argument(metavar="FILE", help="OPML, CSV, xlsx, or a text file with one feed per line.")
+    ],
 ) -> None:
-    """Write a spec for each outlet of a list of feeds, if no site has them yet. Nothing is fetched.
+    """Generate a spider for each outlet in a list of feeds.
+
+    Feeds that a spider already has are skipped. Nothing is fetched.
 
     Examples:
 
@@ -152,108 +144,94 @@ def import_feeds(
 
         aggregator sites import "our feeds.xlsx"
     """
-    from aggregator.sites.catalogue import specs
-    from aggregator.sites.found import Found
-    from aggregator.sites.listed import read_list
-    from aggregator.sites.opml import by_site, is_opml, key_of, read_opml
-    from aggregator.sites.spec import MAX_SOURCES
-
     config = Config.load()
     with readable_file(file) as path:
-        body = path.read_bytes()
-        feeds = read_opml(body) if is_opml(body) else read_list(path, note)
-    known = specs(config.spider_modules)
-    names, had = set(known), {key_of(feed) for site in known.values() for feed in site.feeds}
-    for site in by_site(feeds):
-        new = tuple(one.feed for one in site if key_of(one.feed) not in had)
-        for feed in (one.feed for one in site if one.feed not in new):
-            note(f"already there: {feed}")
-        for start in range(0, len(new), MAX_SOURCES):
-            found = Found(feeds=new[start : start + MAX_SOURCES], title=site[0].title)
-            names.add(_written(found, names))
+        content = path.read_bytes()
+        subscriptions = read_opml(content) if is_opml(content) else read_list(path, print_message)
+    spiders = specs(config.spider_modules)
+    used_names = set(spiders)
+    existing_feeds = {key_of(feed) for spider in spiders.values() for feed in spider.feeds}
+    for site_subscriptions in by_site(subscriptions):
+        new_feeds = []
+        for subscription in site_subscriptions:
+            if key_of(subscription.feed) in existing_feeds:
+                print_message(f"already exists: {subscription.feed}")
+            else:
+                new_feeds.append(subscription.feed)
+        for start in range(0, len(new_feeds), spec.MAX_SOURCES):
+            feeds = tuple(new_feeds[start : start + spec.MAX_SOURCES])
+            name = _unused_name(spec.name_of(feeds[0]), used_names)
+            _write_spider(name, spec.spec_source(name, Found(feeds=feeds, title=site_subscriptions[0].title)))
+            used_names.add(name)
 
 
 @app.command("export")
 def export_feeds(
-    out: Annotated[Path | None, typer.Option("--out", "-o", metavar="FILE", help="Where to; else stdout.")] = None,
+    out: Annotated[
+        Path | None, typer.Option("--out", "-o", metavar="FILE", help="Output file. Default: stdout.")
+    ] = None,
 ) -> None:
-    """Write the feeds of all sites as OPML, for a feed reader.
+    """Export the feeds of all sites as OPML, for a feed reader.
 
     Examples:
 
         aggregator sites export --out sites.opml
     """
-    from aggregator.sites.catalogue import catalogue
-    from aggregator.sites.opml import write_opml
-
-    text = write_opml(catalogue(Config.load().spider_modules, {})).decode()
+    opml = write_opml(catalogue(Config.load().spider_modules, {})).decode()
     if out is None or str(out) == "-":
-        data([text])
+        write_stdout([opml])
         return
-    save(out, [text])
-    note(f"written {out}")
+    save(out, [opml])
+    print_message(f"wrote {out}")
 
 
-def _seen(config: Config) -> dict[str, str]:
-    """The sentence that tells what the last crawls showed, by the name of the site."""
-    from aggregator.operations.crawl_history import load_histories
-    from aggregator.operations.site_status import format_status
-
+def _crawl_statuses(config: Config) -> dict[str, str]:
+    """A description of the latest crawls, by site. Empty if the index is unavailable."""
     now, zone = datetime.now(UTC), ZoneInfo(config.timezone)
     try:
-        with opened(config) as index:
-            return {
-                one.site: format_status(one.standing, one.since, now, zone)
-                for one in load_histories(index)
-                if one.standing
-            }
+        with open_project_index(config) as index:
+            histories = list(load_histories(index))
     except AggregatorError as error:
-        note(f"what the last crawls showed is not known: {error}")
+        print_message(f"could not load the crawl status: {error}")
         return {}
+    return {
+        history.site: format_status(history.standing, history.since, now, zone)
+        for history in histories
+        if history.standing
+    }
 
 
-def _state(site: "SiteInfo") -> str:
-    return "closed" if site.closed_since else site.verified or "unverified"
+def _format_site(site: SiteInfo, name_width: int, status: str | None) -> str:
+    state = "closed" if site.closed_since else site.verified or "unverified"
+    line = f"{site.name:<{name_width}}  {site.language}-{site.country}  {state:<10}  {sanitize(site.title)}"
+    return f"{line} · {status}" if status else line
 
 
-def _chosen(config: Config, names: Sequence[str]) -> "list[type[NewsSpider]]":
-    from aggregator.pipeline.crawl import chosen
-    from aggregator.sites.catalogue import specs
-
-    known = specs(config.spider_modules)
-    return [known[name] for name in chosen(config, names) if name in known]
-
-
-def _refuse_known(config: Config, name: str) -> None:
-    from aggregator.sites.catalogue import specs
-
-    if name in specs(config.spider_modules):
-        raise BadInput(f"site {name!r} is there already; choose another name with --name, or edit its file")
-
-
-def _print(checked: "Check") -> None:
-    from aggregator.digest.excerpt import excerpt
-    from aggregator.sites.check import NEEDED
-
-    data([f"{sanitize(checked.site)}\n"])
-    for finding in checked.findings:
-        is_needed = finding.field in NEEDED or " " in finding.field or finding.field == "story"
-        status = "ok" if not finding.problem else "bad" if is_needed else "none"
-        data([f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.said)}\n"])
-    if checked.story:
-        data([f"  it begins: {sanitize(excerpt(checked.story.body))}\n"])
+def _print_check(result: Check) -> None:
+    lines = [sanitize(result.site)]
+    for finding in result.findings:
+        is_source = " " in finding.field  # such as "feed URL"
+        if not finding.problem:
+            status = "ok"
+        elif is_source or finding.field in (*NEEDED, "story"):
+            status = "bad"
+        else:
+            status = "none"
+        lines.append(f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.said)}")
+    if result.story:
+        lines.append(f"  excerpt: {sanitize(excerpt(result.story.body))}")
+    print_lines(lines)
 
 
-def _written(found: "Found", taken: set[str]) -> str:
-    """The name under which a site was written: that of its address, numbered if it is taken."""
-    from aggregator.sites import spec
-
-    wanted = spec.name_of(found.feeds[0])
-    name = next(name for number in range(1, len(taken) + 2) if (name := _numbered(wanted, number)) not in taken)
-    path = spec.write_spec(spec.folder_of_specs(project.home()), name, spec.spec_source(name, found))
-    data([f"written {path}\n"])
-    return name
+def _write_spider(name: str, source: str) -> None:
+    path = spec.write_spec(spec.folder_of_specs(project.home()), name, source)
+    print_lines([f"wrote {path}"])
 
 
-def _numbered(name: str, number: int) -> str:
-    return name if number == 1 else f"{name[:27]}{number}"
+def _unused_name(name: str, used_names: Collection[str]) -> str:
+    """The name, with a number appended if it is already in use."""
+    candidate, number = name, 1
+    while candidate in used_names:
+        number += 1
+        candidate = f"{name[:MAX_NUMBERED_NAME_CHARS]}{number}"
+    return candidate

@@ -1,4 +1,4 @@
-"""`aggregator clusters`: which stories tell of one event."""
+"""`aggregator clusters`, and its subcommand `assign`."""
 
 import sys
 from collections.abc import Iterator
@@ -7,47 +7,45 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.events.list import listed, rebuild
-from aggregator.cli.events.show import show
-from aggregator.cli.terminal.output import data
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.events.list import list_events, rebuild
+from aggregator.cli.events.show import show_event
+from aggregator.cli.terminal.output import print_lines
+from aggregator.clusters.wire import assign_lines
 from aggregator.config import Config
 from aggregator.errors import BadInput
+from aggregator.people import Tagger
 
-app = typer.Typer(name="clusters", no_args_is_help=True, help="Which stories tell of one event.")
+app = typer.Typer(name="clusters", no_args_is_help=True)
+app.command("list")(list_events)
+app.command("show")(show_event)
+app.command("rebuild")(rebuild)
 
 
 @app.callback()
 def group() -> None:
-    """Which stories tell of one event."""
-
-
-app.command("list")(listed)
-app.command()(show)
-app.command()(rebuild)
+    """List and inspect events: clusters of stories about the same news."""
 
 
 @app.command()
 def assign(
-    stories: Annotated[Path | None, typer.Argument(metavar="FILE", help="JSON Lines; none reads stdin.")] = None,
+    stories: Annotated[Path | None, typer.Argument(metavar="FILE", help="A JSON Lines file. Default: stdin.")] = None,
 ) -> None:
-    """Put stories into clusters: JSON Lines {id, title, text, published?} in stream order give {id, cluster}.
+    """Cluster the stories in a file, without using the index.
 
-    One line out for each line in, in order, once all are read, as a later story may move an earlier one. A bad line
-    gives {id, line, error}, and the rest goes on.
+    Reads JSON Lines {id, title, text, published?} in order of arrival, and prints {id, cluster} for each line. The
+    output starts when all lines have been read, because a later story can move an earlier one. An invalid line
+    produces {id, line, error} and does not stop the command.
 
     Examples:
 
         aggregator clusters assign < stories.jsonl > clusters.jsonl
     """
-    data(f"{line}\n" for line in _assigned(stories))
+    print_lines(_assign_clusters(stories))
 
 
-def _assigned(path: Path | None) -> Iterator[str]:
-    from aggregator.clusters.wire import assign_lines
-    from aggregator.people import Tagger
-
-    tagger = Tagger(Names(Config.load()).gazetteer)
+def _assign_clusters(path: Path | None) -> Iterator[str]:
+    tagger = Tagger(PersonLookup(Config.load()).gazetteer)
     if path is None:
         yield from assign_lines(sys.stdin.buffer, tagger)
         return
@@ -55,4 +53,4 @@ def _assigned(path: Path | None) -> Iterator[str]:
         with path.open("rb") as file:
             yield from assign_lines(file, tagger)
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); name a file of JSON Lines") from error
+        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); expected a JSON Lines file") from error

@@ -1,32 +1,41 @@
 """`aggregator clusters list` and `aggregator clusters rebuild`."""
 
+from collections.abc import Iterator, Mapping
 from typing import Annotated
 
 import typer
+from rich.text import Text
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.arguments.options import Celebrities, Lines, Since, Sites, Until
-from aggregator.cli.terminal.output import console, data, doing, note
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import Celebrities, ListFormat, Since, Sites, Until
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.arguments.selection import Selection
+from aggregator.cli.terminal.formatting import format_evidence, format_time, pluralize, print_indented
+from aggregator.cli.terminal.output import print_lines, print_message, spinner, stdout_console
+from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
 from aggregator.model import Cluster, to_dict
+from aggregator.search.analytics.hot_clusters import hottest, regroup
+from aggregator.search.sites import kept
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 
-MAX_LIMIT = 200  # clusters
-PEOPLE = 3  # of a cluster that are shown
+MAX_LIMIT = 200
+MAX_PEOPLE = 3  # listed per event
 
 
-def listed(
+def list_events(
     celebrities: Celebrities = None,
     sites: Sites = None,
     since: Since = None,
     until: Until = None,
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Clusters at most.")] = 20,
-    form: Lines = "table",
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of events.")] = 20,
+    output_format: ListFormat = "table",
 ) -> None:
-    """List the clusters that the chosen stories are in, hottest first: many outlets, lately.
+    """List the events that contain matching stories, hottest first.
+
+    An event is hot if many outlets have covered it recently.
 
     Examples:
 
@@ -34,57 +43,57 @@ def listed(
 
         aggregator clusters list --celebrity "Kim Kardashian" --format jsonl --limit 100
     """
-    from aggregator.cli.arguments.selection import Selection
-    from aggregator.search.analytics.hot_clusters import hottest
-
     config = Config.load()
     clock = Clock.of(config.timezone)
     selection = Selection(celebrities or (), sites or (), since=since, until=until)
-    with opened(config) as index:
-        found = hottest(index, selection.node(Names(config), clock, index), clock.now, limit)
-        why = [] if found else [*selection.lacking(index, config)]
-    if form != "table":
-        data(f"{jsonlines.dump(to_dict(one))}\n" for one in found)
+    with open_project_index(config) as index:
+        events = hottest(index, selection.to_query(PersonLookup(config), clock, index), clock.now, limit)
+        outlets = kept(index)
+        hints = [] if events else list(selection.explain_no_results(index, config))
+    if output_format == "table":
+        _print_events(events, outlets, clock)
     else:
-        _print(found, clock)
-    for line in (_counted(len(found), "cluster", "clusters"), *why):
-        note(line)
+        print_lines(jsonlines.dump(_to_json(event)) for event in events)
+    for line in (pluralize(len(events), "event"), *hints):
+        print_message(line)
 
 
 def rebuild(since: Since = None, until: Until = None) -> None:
-    """Put all stories into clusters anew, so that clusters that grew together by mistake are split.
+    """Cluster the stories again, which splits events that were merged by mistake.
 
-    Stories keep their copies. What a crawl writes at the same time stays where it is; it can be repeated.
+    Duplicates stay with their originals. Stories that a running crawl adds are not moved. It is safe to repeat.
 
     Examples:
 
         aggregator clusters rebuild --since "1 month ago"
     """
-    from aggregator.cli.arguments.selection import Selection
-    from aggregator.search.analytics.hot_clusters import regroup
-
     config = Config.load()
     clock = Clock.of(config.timezone)
-    with opened(config) as index, doing("putting the stories into clusters anew"):
-        read, moved = regroup(index, Selection(since=since, until=until).node(Names(config), clock, index))
-    note(f"{read} stories read, {moved} put into another cluster")
+    with open_project_index(config) as index, spinner("clustering stories"):
+        query = Selection(since=since, until=until).to_query(PersonLookup(config), clock, index)
+        total, moved = regroup(index, query)
+    print_message(f"{total} stories read, {moved} moved to another event")
 
 
-def _print(clusters: tuple[Cluster, ...], clock: Clock) -> None:
-    from rich.text import Text
-
-    from aggregator.cli.finding.found import moment, under
-
-    out = console()
-    for one in clusters:
-        out.print(Text(sanitize(one.headline), "bold"))
-        stories, outlets = _counted(one.size, "story", "stories"), _counted(len(one.outlets), "outlet", "outlets")
-        under(out, Text(f"{stories} at {outlets} · latest {moment(one.last_seen, clock)} · heat {one.heat:.2f}", "dim"))
-        if one.people:
-            under(out, Text(sanitize(", ".join(person.name for person in one.people[:PEOPLE])), "cyan"))
-        under(out, Text(f"aggregator clusters show {sanitize(one.id)}", "green"))
-        out.print()
+def _to_json(event: Cluster) -> dict[str, object]:
+    return to_dict(event) | label_fields(event.citation.evidence if event.citation else None)
 
 
-def _counted(number: int, one: str, several: str) -> str:
-    return f"{number} {one if number == 1 else several}"
+def _print_events(events: tuple[Cluster, ...], outlets: Mapping[str, str], clock: Clock) -> None:
+    console = stdout_console()
+    for event in events:
+        console.print(Text(sanitize(event.headline), "bold"))
+        for line in _event_lines(event, outlets, clock):
+            print_indented(console, line)
+        console.print()
+
+
+def _event_lines(event: Cluster, outlets: Mapping[str, str], clock: Clock) -> Iterator[Text]:
+    """outlets: outlet names, by site."""
+    size = f"{pluralize(event.size, 'story', 'stories')} at {pluralize(len(event.outlets), 'outlet')}"
+    yield Text(f"{size} · latest {format_time(event.last_seen, clock)} · heat {event.heat:.2f}", "dim")
+    if event.people:
+        yield Text(sanitize(", ".join(person.name for person in event.people[:MAX_PEOPLE])), "cyan")
+    if citation := event.citation:
+        yield Text(format_evidence(citation.evidence, outlets.get(citation.site, citation.site)))
+    yield Text(f"aggregator clusters show {sanitize(event.id)}", "green")

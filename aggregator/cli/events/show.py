@@ -1,34 +1,46 @@
 """`aggregator clusters show`."""
 
+from collections.abc import Iterator, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Any, Literal
 
 import typer
+from rich.text import Text
 
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.terminal.output import console, data, note
+from aggregator.attribution import load as load_outlets
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.stories.story import find_story
+from aggregator.cli.terminal.formatting import add_row, format_evidence, format_time, make_table
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
+from aggregator.cli.terminal.story_fields import label_fields
+from aggregator.clusters.citations import group_citations
+from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.clusters.coverage.mermaid import mermaid
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
+from aggregator.index.queries.nodes import Exact
 from aggregator.model import Story, to_dict
+from aggregator.search.sites import kept, named
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.clusters.coverage import Coverage, TimelineEntry
-
-MAX_STORIES = 500  # of a cluster that are weighed, the first by date; weighing so many takes seconds
+MAX_STORIES = 500  # only the oldest are analysed; this many already take seconds
 
 
-def show(
-    which: Annotated[str, typer.Argument(metavar="ID|URL", help="Id of the cluster; or id or URL of a story in it.")],
-    form: Annotated[
+def show_event(
+    id_or_url: Annotated[
+        str, typer.Argument(metavar="ID|URL", help="The event's id, or the id or URL of one of its stories.")
+    ],
+    output_format: Annotated[
         Literal["table", "json", "jsonl", "mermaid"],
-        typer.Option("--format", "-f", help="For people, for programs, or as a graph to draw."),
+        typer.Option("--format", "-f", help="Output format. mermaid prints the credits as a graph."),
     ] = "table",
 ) -> None:
-    """Show who broke a story, who follows and who only repeats it, as a timeline or a graph.
+    """Show how outlets covered an event: a timeline, who credits whom, and each outlet's labelled sentence.
+
+    An outlet is called first only if another outlet credits it or links to it as the original.
 
     Examples:
 
@@ -36,68 +48,83 @@ def show(
 
         aggregator clusters show 3f2a77c09be1d65b8c4e90aa5d1f0e72 --format mermaid > cluster.mmd
     """
-    from aggregator.attribution import load
-    from aggregator.clusters.coverage import cover
-    from aggregator.search.sites import kept, named
-
     config = Config.load()
-    with opened(config) as index:
-        cluster, members = _members(index, which.strip())
-        stories = [*named(members, kept(index))]
+    with open_project_index(config) as index:
+        cluster_id, members = _load_members(index, id_or_url.strip())
+        stories = list(named(members, kept(index)))
     if len(stories) > MAX_STORIES:
-        note(f"the cluster has more than {MAX_STORIES} stories; the first {MAX_STORIES} are shown")
+        print_message(f"the event has more than {MAX_STORIES} stories; showing the oldest {MAX_STORIES}")
+        stories = stories[:MAX_STORIES]
     clock = Clock.of(config.timezone)
-    found = cover(cluster, stories[:MAX_STORIES], load(), clock.zone)
-    if form in ("json", "jsonl"):
-        data([jsonlines.dump(to_dict(found)), "\n"])
-    elif form == "mermaid":
-        from aggregator.clusters.coverage.mermaid import mermaid
-
-        data(f"{line}\n" for line in mermaid(found))
+    coverage = analyse_coverage(cluster_id, stories, load_outlets(), clock.zone)
+    if output_format == "table":
+        _print_coverage(coverage, stories, clock)
+    elif output_format == "mermaid":
+        print_lines(mermaid(coverage))
     else:
-        _print(found, clock)
+        print_lines([jsonlines.dump(_to_json(coverage, stories))])
 
 
-def _members(index: Index, which: str) -> tuple[str, list[Story]]:
-    """The cluster's id, and its stories: one more than are shown, if there are. Raises BadInput."""
-    from aggregator.index.queries.nodes import Exact
-
-    if "/" in which:
-        from aggregator.cli.finding.story import stored
-
-        which = stored(index, which).id
-    (story,) = index.get([which])
-    for cluster in (which, story.cluster if story else None):
-        if cluster and (stories := list(islice(index.scan(Exact("cluster", cluster)), MAX_STORIES + 1))):
-            return cluster, stories
-    raise BadInput(f"cluster {which!r} is not in the index; `aggregator story ID` shows the cluster of a story")
+def _load_members(index: Index, id_or_url: str) -> tuple[str, list[Story]]:
+    """The cluster's id and up to MAX_STORIES + 1 of its stories. Raises BadInput."""
+    given_id = find_story(index, id_or_url).id if "/" in id_or_url else id_or_url
+    (story,) = index.get([given_id])
+    candidates = [given_id, story.cluster] if story and story.cluster else [given_id]
+    for cluster_id in candidates:
+        if stories := list(islice(index.scan(Exact("cluster", cluster_id)), MAX_STORIES + 1)):
+            return cluster_id, stories
+    raise BadInput(f"cluster {given_id!r} is not in the index; `aggregator story ID` shows the cluster of a story")
 
 
-def _print(found: "Coverage", clock: Clock) -> None:
-    from rich.table import Table
-    from rich.text import Text
-
-    out = console()
-    entries = {entry.story: entry for entry in found.timeline}
-    out.print(Text(sanitize(entries[found.origin.story or found.timeline[0].story].title), "bold"))
-    out.print(Text(sanitize(found.origin.reason)))
-    seen, dated = entries[found.first_seen], entries[found.first_dated or found.first_seen]
-    if seen.seen < dated.seen:
-        out.print(Text(sanitize(f"seen first: {seen.name}; first by its own date: {dated.name}")))
-    out.print()
-    table = Table("dated", "seen", "outlet", "part", "why", "new", box=None, padding=(0, 2, 0, 0))
-    table.header_style = "dim"
-    for entry in found.timeline:
-        table.add_row(*(Text(sanitize(cell), overflow="fold") for cell in _cells(entry, clock)))
-    out.print(table)
+def _to_json(coverage: Coverage, stories: Sequence[Story]) -> dict[str, Any]:
+    evidence_by_story = {story.id: story.evidence for story in stories}
+    fields = to_dict(coverage)
+    for entry in fields["timeline"]:
+        entry.update(label_fields(evidence_by_story[entry["story"]]))
+    return fields
 
 
-def _cells(entry: "TimelineEntry", clock: Clock) -> tuple[str, ...]:
-    """The cells of a row. The reason is left out where it stands above the table: for who had it first."""
-    from aggregator.cli.finding.found import moment
+def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) -> None:
+    console = stdout_console()
+    entries = {entry.story: entry for entry in coverage.timeline}
+    lead_story = coverage.origin.story or coverage.origin.earliest or coverage.timeline[0].story
+    console.print(Text(sanitize(entries[lead_story].title), "bold"))
+    console.print(Text(sanitize(coverage.origin.reason)))
+    earliest_fetched = entries[coverage.first_seen]
+    earliest_dated = entries[coverage.first_dated or coverage.first_seen]
+    if earliest_fetched.seen < earliest_dated.seen:
+        line = f"earliest fetched: {earliest_fetched.name}; earliest by its own date: {earliest_dated.name}"
+        console.print(Text(sanitize(line)))
+    console.print()
+    table = make_table("published", "fetched", "outlet", "role", "reason", "adds")
+    for entry in coverage.timeline:
+        add_row(table, *_timeline_cells(entry, clock))
+    console.print(table)
+    outlets = {entry.story: entry.name for entry in coverage.timeline}
+    if quotations := list(_format_citations(stories, outlets, clock)):
+        console.print()
+        console.print(Text("what the outlets wrote", "bold"))
+        for quotation in quotations:
+            console.print(Text(quotation))
 
-    dated = moment(entry.dated, clock) if entry.dated else entry.doubt or "no date"
-    if entry.dated and entry.is_day:
-        dated = f"{entry.dated:%Y-%m-%d}"
-    why = "" if entry.role in ("broke", "undecided") else entry.reason
-    return dated, moment(entry.seen, clock), entry.name, entry.role, why, "; ".join(entry.news)
+
+def _timeline_cells(entry: TimelineEntry, clock: Clock) -> tuple[str, ...]:
+    if entry.dated is None:
+        published = entry.doubt or "no date"
+    elif entry.is_day:
+        published = f"{entry.dated:%Y-%m-%d}"
+    else:
+        published = format_time(entry.dated, clock)
+    is_explained_above = entry.role in ("broke", "undecided")
+    reason = "" if is_explained_above else entry.reason
+    return published, format_time(entry.seen, clock), entry.name, entry.role, reason, "; ".join(entry.news)
+
+
+def _format_citations(stories: Sequence[Story], outlets: dict[str, str], clock: Clock) -> Iterator[str]:
+    """The labelled sentences in time order, with repeats of one source on one line. outlets: names, by story id."""
+    for group in group_citations(stories):
+        citation = group.citation
+        line = f"{format_time(citation.at, clock)}  {format_evidence(citation.evidence, outlets[citation.story])}"
+        if repeated_by := dict.fromkeys(outlets[repeat.story] for repeat in group.repeats):
+            line += f" (repeated by {sanitize(', '.join(repeated_by))})"
+        yield line

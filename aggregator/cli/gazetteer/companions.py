@@ -1,39 +1,41 @@
 """`aggregator people with`."""
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.options import Lines, Since, Until, Whom
-from aggregator.cli.gazetteer.edit import write
-from aggregator.cli.terminal.output import console, data, note
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import ListFormat, PersonName, Since, Until
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.arguments.selection import parse_date_range
+from aggregator.cli.gazetteer.edit import apply_change
+from aggregator.cli.terminal.formatting import add_row, format_day, make_table, pluralize
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.model import to_dict
+from aggregator.people.gazetteer.changes.operations import Meet
+from aggregator.search.analytics.companions import Companion, Company, company, often
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
-
-if TYPE_CHECKING:
-    from aggregator.search.analytics.companions import Companion, Company
 
 BARS = "▁▂▃▄▅▆▇█"
-MAX_LIMIT = 200  # people
+MAX_LIMIT = 200
 
 
-def together(
-    whom: Whom,
+def list_companions(
+    name_words: PersonName,
     since: Since = None,
     until: Until = None,
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="People at most.")] = 20,
-    form: Lines = "table",
-    note_them: Annotated[
-        bool, typer.Option("--note", help="Have the gazetteer know them, for names that several people bear.")
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of people.")] = 20,
+    output_format: ListFormat = "table",
+    save_links: Annotated[
+        bool, typer.Option("--note", help="Record frequent companions in the gazetteer, to resolve ambiguous names.")
     ] = False,
 ) -> None:
-    """Show who is in stories with somebody, most stories first; copies are not counted.
+    """List the people who appear in the same stories as a person, most frequent first.
 
-    With --note, who shares a tenth of the stories and at least five settles whom an ambiguous name beside them means.
+    Duplicates are not counted. --note records everyone who shares at least five stories and a tenth of the total.
+    The tagger then uses these links to decide who is meant by an ambiguous name.
 
     Examples:
 
@@ -43,59 +45,57 @@ def together(
 
         aggregator people with "Michelle Williams" --note
     """
-    from aggregator.cli.arguments.opened import opened
-    from aggregator.cli.arguments.selection import between
-    from aggregator.search.analytics.companions import company
-
     config = Config.load()
-    clock, names, name = Clock.of(config.timezone), Names(config), " ".join(whom)
-    people = names.wanted(name)
-    with opened(config) as index:
-        seen = company(index, names.wanted_ids(name), clock, between(since, until, clock), limit)
-    if form != "table":
-        data(f"{jsonlines.dump(_record(one, seen, names))}\n" for one in seen.companions)
+    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    name = " ".join(name_words)
+    people = names.require_people(name)
+    with open_project_index(config) as index:
+        result = company(index, names.require_ids(name), clock, parse_date_range(since, until, clock), limit)
+    if output_format != "table":
+        print_lines(jsonlines.dump(_to_json(companion, result, names)) for companion in result.companions)
+    elif result.companions:
+        _print_table(result, names, clock)
+    subjects = " and ".join(person.name for person in people)
+    print_message(f"{pluralize(result.stories, 'story', 'stories')} with {subjects}")
+    if save_links:
+        _save_links(names.require_one(name).id, result, names)
+
+
+def _save_links(person_id: str, result: Company, names: PersonLookup) -> None:
+    frequent = tuple(other_id for other_id in often(result) if other_id in names.gazetteer.entries)
+    if frequent:
+        apply_change(Meet(person_id, frequent), "seen together")
     else:
-        _show(seen, names, clock)
-    asked = " and ".join(person.name for person in people)
-    note(f"{seen.stories} {'story' if seen.stories == 1 else 'stories'} of {asked}")
-    if note_them:
-        _note(names.one(name).id, seen, names)
+        print_message("nobody appears with this person often enough to be recorded")
 
 
-def _note(person: str, seen: "Company", names: Names) -> None:
-    from aggregator.people.gazetteer.changes.operations import Meet
-    from aggregator.search.analytics.companions import often
-
-    known = tuple(slug for slug in often(seen) if slug in names.gazetteer.entries)
-    if known:
-        write(Meet(person, known), "seen together")
-    else:
-        note("nobody is seen with them often enough to be noted")
-
-
-def _record(one: "Companion", seen: "Company", names: Names) -> dict[str, object]:
-    fields = to_dict(one)
-    over = dict(zip(seen.periods.names, one.over, strict=True))
-    return {"id": fields.pop("id"), "name": names.shown(one.id), **fields, "over": over}
+def _to_json(companion: Companion, result: Company, names: PersonLookup) -> dict[str, object]:
+    counts_by_period = dict(zip(result.periods.names, companion.over, strict=True))
+    return {
+        "id": companion.id,
+        "name": names.display_name(companion.id),
+        **to_dict(companion),
+        "over": counts_by_period,
+    }
 
 
-def _show(seen: "Company", names: Names, clock: Clock) -> None:
-    from rich.table import Table
-    from rich.text import Text
+def _print_table(result: Company, names: PersonLookup, clock: Clock) -> None:
+    table = make_table("person", "stories", "share", "earliest", "latest", "trend", "")
+    for companion in result.companions:
+        add_row(
+            table,
+            names.display_name(companion.id),
+            str(companion.stories),
+            f"{companion.share:.0%}",
+            format_day(companion.first, clock),
+            format_day(companion.last, clock),
+            companion.trend,
+            _sparkline(companion.over),
+        )
+    stdout_console().print(table)
 
-    from aggregator.cli.finding import found
 
-    table = Table("who", "stories", "share", "first", "last", "trend", "", box=None, padding=(0, 2, 0, 0))
-    table.header_style = "dim"
-    for one in seen.companions:
-        moments = (f"{found.moment(when, clock):.10}" for when in (one.first, one.last))
-        cells = (names.shown(one.id), f"{one.stories}", f"{one.share:.0%}", *moments, one.trend, _bars(one.over))
-        table.add_row(*map(Text, map(sanitize, cells)))
-    if seen.companions:
-        console().print(table)
-
-
-def _bars(over: tuple[int, ...]) -> str:
-    """The counts as bars of a height, an empty period as a dot."""
-    most = max(over, default=0)
-    return "".join(BARS[(count * len(BARS) - 1) // most] if count else "·" for count in over)
+def _sparkline(counts: tuple[int, ...]) -> str:
+    """One bar per count, with a dot for zero."""
+    largest = max(counts, default=0)
+    return "".join(BARS[(count * len(BARS) - 1) // largest] if count else "·" for count in counts)

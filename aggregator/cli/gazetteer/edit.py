@@ -1,54 +1,59 @@
-"""The commands of `aggregator people` that change who is known; each is a line of the journal."""
+"""The subcommands of `aggregator people` that edit the gazetteer. Each appends one change to its journal."""
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING, Annotated
+from collections.abc import Iterator
+from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.options import Fields
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import DetailFormat
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
+from aggregator.people.gazetteer.changes.operations import Add, Call, Merge, Operation, Reject, Retire, Split, Uncall
+from aggregator.people.gazetteer.changes.record import Record
+from aggregator.people.gazetteer.journal import Journal
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.people.gazetteer.changes.operations import Operation
-    from aggregator.people.gazetteer.changes.record import Record
+DEFAULT_OCCUPATIONS = ("other",)
+TOPIC_HINT = 'Write "NAME {topic}" to match it only in stories on that topic.'
 
-Who = Annotated[str, typer.Argument(metavar="PERSON", help="Any alias of the person, or the id.")]
-Reason = Annotated[str, typer.Option("--reason", "-r", metavar="TEXT", help="Why; kept in the journal.")]
-Id = Annotated[str, typer.Option("--id", metavar="ID", help="The id; else made of the name.")]
+ExistingPerson = Annotated[str, typer.Argument(metavar="PERSON", help="The person's name, alias or id.")]
+NewName = Annotated[str, typer.Argument(metavar="NAME", help=f"The new name. {TOPIC_HINT}")]
+Reason = Annotated[str, typer.Option("--reason", "-r", metavar="TEXT", help="A comment for the change log.")]
+Id = Annotated[str, typer.Option("--id", metavar="ID", help="The person's id. Default: derived from the name.")]
 Aliases = Annotated[
-    list[str] | None,
-    typer.Option("--alias", metavar="NAME", help='Another name, "NAME {topic}" if it needs one; may be repeated.'),
+    list[str] | None, typer.Option("--alias", metavar="NAME", help=f"Another name. {TOPIC_HINT} Can be repeated.")
 ]
 Occupations = Annotated[
-    list[str] | None, typer.Option("--occupation", metavar="WORD", help="As singer; may be repeated.")
+    list[str] | None,
+    typer.Option("--occupation", metavar="WORD", help="An occupation, such as singer. Can be repeated."),
 ]
 Born = Annotated[int | None, typer.Option("--born", metavar="YEAR", help="Year of birth.")]
-Qid = Annotated[str | None, typer.Option("--qid", metavar="QID", help="The Wikidata item.")]
+Qid = Annotated[str | None, typer.Option("--qid", metavar="QID", help="Wikidata id.")]
 Fame = Annotated[
-    int, typer.Option("--fame", min=1, max=3, help="1 known in a field, 2 well known, 3 a household name.")
+    int, typer.Option("--fame", min=1, max=3, help="1: known in their field, 2: well known, 3: a household name.")
 ]
 Links = Annotated[
     list[str] | None,
-    typer.Option("--link", metavar="KIND:ID", help="As spouse:ben-affleck@2022-2024; may be repeated."),
+    typer.Option(
+        "--link", metavar="KIND:ID", help="A relationship, such as spouse:ben-affleck@2022-2024. Can be repeated."
+    ),
 ]
 
 
-def add(
-    name: Annotated[str, typer.Argument(metavar="NAME", help='The name, "NAME {topic}" if it needs one.')],
-    slug: Id = "",
-    alias: Aliases = None,
-    occupation: Occupations = None,
+def add_person(
+    name: NewName,
+    person_id: Id = "",
+    aliases: Aliases = None,
+    occupations: Occupations = None,
     born: Born = None,
     qid: Qid = None,
     fame: Fame = 1,
-    link: Links = None,
+    links: Links = None,
     reason: Reason = "",
 ) -> None:
-    """Add a person.
+    """Add a person to the gazetteer.
 
     Examples:
 
@@ -56,18 +61,16 @@ def add(
 
         aggregator people add "Marble {music}" --occupation singer --link "partner:mara-quill@2023-"
     """
-    from aggregator.people.gazetteer.changes.operations import Add
-
-    write(Add(name, slug, _texts(alias), _texts(occupation) or ("other",), born, qid, fame, _texts(link)), reason)
+    apply_change(_new_person(name, person_id, aliases, occupations, born, qid, fame, links), reason)
 
 
-def alias(
-    person: Who,
-    name: Annotated[str, typer.Argument(metavar="NAME", help='The name, "NAME {topic}" if it needs one.')],
-    remove: Annotated[bool, typer.Option("--remove", help="Take the name away from the person.")] = False,
+def edit_alias(
+    person: ExistingPerson,
+    name: Annotated[str, typer.Argument(metavar="NAME", help=f"The alias. {TOPIC_HINT}")],
+    remove: Annotated[bool, typer.Option("--remove", help="Remove the alias instead of adding it.")] = False,
     reason: Reason = "",
 ) -> None:
-    """Give a person one more name, or take one away.
+    """Add or remove an alias of a person.
 
     Examples:
 
@@ -75,82 +78,75 @@ def alias(
 
         aggregator people alias kim-kardashian "Kimberly" --remove
     """
-    from aggregator.people.gazetteer.changes.operations import Call, Uncall
+    person_id = _resolve_id(person)
+    apply_change(Uncall(person_id, name) if remove else Call(person_id, name), reason)
 
-    write((Uncall if remove else Call)(_id(person), name), reason)
 
-
-def merge(
-    loser: Annotated[str, typer.Argument(metavar="LOSER", help="Whose id gives way; any alias or the id.")],
-    winner: Annotated[str, typer.Argument(metavar="WINNER", help="Who stays; any alias or the id.")],
+def merge_people(
+    source: Annotated[str, typer.Argument(metavar="SOURCE", help="The entry to merge, by name, alias or id.")],
+    target: Annotated[str, typer.Argument(metavar="TARGET", help="The entry to keep, by name, alias or id.")],
     reason: Reason = "",
 ) -> None:
-    """Make two entries one person: the winner has all names, and finds the stories of both.
+    """Merge two entries for the same person. TARGET gets the aliases and the stories of both.
 
     Examples:
 
-        aggregator people merge the-quill mara-quill --reason "one and the same"
+        aggregator people merge the-quill mara-quill --reason "same person"
     """
-    from aggregator.people.gazetteer.changes.operations import Merge
-
-    write(Merge(_id(loser), _id(winner)), reason)
+    apply_change(Merge(_resolve_id(source), _resolve_id(target)), reason)
 
 
-def split(
-    person: Who,
-    name: Annotated[str, typer.Argument(metavar="NAME", help='Of the new person, "NAME {topic}" if it needs one.')],
-    slug: Id = "",
-    alias: Aliases = None,
-    occupation: Occupations = None,
+def split_person(
+    person: ExistingPerson,
+    name: NewName,
+    person_id: Id = "",
+    aliases: Aliases = None,
+    occupations: Occupations = None,
     born: Born = None,
     qid: Qid = None,
     fame: Fame = 1,
-    link: Links = None,
+    links: Links = None,
     reason: Reason = "",
 ) -> None:
-    """Make one entry two people: the new one takes the aliases that are named.
+    """Split a new person off an existing entry. The aliases that you list move to the new person.
 
     Examples:
 
         aggregator people split sam-twinner "Sammy Twinner" --alias Sammo --occupation singer
     """
-    from aggregator.people.gazetteer.changes.operations import Add, Split
-
-    new = Add(name, slug, _texts(alias), _texts(occupation) or ("other",), born, qid, fame, _texts(link))
-    write(Split(_id(person), new), reason)
+    new_person = _new_person(name, person_id, aliases, occupations, born, qid, fame, links)
+    apply_change(Split(_resolve_id(person), new_person), reason)
 
 
-def retire(person: Who, reason: Reason = "") -> None:
-    """Tag no story with a person any more; the stories stay, and are found.
+def retire(person: ExistingPerson, reason: Reason = "") -> None:
+    """Stop tagging a person. Their existing stories remain searchable.
 
     Examples:
 
-        aggregator people retire "Mara Quill" --reason "asked for it"
+        aggregator people retire "Mara Quill" --reason "at her request"
     """
-    from aggregator.people.gazetteer.changes.operations import Retire
-
-    write(Retire(_id(person)), reason)
+    apply_change(Retire(_resolve_id(person)), reason)
 
 
 def reject(
-    name: Annotated[str, typer.Argument(metavar="NAME", help="A name that is nobody.")], reason: Reason = ""
+    name: Annotated[str, typer.Argument(metavar="NAME", help="The name to reject.")], reason: Reason = ""
 ) -> None:
-    """Note that a name is nobody, so that it is not proposed as a newcomer.
+    """Mark a name as not being a person, so that it is not proposed as a newcomer.
 
     Examples:
 
         aggregator people reject "Beacon Hill" --reason "a street"
     """
-    from aggregator.people.gazetteer.changes.operations import Reject
-
-    write(Reject(name), reason)
+    apply_change(Reject(name), reason)
 
 
 def undo(
-    number: Annotated[int | None, typer.Argument(metavar="N", help="As `people log` lists it; else the last.")] = None,
+    number: Annotated[
+        int | None, typer.Argument(metavar="N", help="The change's number in `people log`. Default: the last change.")
+    ] = None,
     reason: Reason = "",
 ) -> None:
-    """Undo a change, as if it had never been. An undo can be undone, too.
+    """Undo a change. An undo can itself be undone.
 
     Examples:
 
@@ -158,16 +154,12 @@ def undo(
 
         aggregator people undo 3
     """
-    from aggregator.people.gazetteer.journal import Journal
-
-    one, undone = Journal(Config.load().people_file).undo(number, reason)
-    data([f"{one.number} {sanitize(one.operation.told())}: {sanitize(undone.operation.told())}\n"])
+    change, undone = _open_journal().undo(number, reason)
+    print_lines([sanitize(f"{change.number} {change.operation.told()}: {undone.operation.told()}")])
 
 
-def log(
-    form: Fields = "text",
-) -> None:
-    """List all changes, the first one first.
+def show_log(output_format: DetailFormat = "text") -> None:
+    """List all changes to the gazetteer, oldest first.
 
     Examples:
 
@@ -175,50 +167,61 @@ def log(
 
         aggregator people log --format json
     """
-    from aggregator.people.gazetteer.journal import Journal
-
-    found = Journal(Config.load().people_file).read()
-    data(_lines(found) if form == "text" else _jsonl(found))
-    for fault in found.unreadable:
-        note(sanitize(fault))
-
-
-def write(operation: "Operation", reason: str) -> None:
-    """Have the journal do it, and say so."""
-    note_down(operation, reason)
-    tell_next()
+    history = _open_journal().read()
+    if output_format == "text":
+        print_lines(_format_history(history))
+    else:
+        undone = history.undone
+        print_lines(jsonlines.dump(change.fields | {"undone": change.number in undone}) for change in history.done)
+    for error in history.unreadable:
+        print_message(sanitize(error))
 
 
-def note_down(operation: "Operation", reason: str) -> None:
-    """Write a line of the journal, and print it."""
-    from aggregator.people.gazetteer.journal import Journal
-
-    one = Journal(Config.load().people_file).write(operation, reason)
-    data([f"{one.number} {sanitize(one.operation.told())}\n"])
+def apply_change(operation: Operation, reason: str) -> None:
+    """Record a change, and remind the user to retag the index."""
+    record_change(operation, reason)
+    print_retag_hint()
 
 
-def tell_next() -> None:
-    """Say what is to be done after changes."""
-    note("`aggregator replay --only people` tags the stories of the index anew")
+def record_change(operation: Operation, reason: str) -> None:
+    """Append a change to the journal, and print it."""
+    change = _open_journal().write(operation, reason)
+    print_lines([f"{change.number} {sanitize(change.operation.told())}"])
 
 
-def _id(name: str) -> str:
-    return Names(Config.load(), keeps=False).one(name).id
+def print_retag_hint() -> None:
+    """Explain how to apply changes to the stories that are already indexed."""
+    print_message("run `aggregator replay --only people` to update the indexed stories")
 
 
-def _texts(given: Sequence[str] | None) -> tuple[str, ...]:
-    return tuple(given or ())
+def _open_journal() -> Journal:
+    return Journal(Config.load().people_file)
 
 
-def _lines(found: "Record") -> list[str]:
-    undone = found.undone
-    return [
-        f"{one.number:>4}  {one.at:%Y-%m-%d %H:%M}  {sanitize(one.operation.told())}"
-        f"{' (undone)' if one.number in undone else ''}{'  # ' if one.reason else ''}{sanitize(one.reason)}\n"
-        for one in found.done
-    ]
+def _resolve_id(name: str) -> str:
+    return PersonLookup(Config.load(), write_cache=False).require_one(name).id
 
 
-def _jsonl(found: "Record") -> list[str]:
-    undone = found.undone
-    return [f"{jsonlines.dump(one.fields | {'undone': one.number in undone})}\n" for one in found.done]
+def _new_person(
+    name: str,
+    person_id: str,
+    aliases: list[str] | None,
+    occupations: list[str] | None,
+    born: int | None,
+    qid: str | None,
+    fame: int,
+    links: list[str] | None,
+) -> Add:
+    all_occupations = tuple(occupations or DEFAULT_OCCUPATIONS)
+    return Add(name, person_id, tuple(aliases or ()), all_occupations, born, qid, fame, tuple(links or ()))
+
+
+def _format_history(history: Record) -> Iterator[str]:
+    undone = history.undone
+    for change in history.done:
+        line = f"{change.number:>4}  {change.at:%Y-%m-%d %H:%M}  {sanitize(change.operation.told())}"
+        if change.number in undone:
+            line += " (undone)"
+        if change.reason:
+            line += f"  # {sanitize(change.reason)}"
+        yield line

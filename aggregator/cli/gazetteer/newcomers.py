@@ -1,42 +1,45 @@
 """`aggregator people newcomers`."""
 
 import sys
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from itertools import islice
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import Annotated, Literal
 
 import typer
+from rich.text import Text
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.options import Lines
-from aggregator.cli.gazetteer.edit import note_down, tell_next
-from aggregator.cli.terminal.output import console, data, note
+from aggregator.cli.arguments.names import MAX_NAME_CHARS, PersonLookup
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.gazetteer.edit import print_retag_hint, record_change
+from aggregator.cli.terminal.formatting import format_day, indent, pluralize
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.errors import BadGazetteer, BadInput
 from aggregator.model import to_dict
+from aggregator.people.gazetteer.changes.review import Review
+from aggregator.search.analytics.newcomers import Proposal, Proposals, reason
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.search.analytics.newcomers import Proposal
-
-MAX_LIMIT = 1000  # names
+MAX_LIMIT = 1000
 
 
-def newcomers(
-    name: Annotated[str, typer.Argument(metavar="[NAME]", help="One name, with all that stories tell of it.")] = "",
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Names at most.")] = 20,
-    form: Lines = "table",
-    accept: Annotated[bool, typer.Option("--accept", help="Add NAME to the gazetteer as a person.")] = False,
+def review_newcomers(
+    name: Annotated[str, typer.Argument(metavar="[NAME]", help="Show only this name.")] = "",
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of names.")] = 20,
+    output_format: ListFormat = "table",
+    accept: Annotated[bool, typer.Option("--accept", help="Add NAME to the gazetteer as a new person.")] = False,
     alias_of: Annotated[
-        str, typer.Option("--alias-of", metavar="PERSON", help="NAME is one more name of a known person.")
+        str, typer.Option("--alias-of", metavar="PERSON", help="Add NAME as an alias of this person.")
     ] = "",
-    reject: Annotated[bool, typer.Option("--reject", help="NAME is nobody; do not propose it again.")] = False,
+    reject: Annotated[bool, typer.Option("--reject", help="Mark NAME as not being a person.")] = False,
 ) -> None:
-    """List people whom three stories of two outlets name and nobody knows, those first for whom most speaks.
+    """List names that appear in stories but are not in the gazetteer, best candidates first.
 
-    On a terminal, one key decides about each: add, another name of somebody known, nobody, skip, quit.
+    A name is listed once it appears in three stories from two outlets. On a terminal, you review each name with one
+    key: add it, make it an alias, reject it, skip it, or quit.
 
     Examples:
 
@@ -50,98 +53,95 @@ def newcomers(
 
         aggregator people newcomers "Kim Kardashain" --alias-of kim-kardashian
     """
-    from aggregator.cli.arguments.opened import opened
-    from aggregator.search.analytics.newcomers import Proposals
-
-    if accept + bool(alias_of) + reject > bool(name):
-        raise BadInput("give one NAME with one of --accept, --alias-of PERSON and --reject")
+    decisions = sum((accept, bool(alias_of), reject))
+    if decisions > 1 or (decisions and not name):
+        raise BadInput("pass one NAME with only one of --accept, --alias-of PERSON and --reject")
     config = Config.load()
-    clock, names = Clock.of(config.timezone), Names(config)
-    with opened(config) as index:
-        proposals = Proposals(index, names.gazetteer)
-        listed = [_of(name, proposals.of(name))] if name else list(islice(proposals, limit))
-    if accept or alias_of or reject:
-        _decide(listed[0], names.one(alias_of).id if alias_of else "", "nobody" if reject else "person")
-        tell_next()
-    elif form != "table":
-        data(f"{jsonlines.dump(to_dict(one))}\n" for one in listed)
+    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    with open_project_index(config) as index:
+        all_proposals = Proposals(index, names.gazetteer)
+        proposals = [_require_proposal(all_proposals, name)] if name else list(islice(all_proposals, limit))
+    if decisions:
+        if alias_of:
+            _record_decision(proposals[0], "alias", names.require_one(alias_of).id)
+        else:
+            _record_decision(proposals[0], "nobody" if reject else "person")
+        print_retag_hint()
+    elif output_format != "table":
+        print_lines(jsonlines.dump(to_dict(proposal)) for proposal in proposals)
     elif not name and is_terminal():
-        _review(listed, names, clock)
+        _review_interactively(proposals, names, clock)
         return
     else:
-        for one in listed:
-            _show(one, names, clock)
+        for proposal in proposals:
+            _print_proposal(proposal, names, clock)
     if not name:
-        note(f"{len(listed)} {'name' if len(listed) == 1 else 'names'} to decide about")
+        print_message(f"{pluralize(len(proposals), 'name')} to review")
 
 
 def is_terminal() -> bool:
-    """Whether somebody reads what is printed, and can press a key."""
+    """Whether both stdin and stdout are terminals."""
     return sys.stdin.isatty() and sys.stdout.isatty()
 
 
-def _review(listed: Iterable["Proposal"], names: Names, clock: Clock) -> None:
-    """Show one name after the other, and do what a key says."""
-    is_changed = False
-    for one in listed:
-        _show(one, names, clock)
-        keys = {"a": "add", "n": "nobody", "s": "skip", "q": "quit"}
-        if one.guess:
-            keys["k"] = f"known as {names.shown(one.guess.person)}"
-        note(", ".join(f"{key}: {what}" for key, what in keys.items()))
-        key = _key(keys)
+def _review_interactively(proposals: Iterable[Proposal], names: PersonLookup, clock: Clock) -> None:
+    has_changes = False
+    for proposal in proposals:
+        _print_proposal(proposal, names, clock)
+        actions = {"a": "add", "n": "not a person", "s": "skip", "q": "quit"}
+        if proposal.guess:
+            actions["k"] = f"known as {names.display_name(proposal.guess.person)}"
+        print_message(", ".join(f"{key}: {action}" for key, action in actions.items()))
+        key = _wait_for_key(actions)
         if key == "q":
             break
+        if key == "s":
+            continue
         try:
-            if key != "s":
-                _decide(one, one.guess.person if one.guess and key == "k" else "", "nobody" if key == "n" else "person")
-                is_changed = True
+            if key == "k" and proposal.guess:
+                _record_decision(proposal, "alias", proposal.guess.person)
+            else:
+                _record_decision(proposal, "nobody" if key == "n" else "person")
+            has_changes = True
         except BadGazetteer as error:
-            note(str(error))
-    if is_changed:
-        tell_next()
+            print_message(str(error))
+    if has_changes:
+        print_retag_hint()
 
 
-def _key(known: Iterable[str]) -> str:
-    """The next of these keys that is pressed; "q" at the end of the input."""
-    try:
-        while (key := typer.getchar().lower()) not in known:
-            pass
-    except EOFError:
-        return "q"
-    return key
+def _wait_for_key(valid_keys: Collection[str]) -> str:
+    """Returns "q" at the end of the input."""
+    while True:
+        try:
+            key = typer.getchar().lower()
+        except EOFError:
+            return "q"
+        if key in valid_keys:
+            return key
 
 
-def _decide(proposal: "Proposal", alias_of: str, verdict: Literal["person", "nobody"]) -> None:
-    """Write the decision about a name into the journal."""
-    from aggregator.people.gazetteer.changes.review import Review
-    from aggregator.search.analytics.newcomers import reason
-
-    review = Review(proposal.name, "alias" if alias_of else verdict, alias_of)
-    note_down(review.operation, reason(proposal))
+def _record_decision(proposal: Proposal, decision: Literal["person", "alias", "nobody"], alias_of: str = "") -> None:
+    record_change(Review(proposal.name, decision, alias_of).operation, reason(proposal))
 
 
-def _of(name: str, proposal: "Proposal | None") -> "Proposal":
+def _require_proposal(proposals: Proposals, name: str) -> Proposal:
+    proposal = proposals.of(name)
     if proposal is None:
-        raise BadInput(
-            f"no story names {name[:100]!r} without a link; `aggregator people newcomers` lists who is named"
-        )
+        problem = f"no story contains {name[:MAX_NAME_CHARS]!r} as an unknown name"
+        raise BadInput(f"{problem}; `aggregator people newcomers` lists the candidates")
     return proposal
 
 
-def _show(one: "Proposal", names: Names, clock: Clock) -> None:
-    from rich.text import Text
-
-    from aggregator.cli.finding import found
-
-    out = console()
-    out.print(Text(sanitize(one.name), "bold"))
-    moments = " to ".join(f"{found.moment(when, clock):.10}" for when in (one.first, one.last))
-    stories = "1 story" if one.stories == 1 else f"{one.stories} stories"
-    out.print(Text(f"    {stories} ({one.about} about), {', '.join(map(sanitize, one.outlets))}, {moments}"))
-    if one.people:
-        out.print(Text(f"    with {', '.join(sanitize(names.shown(slug)) for slug in one.people)}", "cyan"))
-    if one.guess:
-        out.print(Text(f"    perhaps {sanitize(names.shown(one.guess.person))}: {sanitize(one.guess.why)}", "yellow"))
-    for context in one.contexts:
-        out.print(Text(f"    {sanitize(context.site)}: {sanitize(context.text)}", "dim"))
+def _print_proposal(proposal: Proposal, names: PersonLookup, clock: Clock) -> None:
+    stories = f"{pluralize(proposal.stories, 'story', 'stories')} ({proposal.about} about)"
+    period = f"{format_day(proposal.first, clock)} to {format_day(proposal.last, clock)}"
+    lines = [(f"{stories}, {', '.join(proposal.outlets)}, {period}", "")]
+    if proposal.people:
+        lines.append((f"with {', '.join(map(names.display_name, proposal.people))}", "cyan"))
+    if proposal.guess:
+        lines.append((f"perhaps {names.display_name(proposal.guess.person)}: {proposal.guess.why}", "yellow"))
+    lines += [(f"{context.site}: {context.text}", "dim") for context in proposal.contexts]
+    console = stdout_console()
+    console.print(Text(sanitize(proposal.name), "bold"))
+    for line, style in lines:
+        console.print(indent(Text(sanitize(line), style)))

@@ -1,61 +1,69 @@
-"""`aggregator people`: who is known, and who a text is about."""
+"""`aggregator people`, and its subcommands `tag`, `find` and `check`."""
 
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 import typer
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.options import Whom
-from aggregator.cli.gazetteer import companions, edit, newcomers, other_catalogues, words
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import PersonName
+from aggregator.cli.gazetteer import edit
+from aggregator.cli.gazetteer.bulk_import import import_people
+from aggregator.cli.gazetteer.companions import list_companions
+from aggregator.cli.gazetteer.newcomers import review_newcomers
+from aggregator.cli.gazetteer.words import list_typical_words
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadGazetteer
 from aggregator.model import Person
+from aggregator.people import Gazetteer, Tagger
+from aggregator.people.gazetteer.check import faults
+from aggregator.people.gazetteer.entry import Alias, Link
+from aggregator.people.gazetteer.loading import examined
+from aggregator.people.gazetteer.version import is_sound, note_sound, told
+from aggregator.people.wire import tag_lines
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.people import Gazetteer
-    from aggregator.people.gazetteer.entry import Link
-
-app = typer.Typer(name="people", no_args_is_help=True, help="Who is known, and whom a text names.")
-for change in (edit.add, edit.alias, edit.merge, edit.split, edit.retire):
-    app.command()(change)
-for other in (edit.reject, edit.undo, edit.log):
-    app.command()(other)
-app.command("import")(other_catalogues.import_)
-app.command("with")(companions.together)
-app.command("words")(words.words)
-app.command()(newcomers.newcomers)
+app = typer.Typer(name="people", no_args_is_help=True, help="Look up and edit the gazetteer of people, and tag texts.")
+app.command("add")(edit.add_person)
+app.command("alias")(edit.edit_alias)
+app.command("merge")(edit.merge_people)
+app.command("split")(edit.split_person)
+app.command("retire")(edit.retire)
+app.command("reject")(edit.reject)
+app.command("undo")(edit.undo)
+app.command("log")(edit.show_log)
+app.command("import")(import_people)
+app.command("with")(list_companions)
+app.command("words")(list_typical_words)
+app.command("newcomers")(review_newcomers)
 
 
 @app.command()
 def tag() -> None:
-    """Say whom texts name: JSON Lines {id, title, text} on stdin, {id, celebrities: [{id, name, qid, role}]} on stdout.
+    """Tag the people in texts.
 
-    One line out for each line in, in order; a bad line gives {id, line, error}, and the rest goes on.
+    Reads JSON Lines {id, title, text} from stdin, and prints {id, celebrities: [{id, name, qid, role}]} for each line,
+    in order. An invalid line produces {id, line, error} and does not stop the command.
 
     Examples:
 
         aggregator people tag < stories.jsonl > people.jsonl
     """
-    from aggregator.people import Tagger
-    from aggregator.people.wire import tag_lines
-
-    names = Names(Config.load())
-    texts = (line.decode("utf-8-sig", "replace") for line in jsonlines.read_lines(sys.stdin.buffer))
-    data(f"{line}\n" for line in tag_lines(texts, Tagger(names.gazetteer)))
+    names = PersonLookup(Config.load())
+    lines = (line.decode("utf-8-sig", "replace") for line in jsonlines.read_lines(sys.stdin.buffer))
+    print_lines(tag_lines(lines, Tagger(names.gazetteer)))
 
 
 @app.command("search", hidden=True)
 @app.command("show", hidden=True)
-@app.command()
-def find(whom: Whom) -> None:
-    """Show the people whom a name means, with all that is known of them. A part of a name finds all who have it.
+@app.command("find")
+def find_people(name_words: PersonName) -> None:
+    """Show the gazetteer entries for a name. Part of a name finds everyone who has it.
 
     Examples:
 
@@ -65,68 +73,82 @@ def find(whom: Whom) -> None:
 
         aggregator people find kim-kardashian
     """
-    names, name = Names(Config.load()), " ".join(whom)
-    for person in names.people(name) or names.partly(name) or names.wanted(name):
-        facts = _facts(person, names.gazetteer)
-        data([f"{sanitize(person.name)}\n", *(f"  {fact:<12}{sanitize(value)}\n" for fact, value in facts if value)])
+    names = PersonLookup(Config.load())
+    name = " ".join(name_words)
+    people = names.find_people(name) or names.find_partial_matches(name)
+    if not people:
+        raise names.unknown_name_error(name)
+    for person in people:
+        print_lines([sanitize(person.name)])
+        fields = _person_fields(person, names.gazetteer)
+        print_lines(f"  {field:<12}{sanitize(value)}" for field, value in fields if value)
 
 
 @app.command()
 def check() -> None:
-    """Look for faults in the gazetteer, your own people included; exit status 1 if there is one.
+    """Check the gazetteer, including your own people, for errors. Exits with status 1 if there are any.
 
     Examples:
 
         aggregator people check
     """
-    from aggregator.people.gazetteer.check import faults
-    from aggregator.people.gazetteer.loading import examined
-    from aggregator.people.gazetteer.version import is_sound, note_sound, told
-
     config, today = Config.load(), datetime.now(UTC).date()
-    names = Names(config)
-    with suppress(BadGazetteer):  # of which the whole check says more
-        if is_sound(names.gazetteer, today.year):
-            note(f"{told(names.gazetteer)}, no fault")
+    names = PersonLookup(config)
+    with suppress(BadGazetteer):  # the full check below reports it in more detail
+        if is_sound(names.gazetteer, today.year):  # this version has passed before
+            print_message(f"{told(names.gazetteer)}, no errors")
             return
-    clashes, gazetteer = examined(config.people_file)
-    if clashes:
-        data(f"{sanitize(fault)}\n" for fault in clashes)
-        raise BadGazetteer(f"{len(clashes)} contradictions make the gazetteer unusable; mend them")
-    found = faults(gazetteer, today)
-    data(f"{sanitize(fault)}\n" for fault in found)
-    if found:
-        note(f"{len(found)} faults in {told(names.gazetteer)}")
-        raise typer.Exit(1)
+    conflicts, gazetteer = examined(config.people_file)
+    if conflicts:
+        print_lines(map(sanitize, conflicts))
+        raise BadGazetteer(f"{len(conflicts)} contradictions make the gazetteer unusable; fix them")
+    if errors := faults(gazetteer, today):
+        print_lines(map(sanitize, errors))
+        print_message(f"{len(errors)} errors in {told(names.gazetteer)}")
+        raise typer.Exit(exit_status.ERROR)
     note_sound(names.gazetteer, today.year)
-    note(f"{told(names.gazetteer)}, no fault")
+    print_message(f"{told(names.gazetteer)}, no errors")
 
 
-def _facts(person: Person, gazetteer: "Gazetteer") -> Iterator[tuple[str, str]]:
-    """What is known of a person, fact by fact; a fact that is empty is not known."""
-    slug = person.id
-    entry = gazetteer.entries.get(slug) or gazetteer.retired[slug]
-    yield "id", slug
-    yield "retired", "no story is tagged with them any more" if slug in gazetteer.retired else ""
-    yield "merged", ", ".join(gazetteer.ids(slug)[1:])
-    for alias in entry.aliases if entry.aliases[0].needs else entry.aliases[1:]:
-        needs = f" needs {' or '.join(sorted(alias.needs))}" if alias.needs else ""
-        yield "alias", f"{alias.text}{needs}{f' ({alias.source})' if alias.source else ''}"
+def _person_fields(person: Person, gazetteer: Gazetteer) -> Iterator[tuple[str, str]]:
+    entry = gazetteer.entries.get(person.id) or gazetteer.retired[person.id]
+    yield "id", person.id
+    if person.id in gazetteer.retired:
+        yield "retired", "no longer tagged in stories"
+    yield "merged", ", ".join(gazetteer.ids(person.id)[1:])
+    main_name, *aliases = entry.aliases
+    if main_name.needs:
+        yield "alias", _format_alias(main_name)
+    for alias in aliases:
+        yield "alias", _format_alias(alias)
     yield "occupations", ", ".join(person.occupations)
     yield "born", str(person.born or "")
     yield "qid", person.qid or ""
     yield "fame", str(entry.fame)
-    for other in sorted(gazetteer.linked(slug)):
-        yield "linked to", _linked(gazetteer.link(slug, other), gazetteer.person(other))
+    for other_id in sorted(gazetteer.linked(person.id)):
+        yield "linked to", _format_link(gazetteer.link(person.id, other_id), gazetteer.person(other_id))
     for couple in gazetteer.couples:
-        yield "couple", couple.name if slug in couple.people else ""
-    for group in gazetteer.groups_of(slug):
-        yield group.kind, f"{group.name} ({', '.join(gazetteer.person(member).name for member in group.members)})"
-    yield "written in", entry.source
+        if person.id in couple.people:
+            yield "couple", couple.name
+    for group in gazetteer.groups_of(person.id):
+        members = ", ".join(gazetteer.person(member).name for member in group.members)
+        yield group.kind, f"{group.name} ({members})"
+    yield "defined in", entry.source
 
 
-def _linked(link: "Link | None", other: Person) -> str:
+def _format_alias(alias: Alias) -> str:
+    """The alias, the topics of which a story needs one for it to match, and where it was defined."""
+    text = alias.text
+    if alias.needs:
+        text += f" needs {' or '.join(sorted(alias.needs))}"
+    if alias.source:
+        text += f" ({alias.source})"
+    return text
+
+
+def _format_link(link: Link | None, other: Person) -> str:
     if link is None:
         return other.name
-    years = f" {link.since or ''}-{link.until or ''}" if link.since or link.until else ""
-    return f"{other.name} ({link.kind}{years})"
+    if not link.since and not link.until:
+        return f"{other.name} ({link.kind})"
+    return f"{other.name} ({link.kind} {link.since or ''}-{link.until or ''})"

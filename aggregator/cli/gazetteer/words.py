@@ -4,41 +4,39 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.names import Names
-from aggregator.cli.arguments.options import Lines, Whom
-from aggregator.cli.terminal.output import console, data, note
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import ListFormat, PersonName
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
+from aggregator.index.queries.nodes import Exact, any_of
 from aggregator.model import to_dict
+from aggregator.search.analytics.terms import background, terms
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
 
-MAX_LIMIT = 100  # words
+MAX_LIMIT = 100
 
 
-def words(
-    whom: Whom,
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Words at most.")] = 20,
-    form: Lines = "table",
+def list_typical_words(
+    name_words: PersonName,
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of words.")] = 20,
+    output_format: ListFormat = "table",
 ) -> None:
-    """Show the words that are more frequent in somebody's newest stories than in those of everybody.
+    """List the words that are unusually frequent in a person's recent stories.
 
     Examples:
 
         aggregator people words kim kardashian
     """
-    from aggregator.cli.arguments.opened import opened
-    from aggregator.index.queries.nodes import Exact, any_of
-    from aggregator.search.analytics.terms import background, terms
-
     config = Config.load()
-    names = Names(config)
-    ids = names.wanted_ids(" ".join(whom))
-    with opened(config) as index:
-        found = terms(index, any_of(Exact("celebrity", slug) for slug in ids), background(index), limit)
-    if form != "table":
-        data(f"{jsonlines.dump(to_dict(one))}\n" for one in found)
-        return
-    for one in found:
-        console().print(f"{sanitize(one.text)} ({one.stories})", markup=False, highlight=False)
-    if not found:
-        note("too few stories for a word to be typical of them")
+    ids = PersonLookup(config).require_ids(" ".join(name_words))
+    query = any_of(Exact("celebrity", person_id) for person_id in ids)
+    with open_project_index(config) as index:
+        words = terms(index, query, background(index), limit)
+    if output_format != "table":
+        print_lines(jsonlines.dump(to_dict(word)) for word in words)
+    elif words:
+        print_lines(f"{sanitize(word.text)} ({word.stories})" for word in words)
+    else:
+        print_message("too few stories to find typical words")

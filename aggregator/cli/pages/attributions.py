@@ -2,23 +2,22 @@
 
 import sys
 
-from aggregator.cli.terminal.output import data
+from aggregator.attribution import Attributor
+from aggregator.attribution import load as load_outlets
+from aggregator.attribution.jsonl import attribute_lines
+from aggregator.claims import label_text
+from aggregator.cli.terminal.output import print_lines
 
 
-def attributions() -> None:
-    """Say whom texts credit, and on whose word they rest: JSON Lines {id, title, text, url?} on stdin.
+def find_credits() -> None:
+    """Find the outlets that texts credit, and label their claims.
 
-    On stdout {id, attributions, status, basis, denied}: whether the main claim is a rumour, confirmed or denied.
-
-    One line out for each line in, in order; a bad line gives {id, line, error}, and the rest goes on.
+    Reads JSON Lines {id, title, text, url?} from stdin, and prints {id, attributions, status, basis, denied, label,
+    sentence, speaker} for each line, in order. A label describes what the quoted sentence says, not whether it is
+    true; most texts get none. An invalid line produces {id, line, error} and does not stop the command.
 
     Examples:
 
         aggregator attributions < stories.jsonl > credits.jsonl
     """
-    from aggregator.attribution import Attributor, load
-    from aggregator.attribution.jsonl import attribute_lines
-    from aggregator.claims import main_claim
-
-    attributor = Attributor(load())
-    data(f"{line}\n" for line in attribute_lines(sys.stdin.buffer, attributor, main_claim))
+    print_lines(attribute_lines(sys.stdin.buffer, Attributor(load_outlets()), labeller=label_text))

@@ -1,208 +1,169 @@
-"""Shows how a page is read, stage by stage."""
+"""The text output of `aggregator read`: what each pipeline stage extracted from a page, and why."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import closing
 from difflib import SequenceMatcher
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from rich.console import Console
+from rich.console import Console, RenderableType
 from rich.table import Table
 from rich.text import Text
 
-from aggregator.claims.wording import in_words
-from aggregator.cli.terminal.output import console
+from aggregator.cli.pages.parallel import wait_for_pool
+from aggregator.cli.terminal.formatting import add_row, field_table, make_table
+from aggregator.cli.terminal.output import stdout_console
+from aggregator.cli.terminal.story_fields import (
+    format_authors,
+    format_label,
+    format_media,
+    print_extra_text,
+    print_paragraphs,
+)
 from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
-from aggregator.model import Mention, Story
+from aggregator.model import Story
+from aggregator.pipeline.workers.pool import Explained, Pool
+from aggregator.reading import Note
+from aggregator.reading.files import PageInput
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from aggregator.pipeline.workers.pool import Explained, Pool
-    from aggregator.reading import Note
-    from aggregator.reading.files import PageInput
-
-LONGEST = 160  # characters of a candidate that are shown; a description may have thousands
+MAX_CELL_CHARS = 160  # a candidate such as the description can have thousands
 
 
-def explain(config: Config, pages: "Iterable[PageInput]", is_compared: bool = False) -> bool:
-    """Print how each page is read. Returns whether at least one could be read. A page that hangs or crashes affects no
-    other.
+def explain_pages(config: Config, pages: Iterable[PageInput], compare: bool = False) -> bool:
+    """Print a report on each page, and return whether any could be processed. A failing page doesn't stop the others.
 
-    is_compared: show the text beside what trafilatura alone reads. Raises BadSetting before the first page if no page
-    can be read.
+    compare: print the body as a diff against plain trafilatura. Raises BadSetting if the pipeline cannot start.
     """
-    from aggregator.cli.pages.many_pages import begun
-    from aggregator.pipeline.workers.pool import Pool
-
-    pool = Pool(config.model_copy(update={"read_processes": 1}))  # pages are explained one after the other
-    out, could = console(), False
-    try:
-        for given in begun(pool, pages):
-            could = _explained(out, pool, given, is_compared) or could
-            out.print()
-    finally:
-        pool.close()
-    return could
+    console = stdout_console()
+    any_succeeded = False
+    with closing(Pool(config.model_copy(update={"read_processes": 1}))) as pool:  # one page at a time
+        for page_input in wait_for_pool(pool, pages):
+            any_succeeded |= _explain_page(console, pool, page_input, compare)
+            console.print()
+    return any_succeeded
 
 
-def _explained(out: Console, pool: "Pool", given: "PageInput", is_compared: bool) -> bool:
-    out.print(Text(sanitize(f"{given.id}"), "bold reverse"))
-    if given.page is None:
-        out.print(Text(sanitize(f"error: {given.error}"), "red"))
+def _explain_page(console: Console, pool: Pool, page_input: PageInput, compare: bool) -> bool:
+    console.print(Text(sanitize(str(page_input.id)), "bold reverse"))
+    page = page_input.page
+    if page is None:
+        console.print(Text(sanitize(f"error: {page_input.error}"), "red"))
         return False
-    out.print(_fields((("url", given.page.url), ("page", f"{len(given.page.body)} bytes, status {given.page.status}"))))
+    console.print(field_table([("url", page.url), ("page", f"{len(page.body)} bytes, status {page.status}")]))
     try:
-        explained = pool.explain(given.page).result()
-        bare = pool.bare(given.page).result() if is_compared else None
+        result = pool.explain(page).result()
+        baseline = pool.bare(page).result() if compare else None
     except Drop as drop:
-        out.print(Text(f"dropped: {drop.reason} ({drop.kind})", "yellow"), Text(sanitize(str(drop))))
+        console.print(Text(f"dropped: {drop.reason} ({drop.kind})", "yellow"), Text(sanitize(str(drop))))
         return True
     except AggregatorError as error:
-        out.print(Text(sanitize(f"error: {error}"), "red"))
+        console.print(Text(sanitize(f"error: {error}"), "red"))
         return False
-    _stages(out, explained)
-    out.print(_text(explained.story) if bare is None else compared(explained.story.body, bare))
+    for heading, content in _sections(result):
+        console.print()
+        console.print(Text(heading, "bold"))
+        console.print(content)
+    if baseline is None:
+        print_paragraphs(console, result.story.body)
+    else:
+        console.print(diff_bodies(result.story.body, baseline))
+    print_extra_text(console, result.story)
     return True
 
 
-def _stages(out: Console, explained: "Explained") -> None:
-    story = explained.story
-    _heading(out, "read")
-    out.print(_fields(_facts(story)))
-    if explained.notes:
-        _heading(out, "candidates and decisions")
-        out.print(_candidates(explained.notes))
-    _heading(out, "people")
-    out.print(_people(story) if story.people else Text("nobody who is known"))
-    _heading(out, "attributions")
-    out.print(_attributions(story) if story.attributions else Text("nobody is credited"))
+def _sections(result: Explained) -> Iterator[tuple[str, RenderableType]]:
+    story = result.story
+    yield "extracted", field_table(_extracted_fields(story))
+    if result.notes:
+        yield "candidates and decisions", _candidates_table(result.notes)
+    yield "people", _people_table(story) if story.people else Text("nobody from the gazetteer")
+    yield "credits", _credits_table(story) if story.attributions else Text("no outlet is credited")
 
 
-def _text(story: Story) -> Text:
-    return Text("\n" + "\n\n".join(map(sanitize, story.body.split("\n\n"))))
-
-
-def _heading(out: Console, text: str) -> None:
-    out.print()
-    out.print(Text(text, "bold"))
-
-
-def _facts(story: Story) -> Iterator[tuple[str, str]]:
+def _extracted_fields(story: Story) -> Iterator[tuple[str, str]]:
     yield "canonical", story.canonical_url
     yield "id", story.id
     yield "kind", story.kind
     yield "title", story.title
     yield "byline", story.byline or ""
-    yield "authors", authors(story)
+    yield "authors", format_authors(story)
     if story.published:
-        known = "to the minute" if story.published_precision == "minute" else "the day only"
-        source = f"{known}, {story.published_source}, {story.published_confidence:.2f}"
-        yield "published", f"{story.published.isoformat()} ({source})"
-    yield "updated", story.updated.isoformat() if story.updated else ""
+        precision = "to the minute" if story.published_precision == "minute" else "date only"
+        details = f"{precision}, {story.published_source}, {story.published_confidence:.2f}"
+        yield "published", f"{story.published.isoformat()} ({details})"
+    if story.updated:
+        yield "updated", story.updated.isoformat()
     yield "section", story.section or ""
     yield "publisher", story.publisher or ""
-    yield "paywall", "" if story.is_free is None else "none" if story.is_free else "the page says that it is behind one"
-    yield "claim", claimed(story)
+    if story.is_free is not None:
+        yield "paywall", "none" if story.is_free else "declared by the page"
+    yield "label", format_label(story)
     yield "language", story.language or ""
     yield "image", story.image or ""
-    yield "shown", shown(story)
-    yield "body", f"{len(story.body.split())} words in {len(story.body.split(chr(10) * 2))} paragraphs"
+    yield "media", format_media(story)
+    paragraphs = story.body.split("\n\n")
+    yield "body", f"{len(story.body.split())} words in {len(paragraphs)} paragraphs"
+    yield "doubtful body", story.body_doubt
 
 
-def authors(story: Story) -> str:
-    """The authors, each with the address of their own page."""
-    return ", ".join(f"{name} ({url})" if (url := story.author_urls.get(name)) else name for name in story.authors)
-
-
-def claimed(story: Story) -> str:
-    """On whose word the story rests, with the sentence that shows it."""
-    claim = story.main_claim
-    place = claim and (claim.denial or claim.evidence)
-    return in_words(claim) + (f" ({story.body[place.start : place.end][:LONGEST]})" if place else "")
-
-
-def shown(story: Story) -> str:
-    """The pictures and videos with their captions and credits."""
-    return "; ".join(
-        " ".join(part for part in (one.kind, one.url, one.caption, f"({one.credit})" if one.credit else "") if part)
-        for one in story.media
-    )
-
-
-def _fields(facts: Iterable[tuple[str, str]]) -> Table:
-    table = Table.grid(padding=(0, 2))
-    for name, value in facts:
-        if value:
-            table.add_row(Text(name, "dim"), Text(sanitize(value), overflow="fold"))
+def _candidates_table(candidates: Iterable[Note]) -> Table:
+    """The candidate values of each field, which one was chosen, and why."""
+    table = make_table("field", "", "value", "source", "confidence", "reason")
+    for field, field_candidates in groupby(candidates, key=lambda candidate: candidate.field):
+        for position, candidate in enumerate(field_candidates):
+            add_row(
+                table,
+                field if position == 0 else "",
+                "chosen" if candidate.is_chosen else "unused",
+                candidate.value[:MAX_CELL_CHARS],
+                candidate.source,
+                f"{candidate.confidence:.2f}",
+                candidate.reason,
+                style="" if candidate.is_chosen else "dim",
+            )
     return table
 
 
-def _candidates(notes: Iterable["Note"]) -> Table:
-    """A table of the candidates for each field: which was taken, and why."""
-    table = Table("field", "", "value", "source", "sure", "why", box=None, padding=(0, 2, 0, 0), header_style="dim")
-    for field, several in groupby(notes, key=lambda note: note.field):
-        for place, weighed in enumerate(several):
-            sure = f"{weighed.confidence:.2f}"
-            cells = (weighed.value[:LONGEST], weighed.source, sure, weighed.reason)
-            taken = "taken" if weighed.is_chosen else "left"
-            shown = [Text(sanitize(cell), overflow="fold") for cell in ("" if place else field, taken, *cells)]
-            table.add_row(*shown, style="" if weighed.is_chosen else "dim")
-    return table
-
-
-def _people(story: Story) -> Table:
-    """A table of the people in the story, with the places that name them and the rule that recognised each."""
-    table = Table("who", "role", "salience", "where", "text", "rule", "sure", box=None, padding=(0, 2, 0, 0))
-    table.header_style = "dim"
+def _people_table(story: Story) -> Table:
+    """Each person's mentions, with the rule that recognised them."""
+    table = make_table("person", "role", "salience", "position", "text", "rule", "confidence")
     for person in story.people:
-        named = [mention for mention in story.mentions if mention.person == person.id]
-        first = (person.name, person.role, f"{person.salience:.2f}")
-        for place, mention in enumerate(named):
-            table.add_row(*map(Text, map(sanitize, (*(("", "", "") if place else first), *_mention(mention)))))
-        if not named:
-            table.add_row(*map(Text, map(sanitize, first)))
+        person_cells = (person.name, person.role, f"{person.salience:.2f}")
+        mentions = [mention for mention in story.mentions if mention.person == person.id]
+        if not mentions:
+            add_row(table, *person_cells)
+        for mention in mentions:
+            position = f"{mention.field} {mention.start}-{mention.end}"
+            add_row(table, *person_cells, position, mention.text, mention.rule, f"{mention.confidence:.2f}")
+            person_cells = ("", "", "")
     return table
 
 
-def _attributions(story: Story) -> Table:
-    """A table of the credited outlets, with the place, the words that credit them, and the claim."""
-    table = Table("outlet", "kind", "where", "text", "cue", "claim", "", box=None, padding=(0, 2, 0, 0))
-    table.header_style = "dim"
-    for one in story.attributions:
-        text = story.title if one.field == "title" else story.body
-        claim = text[one.claim.start : one.claim.end][:LONGEST] if one.claim else ""
-        said = ", ".join(word for word in ("own" if one.self_credit else "", one.stance or "") if word)
-        where = f"{one.field} {one.start}-{one.end}"
-        cells = (one.outlet, one.kind, where, one.text, one.cue, claim, said)
-        table.add_row(*(Text(sanitize(cell), overflow="fold") for cell in cells))
+def _credits_table(story: Story) -> Table:
+    """The credited outlets, with the words that credit them and the claim."""
+    table = make_table("outlet", "kind", "position", "text", "cue", "claim", "")
+    for credit in story.attributions:
+        text = story.title if credit.field == "title" else story.body
+        claim = text[credit.claim.start : credit.claim.end][:MAX_CELL_CHARS] if credit.claim else ""
+        position = f"{credit.field} {credit.start}-{credit.end}"
+        remark = "self-credit" if credit.self_credit else ""
+        add_row(table, credit.outlet, credit.kind, position, credit.text, credit.cue, claim, remark)
     return table
 
 
-def _mention(mention: Mention) -> tuple[str, str, str, str]:
-    where = f"{mention.field} {mention.start}-{mention.end}"
-    return where, mention.text, mention.rule, f"{mention.confidence:.2f}"
-
-
-def compared(body: str, bare: Sequence[str]) -> Text:
-    """Our text beside the lines that trafilatura alone finds. Red "-" lines are missing in ours, green "+" lines are
-    only in ours.
-
-    body: our text, with a blank line between paragraphs. bare: the lines of trafilatura.
-    """
-    ours, theirs = [sanitize(line) for line in body.split("\n\n") if line], list(map(sanitize, bare))
-    out = Text("\nbeside bare trafilatura: ", "bold")
-    out.append(f"{len(theirs)} lines there, {len(ours)} here\n", "dim")
-    for sign, style, line in _lines(theirs, ours):
-        out.append(f"\n{sign} {line}", style)
-    return out
-
-
-def _lines(theirs: Sequence[str], ours: Sequence[str]) -> Iterator[tuple[str, str, str]]:
-    for _, low, high, start, end in SequenceMatcher(None, theirs, ours, autojunk=False).get_opcodes():
-        same = theirs[low:high] == ours[start:end]
-        if same:
-            yield from ((" ", "dim", line) for line in theirs[low:high])
-            continue
-        yield from (("-", "red", line) for line in theirs[low:high])
-        yield from (("+", "green", line) for line in ours[start:end])
+def diff_bodies(body: str, baseline: Sequence[str]) -> Text:
+    """A diff from the lines that plain trafilatura extracts (*baseline*) to the paragraphs of the pipeline's body."""
+    ours = [sanitize(paragraph) for paragraph in body.split("\n\n") if paragraph]
+    theirs = [sanitize(line) for line in baseline]
+    diff = Text("\ncompared with plain trafilatura: ", "bold")
+    diff.append(f"{len(theirs)} lines there, {len(ours)} here\n", "dim")
+    matcher = SequenceMatcher(None, theirs, ours, autojunk=False)
+    for operation, their_start, their_end, our_start, our_end in matcher.get_opcodes():
+        if operation == "equal":
+            diff.append_tokens((f"\n  {line}", "dim") for line in ours[our_start:our_end])
+        else:
+            diff.append_tokens((f"\n- {line}", "red") for line in theirs[their_start:their_end])
+            diff.append_tokens((f"\n+ {line}", "green") for line in ours[our_start:our_end])
+    return diff

@@ -2,20 +2,21 @@
 
 import asyncio
 import sys
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Annotated, BinaryIO, Literal
+from typing import Annotated, Literal
 
 import typer
 from rich.console import Console
 
+from aggregator.cli import exit_status
+from aggregator.cli.pages.explanation import explain_pages
+from aggregator.cli.pages.parallel import process_pages
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import data
+from aggregator.cli.terminal.output import print_lines
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput
-from aggregator.model import Page
 from aggregator.reading import files
 from aggregator.reading.files import PageInput
 from aggregator.text import jsonlines
@@ -24,35 +25,35 @@ from aggregator.text.urls import BadUrl, canonical
 STDIN = "-"
 
 
-def read(
-    pages: Annotated[
+def read_pages(
+    sources: Annotated[
         list[str] | None,
-        typer.Argument(metavar="URL|FILE|-", help="Web addresses, .html, .mhtml or .html.gz files, or - for stdin."),
+        typer.Argument(metavar="URL|FILE|-", help="URLs, files (.html, .mhtml, .html.gz), or - for stdin."),
     ] = None,
     manifest: Annotated[
         str | None,
-        typer.Option(metavar="FILE", help="JSON Lines {id, url, path, fetched?, headers?}, a page each; - for stdin."),
+        typer.Option(
+            metavar="FILE", help="Read the pages listed as JSON Lines {id, url, path, fetched?, headers?}; - for stdin."
+        ),
     ] = None,
-    form: Annotated[
+    output_format: Annotated[
         Literal["text", "json", "jsonl"],
-        typer.Option("--format", "-f", help="For people stage by stage, or for programs."),
+        typer.Option("--format", "-f", help="Output format. text explains each stage; json prints one line per page."),
     ] = "text",
     url: Annotated[
         str | None,
-        typer.Option("--url", metavar="URL", help="The address of the one FILE or stdin; relative links start there."),
+        typer.Option("--url", metavar="URL", help="The original URL of a single file or stdin, for relative links."),
     ] = None,
-    is_text: Annotated[
-        bool, typer.Option("--text", help="Each FILE or stdin is plain text, whatever it holds.")
-    ] = False,
-    is_compared: Annotated[
+    is_text: Annotated[bool, typer.Option("--text", help="Treat the input as plain text instead of HTML.")] = False,
+    compare: Annotated[
         bool,
-        typer.Option("--compare", help="Compare with bare trafilatura: - is left out here, + is found here alone."),
+        typer.Option("--compare", help="Show the body as a diff against plain trafilatura: - removed, + added."),
     ] = False,
 ) -> None:
-    """Show what the line makes of pages, without storing them.
+    """Show what the pipeline extracts from pages, without storing them.
 
-    A URL is fetched as a crawl would: robots.txt is obeyed, private addresses are refused.
-    Exit status 1 if no page could be read at all; in JSON Lines each page has its own error.
+    URLs are fetched as in a crawl: robots.txt is obeyed and private addresses are blocked. Exits with status 1 if no
+    page could be processed. In JSON output, errors are reported per page instead.
 
     Examples:
 
@@ -67,100 +68,86 @@ def read(
         aggregator read --manifest pages.jsonl --format jsonl > stories.jsonl
     """
     config = Config.load()
-    named = pages or []
-    if bool(named) == bool(manifest):
-        raise BadInput("give pages to read, or --manifest FILE; `aggregator read --help` shows examples")
-    if url and (len(named) != 1 or _is_address(named[0])):
-        raise BadInput("--url says the address of one FILE or of stdin; give one")
-    if is_text and (manifest or any(map(_is_address, named))):
-        raise BadInput("--text is for FILEs and stdin; give the name of one")
-    if is_compared and form != "text":
-        raise BadInput("--compare is for people; leave --format jsonl out")
-    with _given(config, named, manifest, url, is_text) as given:
-        if form != "text":
-            from aggregator.cli.pages.many_pages import outcomes
-
-            data(jsonlines.dump(outcome) + "\n" for outcome in outcomes(config, given))
-            return
-        from aggregator.cli.pages import explanation
-
-        if not explanation.explain(config, given, is_compared):
-            raise typer.Exit(1)
+    sources = sources or []
+    if bool(sources) == bool(manifest):
+        raise BadInput("pass either pages to read or --manifest FILE; see `aggregator read --help`")
+    if url and (len(sources) != 1 or _has_scheme(sources[0])):
+        raise BadInput("--url requires exactly one FILE, or - for stdin")
+    if is_text and (manifest or any(map(_has_scheme, sources))):
+        raise BadInput("--text only applies to files and stdin")
+    if compare and output_format != "text":
+        raise BadInput("--compare only works with text output; remove --format")
+    pages = _load_manifest(config, manifest) if manifest else _load_sources(config, sources, url, is_text)
+    if output_format != "text":
+        print_lines(map(jsonlines.dump, process_pages(config, pages)))
+    elif not explain_pages(config, pages, compare):
+        raise typer.Exit(exit_status.ERROR)
 
 
-@contextmanager
-def _given(
-    config: Config, named: Sequence[str], manifest: str | None, url: str | None, is_text: bool
-) -> Iterator[Iterator[PageInput]]:
+def _load_manifest(config: Config, manifest: str) -> Iterator[PageInput]:
     now = datetime.now(UTC)
-    if not manifest:
-        yield _named(config, named, url, files.text_page if is_text else files.page_from_bytes, now)
-    elif manifest == STDIN:
-        yield files.read_manifest(sys.stdin.buffer, Path(), config.download_maxsize, now)
-    else:
-        with _opened(Path(manifest)) as file:
-            yield files.read_manifest(file, Path(manifest).parent, config.download_maxsize, now)
-
-
-def _opened(manifest: Path) -> BinaryIO:
+    if manifest == STDIN:
+        yield from files.read_manifest(sys.stdin.buffer, Path(), config.download_maxsize, now)
+        return
     try:
-        return manifest.open("rb")
+        file = Path(manifest).open("rb")  # noqa: SIM115  # closed below; errors while reading are not caught here
     except (OSError, ValueError) as error:
-        why = getattr(error, "strerror", None) or error
-        raise BadInput(f"--manifest {str(manifest)!r} cannot be read ({why}); give a file of JSON Lines") from error
+        reason = getattr(error, "strerror", None) or error
+        raise BadInput(f"--manifest {manifest!r} cannot be read ({reason}); expected a JSON Lines file") from error
+    with file:
+        yield from files.read_manifest(file, Path(manifest).parent, config.download_maxsize, now)
 
 
-def _named(
-    config: Config, named: Sequence[str], url: str | None, made: Callable[[bytes, str, datetime], Page], now: datetime
-) -> Iterator[PageInput]:
-    addresses = [name for name in named if _is_of_the_web(name)]
-    fetched = _fetched(config, addresses) if addresses else {}
-    for name in named:
-        if name in fetched:
-            yield fetched[name]
+def _load_sources(config: Config, sources: Sequence[str], url: str | None, is_text: bool) -> Iterator[PageInput]:
+    now = datetime.now(UTC)
+    make_page = files.text_page if is_text else files.page_from_bytes
+    web_urls = [source for source in sources if _is_web_url(source)]
+    fetched = _fetch_pages(config, web_urls) if web_urls else {}
+    for source in sources:
+        if source in fetched:
+            yield fetched[source]
             continue
+        page_url = url or source
         try:
-            if _is_address(name):
-                canonical(name)  # raises BadUrl with the reason
-            yield PageInput(name, url or name, made(_body(name, config.download_maxsize), url or name, now))
+            if _has_scheme(source):
+                canonical(source)  # not a web URL, so this raises BadUrl with the reason
+            yield PageInput(source, page_url, make_page(_read_bytes(source, config.download_maxsize), page_url, now))
         except AggregatorError as error:
-            yield PageInput(name, url or name, None, str(error))
+            yield PageInput(source, page_url, None, str(error))
 
 
-def _is_address(name: str) -> bool:
-    return "://" in name
+def _has_scheme(source: str) -> bool:
+    return "://" in source
 
 
-def _is_of_the_web(name: str) -> bool:
+def _is_web_url(source: str) -> bool:
     try:
-        return _is_address(name) and bool(canonical(name))
+        return _has_scheme(source) and bool(canonical(source))
     except BadUrl:
         return False
 
 
-def _body(name: str, limit: int) -> bytes:
-    return (
-        files.read_and_inflate(sys.stdin.buffer, limit, "stdin")
-        if name == STDIN
-        else files.read_page_file(Path(name), limit)
-    )
+def _read_bytes(source: str, max_bytes: int) -> bytes:
+    if source == STDIN:
+        return files.read_and_inflate(sys.stdin.buffer, max_bytes, "stdin")
+    return files.read_page_file(Path(source), max_bytes)
 
 
-def _fetched(config: Config, addresses: Sequence[str]) -> dict[str, PageInput]:
-    """The pages at these addresses, fetched as a crawl does. A page that cannot be fetched has its error instead."""
-    from aggregator.spiders import visit
+def _fetch_pages(config: Config, urls: Sequence[str]) -> dict[str, PageInput]:
+    """Fetch the URLs as a crawl does. A page that cannot be fetched has an error instead."""
+    from aggregator.spiders import visit  # imports Scrapy
 
-    found = {address: PageInput(address, address, None, "not fetched: it was stopped") for address in addresses}
+    pages = {url: PageInput(url, url, None, "not fetched: interrupted") for url in urls}
 
-    async def keep(ask: visit.Ask, address: str) -> None:
+    async def fetch_one(fetch: visit.Ask, url: str) -> None:
         try:
-            found[address] = PageInput(address, address, await ask(address))
+            pages[url] = PageInput(url, url, await fetch(url))
         except visit.NotHad as error:
-            found[address] = PageInput(address, address, None, f"not fetched: {error} {address}")
+            pages[url] = PageInput(url, url, None, f"not fetched: {error} {url}")
 
-    async def all_of_them(ask: visit.Ask) -> None:
-        await asyncio.gather(*(keep(ask, address) for address in found))
+    async def fetch_all(fetch: visit.Ask) -> None:
+        await asyncio.gather(*(fetch_one(fetch, url) for url in pages))
 
     log.start(Console(stderr=True), config.log_level)
-    visit.make(config, [all_of_them])
-    return found
+    visit.make(config, [fetch_all])
+    return pages

@@ -1,30 +1,33 @@
-"""`aggregator urls`: which addresses are of the same page."""
+"""`aggregator urls`."""
 
 import sys
 from typing import Annotated, Any
 
 import typer
 
-from aggregator.cli.terminal.output import data
+from aggregator.cli.terminal.output import print_lines
 from aggregator.errors import BadInput
 from aggregator.text import jsonlines
 from aggregator.text.urls import canonical
 
-app = typer.Typer(name="urls", no_args_is_help=True, help="Which addresses are of the same page.")
+app = typer.Typer(name="urls", no_args_is_help=True)
 
 
 @app.callback()
 def group() -> None:
-    """Which addresses are of the same page."""
+    """Check whether URLs point to the same page."""
 
 
 @app.command()
 def same(
-    urls: Annotated[list[str] | None, typer.Argument(metavar="URL", help="Two addresses; none reads stdin.")] = None,
+    urls: Annotated[
+        list[str] | None, typer.Argument(metavar="URL", help="Two URLs. Default: read pairs from stdin.")
+    ] = None,
 ) -> None:
-    """Say whether two addresses are of the same page: true or false, from the addresses alone.
+    """Print true if two URLs have the same canonical form, otherwise false. Nothing is fetched.
 
-    Without addresses, JSON Lines {a, b} on stdin give {a, b, same} on stdout; a bad line gives {line, error}.
+    Without arguments, reads JSON Lines {a, b} from stdin and prints {a, b, same}. An invalid line produces
+    {line, error}.
 
     Examples:
 
@@ -33,22 +36,22 @@ def same(
         aggregator urls same < pairs.jsonl
     """
     if urls is None:
-        data(jsonlines.dump(_answer(line)) + "\n" for line in jsonlines.load(sys.stdin.buffer))
+        print_lines(jsonlines.dump(_compare_line(line)) for line in jsonlines.load(sys.stdin.buffer))
     elif len(urls) == 2:
-        data([f"{str(_same(*urls)).lower()}\n"])
+        print_lines(["true" if _is_same_page(*urls) else "false"])
     else:
-        raise BadInput(f"{len(urls)} addresses were given; give two, or pairs on stdin")
+        raise BadInput(f"expected two URLs, got {len(urls)}; pass two, or send pairs to stdin")
 
 
-def _answer(line: jsonlines.Line) -> dict[str, Any]:
+def _compare_line(line: jsonlines.Line) -> dict[str, Any]:
+    if line.fields is None:
+        return {"line": line.number, "error": line.error}
     try:
-        if line.fields is None:
-            raise BadInput(line.error)
-        pair = {name: jsonlines.get_text(line.fields, name) for name in ("a", "b")}
-        return {**pair, "same": _same(pair["a"], pair["b"])}
+        url_a, url_b = jsonlines.get_text(line.fields, "a"), jsonlines.get_text(line.fields, "b")
+        return {"a": url_a, "b": url_b, "same": _is_same_page(url_a, url_b)}
     except BadInput as error:
         return {"line": line.number, "error": str(error)}
 
 
-def _same(one: str, other: str) -> bool:
-    return canonical(one) == canonical(other)
+def _is_same_page(url_a: str, url_b: str) -> bool:
+    return canonical(url_a) == canonical(url_b)

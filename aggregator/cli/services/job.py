@@ -3,35 +3,35 @@
 import sys
 from contextlib import nullcontext
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 from rich.console import Console
 
-from aggregator.cli.arguments.opened import opened
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import data, note
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.leases.lease import Held
 from aggregator.schedule import queue
-
-if TYPE_CHECKING:
-    from aggregator.index import Index
-    from aggregator.schedule.timing.plan import Plan
-
-FAILED = 3  # exit status: at least one job failed
+from aggregator.schedule.timing.plan import Plan
+from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
 
 
-def job(
+def run_jobs(
     names: Annotated[
-        list[str] | None, typer.Argument(metavar="[NAME]...", help="Of JOBS; with --due all of them if none is given.")
+        list[str] | None,
+        typer.Argument(metavar="[NAME]...", help="Job names from the JOBS setting. Default with --due: all of them."),
     ] = None,
-    due: Annotated[bool, typer.Option("--due", help="Only what is due now, by the schedule.")] = False,
+    due: Annotated[bool, typer.Option("--due", help="Only run jobs that are due.")] = False,
 ) -> None:
-    """Do jobs beside crawls now: digest, alerts, newcomers and the others of JOBS.
+    """Run jobs such as digest, alerts or newcomers now.
 
-    If another process does a job already, a note says so. That is no failure. Exit status 3 if a job failed. Without a
-    terminal, as under cron, `--due` without names prints only the jobs that failed.
+    A job that another process is running is skipped, which is not a failure. Exits with status 3 if a job fails.
+    Without a terminal, as under cron, `--due` without names only prints the jobs that failed.
 
     Examples:
 
@@ -39,47 +39,41 @@ def job(
 
         aggregator job --due
     """
-    from aggregator.schedule.timing.plan import Plan
-    from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS
-
     config = Config.load()
-    is_told = bool(names) or sys.stderr.isatty()  # cron would send each line as a mail
-    names = names or [name for name, every in config.jobs.items() if every and due]
-    unknown = [name for name in names if name not in MAINTENANCE_JOBS]
-    if unknown or not (names or due):
-        told = f"job {unknown[0]!r} is not known" if unknown else "no job is named; give one, or --due"
-        raise BadInput(f"{told}; there are {', '.join(MAINTENANCE_JOBS)}")
+    available = ", ".join(MAINTENANCE_JOBS)
+    if not names and not due:
+        raise BadInput(f"no job was given; pass --due or one of: {available}")
+    quiet = not names and not sys.stderr.isatty()  # cron mails any output
+    names = names or [name for name, schedule in config.jobs.items() if schedule]
+    for name in names:
+        if name not in MAINTENANCE_JOBS:
+            raise BadInput(f"unknown job {name!r}; use one of: {available}")
     console = Console(stderr=True)
     log.start(console, config.log_level)
-    with log.held(console) if due else nullcontext(), opened(config) as index:
+    with log.only_on_failure(console) if due else nullcontext(), open_project_index(config) as index:
         plan = Plan(config, {}) if due else None
-        well = [_did(name, index, config, plan, is_named=len(names) > 1, is_told=is_told) for name in names]
-        if not all(well):
-            raise typer.Exit(FAILED)
+        succeeded = [_run_one(name, index, config, plan, show_name=len(names) > 1, quiet=quiet) for name in names]
+        if not all(succeeded):
+            raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _did(name: str, index: "Index", config: Config, plan: "Plan | None", *, is_named: bool, is_told: bool) -> bool:
-    """Do a job. Returns whether it was done, or is being done by another process.
-
-    plan: if given, the job is done only if it is due by this plan. is_told: print the result even if all is well.
-    """
-    from aggregator.index.leases.lease import Held
-    from aggregator.schedule.work.maintenance import run_job
+def _run_one(name: str, index: Index, config: Config, plan: Plan | None, *, show_name: bool, quiet: bool) -> bool:
+    """Run a job; with a *plan*, only if it is due. Returns False if it failed. quiet: only print failures."""
 
     def is_due(now: datetime) -> bool:
-        return plan is None or any(one.name == name and one.due <= now for one in plan.jobs(index, now))
+        return plan is None or any(job.name == name and job.due <= now for job in plan.jobs(index, now))
 
     if not is_due(datetime.now(UTC)):
         queue.mark_dequeued(index, name)
-        if is_told:
-            note(f"{name} is not due")
+        if not quiet:
+            print_message(f"{name} is not due")
         return True
     try:
-        told = run_job(name, index, config, lambda: datetime.now(UTC), is_due)
-    except Held as other:
-        if is_told:
-            note(f"{other}; it is left alone")
+        result = run_job(name, index, config, lambda: datetime.now(UTC), is_due)
+    except Held as already_running:
+        if not quiet:
+            print_message(f"{already_running}; skipped")
         return True
-    if is_told or told.is_failed:
-        data([f"{name}: {told.summary}\n" if is_named else f"{told.summary}\n"])
-    return not told.is_failed
+    if not quiet or result.is_failed:
+        print_lines([f"{name}: {result.summary}" if show_name else result.summary])
+    return not result.is_failed

@@ -1,20 +1,15 @@
 """`aggregator mcp`."""
 
-from typing import Annotated
-
-import typer
-
+from aggregator.cli.arguments.options import IndexAddress
 from aggregator.config import Config
+from aggregator.programs.assistants import server
+from aggregator.programs.news import NewsIndex
 
 
-def mcp(
-    address: Annotated[
-        str | None, typer.Option("--index", metavar="INDEX", help="Another index than that of the settings.")
-    ] = None,
-) -> None:
-    """Serve the index to assistants that speak the Model Context Protocol, on stdin and stdout. They can only read.
+def serve_mcp(index_address: IndexAddress = None) -> None:
+    """Give AI assistants read-only access through the Model Context Protocol.
 
-    It needs a library that is installed by: pip install 'celebrity-aggregator[mcp]'
+    The server uses stdin and stdout. It requires an extra: pip install 'celebrity-aggregator[mcp]'
 
     Examples:
 
@@ -22,9 +17,8 @@ def mcp(
 
         aggregator mcp --index embedded:/srv/gossip/var/index
     """
-    from aggregator.programs.assistants import server
-    from aggregator.programs.news import NewsIndex
-
     config = Config.load()
-    with NewsIndex(config.model_copy(update={"index": address}) if address else config) as index:
+    if index_address:
+        config = config.model_copy(update={"index": index_address})
+    with NewsIndex(config) as index:
         server(index).run()

@@ -8,23 +8,31 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.services.schedule import measure_lags
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import note
+from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
+from aggregator.operations.metrics import MetricsExporter
+from aggregator.operations.metrics.exporter import serve_metrics
+from aggregator.pipeline.crawl import plan
+from aggregator.schedule.daemon import Daemon
+from aggregator.schedule.runner import JobRunner
 
 
-def run(
-    metrics: Annotated[
+def run_scheduler(
+    metrics_port: Annotated[
         int,
-        typer.Option("--metrics", metavar="PORT", min=0, max=65_535, help="Tell numbers to Prometheus here; 0: no."),
+        typer.Option(
+            "--metrics", metavar="PORT", min=0, max=65_535, help="Serve Prometheus metrics on this port (0: off)."
+        ),
     ] = 0,
-    host: Annotated[str, typer.Option(help="Address of that port; 0.0.0.0 for every machine.")] = "127.0.0.1",
+    host: Annotated[str, typer.Option(help="Address to serve metrics on; 0.0.0.0 for all interfaces.")] = "127.0.0.1",
 ) -> None:
-    """Do what is due, and go on doing it: crawls, digests, alerts and all else of the schedule.
+    """Run scheduled crawls, digests, alerts and other jobs until stopped.
 
-    Each job is done in a process of its own, CRAWLS_AT_ONCE at once. SIGTERM or Ctrl-C ends it within 30 seconds;
-    what was cut off, also by a power cut, is done when it is started again.
+    Each job runs in its own process, up to CRAWLS_AT_ONCE at a time. SIGTERM or Ctrl-C stops the scheduler within 30
+    seconds. Interrupted jobs run again at the next start, even after a power failure.
 
     Examples:
 
@@ -32,33 +40,24 @@ def run(
 
         aggregator run --metrics 9100
     """
-    from aggregator.pipeline.crawl import plan
-    from aggregator.schedule.daemon import Daemon
-    from aggregator.schedule.runner import JobRunner
-
     config = Config.load()
     log.start_dated("INFO")
     sites = plan(config).sites
-    daemon = Daemon(
-        lambda: opened(config), lambda: plan(config), JobRunner(config.crawl_limit_s), config.crawls_at_once
-    )
-    for sign in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(sign, lambda *_: daemon.stop())
-    note(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
-    with _told(config, host, metrics) if metrics else nullcontext():
+    runner = JobRunner(config.crawl_limit_s)
+    daemon = Daemon(partial(open_project_index, config), partial(plan, config), runner, config.crawls_at_once)
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(signal_number, lambda *_: daemon.stop())
+    print_message(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
+    with _metrics_server(config, host, metrics_port) if metrics_port else nullcontext():
         daemon.run()
 
 
 @contextmanager
-def _told(config: Config, host: str, port: int) -> Iterator[None]:
-    """Serve metrics for a monitor while the block runs."""
-    from aggregator.cli.services.schedule import lags
-    from aggregator.operations.metrics import MetricsExporter
-    from aggregator.operations.metrics.exporter import serve_metrics
-
-    with opened(config) as index:
-        close = serve_metrics(MetricsExporter(index, config.archive_dir, partial(lags, config)), host, port)
+def _metrics_server(config: Config, host: str, port: int) -> Iterator[None]:
+    with open_project_index(config) as index:
+        exporter = MetricsExporter(index, config.archive_dir, partial(measure_lags, config))
+        stop_server = serve_metrics(exporter, host, port)
         try:
             yield
         finally:
-            close()
+            stop_server()

@@ -1,28 +1,26 @@
-"""`aggregator schedule`, and how far each job is behind."""
+"""`aggregator schedule`."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.arguments.options import Lines
-from aggregator.cli.terminal.output import console, data
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.formatting import add_row, make_table, pluralize
+from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
 from aggregator.index import Index
+from aggregator.index.leases.lease import Lease, held
 from aggregator.operations.metrics.lag import Lag
+from aggregator.pipeline.crawl import plan
+from aggregator.schedule.job import Job
+from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
-if TYPE_CHECKING:
-    from aggregator.index.leases.lease import Lease
-    from aggregator.schedule.job import Job
-    from aggregator.schedule.timing.history import JobRecord
 
-
-def schedule(
-    form: Lines = "table",
-) -> None:
-    """Show what is due when, who is at it, and what came of it the last time: the next one first.
+def show_schedule(output_format: ListFormat = "table") -> None:
+    """Show when each job is due and the result of its last run.
 
     Examples:
 
@@ -30,65 +28,50 @@ def schedule(
 
         aggregator schedule --format jsonl
     """
-    from aggregator.index.leases.lease import held
-    from aggregator.pipeline.crawl import plan
-    from aggregator.schedule.timing.history import JobHistory
-
     config = Config.load()
     clock = Clock.of(config.timezone)
-    now = clock.now
-    with opened(config) as index:
-        jobs = plan(config).jobs(index, now)
-        pasts, leases = JobHistory(index).all(), held(index, now)
-    rows = [_row(job, pasts.get(job.name), leases) for job in jobs]
-    if form != "table":
-        data(f"{jsonlines.dump(row)}\n" for row in rows)
+    with open_project_index(config) as index:
+        jobs = plan(config).jobs(index, clock.now)
+        last_runs = JobHistory(index).all()
+        leases = held(index, clock.now)
+    rows = [_to_json(job, last_runs.get(job.name), leases.get(job.name)) for job in jobs]
+    if output_format == "table":
+        _print_table(rows, clock)
     else:
-        _print(rows, clock)
+        print_lines(map(jsonlines.dump, rows))
 
 
-def _row(job: "Job", past: "JobRecord | None", leases: "Mapping[str, Lease]") -> dict[str, Any]:
-    lease = leases.get(job.name)
+def measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
+    """How far each job is behind schedule, for the metrics. Raises BadSetting, IndexUnavailable."""
+    return plan(config).lags(index, now)
+
+
+def _to_json(job: Job, last_run: JobRecord | None, lease: Lease | None) -> dict[str, Any]:
     return {
         "job": job.name,
         "due": job.due.isoformat(),
         "hot": job.is_hot,
         "held_by": lease.holder.name if lease else None,
-        "began": past.began.isoformat() if past else None,
-        "ended": past.ended.isoformat() if past and past.ended else None,
-        "by": past.by if past else None,
-        "account": past.account if past else None,
-        "failures": past.failures if past and not lease else 0,
-        "stories_a_day": round(past.rhythm.rate, 1) if past and past.rhythm else None,
+        "began": last_run.began.isoformat() if last_run else None,
+        "ended": last_run.ended.isoformat() if last_run and last_run.ended else None,
+        "by": last_run.by if last_run else None,
+        "account": last_run.account if last_run else None,
+        "failures": last_run.failures if last_run and not lease else 0,
+        "stories_a_day": round(last_run.rhythm.rate, 1) if last_run and last_run.rhythm else None,
     }
 
 
-def _print(rows: list[dict[str, Any]], clock: Clock) -> None:
-    from rich.table import Table
-    from rich.text import Text
-
-    from aggregator.text.printable import sanitize
-
-    table = Table(box=None, padding=(0, 2, 0, 0))
-    for column in ("job", "due", "last", "by", "account"):
-        table.add_column(column, overflow="fold")
+def _print_table(rows: Iterable[dict[str, Any]], clock: Clock) -> None:
+    table = make_table("job", "due", "last run", "process", "result")
     for row in rows:
-        due, began = (_moment(row[name], clock) for name in ("due", "began"))
-        state = "now" if datetime.fromisoformat(row["due"]) <= clock.now else due
-        by = f"at it: {row['held_by']}" if row["held_by"] else row["by"] or ""
-        failed = f"failed {row['failures']} time{'s' if row['failures'] > 1 else ''}" if row["failures"] else ""
-        account = "; ".join(filter(None, (failed, row["account"])))
-        cells = (row["job"], state, began, sanitize(by), sanitize(account))
-        table.add_row(*(Text(cell) for cell in cells))
-    console().print(table)
+        is_due = datetime.fromisoformat(row["due"]) <= clock.now
+        due = "now" if is_due else _format_local_time(row["due"], clock)
+        process = f"running: {row['held_by']}" if row["held_by"] else row["by"]
+        failures = f"failed {pluralize(row['failures'], 'time')}" if row["failures"] else ""
+        result = "; ".join(filter(None, (failures, row["account"])))
+        add_row(table, row["job"], due, _format_local_time(row["began"], clock), process or "", result)
+    stdout_console().print(table)
 
 
-def _moment(text: str | None, clock: Clock) -> str:
-    return f"{datetime.fromisoformat(text).astimezone(clock.zone):%Y-%m-%d %H:%M:%S}" if text else ""
-
-
-def lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
-    """How far each job is behind. Raises BadSetting, IndexUnavailable."""
-    from aggregator.pipeline.crawl import plan  # reads all sites, which only a monitor needs
-
-    return plan(config).lags(index, now)
+def _format_local_time(iso_time: str | None, clock: Clock) -> str:
+    return f"{datetime.fromisoformat(iso_time).astimezone(clock.zone):%Y-%m-%d %H:%M:%S}" if iso_time else ""

@@ -1,23 +1,34 @@
 """`aggregator serve`."""
 
 from contextlib import suppress
+from datetime import datetime
 from functools import partial
 from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
+from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.output import note
+from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
+from aggregator.index import Index
+from aggregator.operations.metrics import MetricsExporter
+from aggregator.operations.metrics.lag import Lag
+from aggregator.people import load
+from aggregator.sites.catalogue import outlet_names
 from aggregator.text.days import Clock
+from aggregator.web.app import create
+from aggregator.web.desk import Desk
+from aggregator.web.server import listening, server
 
 
-def serve(
-    host: Annotated[str, typer.Option(help="Address to listen on; 0.0.0.0 for every machine.")] = "127.0.0.1",
+def serve_web(
+    host: Annotated[str, typer.Option(help="Address to listen on; 0.0.0.0 for all interfaces.")] = "127.0.0.1",
     port: Annotated[int, typer.Option(min=1, max=65_535, help="Port to listen on.")] = 8900,
 ) -> None:
-    """Serve the web pages, the API and the feeds until Ctrl-C; only who has an API key can write.
+    """Serve the web pages, the API and the feeds.
+
+    Write access requires an API key. Press Ctrl-C to stop the server.
 
     Examples:
 
@@ -25,22 +36,20 @@ def serve(
 
         aggregator serve --host 0.0.0.0 --port 80
     """
-    from aggregator.cli.services.schedule import lags
-    from aggregator.operations.metrics import MetricsExporter
-    from aggregator.people import load
-    from aggregator.sites.catalogue import outlet_names
-    from aggregator.web.app import create
-    from aggregator.web.desk import Desk
-    from aggregator.web.server import listening, server
-
     config = Config.load()
     log.start_dated(config.log_level)
-    with listening(host, port) as requests, opened(config) as index, suppress(KeyboardInterrupt):
-        exposed = MetricsExporter(index, config.archive_dir, partial(lags, config))
-        names = outlet_names(config.spider_modules)
-        now = partial(Clock.of, config.timezone)
-        desk = Desk(config, exposed.index, load(config.people_file), now, names=names)
-        desk.prepare()
-        shown = f"[{host}]" if ":" in host else host
-        note(f"serving http://{shown}:{port}/ (Ctrl-C stops)")
-        server(create(desk, exposed)).run([requests])
+    with listening(host, port) as listener, open_project_index(config) as index, suppress(KeyboardInterrupt):
+        metrics = MetricsExporter(index, config.archive_dir, partial(_measure_lags, config))
+        outlets = outlet_names(config.spider_modules)
+        make_clock = partial(Clock.of, config.timezone)
+        service = Desk(config, metrics.index, load(config.people_file), make_clock, names=outlets)
+        service.prepare()
+        url_host = f"[{host}]" if ":" in host else host
+        print_message(f"serving http://{url_host}:{port}/ (press Ctrl-C to stop)")
+        server(create(service, metrics)).run([listener])
+
+
+def _measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
+    from aggregator.cli.services.schedule import measure_lags  # imports Scrapy, which only /metrics needs
+
+    return measure_lags(config, index, now)

@@ -1,23 +1,28 @@
-"""`aggregator worker` and `aggregator beat`, which do jobs on several machines through a queue."""
+"""`aggregator worker` and `aggregator beat`, which distribute jobs over several machines through a queue."""
 
 import signal
+from functools import partial
 from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
+from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
 from aggregator.config import Config
+from aggregator.schedule.beat import Beat
+from aggregator.schedule.tasks import Broker, run_worker
 
 
-def worker(
+def start_worker(
     name: Annotated[
-        str, typer.Option("--name", metavar="NAME@HOST", help="Its name in Celery; needed for two on one machine.")
+        str,
+        typer.Option("--name", metavar="NAME@HOST", help="Celery node name. Required for several workers on one host."),
     ] = "",
 ) -> None:
-    """Do jobs from the queue of BROKER, CRAWLS_AT_ONCE at once, on as many machines as you like.
+    """Start a worker that runs jobs from the BROKER queue.
 
-    SIGTERM or Ctrl-C ends it within 30 seconds; what was cut off is done by another.
+    A worker runs up to CRAWLS_AT_ONCE jobs at a time, and you can start workers on any number of machines. SIGTERM or
+    Ctrl-C stops it within 30 seconds; another worker takes over its interrupted jobs.
 
     Examples:
 
@@ -25,30 +30,26 @@ def worker(
 
         aggregator worker --name second@%h
     """
-    from aggregator.schedule.tasks import run_worker
-
     config = Config.load()
     log.start_dated("INFO")
     run_worker(config, ("--hostname", name) if name else ())
 
 
-def beat() -> None:
-    """Put what is due into the queue of BROKER, for `aggregator worker` to do.
+def start_beat() -> None:
+    """Send jobs to the BROKER queue when they are due.
 
-    Any number may run; one at a time does it, and another takes over within about two minutes of its end.
+    You can run several instances. One is active at a time; if it stops, another takes over within about two minutes.
 
     Examples:
 
         aggregator beat
     """
-    from aggregator.pipeline.crawl import plan
-    from aggregator.schedule.beat import Beat
-    from aggregator.schedule.tasks import Broker
+    from aggregator.pipeline.crawl import plan  # imports Scrapy, which a worker doesn't need
 
     config = Config.load()
     log.start_dated("INFO")
-    plan(config)  # raises BadSetting now instead of in the loop
-    one = Beat(lambda: opened(config), lambda: plan(config), Broker(config).send)
-    for sign in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(sign, lambda *_: one.stop())
-    one.run()
+    plan(config)  # report invalid settings now, not inside the loop
+    scheduler = Beat(partial(open_project_index, config), partial(plan, config), Broker(config).send)
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(signal_number, lambda *_: scheduler.stop())
+    scheduler.run()

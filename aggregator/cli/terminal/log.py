@@ -1,4 +1,4 @@
-"""The log: sentences for people, or one JSON object a line for programs (LOG_STYLE)."""
+"""Configures logging for a command, as text or as JSON Lines (LOG_STYLE)."""
 
 import logging
 import os
@@ -10,89 +10,93 @@ import typer
 from rich.console import Console
 from rich.logging import RichHandler
 
-from aggregator.cli.terminal.log_lines import Lines, Sentences
+from aggregator.cli.terminal.log_formatters import JsonFormatter, TextFormatter
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 
-QUIET = frozenset({"py", "scrapy", "twisted"})  # at INFO they log settings, and what the summary of a crawl says
-STOPPING = "Received "  # how Scrapy's messages about Ctrl-C begin, which are always shown
-MOST_HELD = 1000  # lines; the oldest go first
-DATED = "%(asctime)s %(levelname)s %(name)s: %(message)s"
+NOISY_LOGGERS = frozenset({"py", "scrapy", "twisted"})  # at INFO they repeat the settings and the crawl summary
+SHUTDOWN_PREFIX = "Received "  # of Scrapy's messages about Ctrl-C, which are always shown
+MAX_BUFFERED_RECORDS = 1000
+DATED_FORMAT = "%(asctime)s %(levelname)s %(name)s: %(message)s"
 
 
 def start(console: Console, level: str) -> None:
-    """Show the log of this process from this level on. A live table on the console stays below it."""
+    """Log to the console. A live table on the same console stays below the log."""
     handler = RichHandler(console=console, show_path=False, markup=False, log_time_format="%H:%M:%S")
-    handler.setFormatter(Sentences("%(message)s"))
-    _begin(handler, console, level)
+    handler.setFormatter(TextFormatter("%(message)s"))
+    _install_handler(handler, console, level)
 
 
 def start_dated(level: str) -> None:
-    """Show the log with dates, for processes that run for months."""
+    """Log to stderr with full timestamps, for long-running processes."""
     handler = logging.StreamHandler()
-    handler.setFormatter(Sentences(DATED))
-    _begin(handler, Console(stderr=True), level)
+    handler.setFormatter(TextFormatter(DATED_FORMAT))
+    _install_handler(handler, Console(stderr=True), level)
 
 
 @contextmanager
-def held(console: Console) -> Iterator[None]:
-    """Show the log of the block only if it fails, because cron sends each line as a mail.
+def only_on_failure(console: Console) -> Iterator[None]:
+    """Buffer the log, and print it only if the block fails, because cron mails any output.
 
-    On a terminal, in the journal of systemd and as JSON all of it is shown at once.
+    Nothing is buffered on a terminal, under systemd, or when logging JSON.
     """
-    if console.is_terminal or "JOURNAL_STREAM" in os.environ or _form() == "json":
+    if console.is_terminal or "JOURNAL_STREAM" in os.environ or _log_style() == "json":
         yield
         return
     root = logging.getLogger()
-    shown, kept = root.handlers, _Held()
-    kept.filters = [one for handler in shown for one in handler.filters]
-    root.handlers = [kept]
+    handlers = root.handlers
+    buffer = _BufferingHandler()
+    buffer.filters = [log_filter for handler in handlers for log_filter in handler.filters]
+    root.handlers = [buffer]
     try:
         yield
     except BaseException as error:
-        if not isinstance(error, typer.Exit) or error.exit_code:
-            for record in kept.records:
-                for handler in shown:
+        is_clean_exit = isinstance(error, typer.Exit) and not error.exit_code
+        if not is_clean_exit:
+            for record in buffer.records:
+                for handler in handlers:
                     handler.handle(record)
         raise
     finally:
-        root.handlers = shown
+        root.handlers = handlers
 
 
-class _Held(logging.Handler):
-    """Keeps the latest records, as text: an exception would keep the page alive that it is about."""
+class _BufferingHandler(logging.Handler):
+    """Keeps the most recent records."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.records: deque[logging.LogRecord] = deque(maxlen=MOST_HELD)
+        self.records: deque[logging.LogRecord] = deque(maxlen=MAX_BUFFERED_RECORDS)
 
     def emit(self, record: logging.LogRecord) -> None:
-        """Keep a record."""
+        """Store the record as text. Its arguments or traceback would keep a whole page in memory."""
         record.msg, record.args = record.getMessage(), None
         if record.exc_info:
-            record.exc_text, record.exc_info = logging.Formatter().formatException(record.exc_info), None
+            record.exc_text = logging.Formatter().formatException(record.exc_info)
+            record.exc_info = None
         self.records.append(record)
 
 
-def _begin(handler: logging.Handler, console: Console, level: str) -> None:
-    if _form() == "json":
+def _install_handler(handler: logging.Handler, console: Console, level: str) -> None:
+    if _log_style() == "json":
         handler = logging.StreamHandler(console.file)
-        handler.setFormatter(Lines())
+        handler.setFormatter(JsonFormatter())
     threshold = logging.getLevelNamesMapping()[level.upper()]
-    # A filter, not the loggers' levels: Scrapy sets those again when it starts.
-    handler.addFilter(lambda record: _is_worth_a_line(record, threshold))
+    # Use a filter, because Scrapy resets the loggers' levels when it starts.
+    handler.addFilter(lambda record: _should_log(record, threshold))
     logging.basicConfig(level=level.upper(), handlers=[handler], force=True)
 
 
-def _form() -> str:
+def _log_style() -> str:
     try:
         return Config.load().log_style
-    except BadSetting:  # the command reports it itself
+    except BadSetting:  # the command reports this error
         return "text"
 
 
-def _is_worth_a_line(record: logging.LogRecord, threshold: int) -> bool:
-    if record.name == "scrapy.crawler" and str(record.msg).startswith(STOPPING):
+def _should_log(record: logging.LogRecord, threshold: int) -> bool:
+    if record.name == "scrapy.crawler" and str(record.msg).startswith(SHUTDOWN_PREFIX):
         return True
-    is_loud = record.levelno >= logging.WARNING or record.name.partition(".")[0] not in QUIET
-    return is_loud and record.levelno >= threshold
+    if record.name.partition(".")[0] in NOISY_LOGGERS and record.levelno < logging.WARNING:
+        return False
+    return record.levelno >= threshold

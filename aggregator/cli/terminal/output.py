@@ -1,68 +1,64 @@
-"""Writes data to stdout and everything else to stderr. Control characters of a page never reach the terminal."""
+"""Writes results to stdout and messages to stderr. Control characters from pages never reach the terminal."""
 
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 import typer
+from rich.console import Console
 
 from aggregator.errors import BadInput
 from aggregator.text.printable import sanitize
 
-if TYPE_CHECKING:
-    from rich.console import Console
-
-WIDE = 160  # columns of a table that is written to a file or another program
+PIPE_WIDTH = 160  # columns of a table when stdout is a file or a pipe
 
 
-def lines(text: str) -> str:
-    """Text that is safe to print, line by line."""
+def sanitize_lines(text: str) -> str:
+    """Remove control characters, but keep the line breaks."""
     return "\n".join(sanitize(line) for line in text.split("\n"))
 
 
-def data(pieces: Iterable[str]) -> None:
-    """Write pieces of data to stdout, and flush each: another program may wait for it before it sends its next line."""
-    for piece in pieces:
-        sys.stdout.write(piece)
+def write_stdout(chunks: Iterable[str]) -> None:
+    """Write and flush each chunk, because another program may be waiting for it before sending more input."""
+    for chunk in chunks:
+        sys.stdout.write(chunk)
         sys.stdout.flush()
 
 
-def note(text: str) -> None:
+def print_lines(lines: Iterable[str]) -> None:
+    """Write each line to stdout as soon as it is produced. The caller sanitises them."""
+    write_stdout(f"{line}\n" for line in lines)
+
+
+def print_message(text: str) -> None:
     """Print a message for the user to stderr."""
     sys.stdout.flush()
-    print(lines(text), file=sys.stderr)
+    print(sanitize_lines(text), file=sys.stderr)
 
 
-def console() -> "Console":
-    """The terminal on stdout. Colours and wrapped lines are used only if it is a terminal."""
-    from rich.console import Console
-
-    found = Console(highlight=False, markup=False, emoji=False)
-    if not found.is_terminal:
-        found.width, found.soft_wrap = WIDE, True
-    return found
+def stdout_console() -> Console:
+    """A console that uses colours and wraps lines only if stdout is a terminal."""
+    console = Console(highlight=False, markup=False, emoji=False)
+    if not console.is_terminal:
+        console.width = PIPE_WIDTH
+        console.soft_wrap = True
+    return console
 
 
 @contextmanager
-def doing(said: str) -> Iterator[Callable[[str], None]]:
-    """Show on the terminal what is being done while the block runs, which must write nothing to stdout.
+def spinner(message: str) -> Iterator[Callable[[str], None]]:
+    """Show a spinner on stderr, if that is a terminal. Yields a function that updates the message.
 
-    The block gets a function that changes what is shown. Nothing is shown if stderr is no terminal.
+    The block must not write to stdout.
     """
-    from rich.console import Console
-
-    with Console(stderr=True, highlight=False, markup=False).status(said) as status:
+    with Console(stderr=True, highlight=False, markup=False).status(message) as status:
         yield status.update
 
 
-def confirm(question: str, is_agreed: bool) -> None:
-    """Ask the user to confirm, unless they already agreed.
-
-    Raises BadInput without a terminal, typer.Abort if the answer is no.
-    """
-    if is_agreed:
+def ask_confirmation(question: str, assume_yes: bool) -> None:
+    """Raise typer.Abort if the user declines, or BadInput if there is no terminal to ask on."""
+    if assume_yes:
         return
     if not sys.stdin.isatty():
-        raise BadInput(f"{question} There is no terminal to ask on; give --yes")
+        raise BadInput(f"{question} Cannot ask without a terminal; pass --yes")
     typer.confirm(question, abort=True, err=True)

@@ -1,6 +1,6 @@
-"""The counts of a crawl on the terminal: a live table, and a summary at the end."""
+"""Shows the counts of a crawl: a live table while it runs, and a summary at the end."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 
@@ -13,97 +13,111 @@ from aggregator.drops import NoIndex
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import ADVICE, STATUS_TEXTS, SiteStatus, site_status
 
-REFRESHES = 2  # times a second
-LEFT = {  # by counts of a tally
-    "quarantined": "in quarantine; `aggregator quarantine list` shows them",
-    "doubted": "stories gone at once, which looks like an outage: none is marked as removed",
-    "mistaken": "sent whole with the status of an error, and stored all the same",
-    "moved": "found at another address than before, and stored once, with their history",
-    "skipped": "left for the next crawl (MAX_STORIES_PER_CRAWL)",
-    "unasked": "not asked for, because the crawl was stopped",
-    "pending": "fetched and not indexed yet; nothing is lost, the next crawl does it",
-}
+REFRESHES_PER_SECOND = 2
 COLUMNS = ("discovered", "not\ndue", "fetched", "unchanged", "new", "changed", "dropped", "failed")
+COUNT_MESSAGES = {  # by attribute of CrawlCounts; each follows its number
+    "quarantined": "in quarantine; see `aggregator quarantine list`",
+    "doubted": "stories disappeared at once, which looks like an outage; none was marked as removed",
+    "mistaken": "had an error status but a complete story, and were stored",
+    "moved": "moved to a new URL; each is stored once, with its history",
+    "skipped": "left for the next crawl (MAX_STORIES_PER_CRAWL)",
+    "unasked": "not requested, because the crawl was stopped",
+    "pending": "fetched but not indexed yet; the next crawl will index them",
+}
 
 
 @contextmanager
-def live(console: Console, tallies: Mapping[str, CrawlCounts]) -> Iterator[None]:
-    """Show a table of the counts while the block runs. Shows nothing if the console is no terminal."""
+def live_table(console: Console, counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[None]:
+    """Keep a table of the counts up to date while the block runs, if the console is a terminal."""
     if not console.is_terminal:
         yield
         return
-    with Live(console=console, refresh_per_second=REFRESHES, get_renderable=lambda: table(tallies), transient=True):
+    with Live(
+        console=console,
+        refresh_per_second=REFRESHES_PER_SECOND,
+        get_renderable=lambda: counts_table(counts_by_site),
+        transient=True,
+    ):
         yield
 
 
-def table(tallies: Mapping[str, CrawlCounts]) -> RenderableType:
-    """One row for each site, and a last one with the sums."""
-    shown = Table(box=box.SIMPLE, padding=0, show_edge=False, show_footer=len(tallies) > 1)
+def counts_table(counts_by_site: Mapping[str, CrawlCounts]) -> RenderableType:
+    """One row per site, and a footer with the totals."""
+    table = Table(box=box.SIMPLE, padding=0, show_edge=False, show_footer=len(counts_by_site) > 1)
     total = CrawlCounts()
-    for tally in tuple(tallies.values()):
-        total.add(tally)
-    shown.add_column("site", footer="all", no_wrap=True)
+    for counts in tuple(counts_by_site.values()):  # a copy, because the crawl adds sites in another thread
+        total.add(counts)
+    table.add_column("site", footer="all", no_wrap=True)
     for column, cell in zip(COLUMNS, _cells(total), strict=True):
-        shown.add_column(column, footer=cell, justify="right", min_width=len(cell), overflow="fold")
-    for site, tally in sorted(tallies.items()):
-        shown.add_row(site, *_cells(tally))
-    return shown
+        table.add_column(column, footer=cell, justify="right", min_width=len(cell), overflow="fold")
+    for site, counts in sorted(counts_by_site.items()):
+        table.add_row(site, *_cells(counts))
+    return table
 
 
-def report(console: Console, tallies: Mapping[str, CrawlCounts]) -> None:
-    """Print the summary at the end of a crawl."""
-    if not tallies:
-        console.print("no page in it")
+def print_report(console: Console, counts_by_site: Mapping[str, CrawlCounts]) -> None:
+    """Print the table and the summary at the end of a crawl or a replay."""
+    if not counts_by_site:
+        console.print("no pages were processed")
         return
-    if len(tallies) > 1 and all(site_status(tally) == "unreachable" for tally in tallies.values()):
-        reasons = sum((tally.discovery_failed for tally in tallies.values()), Counter[str]())
-        told = f"none of the {len(tallies)} sites answers, and nothing was fetched: {_counted(reasons)}"
-        advice = "see that this machine has a network, or set PROXY if it is behind a proxy, then crawl again"
-        console.print(f"{told}; {advice}", markup=False, highlight=False)
+    all_counts = counts_by_site.values()
+    if len(all_counts) > 1 and all(site_status(counts) == "unreachable" for counts in all_counts):
+        reasons = sum((counts.discovery_failed for counts in all_counts), Counter[str]())
+        problem = f"none of the {len(all_counts)} sites responded, so nothing was fetched: {_format_reasons(reasons)}"
+        advice = "check the network connection, or set PROXY if this machine is behind a proxy, then crawl again"
+        console.print(f"{problem}; {advice}", markup=False, highlight=False)
         return
-    console.print(table(tallies))
-    for line in summary(tallies):
+    console.print(counts_table(counts_by_site))
+    for line in summary_lines(counts_by_site):
         console.print(line, markup=False, highlight=False)
 
 
-def summary(tallies: Mapping[str, CrawlCounts]) -> Iterator[str]:
-    """What the table does not show, one sentence a line: why pages were dropped or failed, and what is left to do."""
-    yield from (f"{tally.held}; it is left alone" for tally in tallies.values() if tally.held)
-    yield from standings(tallies)
-    for site, tally in sorted(tallies.items()):
-        told = (("dropped", tally.dropped), ("failed", tally.failed), ("headlines only:", tally.headlines))
-        yield from (f"{site}: {what} {_counted(reasons)}" for what, reasons in told if reasons)
-        if hidden := tally.dropped[NoIndex.reason]:
-            asked = "of the dropped pages ask search engines not to index them"
-            yield f"{site}: {hidden} {asked}; OBEY_NOINDEX=False keeps them"
-        if tally.discovery_failed:
-            read = f"; {tally.sources} could" if tally.sources else ""
-            yield f"{site}: sources that could not be read: {_counted(tally.discovery_failed)}{read}"
-        if tally.discovery_failed["off site"]:
-            yield f"{site}: its feed only has stories of another domain; name it in allowed_domains of its spec"
-        for name, sentence in LEFT.items():
-            if count := getattr(tally, name):
-                yield f"{site}: {count} {sentence}"
+def summary_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
+    """What the table doesn't show: why pages were dropped or failed, and what remains to be done."""
+    for counts in counts_by_site.values():
+        if counts.held:
+            yield f"{counts.held}; skipped"
+    yield from status_lines(counts_by_site)
+    for site, counts in sorted(counts_by_site.items()):
+        for line in _site_summary(counts):
+            yield f"{site}: {line}"
 
 
-def standings(tallies: Mapping[str, CrawlCounts]) -> Iterator[str]:
-    """How many sites work, and which do not, with what to do about each kind; nothing if all of them work."""
-    found: dict[SiteStatus, list[str]] = {}
-    for site, tally in sorted(tallies.items()):
-        if shown := site_status(tally):
-            found.setdefault(shown, []).append(site)
-    if found.keys() <= {"works"}:
-        return
-    if works := found.pop("works", None):
-        yield f"{len(works)} of {len(tallies)} sites work"
-    for shown, sites in sorted(found.items()):
-        yield f"{STATUS_TEXTS[shown].format(since='')}: {', '.join(sites)}; {ADVICE[shown]}"
+def status_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
+    """The sites that don't work, grouped by status, with advice. Yields nothing if all sites work."""
+    sites_by_status: dict[SiteStatus, list[str]] = defaultdict(list)
+    for site, counts in sorted(counts_by_site.items()):
+        if status := site_status(counts):
+            sites_by_status[status].append(site)
+    working = sites_by_status.pop("works", None)
+    if working and sites_by_status:
+        yield f"{len(working)} of {len(counts_by_site)} sites work"
+    for status, sites in sorted(sites_by_status.items()):
+        yield f"{STATUS_TEXTS[status].format(since='')}: {', '.join(sites)}; {ADVICE[status]}"
 
 
-def _cells(tally: CrawlCounts) -> tuple[str, ...]:
-    counts = (tally.discovered, tally.not_due, tally.fetched, tally.unchanged, tally.new, tally.changed)
-    return tuple(map(str, (*counts, tally.dropped.total() + tally.quarantined, tally.failed.total())))
+def _site_summary(counts: CrawlCounts) -> Iterator[str]:
+    outcomes = {"dropped": counts.dropped, "failed": counts.failed, "headlines only:": counts.headlines}
+    for outcome, reasons in outcomes.items():
+        if reasons:
+            yield f"{outcome} {_format_reasons(reasons)}"
+    if noindex := counts.dropped[NoIndex.reason]:
+        yield f"{noindex} of the dropped pages are marked noindex; set OBEY_NOINDEX=False to keep them"
+    if counts.discovery_failed:
+        succeeded = f"; {counts.sources} succeeded" if counts.sources else ""
+        yield f"sources that could not be read: {_format_reasons(counts.discovery_failed)}{succeeded}"
+    if counts.discovery_failed["off site"]:
+        yield "its feed only links to another domain; add that domain to the spider's allowed_domains"
+    for attribute, message in COUNT_MESSAGES.items():
+        if count := getattr(counts, attribute):
+            yield f"{count} {message}"
 
 
-def _counted(reasons: Counter[str]) -> str:
+def _cells(counts: CrawlCounts) -> list[str]:
+    dropped = counts.dropped.total() + counts.quarantined
+    numbers = (counts.discovered, counts.not_due, counts.fetched, counts.unchanged, counts.new, counts.changed)
+    return [str(number) for number in (*numbers, dropped, counts.failed.total())]
+
+
+def _format_reasons(reasons: Counter[str]) -> str:
     return ", ".join(f"{count} {reason}" for reason, count in sorted(reasons.items()))

@@ -1,43 +1,56 @@
-"""`aggregator watch add` and `change`."""
+"""`aggregator watch add` and `aggregator watch change`."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated, cast
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.arguments.options import Channels, rooted
-from aggregator.cli.terminal.output import data, note
+from aggregator.channels import Sender
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import Channels, absolute_channel
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
+from aggregator.index import Index
+from aggregator.search.lookup import speaker
 from aggregator.text.days import Clock
+from aggregator.watch import Meanings, Pace, Watch, store
+from aggregator.watch.doubts import doubts
+from aggregator.watch.feed import path as feed_path
+from aggregator.watch.rehearsal import last_week
+from aggregator.watch.watch import distinct
 
-if TYPE_CHECKING:
-    from aggregator.index import Index
-    from aggregator.watch import Pace, Watch
+DEFAULT_PACE = "15m"
 
-Quiet = Annotated[
-    str | None, typer.Option("--quiet", metavar="HH:MM-HH:MM", help='Hours in which nothing is sent; "" for none.')
+WatchName = Annotated[str, typer.Argument(metavar="NAME", help="Name of the watch.")]
+QuietOption = Annotated[
+    str | None,
+    typer.Option("--quiet", metavar="HH:MM-HH:MM", help='Hours during which nothing is sent; "" for none.'),
 ]
-Zone = Annotated[str | None, typer.Option("--timezone", metavar="ZONE", help="Of the hours and days, else TIMEZONE.")]
+TimezoneOption = Annotated[
+    str | None, typer.Option("--timezone", metavar="ZONE", help="Time zone for hours and days. Default: TIMEZONE.")
+]
 PaceOption = Annotated[
     str | None,
-    typer.Option("--pace", metavar="PACE", help="At most one message in that time: 15m, hourly, daily; or digest."),
+    typer.Option("--pace", metavar="PACE", help="How often to send at most: 15m, hourly, daily or digest."),
 ]
 
 
-def add(
-    name: Annotated[str, typer.Argument(metavar="NAME", help="Small letters, digits and single -.")],
-    query: Annotated[str, typer.Argument(metavar="QUERY", help="What to look for, as in a search.")],
+def add_command(
+    name: Annotated[
+        str, typer.Argument(metavar="NAME", help="Name of the watch: lower-case letters, digits, hyphens.")
+    ],
+    query: Annotated[str, typer.Argument(metavar="QUERY", help="The query, as for `aggregator search`.")],
     to: Channels = None,
     pace: PaceOption = None,
-    quiet: Quiet = None,
-    timezone: Zone = None,
+    quiet: QuietOption = None,
+    timezone: TimezoneOption = None,
 ) -> None:
-    """Keep a search that tells of what is new from now on.
+    """Create a watch that sends alerts for new stories that match a query.
 
-    The key with which messages to its first webhook are signed is printed; `watch keys` shows those of others.
+    Prints the signing key for the first webhook. `watch keys` shows the keys for all webhooks.
 
     Examples:
 
@@ -45,22 +58,19 @@ def add(
 
         aggregator watch add zendaya about:zendaya --to feed --to https://hooks.example/news --quiet 22:00-07:00
     """
-    from aggregator.watch import add as added
-
     config, now = Config.load(), datetime.now(UTC)
-    watch = made(config, now, name, query, [rooted(one) for one in to or ()], pace, quiet, timezone)
-    with opened(config) as index:
-        _tell(watch, config, now, index)
-        secret = added(index, watch)
+    channels = [absolute_channel(channel) for channel in to or ()]
+    watch = build_watch(config, now, name, query, channels, pace, quiet, timezone)
+    with open_project_index(config) as index:
+        _explain_query(watch, config, now, index)
+        secret = store.add(index, watch)
     if "feed" in watch.channels:
-        from aggregator.watch.feed import path
-
-        note(f"its feed: {config.web_address.rstrip('/')}{path(secret)}, in the pages of `aggregator serve`")
-    note(f"{name} tells of what is new from now on; `aggregator watch test {name}` tries the way")
-    data([f"{secret}\n"])
+        print_message(f"its feed: {config.web_address.rstrip('/')}{feed_path(secret)}, served by `aggregator serve`")
+    print_message(f"created watch {name}; send a test message with `aggregator watch test {name}`")
+    print_lines([secret])
 
 
-def made(
+def build_watch(
     config: Config,
     now: datetime,
     name: str,
@@ -69,82 +79,65 @@ def made(
     pace: str | None,
     quiet: str | None,
     timezone: str | None,
-) -> "Watch":
-    """A new watch, checked. Raises BadInput, or an error if the settings do not allow a channel."""
-    from aggregator.watch import Watch
-    from aggregator.watch.watch import distinct
-
-    paced = _pace(pace or "15m")
-    watch = Watch(name, query, distinct(to), now, paced, quiet or "", timezone or config.timezone).checked()
-    _check(watch, config, now)
-    return watch
+) -> Watch:
+    """A validated watch that is not stored yet. Raises AggregatorError."""
+    unchecked_pace = cast("Pace", pace or DEFAULT_PACE)
+    watch = Watch(name, query, distinct(to), now, unchecked_pace, quiet or "", timezone or config.timezone)
+    return _validate(watch, config, now)
 
 
-def change(
-    name: Annotated[str, typer.Argument(metavar="NAME", help="Of the watch.")],
-    query: Annotated[str | None, typer.Option("--query", metavar="QUERY", help="Another search, from now on.")] = None,
+def change_command(
+    name: WatchName,
+    query: Annotated[
+        str | None, typer.Option("--query", metavar="QUERY", help="A new query, which applies from now on.")
+    ] = None,
     to: Channels = None,
     pace: PaceOption = None,
-    quiet: Quiet = None,
-    timezone: Zone = None,
+    quiet: QuietOption = None,
+    timezone: TimezoneOption = None,
 ) -> None:
-    """Change a watch; what is not given stays. --to gives all its channels anew.
+    """Change a watch. Options that you omit keep their values; --to replaces all channels.
 
     Examples:
 
         aggregator watch change zendaya --pace daily --quiet ""
     """
-    from aggregator.watch import change as changed
-    from aggregator.watch.watch import distinct
-
     config, now = Config.load(), datetime.now(UTC)
 
-    def edit(watch: "Watch") -> "Watch":
-        edited = replace(
-            watch,
-            query=query or watch.query,
-            since=now if query and query != watch.query else watch.since,
-            channels=distinct([rooted(one) for one in to]) if to else watch.channels,
-            pace=_pace(pace) if pace else watch.pace,
-            quiet=watch.quiet if quiet is None else quiet,
-            timezone=timezone or watch.timezone,
-        ).checked()
-        _check(edited, config, now)
-        return edited
+    def apply_options(watch: Watch) -> Watch:
+        if query and query != watch.query:
+            watch = replace(watch, query=query, since=now)
+        if to:
+            watch = replace(watch, channels=distinct([absolute_channel(channel) for channel in to]))
+        if pace:
+            watch = replace(watch, pace=cast("Pace", pace))
+        if quiet is not None:
+            watch = replace(watch, quiet=quiet)
+        if timezone:
+            watch = replace(watch, timezone=timezone)
+        return _validate(watch, config, now)
 
-    with opened(config) as index:
-        watch = changed(index, name, edit)
+    with open_project_index(config) as index:
+        changed = store.change(index, name, apply_options)
         if query:
-            _tell(watch, config, now, index)
-    note(f"{name} is changed")
+            _explain_query(changed, config, now, index)
+    print_message(f"updated watch {name}")
 
 
-def _pace(text: str) -> "Pace":
-    """The text as a Pace. `Watch.checked` refuses a text that is none."""
-    return text  # type: ignore[return-value]
-
-
-def _check(watch: "Watch", config: Config, now: datetime) -> None:
-    """Raises BadInput if the query is not understood, and an error if the settings do not allow a channel."""
-    from aggregator.channels import Sender
-    from aggregator.watch import Meanings
-
+def _validate(watch: Watch, config: Config, now: datetime) -> Watch:
+    """Raises AggregatorError for an invalid field or query, or for a channel that the settings don't allow."""
+    watch = watch.checked()
     Meanings.of(config, now).read(watch.query)
     Sender(config).check(watch.places)
+    return watch
 
 
-def _tell(watch: "Watch", config: Config, now: datetime, index: "Index") -> None:
-    """Say how the query is understood, and what the watch would have told last week. Raises BadInput."""
-    from aggregator.cli.arguments.names import Names
-    from aggregator.search.lookup import speaker
-    from aggregator.watch import Meanings
-    from aggregator.watch.doubts import doubts
-    from aggregator.watch.rehearsal import last_week
-
-    meanings = Meanings.of(config, now, index)
-    meant = meanings.read(watch.query)
-    clock = Clock(watch.zone, now)
-    understood = speaker(clock, Names(config).shown, index).sentence(meant.parsed, meant.chips)
-    for told in (*meant.notes, understood, *doubts(index, meant, meanings.gazetteer, now)):
-        note(f"note: {told}")
-    note(str(last_week(index, meant.node, now)))
+def _explain_query(watch: Watch, config: Config, now: datetime, index: Index) -> None:
+    """Print how the query is interpreted, and what it would have matched last week. Raises BadInput."""
+    parser = Meanings.of(config, now, index)
+    query = parser.read(watch.query)
+    describer = speaker(Clock(watch.zone, now), PersonLookup(config).display_name, index)
+    paraphrase = describer.sentence(query.parsed, query.chips)
+    for note in (*query.notes, paraphrase, *doubts(index, query, parser.gazetteer, now)):
+        print_message(f"note: {note}")
+    print_message(str(last_week(index, query.node, now)))

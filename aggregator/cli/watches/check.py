@@ -1,29 +1,31 @@
-"""`aggregator watch check` and `test`."""
+"""`aggregator watch check` and `aggregator watch test`."""
 
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.terminal.output import data, lines, note
+from aggregator.channels import Sender
+from aggregator.channels.message import NotDelivered
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.output import print_lines, print_message, sanitize_lines
+from aggregator.cli.watches.add import WatchName
 from aggregator.config import Config
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from aggregator.index import Index
-
-CHANNEL_FAILED = 3  # exit status: the round ended, but a channel failed
+from aggregator.watch import rounds, store
+from aggregator.watch.bulletin import Bulletin
+from aggregator.watch.printed import printed
 
 
-def check(
-    names: Annotated[list[str] | None, typer.Argument(metavar="[NAME]...", help="Only these; none is all.")] = None,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Print what would be sent, and send nothing.")] = False,
+def check_command(
+    names: Annotated[
+        list[str] | None, typer.Argument(metavar="[NAME]...", help="Watch names. Default: all watches.")
+    ] = None,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Print the messages instead of sending them.")] = False,
 ) -> None:
-    """Run one round: tell what is new, and send what is pending.
+    """Check the watches for new stories, and send all pending alerts.
 
-    Exit status 3 if a channel was given up, or a watch cannot be read.
+    Exits with status 3 if a channel was suspended after repeated failures, or if a watch is invalid.
 
     Examples:
 
@@ -31,58 +33,51 @@ def check(
 
         aggregator watch check harbour --dry-run
     """
-    from aggregator.watch.rounds import check as checked
-
     config, now = Config.load(), datetime.now(UTC)
-    with opened(config) as index:
+    with open_project_index(config) as index:
         if dry_run:
-            _print(index, config, now, names or ())
+            for message in rounds.preview(index, config, now, names or ()):
+                print_lines([f"Subject: {sanitize_lines(message.subject)}", "", sanitize_lines(message.text)])
             return
-        account = checked(index, config, now, names or ())
-    note(
-        f"watches: {account.watches}; events told: {account.told}; delivered: {account.delivered}; failed: "
-        f"{account.failed}; in quiet hours: {account.waiting}; with another process: {account.busy}"
+        report = rounds.check(index, config, now, names or ())
+    print_message(
+        f"watches: {report.watches}; new events: {report.told}; delivered: {report.delivered}; failed: "
+        f"{report.failed}; in quiet hours: {report.waiting}; handled by another process: {report.busy}"
     )
-    for line in (*account.faults, *account.later):
-        note(line)
-    for line in account.parked:
-        note(f"parked: {line}; when it is mended, `aggregator watch resume NAME`")
-    if account.parked or account.faults:
-        raise typer.Exit(CHANNEL_FAILED)
+    for line in (*report.faults, *report.later):
+        print_message(line)
+    for description in report.parked:
+        print_suspended_channel(description)
+    if report.parked or report.faults:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def test(name: Annotated[str, typer.Argument(metavar="NAME", help="Of the watch.")]) -> None:
-    """Send a message that is marked as a test to every channel of a watch.
+def send_test_message(name: WatchName) -> None:
+    """Send a test message to every channel of a watch.
 
-    Exit status 3 if a channel did not take it.
+    Exits with status 3 if a delivery fails.
 
     Examples:
 
         aggregator watch test harbour
     """
-    from aggregator.channels import Sender
-    from aggregator.channels.message import NotDelivered
-    from aggregator.watch import keys, named
-    from aggregator.watch.bulletin import Bulletin
-    from aggregator.watch.printed import printed
-
     config, now = Config.load(), datetime.now(UTC)
-    with opened(config) as index:
-        watch, key = named(index, name), keys(index, name)
-    message, failed = printed(Bulletin(name, 0, now, (), is_test=True), config.web_address), False
-    for place in watch.places:
+    with open_project_index(config) as index:
+        watch = store.named(index, name)
+        signing_key = store.keys(index, name)
+    message = printed(Bulletin(name, 0, now, (), is_test=True), config.web_address)
+    has_failure = False
+    for channel in watch.places:
         try:
-            Sender(config).send(message, place, key(place.text), now)
-            note(f"sent to {place.display_name}")
+            Sender(config).send(message, channel, signing_key(channel.text), now)
+            print_message(f"sent to {channel.display_name}")
         except NotDelivered as error:
-            failed = True
-            note(f"not sent to {place.display_name}: {error}")
-    if failed:
-        raise typer.Exit(CHANNEL_FAILED)
+            has_failure = True
+            print_message(f"not sent to {channel.display_name}: {error}")
+    if has_failure:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
 
-def _print(index: "Index", config: Config, now: datetime, names: "Sequence[str]") -> None:
-    from aggregator.watch.rounds import preview
-
-    for message in preview(index, config, now, names):
-        data([f"Subject: {lines(message.subject)}\n\n{lines(message.text)}\n"])
+def print_suspended_channel(description: str) -> None:
+    """Report a channel that is no longer retried, and how to resume it."""
+    print_message(f"suspended: {description}; fix the channel, then run `aggregator watch resume NAME`")

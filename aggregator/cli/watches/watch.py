@@ -1,177 +1,160 @@
-"""`aggregator watch`: searches that are kept, and tell of what is new."""
+"""`aggregator watch`, and the subcommands that list, show, pause, resume and remove watches."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
-from zoneinfo import ZoneInfo
 
 import typer
 
-from aggregator.cli.arguments.opened import opened
-from aggregator.cli.arguments.options import Lines
-from aggregator.cli.terminal.output import console, data, note
-from aggregator.cli.watches.add import add, change
-from aggregator.cli.watches.check import check, test
-from aggregator.cli.watches.listed import import_
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.formatting import add_row, format_time, make_table
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
+from aggregator.cli.watches.add import WatchName, add_command, change_command
+from aggregator.cli.watches.bulk_import import import_watches
+from aggregator.cli.watches.check import check_command, print_suspended_channel, send_test_message
 from aggregator.config import Config
-from aggregator.model import to_dict
+from aggregator.index import Index
+from aggregator.model import from_dict, to_dict
 from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+from aggregator.watch import Watch, store
+from aggregator.watch.feed import path as feed_path
+from aggregator.watch.ledger import Ledger, latest, parked, read
+from aggregator.watch.store import ALERT
 
-if TYPE_CHECKING:
-    from aggregator.index import Index
-    from aggregator.watch import Watch
+MAX_RECENT_MESSAGES = 10
 
-app = typer.Typer(name="watch", no_args_is_help=True, help="Searches that are kept, and tell of what is new.")
-Name = Annotated[str, typer.Argument(metavar="NAME", help="Of the watch.")]
+app = typer.Typer(name="watch", no_args_is_help=True)
+app.command("add")(add_command)
+app.command("change")(change_command)
+app.command("import")(import_watches)
+app.command("check")(check_command)
+app.command("test")(send_test_message)
 
 
 @app.callback()
 def group() -> None:
-    """Searches that are kept, and tell of what is new by mail, webhook, feed or file."""
-
-
-app.command()(add)
-app.command()(change)
-app.command("import")(import_)
-app.command()(check)
-app.command()(test)
+    """Manage watches: saved searches that send alerts by mail, webhook, feed or file."""
 
 
 @app.command("list")
-def listed(form: Lines = "table") -> None:
-    """List the watches with the time of their last message, and the channels that were given up.
+def list_command(output_format: ListFormat = "table") -> None:
+    """List the watches with the time of their last message, and any suspended channels.
 
     Examples:
 
         aggregator watch list
     """
-    from aggregator.watch import watches
-    from aggregator.watch.ledger import latest, parked
-
     config = Config.load()
-    with opened(config) as index:
-        found, dead, last = watches(index), list(parked(index)), latest(index)
-    if form != "table":
-        data(f"{jsonlines.dump(to_dict(watch))}\n" for watch in found)
-    elif found:
-        zone = ZoneInfo(config.timezone)
-        _table(found, {name: f"{at.astimezone(zone):%Y-%m-%d %H:%M}" for name, at in last.items()})
+    with open_project_index(config) as index:
+        watches = store.watches(index)
+        suspended = list(parked(index))
+        last_messages = latest(index)
+    if output_format != "table":
+        print_lines(jsonlines.dump(to_dict(watch)) for watch in watches)
+    elif watches:
+        _print_table(watches, last_messages, Clock.of(config.timezone))
     else:
-        note("there is no watch; `aggregator watch add NAME QUERY --to CHANNEL` adds one")
-    for line in dead:
-        note(f"parked: {line}; when it is mended, `aggregator watch resume NAME`")
+        print_message("there are no watches; create one with `aggregator watch add NAME QUERY --to CHANNEL`")
+    for description in suspended:
+        print_suspended_channel(description)
 
 
 @app.command()
-def show(name: Name) -> None:
-    """Show a watch as JSON: what it looks for, its feed, what it told last, and how its channels do.
+def show(name: WatchName) -> None:
+    """Show a watch as JSON, with its feed URL, its recent messages and the status of its channels.
 
     Examples:
 
         aggregator watch show harbour
     """
-    from aggregator.watch import named
-
     config = Config.load()
-    with opened(config) as index:
-        data([jsonlines.dump(_whole(index, named(index, name), config.web_address)), "\n"])
+    with open_project_index(config) as index:
+        print_lines([jsonlines.dump(_to_json(index, store.named(index, name), config.web_address))])
 
 
 @app.command("keys")
-def shown_keys(name: Name) -> None:
-    """Show the key with which the messages to each webhook are signed; each receiver has its own.
+def show_keys(name: WatchName) -> None:
+    """Show the signing key for each webhook of a watch. Every webhook has its own.
 
     Examples:
 
         aggregator watch keys harbour
     """
-    from aggregator.watch import keys, named
-
-    with opened(Config.load()) as index:
-        watch, key = named(index, name), keys(index, name)
-    data(f"{key(place.text)}  {place.display_name}\n" for place in watch.places if place.kind == "webhook")
+    with open_project_index(Config.load()) as index:
+        watch = store.named(index, name)
+        signing_key = store.keys(index, name)
+    webhooks = (channel for channel in watch.places if channel.kind == "webhook")
+    print_lines(f"{signing_key(webhook.text)}  {webhook.display_name}" for webhook in webhooks)
 
 
 @app.command()
-def pause(name: Name) -> None:
-    """Tell nothing until it is resumed; what happens meanwhile is not told later.
+def pause(name: WatchName) -> None:
+    """Pause a watch. Stories that appear during the pause are not sent later.
 
     Examples:
 
         aggregator watch pause harbour
     """
-    from aggregator.watch import pause as paused
-
-    with opened(Config.load()) as index:
-        paused(index, name)
-    note(f"{name} is paused")
+    with open_project_index(Config.load()) as index:
+        store.pause(index, name)
+    print_message(f"paused watch {name}")
 
 
 @app.command()
-def resume(name: Name) -> None:
-    """Go on after a pause, and try again the channels that were given up.
+def resume(name: WatchName) -> None:
+    """Resume a paused watch, and retry its suspended channels.
 
     Examples:
 
         aggregator watch resume harbour
     """
-    from aggregator.watch import resume as resumed
-
-    with opened(Config.load()) as index:
-        resumed(index, name, datetime.now(UTC))
-    note(f"{name} goes on")
+    with open_project_index(Config.load()) as index:
+        store.resume(index, name, datetime.now(UTC))
+    print_message(f"resumed watch {name}")
 
 
 @app.command()
-def remove(name: Name) -> None:
-    """Forget a watch, and all that it told.
+def remove(name: WatchName) -> None:
+    """Delete a watch and its message history.
 
     Examples:
 
         aggregator watch remove harbour
     """
-    from aggregator.watch import remove as removed
-
-    with opened(Config.load()) as index:
-        removed(index, name)
-    note(f"{name} is removed")
+    with open_project_index(Config.load()) as index:
+        store.remove(index, name)
+    print_message(f"removed watch {name}")
 
 
-def _table(found: "tuple[Watch, ...]", last: Mapping[str, str]) -> None:
-    """last: the time of the last message, by the name of the watch."""
-    from rich.table import Table
-
-    table = Table(box=None, pad_edge=False)
-    for head in ("name", "query", "pace", "quiet", "last message", "to"):
-        table.add_column(head)
-    for watch in found:
-        places = ", ".join(place.display_name for place in watch.places)
+def _print_table(watches: Iterable[Watch], last_messages: Mapping[str, datetime], clock: Clock) -> None:
+    table = make_table("name", "query", "pace", "quiet", "last message", "to")
+    for watch in watches:
         pace = f"{watch.pace} (paused)" if watch.is_paused else watch.pace
-        table.add_row(watch.name, watch.query, pace, watch.quiet, last.get(watch.name, "none yet"), places)
-    console().print(table)
+        last_message = format_time(last_messages[watch.name], clock) if watch.name in last_messages else "none yet"
+        channels = ", ".join(channel.display_name for channel in watch.places)
+        add_row(table, watch.name, watch.query, pace, watch.quiet, last_message, channels)
+    stdout_console().print(table)
 
 
-def _whole(index: "Index", watch: "Watch", web: str) -> dict[str, object]:
-    from aggregator.model import from_dict
-    from aggregator.watch import secret
-    from aggregator.watch.feed import path
-    from aggregator.watch.ledger import Ledger, read
-    from aggregator.watch.store import ALERT
-
+def _to_json(index: Index, watch: Watch, web_address: str) -> dict[str, object]:
     entry = index.entry(ALERT, watch.name)
-    ledger = from_dict(Ledger, entry.value) if entry else Ledger()
-    told = [slot.outgoing for slot in read(index, watch.name)][-10:]
+    state = from_dict(Ledger, entry.value) if entry else Ledger()
+    messages = [slot.outgoing for slot in read(index, watch.name)][-MAX_RECENT_MESSAGES:]
+    feed_url = None
+    if "feed" in watch.channels:
+        feed_url = web_address.rstrip("/") + feed_path(store.secret(index, watch.name))
     return {
         **to_dict(watch),
-        "feed": f"{web.rstrip('/')}{path(secret(index, watch.name))}" if "feed" in watch.channels else None,
-        "health": [to_dict(one) for one in ledger.health],
+        "feed": feed_url,
+        "health": [to_dict(channel_health) for channel_health in state.health],
         "told": [
             {
-                "id": one.bulletin.id,
-                "at": one.bulletin.at.isoformat(),
-                "titles": [alert.title for alert in one.bulletin.alerts],
-                "deliveries": {delivery.channel: delivery.state for delivery in one.deliveries},
+                "id": message.bulletin.id,
+                "at": message.bulletin.at.isoformat(),
+                "titles": [alert.title for alert in message.bulletin.alerts],
+                "deliveries": {delivery.channel: delivery.state for delivery in message.deliveries},
             }
-            for one in told
+            for message in messages
         ],
     }

@@ -1,0 +1,92 @@
+"""`aggregator people import`."""
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from aggregator.cli.gazetteer.edit import Reason, print_retag_hint
+from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.people.gazetteer.changes.imported import Brought
+from aggregator.people.gazetteer.imports.foreign import QUERY
+from aggregator.people.gazetteer.imports.importing import Account
+from aggregator.people.gazetteer.imports.intake import take
+from aggregator.text.printable import sanitize
+
+
+def import_people(
+    path: Annotated[
+        Path | None,
+        typer.Argument(metavar="FILE", help="A table of people (CSV, xlsx), or the result of a Wikidata query."),
+    ] = None,
+    min_wikipedias: Annotated[
+        int, typer.Option("--least", min=0, help="Only add people with an article in at least this many Wikipedias.")
+    ] = 20,
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show the changes without making them.")] = False,
+    query: Annotated[bool, typer.Option("--query", help="Print the Wikidata query and exit.")] = False,
+    reason: Reason = "",
+) -> None:
+    """Import missing people, aliases, birth years and Wikidata ids from a file.
+
+    A table needs a header row with columns such as name, other names, occupation and born. Common synonyms work, and
+    other columns are ignored. Existing data is never overwritten, so importing a file twice changes nothing. The whole
+    import can be undone in one step.
+
+    Examples:
+
+        aggregator people import --query > singers.rq
+
+        aggregator people import "our celebrities.xlsx" --dry-run
+
+        aggregator people import singers.json
+
+        aggregator people import person_2025_update.csv --least 40
+    """
+    if query:
+        write_stdout([QUERY.read_text(encoding="utf-8")])
+        return
+    if path is None:
+        raise BadInput("no file to import; pass FILE, or use --query to print the Wikidata query")
+    preview = _print_person if dry_run else None
+    report, change = take(Config.load().people_file, path, least=min_wikipedias, reason=reason, told=preview)
+    _print_report(report)
+    if change is not None:
+        print_lines([f"{change.number} {sanitize(change.operation.told())}"])
+        print_retag_hint()
+
+
+def _print_person(person: Brought) -> None:
+    """Print one line of a dry run. "+" marks a new person."""
+    details = [*person.aliases]
+    if person.born:
+        details.append(f"born {person.born}")
+    if person.qid:
+        details.append(person.qid)
+    line = f"{'+' if person.is_new else ' '} {person.id}: {person.name}"
+    if details:
+        line += f" | {', '.join(details)}"
+    print_lines([sanitize(line)])
+
+
+def _print_report(report: Account) -> None:
+    people = f"{report.added} people added, {report.enriched} enriched, {report.unchanged} unchanged"
+    print_message(f"{report.rows} rows: {people}; {report.aliases} aliases added")
+    for note in report.notes:
+        print_message(f"  {note}")
+    skipped = {
+        "aliases skipped: they belong to another person": report.aliases_left_out,
+        "people skipped: the name is taken, ambiguous or an ordinary word": report.names_left_out,
+        "people skipped: too few Wikipedia articles": report.little_known,
+        "people skipped: retired in this gazetteer": report.retired,
+        "rows could not be read": report.unreadable,
+    }
+    for description, count in skipped.items():
+        if count:
+            print_message(f"  {count} {description}")
+    for row in report.unread:
+        location = f"line {row.line}" if row.line else f"row {row.row}"
+        print_message(f"  {location} {sanitize(row.why)}")
+    if report.unreadable > len(report.unread):
+        print_message(f"  and {report.unreadable - len(report.unread)} more")

@@ -1,0 +1,114 @@
+"""`aggregator forget`."""
+
+import getpass
+from dataclasses import asdict
+from datetime import UTC, datetime
+from typing import Annotated
+
+import typer
+from rich.console import Console
+
+from aggregator.cli.arguments.options import Yes
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal import log
+from aggregator.cli.terminal.formatting import format_day, format_time
+from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.index import Index
+from aggregator.index.queries.nodes import Exact
+from aggregator.operations.takedown.forget import take_down
+from aggregator.operations.takedown.records import Takedown, lift_takedown, load_takedowns
+from aggregator.operations.takedown.target import unblock_pages
+from aggregator.text import urls
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+
+
+def forget_stories(
+    target: Annotated[
+        str | None, typer.Argument(metavar="URL|SITE", help="Any URL of a story, or the name of a site.")
+    ] = None,
+    reason: Annotated[str, typer.Option("--reason", "-r", metavar="TEXT", help="A comment for the takedown log.")] = "",
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show what would be deleted, without deleting.")] = False,
+    undo: Annotated[bool, typer.Option("--undo", help="Allow crawling again. Deleted data is not restored.")] = False,
+    list_takedowns: Annotated[
+        bool, typer.Option("--list", help="List all takedowns with date, user and reason.")
+    ] = False,
+    yes: Yes = False,
+) -> None:
+    """Permanently delete a story or a whole site, and block it.
+
+    The stories and their revisions are deleted from the index, the page log, the archive and the stored digests. Later
+    crawls and replays skip them. The command asks for confirmation; without a terminal, pass --yes.
+
+    Examples:
+
+        aggregator forget https://news.example/2026/11/a-story --reason "request of 3 November" --dry-run
+
+        aggregator forget tattle --reason "contract ended" --yes
+
+        aggregator forget --list
+    """
+    config = Config.load()
+    log.start(Console(stderr=True), config.log_level)
+    with open_project_index(config) as index:
+        if list_takedowns:
+            _print_takedowns(index, Clock.of(config.timezone))
+            return
+        if target is None:
+            raise BadInput("nothing to forget; pass a URL, the name of a site, or --list")
+        takedown = _make_takedown(config, index, target, reason)
+        if undo:
+            _undo_takedown(index, takedown)
+            return
+        if not dry_run:
+            ask_confirmation(f"permanently delete {takedown.what}?", yes)
+        _apply_takedown(config, index, takedown, dry_run)
+
+
+def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: bool) -> None:
+    with spinner("scanning the archive") as progress:
+        counts = asdict(take_down(config, index, takedown, dry_run=dry_run, progress=progress))
+    duplicates = counts.pop("copies")
+    summary = ", ".join(f"{count} {kind}" for kind, count in counts.items())
+    print_message(f"would delete: {summary}" if dry_run else f"deleted: {summary}")
+    if not any(counts.values()):
+        print_message(f"nothing is stored for {takedown.what}; use `aggregator search WORDS` to find a story's URL")
+    if duplicates:
+        print_message(f"{duplicates} duplicates at other URLs remain; forget each by its own URL")
+
+
+def _undo_takedown(index: Index, takedown: Takedown) -> None:
+    lifted = lift_takedown(index, takedown.what, takedown.at, takedown.by, takedown.reason)
+    unblock_pages(index, lifted)
+    print_message(f"{lifted.what} may be crawled again")
+
+
+def _make_takedown(config: Config, index: Index, target: str, reason: str) -> Takedown:
+    is_site = "/" not in target
+    if not is_site:
+        target = urls.canonical(urls.join_url("", target) or target)
+    elif not _site_exists(config, index, target):
+        raise BadInput(f"{target!r} is neither a site nor a URL; see `aggregator sites list`")
+    return Takedown(target, is_site, datetime.now(UTC), getpass.getuser(), sanitize(reason))
+
+
+def _site_exists(config: Config, index: Index, site: str) -> bool:
+    """Whether the site has stories, pages in the page log, or a spider."""
+    if any(True for _ in index.scan(Exact("site", site))) or any(True for _ in index.noted(site)):
+        return True
+    from aggregator.pipeline.crawl import known_sites  # imports Scrapy
+
+    return site in known_sites(config)
+
+
+def _print_takedowns(index: Index, clock: Clock) -> None:
+    takedowns = list(load_takedowns(index))
+    for takedown in takedowns:
+        cells = [format_time(takedown.at, clock), takedown.by, takedown.what, takedown.reason]
+        if takedown.lifted:
+            cells.append(f"(lifted {format_day(takedown.lifted, clock)} by {takedown.lifted_by})")
+        print_lines(["  ".join(map(sanitize, cells)).rstrip()])
+    if not takedowns:
+        print_message("there are no takedowns")

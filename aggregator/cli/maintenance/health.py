@@ -1,0 +1,74 @@
+"""`aggregator health`."""
+
+from collections.abc import Iterable
+from datetime import UTC, datetime
+from typing import Annotated
+
+import typer
+from rich.console import Console
+
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
+from aggregator.cli.terminal import log
+from aggregator.cli.terminal.formatting import add_row, format_time, make_table
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
+from aggregator.config import Config
+from aggregator.model import to_dict
+from aggregator.operations.health import Incident, check_health, failing, load_incidents, send_notifications
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+
+
+def show_health(
+    include_resolved: Annotated[bool, typer.Option("--all", help="Include resolved incidents.")] = False,
+    notify: Annotated[
+        bool, typer.Option("--tell", help="Send new and resolved incidents to HEALTH_CHANNEL, like the scheduled job.")
+    ] = False,
+    output_format: ListFormat = "table",
+) -> None:
+    """Check all sites and list their open incidents.
+
+    There is one incident per site and cause: unusual silence, missing fields, robots.txt, a login or consent wall, a
+    certificate problem, or unreadable feeds. Failures in the latest crawl that are not yet incidents are listed too.
+    Exits with status 3 if an incident is open.
+
+    Examples:
+
+        aggregator health
+
+        aggregator health --tell --format json
+    """
+    config, now = Config.load(), datetime.now(UTC)
+    clock = Clock.of(config.timezone)
+    log.start(Console(stderr=True), config.log_level)
+    with open_project_index(config) as index:
+        check_health(index, now)
+        if notify:
+            send_notifications(index, config, now)
+        incidents = load_incidents(index)
+        recent_failures = failing(index, incidents, now, clock.zone)
+        hint = empty_index_hint(index, config)
+    listed = [incident for incident in incidents if include_resolved or incident.is_open]
+    warnings = [f"{sanitize(failure)}; this becomes an incident if it persists" for failure in recent_failures]
+    if output_format == "table":
+        if listed:
+            _print_table(listed, clock)
+        print_lines(warnings)
+    else:
+        print_lines(jsonlines.dump(to_dict(incident)) for incident in listed)
+        for warning in warnings:
+            print_message(warning)
+    if any(incident.is_open for incident in incidents):
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+    if not warnings:
+        print_message(hint or "all sites are healthy")
+
+
+def _print_table(incidents: Iterable[Incident], clock: Clock) -> None:
+    table = make_table("site", "cause", "opened", "resolved", "details")
+    for incident in incidents:
+        resolved = format_time(incident.healed, clock) if incident.healed else ""
+        add_row(table, incident.site, incident.cause, format_time(incident.opened, clock), resolved, incident.detail)
+    stdout_console().print(table)

@@ -1,0 +1,156 @@
+"""`aggregator index`."""
+
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.formatting import format_size
+from aggregator.cli.terminal.output import print_lines, print_message, spinner
+from aggregator.config import Config
+from aggregator.index import upkeep
+from aggregator.pipeline.imports import add as import_stories
+from aggregator.text.printable import sanitize
+
+app = typer.Typer(name="index", no_args_is_help=True)
+
+
+@app.callback()
+def group() -> None:
+    """Import stories, and migrate, check, rebuild, compact or copy the index."""
+
+
+@app.command()
+def migrate(
+    drop_old: Annotated[
+        bool, typer.Option("--drop-old", help="Only delete the indices left by earlier migrations.")
+    ] = False,
+) -> None:
+    """Reindex into a new Elasticsearch index, while crawls and searches keep running.
+
+    The new index has the shards and replicas from the settings, and this version's mappings. The old index is kept.
+    If a migration is interrupted, the next one completes it.
+
+    Examples:
+
+        AGGREGATOR_INDEX_SHARDS=3 aggregator index migrate
+
+        aggregator index migrate --drop-old
+    """
+    config = Config.load()
+    if drop_old:
+        print_lines(f"deleted {name}" for name in upkeep.drop_old(config))
+        return
+    with spinner("migrating") as progress:
+        result = upkeep.migrate(config, progress)
+    print_lines(f"in use {name}" for name in result.new)
+    print_lines(f"kept   {name}" for name in result.left)
+    print_message("the old indices are no longer used; delete them with `aggregator index migrate --drop-old`")
+
+
+@app.command()
+def add(
+    files: Annotated[list[Path], typer.Argument(metavar="FILE", help="JSON Lines, CSV or xlsx files; - for stdin.")],
+    site: Annotated[str, typer.Option(metavar="NAME", help="Site name for records that have none.")] = "",
+) -> None:
+    """Import stories from an export or from another program. They are tagged and clustered again.
+
+    A record needs a title and a url. Optional fields are body (or text), published, authors, site, language, image and
+    section. Invalid lines are reported and skipped, and the command then exits with status 3.
+
+    Examples:
+
+        aggregator index add stories.jsonl
+
+        aggregator index add archive-of-2025.xlsx --site harbourpost
+    """
+    config = Config.load()
+    total = 0
+    has_errors = False
+    with open_project_index(config) as index, spinner("importing") as progress:
+        for step in import_stories(index, config, files, site):
+            total += step.stories
+            progress(f"{total:,} stories added")
+            has_errors |= bool(step.fault)
+            if message := step.fault or step.said:
+                print_message(message)
+    print_lines([f"{total} stories added"])
+    if has_errors:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+@app.command()
+def check() -> None:
+    """Check the index for problems and suggest fixes, without changing it.
+
+    Crawls can keep running. Exits with status 1 if there is a problem.
+
+    Examples:
+
+        aggregator index check
+    """
+    with spinner("checking") as progress:
+        problems = list(upkeep.check(Config.load(), progress))
+    print_lines(f"{sanitize(problem.said)}; {problem.advice}" for problem in problems)
+    if problems:
+        raise typer.Exit(exit_status.ERROR)
+    print_lines(["no problems found"])
+
+
+@app.command()
+def rebuild() -> None:
+    """Rebuild the full-text index of an embedded index from its database, while crawls and searches keep running.
+
+    Examples:
+
+        aggregator index rebuild
+    """
+    with spinner("rebuilding") as progress:
+        count = upkeep.embedded(Config.load()).rebuild(progress)
+    print_lines([f"rebuilt the full-text index with {count} stories"])
+
+
+@app.command()
+def compact() -> None:
+    """Reclaim unused disk space in an embedded index.
+
+    Searches keep running, and crawls wait for at most 45 seconds. Exits with status 3 if the database could not be
+    compacted in that time, or if another process was reading it.
+
+    Examples:
+
+        aggregator index compact
+    """
+    with spinner("compacting") as progress:
+        before, after, is_complete = upkeep.embedded(Config.load()).compact(progress)
+    print_lines([f"database {format_size(before.record)}, now {format_size(after.record)}"])
+    print_lines([f"full-text index {format_size(before.fulltext)}, now {format_size(after.fulltext)}"])
+    if not is_complete:
+        print_message(
+            "could not fully compact the database while it is in use; stop crawls and searches, and try again"
+        )
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+@app.command("copy")
+def copy_index(
+    source: Annotated[str, typer.Argument(metavar="SOURCE", help="embedded:DIR or https://HOST:9200/NAME.")],
+    target: Annotated[str, typer.Argument(metavar="TARGET", help="In the same form. Created if it does not exist.")],
+    into_existing: Annotated[
+        bool, typer.Option("--into-existing", help="Merge into a target that already has stories, and cluster again.")
+    ] = False,
+) -> None:
+    """Copy an index to another one, on the same or the other backend.
+
+    This copies the stories with their revisions, duplicates and clusters, the page log, and the key-value store. To
+    resume an interrupted copy, run the same command again.
+
+    Examples:
+
+        aggregator index copy embedded:var/index https://elastic.example:9200/stories
+    """
+    with spinner("copying") as progress:
+        counts = upkeep.copy(Config.load(), source, target, progress, is_merged=into_existing)
+    print_lines([f"copied {counts.stories} stories, {counts.pages} pages and {counts.entries} key-value entries"])

@@ -1,0 +1,74 @@
+"""`aggregator keys`."""
+
+from datetime import UTC, datetime
+from typing import Annotated
+
+import typer
+
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.formatting import pluralize
+from aggregator.cli.terminal.output import print_lines, print_message
+from aggregator.config import Config
+from aggregator.model import to_dict
+from aggregator.text import jsonlines
+from aggregator.web.requests import api_keys
+
+app = typer.Typer(name="keys", no_args_is_help=True, help="Manage the API keys that allow write access.")
+KeyName = Annotated[
+    str, typer.Argument(metavar="NAME", help="Name of the key: lower-case letters, digits and hyphens.")
+]
+
+
+@app.command("add")
+def add_key(
+    name: KeyName,
+    permissions: Annotated[
+        list[str],
+        typer.Option(
+            "--may", metavar="WHAT", help="A permission: review (newcomers and events) or watch. Can be repeated."
+        ),
+    ],
+) -> None:
+    """Create an API key and print it. Only its hash is stored, so it cannot be shown again.
+
+    Examples:
+
+        aggregator keys add newsdesk --may review --may watch
+    """
+    with open_project_index(Config.load()) as index:
+        print_lines([api_keys.add(index, name, permissions, datetime.now(UTC).date())])
+    print_message("store this key now, it is not shown again; send it as `Authorization: Bearer KEY`")
+
+
+@app.command("list")
+def list_api_keys(output_format: ListFormat = "table") -> None:
+    """List the API keys with their permissions, and when each was created and last used.
+
+    Examples:
+
+        aggregator keys list
+    """
+    with open_project_index(Config.load()) as index:
+        keys = api_keys.listed(index)
+    if output_format != "table":
+        print_lines(jsonlines.dump(to_dict(key)) for key in keys)
+        return
+    name_width = max((len(key.name) for key in keys), default=0)
+    for key in keys:
+        last_use = f"used {key.used}" if key.used else "never used"
+        print_lines([f"{key.name:<{name_width}}  {', '.join(key.may):<13}  created {key.made}  {last_use}"])
+    print_message(pluralize(len(keys), "key"))
+
+
+@app.command()
+def revoke(name: KeyName) -> None:
+    """Revoke an API key, with immediate effect.
+
+    Examples:
+
+        aggregator keys revoke newsdesk
+    """
+    with open_project_index(Config.load()) as index:
+        api_keys.revoke(index, name)
+    print_message(f"the key {name} is revoked")

@@ -1,0 +1,133 @@
+"""`aggregator quarantine`."""
+
+from typing import Annotated
+
+import typer
+from rich.console import Console
+
+from aggregator.archive import quarantine, runs
+from aggregator.archive.quarantine import Unread
+from aggregator.archive.runs import QUARANTINE
+from aggregator.cli.arguments.options import DetailFormat, ListFormat, Verbose, Yes
+from aggregator.cli.terminal import log, progress
+from aggregator.cli.terminal.formatting import format_time, pluralize
+from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
+from aggregator.config import Config
+from aggregator.reading import charset
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+
+MAX_PREVIEW_CHARS = 4000
+ID_HELP = "An id from `quarantine list`, or a prefix of one."
+
+app = typer.Typer(
+    name="quarantine", no_args_is_help=True, help="Inspect, retry or delete pages that could not be processed."
+)
+
+
+@app.command("list")
+def list_pages(output_format: ListFormat = "table") -> None:
+    """List the quarantined pages with their id, fetch time, site, URL and error.
+
+    Examples:
+
+        aggregator quarantine list
+
+        aggregator quarantine list --format json
+    """
+    config = Config.load()
+    clock = Clock.of(config.timezone)
+    is_empty = True
+    for item in quarantine.unread(config.archive_dir):
+        is_empty = False
+        if output_format == "table":
+            cells = (item.id, format_time(item.page.fetched, clock), item.page.site, item.page.url, item.error)
+            print_lines(["  ".join(map(sanitize, cells))])
+        else:
+            print_lines([jsonlines.dump(_to_json(item))])
+    if is_empty:
+        print_message("nothing is in quarantine")
+
+
+@app.command("show")
+def show_page(
+    page_id: Annotated[str, typer.Argument(metavar="ID", help=ID_HELP)], output_format: DetailFormat = "text"
+) -> None:
+    """Show a quarantined page: its error, its origin and the start of its source.
+
+    Control characters are removed, so the output is safe for a terminal.
+
+    Examples:
+
+        aggregator quarantine show 3fa9
+    """
+    item = quarantine.find(Config.load().archive_dir, [page_id])[0]
+    text = charset.decode(item.page.body, item.page.headers)
+    if output_format != "text":
+        print_lines([jsonlines.dump(_to_json(item) | {"text": text})])
+        return
+    print_lines(f"{name}: {sanitize(str(value))}" for name, value in _to_json(item).items() if value)
+    print_lines(["", *map(sanitize, text[:MAX_PREVIEW_CHARS].splitlines())])
+    if len(text) > MAX_PREVIEW_CHARS:
+        print_message(f"{len(text) - MAX_PREVIEW_CHARS} more characters; use --format json for the whole page")
+
+
+@app.command("replay")
+def replay_pages(
+    ids: Annotated[list[str] | None, typer.Argument(metavar="ID", help=f"{ID_HELP} Default: all pages.")] = None,
+    verbose: Verbose = False,
+) -> None:
+    """Run quarantined pages through the pipeline again. Pages that still fail stay in quarantine.
+
+    Examples:
+
+        aggregator quarantine replay
+
+        aggregator quarantine replay 3fa9 77c0
+    """
+    from aggregator.pipeline.reprocess.replay import replay as replay_files  # imports Scrapy
+
+    config = Config.load()
+    console = Console(stderr=True)
+    log.start(console, "INFO" if verbose else config.log_level)
+    folder = config.archive_dir
+    paths = (quarantine.set_apart(folder, ids),) if ids else runs.unlocked(folder, QUARANTINE)
+    if not paths:
+        print_message("nothing is in quarantine")
+        return
+    progress.print_report(console, replay_files(config, paths))
+
+
+@app.command()
+def drop(ids: Annotated[list[str], typer.Argument(metavar="ID", help=ID_HELP)], yes: Yes = False) -> None:
+    """Permanently delete pages from quarantine.
+
+    The command asks for confirmation; without a terminal, pass --yes.
+
+    Examples:
+
+        aggregator quarantine drop 3fa9 --yes
+    """
+    folder = Config.load().archive_dir
+    items = quarantine.find(folder, ids)
+    for item in items:
+        print_message(f"{item.id} {item.page.url}")
+    ask_confirmation(f"permanently delete {pluralize(len(items), 'page')}?", yes)
+    print_message(f"{quarantine.drop(folder, ids)} dropped")
+
+
+def _to_json(item: Unread) -> dict[str, object]:
+    page = item.page
+    return {
+        "id": item.id,
+        "site": page.site,
+        "url": page.url,
+        "requested": page.requested,
+        "fetched": page.fetched.isoformat(),
+        "status": page.status,
+        "type": page.headers.get("content-type", ""),
+        "size_bytes": len(page.body),
+        "error": item.error,
+        "run": runs.run_name(item.path),
+    }

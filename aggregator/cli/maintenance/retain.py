@@ -1,0 +1,40 @@
+"""`aggregator retain`."""
+
+from datetime import UTC, datetime
+from typing import Annotated
+
+import typer
+from rich.console import Console
+
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal import log
+from aggregator.cli.terminal.formatting import format_size
+from aggregator.cli.terminal.output import print_message
+from aggregator.config import Config
+from aggregator.operations.retention import apply_retention
+
+
+def delete_expired(
+    dry_run: Annotated[bool, typer.Option("--dry-run", help="Show what would be deleted, without deleting.")] = False,
+) -> None:
+    """Delete data older than ARCHIVE_DAYS and INDEX_MONTHS.
+
+    ARCHIVE_DAYS applies to archive runs that have been indexed, and INDEX_MONTHS to stories.
+
+    Examples:
+
+        aggregator retain --dry-run
+
+        aggregator retain
+    """
+    config = Config.load()
+    log.start(Console(stderr=True), config.log_level)
+    if not config.archive_days and not config.index_months:
+        print_message("everything is kept forever; set ARCHIVE_DAYS or INDEX_MONTHS in settings/operations.py")
+        return
+    with open_project_index(config) as index:
+        expired = apply_retention(index, config, datetime.now(UTC), dry_run=dry_run)
+    action = "would delete" if dry_run else "deleted"
+    print_message(
+        f"{action}: {expired.runs} archive runs ({format_size(expired.size_bytes)}), {expired.stories} stories"
+    )

@@ -1,0 +1,198 @@
+"""`aggregator digest` and `aggregator digest send`."""
+
+from collections.abc import Sequence
+from datetime import UTC, date, datetime
+from functools import partial
+from itertools import takewhile
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+from typer.core import TyperGroup
+
+from aggregator.channels import Channel, parse_channel
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import absolute_channel
+from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
+from aggregator.cli.commands import normalize_token
+from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
+from aggregator.config import Config
+from aggregator.digest import Shelf, Written, file_name, render
+from aggregator.digest.composing import composed, written
+from aggregator.digest.order import Reader
+from aggregator.digest.render import FORMATS, SUFFIXES, Format
+from aggregator.errors import BadInput
+from aggregator.text.days import Clock
+from aggregator.text.files import save
+from aggregator.watch import Watch, named
+from aggregator.watch.digests import Digests, everything
+from aggregator.watch.following import followed
+from aggregator.watch.meaning import Meanings
+
+STDOUT = Path("-")
+UNSUPPORTED_EXTENSIONS = frozenset(("pdf", "doc", "docx", "odt", "rtf", "epub", "csv", "xlsx"))
+
+
+class DigestGroup(TyperGroup):
+    """Accepts `digest yesterday --to …` as short for `digest send --date yesterday --to …`."""
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Insert `--date` before leading words that are not a command, and `send` if a channel is given."""
+        if args and args[0] not in self.commands:
+            date_words = list(takewhile(lambda arg: arg not in self.commands and not arg.startswith("-"), args))
+            if date_words:
+                args = ["--date", " ".join(date_words), *args[len(date_words) :]]
+            if any(arg.partition("=")[0] == "--to" for arg in args):
+                args = ["send", *args]
+        return super().parse_args(ctx, args)
+
+
+app = typer.Typer(name="digest", cls=DigestGroup)
+Day = Annotated[str, typer.Option("--date", "-d", metavar="DAY", help="The day to cover, in TIMEZONE.")]
+
+
+@app.callback(invoke_without_command=True)
+def digest_command(
+    context: typer.Context,
+    day: Day = "yesterday",
+    celebrities: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--celebrity", "-c", metavar="NAME", help="Only cover this person, by any alias. Can be repeated."
+        ),
+    ] = None,
+    output_format: Annotated[
+        Format | None, typer.Option("--format", "-f", help="Output format. Default: by the file extension, or html.")
+    ] = None,
+    out: Annotated[
+        Path | None,
+        typer.Option("--out", "-o", metavar="DIR|FILE", help='Output path, or "-" for stdout. Default: DIGEST_DIR.'),
+    ] = None,
+    again: Annotated[bool, typer.Option("--again", help="Rebuild the digest even if it already exists.")] = False,
+) -> None:
+    """Write the daily digest: top events, trending people and corrections.
+
+    An existing digest is not changed. Stories that arrived too late for it appear in the next one.
+
+    Examples:
+
+        aggregator digest
+
+        aggregator digest --date 2026-11-05 --celebrity "Kim Kardashian" --format markdown --out -
+    """
+    if not context.invoked_subcommand:
+        write_digest(day, celebrities or (), output_format, out, again=again)
+
+
+@app.command("send")
+def send_digest(
+    day_text: Day = "yesterday",
+    watch_name: Annotated[
+        str, typer.Option("--watch", "-w", metavar="NAME", help="Only cover the stories that match this watch.")
+    ] = "",
+    to: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--to",
+            metavar="CHANNEL",
+            help="mail:ADDRESS, https://… or file:DIR. Default: the watch's channels, or DIGEST_TO.",
+        ),
+    ] = None,
+    again: Annotated[bool, typer.Option("--again", help="Rebuild the digest and resend it to every channel.")] = False,
+) -> None:
+    """Send the daily digest by mail, to a webhook, or to a directory.
+
+    Each channel receives a digest only once. An existing digest is sent unchanged. Exits with status 3 if a delivery
+    fails.
+
+    Examples:
+
+        aggregator digest send --to mail:ada@example.org
+
+        aggregator digest send --date 2026-11-05 --watch harbour
+    """
+    config = Config.load()
+    with open_project_index(config) as index:
+        watch = named(index, watch_name) if watch_name else None
+        channels = _select_channels(config, watch, to)
+        if not channels:
+            raise BadInput("the digest has no recipients; pass --to CHANNEL, or set DIGEST_TO")
+        if watch is None and any(channel.kind == "feed" for channel in channels):
+            raise BadInput("only the digest of a watch has a feed; pass --watch NAME")
+        digests = Digests(index, config, datetime.now(UTC))
+        day = digests.clock(watch).day(day_text)
+        outcomes = list(digests.send(day, watch, channels, again=again))
+        is_empty = not outcomes and digests.written(day, watch).edition.is_empty
+    if all(channel.kind == "feed" for channel in channels):
+        print_message(f"the digest of {day} is in the feed of {watch_name}")
+        return
+    for outcome in outcomes:
+        if outcome.is_delivered:
+            print_message(f"sent to {outcome.channel}")
+        else:
+            print_message(f"not sent to {outcome.channel}: {outcome.why}")
+    if is_empty:
+        print_message(f"the digest of {day} is empty, so it was not sent")
+    elif not outcomes:
+        print_message(f"the digest of {day} was already sent; use --again to resend it")
+    if not all(outcome.is_delivered for outcome in outcomes):
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def write_digest(
+    day_text: str, celebrities: Sequence[str], output_format: Format | None, out: Path | None, *, again: bool = False
+) -> None:
+    """Build or load the digest of a day, and write it to *out*: a file, a directory, "-", or None for DIGEST_DIR."""
+    format_of_file = _format_from_extension(out)
+    output_format = output_format or format_of_file or "html"
+    config = Config.load()
+    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    people = tuple(sorted({person_id for name in celebrities for person_id in names.require_ids(name)}))
+    folder = out if out and out != STDOUT and not format_of_file else config.digest_dir
+    store = Shelf(folder, str(clock.zone), people)
+    day = clock.day(day_text)
+    if clock.span(day)[0] > clock.now:
+        raise BadInput(f"{day} is in the future; use --date today, yesterday or an earlier day")
+    build = partial(_build_digest, config, names, clock, store, day)
+    stored, already_existed = written(store, day, clock.now, build, anew=again, keeps=out != STDOUT)
+    if already_existed:
+        print_message(f"using the existing digest; later stories are in the next one (--again rebuilds {day})")
+    text = render(
+        stored.edition, output_format, images=config.digest_images, web=config.web_address, name=config.web_name
+    )
+    if out == STDOUT:
+        write_stdout([text])
+        return
+    path = out if out and format_of_file else folder / file_name(stored.edition, output_format)
+    save(path, [text])
+    print_lines([str(path)])
+
+
+def _select_channels(config: Config, watch: Watch | None, to: Sequence[str] | None) -> Sequence[Channel]:
+    if to:
+        return [parse_channel(absolute_channel(channel)) for channel in to]
+    return watch.places if watch else everything(config)
+
+
+def _format_from_extension(out: Path | None) -> Format | None:
+    """The format that a file name implies, or None for a directory. Raises BadInput for an unsupported format."""
+    if out is None or out.is_dir():
+        return None
+    extension = out.suffix[1:].lower()
+    if extension in UNSUPPORTED_EXTENSIONS:
+        raise BadInput(f"cannot write a digest as .{extension}; use one of: {', '.join(SUFFIXES.values())}")
+    name = "atom" if extension == "xml" else normalize_token(extension)
+    return next((candidate for candidate in FORMATS if candidate == name), None)
+
+
+def _build_digest(config: Config, names: PersonLookup, clock: Clock, store: Shelf, day: date) -> Written:
+    with open_project_index(config) as index:
+        watched = followed(index, Meanings.by(lambda: names.gazetteer, clock, index))
+        reader = Reader.of(names.gazetteer, watched, hears_rumours=config.digest_rumours)
+        result = composed(
+            index, store, day, clock, per_person=config.digest_stories, is_known=names.is_settled, reader=reader
+        )
+        if result.edition.is_empty and (hint := empty_index_hint(index, config)):
+            print_message(hint)
+        return result

@@ -1,0 +1,78 @@
+"""`aggregator duplicates`."""
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Annotated, Any
+
+import typer
+
+from aggregator.cli.terminal.output import print_lines
+from aggregator.clusters import Told, profile
+from aggregator.clusters.copies import NEAR_DUPLICATE, Text, likeness
+from aggregator.clusters.window import Known, Window, resemblance
+from aggregator.errors import BadInput
+from aggregator.text import jsonlines
+
+app = typer.Typer(name="duplicates", no_args_is_help=True)
+
+
+@app.callback()
+def group() -> None:
+    """Detect duplicate texts."""
+
+
+@app.command()
+def score(
+    docs: Annotated[Path, typer.Option(metavar="FILE", help="The texts, as JSON Lines {id, title, text}.")],
+    pairs: Annotated[Path, typer.Option(metavar="FILE", help="The ids to compare, as JSON Lines {a, b}.")],
+) -> None:
+    """Score pairs of texts, and print {a, b, score, same} for each pair.
+
+    `score` is the probability that one text was derived from the other. `same` is true if a crawl would treat them as
+    duplicates. An invalid line produces {line, error} and does not stop the command.
+
+    Examples:
+
+        aggregator duplicates score --docs docs.jsonl --pairs pairs.jsonl
+    """
+    documents = _load_documents(docs)
+    print_lines(jsonlines.dump(_score_pair(line, documents)) for line in _read_lines(pairs))
+
+
+def _load_documents(path: Path) -> dict[Any, tuple[Text, Known]]:
+    """Each document's text and weighted keywords, by id. Raises BadInput at the first invalid line."""
+    documents = {}
+    window = Window()
+    for line in _read_lines(path):
+        fields = line.fields
+        if fields is None or not isinstance(fields.get("id"), str | int):
+            problem = line.error or f"line {line.number} has no id"
+            raise BadInput(f"{path}: {problem}; expected {{id, title, text}}")
+        title, text = jsonlines.get_text(fields, "title"), jsonlines.get_text(fields, "text")
+        documents[fields["id"]] = Text.of(text), window.add(Told(repr(fields["id"]), profile(title, text)))
+    return documents
+
+
+def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[Text, Known]]) -> dict[str, Any]:
+    if line.fields is None:
+        return {"line": line.number, "error": line.error}
+    ids = {name: line.fields.get(name) for name in ("a", "b")}
+    unknown = [
+        f"{name}: {value!r}"
+        for name, value in ids.items()
+        if not isinstance(value, str | int) or value not in documents
+    ]
+    if unknown:
+        return {"line": line.number, **ids, "error": f"{', '.join(unknown)} is not an id in --docs; expected {{a, b}}"}
+    text_a, keywords_a = documents[ids["a"]]
+    text_b, keywords_b = documents[ids["b"]]
+    similarity = likeness(text_a, text_b, resemblance(keywords_a, keywords_b))
+    return {**ids, "score": round(similarity, 6), "same": similarity >= NEAR_DUPLICATE}
+
+
+def _read_lines(path: Path) -> Iterator[jsonlines.Line]:
+    try:
+        with path.open("rb") as file:
+            yield from jsonlines.load(file)
+    except OSError as error:
+        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); expected a JSON Lines file") from error

@@ -1,0 +1,167 @@
+"""`aggregator export`."""
+
+import sys
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from datetime import date, time
+from itertools import chain
+from pathlib import Path
+from typing import Annotated, Literal, get_args
+
+import typer
+
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import Celebrities, Since, Sites, Until
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.arguments.selection import Selection
+from aggregator.cli.terminal.formatting import pluralize
+from aggregator.cli.terminal.output import print_message, spinner, write_stdout
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.model import Story
+from aggregator.pipeline import exports
+from aggregator.text.days import Clock, parse_iso_datetime
+from aggregator.text.files import GZIP_SUFFIX, save
+from aggregator.text.spreadsheet import MAX_CELL_CHARS, build_workbook
+
+ExportFormat = Literal["jsonl", "json", "csv", "tsv", "xlsx"]
+FORMAT_BY_EXTENSION: Mapping[str, ExportFormat] = {
+    **{f".{name}": name for name in get_args(ExportFormat)},
+    ".ndjson": "jsonl",
+    ".tab": "tsv",
+}
+TIME_COLUMNS = ("published", "updated", "fetched", "removed")
+SEPARATORS = {"csv": ",", "tsv": "\t"}
+BYTE_ORDER_MARK = "\ufeff"
+STDOUT = Path("-")
+STORIES_PER_PROGRESS_UPDATE = 500
+
+
+def export_stories(
+    since: Since = None,
+    until: Until = None,
+    celebrities: Celebrities = None,
+    sites: Sites = None,
+    output_format: Annotated[
+        ExportFormat | None,
+        typer.Option("--format", "-f", help="Output format. Default: by the file extension, or jsonl."),
+    ] = None,
+    out: Annotated[
+        Path | None,
+        typer.Option("--out", "-o", metavar="FILE", help="Output file, compressed if it ends in .gz. Default: stdout."),
+    ] = None,
+    excel: Annotated[
+        bool, typer.Option("--excel", help="Start a CSV file with a byte order mark, so that Excel reads it as UTF-8.")
+    ] = False,
+) -> None:
+    """Export stories as JSON Lines, JSON, CSV, TSV or an Excel workbook.
+
+    Stories are written oldest first. Duplicates are included, with the id of their original.
+    `aggregator index add FILE` imports any of these formats.
+
+    Examples:
+
+        aggregator export --since "2 weeks ago" --out stories.jsonl
+
+        aggregator export --celebrity "Taylor Swift" --out swift.xlsx
+    """
+    if out == STDOUT:
+        out = None
+    output_format = output_format or _format_from_extension(out)
+    config = Config.load()
+    selection = Selection(celebrities or (), sites or (), since=since, until=until)
+    with open_project_index(config) as index:
+        query = selection.to_query(PersonLookup(config), Clock.of(config.timezone), index)
+        stories = StoryCounter(index.scan(query))
+        if out is None:
+            _export_to_stdout(stories, output_format, excel=excel)
+        else:
+            with spinner("exporting stories") as update_spinner:
+                stories.on_progress = update_spinner
+                _export_to_file(stories, output_format, out, excel=excel)
+            print_message(f"wrote {out}: {pluralize(stories.count, 'story', 'stories')}")
+        if not stories.count:
+            for line in selection.explain_no_results(index, config):
+                print_message(line)
+
+
+class StoryCounter:
+    """Counts stories as they are iterated, and passes a message to `on_progress` at intervals."""
+
+    def __init__(self, stories: Iterable[Story]) -> None:
+        self._stories = stories
+        self.count = 0
+        self.on_progress: Callable[[str], None] = lambda message: None
+
+    def __iter__(self) -> Iterator[Story]:
+        for story in self._stories:
+            self.count += 1
+            if self.count % STORIES_PER_PROGRESS_UPDATE == 0:
+                self.on_progress(f"{self.count:,} stories")
+            yield story
+
+
+def _export_to_stdout(stories: Iterable[Story], output_format: ExportFormat, *, excel: bool) -> None:
+    if output_format != "xlsx":
+        write_stdout(_serialize(stories, output_format, excel=excel))
+    elif sys.stdout.isatty():
+        raise BadInput("cannot print a workbook to the terminal; use --out stories.xlsx")
+    else:
+        sys.stdout.buffer.write(_make_workbook(stories))
+
+
+def _export_to_file(stories: Iterable[Story], output_format: ExportFormat, out: Path, *, excel: bool) -> None:
+    if output_format == "xlsx":
+        save(out, _make_workbook(stories))
+        return
+    chunks = _serialize(stories, output_format, excel=excel)
+    save(out, _warn_about_long_rows(chunks) if output_format in SEPARATORS else chunks)
+
+
+def _serialize(stories: Iterable[Story], output_format: ExportFormat, *, excel: bool) -> Iterable[str]:
+    if output_format in SEPARATORS:
+        rows = exports.csv_lines(stories, SEPARATORS[output_format])
+        return chain([BYTE_ORDER_MARK], rows) if excel else rows
+    if output_format == "json":
+        return exports.json_list(stories)
+    return exports.json_lines(stories)
+
+
+def _format_from_extension(out: Path | None) -> ExportFormat:
+    """The format that a file name implies. Raises BadInput for an unsupported kind of spreadsheet."""
+    extension = Path(out.name.lower().removesuffix(GZIP_SUFFIX)).suffix if out else ""
+    if extension in (".xls", ".ods", ".numbers"):
+        raise BadInput(f"cannot write {extension} files; use .xlsx, which every spreadsheet program opens")
+    if extension and extension not in FORMAT_BY_EXTENSION:
+        print_message(f"unknown extension {extension}, writing JSON Lines; use --format to choose another format")
+    return FORMAT_BY_EXTENSION.get(extension, "jsonl")
+
+
+def _make_workbook(stories: Iterable[Story]) -> bytes:
+    content, truncated = build_workbook(map(_convert_times, exports.table(stories)))
+    if truncated:
+        limit = f"Excel's limit of {MAX_CELL_CHARS:,} characters"
+        print_message(f"{truncated} cells were truncated to {limit}; export JSON Lines for the full text")
+    return content
+
+
+def _convert_times(row: list[str]) -> list[str | date]:
+    """Convert the time columns to datetimes in UTC, so that a spreadsheet can sort and format them."""
+    cells: list[str | date] = [*row]
+    for column, name in enumerate(exports.STORED):
+        is_heading = row[column] == name
+        if name in TIME_COLUMNS and row[column] and not is_heading:
+            timestamp = parse_iso_datetime(row[column]).replace(tzinfo=None, microsecond=0)
+            cells[column] = timestamp.date() if timestamp.time() == time.min else timestamp
+    return cells
+
+
+def _warn_about_long_rows(rows: Iterable[str]) -> Iterator[str]:
+    """Pass the rows through, then report how many may be too long for a spreadsheet."""
+    long_rows = 0
+    for row in rows:
+        if len(row) > MAX_CELL_CHARS:
+            long_rows += 1
+        yield row
+    if long_rows:
+        limit = f"Excel's limit of {MAX_CELL_CHARS:,} characters per cell"
+        print_message(f"{long_rows} rows may exceed {limit}; the xlsx format truncates such cells")

@@ -1,0 +1,36 @@
+"""`aggregator search --over`: the number of matching stories per hour, day or week."""
+
+from collections.abc import Iterator, Sequence
+from math import ceil
+
+from aggregator.cli.terminal.output import print_lines, write_stdout
+from aggregator.index import Index
+from aggregator.index.queries.nodes import Between, Node
+from aggregator.search.analytics.timeline import Period, Unit, timeline
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+
+MAX_BAR_WIDTH = 40
+
+
+def print_histogram(
+    index: Index, query: Node, clock: Clock, unit: Unit, date_range: Between, output_format: str
+) -> None:
+    """Print the count for each period, oldest first. Raises BadInput if there are too many periods."""
+    periods = timeline(index, query, clock, unit, date_range)
+    if output_format == "table":
+        print_lines(_bar_chart(periods, unit))
+    elif output_format == "csv":
+        write_stdout(["start,stories\r\n", *(f"{period.start.isoformat()},{period.stories}\r\n" for period in periods)])
+    else:
+        print_lines(
+            jsonlines.dump({"start": period.start.isoformat(), "stories": period.stories}) for period in periods
+        )
+
+
+def _bar_chart(periods: Sequence[Period], unit: Unit) -> Iterator[str]:
+    largest = max((period.stories for period in periods), default=0) or 1
+    time_format = "%Y-%m-%d %H:%M" if unit == "hour" else "%Y-%m-%d"
+    for period in periods:
+        bar = "█" * ceil(period.stories * MAX_BAR_WIDTH / largest)
+        yield f"{period.start:{time_format}} {period.stories:6} {bar}".rstrip()

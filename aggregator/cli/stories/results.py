@@ -1,0 +1,147 @@
+"""Prints search results."""
+
+from collections.abc import Iterator, Mapping
+from types import MappingProxyType
+
+from rich.text import Text
+
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.terminal.formatting import (
+    format_evidence,
+    format_published,
+    indent,
+    pluralize,
+    print_indented,
+    sanitize_fragment,
+)
+from aggregator.cli.terminal.output import stdout_console
+from aggregator.index import Answer, Hit
+from aggregator.index.base import FacetField
+from aggregator.index.highlight import END, START
+from aggregator.index.texts.marks import Mark, marks
+from aggregator.model import Story
+from aggregator.search import Finding
+from aggregator.search.analytics.hot_clusters import others
+from aggregator.search.lookup import outlet_name
+from aggregator.search.nearest import Near
+from aggregator.search.searcher import Reasons
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+
+MAX_PEOPLE = 6  # listed per story
+MARK_TEXTS: Mapping[Mark, str] = {
+    "removed": "removed by its site",
+    "retracted": "retracted",
+    "corrected": "corrected",
+    "silent": "changed silently",
+    "headline": "headline only",
+}
+
+
+def print_results(
+    result: Finding,
+    clock: Clock,
+    names: PersonLookup,
+    reasons: Mapping[str, Reasons],
+    outlets: Mapping[str, str] = MappingProxyType({}),
+) -> None:
+    """Print the hits, the facets and the total.
+
+    reasons: the components of each story's score, by story id. outlets: outlet names, by site.
+    """
+    console = stdout_console()
+    for hit in result.answer.hits:
+        story = hit.story
+        console.print(highlight_matches(hit.title or story.title, "bold"))
+        for line in _hit_lines(hit, outlets.get(story.site, story.site), clock):
+            print_indented(console, line)
+        event = result.events.get(story.cluster or "")
+        if event and (other_coverage := others(event)):
+            command = f"aggregator search cluster:{sanitize(event.cluster)}"
+            print_indented(console, Text(f"and {other_coverage}: {command}", "green"))
+        if components := reasons.get(story.id):
+            breakdown = ", ".join(f"{sanitize(name)} {score:g}" for name, score in components)
+            print_indented(console, Text(f"score {hit.score:.4g}: {breakdown}", "dim"))
+        # The URL and, below, the cursor are never wrapped, so that they can be clicked or copied.
+        console.print(indent(Text(sanitize(story.url), "dim underline")), soft_wrap=True)
+        console.print()
+    for facet_line in format_facets(result.answer, names):
+        console.print(facet_line)
+    one_per_event = any(event.stories > 1 for event in result.events.values())
+    console.print(format_total(result.answer, one_per_event=one_per_event), soft_wrap=True)
+
+
+def format_near_matches(matches: Near, clock: Clock) -> Iterator[str]:
+    """Lines that list the closest stories for a query without results."""
+    yield f"no exact matches. {matches.told}"
+    for hit in matches.answer.hits:
+        story = hit.story
+        heading = sanitize(f"{story.title} · {story.site} · {format_published(story, clock)}")
+        yield f"  {heading}\n  {sanitize(story.url)}"
+
+
+def format_facets(answer: Answer, names: PersonLookup) -> Iterator[str]:
+    """One line per facet that has counts. The ids of people and outlets are replaced by their names."""
+    names_in_hits = {person.id: person.name for hit in answer.hits for person in hit.story.people}
+
+    def display_value(field: FacetField, value: str) -> str:
+        if field == "celebrity":
+            return names_in_hits.get(value) or names.display_name(value)
+        return outlet_name(value) if field == "cites" else value
+
+    for facet in answer.facets:
+        counts = [f"{sanitize(display_value(facet.field, value))} ({count})" for value, count in facet.counts]
+        if counts:
+            yield f"{facet.field}: {', '.join(counts)}"
+
+
+def format_total(answer: Answer, *, one_per_event: bool = False) -> str:
+    """The number of matching stories, and the option that shows the next page."""
+    line = pluralize(answer.total, "story", "stories")
+    if one_per_event:
+        line += ", showing one per event"
+    if answer.next:
+        line += f"; next page: --page-after {answer.next}"
+    return line
+
+
+def highlight_matches(text: str, style: str = "") -> Text:
+    """Replace the index's highlight markers with terminal styles."""
+    highlighted = Text(style=style)
+    for fragment in text.split(START):
+        match, end_marker, rest = fragment.partition(END)
+        highlighted.append(sanitize_fragment(match), "bold yellow" if end_marker else None)
+        highlighted.append(sanitize_fragment(rest))
+    return highlighted
+
+
+def _hit_lines(hit: Hit, outlet: str, clock: Clock) -> Iterator[Text]:
+    story = hit.story
+    yield _metadata_line(story, outlet, clock)
+    if story.people:
+        yield _people_line(story)
+    for excerpt in hit.excerpts:
+        yield highlight_matches(excerpt)
+    if story.evidence:
+        yield Text(format_evidence(story.evidence, outlet))
+
+
+def _metadata_line(story: Story, outlet: str, clock: Clock) -> Text:
+    parts = [outlet, format_published(story, clock)]
+    if story.authors:
+        parts.append(f"by {', '.join(story.authors)}")
+    if story.duplicate_of:
+        parts.append(f"{story.duplicate_kind} of {story.duplicate_of}")
+    line = Text(sanitize(" · ".join(parts)), "dim")
+    for mark in marks(story):
+        line.append(f" · {MARK_TEXTS[mark]}", "bold red")
+    return line
+
+
+def _people_line(story: Story) -> Text:
+    """The people in a story. An asterisk marks those whom it is about."""
+    names = [f"{person.name}*" if person.role == "about" else person.name for person in story.people]
+    line = sanitize(", ".join(names[:MAX_PEOPLE]))
+    if len(names) > MAX_PEOPLE:
+        line += f" and {len(names) - MAX_PEOPLE} more"
+    return Text(line, "cyan")

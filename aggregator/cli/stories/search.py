@@ -1,0 +1,250 @@
+"""`aggregator search`."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Annotated, Any, Literal, get_args
+
+import typer
+from typer.core import TyperCommand
+
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import Authors, Celebrities, IndexAddress, Languages, Since, Sites, Until
+from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
+from aggregator.cli.arguments.selection import Selection, make_query_lookup, parse_date_range
+from aggregator.cli.stories.batch import run_queries
+from aggregator.cli.stories.over_time import print_histogram
+from aggregator.cli.stories.results import format_facets, format_near_matches, format_total, print_results
+from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
+from aggregator.config import Config
+from aggregator.errors import BadInput
+from aggregator.index import Hit, Index, Search
+from aggregator.index.base import FacetField
+from aggregator.index.queries.nodes import Everything, Words
+from aggregator.pipeline import exports
+from aggregator.search import Finding, Question, Searcher
+from aggregator.search.analytics.timeline import Unit
+from aggregator.search.lookup import speaker
+from aggregator.search.searcher import Reasons, explained
+from aggregator.search.sites import kept
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+
+SearchFormat = Literal["table", "json", "jsonl", "csv"]
+FACETS: tuple[FacetField, ...] = get_args(FacetField)
+MAX_PEOPLE_IN_NOTE = 6
+MAX_LIMIT = 1000  # stories per page; `aggregator export` has no limit
+
+# An excluded word or phrase, such as -divorce. But -stmz, -cNAME, -n5 and -fcsv are short options with their values.
+_EXCLUDED_TERM = re.compile(
+    rf"-(?![cs-])(?!f(?:{'|'.join(get_args(SearchFormat))})$)(?!n\d)[^\W\d_][^\W\d_].*|-\".+", re.DOTALL
+)
+
+
+class SearchCommand(TyperCommand):
+    """Parses `-divorce` as an excluded word instead of as options."""
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Replace the hyphen with a minus sign, which the query parser accepts too."""
+        args = [f"\N{MINUS SIGN}{arg[1:]}" if _EXCLUDED_TERM.fullmatch(arg) else arg for arg in args]
+        return super().parse_args(ctx, args)
+
+
+COMMAND_CLASS = SearchCommand
+
+
+def search_stories(
+    words: Annotated[
+        list[str] | None,
+        typer.Argument(metavar="QUERY", help='Words, "phrases", AND, OR, NOT, prefix*, fuzzy~ and field:value.'),
+    ] = None,
+    celebrities: Celebrities = None,
+    sites: Sites = None,
+    authors: Authors = None,
+    languages: Languages = None,
+    since: Since = None,
+    until: Until = None,
+    sort: Annotated[
+        Literal["relevance", "newest"] | None,
+        typer.Option(help="Sort order. Default: relevance, or newest if there is no query."),
+    ] = None,
+    facets: Annotated[
+        bool, typer.Option("--facets", help="Also count the matches by celebrity, site, author and other fields.")
+    ] = False,
+    over: Annotated[
+        Unit | None, typer.Option("--over", help="Count the matches per hour, day or week instead of listing them.")
+    ] = None,
+    output_format: Annotated[SearchFormat, typer.Option("--format", "-f", help="Output format.")] = "table",
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Stories per page.")] = 10,
+    page_after: Annotated[
+        str | None,
+        typer.Option("--page-after", metavar="CURSOR", help="Show the next page. The previous page prints the cursor."),
+    ] = None,
+    all_copies: Annotated[bool, typer.Option("--all-copies", help="Include duplicates.")] = False,
+    all_stories: Annotated[
+        bool,
+        typer.Option("--all-stories", help="List every story. By default, table and json list one story per event."),
+    ] = False,
+    literal: Annotated[
+        bool, typer.Option("--literal", help="Match the words literally, without recognising names, topics or filters.")
+    ] = False,
+    explain: Annotated[bool, typer.Option("--explain", help="Show how each story's score was computed.")] = False,
+    index_address: IndexAddress = None,
+    queries_file: Annotated[
+        str | None,
+        typer.Option("--queries", metavar="FILE", help="Run the JSON Lines {qid, query} in FILE and print {qid, ids}."),
+    ] = None,
+    stories_file: Annotated[
+        str | None,
+        typer.Option(
+            "--from-jsonl",
+            metavar="FILE",
+            help="With --queries: search the JSON Lines {id, title, text, published?} in FILE instead of the index.",
+        ),
+    ] = None,
+) -> None:
+    """Search the indexed stories.
+
+    A name in the query matches all of the person's aliases: "jlo divorce" finds stories that only say Jennifer Lopez.
+    The query fields are title, body, celebrity, about, with, site, author, cites, cluster, language, kind, is, name
+    and published.
+
+    Examples:
+
+        aggregator search kim kardashian divorce
+
+        aggregator search --celebrity "Kim Kardashian" --since "2 weeks ago"
+
+        aggregator search 'divorce AND "los angeles"' --sort newest --facets
+
+        aggregator search 'about:"Taylor Swift" -album' --format jsonl --limit 100
+    """
+    config = Config.load()
+    if index_address:
+        config = config.model_copy(update={"index": index_address})
+    query = " ".join(words or ())
+    default_sort: Literal["relevance", "newest"] = "relevance" if query.strip() or queries_file else "newest"
+    request = Search(
+        sort=sort or default_sort,
+        limit=limit,
+        after=page_after,
+        folded=not all_copies,
+        facets=FACETS if facets else (),
+        highlighted=output_format == "table",
+    )
+    if queries_file or stories_file:
+        _search_batch(config, queries_file, stories_file, request)
+        return
+    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    selection = Selection(celebrities or (), sites or (), authors or (), languages or (), since, until)
+    is_row_format = output_format in ("jsonl", "csv")
+    with open_project_index(config) as index:
+        searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock, index), clock.now)
+        question = Question(
+            query,
+            replace(request, query=selection.to_query(names, clock, index)),
+            is_literal=literal,
+            is_by_event=not is_row_format and not all_stories,
+            offers_near=not is_row_format,
+        )
+        result = searcher.find(question)
+        for note in _query_notes(result, clock, names, index):
+            print_message(f"note: {note}")
+        if over:
+            date_range = parse_date_range(since, until, clock)
+            print_histogram(index, result.search.query, clock, over, date_range, output_format)
+        else:
+            reasons = explained(index, result) if explain else {}
+            _print_result(result, output_format, clock, names, reasons, kept(index))
+        if not result.answer.total:
+            for line in _no_results_messages(result, index, query, selection, config, names):
+                print_message(line)
+        if result.near and output_format == "table":
+            for line in format_near_matches(result.near, clock):
+                print_message(line)
+
+
+def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, request: Search) -> None:
+    if queries_file is None:
+        raise BadInput("--from-jsonl requires --queries FILE")
+    hide_duplicates = request.folded and stories_file is None
+    run_queries(config, stories_file, queries_file, replace(request, folded=hide_duplicates, facets=()))
+
+
+def _query_notes(result: Finding, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
+    """How the query was interpreted: the aliases in it, any warnings, and a paraphrase if it is not just words."""
+    for alias in result.understood.chips:
+        people = [name for _, name in alias.people]
+        if alias.is_used and not alias.meant and alias.text.casefold() != people[0].casefold():
+            listed = ", ".join(people[:MAX_PEOPLE_IN_NOTE])
+            if len(people) > MAX_PEOPLE_IN_NOTE:
+                listed += " and others"
+            yield f"{alias.text!r} is {listed}; use --literal to search for the words only."
+    yield from result.notes
+    if not isinstance(result.parsed, Words | Everything):
+        yield speaker(clock, names.display_name, index).sentence(result.parsed, result.understood.chips)
+
+
+def _print_result(
+    result: Finding,
+    output_format: SearchFormat,
+    clock: Clock,
+    names: PersonLookup,
+    reasons: Mapping[str, Reasons],
+    outlets: Mapping[str, str],
+) -> None:
+    if output_format == "table":
+        print_results(result, clock, names, reasons, outlets)
+        return
+    if output_format == "json":
+        print_lines([jsonlines.dump(_result_to_json(result, reasons))])
+        return
+    stories = [hit.story for hit in result.answer.hits]
+    write_stdout(exports.json_lines(stories) if output_format == "jsonl" else exports.csv_lines(stories))
+    for line in format_facets(result.answer, names):
+        print_message(line)
+    print_message(format_total(result.answer))
+
+
+def _result_to_json(result: Finding, reasons: Mapping[str, Reasons]) -> dict[str, object]:
+    near = None
+    if result.near:
+        near = {"told": result.near.told, "stories": [exports.record(hit.story) for hit in result.near.answer.hits]}
+    return {
+        "total": result.answer.total,
+        "next": result.answer.next,
+        "notes": list(result.notes),
+        "people": [
+            {"text": alias.text, "people": dict(alias.people), "meant": alias.meant or None, "used": alias.is_used}
+            for alias in result.understood.chips
+        ],
+        "near": near,
+        "facets": {facet.field: dict(facet.counts) for facet in result.answer.facets},
+        "stories": [_hit_to_json(hit, result, reasons) for hit in result.answer.hits],
+    }
+
+
+def _hit_to_json(hit: Hit, result: Finding, reasons: Mapping[str, Reasons]) -> dict[str, object]:
+    fields = exports.record(hit.story) | {"score": hit.score}
+    if event := result.events.get(hit.story.cluster or ""):
+        fields["event"] = {"stories": event.stories, "sites": event.sites}
+    if hit.story.id in reasons:
+        fields["why"] = dict(reasons[hit.story.id])
+    return fields
+
+
+def _no_results_messages(
+    result: Finding, index: Index, query: str, selection: Selection, config: Config, names: PersonLookup
+) -> Iterator[str]:
+    if hint := empty_index_hint(index, config):
+        yield hint
+        return
+    yield from selection.describe_search(index, query)
+    if not query.strip():
+        return
+    if any(alias.is_used for alias in result.understood.chips):
+        yield "that person is in the gazetteer, but in no matching story; `aggregator stats` lists who is in the index"
+    elif similar := names.similar_names(query):
+        yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"
+    else:
+        yield "try fewer words, a prefix such as divor*, or a fuzzy word such as kardashain~"

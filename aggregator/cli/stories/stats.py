@@ -1,0 +1,78 @@
+"""`aggregator stats`."""
+
+from typing import Annotated
+
+import typer
+
+from aggregator.archive import runs as archive
+from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import DetailFormat
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.stories.results import format_facets
+from aggregator.cli.terminal.formatting import field_table, format_size, format_time
+from aggregator.cli.terminal.output import print_lines, stdout_console
+from aggregator.config import Config
+from aggregator.index import Answer, Search
+from aggregator.index.base import Counts
+from aggregator.model import to_dict
+from aggregator.people.gazetteer.version import told, version
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+
+
+def show_stats(
+    runs: Annotated[int, typer.Option(min=0, help="Number of recent archive runs to list.")] = 10,
+    output_format: DetailFormat = "text",
+) -> None:
+    """Show statistics for the index, the archive and the gazetteer.
+
+    Examples:
+
+        aggregator stats
+
+        aggregator stats --runs 100 --format json
+    """
+    config = Config.load()
+    names = PersonLookup(config)
+    with open_project_index(config) as index:
+        counts = index.counts()
+        answer = index.search(Search(sort="newest", limit=1, folded=False, facets=("site", "celebrity")))
+    files_by_state = {state: archive.files(config.archive_dir, state) for state in (INCOMING, DONE, QUARANTINE)}
+    run_counts = {state: len(files) for state, files in files_by_state.items()}
+    all_runs = [(archive.run_name(path), state) for state, files in files_by_state.items() for path in files]
+    recent_runs = sorted(all_runs, reverse=True)[:runs]
+    archive_bytes = archive.size_bytes(config.archive_dir)
+    if output_format != "text":
+        fields = {
+            "index": to_dict(counts) | {facet.field: dict(facet.counts) for facet in answer.facets},
+            "archive": {
+                "size_bytes": archive_bytes,
+                **run_counts,
+                "runs": [{"run": run, "part": state} for run, state in recent_runs],
+            },
+            "gazetteer": {"people": len(names.gazetteer.entries), "version": version(names.gazetteer)},
+        }
+        print_lines([jsonlines.dump(fields)])
+        return
+    _print_index_stats(config, counts, answer, names)
+    run_summary = ", ".join(f"{count} {state}" for state, count in run_counts.items())
+    print_lines([f"archive {config.archive_dir}: runs {run_summary}, {format_size(archive_bytes)}"])
+    print_lines(f"  {run}  {state}" for run, state in recent_runs)
+    print_lines([f"gazetteer {told(names.gazetteer)}"])
+
+
+def _print_index_stats(config: Config, counts: Counts, answer: Answer, names: PersonLookup) -> None:
+    fields = {
+        "stories": str(counts.stories),
+        "duplicates": str(counts.duplicates),
+        "known URLs": str(counts.pages),
+        "sites": str(counts.sites),
+        "newest": format_time(counts.newest, Clock.of(config.timezone)),
+        "size": format_size(counts.size_bytes),
+    }
+    console = stdout_console()
+    console.print(f"index {config.index}")
+    console.print(field_table(fields.items()))
+    for line in format_facets(answer, names):
+        console.print(line)

@@ -1,0 +1,65 @@
+"""`aggregator trending`."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+from typing import Annotated
+
+import typer
+
+from aggregator.cli.arguments.names import PersonLookup
+from aggregator.cli.arguments.options import ListFormat
+from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
+from aggregator.cli.terminal.formatting import add_row, make_table
+from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
+from aggregator.config import Config
+from aggregator.model import to_dict
+from aggregator.search.analytics.trending import Trending
+from aggregator.search.analytics.trending import trending as find_trending
+from aggregator.text import jsonlines
+from aggregator.text.days import Clock
+
+MAX_LIMIT = 100  # the analysis compares no more celebrities than this
+
+
+def show_trending(
+    until: Annotated[
+        str, typer.Option("--until", metavar="DATE", help="End of the current window. A date includes the whole day.")
+    ] = "now",
+    hours: Annotated[int, typer.Option(min=1, max=24 * 31, help="Length of the current window, in hours.")] = 24,
+    days: Annotated[int, typer.Option(min=1, max=366, help="Length of the baseline before it, in days.")] = 28,
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, max=MAX_LIMIT, help="Maximum number of people.")] = 20,
+    output_format: ListFormat = "table",
+) -> None:
+    """List celebrities who are in the news more than usual.
+
+    Each person is compared with their own baseline. Duplicates are not counted.
+
+    Examples:
+
+        aggregator trending
+
+        aggregator trending --hours 168 --days 84 --format jsonl
+    """
+    config = Config.load()
+    clock, names = Clock.of(config.timezone), PersonLookup(config)
+    with open_project_index(config) as index:
+        trends = find_trending(index, clock.until(until), limit, timedelta(hours=hours), timedelta(days=days))
+        if not trends:
+            print_message(empty_index_hint(index, config) or "nobody is in the news more than usual")
+            return
+    if output_format == "table":
+        _print_table(trends, names)
+    else:
+        print_lines(jsonlines.dump(_to_json(trend, names)) for trend in trends)
+
+
+def _to_json(trend: Trending, names: PersonLookup) -> dict[str, object]:
+    return {"id": trend.id, "name": names.display_name(trend.id), **to_dict(trend), "lift": trend.lift}
+
+
+def _print_table(trends: Iterable[Trending], names: PersonLookup) -> None:
+    table = make_table("person", "stories", "expected", "ratio", "surprise")
+    for trend in trends:
+        figures = (f"{figure:.1f}" for figure in (trend.expected, trend.lift, trend.surprise))
+        add_row(table, names.display_name(trend.id), str(trend.stories), *figures)
+    stdout_console().print(table)

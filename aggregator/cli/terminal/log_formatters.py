@@ -1,0 +1,87 @@
+"""Log formatters that redact secrets."""
+
+import json
+import logging
+import re
+import traceback
+from datetime import UTC, datetime
+from typing import Any
+
+from aggregator.pipeline import run_name
+from aggregator.text.printable import sanitize
+
+MAX_MESSAGE_CHARS = 2000
+MAX_FRAMES = 10
+MAX_INT_DIGITS = 15  # longer numbers stay strings, because JSON readers would round them
+REDACTED = "***"
+RESERVED_FIELDS = frozenset({"time", "level", "event", "logger"})  # a message cannot overwrite these
+_SECRET = re.compile(
+    r"""(?ix) (?P<name> ["']?
+    (?: authorization | (?:set-)?cookie | (?<![\w-]) [\w-]* (?: api[_-]?key | password | secret | token)) ["']?
+    \s* [=:] \s*) (?:(?:bearer|basic|apikey)\s+)? ("[^"]*" | '[^']*' | [^\s,;&)\]}]+)"""
+)
+_URL_CREDENTIALS = re.compile(r"(?<=://)[^\s/@]+@")
+_FIELD = re.compile(r"(?:^|(?<=\s))(?P<name>[a-z][a-z_]*)=(?P<value>\S*)")
+_TRAILING_URL = re.compile(r"(?:^|(?<=\s))https?://\S+$")
+
+
+class TextFormatter(logging.Formatter):
+    """The standard formatter, without secrets."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        """Redact both the message and the traceback."""
+        return redact_secrets(super().format(record))
+
+
+class JsonFormatter(logging.Formatter):
+    """Formats a record as a JSON object: time, level, event, logger, site, run, and the message's own fields."""
+
+    def format(self, record: logging.LogRecord) -> str:
+        """An exception adds its message and stack frames, without source lines."""
+        fields: dict[str, Any] = {
+            "time": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
+            "level": record.levelname,
+            **_parse_message(_clean(record.getMessage())),
+            "logger": record.name,
+        }
+        spider_name = getattr(getattr(record, "spider", None), "name", "")
+        if spider_name:
+            fields.setdefault("site", spider_name)
+        if run := run_name.name():
+            fields.setdefault("run", run)
+        if record.exc_info and record.exc_info[1]:
+            fields |= _error_fields(record.exc_info[1])
+        return json.dumps(fields, ensure_ascii=True, default=str)
+
+
+def redact_secrets(text: str) -> str:
+    """Replace API keys, passwords and cookies with asterisks."""
+    text = _SECRET.sub(lambda match: f"{match['name']}{REDACTED}", text)
+    return _URL_CREDENTIALS.sub(f"{REDACTED}@", text)
+
+
+def _clean(text: str) -> str:
+    return redact_secrets(sanitize(text))[:MAX_MESSAGE_CHARS]
+
+
+def _parse_message(message: str) -> dict[str, Any]:
+    """Split a message of the form "event name=value ... URL" into fields."""
+    fields: dict[str, Any] = {match["name"]: _parse_value(match["value"]) for match in _FIELD.finditer(message)}
+    event = _FIELD.sub("", message).strip()
+    if url := _TRAILING_URL.search(event):
+        fields.setdefault("url", url[0])
+        event = event[: url.start()]
+    allowed = {name: value for name, value in fields.items() if name not in RESERVED_FIELDS}
+    return {"event": " ".join(event.split()), **allowed}
+
+
+def _parse_value(text: str) -> str | int:
+    return int(text) if text.isdecimal() and len(text) <= MAX_INT_DIGITS else text
+
+
+def _error_fields(error: BaseException) -> dict[str, Any]:
+    frames = traceback.extract_tb(error.__traceback__)[-MAX_FRAMES:]
+    return {
+        "error": _clean(f"{type(error).__name__}: {error}"),
+        "where": [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in frames],
+    }

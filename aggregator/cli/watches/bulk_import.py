@@ -1,0 +1,64 @@
+"""`aggregator watch import`."""
+
+import re
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from aggregator.cli import exit_status
+from aggregator.cli.arguments.options import absolute_channel
+from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.terminal.output import print_lines, print_message
+from aggregator.cli.watches.add import build_watch
+from aggregator.config import Config
+from aggregator.errors import AggregatorError
+from aggregator.people.spelling.fold import key
+from aggregator.text import tables
+from aggregator.text.wordlists import read_sections
+from aggregator.watch import Watch, store
+from aggregator.watch.watch import LONGEST_NAME
+
+COLUMNS = read_sections(Path(__file__).with_name("columns.txt"))  # the accepted headings of each column
+_CHANNEL_SEPARATOR = re.compile(r";|,\s")
+
+
+def import_watches(
+    file: Annotated[Path, typer.Argument(metavar="FILE", help="A table (CSV, xlsx) with one watch per row.")],
+) -> None:
+    """Create watches from a table.
+
+    The columns are name, query, to (channels separated by ;), pace, quiet and timezone. Invalid rows are reported and
+    skipped, and the command then exits with status 3.
+
+    Examples:
+
+        aggregator watch import searches.xlsx
+    """
+    config, now = Config.load(), datetime.now(UTC)
+    has_errors = False
+    with open_project_index(config) as index:
+        for row in tables.read_table(file, COLUMNS, ("query",), print_message):
+            try:
+                watch = _watch_from_row(row, config, now)
+                store.add(index, watch)
+                print_lines([watch.name])
+            except AggregatorError as error:
+                print_message(f"line {row.line}: {row.error or error}")
+                has_errors = True
+    if has_errors:
+        raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+def _watch_from_row(row: tables.Row, config: Config, now: datetime) -> Watch:
+    query = row.text("query")
+    name = _slugify(row.text("name") or query) or f"watch-{row.line}"
+    parts = (part.strip() for cell in row.fields.get("to", ("feed",)) for part in _CHANNEL_SEPARATOR.split(cell))
+    channels = [absolute_channel(part) for part in parts if part]
+    return build_watch(config, now, name, query, channels, row.text("pace"), row.text("quiet"), row.text("timezone"))
+
+
+def _slugify(text: str) -> str:
+    words = re.findall("[a-z0-9]+", key(text))  # in lower case, without accents
+    return "-".join(words)[:LONGEST_NAME].strip("-")
