@@ -44,7 +44,7 @@ COMMANDS: Final = {
     "serve": ("services.serve:serve_web", "Serve the web pages, the API and the feeds."),
     "mcp": ("services.mcp:serve_mcp", "Give AI assistants read-only access through the Model Context Protocol."),
     "keys": ("maintenance.keys:app", "Manage the API keys that allow write access."),
-    "doctor": ("maintenance.doctor:run_checks", "Check the settings, gazetteer, sites, index, archive and disk space."),
+    "doctor": ("maintenance.doctor:run_doctor", "Check the settings, gazetteer, sites, index, archive and disk space."),
     "init": ("crawling.init:create_project", "Create a project with its own settings, pipelines and spiders."),
     "people": ("gazetteer.people:app", "Look up and edit the gazetteer of people, and tag texts."),
     "sites": ("crawling.sites:app", "List, check and add sites."),

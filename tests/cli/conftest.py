@@ -1,6 +1,5 @@
 """A terminal in which the commands run as `aggregator` does, and an index with invented stories behind it."""
 
-import gc
 import io
 import json
 import logging
@@ -93,8 +92,6 @@ def run(home: Path, monkeypatch: pytest.MonkeyPatch) -> Command:
             main()
         except SystemExit as exit:
             status = int(exit.code or 0)
-        finally:
-            gc.enable()  # a command that is not run for the first time leaves it off
         sys.stdout.flush()
         sys.stderr.flush()
         return Ended(status, out.getvalue().decode(), err.getvalue().decode())

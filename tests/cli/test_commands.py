@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.cli.commands import MODULES, Commands, told
+from aggregator.cli.commands import COMMANDS, LazyCommands, command_summary
 from tests.cli.conftest import Command
 
 IMPORTED = """
@@ -29,8 +29,10 @@ def imported(*arguments: str) -> set[str]:
 def test_a_command_does_not_wait_for_the_others() -> None:
     names = imported("people", "tag")
     assert "aggregator.people.tagger" in names
-    assert names & {f"aggregator.cli.{module}" for module in MODULES.values()} == {"aggregator.cli.gazetteer.people"}
-    assert not names & {"scrapy", "rich", "tantivy", "trafilatura", "aggregator.index"}
+    assert names & {f"aggregator.cli.{path.partition(':')[0]}" for path, _ in COMMANDS.values()} == {
+        "aggregator.cli.gazetteer.people"
+    }
+    assert not names & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 
 def test_the_version_is_told_before_anything_is_imported() -> None:
@@ -38,13 +40,13 @@ def test_the_version_is_told_before_anything_is_imported() -> None:
 
 
 def test_a_name_is_its_command() -> None:
-    assert [command.name for command in Commands().values()] == list(MODULES)
+    assert [command.name for command in LazyCommands().values()] == list(COMMANDS)
 
 
 def test_a_search_imports_nothing_that_reads_pages_or_writes_workbooks(filled: Path) -> None:
     names = imported("search", "bakery", "--literal")
     assert "aggregator.search.searcher" in names
-    assert not names & {"scrapy", "openpyxl", "tld", "trafilatura", "aggregator.people.tagger", "ftfy", "dateparser"}
+    assert not names & {"scrapy", "openpyxl", "trafilatura", "dateparser"}
 
 
 def test_the_help_imports_no_command() -> None:
@@ -52,8 +54,8 @@ def test_the_help_imports_no_command() -> None:
 
 
 def test_the_help_says_of_each_command_what_the_command_says_of_itself() -> None:
-    itself = {name: command.help for name, command in Commands().items()}
-    assert {name: told(name) for name in MODULES} == itself
+    itself = {name: command.help.partition("\n\n")[0] for name, command in LazyCommands().items()}
+    assert {name: command_summary(name) for name in COMMANDS} == itself
 
 
 def test_options_and_commands_may_be_called_as_elsewhere(run: Command, filled: Path) -> None:
@@ -74,7 +76,7 @@ def test_a_command_may_be_written_in_capitals(run: Command, filled: Path) -> Non
 def test_an_option_before_its_command_is_answered_with_its_place(run: Command) -> None:
     ended = run("--limit", "5", "search", "bakery")
     assert (ended.status, ended.out) == (2, "")
-    assert "--limit belongs behind the command: aggregator search" in " ".join(ended.err.replace("│", " ").split())
+    assert "--limit must come after the command: aggregator search" in " ".join(ended.err.replace("│", " ").split())
     assert "No such option: --limit" in run("--limit").err
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.line import exported as records
+from aggregator.pipeline import exports as records
 from docs import reference
 
 FORMATS = (Path(__file__).parents[2] / "docs" / "formats.md").read_text(encoding="utf-8").split("\n## ")
@@ -26,7 +26,9 @@ def test_every_option_and_argument_says_what_it_is_for() -> None:
     assert [(path, one.name) for path, one in asked if not getattr(one, "help", None)] == []
 
 
-@pytest.mark.parametrize(("heading", "fields"), [("Pages that were read", records.READ), ("Stories", records.STORED)])
+@pytest.mark.parametrize(
+    ("heading", "fields"), [("Pages that were read", records.READ_FIELDS), ("Stories", records.EXPORT_FIELDS)]
+)
 def test_the_fields_of_the_contract_are_documented_and_no_other(heading: str, fields: tuple[str, ...]) -> None:
     section = next(part for part in FORMATS if part.startswith(heading)).partition("`--manifest FILE` has")[0]
     rows = [line.split(" | ")[0] for line in section.splitlines() if line.startswith("| `")]

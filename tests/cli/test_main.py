@@ -10,7 +10,8 @@ import pytest
 
 from aggregator import __version__
 from aggregator.cli import main
-from aggregator.cli.finding import search
+from aggregator.cli.stories import search
+from aggregator.errors import BadInput
 from tests.cli.conftest import Command, aggregator
 
 COMMAND = [sys.executable, "-m", "aggregator"]
@@ -26,9 +27,9 @@ def test_bad_usage_is_status_2(run: Command) -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "said"),
+    ("name", "value", "message"),
     [
-        ("TIMEZONE", "Mars/Olympus", "TIMEZONE: 'Mars/Olympus' is no time zone"),
+        ("TIMEZONE", "Mars/Olympus", "TIMEZONE: unknown time zone 'Mars/Olympus'"),
         ("DIGEST_STORIES", "many", "DIGEST_STORIES"),
         ("LOG_LEVEL", "FOO", "LOG_LEVEL: Input should be 'DEBUG', 'INFO', 'WARNING', 'ERROR' or 'CRITICAL'"),
         ("INDEX", "nonsense", "INDEX: 'nonsense' names no index"),
@@ -37,12 +38,12 @@ def test_bad_usage_is_status_2(run: Command) -> None:
     ],
 )
 def test_a_malformed_setting_is_named_in_a_sentence(
-    run: Command, monkeypatch: pytest.MonkeyPatch, name: str, value: str, said: str
+    run: Command, monkeypatch: pytest.MonkeyPatch, name: str, value: str, message: str
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{name}", value)
     ended = run("search", "x")
     assert (ended.status, ended.out) == (1, "")
-    assert said in ended.err
+    assert message in ended.err
     assert "Traceback" not in ended.err
 
 
@@ -93,7 +94,8 @@ def test_what_nobody_foresaw_is_a_sentence_that_says_where_to_look(
     ended = run("search", "x")
     assert ended.status == 1
     assert ended.err == (
-        "aggregator: this should not happen (ZeroDivisionError: no); AGGREGATOR_DEBUG=1 shows where, please report it\n"
+        "aggregator: unexpected error (ZeroDivisionError: no); "
+        "run with AGGREGATOR_DEBUG=1 for a traceback, and please report it\n"
     )
     monkeypatch.setenv("AGGREGATOR_DEBUG", "1")
     with pytest.raises(ZeroDivisionError):
@@ -106,8 +108,8 @@ def test_a_file_that_may_not_be_touched_is_named_in_a_sentence(run: Command, mon
 
     monkeypatch.setattr(search, "Searcher", refused)
     ended = run("search", "x")
-    said = "aggregator: '/var/gossip/index': Permission denied; see that it may be read and written\n"
-    assert (ended.status, ended.err) == (1, said)
+    message = "aggregator: '/var/gossip/index': Permission denied; check the path and its permissions\n"
+    assert (ended.status, ended.err) == (1, message)
 
 
 def test_an_endless_name_is_not_repeated_whole(run: Command) -> None:
@@ -132,8 +134,8 @@ def test_a_full_disk_is_told_in_a_sentence(filled: Path, arguments: list[str], u
         ended = subprocess.run(
             [*COMMAND, *arguments], env=environment, stdout=full, stderr=subprocess.PIPE, text=True, check=False
         )
-    said = "aggregator: the output cannot be written (No space left on device); make room\n"
-    assert (ended.returncode, ended.stderr) == (1, said)
+    message = "aggregator: the output cannot be written (No space left on device); free some disk space\n"
+    assert (ended.returncode, ended.stderr) == (1, message)
 
 
 def test_the_module_runs_as_the_script_does(filled: Path) -> None:
@@ -156,3 +158,22 @@ def test_the_help_names_every_command(run: Command) -> None:
 
 def test_help_is_a_command_too(run: Command) -> None:
     assert run("help", "search").out == run("search", "--help").out
+
+
+def test_debug_mode_raises_expected_errors_too(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("AGGREGATOR_DEBUG", "1")
+    with pytest.raises(BadInput, match="not in the index"):
+        run("story", "nothing")
+
+
+def test_windows_gets_one_sentence_instead_of_an_import_error() -> None:
+    code = (
+        "import os, sys, typer, rich.console\n"
+        "sys.modules['fcntl'] = sys.modules['resource'] = None\n"
+        "from aggregator.cli import main\n"
+        "os.name = 'nt'\n"
+        "main()"
+    )
+    ended = subprocess.run([sys.executable, "-c", code, "stats"], capture_output=True, text=True, check=False)
+    assert ended.returncode == 1
+    assert ended.stderr == "aggregator: Windows is not supported; use Linux, for example in WSL or a container\n"

@@ -8,7 +8,7 @@ from aggregator.model import Person
 from aggregator.people import load
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.spelling.fold import folds, key
-from aggregator.search.lookup import meant
+from aggregator.search.lookup import resolve_names
 
 MAX_NAME_CHARS = 100  # of a name that is repeated in an error message
 MAX_PARTIAL_MATCHES = 20
@@ -62,7 +62,7 @@ class PersonLookup:
 
     def require_ids(self, name: str) -> tuple[str, ...]:
         """Like `find_ids`, but accepts several names in one string, and raises UnknownPerson if any is unknown."""
-        ids_per_name = meant(name, self.gazetteer)
+        ids_per_name = resolve_names(name, self.gazetteer)
         if not ids_per_name:
             raise self.unknown_name_error(name)
         return tuple(person_id for ids in ids_per_name for person_id in ids)

@@ -5,13 +5,13 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 
 from aggregator.config import Config, project
-from aggregator.index import Index, index_of
+from aggregator.index import Index, open_configured_index
 
 
 @contextmanager
 def open_project_index(config: Config) -> Iterator[Index]:
     """Open the index for the duration of a block. Raises BadSetting, IndexUnavailable, IndexVersionError."""
-    with closing(index_of(config)) as index:
+    with closing(open_configured_index(config)) as index:
         yield index
 
 

@@ -9,8 +9,8 @@ from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.index import Index, Search
 from aggregator.index.base import FacetField
-from aggregator.index.queries.fields import Lookup
-from aggregator.index.queries.nodes import Between, Exact, Node, both
+from aggregator.query.fields import Lookup
+from aggregator.query.nodes import Between, Exact, Node, all_of
 from aggregator.search import lookup as search_lookup
 from aggregator.text.days import Clock
 
@@ -32,12 +32,12 @@ class Selection:
         A celebrity who is not in the gazetteer matches the stories that print that name, with a message on stderr.
         """
         filters = [_celebrity_filter(name, names, index) for name in self.celebrities]
-        filters += search_lookup.filters(
+        filters += search_lookup.build_filters(
             {"site": self.sites, "author": self.authors, "language": self.languages}, index
         )
         if self.since or self.until:
             filters.append(parse_date_range(self.since, self.until, clock))
-        return both(*filters)
+        return all_of(*filters)
 
     def describe(self) -> str:
         """The filters as a phrase for the user. Empty if there are none."""
@@ -70,22 +70,22 @@ class Selection:
         fields = tuple(field for field, values in filters.items() if values)
         if not fields:
             return
-        for facet in index.search(Search(limit=1, folded=False, facets=fields)).facets:
+        for facet in index.search(Search(limit=1, deduplicated=False, facets=fields)).facets:
             yield f"{facet.field}s with stories: {', '.join(value for value, _ in facet.counts)}"
 
 
 def make_query_lookup(names: PersonLookup, clock: Clock, index: Index | None = None) -> Lookup:
     """The object that resolves people and dates in a query. With *index*, it also resolves outlet names to sites."""
-    return search_lookup.lookup(lambda: names.gazetteer, clock.period, index)
+    return search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index)
 
 
 def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Between:
     """Parse --since and --until. Raises BadInput."""
-    return search_lookup.between(since, until, clock, "--")
+    return search_lookup.parse_time_range(since, until, clock, "--")
 
 
 def _celebrity_filter(name: str, names: PersonLookup, index: Index) -> Node:
-    query = search_lookup.naming(name, names.gazetteer, index)
+    query = search_lookup.match_name(name, names.gazetteer, index)
     if query is None:
         raise names.unknown_name_error(name)
     if query == Exact("name", name):

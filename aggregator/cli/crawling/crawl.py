@@ -56,11 +56,11 @@ def crawl_sites(
 
 def _crawl(config: Config, console: Console, sites: Sequence[str], output_format: str, *, due: bool) -> None:
     quiet = due and not console.is_terminal and output_format != "json"  # cron mails any output
-    names = crawling.chosen(config, sites)
+    names = crawling.select_sites(config, sites)
     if not names:
         raise BadSetting("there is no site to crawl; add one with `aggregator sites add URL`, or check SPIDER_MODULES")
     due_at = datetime.now(UTC) if due else None
-    crawling.finish_leftovers(config, lambda message: None if quiet else console.print(message))
+    crawling.replay_unfinished(config, lambda message: None if quiet else console.print(message))
     if due_at:
         names = _due_sites(config, names, due_at, quiet=quiet)
         if quiet and not names:
@@ -90,7 +90,7 @@ def _check_results(counts_by_site: Mapping[str, CrawlCounts]) -> int:
 
 def _due_sites(config: Config, names: Collection[str], now: datetime, *, quiet: bool) -> tuple[str, ...]:
     with open_project_index(config) as index:
-        jobs = [job for job in crawling.plan(config).jobs(index, now) if job.site in names]
+        jobs = [job for job in crawling.build_plan(config).jobs(index, now) if job.site in names]
         for job in jobs:
             if job.due > now:  # a job that is due is dequeued by the process that gets its lease
                 queue.mark_dequeued(index, job.name)

@@ -23,8 +23,8 @@ from aggregator.demo import project
 from aggregator.demo.outlets import FIRST_PORT, Outlets
 from aggregator.demo.ports import first_port, free_port
 from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
-from aggregator.digest.picture import pictures
-from aggregator.index.queries.nodes import Everything
+from aggregator.digest.picture import open_picture_cache
+from aggregator.query.nodes import Everything
 
 CELEBRITY = "Odessa Quill"  # the fictional celebrity with the most stories
 COUPLE = "Marlessa"
@@ -117,7 +117,7 @@ def _cache_images() -> None:
         urls = [story.image for story in index.scan(Everything()) if story.image]
 
     async def fetch_all() -> None:
-        await asyncio.gather(*map(pictures(config).at, urls))
+        await asyncio.gather(*map(open_picture_cache(config).at, urls))
 
     asyncio.run(fetch_all())
 

@@ -13,7 +13,7 @@ from aggregator.cli.arguments.options import Verbose
 from aggregator.cli.terminal import log, progress
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.pipeline.reprocess.retag import retag
+from aggregator.pipeline.reprocess.retag import retag_index
 
 
 def replay_archive(
@@ -61,7 +61,7 @@ def replay_archive(
 
 def _retag_stories(config: Config, console: Console) -> None:
     with console.status("tagging the indexed stories") as status:
-        total = retag(config, lambda counts: status.update(f"{counts.read} stories, {counts.changed} changed"))
+        total = retag_index(config, lambda counts: status.update(f"{counts.read} stories, {counts.changed} changed"))
     console.print(f"{total.read} stories, {total.changed} changed, {total.failed} could not be tagged", highlight=False)
     if total.failed:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
@@ -69,8 +69,8 @@ def _retag_stories(config: Config, console: Console) -> None:
 
 def _select_files(folder: Path, runs: tuple[str, ...], everything: bool, quarantined: bool) -> tuple[Path, ...]:
     if runs:
-        return archive.find(folder, runs)
+        return archive.find_runs(folder, runs)
     if quarantined:
-        return archive.unlocked(folder, QUARANTINE)
-    unindexed = archive.leftovers(folder)
-    return (*archive.files(folder, DONE), *unindexed) if everything else unindexed
+        return archive.unlocked_files(folder, QUARANTINE)
+    unindexed = archive.unfinished_files(folder)
+    return (*archive.list_files(folder, DONE), *unindexed) if everything else unindexed

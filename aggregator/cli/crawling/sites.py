@@ -19,7 +19,7 @@ from aggregator.digest.excerpt import excerpt
 from aggregator.errors import AggregatorError, BadInput
 from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.site_status import format_status
-from aggregator.pipeline.crawl import chosen
+from aggregator.pipeline.crawl import select_sites
 from aggregator.sites import spec
 from aggregator.sites.catalogue import SiteInfo, catalogue, specs
 from aggregator.sites.check import NEEDED, Check, look
@@ -78,7 +78,7 @@ def verify_sites(sites: SiteNames = None) -> None:
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
     spiders = specs(config.spider_modules)
-    results = check_spiders(config, [spiders[name] for name in chosen(config, sites or ()) if name in spiders])
+    results = check_spiders(config, [spiders[name] for name in select_sites(config, sites or ()) if name in spiders])
     for result in results:
         _print_check(result)
     passed = [result.site for result in results if result.is_good]

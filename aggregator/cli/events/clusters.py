@@ -11,7 +11,7 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.events.list import list_events, rebuild
 from aggregator.cli.events.show import show_event
 from aggregator.cli.terminal.output import print_lines
-from aggregator.clusters.wire import assign_lines
+from aggregator.clusters.jsonl import assign_lines
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.people import Tagger

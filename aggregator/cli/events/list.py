@@ -15,8 +15,8 @@ from aggregator.cli.terminal.output import print_lines, print_message, spinner, 
 from aggregator.cli.terminal.story_fields import label_fields
 from aggregator.config import Config
 from aggregator.model import Cluster, to_dict
-from aggregator.search.analytics.hot_clusters import hottest, regroup
-from aggregator.search.sites import kept
+from aggregator.search.analytics.hot_clusters import find_hottest, regroup
+from aggregator.search.sites import load_site_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -47,8 +47,8 @@ def list_events(
     clock = Clock.of(config.timezone)
     selection = Selection(celebrities or (), sites or (), since=since, until=until)
     with open_project_index(config) as index:
-        events = hottest(index, selection.to_query(PersonLookup(config), clock, index), clock.now, limit)
-        outlets = kept(index)
+        events = find_hottest(index, selection.to_query(PersonLookup(config), clock, index), clock.now, limit)
+        outlets = load_site_names(index)
         hints = [] if events else list(selection.explain_no_results(index, config))
     if output_format == "table":
         _print_events(events, outlets, clock)

@@ -19,9 +19,9 @@ from aggregator.clusters.coverage.mermaid import mermaid
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.nodes import Exact
 from aggregator.model import Story, to_dict
-from aggregator.search.sites import kept, named
+from aggregator.query.nodes import Exact
+from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -51,7 +51,7 @@ def show_event(
     config = Config.load()
     with open_project_index(config) as index:
         cluster_id, members = _load_members(index, id_or_url.strip())
-        stories = list(named(members, kept(index)))
+        stories = list(add_publishers(members, load_site_names(index)))
     if len(stories) > MAX_STORIES:
         print_message(f"the event has more than {MAX_STORIES} stories; showing the oldest {MAX_STORIES}")
         stories = stories[:MAX_STORIES]

@@ -14,7 +14,7 @@ from aggregator.cli.terminal.output import print_lines, print_message, stdout_co
 from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.operations import Meet
-from aggregator.search.analytics.companions import Companion, Company, company, often
+from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -50,7 +50,7 @@ def list_companions(
     name = " ".join(name_words)
     people = names.require_people(name)
     with open_project_index(config) as index:
-        result = company(index, names.require_ids(name), clock, parse_date_range(since, until, clock), limit)
+        result = find_companions(index, names.require_ids(name), clock, parse_date_range(since, until, clock), limit)
     if output_format != "table":
         print_lines(jsonlines.dump(_to_json(companion, result, names)) for companion in result.companions)
     elif result.companions:
@@ -61,15 +61,15 @@ def list_companions(
         _save_links(names.require_one(name).id, result, names)
 
 
-def _save_links(person_id: str, result: Company, names: PersonLookup) -> None:
-    frequent = tuple(other_id for other_id in often(result) if other_id in names.gazetteer.entries)
+def _save_links(person_id: str, result: CompanionReport, names: PersonLookup) -> None:
+    frequent = tuple(other_id for other_id in frequent_companions(result) if other_id in names.gazetteer.entries)
     if frequent:
         apply_change(Meet(person_id, frequent), "seen together")
     else:
         print_message("nobody appears with this person often enough to be recorded")
 
 
-def _to_json(companion: Companion, result: Company, names: PersonLookup) -> dict[str, object]:
+def _to_json(companion: Companion, result: CompanionReport, names: PersonLookup) -> dict[str, object]:
     counts_by_period = dict(zip(result.periods.names, companion.over, strict=True))
     return {
         "id": companion.id,
@@ -79,7 +79,7 @@ def _to_json(companion: Companion, result: Company, names: PersonLookup) -> dict
     }
 
 
-def _print_table(result: Company, names: PersonLookup, clock: Clock) -> None:
+def _print_table(result: CompanionReport, names: PersonLookup, clock: Clock) -> None:
     table = make_table("person", "stories", "share", "earliest", "latest", "trend", "")
     for companion in result.companions:
         add_row(

@@ -9,9 +9,9 @@ from aggregator.cli.arguments.options import ListFormat, PersonName
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
-from aggregator.index.queries.nodes import Exact, any_of
 from aggregator.model import to_dict
-from aggregator.search.analytics.terms import background, terms
+from aggregator.query.nodes import Exact, any_of
+from aggregator.search.analytics.terms import count_background, find_typical_terms
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
 
@@ -33,7 +33,7 @@ def list_typical_words(
     ids = PersonLookup(config).require_ids(" ".join(name_words))
     query = any_of(Exact("celebrity", person_id) for person_id in ids)
     with open_project_index(config) as index:
-        words = terms(index, query, background(index), limit)
+        words = find_typical_terms(index, query, count_background(index), limit)
     if output_format != "table":
         print_lines(jsonlines.dump(to_dict(word)) for word in words)
     elif words:

@@ -5,13 +5,13 @@ from rich.text import Text
 
 from aggregator.cli import exit_status
 from aggregator.cli.terminal.output import stdout_console
-from aggregator.pipeline.doctor import findings
+from aggregator.pipeline.doctor import run_checks
 from aggregator.text.printable import sanitize
 
 STYLES = {"ok": "green", "warn": "yellow", "bad": "bold red"}
 
 
-def run_checks() -> None:
+def run_doctor() -> None:
     """Check the settings, gazetteer, sites, index, archive and disk space.
 
     Each problem comes with advice. Exits with status 1 if a problem prevents the program from working.
@@ -22,9 +22,9 @@ def run_checks() -> None:
     """
     console = stdout_console()
     has_error = False
-    for finding in findings():
+    for finding in run_checks():
         line = Text(f"{finding.status:<5}", STYLES[finding.status])
-        line.append(f"{finding.check:<11}{sanitize(finding.said)}", "")
+        line.append(f"{finding.check:<11}{sanitize(finding.message)}", "")
         if finding.advice:
             line.append(f"; {sanitize(finding.advice)}", "bold")
         console.print(line)

@@ -16,10 +16,11 @@ from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.queries.nodes import Exact
 from aggregator.operations.takedown.forget import take_down
 from aggregator.operations.takedown.records import Takedown, lift_takedown, load_takedowns
 from aggregator.operations.takedown.target import unblock_pages
+from aggregator.pipeline.crawl import site_names
+from aggregator.query.nodes import Exact
 from aggregator.text import urls
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -96,11 +97,9 @@ def _make_takedown(config: Config, index: Index, target: str, reason: str) -> Ta
 
 def _site_exists(config: Config, index: Index, site: str) -> bool:
     """Whether the site has stories, pages in the page log, or a spider."""
-    if any(True for _ in index.scan(Exact("site", site))) or any(True for _ in index.noted(site)):
+    if any(True for _ in index.scan(Exact("site", site))) or any(True for _ in index.scan_pages(site)):
         return True
-    from aggregator.pipeline.crawl import known_sites  # imports Scrapy
-
-    return site in known_sites(config)
+    return site in site_names(config)
 
 
 def _print_takedowns(index: Index, clock: Clock) -> None:

@@ -10,8 +10,8 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.formatting import format_size
 from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config
-from aggregator.index import upkeep
-from aggregator.pipeline.imports import add as import_stories
+from aggregator.index import maintenance
+from aggregator.pipeline.imports import import_files as import_stories
 from aggregator.text.printable import sanitize
 
 app = typer.Typer(name="index", no_args_is_help=True)
@@ -41,10 +41,10 @@ def migrate(
     """
     config = Config.load()
     if drop_old:
-        print_lines(f"deleted {name}" for name in upkeep.drop_old(config))
+        print_lines(f"deleted {name}" for name in maintenance.drop_old(config))
         return
     with spinner("migrating") as progress:
-        result = upkeep.migrate(config, progress)
+        result = maintenance.migrate_index(config, progress)
     print_lines(f"in use {name}" for name in result.new)
     print_lines(f"kept   {name}" for name in result.left)
     print_message("the old indices are no longer used; delete them with `aggregator index migrate --drop-old`")
@@ -73,8 +73,8 @@ def add(
         for step in import_stories(index, config, files, site):
             total += step.stories
             progress(f"{total:,} stories added")
-            has_errors |= bool(step.fault)
-            if message := step.fault or step.said:
+            has_errors |= bool(step.error)
+            if message := step.error or step.note:
                 print_message(message)
     print_lines([f"{total} stories added"])
     if has_errors:
@@ -92,8 +92,8 @@ def check() -> None:
         aggregator index check
     """
     with spinner("checking") as progress:
-        problems = list(upkeep.check(Config.load(), progress))
-    print_lines(f"{sanitize(problem.said)}; {problem.advice}" for problem in problems)
+        problems = list(maintenance.check_index(Config.load(), progress))
+    print_lines(f"{sanitize(problem.description)}; {problem.advice}" for problem in problems)
     if problems:
         raise typer.Exit(exit_status.ERROR)
     print_lines(["no problems found"])
@@ -108,7 +108,7 @@ def rebuild() -> None:
         aggregator index rebuild
     """
     with spinner("rebuilding") as progress:
-        count = upkeep.embedded(Config.load()).rebuild(progress)
+        count = maintenance.embedded_maintenance(Config.load()).rebuild(progress)
     print_lines([f"rebuilt the full-text index with {count} stories"])
 
 
@@ -124,7 +124,7 @@ def compact() -> None:
         aggregator index compact
     """
     with spinner("compacting") as progress:
-        before, after, is_complete = upkeep.embedded(Config.load()).compact(progress)
+        before, after, is_complete = maintenance.embedded_maintenance(Config.load()).compact(progress)
     print_lines([f"database {format_size(before.record)}, now {format_size(after.record)}"])
     print_lines([f"full-text index {format_size(before.fulltext)}, now {format_size(after.fulltext)}"])
     if not is_complete:
@@ -152,5 +152,5 @@ def copy_index(
         aggregator index copy embedded:var/index https://elastic.example:9200/stories
     """
     with spinner("copying") as progress:
-        counts = upkeep.copy(Config.load(), source, target, progress, is_merged=into_existing)
+        counts = maintenance.copy_index(Config.load(), source, target, progress, merge=into_existing)
     print_lines([f"copied {counts.stories} stories, {counts.pages} pages and {counts.entries} key-value entries"])

@@ -6,7 +6,7 @@ import typer
 from rich.console import Console
 
 from aggregator.archive import quarantine, runs
-from aggregator.archive.quarantine import Unread
+from aggregator.archive.quarantine import QuarantinedPage
 from aggregator.archive.runs import QUARANTINE
 from aggregator.cli.arguments.options import DetailFormat, ListFormat, Verbose, Yes
 from aggregator.cli.terminal import log, progress
@@ -39,7 +39,7 @@ def list_pages(output_format: ListFormat = "table") -> None:
     config = Config.load()
     clock = Clock.of(config.timezone)
     is_empty = True
-    for item in quarantine.unread(config.archive_dir):
+    for item in quarantine.list_pages(config.archive_dir):
         is_empty = False
         if output_format == "table":
             cells = (item.id, format_time(item.page.fetched, clock), item.page.site, item.page.url, item.error)
@@ -92,7 +92,7 @@ def replay_pages(
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)
     folder = config.archive_dir
-    paths = (quarantine.set_apart(folder, ids),) if ids else runs.unlocked(folder, QUARANTINE)
+    paths = (quarantine.move_to_new_file(folder, ids),) if ids else runs.unlocked_files(folder, QUARANTINE)
     if not paths:
         print_message("nothing is in quarantine")
         return
@@ -117,7 +117,7 @@ def drop(ids: Annotated[list[str], typer.Argument(metavar="ID", help=ID_HELP)], 
     print_message(f"{quarantine.drop(folder, ids)} dropped")
 
 
-def _to_json(item: Unread) -> dict[str, object]:
+def _to_json(item: QuarantinedPage) -> dict[str, object]:
     page = item.page
     return {
         "id": item.id,

@@ -23,7 +23,7 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
-from aggregator.pipeline.workers.pool import Explained, Pool
+from aggregator.pipeline.workers.pool import ExplainedStory, ReaderPool
 from aggregator.reading import Note
 from aggregator.reading.files import PageInput
 from aggregator.text.printable import sanitize
@@ -38,14 +38,14 @@ def explain_pages(config: Config, pages: Iterable[PageInput], compare: bool = Fa
     """
     console = stdout_console()
     any_succeeded = False
-    with closing(Pool(config.model_copy(update={"read_processes": 1}))) as pool:  # one page at a time
+    with closing(ReaderPool(config.model_copy(update={"read_processes": 1}))) as pool:  # one page at a time
         for page_input in wait_for_pool(pool, pages):
             any_succeeded |= _explain_page(console, pool, page_input, compare)
             console.print()
     return any_succeeded
 
 
-def _explain_page(console: Console, pool: Pool, page_input: PageInput, compare: bool) -> bool:
+def _explain_page(console: Console, pool: ReaderPool, page_input: PageInput, compare: bool) -> bool:
     console.print(Text(sanitize(str(page_input.id)), "bold reverse"))
     page = page_input.page
     if page is None:
@@ -54,7 +54,7 @@ def _explain_page(console: Console, pool: Pool, page_input: PageInput, compare: 
     console.print(field_table([("url", page.url), ("page", f"{len(page.body)} bytes, status {page.status}")]))
     try:
         result = pool.explain(page).result()
-        baseline = pool.bare(page).result() if compare else None
+        baseline = pool.run_trafilatura(page).result() if compare else None
     except Drop as drop:
         console.print(Text(f"dropped: {drop.reason} ({drop.kind})", "yellow"), Text(sanitize(str(drop))))
         return True
@@ -73,7 +73,7 @@ def _explain_page(console: Console, pool: Pool, page_input: PageInput, compare: 
     return True
 
 
-def _sections(result: Explained) -> Iterator[tuple[str, RenderableType]]:
+def _sections(result: ExplainedStory) -> Iterator[tuple[str, RenderableType]]:
     story = result.story
     yield "extracted", field_table(_extracted_fields(story))
     if result.notes:
@@ -130,7 +130,7 @@ def _people_table(story: Story) -> Table:
     """Each person's mentions, with the rule that recognised them."""
     table = make_table("person", "role", "salience", "position", "text", "rule", "confidence")
     for person in story.people:
-        person_cells = (person.name, person.role, f"{person.salience:.2f}")
+        person_cells: tuple[str, ...] = (person.name, person.role, f"{person.salience:.2f}")
         mentions = [mention for mention in story.mentions if mention.person == person.id]
         if not mentions:
             add_row(table, *person_cells)

@@ -10,8 +10,8 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.model import Story
-from aggregator.pipeline.exports import outcome
-from aggregator.pipeline.workers.pool import Pool
+from aggregator.pipeline.exports import read_result
+from aggregator.pipeline.workers.pool import ReaderPool
 from aggregator.reading.files import PageInput
 
 QUEUED_PAGES_PER_PROCESS = 8  # enough to keep a process busy, few enough to bound memory
@@ -23,7 +23,7 @@ def process_pages(config: Config, pages: Iterable[PageInput]) -> Iterator[dict[s
     Raises BadSetting if the pipeline cannot start.
     """
     pending: deque[tuple[PageInput, Future[Story] | None]] = deque()
-    with closing(Pool(config)) as pool:
+    with closing(ReaderPool(config)) as pool:
         for page_input in wait_for_pool(pool, pages):
             future = pool.submit(page_input.page) if page_input.page else None
             pending.append((page_input, future))
@@ -33,7 +33,7 @@ def process_pages(config: Config, pages: Iterable[PageInput]) -> Iterator[dict[s
             yield _to_record(*pending.popleft())
 
 
-def wait_for_pool(pool: Pool, pages: Iterable[PageInput]) -> Iterator[PageInput]:
+def wait_for_pool(pool: ReaderPool, pages: Iterable[PageInput]) -> Iterator[PageInput]:
     """Pass the pages through, but wait until the pool has started before the first one that needs it.
 
     Raises BadSetting if the pool cannot start.
@@ -48,10 +48,10 @@ def wait_for_pool(pool: Pool, pages: Iterable[PageInput]) -> Iterator[PageInput]
 
 def _to_record(page_input: PageInput, future: Future[Story] | None) -> dict[str, Any]:
     if future is None:
-        return outcome(page_input.id, page_input.url, error=page_input.error)
+        return read_result(page_input.id, page_input.url, error=page_input.error)
     try:
-        return outcome(page_input.id, page_input.url, future.result())
+        return read_result(page_input.id, page_input.url, future.result())
     except Drop as drop:
-        return outcome(page_input.id, page_input.url, drop.read, kind=drop.kind, dropped=drop.reason)
+        return read_result(page_input.id, page_input.url, drop.read, kind=drop.kind, dropped=drop.reason)
     except AggregatorError as error:
-        return outcome(page_input.id, page_input.url, error=str(error))
+        return read_result(page_input.id, page_input.url, error=str(error))

@@ -139,15 +139,15 @@ def _fetch_pages(config: Config, urls: Sequence[str]) -> dict[str, PageInput]:
 
     pages = {url: PageInput(url, url, None, "not fetched: interrupted") for url in urls}
 
-    async def fetch_one(fetch: visit.Ask, url: str) -> None:
+    async def fetch_one(fetch: visit.FetchPage, url: str) -> None:
         try:
             pages[url] = PageInput(url, url, await fetch(url))
-        except visit.NotHad as error:
+        except visit.PageUnavailable as error:
             pages[url] = PageInput(url, url, None, f"not fetched: {error} {url}")
 
-    async def fetch_all(fetch: visit.Ask) -> None:
+    async def fetch_all(fetch: visit.FetchPage) -> None:
         await asyncio.gather(*(fetch_one(fetch, url) for url in pages))
 
     log.start(Console(stderr=True), config.log_level)
-    visit.make(config, [fetch_all])
+    visit.run_visits(config, [fetch_all])
     return pages

@@ -15,10 +15,10 @@ from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.leases.lease import Held
 from aggregator.schedule import queue
 from aggregator.schedule.timing.plan import Plan
 from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
+from aggregator.store.lease import LeaseHeld
 
 
 def run_jobs(
@@ -70,7 +70,7 @@ def _run_one(name: str, index: Index, config: Config, plan: Plan | None, *, show
         return True
     try:
         result = run_job(name, index, config, lambda: datetime.now(UTC), is_due)
-    except Held as already_running:
+    except LeaseHeld as already_running:
         if not quiet:
             print_message(f"{already_running}; skipped")
         return True

@@ -15,7 +15,7 @@ from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.operations.metrics.exporter import serve_metrics
-from aggregator.pipeline.crawl import plan
+from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.runner import JobRunner
 
@@ -42,9 +42,9 @@ def run_scheduler(
     """
     config = Config.load()
     log.start_dated("INFO")
-    sites = plan(config).sites
+    sites = build_plan(config).sites
     runner = JobRunner(config.crawl_limit_s)
-    daemon = Daemon(partial(open_project_index, config), partial(plan, config), runner, config.crawls_at_once)
+    daemon = Daemon(partial(open_project_index, config), partial(build_plan, config), runner, config.crawls_at_once)
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: daemon.stop())
     print_message(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")

@@ -10,11 +10,11 @@ from aggregator.cli.terminal.formatting import add_row, make_table, pluralize
 from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.index.leases.lease import Lease, held
 from aggregator.operations.metrics.lag import Lag
-from aggregator.pipeline.crawl import plan
+from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.job import Job
 from aggregator.schedule.timing.history import JobHistory, JobRecord
+from aggregator.store.lease import Lease, active_leases
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -31,9 +31,9 @@ def show_schedule(output_format: ListFormat = "table") -> None:
     config = Config.load()
     clock = Clock.of(config.timezone)
     with open_project_index(config) as index:
-        jobs = plan(config).jobs(index, clock.now)
+        jobs = build_plan(config).jobs(index, clock.now)
         last_runs = JobHistory(index).all()
-        leases = held(index, clock.now)
+        leases = active_leases(index, clock.now)
     rows = [_to_json(job, last_runs.get(job.name), leases.get(job.name)) for job in jobs]
     if output_format == "table":
         _print_table(rows, clock)
@@ -43,7 +43,7 @@ def show_schedule(output_format: ListFormat = "table") -> None:
 
 def measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
     """How far each job is behind schedule, for the metrics. Raises BadSetting, IndexUnavailable."""
-    return plan(config).lags(index, now)
+    return build_plan(config).lags(index, now)
 
 
 def _to_json(job: Job, last_run: JobRecord | None, lease: Lease | None) -> dict[str, Any]:

@@ -1,19 +1,17 @@
 """`aggregator serve`."""
 
 from contextlib import suppress
-from datetime import datetime
 from functools import partial
 from typing import Annotated
 
 import typer
 
 from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.services.schedule import measure_lags
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
-from aggregator.index import Index
 from aggregator.operations.metrics import MetricsExporter
-from aggregator.operations.metrics.lag import Lag
 from aggregator.people import load
 from aggregator.sites.catalogue import outlet_names
 from aggregator.text.days import Clock
@@ -39,7 +37,7 @@ def serve_web(
     config = Config.load()
     log.start_dated(config.log_level)
     with listening(host, port) as listener, open_project_index(config) as index, suppress(KeyboardInterrupt):
-        metrics = MetricsExporter(index, config.archive_dir, partial(_measure_lags, config))
+        metrics = MetricsExporter(index, config.archive_dir, partial(measure_lags, config))
         outlets = outlet_names(config.spider_modules)
         make_clock = partial(Clock.of, config.timezone)
         service = Desk(config, metrics.index, load(config.people_file), make_clock, names=outlets)
@@ -47,9 +45,3 @@ def serve_web(
         url_host = f"[{host}]" if ":" in host else host
         print_message(f"serving http://{url_host}:{port}/ (press Ctrl-C to stop)")
         server(create(service, metrics)).run([listener])
-
-
-def _measure_lags(config: Config, index: Index, now: datetime) -> tuple[Lag, ...]:
-    from aggregator.cli.services.schedule import measure_lags  # imports Scrapy, which only /metrics needs
-
-    return measure_lags(config, index, now)

@@ -9,6 +9,7 @@ import typer
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
 from aggregator.config import Config
+from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.beat import Beat
 from aggregator.schedule.tasks import Broker, run_worker
 
@@ -44,12 +45,10 @@ def start_beat() -> None:
 
         aggregator beat
     """
-    from aggregator.pipeline.crawl import plan  # imports Scrapy, which a worker doesn't need
-
     config = Config.load()
     log.start_dated("INFO")
-    plan(config)  # report invalid settings now, not inside the loop
-    scheduler = Beat(partial(open_project_index, config), partial(plan, config), Broker(config).send)
+    build_plan(config)  # report invalid settings now, not inside the loop
+    scheduler = Beat(partial(open_project_index, config), partial(build_plan, config), Broker(config).send)
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: scheduler.stop())
     scheduler.run()

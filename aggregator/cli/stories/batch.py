@@ -15,8 +15,8 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
 from aggregator.people import Tagger
-from aggregator.search import Question, Searcher
-from aggregator.search.batch import fill, queries
+from aggregator.search import Searcher, SearchRequest
+from aggregator.search.batch import index_stories, read_queries
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -31,11 +31,11 @@ def run_queries(config: Config, stories_file: str | None, queries_file: str, sea
     names, clock = PersonLookup(config), Clock.of(config.timezone)
     with _open_target_index(config, names, stories_file) as index, _open_input(queries_file, "--queries") as file:
         searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock), clock.now)
-        for request in queries(jsonlines.load(file)):
+        for request in read_queries(jsonlines.load(file)):
             if request.error:
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": request.error})])
                 continue
-            hits = searcher.find(Question(request.query, search)).answer.hits
+            hits = searcher.find(SearchRequest(request.query, search)).answer.hits
             print_lines([jsonlines.dump({"qid": request.qid, "ids": [hit.story.id for hit in hits]})])
 
 
@@ -51,7 +51,7 @@ def _open_target_index(config: Config, names: PersonLookup, stories_file: str | 
         _open_input(stories_file, "--from-jsonl") as file,
         closing(open_index(f"embedded:{Path(folder) / 'index'}")) as index,
     ):
-        count, errors = fill(index, jsonlines.load(file), Tagger(names.gazetteer))
+        count, errors = index_stories(index, jsonlines.load(file), Tagger(names.gazetteer))
         for error in errors:
             print_message(f"skipped: {error}")
         print_message(f"{count} stories")

@@ -18,17 +18,17 @@ from aggregator.cli.arguments.project_index import empty_index_hint, open_projec
 from aggregator.cli.commands import normalize_token
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
-from aggregator.digest import Shelf, Written, file_name, render
-from aggregator.digest.composing import composed, written
-from aggregator.digest.order import Reader
+from aggregator.digest import DigestStore, StoredDigest, file_name, render
+from aggregator.digest.composing import compose_day, load_or_compose
+from aggregator.digest.order import ReaderProfile
 from aggregator.digest.render import FORMATS, SUFFIXES, Format
 from aggregator.errors import BadInput
 from aggregator.text.days import Clock
 from aggregator.text.files import save
-from aggregator.watch import Watch, named
-from aggregator.watch.digests import Digests, everything
-from aggregator.watch.following import followed
-from aggregator.watch.meaning import Meanings
+from aggregator.watch import Watch, get_watch
+from aggregator.watch.digests import DigestService, digest_channels
+from aggregator.watch.following import followed_people
+from aggregator.watch.queries import WatchQueryParser
 
 STDOUT = Path("-")
 UNSUPPORTED_EXTENSIONS = frozenset(("pdf", "doc", "docx", "odt", "rtf", "epub", "csv", "xlsx"))
@@ -114,16 +114,16 @@ def send_digest(
     """
     config = Config.load()
     with open_project_index(config) as index:
-        watch = named(index, watch_name) if watch_name else None
+        watch = get_watch(index, watch_name) if watch_name else None
         channels = _select_channels(config, watch, to)
         if not channels:
             raise BadInput("the digest has no recipients; pass --to CHANNEL, or set DIGEST_TO")
         if watch is None and any(channel.kind == "feed" for channel in channels):
             raise BadInput("only the digest of a watch has a feed; pass --watch NAME")
-        digests = Digests(index, config, datetime.now(UTC))
+        digests = DigestService(index, config, datetime.now(UTC))
         day = digests.clock(watch).day(day_text)
         outcomes = list(digests.send(day, watch, channels, again=again))
-        is_empty = not outcomes and digests.written(day, watch).edition.is_empty
+        is_empty = not outcomes and digests.get_digest(day, watch).edition.is_empty
     if all(channel.kind == "feed" for channel in channels):
         print_message(f"the digest of {day} is in the feed of {watch_name}")
         return
@@ -150,12 +150,12 @@ def write_digest(
     clock, names = Clock.of(config.timezone), PersonLookup(config)
     people = tuple(sorted({person_id for name in celebrities for person_id in names.require_ids(name)}))
     folder = out if out and out != STDOUT and not format_of_file else config.digest_dir
-    store = Shelf(folder, str(clock.zone), people)
+    store = DigestStore(folder, str(clock.zone), people)
     day = clock.day(day_text)
     if clock.span(day)[0] > clock.now:
         raise BadInput(f"{day} is in the future; use --date today, yesterday or an earlier day")
     build = partial(_build_digest, config, names, clock, store, day)
-    stored, already_existed = written(store, day, clock.now, build, anew=again, keeps=out != STDOUT)
+    stored, already_existed = load_or_compose(store, day, clock.now, build, force=again, save=out != STDOUT)
     if already_existed:
         print_message(f"using the existing digest; later stories are in the next one (--again rebuilds {day})")
     text = render(
@@ -172,7 +172,7 @@ def write_digest(
 def _select_channels(config: Config, watch: Watch | None, to: Sequence[str] | None) -> Sequence[Channel]:
     if to:
         return [parse_channel(absolute_channel(channel)) for channel in to]
-    return watch.places if watch else everything(config)
+    return watch.parsed_channels if watch else digest_channels(config)
 
 
 def _format_from_extension(out: Path | None) -> Format | None:
@@ -186,11 +186,11 @@ def _format_from_extension(out: Path | None) -> Format | None:
     return next((candidate for candidate in FORMATS if candidate == name), None)
 
 
-def _build_digest(config: Config, names: PersonLookup, clock: Clock, store: Shelf, day: date) -> Written:
+def _build_digest(config: Config, names: PersonLookup, clock: Clock, store: DigestStore, day: date) -> StoredDigest:
     with open_project_index(config) as index:
-        watched = followed(index, Meanings.by(lambda: names.gazetteer, clock, index))
-        reader = Reader.of(names.gazetteer, watched, hears_rumours=config.digest_rumours)
-        result = composed(
+        watched = followed_people(index, WatchQueryParser.from_gazetteer(lambda: names.gazetteer, clock, index))
+        reader = ReaderProfile.from_gazetteer(names.gazetteer, watched, include_rumours=config.digest_rumours)
+        result = compose_day(
             index, store, day, clock, per_person=config.digest_stories, is_known=names.is_settled, reader=reader
         )
         if result.edition.is_empty and (hint := empty_index_hint(index, config)):

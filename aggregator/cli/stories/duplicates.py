@@ -7,9 +7,9 @@ from typing import Annotated, Any
 import typer
 
 from aggregator.cli.terminal.output import print_lines
-from aggregator.clusters import Told, profile
-from aggregator.clusters.copies import NEAR_DUPLICATE, Text, likeness
-from aggregator.clusters.window import Known, Window, resemblance
+from aggregator.clusters import ClusterInput, profile
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.window import StoryWindow, WindowStory, cosine_similarity
 from aggregator.errors import BadInput
 from aggregator.text import jsonlines
 
@@ -39,21 +39,24 @@ def score(
     print_lines(jsonlines.dump(_score_pair(line, documents)) for line in _read_lines(pairs))
 
 
-def _load_documents(path: Path) -> dict[Any, tuple[Text, Known]]:
+def _load_documents(path: Path) -> dict[Any, tuple[ShingledText, WindowStory]]:
     """Each document's text and weighted keywords, by id. Raises BadInput at the first invalid line."""
     documents = {}
-    window = Window()
+    window = StoryWindow()
     for line in _read_lines(path):
         fields = line.fields
         if fields is None or not isinstance(fields.get("id"), str | int):
             problem = line.error or f"line {line.number} has no id"
             raise BadInput(f"{path}: {problem}; expected {{id, title, text}}")
         title, text = jsonlines.get_text(fields, "title"), jsonlines.get_text(fields, "text")
-        documents[fields["id"]] = Text.of(text), window.add(Told(repr(fields["id"]), profile(title, text)))
+        documents[fields["id"]] = (
+            ShingledText.of(text),
+            window.put(ClusterInput(repr(fields["id"]), profile(title, text))),
+        )
     return documents
 
 
-def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[Text, Known]]) -> dict[str, Any]:
+def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[ShingledText, WindowStory]]) -> dict[str, Any]:
     if line.fields is None:
         return {"line": line.number, "error": line.error}
     ids = {name: line.fields.get(name) for name in ("a", "b")}
@@ -66,7 +69,7 @@ def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[Text, Known]
         return {"line": line.number, **ids, "error": f"{', '.join(unknown)} is not an id in --docs; expected {{a, b}}"}
     text_a, keywords_a = documents[ids["a"]]
     text_b, keywords_b = documents[ids["b"]]
-    similarity = likeness(text_a, text_b, resemblance(keywords_a, keywords_b))
+    similarity = duplicate_probability(text_a, text_b, cosine_similarity(keywords_a, keywords_b))
     return {**ids, "score": round(similarity, 6), "same": similarity >= NEAR_DUPLICATE}
 
 

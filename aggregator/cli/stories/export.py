@@ -137,7 +137,7 @@ def _format_from_extension(out: Path | None) -> ExportFormat:
 
 
 def _make_workbook(stories: Iterable[Story]) -> bytes:
-    content, truncated = build_workbook(map(_convert_times, exports.table(stories)))
+    content, truncated = build_workbook(map(_convert_times, exports.table_rows(stories)))
     if truncated:
         limit = f"Excel's limit of {MAX_CELL_CHARS:,} characters"
         print_message(f"{truncated} cells were truncated to {limit}; export JSON Lines for the full text")
@@ -147,7 +147,7 @@ def _make_workbook(stories: Iterable[Story]) -> bytes:
 def _convert_times(row: list[str]) -> list[str | date]:
     """Convert the time columns to datetimes in UTC, so that a spreadsheet can sort and format them."""
     cells: list[str | date] = [*row]
-    for column, name in enumerate(exports.STORED):
+    for column, name in enumerate(exports.EXPORT_FIELDS):
         is_heading = row[column] == name
         if name in TIME_COLUMNS and row[column] and not is_heading:
             timestamp = parse_iso_datetime(row[column]).replace(tzinfo=None, microsecond=0)

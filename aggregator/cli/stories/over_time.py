@@ -5,8 +5,8 @@ from math import ceil
 
 from aggregator.cli.terminal.output import print_lines, write_stdout
 from aggregator.index import Index
-from aggregator.index.queries.nodes import Between, Node
-from aggregator.search.analytics.timeline import Period, Unit, timeline
+from aggregator.query.nodes import Between, Node
+from aggregator.search.analytics.timeline import Period, Unit, count_over_time
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -17,7 +17,7 @@ def print_histogram(
     index: Index, query: Node, clock: Clock, unit: Unit, date_range: Between, output_format: str
 ) -> None:
     """Print the count for each period, oldest first. Raises BadInput if there are too many periods."""
-    periods = timeline(index, query, clock, unit, date_range)
+    periods = count_over_time(index, query, clock, unit, date_range)
     if output_format == "table":
         print_lines(_bar_chart(periods, unit))
     elif output_format == "csv":

@@ -15,15 +15,15 @@ from aggregator.cli.terminal.formatting import (
     sanitize_fragment,
 )
 from aggregator.cli.terminal.output import stdout_console
-from aggregator.index import Answer, Hit
+from aggregator.index import Hit, IndexResponse
 from aggregator.index.base import FacetField
 from aggregator.index.highlight import END, START
-from aggregator.index.texts.marks import Mark, marks
 from aggregator.model import Story
-from aggregator.search import Finding
-from aggregator.search.analytics.hot_clusters import others
+from aggregator.revisions.marks import Mark, story_marks
+from aggregator.search import SearchResult
+from aggregator.search.analytics.hot_clusters import describe_other_coverage
 from aggregator.search.lookup import outlet_name
-from aggregator.search.nearest import Near
+from aggregator.search.nearest import NearMatches
 from aggregator.search.searcher import Reasons
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -39,7 +39,7 @@ MARK_TEXTS: Mapping[Mark, str] = {
 
 
 def print_results(
-    result: Finding,
+    result: SearchResult,
     clock: Clock,
     names: PersonLookup,
     reasons: Mapping[str, Reasons],
@@ -56,7 +56,7 @@ def print_results(
         for line in _hit_lines(hit, outlets.get(story.site, story.site), clock):
             print_indented(console, line)
         event = result.events.get(story.cluster or "")
-        if event and (other_coverage := others(event)):
+        if event and (other_coverage := describe_other_coverage(event)):
             command = f"aggregator search cluster:{sanitize(event.cluster)}"
             print_indented(console, Text(f"and {other_coverage}: {command}", "green"))
         if components := reasons.get(story.id):
@@ -71,16 +71,16 @@ def print_results(
     console.print(format_total(result.answer, one_per_event=one_per_event), soft_wrap=True)
 
 
-def format_near_matches(matches: Near, clock: Clock) -> Iterator[str]:
+def format_near_matches(matches: NearMatches, clock: Clock) -> Iterator[str]:
     """Lines that list the closest stories for a query without results."""
-    yield f"no exact matches. {matches.told}"
+    yield f"no exact matches. {matches.note}"
     for hit in matches.answer.hits:
         story = hit.story
         heading = sanitize(f"{story.title} · {story.site} · {format_published(story, clock)}")
         yield f"  {heading}\n  {sanitize(story.url)}"
 
 
-def format_facets(answer: Answer, names: PersonLookup) -> Iterator[str]:
+def format_facets(answer: IndexResponse, names: PersonLookup) -> Iterator[str]:
     """One line per facet that has counts. The ids of people and outlets are replaced by their names."""
     names_in_hits = {person.id: person.name for hit in answer.hits for person in hit.story.people}
 
@@ -95,7 +95,7 @@ def format_facets(answer: Answer, names: PersonLookup) -> Iterator[str]:
             yield f"{facet.field}: {', '.join(counts)}"
 
 
-def format_total(answer: Answer, *, one_per_event: bool = False) -> str:
+def format_total(answer: IndexResponse, *, one_per_event: bool = False) -> str:
     """The number of matching stories, and the option that shows the next page."""
     line = pluralize(answer.total, "story", "stories")
     if one_per_event:
@@ -133,7 +133,7 @@ def _metadata_line(story: Story, outlet: str, clock: Clock) -> Text:
     if story.duplicate_of:
         parts.append(f"{story.duplicate_kind} of {story.duplicate_of}")
     line = Text(sanitize(" · ".join(parts)), "dim")
-    for mark in marks(story):
+    for mark in story_marks(story):
         line.append(f" · {MARK_TEXTS[mark]}", "bold red")
     return line
 

@@ -10,8 +10,8 @@ from rich.console import Console
 from rich.text import Text
 
 from aggregator.cli.terminal.formatting import format_time, sanitize_fragment
-from aggregator.index.texts.worddiff import Op, Piece, diff
 from aggregator.model import Edit, Revision, Story, to_dict
+from aggregator.revisions.worddiff import DiffSegment, Op, diff
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 
@@ -71,7 +71,7 @@ def _revision_pairs(story: Story) -> Iterator[tuple[Revision, Revision, Edit | N
         yield before, after, edits.get(after.number)
 
 
-def _render_diff(pieces: tuple[Piece, ...], use_colour: bool) -> Text:
+def _render_diff(pieces: tuple[DiffSegment, ...], use_colour: bool) -> Text:
     rendered = Text()
     for position, piece in enumerate(pieces):
         if piece.op == "same":

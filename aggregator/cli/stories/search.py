@@ -20,13 +20,13 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import FacetField
-from aggregator.index.queries.nodes import Everything, Words
 from aggregator.pipeline import exports
-from aggregator.search import Finding, Question, Searcher
+from aggregator.query.nodes import Everything, Words
+from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
-from aggregator.search.lookup import speaker
-from aggregator.search.searcher import Reasons, explained
-from aggregator.search.sites import kept
+from aggregator.search.lookup import build_describer
+from aggregator.search.searcher import Reasons, explain_scores
+from aggregator.search.sites import load_site_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -128,7 +128,7 @@ def search_stories(
         sort=sort or default_sort,
         limit=limit,
         after=page_after,
-        folded=not all_copies,
+        deduplicated=not all_copies,
         facets=FACETS if facets else (),
         highlighted=output_format == "table",
     )
@@ -140,7 +140,7 @@ def search_stories(
     is_row_format = output_format in ("jsonl", "csv")
     with open_project_index(config) as index:
         searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock, index), clock.now)
-        question = Question(
+        question = SearchRequest(
             query,
             replace(request, query=selection.to_query(names, clock, index)),
             is_literal=literal,
@@ -154,8 +154,8 @@ def search_stories(
             date_range = parse_date_range(since, until, clock)
             print_histogram(index, result.search.query, clock, over, date_range, output_format)
         else:
-            reasons = explained(index, result) if explain else {}
-            _print_result(result, output_format, clock, names, reasons, kept(index))
+            reasons = explain_scores(index, result) if explain else {}
+            _print_result(result, output_format, clock, names, reasons, load_site_names(index))
         if not result.answer.total:
             for line in _no_results_messages(result, index, query, selection, config, names):
                 print_message(line)
@@ -167,11 +167,11 @@ def search_stories(
 def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, request: Search) -> None:
     if queries_file is None:
         raise BadInput("--from-jsonl requires --queries FILE")
-    hide_duplicates = request.folded and stories_file is None
-    run_queries(config, stories_file, queries_file, replace(request, folded=hide_duplicates, facets=()))
+    hide_duplicates = request.deduplicated and stories_file is None
+    run_queries(config, stories_file, queries_file, replace(request, deduplicated=hide_duplicates, facets=()))
 
 
-def _query_notes(result: Finding, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
+def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
     """How the query was interpreted: the aliases in it, any warnings, and a paraphrase if it is not just words."""
     for alias in result.understood.chips:
         people = [name for _, name in alias.people]
@@ -182,11 +182,11 @@ def _query_notes(result: Finding, clock: Clock, names: PersonLookup, index: Inde
             yield f"{alias.text!r} is {listed}; use --literal to search for the words only."
     yield from result.notes
     if not isinstance(result.parsed, Words | Everything):
-        yield speaker(clock, names.display_name, index).sentence(result.parsed, result.understood.chips)
+        yield build_describer(clock, names.display_name, index).sentence(result.parsed, result.understood.chips)
 
 
 def _print_result(
-    result: Finding,
+    result: SearchResult,
     output_format: SearchFormat,
     clock: Clock,
     names: PersonLookup,
@@ -206,10 +206,13 @@ def _print_result(
     print_message(format_total(result.answer))
 
 
-def _result_to_json(result: Finding, reasons: Mapping[str, Reasons]) -> dict[str, object]:
+def _result_to_json(result: SearchResult, reasons: Mapping[str, Reasons]) -> dict[str, object]:
     near = None
     if result.near:
-        near = {"told": result.near.told, "stories": [exports.record(hit.story) for hit in result.near.answer.hits]}
+        near = {
+            "told": result.near.note,
+            "stories": [exports.story_to_dict(hit.story) for hit in result.near.answer.hits],
+        }
     return {
         "total": result.answer.total,
         "next": result.answer.next,
@@ -224,8 +227,8 @@ def _result_to_json(result: Finding, reasons: Mapping[str, Reasons]) -> dict[str
     }
 
 
-def _hit_to_json(hit: Hit, result: Finding, reasons: Mapping[str, Reasons]) -> dict[str, object]:
-    fields = exports.record(hit.story) | {"score": hit.score}
+def _hit_to_json(hit: Hit, result: SearchResult, reasons: Mapping[str, Reasons]) -> dict[str, object]:
+    fields = exports.story_to_dict(hit.story) | {"score": hit.score}
     if event := result.events.get(hit.story.cluster or ""):
         fields["event"] = {"stories": event.stories, "sites": event.sites}
     if hit.story.id in reasons:
@@ -234,7 +237,7 @@ def _hit_to_json(hit: Hit, result: Finding, reasons: Mapping[str, Reasons]) -> d
 
 
 def _no_results_messages(
-    result: Finding, index: Index, query: str, selection: Selection, config: Config, names: PersonLookup
+    result: SearchResult, index: Index, query: str, selection: Selection, config: Config, names: PersonLookup
 ) -> Iterator[str]:
     if hint := empty_index_hint(index, config):
         yield hint

@@ -13,8 +13,8 @@ from aggregator.cli.stories.results import format_facets
 from aggregator.cli.terminal.formatting import field_table, format_size, format_time
 from aggregator.cli.terminal.output import print_lines, stdout_console
 from aggregator.config import Config
-from aggregator.index import Answer, Search
-from aggregator.index.base import Counts
+from aggregator.index import IndexResponse, Search
+from aggregator.index.base import IndexCounts
 from aggregator.model import to_dict
 from aggregator.people.gazetteer.version import told, version
 from aggregator.text import jsonlines
@@ -37,8 +37,8 @@ def show_stats(
     names = PersonLookup(config)
     with open_project_index(config) as index:
         counts = index.counts()
-        answer = index.search(Search(sort="newest", limit=1, folded=False, facets=("site", "celebrity")))
-    files_by_state = {state: archive.files(config.archive_dir, state) for state in (INCOMING, DONE, QUARANTINE)}
+        answer = index.search(Search(sort="newest", limit=1, deduplicated=False, facets=("site", "celebrity")))
+    files_by_state = {state: archive.list_files(config.archive_dir, state) for state in (INCOMING, DONE, QUARANTINE)}
     run_counts = {state: len(files) for state, files in files_by_state.items()}
     all_runs = [(archive.run_name(path), state) for state, files in files_by_state.items() for path in files]
     recent_runs = sorted(all_runs, reverse=True)[:runs]
@@ -62,7 +62,7 @@ def show_stats(
     print_lines([f"gazetteer {told(names.gazetteer)}"])
 
 
-def _print_index_stats(config: Config, counts: Counts, answer: Answer, names: PersonLookup) -> None:
+def _print_index_stats(config: Config, counts: IndexCounts, answer: IndexResponse, names: PersonLookup) -> None:
     fields = {
         "stories": str(counts.stories),
         "duplicates": str(counts.duplicates),

@@ -23,7 +23,7 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.index.pagelog import story_at
-from aggregator.model import Story, TaggedName, TaggedPerson, to_dict
+from aggregator.model import Story, TaggedPerson, UnlinkedName, to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -110,7 +110,7 @@ def _metadata(story: Story, clock: Clock) -> Iterator[tuple[str, str]]:
     yield "joined", story.joined
 
 
-def _format_people(people: Iterable[TaggedPerson | TaggedName]) -> str:
+def _format_people(people: Iterable[TaggedPerson | UnlinkedName]) -> str:
     return ", ".join(f"{person.name} ({person.role}, {person.salience:.2f})" for person in people)
 
 

@@ -13,8 +13,7 @@ from aggregator.cli.terminal.formatting import add_row, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.model import to_dict
-from aggregator.search.analytics.trending import Trending
-from aggregator.search.analytics.trending import trending as find_trending
+from aggregator.search.analytics.trending import Trending, find_trending
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 

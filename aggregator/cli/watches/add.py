@@ -14,13 +14,13 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.search.lookup import speaker
+from aggregator.search.lookup import build_describer
 from aggregator.text.days import Clock
-from aggregator.watch import Meanings, Pace, Watch, store
-from aggregator.watch.doubts import doubts
-from aggregator.watch.feed import path as feed_path
-from aggregator.watch.rehearsal import last_week
-from aggregator.watch.watch import distinct
+from aggregator.watch import Pace, Watch, WatchQueryParser, store
+from aggregator.watch.backtest import backtest_last_week
+from aggregator.watch.feed import feed_path
+from aggregator.watch.query_warnings import query_warnings
+from aggregator.watch.watch import normalise_channels
 
 DEFAULT_PACE = "15m"
 
@@ -63,7 +63,7 @@ def add_command(
     watch = build_watch(config, now, name, query, channels, pace, quiet, timezone)
     with open_project_index(config) as index:
         _explain_query(watch, config, now, index)
-        secret = store.add(index, watch)
+        secret = store.add_watch(index, watch)
     if "feed" in watch.channels:
         print_message(f"its feed: {config.web_address.rstrip('/')}{feed_path(secret)}, served by `aggregator serve`")
     print_message(f"created watch {name}; send a test message with `aggregator watch test {name}`")
@@ -82,7 +82,7 @@ def build_watch(
 ) -> Watch:
     """A validated watch that is not stored yet. Raises AggregatorError."""
     unchecked_pace = cast("Pace", pace or DEFAULT_PACE)
-    watch = Watch(name, query, distinct(to), now, unchecked_pace, quiet or "", timezone or config.timezone)
+    watch = Watch(name, query, normalise_channels(to), now, unchecked_pace, quiet or "", timezone or config.timezone)
     return _validate(watch, config, now)
 
 
@@ -108,7 +108,7 @@ def change_command(
         if query and query != watch.query:
             watch = replace(watch, query=query, since=now)
         if to:
-            watch = replace(watch, channels=distinct([absolute_channel(channel) for channel in to]))
+            watch = replace(watch, channels=normalise_channels([absolute_channel(channel) for channel in to]))
         if pace:
             watch = replace(watch, pace=cast("Pace", pace))
         if quiet is not None:
@@ -118,7 +118,7 @@ def change_command(
         return _validate(watch, config, now)
 
     with open_project_index(config) as index:
-        changed = store.change(index, name, apply_options)
+        changed = store.update_watch(index, name, apply_options)
         if query:
             _explain_query(changed, config, now, index)
     print_message(f"updated watch {name}")
@@ -126,18 +126,18 @@ def change_command(
 
 def _validate(watch: Watch, config: Config, now: datetime) -> Watch:
     """Raises AggregatorError for an invalid field or query, or for a channel that the settings don't allow."""
-    watch = watch.checked()
-    Meanings.of(config, now).read(watch.query)
-    Sender(config).check(watch.places)
+    watch = watch.validated()
+    WatchQueryParser.from_config(config, now).parse(watch.query)
+    Sender(config).check(watch.parsed_channels)
     return watch
 
 
 def _explain_query(watch: Watch, config: Config, now: datetime, index: Index) -> None:
     """Print how the query is interpreted, and what it would have matched last week. Raises BadInput."""
-    parser = Meanings.of(config, now, index)
-    query = parser.read(watch.query)
-    describer = speaker(Clock(watch.zone, now), PersonLookup(config).display_name, index)
+    parser = WatchQueryParser.from_config(config, now, index)
+    query = parser.parse(watch.query)
+    describer = build_describer(Clock(watch.zone, now), PersonLookup(config).display_name, index)
     paraphrase = describer.sentence(query.parsed, query.chips)
-    for note in (*query.notes, paraphrase, *doubts(index, query, parser.gazetteer, now)):
+    for note in (*query.notes, paraphrase, *query_warnings(index, query, parser.gazetteer, now)):
         print_message(f"note: {note}")
-    print_message(str(last_week(index, query.node, now)))
+    print_message(str(backtest_last_week(index, query.node, now)))

@@ -18,7 +18,7 @@ from aggregator.people.spelling.fold import key
 from aggregator.text import tables
 from aggregator.text.wordlists import read_sections
 from aggregator.watch import Watch, store
-from aggregator.watch.watch import LONGEST_NAME
+from aggregator.watch.watch import MAX_NAME_CHARS
 
 COLUMNS = read_sections(Path(__file__).with_name("columns.txt"))  # the accepted headings of each column
 _CHANNEL_SEPARATOR = re.compile(r";|,\s")
@@ -42,7 +42,7 @@ def import_watches(
         for row in tables.read_table(file, COLUMNS, ("query",), print_message):
             try:
                 watch = _watch_from_row(row, config, now)
-                store.add(index, watch)
+                store.add_watch(index, watch)
                 print_lines([watch.name])
             except AggregatorError as error:
                 print_message(f"line {row.line}: {row.error or error}")
@@ -61,4 +61,4 @@ def _watch_from_row(row: tables.Row, config: Config, now: datetime) -> Watch:
 
 def _slugify(text: str) -> str:
     words = re.findall("[a-z0-9]+", key(text))  # in lower case, without accents
-    return "-".join(words)[:LONGEST_NAME].strip("-")
+    return "-".join(words)[:MAX_NAME_CHARS].strip("-")

@@ -12,9 +12,9 @@ from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message, sanitize_lines
 from aggregator.cli.watches.add import WatchName
 from aggregator.config import Config
-from aggregator.watch import rounds, store
+from aggregator.watch import checks, store
 from aggregator.watch.bulletin import Bulletin
-from aggregator.watch.printed import printed
+from aggregator.watch.rendering import render_bulletin
 
 
 def check_command(
@@ -36,10 +36,10 @@ def check_command(
     config, now = Config.load(), datetime.now(UTC)
     with open_project_index(config) as index:
         if dry_run:
-            for message in rounds.preview(index, config, now, names or ()):
+            for message in checks.preview(index, config, now, names or ()):
                 print_lines([f"Subject: {sanitize_lines(message.subject)}", "", sanitize_lines(message.text)])
             return
-        report = rounds.check(index, config, now, names or ())
+        report = checks.check_watches(index, config, now, names or ())
     print_message(
         f"watches: {report.watches}; new events: {report.told}; delivered: {report.delivered}; failed: "
         f"{report.failed}; in quiet hours: {report.waiting}; handled by another process: {report.busy}"
@@ -63,11 +63,11 @@ def send_test_message(name: WatchName) -> None:
     """
     config, now = Config.load(), datetime.now(UTC)
     with open_project_index(config) as index:
-        watch = store.named(index, name)
-        signing_key = store.keys(index, name)
-    message = printed(Bulletin(name, 0, now, (), is_test=True), config.web_address)
+        watch = store.get_watch(index, name)
+        signing_key = store.signing_keys(index, name)
+    message = render_bulletin(Bulletin(name, 0, now, (), is_test=True), config.web_address)
     has_failure = False
-    for channel in watch.places:
+    for channel in watch.parsed_channels:
         try:
             Sender(config).send(message, channel, signing_key(channel.text), now)
             print_message(f"sent to {channel.display_name}")

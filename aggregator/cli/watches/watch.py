@@ -18,9 +18,9 @@ from aggregator.model import from_dict, to_dict
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, store
-from aggregator.watch.feed import path as feed_path
-from aggregator.watch.ledger import Ledger, latest, parked, read
-from aggregator.watch.store import ALERT
+from aggregator.watch.feed import feed_path
+from aggregator.watch.state import WatchState, last_bulletin_times, load_bulletins, suspended_channels
+from aggregator.watch.store import ALERT_KIND
 
 MAX_RECENT_MESSAGES = 10
 
@@ -47,9 +47,9 @@ def list_command(output_format: ListFormat = "table") -> None:
     """
     config = Config.load()
     with open_project_index(config) as index:
-        watches = store.watches(index)
-        suspended = list(parked(index))
-        last_messages = latest(index)
+        watches = store.list_watches(index)
+        suspended = list(suspended_channels(index))
+        last_messages = last_bulletin_times(index)
     if output_format != "table":
         print_lines(jsonlines.dump(to_dict(watch)) for watch in watches)
     elif watches:
@@ -70,7 +70,7 @@ def show(name: WatchName) -> None:
     """
     config = Config.load()
     with open_project_index(config) as index:
-        print_lines([jsonlines.dump(_to_json(index, store.named(index, name), config.web_address))])
+        print_lines([jsonlines.dump(_to_json(index, store.get_watch(index, name), config.web_address))])
 
 
 @app.command("keys")
@@ -82,9 +82,9 @@ def show_keys(name: WatchName) -> None:
         aggregator watch keys harbour
     """
     with open_project_index(Config.load()) as index:
-        watch = store.named(index, name)
-        signing_key = store.keys(index, name)
-    webhooks = (channel for channel in watch.places if channel.kind == "webhook")
+        watch = store.get_watch(index, name)
+        signing_key = store.signing_keys(index, name)
+    webhooks = (channel for channel in watch.parsed_channels if channel.kind == "webhook")
     print_lines(f"{signing_key(webhook.text)}  {webhook.display_name}" for webhook in webhooks)
 
 
@@ -97,7 +97,7 @@ def pause(name: WatchName) -> None:
         aggregator watch pause harbour
     """
     with open_project_index(Config.load()) as index:
-        store.pause(index, name)
+        store.pause_watch(index, name)
     print_message(f"paused watch {name}")
 
 
@@ -110,7 +110,7 @@ def resume(name: WatchName) -> None:
         aggregator watch resume harbour
     """
     with open_project_index(Config.load()) as index:
-        store.resume(index, name, datetime.now(UTC))
+        store.resume_watch(index, name, datetime.now(UTC))
     print_message(f"resumed watch {name}")
 
 
@@ -123,7 +123,7 @@ def remove(name: WatchName) -> None:
         aggregator watch remove harbour
     """
     with open_project_index(Config.load()) as index:
-        store.remove(index, name)
+        store.remove_watch(index, name)
     print_message(f"removed watch {name}")
 
 
@@ -132,18 +132,18 @@ def _print_table(watches: Iterable[Watch], last_messages: Mapping[str, datetime]
     for watch in watches:
         pace = f"{watch.pace} (paused)" if watch.is_paused else watch.pace
         last_message = format_time(last_messages[watch.name], clock) if watch.name in last_messages else "none yet"
-        channels = ", ".join(channel.display_name for channel in watch.places)
+        channels = ", ".join(channel.display_name for channel in watch.parsed_channels)
         add_row(table, watch.name, watch.query, pace, watch.quiet, last_message, channels)
     stdout_console().print(table)
 
 
 def _to_json(index: Index, watch: Watch, web_address: str) -> dict[str, object]:
-    entry = index.entry(ALERT, watch.name)
-    state = from_dict(Ledger, entry.value) if entry else Ledger()
-    messages = [slot.outgoing for slot in read(index, watch.name)][-MAX_RECENT_MESSAGES:]
+    entry = index.get_entry(ALERT_KIND, watch.name)
+    state = from_dict(WatchState, entry.value) if entry else WatchState()
+    messages = [slot.outgoing for slot in load_bulletins(index, watch.name)][-MAX_RECENT_MESSAGES:]
     feed_url = None
     if "feed" in watch.channels:
-        feed_url = web_address.rstrip("/") + feed_path(store.secret(index, watch.name))
+        feed_url = web_address.rstrip("/") + feed_path(store.get_secret(index, watch.name))
     return {
         **to_dict(watch),
         "feed": feed_url,

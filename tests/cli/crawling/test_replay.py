@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import Archive, leftovers, run_name
+from aggregator.archive.runs import ArchiveWriter, run_name, unfinished_files
 from aggregator.model import Page
 from tests import newsroom
 from tests.cli.conftest import Command, stories
@@ -18,7 +18,7 @@ def left(home: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The file of a run that was cut off, with one page in it; read by a stage that takes every page."""
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
-    run = Archive(home / "archive")
+    run = ArchiveWriter(home / "archive")
     run.write(Page("https://news.example/quill", b"<html><body><p>Odalys wrote a book.</p></body></html>", "news", NOW))
     run.close(is_done=False)
     return run.path
@@ -32,7 +32,7 @@ def test_without_leftovers_there_is_nothing_to_replay(run: Command) -> None:
 def test_what_was_cut_off_is_finished(run: Command, home: Path, left: Path) -> None:
     ended = run("replay")
     assert ended.status == 0, ended.err
-    assert leftovers(home / "archive") == ()
+    assert unfinished_files(home / "archive") == ()
     assert [story["title"] for story in run("export").records] == ["quill"]
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from aggregator.attribution import Attributor, load
 from aggregator.cli.events import show
-from aggregator.index.queries.nodes import Exact
 from aggregator.model import Story
+from aggregator.query.nodes import Exact
 from tests.cli.conftest import Command
 from tests.clusters.coverage.clusters import story
 
@@ -16,11 +16,11 @@ FIRST = "People had it first, at 12:00; quaystreet credits it"
 RETOLD = "Odalys Merrowick rowed across the lake of Ober, PEOPLE reports."
 
 
-class Shelf:
+class FakeIndex:
     """An index in which stories have their clusters, as far as the command asks it."""
 
-    def entry(self, kind: str, key: str) -> None:
-        """Nothing is in the register."""
+    def get_entry(self, kind: str, key: str) -> None:
+        """The key-value store is empty."""
 
     def __init__(self, stories: Sequence[Story]) -> None:
         self._stories = stories
@@ -41,7 +41,7 @@ def stored(monkeypatch: pytest.MonkeyPatch) -> Sequence[Story]:
     second = story("https://www.quaystreet.example/lake", "\x1b[31mRowing", RETOLD, attributor, seen=60, dated=50)
     lake = [replace(one, cluster=first.id) for one in (first, second)]
     alone = story("https://a.example/", "Alone", OWN)
-    monkeypatch.setattr(show, "opened", lambda _: nullcontext(Shelf([*lake, alone])))
+    monkeypatch.setattr(show, "open_project_index", lambda _: nullcontext(FakeIndex([*lake, alone])))
     return [*lake, alone]
 
 
@@ -53,8 +53,8 @@ def test_a_cluster_is_shown_as_a_timeline_with_a_part_and_a_reason_for_each_stor
     title, origin, firsts, _, head, one, other = ended.out.splitlines()
     assert title == "Odalys Merrowick rows"
     assert origin == FIRST
-    assert firsts == "seen first: quaystreet; first by its own date: People"
-    assert head.split() == ["dated", "seen", "outlet", "part", "why", "new"]
+    assert firsts == "earliest fetched: quaystreet; earliest by its own date: People"
+    assert head.split() == ["published", "fetched", "outlet", "role", "reason", "adds"]
     assert one.startswith("2026-11-20 12:00  2026-11-20 13:30  People")
     assert "broke" in one
     assert "repeats" in other

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import INCOMING, QUARANTINE, Archive
+from aggregator.archive.runs import INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.config import Config
-from aggregator.line import doctor
 from aggregator.model import Page
+from aggregator.pipeline import doctor
 from tests.cli.conftest import Command
 
 Usage = namedtuple("Usage", "total used free")
@@ -45,7 +45,7 @@ def test_the_shipped_contact_is_that_of_the_settings(monkeypatch: pytest.MonkeyP
 
 def test_leftovers_and_quarantine_are_told_with_the_command_that_mends_them(run: Command, home: Path) -> None:
     for part in (INCOMING, QUARANTINE):
-        archive = Archive(home / "archive", part)
+        archive = ArchiveWriter(home / "archive", part)
         archive.write(PAGE)
         archive.close(is_done=False)
     said = lines(run("doctor").out)

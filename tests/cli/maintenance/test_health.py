@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from aggregator.operations.accounts import add
-from aggregator.operations.tally import Tally
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import record_crawl
 from tests.cli.conftest import Command
 from tests.newsroom import fill, story
 from tests.operations.health.conftest import NOW, WELL, refused
@@ -18,7 +18,7 @@ from tests.operations.health.conftest import NOW, WELL, refused
 def ill(home: Path) -> Path:
     index = open_index(f"embedded:{home / 'index'}")
     for _ in range(2):
-        add(index, "quaystreet\x1b[2J", refused("robots"), NOW)
+        record_crawl(index, "quaystreet\x1b[2J", refused("robots"), NOW)
     index.close()
     return home
 
@@ -49,7 +49,7 @@ def test_it_is_told_when_asked_to(run: Command, ill: Path, monkeypatch: pytest.M
 def test_what_has_healed_is_shown_by_request(run: Command, ill: Path) -> None:
     run("health")
     index = open_index(f"embedded:{ill / 'index'}")
-    add(index, "quaystreet\x1b[2J", WELL, NOW)
+    record_crawl(index, "quaystreet\x1b[2J", WELL, NOW)
     index.close()
     assert run("health").status == 0
     (row,) = run("health", "--all", "--format", "json").records
@@ -58,7 +58,7 @@ def test_what_has_healed_is_shown_by_request(run: Command, ill: Path) -> None:
 
 def test_a_first_failure_is_told_and_is_no_incident(run: Command, home: Path) -> None:
     index = open_index(f"embedded:{home / 'index'}")
-    add(index, "quaystreet", Tally(discovery_failed=Counter({"timeout": 1})), datetime.now(UTC))
+    record_crawl(index, "quaystreet", CrawlCounts(discovery_failed=Counter({"timeout": 1})), datetime.now(UTC))
     index.close()
     ended = run("health")
     assert ended.status == 0

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.line.exported import STORED
-from aggregator.line.records import written_in
+from aggregator.people.spelling.language import detect_language
+from aggregator.pipeline.exports import EXPORT_FIELDS
 from tests.cli.conftest import Command
 
 OTHERS = (  # as other programs write them
@@ -32,7 +32,7 @@ def test_records_of_another_program_are_stories(run: Command, home: Path) -> Non
     assert "record 3: it has no url" in added.err
     assert "record 4: line 4 is not JSON" in added.err
     (record,) = run("export").records
-    assert tuple(record) == STORED
+    assert tuple(record) == EXPORT_FIELDS
     assert (record["site"], record["authors"]) == ("quay", ["Perpetua Lindgarth", "Ada Marsh"])
     assert record["published"] == "2026-11-05T00:00:00Z"
     assert {person["name"] for person in record["people"]} == {"Odalys Merrowick", "Tavian Brightwater"}
@@ -103,4 +103,4 @@ def test_a_word_is_no_address(run: Command, home: Path) -> None:
     ],
 )
 def test_the_language_of_a_record_is_found_if_its_words_are_clear(text: str, language: str | None) -> None:
-    assert written_in(text) == language
+    assert detect_language(text) == language

@@ -1,3 +1,4 @@
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -33,7 +34,7 @@ def test_a_site_that_reads_worse_is_told_with_status_3(run: Command, drifted: Pa
     assert ended.status == 3
     assert "8 (40)" in ended.out
     assert "byline 0%, was 100%" in ended.out
-    assert "1 of 1 sites read worse" in ended.err
+    assert "worse for 1 of 1 sites" in ended.err
 
 
 def test_quality_as_json_has_the_numbers(run: Command, drifted: Path) -> None:
@@ -63,3 +64,15 @@ def test_the_doctor_names_the_sites_that_read_worse(run: Command, drifted: Path)
     assert line.startswith("warn")
     assert "quaystreet" in line
     assert "run `aggregator quality`" in line
+
+
+def test_doubtful_bodies_are_counted_per_site(run: Command, home: Path) -> None:
+    fetched = NOON - timedelta(hours=1)
+    doubtful = [replace(story(f"doubt{number}", fetched=fetched), body_doubt="much shorter") for number in range(3)]
+    with closing(open_index(f"embedded:{home / 'index'}")) as index:
+        index.put([*doubtful, story(fetched=fetched), story(site="harbourpost", fetched=fetched)])
+    with time_machine.travel(NOON, tick=False):
+        heading, *rows = run("quality").out.splitlines()
+    start = heading.index("doubtful bodies")
+    counts = {row.split()[0]: row[start : start + len("doubtful bodies")].strip() for row in rows}
+    assert counts == {"quaystreet": "3 (0)", "harbourpost": "0 (0)"}

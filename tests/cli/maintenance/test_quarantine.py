@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, QUARANTINE, Archive
+from aggregator.archive.runs import DONE, QUARANTINE, ArchiveWriter
 from aggregator.model import Page
 from tests.cli.conftest import Command
 
@@ -19,7 +19,7 @@ def kept(home: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """A quarantine of two pages; the stage that reads them now takes the second only."""
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
-    run = Archive(home / "archive", QUARANTINE)
+    run = ArchiveWriter(home / "archive", QUARANTINE)
     run.write(Page("https://news.example/bad", b"<p>FAIL</p>" + HOSTILE, "news", NOW), "reading failed \x1b[2J oh")
     run.write(Page("https://news.example/good", b"<html><p>Good at last.</p></html>", "news", NOW), "took too long")
     run.close(is_done=False)
@@ -66,7 +66,7 @@ def test_one_page_is_replayed_and_the_other_stays(run: Command, kept: Path) -> N
     assert run("quarantine", "replay", before["good"]).status == 0
     assert [story["title"] for story in run("export").records] == ["good"]
     assert ids(run) == {"bad": before["bad"]}
-    assert len(runs.files(kept / "archive", DONE)) == 1
+    assert len(runs.list_files(kept / "archive", DONE)) == 1
 
 
 def test_what_fails_again_is_back_under_its_id(run: Command, kept: Path) -> None:

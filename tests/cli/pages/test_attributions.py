@@ -35,6 +35,6 @@ def test_a_page_that_is_read_says_whom_it_credits(run: Command, home: Path) -> N
     (read,) = run("read", "--format", "jsonl", str(page)).records
     (one,) = read["attributions"]
     assert (one["outlet"], one["field"], read["body"][one["start"] : one["end"]]) == ("Us Weekly", "body", "Us Weekly")
-    told = run("read", str(page)).out
-    assert "attributions" in told
-    assert "Us Weekly" in told.partition("attributions")[2].partition("opened a small bakery in the")[0]
+    out = run("read", str(page)).out
+    assert "credits" in out
+    assert "Us Weekly" in out.partition("credits")[2].partition("opened a small bakery in the")[0]

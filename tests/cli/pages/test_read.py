@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.line.exported import READ
+from aggregator.pipeline.exports import READ_FIELDS
 from aggregator.spiders import visit
 from tests.cli.conftest import Command
 
@@ -50,7 +50,7 @@ def manifest(*lines: object) -> bytes:
 def test_a_file_gives_one_line_with_the_fields_of_the_contract(run: Command, pages: Path) -> None:
     name = str(pages / "story.html")
     (read,) = run("read", "--format", "jsonl", "--url", URL, name).records
-    assert tuple(read) == READ
+    assert tuple(read) == READ_FIELDS
     assert (read["id"], read["url"], read["canonical_url"], read["kind"]) == (name, URL, URL, "story")
     assert (read["dropped"], read["error"], read["title"]) == (None, None, "Odalys Merrowick opens a bakery")
     assert (read["authors"], read["language"]) == (["Perpetua Lindgarth"], "en")

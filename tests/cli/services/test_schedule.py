@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from aggregator.index.leases.holder import Holder
-from aggregator.index.leases.lease import Leases
-from aggregator.schedule.timing.past import Pasts
+from aggregator.schedule.timing.history import JobHistory
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.lease import LeaseManager
 from tests.cli.conftest import Command
 
 
@@ -38,7 +38,7 @@ def test_what_is_due_is_due_now(run: Command) -> None:
 
 def test_a_job_that_was_cut_off_once_is_told_so(run: Command, home: Path) -> None:
     index = open_index(f"embedded:{home / 'index'}")
-    Pasts(index).begin("newcomers", datetime(2026, 11, 5, tzinfo=UTC), "the night desk", token=1)
+    JobHistory(index).record_start("newcomers", datetime(2026, 11, 5, tzinfo=UTC), "the night desk", token=1)
     index.close()
     (told,) = [line for line in run("schedule").out.splitlines() if line.startswith("newcomers")]
     assert told.rstrip().endswith("  failed 1 time")
@@ -61,7 +61,7 @@ def test_all_that_is_due_is_done(run: Command) -> None:
 
 def test_a_job_that_somebody_is_at_is_left_alone(run: Command, home: Path) -> None:
     index = open_index(f"embedded:{home / 'index'}")
-    Leases(index, Holder("the night desk")).take("newcomers")
+    LeaseManager(index, LeaseHolder("the night desk")).acquire("newcomers")
     index.close()
     ended = run("job", "newcomers")
     assert (ended.status, ended.out) == (0, "")

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from openpyxl import load_workbook
 
-from aggregator.line.exported import STORED
+from aggregator.pipeline.exports import EXPORT_FIELDS
 from tests.cli.conftest import Command
 from tests.newsroom import NOON, fill, story
 
@@ -20,8 +20,8 @@ def test_every_story_is_exported_oldest_first_with_its_copies(run: Command, fill
 
 
 def test_an_export_has_the_fields_of_the_contract(run: Command, filled: Path) -> None:
-    assert tuple(run("export").records[0]) == STORED
-    assert tuple(next(csv.reader(io.StringIO(run("export", "--format", "csv").out)))) == STORED
+    assert tuple(run("export").records[0]) == EXPORT_FIELDS
+    assert tuple(next(csv.reader(io.StringIO(run("export", "--format", "csv").out)))) == EXPORT_FIELDS
 
 
 def test_options_narrow_an_export(run: Command, filled: Path) -> None:
@@ -80,8 +80,8 @@ def test_a_workbook_has_each_text_as_text(run: Command, home: Path) -> None:
     sheet = load_workbook(home / "stories.xlsx").active
     assert sheet is not None
     names, *rows = sheet.iter_rows(values_only=True)
-    assert names == STORED
-    told = {row[STORED.index("title")]: row[STORED.index("body")] for row in rows}
+    assert names == EXPORT_FIELDS
+    told = {row[EXPORT_FIELDS.index("title")]: row[EXPORT_FIELDS.index("body")] for row in rows}
     assert told.keys() == {"=1+1", "Odalys Merrowick opens a bakery", "Café Été"}
     assert str(told["Odalys Merrowick opens a bakery"]).endswith("[…]")
     assert {cell.data_type for row in sheet.iter_rows() for cell in row} <= {
@@ -90,7 +90,7 @@ def test_a_workbook_has_each_text_as_text(run: Command, home: Path) -> None:
         "d",  # a time
         "n",  # an empty cell
     }
-    assert {row[STORED.index("published")] for row in rows} == {NOON.replace(tzinfo=None)}
+    assert {row[EXPORT_FIELDS.index("published")] for row in rows} == {NOON.replace(tzinfo=None)}
 
 
 def test_a_csv_for_excel_begins_with_a_byte_order_mark(run: Command, filled: Path) -> None:

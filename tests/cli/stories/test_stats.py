@@ -3,8 +3,8 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import INCOMING, Archive
-from aggregator.cli.finding.stats import readable
+from aggregator.archive.runs import INCOMING, ArchiveWriter
+from aggregator.cli.terminal.formatting import format_size
 from aggregator.model import Page
 from tests.cli.conftest import Command
 
@@ -13,7 +13,7 @@ PAGE = Page("https://www.quaystreet.example/a", b"<p>x</p>", "quaystreet", datet
 
 def archived(home: Path) -> str:
     """The name of a run that left a page in incoming/."""
-    archive = Archive(home / "archive", INCOMING)
+    archive = ArchiveWriter(home / "archive", INCOMING)
     archive.write(PAGE)
     archive.close(is_done=False)
     return archive.run
@@ -49,4 +49,4 @@ def test_stats_of_nothing_are_zeros(run: Command) -> None:
     [(0, "0 bytes"), (1023, "1023 bytes"), (2048, "2 KiB"), (5 * 1024**2, "5 MiB"), (3 * 1024**4, "3072.0 GiB")],
 )
 def test_a_size_is_told_for_people(size: int, text: str) -> None:
-    assert readable(size) == text
+    assert format_size(size) == text

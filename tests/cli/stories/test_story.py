@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from rich.console import Console
 
-from aggregator.cli.finding import revisions
+from aggregator.cli.stories import revisions
 from aggregator.index import open_index
-from aggregator.index.texts.revision import merge
 from aggregator.model import Absence, Notice, PageRecord, Story
+from aggregator.revisions.merge import merge_story
 from aggregator.text.days import Clock
 from aggregator.text.urls import canonical
 from tests import newsroom
@@ -44,7 +44,7 @@ def test_a_story_is_found_by_a_url_whose_page_declared_another(run: Command, hom
     newsroom.fill(home / "index", [story()])
     with closing(open_index(f"embedded:{home / 'index'}")) as index:
         found_at = canonical("https://www.quaystreet.example/?p=77")
-        index.record([PageRecord(url=found_at, site="quaystreet", first_seen=NOON, checked=NOON, story=story().id)])
+        index.put_pages([PageRecord(url=found_at, site="quaystreet", first_seen=NOON, checked=NOON, story=story().id)])
     assert run("story", "https://www.quaystreet.example/?p=77").out.startswith("Odalys Merrowick opens a bakery\n")
     assert run("story", "https://www.quaystreet.example/?p=78").status == 1
 
@@ -94,9 +94,9 @@ def test_a_diff_marks_the_words_that_went_and_came(run: Command, home: Path) -> 
 
 def test_a_diff_is_in_colours_where_there_are_any(home: Path) -> None:
     first = story(body="She sang on \x1b[31mThursday.\n\nAll of it.")
-    after = merge(merge(None, first), story(body="She sang on Friday.\n\nAll of it.", fetched=LATER))
+    after = merge_story(merge_story(None, first), story(body="She sang on Friday.\n\nAll of it.", fetched=LATER))
     out = io.StringIO()
-    revisions.changes(after, Clock.of("UTC"), Console(file=out, force_terminal=True, color_system="standard"))
+    revisions.print_diffs(after, Clock.of("UTC"), Console(file=out, force_terminal=True, color_system="standard"))
     assert "\x1b[9;31m Thursday.\x1b[0m" in out.getvalue()
     assert "\x1b[32m Friday.\x1b[0m" in out.getvalue()
     assert "[-" not in out.getvalue()

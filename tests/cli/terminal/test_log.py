@@ -49,7 +49,7 @@ def test_under_cron_the_log_of_a_command_is_shown_only_if_it_fails(
     monkeypatch.delenv("JOURNAL_STREAM", raising=False)
     console = Console(file=io.StringIO(), width=100)
     log.start(console, "WARNING")
-    with suppress(typer.Exit), log.held(console):
+    with suppress(typer.Exit), log.only_on_failure(console):
         logging.getLogger("tests.crawl").info("indexed a story")
         logging.getLogger("tests.crawl").warning("left %s alone", "a host")
         assert console.file.getvalue() == ""  # type: ignore[attr-defined]

@@ -10,8 +10,8 @@ import pytest
 from rich.console import Console
 
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.log_lines import hidden
-from aggregator.line import run_name
+from aggregator.cli.terminal.log_formatters import redact_secrets
+from aggregator.pipeline import run_name
 
 Told = Callable[..., dict[str, Any]]
 
@@ -98,7 +98,7 @@ def test_secrets_are_hidden_in_either_format(monkeypatch: pytest.MonkeyPatch, te
 
 def test_what_is_no_secret_stays() -> None:
     plain = "indexed new people=3 https://news.example/the-secret-of-her-token?page=2"
-    assert hidden(plain) == plain
+    assert redact_secrets(plain) == plain
 
 
 def test_a_server_writes_dated_lines_or_json(

@@ -1,0 +1,93 @@
+"""Commands show a label only with its quoted sentence and outlet, and show the text that is outside the body."""
+
+import json
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from aggregator.claims.stage import label_story
+from aggregator.index import open_index
+from aggregator.model import Claim, Story
+from tests.cli.conftest import Command
+from tests.newsroom import story
+
+TITLE = "Odalys Merrowick Is Engaged to Tavian Brightwater"
+SENTENCE = "Odalys Merrowick is engaged to Tavian Brightwater, a source tells Us Weekly."
+BACKGROUND = (
+    "The singer opened a small bakery in the harbour last spring. Her neighbours queued around the block, and some of "
+    "them waited for two hours in the rain. The actor bought the first loaf, and eleven more for his film crew."
+)
+POST = "The ovens are lit and the first loaves are in"
+PAGE = f"""<!doctype html><html lang="en"><head><title>{TITLE}</title>
+<meta property="og:site_name" content="Quay Street"></head><body><article><h1>{TITLE}</h1>
+<p>{SENTENCE}</p><p>{BACKGROUND}</p>
+<blockquote class="twitter-tweet"><p lang="en">{POST}</p>&mdash; Odalys Merrowick (@odalys)
+<a href="https://twitter.com/odalys/status/1">November 20, 2026</a></blockquote></article></body></html>"""
+LABELLED = replace(
+    label_story(story("engaged", title=TITLE, body=f"{SENTENCE}\n\n{BACKGROUND}")),
+    extra_text=POST,
+    body_doubt="much shorter than the second opinion",
+)
+
+
+def store(home: Path, stored: Story) -> None:
+    with closing(open_index(f"embedded:{home / 'index'}")) as index:
+        index.put([stored])
+
+
+def commands(story_id: str) -> list[tuple[str, ...]]:
+    return [("story", story_id), ("search",), ("clusters", "list"), ("clusters", "show", story_id)]
+
+
+@pytest.mark.parametrize("arguments", commands(LABELLED.id))
+def test_a_label_comes_with_its_outlet_and_sentence(run: Command, home: Path, arguments: tuple[str, ...]) -> None:
+    store(home, LABELLED)
+    out = run(*arguments).out
+    assert f"Unnamed source · quaystreet: “{SENTENCE}”" in out
+    assert out.count("Unnamed source") == 1
+
+
+@pytest.mark.parametrize("arguments", commands(story().id))
+def test_an_old_verdict_is_never_shown(run: Command, home: Path, arguments: tuple[str, ...]) -> None:
+    store(home, replace(story(), main_claim=Claim("confirmed", "seen")))
+    out = run(*arguments).out.lower()
+    assert "opens a bakery" in out
+    assert not [words for words in ("confirmed", "seen in public", "on the record", "had it first") if words in out]
+
+
+def test_json_has_the_label_with_its_sentence_and_speaker(run: Command, home: Path) -> None:
+    store(home, LABELLED)
+    line = json.dumps({"id": 1, "title": TITLE, "text": LABELLED.body}).encode()
+    records = [
+        run("story", LABELLED.id, "-f", "json").json,
+        run("search", "-f", "jsonl").json,
+        run("clusters", "list", "-f", "json").json,
+        run("clusters", "show", LABELLED.id, "-f", "json").json["timeline"][0],
+        run("attributions", stdin=line).json,
+    ]
+    for record in records:
+        assert (record["label"], record["sentence"], record["speaker"]) == ("unnamed_source", SENTENCE, None)
+
+
+def test_a_bare_accusation_has_no_status(run: Command) -> None:
+    line = {"id": 1, "title": "Otto Vane Murdered His Gardener", "text": "Otto Vane murdered his gardener last spring."}
+    record = run("attributions", stdin=json.dumps(line).encode()).json
+    assert record["status"] is None
+    assert record["label"] in (None, "allegation")
+
+
+def test_story_shows_extra_text_and_doubt(run: Command, home: Path) -> None:
+    store(home, LABELLED)
+    out = run("story", LABELLED.id).out
+    assert f"doubtful body {LABELLED.body_doubt}" in " ".join(out.split())
+    assert POST in out.partition("embedded posts and captions")[2]
+
+
+def test_read_shows_the_label_and_extra_text(run: Command, home: Path) -> None:
+    page = home / "page.html"
+    page.write_text(PAGE, encoding="utf-8")
+    out = run("read", str(page)).out
+    assert f"Unnamed source · Quay Street: “{SENTENCE}”" in out
+    assert POST in out.partition("embedded posts and captions")[2]

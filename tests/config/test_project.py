@@ -1,0 +1,24 @@
+"""Creating a project from the shipped files."""
+
+import stat
+from pathlib import Path
+
+import pytest
+
+from aggregator.config import project
+
+
+def test_a_project_from_a_read_only_installation_is_writable(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    installed = tmp_path / "installed"
+    project.write(installed)
+    paths = list(installed.rglob("*"))
+    for path in paths:
+        path.chmod(0o555 if path.is_dir() else 0o444)
+    monkeypatch.setattr(project, "SHIPPED", installed)
+    try:
+        files = project.write(tmp_path / "new")
+    finally:
+        for path in paths:
+            path.chmod(0o755)
+    assert tmp_path / "new" / "pipelines" / "read.py" in files
+    assert all(path.stat().st_mode & stat.S_IWUSR for path in (tmp_path / "new").rglob("*"))
