@@ -8,7 +8,7 @@ from aggregator.claims.cues import compile_cues, cue_pattern
 from aggregator.claims.hearsay import credits_unnamed_source, is_hearsay
 from aggregator.claims.labelled import LabelledSentence
 from aggregator.claims.quotable import MIN_RESTATED_WORDS, Article, Sentence
-from aggregator.claims.subjects import Subject, SubjectKind, find_subject, starts_with_name
+from aggregator.claims.subjects import Subject, SubjectKind, find_subject, is_full_name, starts_with_name
 from aggregator.model import Attribution, ClaimBasis
 
 _BASES: dict[SubjectKind, ClaimBasis] = {
@@ -32,6 +32,7 @@ _ACT_OF_ANOTHER = re.compile(
     r" (?:that )?(?!(?:s?he|they|why|how|what)\b)(?:\S+ ){1,5}?(?:\w+ed|made|left|took) (?:him|her|them|me|his)\b"
 )
 _PICTURES = re.compile(rf" (?!s?he\b|they\b)(?:\S+ ){{0,4}}{cue_pattern('speakers', 'things shown')}")
+_WORK = compile_cues("speakers", "works")
 # Ida Umber wows in red as she admits ...
 _LATER_STATEMENT = re.compile(rf"\b(?:as s?he|and) {cue_pattern('speakers', 'headline verbs')}")
 # Ida Umber leaves the series: "I had to"
@@ -54,6 +55,8 @@ def find_statement(article: Article, credits: Iterable[Attribution]) -> Labelled
     if headline.is_question or _COLUMNIST.search(headline.text):
         return None
     if _RUMOUR.search(headline.lower, 0, len(headline.main_clause)) or _POSSIBLE_DENIAL.search(headline.lower):
+        return None
+    if _WORK.search(headline.main_clause):
         return None
     if any(mentions_wrongdoing(sentence) or credits_unnamed_source(sentence) for sentence in opening):
         return None
@@ -81,7 +84,12 @@ def _find_speaker(sentence: Sentence) -> Subject | None:
 
 
 def _reports_act_of_another(headline: Sentence) -> bool:
-    return any(_ACT_OF_ANOTHER.match(headline.lower, verb.end()) for verb in _HEADLINE_VERB.finditer(headline.lower))
+    for verb in _HEADLINE_VERB.finditer(headline.lower):
+        next_words = headline.text[verb.end() :].split()[:2]
+        is_about_another = verb[0] in ("say", "says") and is_full_name(next_words)
+        if is_about_another or _ACT_OF_ANOTHER.match(headline.lower, verb.end()):
+            return True
+    return False
 
 
 def _states_main_claim(article: Article, sentence: Sentence, subject: Subject) -> bool:

@@ -15,7 +15,7 @@ MAX_SUBJECT_WORDS = 10
 
 _CLAUSE_START = re.compile(r"""[:;|?!] | [-–—] |\.\.\. ?|… ?|, |^"~*",? """)
 _APPOSITION = re.compile(r", (?:\d\d?|who [^,]{1,120}),? $")
-_AUXILIARIES = re.compile(rf"(?:(?:{cue_pattern('grammar', 'auxiliaries')}|\b\w{{4,}}ly\b|\bon \w+day\b) ){{1,3}}$")
+_AUXILIARIES = re.compile(rf"(?:(?:{cue_pattern('grammar', 'auxiliaries')}|\b(?!family)\w{{4,}}ly\b|\bon \w+day\b) ){{1,3}}$")
 _NEGATED = re.compile(rf"(?:{cue_pattern('grammar', 'negations')}|n't|\b(?:was|were|been|be|being|gets?))$")
 _REPRESENTATIVE = re.compile(rf"{cue_pattern('speakers', 'representatives')}(?!\.)")
 _LAWYER = re.compile(rf"{cue_pattern('speakers', 'lawyers')}(?! general)")
@@ -28,7 +28,7 @@ _PRONOUN = re.compile(
 )
 _NAME = r"[A-ZÀ-Þ][\w.'’-]*(?: (?:[A-ZÀ-Þ][\w.'’-]*|de|van|von|and|&))*"
 _SHORT_NAME = re.compile(r"[A-ZÀ-Þ][\w.'’-]*(?: [A-ZÀ-Þ][\w.'’-]*){0,2}")
-_POSSESSIVE = re.compile(r"['’]s? ")
+_POSSESSIVE = re.compile(r"['’][sS]? ")
 _NAMED_REPRESENTATIVE = re.compile(rf"{_NAME}['’]s? \w+|(?:An?|The|an?|the) \w+ (?:for|of) {_NAME}")
 
 
@@ -60,7 +60,7 @@ class Subject:
 def find_subject(sentence: Sentence, verb_start: int) -> Subject | None:
     """The subject of the verb at this offset. None if there is none, or if the verb is negated or passive."""
     before = sentence.narration[:verb_start]
-    before = _APPOSITION.sub("", _AUXILIARIES.sub("", before)).rstrip()
+    before = _APPOSITION.sub("", _strip_auxiliaries(before, sentence.text)).rstrip()
     if _NEGATED.search(before):
         return None
     start = max((boundary.end() for boundary in _CLAUSE_START.finditer(before)), default=0)
@@ -84,6 +84,17 @@ def is_full_name(words: list[str]) -> bool:
     if len(words) != 2 or _NOT_A_PERSON.fullmatch(words[1].lower()):
         return False
     return _is_given_name(words[0]) and _ends_with_name(" ".join(words))
+
+
+def _strip_auxiliaries(before: str, text: str) -> str:
+    """Remove "has", "finally" and the like from the end, but not a name that looks like an adverb: "Ida Connelly"."""
+    auxiliaries = _AUXILIARIES.search(before)
+    if auxiliaries is None:
+        return before
+    first_word = text[auxiliaries.start() :].split()[0]
+    if first_word[0].isupper() and first_word.endswith("ly") and not _is_ordinary(first_word):
+        return before[: auxiliaries.start() + len(first_word)]
+    return before[: auxiliaries.start()]
 
 
 def _classify(words: str, text: str) -> SubjectKind:

@@ -56,6 +56,9 @@ def test_a_label_has_its_status(title: str, body: str, label: str, status: str |
         ("Expert says Ida Umber is unhappy", ""),
         ("Ida Umber reveals first photos of her ferry", ""),
         ("Ida Umber says Otto Vane locked her out", ""),
+        ("Ida Umber says Otto Vane was hard to work with", ""),
+        ("Ida Umber confirms romance in music video", ""),
+        ("Ida Umber family speak out about the ferry", ""),
         ("Ida Umber speaks out", "She is the latest victim of Otto Vane."),
         ("Otto Vane reportedly slapped a waiter", ""),
         ("Otto Vane denied bail", ""),
@@ -86,6 +89,7 @@ def test_the_accusers_lawyer_denies_nothing() -> None:
     [
         ("Ida Umber, 41, says she is tired", "Ida Umber"),
         ("Ida Umber’s rep denies ferry rumours", "Ida Umber’s rep"),
+        ("Ida Marrowly says she is tired", "Ida Marrowly"),
         ("Tearful Ida Umber says she is tired", ""),
         ("Ida Umber’s sister Zora Quill says she is tired", ""),
     ],
