@@ -51,7 +51,7 @@ def test_what_came_of_a_crawl_is_noted_and_the_lease_is_released(house: House, p
     noted = past(house, "crawl isle")
     assert noted.ended is not None
     assert (noted.account, noted.failures) == (summarise_output("crawl isle", ended.out), 0)
-    assert "2 asked" in noted.account
+    assert "2 fetched" in noted.account
     assert noted.rhythm is not None
     index = open_index(house.index)
     try:
