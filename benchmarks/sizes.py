@@ -1,8 +1,8 @@
-"""What commands cost on a large index: `python -m benchmarks.sizes [--stories 200000] [--index DIR] [COMMAND ...]`.
+"""Commands on a large index: `python -m benchmarks.sizes [--stories 200000] [--index DIR] [COMMAND ...]`.
 
-Invented stories (`benchmarks/corpus.py`), a thousand a day, in an embedded index; each command runs on the evening of
-the last day in a process of its own. Prints its CPU time, and the most memory that it had. Also told is how long
-`/metrics` takes. --index: keep the index there, and use it again. Exits 1 if a floor fell.
+Fills an embedded index with invented stories (`benchmarks/corpus.py`), a thousand per day. Runs each command in its own
+process, with the clock set to the end of the last day, and prints its CPU time and peak memory. Also times `/metrics`.
+--index keeps the index in DIR for reuse. Exits with status 1 if a figure is worse than its limit in floors.toml.
 """
 
 import argparse
@@ -23,11 +23,20 @@ from benchmarks.corpus import A_DAY, START, Corpus
 from benchmarks.results import Results
 
 ROOT = Path(__file__).parent.parent
-BATCH = 2_000
-SHORT = ("search wedding", "clusters list", "trending", "stats", "quality", "health", "doctor", "digest --out -")
-COMMANDS = (*SHORT, "export --out /dev/null", "backup {}", "index rebuild")
-STARTS = 3  # of a short command; the quickest counts, because the first one may have to compile or copy something
-RUN = """
+BATCH_SIZE = 2_000
+SHORT_COMMANDS = (
+    "search wedding",
+    "clusters list",
+    "trending",
+    "stats",
+    "quality",
+    "health",
+    "doctor",
+    "digest --out -",
+)
+COMMANDS = (*SHORT_COMMANDS, "export --out /dev/null", "backup {}", "index rebuild")
+REPEATS = 3  # of a short command; the fastest counts, because the first may have to fill a cache
+RUNNER_SCRIPT = """
 import os, resource, sys
 sys.modules["pytest"] = None  # time_machine would import it, which takes a third of the time of a short command
 import time_machine
@@ -44,48 +53,49 @@ finally:
 
 
 def fill(folder: Path, count: int) -> None:
-    """Have the stories in the index, unless it is there."""
+    """Add stories until the index has *count* of them."""
     with closing(open_index(f"embedded:{folder}")) as index:
         stories = Corpus().stories(count)
-        while index.counts().stories < count and (batch := list(islice(stories, BATCH))):
+        while index.counts().stories < count and (batch := list(islice(stories, BATCH_SIZE))):
             index.load(batch)
         index.refresh()
 
 
-def cost(results: Results, command: str, folder: Path, scratch: Path, count: int) -> None:
-    """Run a command, and tell what it took."""
+def measure_command(results: Results, command: str, folder: Path, scratch: Path, count: int) -> None:
+    """Run a command, and report its CPU time and peak memory."""
     now = START + timedelta(days=count / A_DAY)
-    places = {"INDEX": f"embedded:{folder}", "ARCHIVE_DIR": scratch / "archive", "DIGEST_DIR": scratch / "digests"}
-    environment = {**os.environ, **{f"AGGREGATOR_{name}": str(value) for name, value in places.items()}}
-    arguments = [sys.executable, "-c", RUN, now.isoformat(), *command.format(scratch / "backups").split()]
-    seconds, megabytes = min(_used(command, arguments, environment) for _ in range(STARTS if command in SHORT else 1))
+    locations = {"INDEX": f"embedded:{folder}", "ARCHIVE_DIR": scratch / "archive", "DIGEST_DIR": scratch / "digests"}
+    environment = {**os.environ, **{f"AGGREGATOR_{name}": str(value) for name, value in locations.items()}}
+    arguments = [sys.executable, "-c", RUNNER_SCRIPT, now.isoformat(), *command.format(scratch / "backups").split()]
+    repeats = REPEATS if command in SHORT_COMMANDS else 1
+    seconds, megabytes = min(_run_once(command, arguments, environment) for _ in range(repeats))
     name = command.partition(" -")[0].partition(" {")[0].replace(" ", "_")
     results.tell(
         f"  {name:14s} {seconds:6.2f} s of CPU, {megabytes:4.0f} MB", **{f"{name}_s": seconds, f"{name}_mb": megabytes}
     )
 
 
-def _used(command: str, arguments: Sequence[str], environment: Mapping[str, str]) -> tuple[float, float]:
-    """The CPU seconds and the megabytes of one start."""
-    ended = subprocess.run(arguments, cwd=ROOT, env=environment, capture_output=True, text=True)
-    if ended.returncode not in (0, 3):
-        sys.exit(f"{command} ended with {ended.returncode}: {ended.stderr[-500:]}")
-    seconds, megabytes = map(float, ended.stderr.split()[-2:])
+def _run_once(command: str, arguments: Sequence[str], environment: Mapping[str, str]) -> tuple[float, float]:
+    """Returns CPU seconds and peak megabytes."""
+    process = subprocess.run(arguments, cwd=ROOT, env=environment, capture_output=True, text=True)
+    if process.returncode not in (0, 3):
+        sys.exit(f"{command} exited with status {process.returncode}: {process.stderr[-500:]}")
+    seconds, megabytes = map(float, process.stderr.split()[-2:])
     return seconds, megabytes
 
 
-def metrics(results: Results, folder: Path) -> None:
-    """Tell how long one answer to a monitor takes."""
+def measure_metrics(results: Results, folder: Path) -> None:
+    """Report the CPU time of one response to /metrics."""
     with closing(open_index(f"embedded:{folder}")) as index:
-        exposed = MetricsExporter(index, folder / "nothing")
-        began = time.process_time()
-        exposed.text()
-        took = 1000 * (time.process_time() - began)
-    results.tell(f"  {'/metrics':14s} {took:6.0f} ms of CPU", metrics_ms=took)
+        exporter = MetricsExporter(index, folder / "nothing")
+        start = time.process_time()
+        exporter.text()
+        elapsed_ms = 1000 * (time.process_time() - start)
+    results.tell(f"  {'/metrics':14s} {elapsed_ms:6.0f} ms of CPU", metrics_ms=elapsed_ms)
 
 
 def main() -> None:
-    """Run it."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("commands", nargs="*", metavar="COMMAND", default=COMMANDS)
     parser.add_argument("--stories", type=int, default=200_000)
@@ -96,9 +106,9 @@ def main() -> None:
         folder = (options.index or Path(scratch) / "index").absolute()
         fill(folder, options.stories)
         print(f"{options.stories:,} stories")
-        metrics(results, folder)
+        measure_metrics(results, folder)
         for command in options.commands:
-            cost(results, command, folder, Path(scratch), options.stories)
+            measure_command(results, command, folder, Path(scratch), options.stories)
     fallen = results.fallen("sizes")
     print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
     sys.exit(bool(fallen))

@@ -29,9 +29,8 @@ def imported(*arguments: str) -> set[str]:
 def test_a_command_does_not_wait_for_the_others() -> None:
     names = imported("people", "tag")
     assert "aggregator.people.tagger" in names
-    assert names & {f"aggregator.cli.{path.partition(':')[0]}" for path, _ in COMMANDS.values()} == {
-        "aggregator.cli.gazetteer.people"
-    }
+    command_modules = {f"aggregator.cli.{path.partition(':')[0]}" for path, _ in COMMANDS.values()}
+    assert names & command_modules == {"aggregator.cli.gazetteer.people"}
     assert not names & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 

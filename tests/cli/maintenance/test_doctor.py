@@ -40,7 +40,7 @@ def test_a_new_house_is_told_what_to_do(run: Command) -> None:
 
 def test_the_shipped_contact_is_that_of_the_settings(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("AGGREGATOR_CONTACT", raising=False)
-    assert Config.load().contact == doctor.SHIPPED_CONTACT
+    assert Config.load().contact == doctor.DEFAULT_CONTACT
 
 
 def test_leftovers_and_quarantine_are_told_with_the_command_that_mends_them(run: Command, home: Path) -> None:
