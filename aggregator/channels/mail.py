@@ -20,7 +20,7 @@ from aggregator.channels.address import parse_channel
 from aggregator.channels.message import PICTURE, MailUnavailable, Message, NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadInput, BadSetting
-from aggregator.fetch.guarding.addresses import literal
+from aggregator.fetch.guarding.addresses import parse_ip_literal
 from aggregator.text.printable import sanitize
 
 Security = Literal["starttls", "implicit", "none"]
@@ -75,7 +75,7 @@ class MailServer:
             sender = parse_channel(f"mail:{config.mail_from}").where
         except BadInput as error:
             raise BadSetting(f"MAIL_FROM: {error}") from error
-        if security == "none" and config.mail_user and not _LOOPBACK.fullmatch(literal(host) or host):
+        if security == "none" and config.mail_user and not _LOOPBACK.fullmatch(parse_ip_literal(host) or host):
             raise BadSetting("MAIL_SERVER: a password is not sent without TLS; use smtp://HOST:587, or unset MAIL_USER")
         tls = _load_ca_file(config.mail_ca_certs) if config.mail_ca_certs else None
         name = sanitize(parseaddr(config.mail_from)[0]) or DEFAULT_SENDER_NAME

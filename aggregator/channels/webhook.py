@@ -20,7 +20,7 @@ from yarl import URL
 from aggregator.channels import chat
 from aggregator.channels.message import Message, NotDelivered, Unsubscribed
 from aggregator.errors import ForbiddenAddress
-from aggregator.fetch.guarding.targets import Target, check
+from aggregator.fetch.guarding.targets import Target, check_url
 from aggregator.version import __version__
 
 MAX_RETRY_AFTER_S = 86_400.0
@@ -74,7 +74,7 @@ class WebhookClient:
     def check_url(self, url: str) -> Target:
         """Raises NotDelivered if webhooks must not go there. A host name is checked again when it is resolved."""
         try:
-            target = check(url, self.private)
+            target = check_url(url, self.private)
         except ForbiddenAddress as error:
             raise NotDelivered(
                 "the webhook URL is not allowed; use a public https URL, or add host:port to WEBHOOK_PRIVATE_HOSTS"

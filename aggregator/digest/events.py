@@ -21,7 +21,7 @@ from aggregator.digest.selection import DayStories, is_withdrawn
 from aggregator.index.base import Index
 from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Exact, any_of
-from aggregator.search.sites import kept, named, outlets
+from aggregator.search.sites import add_publishers, load_outlets, load_site_names
 
 MAX_EVENTS = 8  # with an excerpt, for a reading time of three minutes
 MAX_BRIEFS = 5  # further events with only a headline
@@ -85,7 +85,7 @@ def _started_before(index: Index, day: DayStories, clusters: Collection[str]) ->
 
 def _load_earlier_stories(index: Index, day: DayStories, cluster: str) -> list[Story]:
     query = And((Exact("cluster", cluster), Between(None, day.start)))
-    return list(named(islice(index.scan(query), MAX_EARLIER_STORIES), kept(index)))
+    return list(add_publishers(islice(index.scan(query), MAX_EARLIER_STORIES), load_site_names(index)))
 
 
 def _load_denials(index: Index, day: DayStories, clusters: Collection[str]) -> Mapping[str, Sequence[Story]]:
@@ -93,7 +93,7 @@ def _load_denials(index: Index, day: DayStories, clusters: Collection[str]) -> M
     denials: dict[str, list[Story]] = {id: [] for id in clusters}
     if clusters:
         query = And((any_of(Exact("cluster", id) for id in clusters), Exact("is", "denied")))
-        for story in named(index.scan(query), kept(index)):
+        for story in add_publishers(index.scan(query), load_site_names(index)):
             if story.cluster in denials and story_time(story) < day.end:
                 denials[story.cluster].append(story)
     return denials
@@ -159,7 +159,7 @@ class _CoverageKey(NamedTuple):
 
 @lru_cache(maxsize=COVERAGE_CACHE_SIZE)
 def _analyse(key: _CoverageKey) -> Coverage:
-    return analyse_coverage(key.cluster, key.stories, outlets(), key.zone)
+    return analyse_coverage(key.cluster, key.stories, load_outlets(), key.zone)
 
 
 def _heat(stories: Sequence[Story], day: DayStories) -> float:

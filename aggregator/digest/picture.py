@@ -4,15 +4,15 @@ import asyncio
 
 from aggregator.config import Config
 from aggregator.digest.edition import Edition
-from aggregator.fetch.pictures import Pictures, kind
+from aggregator.fetch.pictures import PictureCache, sniff_media_type
 
 MAIL_TYPES = ("image/jpeg", "image/png")  # which all mail clients display
 MAX_PICTURE_BYTES = 1 << 20  # typical sharing images have 50 to 500 KB
 
 
-def open_picture_cache(config: Config) -> Pictures:
+def open_picture_cache(config: Config) -> PictureCache:
     """The project's picture cache, which is next to the archive."""
-    return Pictures(
+    return PictureCache(
         config.archive_dir.parent / "pictures",
         config.contact,
         config.allowed_private_hosts,
@@ -22,9 +22,9 @@ def open_picture_cache(config: Config) -> Pictures:
     )
 
 
-def fetch_lead_picture(edition: Edition, cache: Pictures) -> bytes:
+def fetch_lead_picture(edition: Edition, cache: PictureCache) -> bytes:
     """Empty if the top event has no picture that is suitable for mail."""
     if not edition.events or not edition.events[0].lead.image:
         return b""
     body = asyncio.run(cache.at(edition.events[0].lead.image))
-    return body if body and len(body) <= MAX_PICTURE_BYTES and kind(body) in MAIL_TYPES else b""
+    return body if body and len(body) <= MAX_PICTURE_BYTES and sniff_media_type(body) in MAIL_TYPES else b""

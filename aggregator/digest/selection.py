@@ -10,7 +10,7 @@ from aggregator.index.base import Index
 from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not, Or, all_of, any_of
 from aggregator.revisions.marks import first_notice
-from aggregator.search.sites import kept, named
+from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text.days import Clock
 
 LATE_DAYS = 7  # a story that arrives later than this is no longer news
@@ -110,7 +110,7 @@ def gather(
         candidates = all_of(candidates, any_of([Exact("cluster", cluster) for cluster in leading.clusters]))
     stories = [
         story
-        for story in named(index.scan(candidates), kept(index))
+        for story in add_publishers(index.scan(candidates), load_site_names(index))
         if selection.is_news(story.id, story_time(story, clock)) and not is_withdrawn(story)
     ]
     stories.sort(key=lambda story: story.id)

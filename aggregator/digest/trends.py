@@ -13,8 +13,8 @@ from aggregator.index.base import Index, Search
 from aggregator.model import Story
 from aggregator.query.analysis import normalize_name
 from aggregator.query.nodes import And, Between, Exact, any_of
-from aggregator.search.analytics.newcomers import OUTLETS, STORIES
-from aggregator.search.analytics.trending import trending
+from aggregator.search.analytics.newcomers import MIN_OUTLETS, MIN_STORIES
+from aggregator.search.analytics.trending import find_trending
 
 MAX_TRENDS = 5
 MAX_COMEBACKS = 5
@@ -31,7 +31,7 @@ def find_trends(index: Index, day: DayStories) -> tuple[Trend, ...]:
     dates = (day.day - timedelta(days=ago) for ago in reversed(range(CHART_DAYS)))
     boundaries = [*(day.clock.span(date)[0] for date in dates), day.end]
     trends = []
-    for person in trending(index, day.end, MAX_TRENDS, day.end - day.start):
+    for person in find_trending(index, day.end, MAX_TRENDS, day.end - day.start):
         counts = index.timeline(Exact("celebrity", person.id), boundaries)
         trends.append(Trend(person.id, names.get(person.id, person.id), person.stories, person.expected, counts))
     return tuple(trends)
@@ -64,12 +64,16 @@ def find_new_names(index: Index, day: DayStories, is_known: Callable[[str], bool
     for story in day.stories:
         for person in story.names:
             mentions[normalize_name(person.name)][story.id] = person.name, story
-    candidates = [_build_new_name([*by_story.values()]) for by_story in mentions.values() if len(by_story) >= STORIES]
+    candidates = [
+        _build_new_name([*by_story.values()]) for by_story in mentions.values() if len(by_story) >= MIN_STORIES
+    ]
     candidates.sort(key=lambda candidate: (-candidate.stories, candidate.name))
     new_names = (
         candidate
         for candidate in candidates[:MAX_CANDIDATES]
-        if len(candidate.outlets) >= OUTLETS and not is_known(candidate.name) and _is_new(index, day, candidate.name)
+        if len(candidate.outlets) >= MIN_OUTLETS
+        and not is_known(candidate.name)
+        and _is_new(index, day, candidate.name)
     )
     return tuple(islice(new_names, MAX_NEW_NAMES))
 
@@ -88,4 +92,4 @@ def _build_new_name(mentions: list[tuple[str, Story]]) -> NewName:
 
 def _is_new(index: Index, day: DayStories, name: str) -> bool:
     query = And((Exact("name", name), Between(None, day.start)))
-    return index.search(Search(query, limit=0)).total < STORIES
+    return index.search(Search(query, limit=0)).total < MIN_STORIES

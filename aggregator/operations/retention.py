@@ -45,7 +45,7 @@ def _delete_old_runs(config: Config, now: datetime, dry_run: bool) -> tuple[int,
         return 0, 0
     cutoff = now - timedelta(days=config.archive_days)
     sizes = []
-    for path in archive.files(config.archive_dir, DONE):
+    for path in archive.list_files(config.archive_dir, DONE):
         with suppress(FileNotFoundError):  # another process has deleted it
             if _run_start(path) < cutoff:
                 size = path.stat().st_size

@@ -29,7 +29,7 @@ from aggregator.watch.store import list_watches, signing_keys
 from aggregator.watch.watch import Watch
 
 if TYPE_CHECKING:
-    from aggregator.fetch.pictures import Pictures
+    from aggregator.fetch.pictures import PictureCache
 
 RETRY_DAYS = 2  # for which a failed delivery is retried
 
@@ -54,7 +54,7 @@ class DigestService:
     now: datetime
 
     @cached_property
-    def pictures(self) -> "Pictures":
+    def pictures(self) -> "PictureCache":
         from aggregator.digest.picture import open_picture_cache  # imports Scrapy
 
         return open_picture_cache(self.config)

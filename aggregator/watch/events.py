@@ -12,7 +12,7 @@ from aggregator.dedupe.assignments import story_time
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Exact, any_of
-from aggregator.search.sites import kept, named
+from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.watch.facts import Fact, extract_facts, short_id
 
 # Of a large event, only the first published and the last seen stories are analysed. All of them would take seconds.
@@ -61,7 +61,7 @@ class EventLoader:
             batch = missing[start : start + CLUSTERS_PER_QUERY]
             query = any_of(Exact("cluster", cluster) for cluster in batch)
             by_cluster: dict[str, list[Story]] = {cluster: [] for cluster in batch}
-            for story in named(self.index.scan(query), kept(self.index)):
+            for story in add_publishers(self.index.scan(query), load_site_names(self.index)):
                 by_cluster.setdefault(cluster_id(story), []).append(story)
             self._stories |= {cluster: _first_and_last(stories) for cluster, stories in by_cluster.items()}
 

@@ -14,14 +14,14 @@ from aggregator.people import Gazetteer, load
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import Between, Everything, Node, conditions
 from aggregator.query.parser import ParsedQuery
-from aggregator.search.address import is_address
-from aggregator.search.lookup import lookup
+from aggregator.search.interpreting import interpret_query
+from aggregator.search.lookup import build_lookup
 from aggregator.search.meaning import Chip
-from aggregator.search.names import Names
-from aggregator.search.reading import typed
+from aggregator.search.names import NameRecogniser
+from aggregator.search.parsing import parse_words
 from aggregator.search.searcher import has_words
-from aggregator.search.times import doubtful, parted
-from aggregator.search.understanding import understood
+from aggregator.search.times import note_ambiguous_date, split_time
+from aggregator.search.urls import contains_url
 from aggregator.text.days import Clock
 
 EVERYTHING = Everything()
@@ -59,7 +59,7 @@ class WatchQueryParser:
 
     @classmethod
     def from_gazetteer(cls, gazetteer: Callable[[], Gazetteer], clock: Clock, index: Index | None = None) -> Self:
-        return cls(gazetteer, lookup(gazetteer, clock.period, index), clock.now)
+        return cls(gazetteer, build_lookup(gazetteer, clock.period, index), clock.now)
 
     def parse(self, query: str) -> WatchQuery:
         """Raises BadInput if any part can't be used as it is written."""
@@ -68,7 +68,7 @@ class WatchQueryParser:
 
 def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Lookup, now: datetime) -> WatchQuery:
     """Raises BadInput if any part can't be used as it is written."""
-    if is_address(text):
+    if contains_url(text):
         raise BadInput(f"{text.strip()[:200]!r} is the URL of a single story; use words from its headline instead")
     parsed, notes = _parse_without_time(text, lookup, now)
     if parsed.notes:
@@ -77,7 +77,7 @@ def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Loo
         raise BadInput("the query matches every story; add a name or a word")
     if not has_words(parsed.node):
         return WatchQuery(parsed.node, parsed=parsed.node, notes=notes)
-    query = understood(parsed, Names(gazetteer()), now)
+    query = interpret_query(parsed, NameRecogniser(gazetteer()), now)
     people = tuple(_describe_name(chip) for chip in query.chips if chip.is_used)
     return WatchQuery(query.node, people, parsed.node, query.chips, notes)
 
@@ -88,15 +88,15 @@ def _describe_name(chip: Chip) -> str:
 
 def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[ParsedQuery, tuple[str, ...]]:
     """Drop a time phrase such as "today" and return a note about it. Raises BadInput for a time in the past."""
-    phrase = parted(text, lookup.when)
+    phrase = split_time(text, lookup.when)
     if phrase is None:
-        parsed = typed(text, lookup)
+        parsed = parse_words(text, lookup)
         if any(isinstance(part, Between) and part.end and part.end <= now for part in conditions(parsed.node)):
             raise BadInput(f"the time in {text[:200]!r} is in the past, so this watch would never match; leave it out")
-        return replace(parsed, notes=(*parsed.notes, *doubtful(text, lookup.when))), ()
+        return replace(parsed, notes=(*parsed.notes, *note_ambiguous_date(text, lookup.when))), ()
     if phrase.between.end and phrase.between.end <= now:
         raise BadInput(
             f"{phrase.said!r} is in the past, so this watch would never match; leave it out, "
             "or put it in quotes to search for the words"
         )
-    return typed(phrase.rest, lookup), (f"{phrase.said!r} is ignored, because a watch reports only new stories.",)
+    return parse_words(phrase.rest, lookup), (f"{phrase.said!r} is ignored, because a watch reports only new stories.",)

@@ -10,9 +10,9 @@ from aggregator.people import Gazetteer
 from aggregator.query.analysis import stems
 from aggregator.query.nodes import And, Everything, Exact, Node, Or, Words
 from aggregator.query.parser import ParsedQuery
-from aggregator.search.names import Names
+from aggregator.search.interpreting import interpret_query
+from aggregator.search.names import NameRecogniser
 from aggregator.search.searcher import has_words
-from aggregator.search.understanding import understood
 from aggregator.watch.queries import WatchQuery
 
 
@@ -34,7 +34,7 @@ def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
 
     misspelt: set[str] = set()
     if unmatched and has_words(query.parsed):
-        for chip in understood(ParsedQuery(query.parsed), Names(gazetteer()), now, (), is_in_index).chips:
+        for chip in interpret_query(ParsedQuery(query.parsed), NameRecogniser(gazetteer()), now, (), is_in_index).chips:
             if chip.meant:
                 yield f"{chip.text!r} is not a known name; did you mean {chip.meant}?"
                 misspelt.update(chip.text.split())

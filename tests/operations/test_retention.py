@@ -47,7 +47,7 @@ def test_runs_that_began_too_long_ago_go_from_done_alone(config: Config, index: 
     run(config, DONE, "20261025T120000Z-bb")
     assert apply_retention(index, config, NOW) == RetentionResult(runs=1, size_bytes=100)
     assert not old[0].exists()
-    assert len(runs.files(config.archive_dir, DONE, INCOMING, QUARANTINE)) == 3
+    assert len(runs.list_files(config.archive_dir, DONE, INCOMING, QUARANTINE)) == 3
 
 
 def test_a_dry_run_removes_nothing(config: Config, index: Index) -> None:
@@ -55,7 +55,7 @@ def test_a_dry_run_removes_nothing(config: Config, index: Index) -> None:
     index.put([story("old", published=NOON - timedelta(days=300), fetched=NOON - timedelta(days=300))])
     told = apply_retention(index, config, NOW, dry_run=True)
     assert told == RetentionResult(runs=1, size_bytes=100, stories=1)
-    assert len(runs.files(config.archive_dir, DONE)) == 1
+    assert len(runs.list_files(config.archive_dir, DONE)) == 1
     assert left(index) == ["old"]
     assert apply_retention(index, config, NOW) == told
     assert left(index) == []

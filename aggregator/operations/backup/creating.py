@@ -166,7 +166,7 @@ def _files_to_back_up(config: Config) -> Iterator[tuple[str, Path]]:
         yield from _walk(f"people/{path.name}", path)
     yield from _walk("digests", config.digest_dir)
     for part in (INCOMING, QUARANTINE, DONE):  # the order in which a file moves, so that none is missed
-        for path in runs.unlocked(config.archive_dir, part):
+        for path in runs.unlocked_files(config.archive_dir, part):
             yield f"archive/{part}/{path.name}", path
 
 

@@ -71,7 +71,7 @@ def restore(folder: Path, manifest: Manifest, config: Config) -> None:
 def _check_targets_are_empty(manifest: Manifest, config: Config) -> None:
     if DATABASE_PATH in manifest.files and _database_target(config).exists():
         raise BadInput(f"INDEX: {config.index} already exists; remove it, or set a new folder")
-    if runs.files(config.archive_dir, INCOMING, DONE, QUARANTINE):
+    if runs.list_files(config.archive_dir, INCOMING, DONE, QUARANTINE):
         raise BadInput(f"ARCHIVE_DIR: {str(config.archive_dir)!r} is not empty; remove it, or set a new folder")
     if (config.digest_dir / FOLDER).exists():
         raise BadInput(f"DIGEST_DIR: {str(config.digest_dir)!r} has digests; remove them, or set a new folder")

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from aggregator.archive import runs
-from aggregator.archive.excision import excise
+from aggregator.archive.removal import remove_pages
 from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.digest.redaction import redact_digests
@@ -58,12 +58,12 @@ def take_down(
         remove_from_index(index, target)
     pages = 0
     for part in ARCHIVE_PARTS:
-        for path in runs.unlocked(config.archive_dir, part):
+        for path in runs.unlocked_files(config.archive_dir, part):
             progress(f"{part}/{path.name}")
             if dry_run:
-                pages += sum(map(target.covers_record, runs.records(path)))
+                pages += sum(map(target.covers_record, runs.read_records(path)))
             else:
-                pages += excise(path, target.covers_record)
+                pages += remove_pages(path, target.covers_record)
     digests = redact_digests(config.digest_dir, target.covers_story, dry_run=dry_run)
     alerts = redaction.redact_alerts(index, target.covers_story, dry_run=dry_run)
     return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)

@@ -5,8 +5,8 @@ import logging
 from collections.abc import Iterable
 from pathlib import Path
 
-from aggregator.archive.excision import excise
-from aggregator.archive.runs import Kept
+from aggregator.archive.removal import remove_pages
+from aggregator.archive.runs import ArchivedPage
 from aggregator.drops import TakedownRequested
 from aggregator.errors import ArchiveFull, IndexUnavailable
 from aggregator.index.base import Index
@@ -49,10 +49,10 @@ class TakedownGate:
         if not rejected_urls:
             return 0
 
-        def is_taken_down(record: Kept) -> bool:
+        def is_taken_down(record: ArchivedPage) -> bool:
             return self.takedowns.has_page(record.page) or not rejected_urls.isdisjoint(page_urls(record.page))
 
-        return excise(path, is_taken_down)
+        return remove_pages(path, is_taken_down)
 
     def close(self, paths: Iterable[Path], *, index_answers: bool) -> None:
         """Apply the takedowns made during the crawl to its archive files and, if it is available, to the index."""

@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from urllib.parse import unquote, urlsplit
 
-from aggregator.archive.runs import Kept
+from aggregator.archive.runs import ArchivedPage
 from aggregator.drops import TakedownRequested
 from aggregator.index.base import Index
 from aggregator.model import Page
@@ -33,7 +33,7 @@ class TakedownTarget:
     urls: frozenset[str]
     all_story_ids: frozenset[str]
 
-    def covers_record(self, record: Kept) -> bool:
+    def covers_record(self, record: ArchivedPage) -> bool:
         """Whether an archived page matches by its site, its URL, or the canonical URL that it declares."""
         page = record.page
         if self.site:

@@ -4,7 +4,7 @@ from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
 from aggregator.query.nodes import Between
-from aggregator.search.analytics.hot_clusters import hottest
+from aggregator.search.analytics.hot_clusters import find_hottest
 
 KIND, KEY = "heat", "now"  # the entry in the key-value store
 WINDOW = timedelta(hours=24)  # of the stories that count
@@ -15,7 +15,7 @@ EXPIRY = timedelta(hours=1)
 
 def update_hot_sites(index: Index, now: datetime) -> tuple[str, ...]:
     """Find the sites of the hottest clusters, and store them for all processes."""
-    clusters = hottest(index, Between(now - WINDOW, None), now, MAX_CLUSTERS)
+    clusters = find_hottest(index, Between(now - WINDOW, None), now, MAX_CLUSTERS)
     sites = sorted({site for cluster in clusters if cluster.heat >= MIN_HEAT for site in cluster.outlets})
     entry = index.get_entry(KIND, KEY)
     value = {"sites": sites, "until": (now + EXPIRY).isoformat()}

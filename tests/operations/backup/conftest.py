@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import QUARANTINE, Archive
+from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.model import PageRecord
@@ -45,9 +45,9 @@ def index(config: Config) -> Iterator[Index]:
 def house(config: Config, index: Index) -> Path:
     """The folder of the house."""
     for number in range(3):
-        with Archive(config.archive_dir) as run:
+        with ArchiveWriter(config.archive_dir) as run:
             run.write(page(number))
-    kept = Archive(config.archive_dir, QUARANTINE)
+    kept = ArchiveWriter(config.archive_dir, QUARANTINE)
     kept.write(page(9), "failed")
     kept.close(is_done=False)
     for path in (config.digest_dir / "written" / "a" / "2026-11-20.json", config.people_file.with_suffix(".jsonl")):

@@ -9,8 +9,8 @@ from threading import Event, Thread
 import pytest
 
 from aggregator.archive import runs
-from aggregator.archive.excision import excise
-from aggregator.archive.runs import DONE, Archive
+from aggregator.archive.removal import remove_pages
+from aggregator.archive.runs import DONE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadInput
 from aggregator.index import Index, open_index
@@ -37,10 +37,10 @@ def test_a_backup_has_all_parts(house: Path, config: Config, index: Index, tmp_p
 def test_the_next_one_links_to_what_has_not_changed(house: Path, config: Config, index: Index, tmp_path: Path) -> None:
     folder = tmp_path / "backups"
     first = create_backup(index, config, folder, NOW)
-    changed = runs.files(config.archive_dir, DONE)[0]
-    with Archive(config.archive_dir) as run:
+    changed = runs.list_files(config.archive_dir, DONE)[0]
+    with ArchiveWriter(config.archive_dir) as run:
         run.write(page(5))
-    with Archive(config.archive_dir) as run:
+    with ArchiveWriter(config.archive_dir) as run:
         run.write(page(6))
         run.write(page(7))
     second = create_backup(index, config, folder, NOW + timedelta(days=1))
@@ -49,10 +49,10 @@ def test_the_next_one_links_to_what_has_not_changed(house: Path, config: Config,
     assert second.linked == len(first.manifest.files) - 1  # all but the index
     assert verify_backup(second.path)
 
-    for path in runs.files(config.archive_dir, DONE):
-        excise(path, lambda one: one.page.url.endswith("6"))
+    for path in runs.list_files(config.archive_dir, DONE):
+        remove_pages(path, lambda one: one.page.url.endswith("6"))
     third = create_backup(index, config, folder, NOW + timedelta(days=2))
-    pages = [one.url for path in runs.files(third.path / "archive", DONE) for one in runs.pages(path)]
+    pages = [one.url for path in runs.list_files(third.path / "archive", DONE) for one in runs.read_pages(path)]
     assert "https://news.example/6" not in pages
     assert "https://news.example/7" in pages
     assert verify_backup(second.path)

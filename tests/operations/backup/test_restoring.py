@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.archive.runs import DONE, QUARANTINE, files
+from aggregator.archive.runs import DONE, QUARANTINE, list_files
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
@@ -37,8 +37,8 @@ def test_what_is_restored_is_what_was_there(made: BackupResult, index: Index, tm
     assert restored.get_pages(["u"]) == index.get_pages(["u"])
     assert restored.list_entries("watch")[0].value == {"query": "mara quill"}
     restored.close()
-    assert len(files(other.archive_dir, DONE)) == 3
-    assert len(files(other.archive_dir, QUARANTINE)) == 1
+    assert len(list_files(other.archive_dir, DONE)) == 3
+    assert len(list_files(other.archive_dir, QUARANTINE)) == 1
     assert (other.digest_dir / "written" / "a" / "2026-11-20.json").exists()
     assert other.people_file.with_suffix(".jsonl").exists()
 

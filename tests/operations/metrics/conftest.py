@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from prometheus_client.parser import text_string_to_metric_families
 
-from aggregator.archive.runs import QUARANTINE, Archive
+from aggregator.archive.runs import QUARANTINE, ArchiveWriter
 from aggregator.index import Index, open_index
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import CallStats, PipelineTimings, record_run
@@ -39,7 +39,7 @@ def counted(folder: Path) -> Iterator[Index]:
 
 def exposition(index: Index, folder: Path) -> MetricsExporter:
     """The numbers of the index, and of an archive in the folder with one page in quarantine."""
-    kept = Archive(folder / "archive", QUARANTINE)
+    kept = ArchiveWriter(folder / "archive", QUARANTINE)
     kept.write(page(1), "failed")
     kept.close(is_done=False)
     return MetricsExporter(index, folder / "archive")

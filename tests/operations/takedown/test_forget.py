@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, Archive
+from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
 from aggregator.config import Config
 from aggregator.digest.redaction import PLACEHOLDER
 from aggregator.errors import BadInput
@@ -47,15 +47,15 @@ def takedown(what: str = A, *, is_site: bool = False) -> Takedown:
 
 
 def urls(config: Config, *parts: str) -> list[str]:
-    paths = runs.files(config.archive_dir, *(parts or (INCOMING, DONE, QUARANTINE)))
-    return sorted(page.url for path in paths for page in runs.pages(path))
+    paths = runs.list_files(config.archive_dir, *(parts or (INCOMING, DONE, QUARANTINE)))
+    return sorted(page.url for path in paths for page in runs.read_pages(path))
 
 
 def crawled(config: Config) -> None:
     """Two texts of a story and one of another in `done/`, a page of the first in quarantine and one left behind."""
     replayed(config, left_behind(config, page("a", "one"), page("b", "two", minutes=1), page("a", "new", minutes=9)))
     left_behind(config, page("a?utm_source=x", "again", minutes=30), page("c", "three", minutes=31))
-    run = Archive(config.archive_dir, QUARANTINE)
+    run = ArchiveWriter(config.archive_dir, QUARANTINE)
     run.write(page("a", "FAIL", minutes=40), "failed")
     run.close(is_done=False)
 
