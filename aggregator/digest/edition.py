@@ -121,7 +121,7 @@ class DigestEvent:
     def teaser(self, is_top: bool) -> str:
         """The excerpt to show: one sentence, or two for the top event. Empty if the quotation says the same."""
         text = self.lead.excerpt if is_top else self.lead.opening
-        return "" if self.quote and self.quote.sentence == text else text
+        return "" if self.quote and self.quote.contains(text) else text
 
 
 @dataclass(frozen=True, slots=True)

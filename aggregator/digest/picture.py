@@ -19,6 +19,7 @@ def open_picture_cache(config: Config) -> PictureCache:
         delay_s=config.download_delay,
         longest_delay_s=config.crawl_delay_max_s,
         obeys_robots=config.robotstxt_obey,
+        proxy=config.proxy,
     )
 
 
@@ -26,5 +27,5 @@ def fetch_lead_picture(edition: Edition, cache: PictureCache) -> bytes:
     """Empty if the top event has no picture that is suitable for mail."""
     if not edition.events or not edition.events[0].lead.image:
         return b""
-    body = asyncio.run(cache.at(edition.events[0].lead.image))
+    body = asyncio.run(cache.get(edition.events[0].lead.image))
     return body if body and len(body) <= MAX_PICTURE_BYTES and sniff_media_type(body) in MAIL_TYPES else b""

@@ -34,6 +34,10 @@ class CreditedQuote:
         """Label, sentence and outlet on one line."""
         return f"{self.heading}: “{self.sentence}” ({self.outlet})"
 
+    def contains(self, excerpt: str) -> bool:
+        """Whether an excerpt, which may be cut off with "…", only repeats the start of the sentence."""
+        return self.sentence.startswith(excerpt.removesuffix(" …"))
+
 
 def quote_story(story: Story) -> CreditedQuote | None:
     """None if the story has no evidence, or was removed or retracted."""

@@ -60,7 +60,7 @@ class Alert:
     @property
     def teaser(self) -> str:
         """The excerpt, unless a quotation says the same."""
-        return "" if any(quote.sentence == self.excerpt for quote in self.quotations) else self.excerpt
+        return "" if any(quote.contains(self.excerpt) for quote in self.quotations) else self.excerpt
 
 
 @dataclass(frozen=True, slots=True)

@@ -96,7 +96,9 @@ def _parse_without_time(text: str, lookup: Lookup, now: datetime) -> tuple[Parse
         return replace(parsed, notes=(*parsed.notes, *note_ambiguous_date(text, lookup.when))), ()
     if phrase.between.end and phrase.between.end <= now:
         raise BadInput(
-            f"{phrase.said!r} is in the past, so this watch would never match; leave it out, "
+            f"{phrase.expression!r} is in the past, so this watch would never match; leave it out, "
             "or put it in quotes to search for the words"
         )
-    return parse_words(phrase.rest, lookup), (f"{phrase.said!r} is ignored, because a watch reports only new stories.",)
+    return parse_words(phrase.rest, lookup), (
+        f"{phrase.expression!r} is ignored, because a watch reports only new stories.",
+    )

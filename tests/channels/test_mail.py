@@ -112,7 +112,7 @@ def test_a_subject_is_not_endless() -> None:
 def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
     with pytest.raises(NotDelivered, match="larger than"):
         build_email(replace(MESSAGE, text="a" * 3_000_000), "news@example.org", "ada@example.org")
-    with pytest.raises(NotDelivered, match="cannot be written to"):
+    with pytest.raises(NotDelivered, match="cannot build a mail"):
         build_email(MESSAGE, "news@example.org", "ada@example.org\r\nBcc: eve@example.org")
 
 

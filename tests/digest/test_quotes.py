@@ -90,6 +90,13 @@ def test_a_very_long_sentence_is_left_out_with_its_label(index: Index) -> None:
     assert "Denial" not in render(edition, "text")
 
 
+def test_an_excerpt_that_the_quotation_repeats_is_not_shown(index: Index) -> None:
+    sentence = "A source says that Merrowick is selling the bakery."
+    edition = composed(index, replace(RUMOUR, body=sentence))
+    assert edition.events[0].lead.excerpt == "A source says that …"
+    assert render(edition, "text").count("A source says") == 1
+
+
 def test_rumours_can_be_left_out(index: Index) -> None:
     edition = composed(index, RUMOUR, DENIAL, told("pier"), reader=ReaderProfile(include_rumours=False))
     assert {event.lead.outlet for event in edition.events} == {"port", "pier"}

@@ -90,4 +90,4 @@ def test_an_index_that_is_away_stops_no_crawl(index: Index, caplog: pytest.LogCa
             raise IndexUnavailable("away")
 
     record_run(Away(), {"daily": CrawlCounts(sources=1)}, PipelineTimings(), AT)  # type: ignore[arg-type]
-    assert "is not kept: away" in caplog.text
+    assert "could not store the statistics of this crawl: away" in caplog.text

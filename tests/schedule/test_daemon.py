@@ -116,7 +116,7 @@ def test_a_trouble_that_lasts_is_told_once(caplog: pytest.LogCaptureFixture) -> 
         return nullcontext(None)  # type: ignore[arg-type]
 
     run(Doing(1), "a", opened=opened)
-    assert [message for message in caplog.messages if "broken" in message] == ["nothing can be begun: a spec is broken"]
+    assert [message for message in caplog.messages if "broken" in message] == ["cannot start jobs: a spec is broken"]
 
 
 def test_each_job_is_a_line_of_the_log(caplog: pytest.LogCaptureFixture) -> None:

@@ -76,7 +76,7 @@ def test_all_end_when_they_are_asked_to_and_no_other_begins(program: Path, tmp_p
         until_it_runs(tmp_path, doing)
         some.stop()
         assert doing.result().was_stopped
-    assert some.run("digest").summary == "was not begun"
+    assert some.run("digest").summary == "was not started"
 
 
 def test_a_job_is_asked_to_end_once(program: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -96,9 +96,9 @@ def test_a_job_is_asked_to_end_once(program: Path, tmp_path: Path, monkeypatch: 
 
 def test_a_child_ends_with_a_parent_that_is_killed(tmp_path: Path) -> None:
     (tmp_path / "sitecustomize.py").write_text(
-        "import sys\nif 'leashed' in ' '.join(sys.orig_argv):\n"
+        "import sys\nif 'child_process' in ' '.join(sys.orig_argv):\n"
         "    import aggregator.cli, signal, types\n"
-        "    def main():\n        print('leashed', flush=True)\n        signal.pause()\n"
+        "    def main():\n        print('child_process', flush=True)\n        signal.pause()\n"
         "    aggregator.cli.main = main\n"
     )
     parent = (
@@ -111,7 +111,7 @@ def test_a_child_ends_with_a_parent_that_is_killed(tmp_path: Path) -> None:
         [sys.executable, "-c", parent], env=environment, stdout=subprocess.PIPE, cwd=ROOT, text=True
     ) as process:
         assert process.stdout
-        assert process.stdout.readline() == "leashed\n"
+        assert process.stdout.readline() == "child_process\n"
         process.kill()
         assert process.stdout.read() == ""  # ends when the child has ended, too
 
@@ -124,4 +124,4 @@ def test_a_child_whose_parent_has_ended_does_nothing() -> None:
         cwd=ROOT,
         check=False,
     )
-    assert (done.returncode, "has ended" in done.stderr) == (1, True)
+    assert (done.returncode, "has already exited" in done.stderr) == (1, True)

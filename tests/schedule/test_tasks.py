@@ -19,7 +19,7 @@ def with_broker(config: Config, broker: str) -> Config:
 
 @pytest.mark.parametrize("broker", ["", "amqp://guest@127.0.0.1", "127.0.0.1:6379", "memory://"])
 def test_what_is_no_redis_is_refused_with_an_example(config: Config, broker: str) -> None:
-    with pytest.raises(BadSetting, match="BROKER is no address of a Redis; write redis://HOST:6379/0"):
+    with pytest.raises(BadSetting, match="BROKER is not a Redis URL; set it to redis://HOST:6379/0"):
         create_celery_app(with_broker(config, broker))
 
 

@@ -1,4 +1,4 @@
-"""An index that watches look into, and what they told."""
+"""Fixtures for watches: a subscriber whose alerts go to a file, and invented stories."""
 
 import json
 from collections.abc import Sequence
@@ -17,7 +17,7 @@ from aggregator.watch.checks import WatchCheckResult, check_watches
 from tests.channels.conftest import hook, mailbox
 from tests.newsroom import NOON, story, told_otherwise
 
-__all__ = ["hook", "mailbox"]  # fixtures of another room
+__all__ = ["hook", "mailbox"]  # fixtures from the channel tests
 
 MINUTE, HOUR, DAY = timedelta(minutes=1), timedelta(hours=1), timedelta(days=1)
 
@@ -28,7 +28,7 @@ def config(tmp_path: Path) -> Config:
 
 
 @dataclass(frozen=True)
-class Desk:
+class Subscriber:
     """A reader with a watch for whatever "tells", whose alerts go to a file."""
 
     index: Index
@@ -41,13 +41,13 @@ class Desk:
         add_watch(self.index, replace(watch, **fields))
         return replace(watch, **fields)
 
-    def round(self, now: datetime = NOON + HOUR, **changes: Any) -> WatchCheckResult:
-        """One round at that moment."""
+    def check(self, now: datetime = NOON + HOUR, **changes: Any) -> WatchCheckResult:
+        """Check the watches at that time."""
         self.index.refresh()
         return check_watches(self.index, self.config.model_copy(update=changes), now)
 
     def messages(self, name: str = "harbour") -> list[Any]:
-        """What was told until now."""
+        """All messages so far."""
         path = self.folder / f"{name}.jsonl"
         return [json.loads(line) for line in path.read_text("utf-8").splitlines()] if path.exists() else []
 
@@ -61,8 +61,8 @@ class Desk:
 
 
 @pytest.fixture
-def desk(index: Index, config: Config, tmp_path: Path) -> Desk:
-    return Desk(index, config, tmp_path / "alerts")
+def subscriber(index: Index, config: Config, tmp_path: Path) -> Subscriber:
+    return Subscriber(index, config, tmp_path / "alerts")
 
 
 def told(site: str, seen: datetime = NOON, *, slug: str = "news", **fields: Any) -> Story:

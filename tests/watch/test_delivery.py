@@ -17,7 +17,7 @@ from aggregator.watch.checks import check_watches
 from aggregator.watch.state import CLAIM_TIMEOUT, ClaimedWatch, load_bulletins, suspended_channels
 from tests.channels.conftest import Hook, Mailbox
 from tests.newsroom import NOON
-from tests.watch.conftest import DAY, HOUR, MINUTE, Desk, told
+from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, told
 
 
 def by_mail(box: Mailbox) -> dict[str, Any]:
@@ -32,11 +32,13 @@ def ids(hook: Hook) -> list[str]:
     return [headers["webhook-id"] for headers, _ in hook.got]
 
 
-def test_a_receiver_that_fails_five_times_gets_the_message_the_sixth_time_by_one_id(desk: Desk, hook: Hook) -> None:
-    desk.watch(channels=(hook.url,))
+def test_a_receiver_that_fails_five_times_gets_the_message_the_sixth_time_by_one_id(
+    subscriber: Subscriber, hook: Hook
+) -> None:
+    subscriber.watch(channels=(hook.url,))
     hook.statuses = [500, 503, 429, 404, 502, 204]
-    desk.index.put([told("quay")])
-    rounds = [desk.round(NOON + n * MINUTE, webhook_private_hosts=(hook.private,)) for n in range(40)]
+    subscriber.index.put([told("quay")])
+    rounds = [subscriber.check(NOON + n * MINUTE, webhook_private_hosts=(hook.private,)) for n in range(40)]
     assert [hook.got[0][1]] * 6 == [body for _, body in hook.got]  # the same bytes each time
     assert len(set(ids(hook))) == 1
     # A pause is twice the one before: 1, 2, 4, 8, 16 minutes.
@@ -44,10 +46,10 @@ def test_a_receiver_that_fails_five_times_gets_the_message_the_sixth_time_by_one
     assert sum(account.delivered for account in rounds) == 1
 
 
-def test_a_mail_of_an_alert_is_read_back(desk: Desk, mailbox: Mailbox) -> None:
-    desk.watch(channels=("mail:ada@example.org",), timezone="Europe/Paris")
-    desk.index.put([told("quay")])
-    desk.round(**by_mail(mailbox), web_address="https://news.example/")
+def test_a_mail_of_an_alert_is_read_back(subscriber: Subscriber, mailbox: Mailbox) -> None:
+    subscriber.watch(channels=("mail:ada@example.org",), timezone="Europe/Paris")
+    subscriber.index.put([told("quay")])
+    subscriber.check(**by_mail(mailbox), web_address="https://news.example/")
     (mail,) = mailbox.mails
     assert mail["Subject"] == "harbour: quay tells"
     text, html = (part.get_content() for part in mail.iter_parts())
@@ -62,56 +64,64 @@ class Dies(BaseException):
     """The process is killed."""
 
 
-def dying(desk: Desk, monkeypatch: pytest.MonkeyPatch, step: Callable[..., Any], name: str, now: datetime) -> None:
+def dying(
+    subscriber: Subscriber, monkeypatch: pytest.MonkeyPatch, step: Callable[..., Any], name: str, now: datetime
+) -> None:
     """A round whose process dies in a step, without letting go of anything."""
     with monkeypatch.context() as patched:
         patched.setattr(ClaimedWatch, "release", lambda _: None)
         patched.setattr(f"aggregator.watch.{name}", step)
         with pytest.raises(Dies):
-            desk.round(now)
+            subscriber.check(now)
 
 
-def test_what_was_sent_and_not_noted_is_sent_again_by_the_same_id(desk: Desk, monkeypatch: pytest.MonkeyPatch) -> None:
-    desk.watch()
-    desk.index.put([told("quay")])
+def test_what_was_sent_and_not_noted_is_sent_again_by_the_same_id(
+    subscriber: Subscriber, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    subscriber.watch()
+    subscriber.index.put([told("quay")])
     send = Sender.send
 
     def sent_and_killed(*arguments: Any) -> None:
         send(*arguments)
         raise Dies
 
-    dying(desk, monkeypatch, sent_and_killed, "delivery.Sender.send", NOON + HOUR)
-    assert desk.round(NOON + HOUR + MINUTE).busy == 1  # the dead one is taken for alive until its claim expires
-    assert desk.round(NOON + HOUR + CLAIM_TIMEOUT + MINUTE).delivered == 1
-    first, second = desk.messages()
+    dying(subscriber, monkeypatch, sent_and_killed, "delivery.Sender.send", NOON + HOUR)
+    assert subscriber.check(NOON + HOUR + MINUTE).busy == 1  # the dead one is taken for alive until its claim expires
+    assert subscriber.check(NOON + HOUR + CLAIM_TIMEOUT + MINUTE).delivered == 1
+    first, second = subscriber.messages()
     assert first == second
-    assert desk.round(NOON + 3 * HOUR).delivered == 0
+    assert subscriber.check(NOON + 3 * HOUR).delivered == 0
 
 
 @pytest.mark.parametrize("step", ["state.ClaimedWatch.add", "state.ClaimedWatch.update_state"])
 def test_a_crash_before_or_after_a_bulletin_is_kept_neither_loses_nor_doubles_it(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch, step: str
+    subscriber: Subscriber, monkeypatch: pytest.MonkeyPatch, step: str
 ) -> None:
-    desk.watch()
-    desk.index.put([told("quay"), told("port")])
+    subscriber.watch()
+    subscriber.index.put([told("quay"), told("port")])
 
     def killed(*_: Any) -> None:
         raise Dies
 
-    dying(desk, monkeypatch, killed, step, NOON + HOUR)
-    desk.index.put([told("pier", NOON + HOUR)])
-    desk.round(NOON + HOUR + CLAIM_TIMEOUT + MINUTE)
-    desk.round(NOON + 3 * HOUR)
-    assert sorted(title for titles in desk.titles() for title in titles) == ["pier tells", "port tells", "quay tells"]
-    assert len({message["id"] for message in desk.messages()}) == len(desk.messages())
+    dying(subscriber, monkeypatch, killed, step, NOON + HOUR)
+    subscriber.index.put([told("pier", NOON + HOUR)])
+    subscriber.check(NOON + HOUR + CLAIM_TIMEOUT + MINUTE)
+    subscriber.check(NOON + 3 * HOUR)
+    assert sorted(title for titles in subscriber.titles() for title in titles) == [
+        "pier tells",
+        "port tells",
+        "quay tells",
+    ]
+    assert len({message["id"] for message in subscriber.messages()}) == len(subscriber.messages())
 
 
-def test_several_processes_at_once_send_once(desk: Desk, tmp_path: Path, hook: Hook) -> None:
+def test_several_processes_at_once_send_once(subscriber: Subscriber, tmp_path: Path, hook: Hook) -> None:
     for n in range(4):
-        desk.watch(f"watch-{n}", channels=(hook.url,))
-    desk.index.put([told("quay")])
-    desk.index.refresh()
-    config = desk.config.model_copy(update={"webhook_private_hosts": (hook.private,)})
+        subscriber.watch(f"watch-{n}", channels=(hook.url,))
+    subscriber.index.put([told("quay")])
+    subscriber.index.refresh()
+    config = subscriber.config.model_copy(update={"webhook_private_hosts": (hook.private,)})
     opened = [open_index(f"embedded:{tmp_path / 'index'}") for _ in range(4)]
     with ThreadPoolExecutor(4) as pool:
         accounts = list(pool.map(lambda index: check_watches(index, config, NOON + HOUR), opened))
@@ -120,103 +130,103 @@ def test_several_processes_at_once_send_once(desk: Desk, tmp_path: Path, hook: H
     assert sum(account.delivered for account in accounts) == 4 == len(hook.got) == len(set(ids(hook)))
 
 
-def test_a_process_whose_claim_was_taken_sends_nothing_more(desk: Desk, hook: Hook) -> None:
-    desk.watch(channels=(hook.url, f"file:{desk.folder}"))
-    desk.index.put([told("quay")])
+def test_a_process_whose_claim_was_taken_sends_nothing_more(subscriber: Subscriber, hook: Hook) -> None:
+    subscriber.watch(channels=(hook.url, f"file:{subscriber.folder}"))
+    subscriber.index.put([told("quay")])
 
     def taken() -> None:
-        (entry,) = (one for one in desk.index.list_entries("alert") if one.key == "harbour")
-        desk.index.put_entry("alert", "harbour", {**entry.value, "holder": "another"}, entry.version)
+        (entry,) = (one for one in subscriber.index.list_entries("alert") if one.key == "harbour")
+        subscriber.index.put_entry("alert", "harbour", {**entry.value, "holder": "another"}, entry.version)
 
     hook.then = taken
-    account = desk.round(webhook_private_hosts=(hook.private,))
-    assert (account.busy, len(hook.got), desk.messages()) == (1, 1, [])
+    account = subscriber.check(webhook_private_hosts=(hook.private,))
+    assert (account.busy, len(hook.got), subscriber.messages()) == (1, 1, [])
 
 
-def test_a_watch_that_is_removed_while_a_round_works_for_it_leaves_nothing(desk: Desk, hook: Hook) -> None:
-    desk.watch(channels=(hook.url, f"file:{desk.folder}"))
-    desk.index.put([told("quay")])
-    hook.then = lambda: remove_watch(desk.index, "harbour")
-    assert desk.round(webhook_private_hosts=(hook.private,)).busy == 1
-    assert desk.index.list_entries("alert") == ()
-    assert desk.messages() == []
+def test_a_watch_that_is_removed_while_a_round_works_for_it_leaves_nothing(subscriber: Subscriber, hook: Hook) -> None:
+    subscriber.watch(channels=(hook.url, f"file:{subscriber.folder}"))
+    subscriber.index.put([told("quay")])
+    hook.then = lambda: remove_watch(subscriber.index, "harbour")
+    assert subscriber.check(webhook_private_hosts=(hook.private,)).busy == 1
+    assert subscriber.index.list_entries("alert") == ()
+    assert subscriber.messages() == []
 
 
 def test_a_dead_channel_is_parked_told_and_tried_again_when_it_is_resumed(
-    desk: Desk, hook: Hook, caplog: pytest.LogCaptureFixture
+    subscriber: Subscriber, hook: Hook, caplog: pytest.LogCaptureFixture
 ) -> None:
     allowed = {"webhook_private_hosts": (hook.private,)}
-    desk.watch(channels=(hook.url, f"file:{desk.folder}"))
+    subscriber.watch(channels=(hook.url, f"file:{subscriber.folder}"))
     hook.statuses = [500]
-    desk.index.put([told("quay")])
+    subscriber.index.put([told("quay")])
     with caplog.at_level(logging.WARNING):
-        rounds = [desk.round(NOON + HOUR + n * HOUR, **allowed) for n in range(76)]
+        rounds = [subscriber.check(NOON + HOUR + n * HOUR, **allowed) for n in range(76)]
     (line,) = rounds[-1].parked
     assert line == f"harbour http://{hook.private}/…: {hook.private} responded with status 500"
     tries = len(hook.got)
     assert 70 <= tries <= 76  # for three days
     assert "channel suspended watch=harbour" in caplog.text
     assert "key=secret" not in caplog.text
-    assert desk.titles() == [["quay tells"]]  # the other channel has it
+    assert subscriber.titles() == [["quay tells"]]  # the other channel has it
     hook.statuses = [204]
-    desk.round(NOON + 4 * DAY, **allowed)
+    subscriber.check(NOON + 4 * DAY, **allowed)
     assert len(hook.got) == tries
-    resume_watch(desk.index, "harbour", NOON + 4 * DAY)
-    assert list(suspended_channels(desk.index)) == []
-    assert desk.round(NOON + 4 * DAY + MINUTE, **allowed).delivered == 1
+    resume_watch(subscriber.index, "harbour", NOON + 4 * DAY)
+    assert list(suspended_channels(subscriber.index)) == []
+    assert subscriber.check(NOON + 4 * DAY + MINUTE, **allowed).delivered == 1
     assert len(set(ids(hook))) == 1
 
 
-def test_a_receiver_that_is_gone_is_asked_once(desk: Desk, hook: Hook) -> None:
+def test_a_receiver_that_is_gone_is_asked_once(subscriber: Subscriber, hook: Hook) -> None:
     allowed = {"webhook_private_hosts": (hook.private,)}
-    desk.watch(channels=(hook.url,))
+    subscriber.watch(channels=(hook.url,))
     hook.statuses = [410]
-    desk.index.put([told("quay")])
-    (line,) = desk.round(NOON + HOUR, **allowed).parked
+    subscriber.index.put([told("quay")])
+    (line,) = subscriber.check(NOON + HOUR, **allowed).parked
     assert "it wants no more messages" in line
-    desk.round(NOON + DAY, **allowed)
+    subscriber.check(NOON + DAY, **allowed)
     assert len(hook.got) == 1
 
 
-def test_a_channel_that_fails_holds_up_no_other_watch_and_no_other_channel(desk: Desk, hook: Hook) -> None:
+def test_a_channel_that_fails_holds_up_no_other_watch_and_no_other_channel(subscriber: Subscriber, hook: Hook) -> None:
     hook.statuses = [500]
-    desk.watch("a", channels=(hook.url, f"file:{desk.folder}"))
-    desk.watch("b")
-    desk.index.put([told("quay")])
-    account = desk.round(webhook_private_hosts=(hook.private,))
+    subscriber.watch("a", channels=(hook.url, f"file:{subscriber.folder}"))
+    subscriber.watch("b")
+    subscriber.index.put([told("quay")])
+    account = subscriber.check(webhook_private_hosts=(hook.private,))
     assert (account.failed, account.delivered) == (1, 2)
 
 
-def test_messages_that_waited_arrive_in_their_order(desk: Desk, hook: Hook) -> None:
+def test_messages_that_waited_arrive_in_their_order(subscriber: Subscriber, hook: Hook) -> None:
     allowed = {"webhook_private_hosts": (hook.private,)}
-    desk.watch(channels=(hook.url,))
+    subscriber.watch(channels=(hook.url,))
     hook.statuses = [500, 500, 204]
     for n, site in enumerate(("quay", "port", "pier")):
-        desk.index.put([told(site, NOON + n * HOUR)])
-        desk.round(NOON + (n + 1) * HOUR, **allowed)
+        subscriber.index.put([told(site, NOON + n * HOUR)])
+        subscriber.check(NOON + (n + 1) * HOUR, **allowed)
     titles = [body["alerts"][0]["title"] for body in hook.bodies]
     assert titles == ["quay tells", "quay tells", "quay tells", "port tells", "pier tells"]
 
 
-def test_a_webhook_of_a_watch_is_signed_with_its_own_secret(desk: Desk, hook: Hook) -> None:
-    desk.watch("a", channels=(hook.url,))
-    desk.watch("b", channels=(hook.url,))
-    desk.index.put([told("quay")])
-    desk.round(webhook_private_hosts=(hook.private,))
-    assert get_secret(desk.index, "a") != get_secret(desk.index, "b")
+def test_a_webhook_of_a_watch_is_signed_with_its_own_secret(subscriber: Subscriber, hook: Hook) -> None:
+    subscriber.watch("a", channels=(hook.url,))
+    subscriber.watch("b", channels=(hook.url,))
+    subscriber.index.put([told("quay")])
+    subscriber.check(webhook_private_hosts=(hook.private,))
+    assert get_secret(subscriber.index, "a") != get_secret(subscriber.index, "b")
     assert len({headers["webhook-signature"] for headers, _ in hook.got}) == 2
 
 
-def test_a_mail_without_a_server_is_a_failure_that_says_what_to_do(desk: Desk) -> None:
-    desk.watch(channels=("mail:ada@example.org",))
-    desk.index.put([told("quay")])
-    assert desk.round().failed == 1
-    (entry,) = (one for one in desk.index.list_entries("alert") if one.key == "harbour")
+def test_a_mail_without_a_server_is_a_failure_that_says_what_to_do(subscriber: Subscriber) -> None:
+    subscriber.watch(channels=("mail:ada@example.org",))
+    subscriber.index.put([told("quay")])
+    assert subscriber.check().failed == 1
+    (entry,) = (one for one in subscriber.index.list_entries("alert") if one.key == "harbour")
     assert "MAIL_SERVER and MAIL_FROM are not set" in entry.value["health"][0]["error"]
 
 
 def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up_for_it(
-    desk: Desk, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
+    subscriber: Subscriber, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
     connected = MailServer._connect
@@ -227,51 +237,53 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
 
     monkeypatch.setattr(MailServer, "_connect", counted)
     for name in ("a", "b", "c"):
-        desk.watch(name, channels=("mail:ada@example.org",))
-    desk.index.put([told("quay")])
+        subscriber.watch(name, channels=("mail:ada@example.org",))
+    subscriber.index.put([told("quay")])
     down = {**by_mail(mailbox), "mail_server": "smtp://127.0.0.1:1"}
-    account = desk.round(**down)
+    account = subscriber.check(**down)
     assert (account.failed, len(asked)) == (3, 1)
     assert "no mail is sent: cannot connect or log in to the mail server 127.0.0.1:1" in account.faults[0]
     for hour in range(2, 20):
-        account = desk.round(NOON + hour * HOUR, **down)
+        account = subscriber.check(NOON + hour * HOUR, **down)
     assert account.parked == ()
-    assert desk.round(NOON + DAY, **by_mail(mailbox)).delivered == 3
+    assert subscriber.check(NOON + DAY, **by_mail(mailbox)).delivered == 3
 
 
-def test_what_is_kept_of_a_watch_does_not_grow(desk: Desk, index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_what_is_kept_of_a_watch_does_not_grow(
+    subscriber: Subscriber, index: Index, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(state, "MAX_BULLETINS", 7)
-    desk.watch(channels=("feed",))
+    subscriber.watch(channels=("feed",))
     start = NOON
     for n in range(12):
         index.put([told(f"site{n}", start + n * HOUR)])
-        desk.round(start + n * HOUR + MINUTE)
+        subscriber.check(start + n * HOUR + MINUTE)
     slots = load_bulletins(index, "harbour")
     assert [slot.outgoing.bulletin.number for slot in slots] == list(range(6, 13))
     assert len(index.list_entries("alert")) == 7 + 1
 
 
-def test_a_channel_that_was_taken_away_gets_nothing_more(desk: Desk, hook: Hook) -> None:
+def test_a_channel_that_was_taken_away_gets_nothing_more(subscriber: Subscriber, hook: Hook) -> None:
 
     hook.statuses = [500]
-    desk.watch(channels=(hook.url, "feed"))
-    desk.index.put([told("quay")])
-    desk.round(webhook_private_hosts=(hook.private,))
-    update_watch(desk.index, "harbour", lambda watch: replace(watch, channels=("feed",)))
-    assert desk.round(NOON + 9 * HOUR, webhook_private_hosts=(hook.private,)).failed == 0
+    subscriber.watch(channels=(hook.url, "feed"))
+    subscriber.index.put([told("quay")])
+    subscriber.check(webhook_private_hosts=(hook.private,))
+    update_watch(subscriber.index, "harbour", lambda watch: replace(watch, channels=("feed",)))
+    assert subscriber.check(NOON + 9 * HOUR, webhook_private_hosts=(hook.private,)).failed == 0
 
 
-def test_each_new_receiver_has_a_key_of_its_own_and_old_ones_keep_theirs(desk: Desk) -> None:
+def test_each_new_receiver_has_a_key_of_its_own_and_old_ones_keep_theirs(subscriber: Subscriber) -> None:
     one, two, three = (f"https://hooks.example/{name}" for name in ("one", "two", "three"))
-    desk.watch(channels=(one, two))
-    own, key = get_secret(desk.index, "harbour"), signing_keys(desk.index, "harbour")
+    subscriber.watch(channels=(one, two))
+    own, key = get_secret(subscriber.index, "harbour"), signing_keys(subscriber.index, "harbour")
     assert key(one) == own
     assert len({key(one), key(two), key(three)}) == 3
-    entry = desk.index.get_entry("watch", "harbour")
+    entry = subscriber.index.get_entry("watch", "harbour")
     assert entry is not None
     before = {name: value for name, value in entry.value.items() if name != "sharing"}
-    assert desk.index.put_entry("watch", "harbour", before, entry.version)  # as an earlier version has written it
-    update_watch(desk.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
-    key = signing_keys(desk.index, "harbour")
+    assert subscriber.index.put_entry("watch", "harbour", before, entry.version)  # as an earlier version has written it
+    update_watch(subscriber.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
+    key = signing_keys(subscriber.index, "harbour")
     assert (key(one), key(two)) == (own, own)
     assert key(three) != own

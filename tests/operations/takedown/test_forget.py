@@ -166,8 +166,8 @@ def read(name: str) -> Story:
 
 def test_what_a_crawl_was_writing_while_it_was_forgotten_is_taken_out_at_its_end(config: Config, index: Index) -> None:
     with Run(config) as run:
-        asyncio.run(run.archived(page("a", "one")))
-        asyncio.run(run.archived(page("b", "two")))
+        asyncio.run(run.archive_page(page("a", "one")))
+        asyncio.run(run.archive_page(page("b", "two")))
         assert take_down(config, index, takedown()).pages == 0
         story = read("a")
         index.put([story])

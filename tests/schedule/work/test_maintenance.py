@@ -11,7 +11,7 @@ from aggregator.index import Index
 from aggregator.schedule import queue
 from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
-from aggregator.schedule.work.maintenance import JobResult as Told
+from aggregator.schedule.work.maintenance import JobResult
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LeaseHeld, LeaseManager, active_leases
 from tests.newsroom import story
@@ -28,7 +28,7 @@ def ill(index: Index, config: Config, now: datetime) -> str:
 
 def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, clock: Hand) -> None:
     queue.mark_queued(index, "well", clock())
-    assert run_job("well", index, config, clock, jobs={"well": well}) == Told("done at 12:00")
+    assert run_job("well", index, config, clock, jobs={"well": well}) == JobResult("done at 12:00")
     past = JobHistory(index).get("well")
     assert past is not None
     assert (past.began, past.ended, past.account, past.failures) == (NOON, NOON, "done at 12:00", 0)
@@ -38,7 +38,9 @@ def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, 
 
 
 def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clock: Hand) -> None:
-    assert run_job("ill", index, config, clock, jobs={"ill": ill}) == Told("the letter box is full; empty it", True)
+    assert run_job("ill", index, config, clock, jobs={"ill": ill}) == JobResult(
+        "the letter box is full; empty it", True
+    )
     past = JobHistory(index).get("ill")
     assert past is not None
     assert past.failures == 1
@@ -51,7 +53,9 @@ def test_nobody_begins_what_somebody_is_at(index: Index, config: Config, clock: 
 
 
 def test_what_somebody_else_has_done_meanwhile_is_not_done_again(index: Index, config: Config, clock: Hand) -> None:
-    assert run_job("ill", index, config, clock, lambda _: False, {"ill": ill}) == Told("was done by somebody else")
+    assert run_job("ill", index, config, clock, lambda _: False, {"ill": ill}) == JobResult(
+        "already run by another process"
+    )
     assert JobHistory(index).get("ill") is None
 
 
@@ -80,8 +84,8 @@ def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
 ) -> None:
     file = Path(config.digest_dir, "digest-2026-11-24.html")
     MAINTENANCE_JOBS["digest"](index, config, clock())
-    assert "No story of this day" in file.read_text(encoding="utf-8")
+    assert "No story from this day" in file.read_text(encoding="utf-8")
     index.put([story(published=clock() - timedelta(days=1), fetched=clock())])
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == file.name
-    assert "No story of this day" not in file.read_text(encoding="utf-8")
+    assert "No story from this day" not in file.read_text(encoding="utf-8")
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"

@@ -11,7 +11,7 @@ def test_of_a_crawl_the_counts_are_told() -> None:
     tally = CrawlCounts(fetched=7, new=3, changed=1, failed=Counter({"http 500": 2}))
     assert (
         summarise_output("crawl a", json.dumps({"a": tally.to_dict()}, indent=2))
-        == "3 new, 1 changed, 7 asked, 2 failed"
+        == "3 new, 1 changed, 7 fetched, 2 failed"
     )
 
 
@@ -32,5 +32,5 @@ def test_a_sentence_is_told_as_it_is_but_on_one_line_and_not_for_ever() -> None:
 
 
 def test_what_a_killed_process_left_half_written_is_no_error() -> None:
-    assert summarise_output("crawl a", '{"a": {"new": 3') == "crawl a has told nothing that can be read"
-    assert summarise_output("crawl a", '{"a": 3}') == "crawl a has told nothing that can be read"
+    assert summarise_output("crawl a", '{"a": {"new": 3') == "could not parse the output of crawl a"
+    assert summarise_output("crawl a", '{"a": 3}') == "could not parse the output of crawl a"
