@@ -1,4 +1,4 @@
-"""Who is known: the shipped files, a user's own people, and the journal of changes."""
+"""The list of known people, built from the shipped files, the people file and the journal of changes."""
 
 from typing import TYPE_CHECKING
 

@@ -1,4 +1,4 @@
-"""What is wrong with a gazetteer, beyond what makes it unreadable."""
+"""The checks of `aggregator people check`: mistakes that do not prevent the gazetteer from loading."""
 
 import re
 from collections.abc import Iterator
@@ -12,115 +12,125 @@ from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import LANGUAGES
 
-OLDEST = 1750  # years of birth before it are slips of the pen: no celebrity press is older
-_ID = re.compile("[a-z0-9]+(?:-[a-z0-9]+)*")  # of most people; to make a slug of an id takes longer
-LEAST_AGE_OF_PARENT = 10  # years between a parent and a child; adopted and step children are in the table too
+EARLIEST_YEAR = 1750  # an earlier year is a typo, because the celebrity press is not that old
+MIN_PARENT_AGE = 10  # low, because adopted children and stepchildren are linked too
+_ASCII_SLUG = re.compile("[a-z0-9]+(?:-[a-z0-9]+)*")  # matches most ids, and is faster than calling `slug`
 
 
-def faults(gazetteer: Gazetteer, today: date) -> tuple[str, ...]:
-    """Sentences about what somebody should mend: one a fault, none for a sound table.
-
-    today: no year of birth may lie after it. Clashes and links that lead nowhere never get here:
-    `Gazetteer.of` refuses them.
-    """
-    found = list(gazetteer.faults)
+def find_problems(gazetteer: Gazetteer, today: date) -> tuple[str, ...]:
+    """One message per problem. Conflicting names and broken links are not covered: `Gazetteer.of` rejects those."""
+    problems = list(gazetteer.faults)
     for entry in gazetteer.entries.values():
-        found.extend(f"{entry.source}: {entry.person.name}: {fault}" for fault in _faults(entry, gazetteer, today))
-    found.extend(_double_qids(gazetteer))
-    found.extend(_doubles(gazetteer))
-    found.extend(f"{c.source}: {c.name} means {len(c.people)} people" for c in gazetteer.couples if len(c.people) < 2)
+        entry_problems = _check_entry(entry, gazetteer, today)
+        problems.extend(f"{entry.source}: {entry.person.name}: {problem}" for problem in entry_problems)
+    problems.extend(_find_duplicate_qids(gazetteer))
+    problems.extend(_find_duplicate_people(gazetteer))
+    problems.extend(
+        f"{couple.source}: {couple.name}: a couple needs at least 2 people, not {len(couple.people)}"
+        for couple in gazetteer.couples
+        if len(couple.people) < 2
+    )
     for group in gazetteer.groups:
-        found.extend(f"{group.source}: {group.name}: {fault}" for fault in _group_faults(group))
-    found.extend(_hidden_names(gazetteer))
-    return tuple(found)
+        problems.extend(f"{group.source}: {group.name}: {problem}" for problem in _check_group(group))
+    problems.extend(_find_shadowed_names(gazetteer))
+    return tuple(problems)
 
 
-def _faults(entry: Entry, gazetteer: Gazetteer, today: date) -> Iterator[str]:
+def _check_entry(entry: Entry, gazetteer: Gazetteer, today: date) -> Iterator[str]:
     person = entry.person
-    yield from _alias_faults(entry.aliases)
-    if not _ID.fullmatch(person.id) and slug(person.id) != person.id:
-        yield f"id {person.id!r} is no slug; write {slug(person.id) or slug(person.name)!r}"
-    if person.born is not None and not OLDEST <= person.born <= today.year:
-        yield f"born {person.born} is impossible"
+    yield from _check_aliases(entry.aliases)
+    if not _ASCII_SLUG.fullmatch(person.id) and slug(person.id) != person.id:
+        yield f"id {person.id!r} is not a slug. Use {slug(person.id) or slug(person.name)!r}"
+    if person.born is not None and not EARLIEST_YEAR <= person.born <= today.year:
+        yield f"birth year {person.born} is not between {EARLIEST_YEAR} and {today.year}"
     if not 1 <= entry.fame <= 3:
-        yield f"fame {entry.fame} is not 1 to 3"
+        yield f"fame must be 1, 2 or 3, not {entry.fame}"
     if not person.occupations:
         yield "has no occupation"
     if person.qid is not None and not (person.qid[:1] == "Q" and person.qid[1:].isdecimal()):
-        yield f"qid {person.qid!r} is no Wikidata item"
+        yield f"qid {person.qid!r} is not a Wikidata id such as Q42"
     for link in entry.links:
-        yield from _link_faults(person, link, gazetteer.entries[link.person].person, today)
+        yield from _check_link(person, link, gazetteer.entries[link.person].person, today)
 
 
-def _alias_faults(aliases: tuple[Alias, ...]) -> Iterator[str]:
+def _check_aliases(aliases: tuple[Alias, ...]) -> Iterator[str]:
     if len(aliases) > 1:
-        keys = [key(alias.text) for alias in aliases]
-        yield from (f"alias {name!r} is given twice" for name in sorted({n for n in keys if keys.count(n) > 1}))
-    yield from (
-        f"alias {alias.text!r} needs {need!r}, which is no topic"
-        for alias in aliases
-        for need in sorted(alias.needs - TOPICS.keys() - LANGUAGES.keys() - {IN_TITLE, IN_STORY})
-    )
-    yield from (f"alias {alias.text!r} has hidden characters" for alias in aliases if not alias.text.isprintable())
-    yield from (
-        f"alias {alias.text!r} is too short to stand alone"
-        for alias in aliases
-        if len(key(alias.text)) < 2 and not alias.needs
-    )
+        names = [key(alias.text) for alias in aliases]
+        for name in sorted({name for name in names if names.count(name) > 1}):
+            yield f"alias {name!r} is listed twice"
+    for alias in aliases:
+        for condition in sorted(alias.needs - TOPICS.keys() - LANGUAGES.keys() - {IN_TITLE, IN_STORY}):
+            yield f"alias {alias.text!r} has the unknown condition {condition!r}. See docs/people.md"
+    for alias in aliases:
+        if not alias.text.isprintable():
+            yield f"alias {alias.text!r} contains non-printable characters"
+    for alias in aliases:
+        if len(key(alias.text)) < 2 and not alias.needs:
+            yield f"alias {alias.text!r} is too short to use without a condition"
 
 
-def _link_faults(person: Person, link: Link, other: Person, today: date) -> Iterator[str]:
-    told = f"{link.kind} {other.name}"
+def _check_link(person: Person, link: Link, other: Person, today: date) -> Iterator[str]:
+    label = f"{link.kind} {other.name}"
     if other.id == person.id:
-        yield "is linked to themself"
+        yield "is linked to themselves"
     elif link.kind in ("parent", "child") and person.born and other.born:
-        years = person.born - other.born if link.kind == "parent" else other.born - person.born
-        if years < LEAST_AGE_OF_PARENT:
-            yield f"{told} is {years} years apart"
-    earliest = max(OLDEST, *(born or 0 for born in (person.born, other.born)))
+        age_gap = person.born - other.born if link.kind == "parent" else other.born - person.born
+        if age_gap < MIN_PARENT_AGE:
+            yield f"{label}: a parent must be at least {MIN_PARENT_AGE} years older than the child, not {age_gap}"
+    earliest = max(EARLIEST_YEAR, person.born or 0, other.born or 0)
     for year in (link.since, link.until):
         if year is not None and not earliest <= year <= today.year:
-            yield f"{told}: year {year} is impossible"
+            yield f"{label}: year {year} is not between {earliest} and {today.year}"
     if link.since and link.until and link.since > link.until:
-        yield f"{told}: ends in {link.until}, before it begins in {link.since}"
+        yield f"{label}: ends in {link.until}, before it begins in {link.since}"
 
 
-def _group_faults(group: Group) -> Iterator[str]:
-    yield from _alias_faults(group.aliases)
+def _check_group(group: Group) -> Iterator[str]:
+    yield from _check_aliases(group.aliases)
     members = set(group.members)
     if len(members) < 2:
-        yield f"has {len(members)} members"
-    yield from (f"member {slug!r} is given twice" for slug in sorted(members) if group.members.count(slug) > 1)
+        yield f"a group needs at least 2 members, not {len(members)}"
+    for member in sorted(members):
+        if group.members.count(member) > 1:
+            yield f"member {member!r} is listed twice"
 
 
-def _hidden_names(gazetteer: Gazetteer) -> Iterator[str]:
-    """Names of couples and groups that never mean them, because a person bears them alone."""
-    bearers = {key(a.text): entry.person for entry in gazetteer.entries.values() for a in entry.aliases if not a.needs}
-    named = [(couple.name, couple.source, "") for couple in gazetteer.couples]
-    named += [(alias.text, group.source, group.id) for group in gazetteer.groups for alias in group.aliases]
-    for name, source, owner in named:
-        person = bearers.get(key(name))
-        if person is not None and person.id != owner:
-            yield f"{source}: {name!r} is an alias of {person.name} too, and means nobody else"
+def _find_shadowed_names(gazetteer: Gazetteer) -> Iterator[str]:
+    """Names of couples and groups that never match, because a person has the same name without a condition."""
+    person_by_name = {
+        key(alias.text): entry.person
+        for entry in gazetteer.entries.values()
+        for alias in entry.aliases
+        if not alias.needs
+    }
+    names = [(couple.name, couple.source, "") for couple in gazetteer.couples]
+    names += [(alias.text, group.source, group.id) for group in gazetteer.groups for alias in group.aliases]
+    for name, source, group_id in names:
+        person = person_by_name.get(key(name))
+        if person is not None and person.id != group_id:
+            yield f"{source}: {name!r} is also an alias of {person.name}, so it never matches the couple or group"
 
 
-def _double_qids(gazetteer: Gazetteer) -> Iterator[str]:
-    seen: dict[str, Entry] = {}
+def _find_duplicate_qids(gazetteer: Gazetteer) -> Iterator[str]:
+    first_by_qid: dict[str, Entry] = {}
     for entry in gazetteer.entries.values():
-        if entry.person.qid is not None:
-            other = seen.setdefault(entry.person.qid, entry)
-            if other is not entry:
-                yield f"{entry.source}: {entry.person.name}: qid {entry.person.qid} is that of {other.person.name} too"
+        person = entry.person
+        if person.qid is None:
+            continue
+        first = first_by_qid.setdefault(person.qid, entry)
+        if first is not entry:
+            yield f"{entry.source}: {person.name}: qid {person.qid} is also used by {first.person.name}"
 
 
-def _doubles(gazetteer: Gazetteer) -> Iterator[str]:
-    """People who bear the name of another and were born in the same year."""
-    named = {(key(entry.person.name), entry.person.born): entry for entry in gazetteer.entries.values()}
+def _find_duplicate_people(gazetteer: Gazetteer) -> Iterator[str]:
+    """People who have another person's name as an alias, and the same birth year."""
+    by_name_and_year = {(key(entry.person.name), entry.person.born): entry for entry in gazetteer.entries.values()}
     for entry in gazetteer.entries.values():
+        person = entry.person
         for alias in entry.aliases:
-            other = named.get((key(alias.text), entry.person.born))
-            if other is not None and other is not entry and entry.person.born:
+            other = by_name_and_year.get((key(alias.text), person.born))
+            if other is not None and other is not entry and person.born:
                 yield (
-                    f"{entry.source}: {entry.person.name} ({entry.person.id}) is {other.person.name} "
-                    f"({other.person.id}) over again: both are called {alias.text} and born in {entry.person.born}"
+                    f"{entry.source}: {person.name} ({person.id}) looks like a duplicate of {other.person.name} "
+                    f"({other.person.id}): both are called {alias.text} and were born in {person.born}"
                 )

@@ -1,80 +1,91 @@
-"""What makes a gazetteer unusable, because it would mean two things at once; told whole, to be mended at once."""
+"""Finds the conflicts that make a gazetteer unusable. All of them are listed, so that they can be fixed together."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from aggregator.people.gazetteer.entry import GROUP_KINDS, KINDS, Couple, Entry, Group
+from aggregator.people.gazetteer.entry import GROUP_KINDS, KINDS, Couple, Entry, Group, Link
 from aggregator.people.spelling.fold import key
 
 
 def contradictions(entries: Mapping[str, Entry], couples: Sequence[Couple], groups: Sequence[Group]) -> Iterator[str]:
-    """A sentence each; none for a sound gazetteer. entries: by id."""
-    yield from _clashes(entries)
-    yield from _broken_links(entries)
-    yield from _strangers(entries, couples, groups)
-    yield from _twin_groups(groups)
+    """One message per conflict. entries: by id."""
+    yield from _find_shared_aliases(entries)
+    yield from _find_invalid_links(entries)
+    yield from _find_unknown_members(entries, couples, groups)
+    yield from _find_group_conflicts(groups)
 
 
-def double_ids(entries: Iterable[Entry]) -> Iterator[str]:
-    """A sentence for each entry whose id an earlier one has."""
-    known: dict[str, Entry] = {}
+def find_duplicate_ids(entries: Iterable[Entry]) -> Iterator[str]:
+    """A message for each entry whose id an earlier entry uses."""
+    first_by_id: dict[str, Entry] = {}
     for entry in entries:
-        other = known.setdefault(entry.person.id, entry)
-        if other is not entry:
-            who = entry.person
+        person = entry.person
+        first = first_by_id.setdefault(person.id, entry)
+        if first is entry:
+            continue
+        if key(person.name) == key(first.person.name):
             advice = (
-                f"if they are one, remove this entry: `aggregator people alias {who.id} NAME` gives them one more name"
-                if key(who.name) == key(other.person.name)
-                else "give one of them another id"
+                "If they are the same person, remove this entry "
+                f"and add other names with `aggregator people alias {person.id} NAME`"
             )
-            yield (
-                f"{entry.source}: id {who.id!r} of {who.name!r} is taken by "
-                f"{other.person.name!r} ({other.source}); {advice}"
-            )
+        else:
+            advice = "Give one of them a different id"
+        yield (
+            f"{entry.source}: id {person.id!r} of {person.name!r} is already used by "
+            f"{first.person.name!r} ({first.source}). {advice}"
+        )
 
 
-def _clashes(entries: Mapping[str, Entry]) -> Iterator[str]:
-    holders: dict[str, Entry] = {}
+def describe_invalid_link(entry: Entry, link: Link) -> str:
+    """The message for a link with an unknown kind or an unknown person."""
+    return (
+        f"invalid link {link.kind}:{link.person} of {entry.person.name!r}. "
+        f"Use an existing id and one of: {', '.join(KINDS)}"
+    )
+
+
+def _find_shared_aliases(entries: Mapping[str, Entry]) -> Iterator[str]:
+    owner_by_name: dict[str, Entry] = {}
     for entry in entries.values():
         for alias in entry.aliases:
-            other = entry if alias.needs else holders.setdefault(key(alias.text), entry)
-            if other is not entry:
+            if alias.needs:
+                continue
+            owner = owner_by_name.setdefault(key(alias.text), entry)
+            if owner is not entry:
                 yield (
-                    f"{entry.source}: alias {alias.text!r} of {entry.person.name!r} is also one of "
-                    f"{other.person.name!r} ({other.source}); remove it, or mark it with {{topic}}"
+                    f"{entry.source}: alias {alias.text!r} of {entry.person.name!r} also belongs to "
+                    f"{owner.person.name!r} ({owner.source}). Remove it, or add a {{topic}} condition"
                 )
 
 
-def _broken_links(entries: Mapping[str, Entry]) -> Iterator[str]:
+def _find_invalid_links(entries: Mapping[str, Entry]) -> Iterator[str]:
     for entry in entries.values():
         for link in entry.links:
             if link.kind not in KINDS or link.person not in entries:
-                yield (
-                    f"{entry.source}: link {link.kind}:{link.person} of {entry.person.name!r} leads nowhere; "
-                    f"write one of {', '.join(KINDS)} and an id of the gazetteer"
-                )
+                yield f"{entry.source}: {describe_invalid_link(entry, link)}"
 
 
-def _strangers(entries: Mapping[str, Entry], couples: Sequence[Couple], groups: Sequence[Group]) -> Iterator[str]:
-    named = [(couple.source, couple.name, couple.people) for couple in couples]
-    named += [(group.source, group.name, group.members) for group in groups]
-    for source, name, people in named:
-        for slug in people:
-            if slug not in entries:
-                yield f"{source}: {name!r} names {slug!r}, who is not in the gazetteer"
+def _find_unknown_members(
+    entries: Mapping[str, Entry], couples: Sequence[Couple], groups: Sequence[Group]
+) -> Iterator[str]:
+    memberships = [(couple.source, couple.name, couple.people) for couple in couples]
+    memberships += [(group.source, group.name, group.members) for group in groups]
+    for source, name, members in memberships:
+        for member in members:
+            if member not in entries:
+                yield f"{source}: {name!r} includes {member!r}, who is not in the gazetteer. Add them, or fix the id"
 
 
-def _twin_groups(groups: Sequence[Group]) -> Iterator[str]:
-    """Ids, and the names that need nothing, are of one group each."""
-    holders: dict[str, Group] = {}
+def _find_group_conflicts(groups: Sequence[Group]) -> Iterator[str]:
+    """Unknown kinds, and ids or unconditional names that two groups share."""
+    owners: dict[tuple[str, str], Group] = {}
     for group in groups:
         if group.kind not in GROUP_KINDS:
-            kinds = ", ".join(GROUP_KINDS)
-            yield f"{group.source}: kind {group.kind!r} of {group.name!r} is unknown; write one of {kinds}"
-        names = (key(alias.text) for alias in group.aliases if not alias.needs)
-        for name in (f"id:{group.id}", *names):
-            other = holders.setdefault(name, group)
-            if other is not group:
+            yield f"{group.source}: unknown kind {group.kind!r} of {group.name!r}. Use one of: {', '.join(GROUP_KINDS)}"
+        names = [("name", key(alias.text)) for alias in group.aliases if not alias.needs]
+        for field, value in [("id", group.id), *names]:
+            owner = owners.setdefault((field, value), group)
+            if owner is not group:
                 yield (
-                    f"{group.source}: {name!r} of group {group.name!r} is also that of {other.name!r} "
-                    f"({other.source}); rename one of them, or mark the name with {{topic}}"
+                    f"{group.source}: {field} {value!r} of group {group.name!r} also belongs to {owner.name!r} "
+                    f"({owner.source}). Rename one of them, or add a {{topic}} condition to the name"
                 )

@@ -1,4 +1,4 @@
-"""A row of the gazetteer: a person with what it takes to recognise them."""
+"""The data types of the gazetteer: people, their aliases and links, couples and groups."""
 
 from dataclasses import dataclass, field
 
@@ -6,19 +6,18 @@ from aggregator.errors import BadGazetteer
 from aggregator.model import Person
 from aggregator.people.spelling.fold import key
 
-IN_TITLE = "title"  # the alias counts in a headline that stands alone; see also household.py
-BAND = "band"  # the occupation of an entry that is no person
-IN_STORY = "story"  # the alias counts once the story names the person otherwise
+IN_TITLE = "title"  # condition: the alias matches in a headline without a body (see also resolving/household.py)
+IN_STORY = "story"  # condition: the alias matches if the story also names the person in another way
+BAND = "band"  # the occupation of an entry that is a band rather than a person
 
 
 @dataclass(frozen=True, slots=True)
 class Alias:
-    """One spelling of a person.
+    """One spelling of a person's name.
 
-    needs: what must be around it before it counts: topics of `english.TOPICS`, IN_TITLE, IN_STORY, or the code of the
-    language ("es") that the story must be written in;
-    empty if the spelling alone is enough. Any one of them will do. source: where it was written, if that is
-    elsewhere than the rest of the person.
+    needs: conditions, of which one must hold for the alias to match; empty if it always matches. A condition is a topic
+    in `english.TOPICS`, IN_TITLE, IN_STORY, or the language of the story ("es").
+    source: where the alias was defined, if not together with the person.
     """
 
     text: str
@@ -28,9 +27,10 @@ class Alias:
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """How a person stands to another one; kind as in `KINDS`, person is an id.
+    """A relationship to another person.
 
-    since, until: years, if they are known. One with an `until` is over: a spouse until 2022 is a former one today.
+    kind: what the other person is, one of `KINDS`. person: their id.
+    since, until: years, if known. A link with `until` has ended: a spouse until 2022 is a former spouse.
     """
 
     kind: str
@@ -47,12 +47,12 @@ KINDS = {
     "parent": "child",
     "child": "parent",
 }
-"""Kinds of link, each with the one that leads back: links are written once and hold both ways."""
+"""Each kind of link and its inverse. A link is declared once and applies in both directions."""
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A person of the gazetteer.
+    """A person, with the data needed to recognise them in a text.
 
     aliases: the canonical name first. fame: 1 known in a field, 2 well known, 3 a household name.
     source: file and line, for messages.
@@ -78,18 +78,18 @@ class Entry:
         fame: int = 1,
         source: str = "",
     ) -> "Entry":
-        """An entry; an alias equal to the name carries what the name itself needs.
+        """Create an entry. Raises BadGazetteer if the id or the name is empty.
 
-        Raises BadGazetteer if there is no id or no name.
+        marked: the aliases. One that equals the name sets the conditions of the name itself.
         """
-        aliases = _named_first(slug, name, marked, source)
+        aliases = _with_name_first(slug, name, marked, source)
         person = Person(slug, name, tuple(alias.text for alias in aliases[1:]), occupations, born, qid)
         return cls(person, aliases, links, fame, source)
 
 
 @dataclass(frozen=True, slots=True)
 class Couple:
-    """A name that means two or more people ("Kimye"); people: their ids."""
+    """A name for two or more people, such as "Kimye". people: their ids."""
 
     name: str
     people: tuple[str, ...]
@@ -101,10 +101,10 @@ GROUP_KINDS = ("band", "duo", "cast", "family", "team")
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """People who are known together: a band, the cast of a show, a family.
+    """People who are known together, such as a band, the cast of a show or a family.
 
-    id: of its own, or that of an entry if the gazetteer has the group as one ("little-mix"). kind: of `GROUP_KINDS`.
-    aliases: the name first, each with what it needs. members: their ids.
+    id: if the group also has an `Entry` ("little-mix"), the id of that entry. aliases: the canonical name first.
+    kind: one of `GROUP_KINDS`. members: their ids.
     """
 
     id: str
@@ -117,25 +117,26 @@ class Group:
     def of(
         cls, slug: str, name: str, marked: tuple[Alias, ...], kind: str, members: tuple[str, ...], source: str = ""
     ) -> "Group":
-        """A group; an alias equal to the name carries what the name itself needs.
+        """Create a group. Raises BadGazetteer if the id or the name is empty.
 
-        Raises BadGazetteer if there is no id or no name.
+        marked: the aliases. One that equals the name sets the conditions of the name itself.
         """
-        return cls(slug, _named_first(slug, name, marked, source), kind, members, source)
+        return cls(slug, _with_name_first(slug, name, marked, source), kind, members, source)
 
     @property
     def name(self) -> str:
-        """What it is called."""
+        """The canonical name."""
         return self.aliases[0].text
 
 
-def _named_first(slug: str, name: str, marked: tuple[Alias, ...], source: str) -> tuple[Alias, ...]:
-    if not slug or not key(name):
-        fault = f"id {slug!r} of {name!r}" if key(name) else f"name {name!r} of {slug!r}"
-        raise BadGazetteer(f"{source}: {fault} is empty; write an id and a name")
-    if not marked:
+def _with_name_first(slug: str, name: str, aliases: tuple[Alias, ...], source: str) -> tuple[Alias, ...]:
+    if not key(name):
+        raise BadGazetteer(f"{source}: invalid name {name!r} of {slug!r}. A name needs letters or digits")
+    if not slug:
+        raise BadGazetteer(f"{source}: {name!r} has no id. Add one")
+    if not aliases:
         return (Alias(name),)
-    others = tuple(alias for alias in marked if alias.text != name)
-    if len(others) == len(marked):
-        return (Alias(name), *marked)
-    return (next(alias for alias in marked if alias.text == name), *others)
+    others = tuple(alias for alias in aliases if alias.text != name)
+    if len(others) == len(aliases):
+        return (Alias(name), *aliases)
+    return (next(alias for alias in aliases if alias.text == name), *others)

@@ -1,4 +1,4 @@
-"""The gazetteer: who is known, by which names, and who belongs to whom."""
+"""The gazetteer: the known people, their names and their relationships. A person's id is a slug."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -12,26 +12,26 @@ from rapidfuzz.distance import OSA
 
 from aggregator.errors import BadGazetteer, UnknownPerson
 from aggregator.model import Person
-from aggregator.people.gazetteer.contradictions import contradictions, double_ids
+from aggregator.people.gazetteer.contradictions import contradictions, find_duplicate_ids
 from aggregator.people.gazetteer.entry import KINDS, Couple, Entry, Group, Link
-from aggregator.people.gazetteer.rows import Outline, links, outlines
+from aggregator.people.gazetteer.rows import Outline, iter_links, iter_outlines
 from aggregator.people.spelling.fold import folds, key, single_spaced
 
 if TYPE_CHECKING:
     from aggregator.people.matching.meanings import Meanings
     from aggregator.people.matching.spellings import Spellings
 
-ALIKE = 70.0  # least likeness, 0..100, of a name that is offered for an unknown spelling
-SHORTEST_SLIP = 4  # least letters of a word in which one may be wrong
-QUERY_LENGTH = 100  # characters of an unknown spelling that are compared; no name is longer
+MIN_SIMILARITY = 70.0  # 0..100, for suggesting a name
+MIN_TYPO_WORD_CHARS = 4  # shorter words are not searched with a typo
+MAX_QUERY_CHARS = 100  # no name is longer
 
 
 @dataclass
 class DerivedTables:
     """Lookup tables of a gazetteer, built on first use or read from `cache_file`."""
 
-    bearers: Mapping[str, tuple[str, ...]] | None = None
-    ties: Mapping[str, Mapping[str, str]] | None = None
+    bearers: Mapping[str, tuple[str, ...]] | None = None  # see `Gazetteer.ids_by_name`
+    ties: Mapping[str, Mapping[str, str]] | None = None  # see `Gazetteer.link_index`
     spellings: "Spellings | None" = None
     meanings: "Meanings | None" = None
     cache_file: Path | None = None
@@ -39,12 +39,12 @@ class DerivedTables:
 
 @dataclass(frozen=True)
 class Gazetteer:
-    """The table of people.
+    """The known people. A *folded* name is one that `fold.key` has normalised.
 
-    entries: by id. couples: names of several people. phrases: names that hold a person's and mean nobody.
-    groups: bands, casts and families. retired: no longer tagged. merged: ids that lead to the id of another.
-    rejected: names that are nobody, as `fold.key` writes them. met: ids of two who are often seen together.
-    faults: what was left out of it, a sentence each.
+    entries: people by id. couples: names for several people. phrases: names of works and places that contain a person's
+    name. groups: bands, casts and families. retired: people who are no longer tagged. merged: the current id for each
+    old one. rejected: folded names that are not people. met: pairs of ids of people who often appear together.
+    faults: messages about data that was ignored while loading.
     """
 
     entries: Mapping[str, Entry] = field(default_factory=dict)
@@ -66,177 +66,186 @@ class Gazetteer:
         phrases: Iterable[str] = (),
         groups: Iterable[Group] = (),
     ) -> "Gazetteer":
-        """A gazetteer of these. Raises BadGazetteer if an id or an alias is given twice, or a link leads nowhere.
+        """Create and validate a gazetteer. Raises BadGazetteer for a duplicate id or alias, or a broken link.
 
-        Of several people with one alias, at most one may be meant by it alone: the others say what it needs.
+        Several people may share an alias if at most one of them has it without a condition.
         """
-        given = tuple(entries)
-        made = cls(by_id(given), tuple(couples), tuple(phrases), tuple(groups))
-        for fault in chain(double_ids(given), contradictions(made.entries, made.couples, made.groups)):
-            raise BadGazetteer(fault)
-        return made
+        people = tuple(entries)
+        gazetteer = cls(by_id(people), tuple(couples), tuple(phrases), tuple(groups))
+        conflicts = contradictions(gazetteer.entries, gazetteer.couples, gazetteer.groups)
+        for problem in chain(find_duplicate_ids(people), conflicts):
+            raise BadGazetteer(problem)
+        return gazetteer
 
     def person(self, slug: str) -> Person:
-        """The person of that id, retired or merged into another though it may be. Raises UnknownPerson."""
+        """The person with this id, even if retired or merged. Raises UnknownPerson."""
         slug = self.merged.get(slug, slug)
         entry = self.entries.get(slug) or self.retired.get(slug)
         if entry is None:
-            raise UnknownPerson(f"{slug!r} is no id of the gazetteer; look the name up with find or nearest")
+            raise UnknownPerson(f"Unknown person id {slug!r}. Look it up with `aggregator people find`")
         return entry.person
 
     def find(self, name: str) -> tuple[Person, ...]:
-        """Everybody whom *name* can mean, the best known first; that of a couple or a group means all of its people.
+        """Everyone a name can refer to, best known first. The name of a couple or group refers to all its members.
 
         A band that has an entry of its own comes before its members.
         """
-        return tuple(self.entries[slug].person for slug in self.bearers.get(key(name), ()))
+        return tuple(self.entries[slug].person for slug in self.ids_by_name.get(key(name), ()))
 
-    def known(self, name: str) -> tuple[Person, ...]:
-        """Everybody whom an id or a name means or once meant: those who are retired come last."""
+    def lookup(self, name: str) -> tuple[Person, ...]:
+        """Like `find`, but also accepts an id and includes retired people, who come last."""
         if name in self.entries or name in self.merged or name in self.retired:
             return (self.person(name),)
-        retired = (entry for entry in self.retired.values() if key(name) in {key(a.text) for a in entry.aliases})
-        return (*self.find(name), *(entry.person for entry in retired))
+        retired = (
+            entry.person
+            for entry in self.retired.values()
+            if any(key(alias.text) == key(name) for alias in entry.aliases)
+        )
+        return (*self.find(name), *retired)
 
     @cached_property
-    def settled(self) -> frozenset[str]:
-        """Names that no story is to have as a newcomer's: nobody's, and those of retired people; by `fold.key`."""
+    def ignored_names(self) -> frozenset[str]:
+        """Folded names that must not be reported as newcomers: rejected names, and those of retired people."""
         retired = (alias.text for entry in self.retired.values() for alias in entry.aliases)
         return self.rejected | frozenset(map(key, retired))
 
     def ids(self, slug: str) -> tuple[str, ...]:
-        """The ids under which stories may be tagged with a person: the own one, and those merged into it."""
+        """The ids that a person's stories may be tagged with: this one, and those merged into it."""
         return (slug, *(old for old, new in self.merged.items() if new == slug))
 
-    def meant(self, name: str) -> tuple[str, ...]:
-        """The ids under which stories are tagged with whom a name or an id means; none if nobody is known."""
-        return tuple(slug for person in self.known(name) for slug in self.ids(person.id))
+    def lookup_ids(self, name: str) -> tuple[str, ...]:
+        """All `ids` of everyone that a name or id refers to."""
+        return tuple(slug for person in self.lookup(name) for slug in self.ids(person.id))
 
-    def is_settled(self, name: str) -> bool:
-        """Whether somebody is known by the name, or it was decided that nobody is."""
-        return bool(self.known(name)) or key(name) in self.settled
+    def is_known_or_ignored(self, name: str) -> bool:
+        """Whether the name needs no review as a newcomer."""
+        return bool(self.lookup(name)) or key(name) in self.ignored_names
 
     def nearest(self, name: str, limit: int = 5) -> tuple[str, ...]:
-        """Canonical names that an unknown one may have meant: the best known who have it in theirs, then the likest.
+        """Canonical names to suggest for an unknown one: those that contain it, best known first, then similar ones.
 
-        One word also means those who have a word that differs from it by a letter: "odesa" finds Odessa.
+        A single word may have one typo: "odesa" finds Odessa.
         """
-        wanted = key(name[:QUERY_LENGTH])
-        bearers = self._with(wanted)
-        if not bearers and wanted.isalpha() and len(wanted) >= SHORTEST_SLIP:
-            words = {word for alias in self._keys for word in alias.split() if word[0] == wanted[0]}
-            slips = process.extract(wanted, words, scorer=OSA.distance, score_cutoff=1, limit=limit)
-            bearers = {slug for word, _, _ in slips for slug in self._with(word)}
-        found = process.extract(wanted, self._keys, scorer=fuzz.ratio, limit=limit * 4, score_cutoff=ALIKE)
-        alike = (slug for alias, _, _ in found for slug in self.bearers[alias])
-        slugs = (*sorted(bearers, key=lambda slug: (-self.entries[slug].fame, slug)), *alike)
+        query = key(name[:MAX_QUERY_CHARS])
+        containing = self._find_ids_containing(query)
+        if not containing and query.isalpha() and len(query) >= MIN_TYPO_WORD_CHARS:
+            words = {word for alias in self._folded_names for word in alias.split() if word[0] == query[0]}
+            corrections = process.extract(query, words, scorer=OSA.distance, score_cutoff=1, limit=limit)
+            containing = {slug for word, _, _ in corrections for slug in self._find_ids_containing(word)}
+        similar = process.extract(
+            query, self._folded_names, scorer=fuzz.ratio, limit=limit * 4, score_cutoff=MIN_SIMILARITY
+        )
+        slugs = sorted(containing, key=lambda slug: (-self.entries[slug].fame, slug))
+        slugs.extend(slug for alias, _, _ in similar for slug in self.ids_by_name[alias])
         return tuple(dict.fromkeys(self.entries[slug].person.name for slug in slugs))[:limit]
 
-    def _with(self, words: str) -> set[str]:
-        """The ids of those who have these words in a name."""
-        return {slug for alias in self._keys if f" {words} " in f" {alias} " for slug in self.bearers[alias]}
+    def _find_ids_containing(self, words: str) -> set[str]:
+        return {slug for name in self._folded_names if f" {words} " in f" {name} " for slug in self.ids_by_name[name]}
 
     def linked(self, slug: str) -> frozenset[str]:
-        """Ids of the people who belong to this one: family, partners, former partners."""
-        return frozenset(self.ties.get(slug, {}))
+        """The ids of a person's family, partners and former partners."""
+        return frozenset(self.link_index.get(slug, {}))
 
     def relation(self, slug: str, other: str) -> str | None:
-        """What *other* is to the person ("spouse", "child", ...); None if no link is known."""
+        """What *other* is to the person ("spouse", "child", ...), or None if they are not linked."""
         link = self.link(slug, other)
         return link.kind if link else None
 
     def link(self, slug: str, other: str) -> Link | None:
-        """What *other* is to the person, with its years; of several the last written. None if no link is known."""
-        writer = self.ties.get(slug, {}).get(other)
-        if writer is None:
+        """The link from the person to *other*, or None. If there are several, the last one declared."""
+        declared_by = self.link_index.get(slug, {}).get(other)
+        if declared_by is None:
             return None
-        known = [link for link in self.entries[writer].links if link.person == (other if writer == slug else slug)][-1]
-        return known if writer == slug else Link(KINDS[known.kind], other, known.since, known.until)
+        target = other if declared_by == slug else slug
+        declared = [link for link in self.entries[declared_by].links if link.person == target][-1]
+        if declared_by == slug:
+            return declared
+        return Link(KINDS[declared.kind], other, declared.since, declared.until)
 
     def companions(self, slug: str) -> frozenset[str]:
-        """Ids of the people who share a band, a cast or a family with this one, or are often seen with it."""
+        """The ids of people who share a group with this person, or often appear with them."""
         members = (member for group in self.groups_of(slug) for member in group.members)
-        return frozenset(chain(members, self._met.get(slug, ()))) - {slug}
+        return frozenset(chain(members, self._seen_with.get(slug, ()))) - {slug}
 
     def members(self, slug: str) -> frozenset[str]:
-        """Ids of the people of a group; none if the id is that of a person."""
-        return self._members.get(slug, frozenset())
-
-    @cached_property
-    def _members(self) -> dict[str, frozenset[str]]:
-        return {group.id: frozenset(group.members) for group in self.groups}
+        """The ids of a group's members. Empty for the id of a person."""
+        return self._members_by_group.get(slug, frozenset())
 
     def groups_of(self, slug: str) -> tuple[Group, ...]:
-        """The groups that the person is a member of."""
-        return self._groups.get(slug, ())
+        """The groups that a person belongs to."""
+        return self._groups_by_member.get(slug, ())
 
     @cached_property
     def outlines(self) -> dict[str, Outline]:
-        """What recognition asks of everybody, by id."""
-        return {outline.slug: outline for outline in outlines(self.entries)}
+        """A lightweight summary of every person, by id."""
+        return {outline.slug: outline for outline in iter_outlines(self.entries)}
 
     @property
-    def bearers(self) -> Mapping[str, tuple[str, ...]]:
+    def ids_by_name(self) -> Mapping[str, tuple[str, ...]]:
         """For each folded name, the ids of the people who have it, best known first."""
         if self.derived.bearers is None:
-            self.derived.bearers = self._build_bearers()
+            self.derived.bearers = self._build_ids_by_name()
         return self.derived.bearers
 
-    def _build_bearers(self) -> dict[str, tuple[str, ...]]:
-        found: dict[str, tuple[str, ...]] = {}
+    def _build_ids_by_name(self) -> dict[str, tuple[str, ...]]:
+        ids_by_name: dict[str, tuple[str, ...]] = {}
         by_fame = sorted(self.outlines.values(), key=lambda outline: -outline.fame)
-        forms = iter(folds([name for outline in by_fame for name in outline.names]))
+        folded_names = iter(folds([name for outline in by_fame for name in outline.names]))  # faster in one call
         for outline in by_fame:
-            bearer = (outline.slug,)
-            for form in map(single_spaced, islice(forms, len(outline.names))):
-                others = found.setdefault(form, bearer)
-                if outline.slug not in others:
-                    found[form] = others + bearer
+            own_id = (outline.slug,)
+            for name in map(single_spaced, islice(folded_names, len(outline.names))):
+                ids = ids_by_name.setdefault(name, own_id)
+                if outline.slug not in ids:
+                    ids_by_name[name] = ids + own_id
         for couple in self.couples:
-            found.setdefault(key(couple.name), couple.people)
+            ids_by_name.setdefault(key(couple.name), couple.people)
         for group in self.groups:
             for alias in group.aliases:
                 name = key(alias.text)
-                bearers = found.setdefault(name, ())
-                if not bearers or group.id in bearers:
-                    found[name] = tuple(dict.fromkeys((*bearers, *group.members)))
-        return found
-
-    @cached_property
-    def _keys(self) -> tuple[str, ...]:
-        return tuple(self.bearers)
+                ids = ids_by_name.setdefault(name, ())
+                if not ids or group.id in ids:
+                    ids_by_name[name] = tuple(dict.fromkeys((*ids, *group.members)))
+        return ids_by_name
 
     @property
-    def ties(self) -> Mapping[str, Mapping[str, str]]:
+    def link_index(self) -> Mapping[str, Mapping[str, str]]:
         """For each id, the linked ids, each with the id of the entry that declares the link (the last, if both do)."""
         if self.derived.ties is None:
-            ties: dict[str, dict[str, str]] = {}
-            for slug, other in links(self.entries):
-                ties.setdefault(slug, {})[other] = slug
-                ties.setdefault(other, {})[slug] = slug
-            self.derived.ties = ties
+            index: dict[str, dict[str, str]] = {}
+            for slug, other in iter_links(self.entries):
+                index.setdefault(slug, {})[other] = slug
+                index.setdefault(other, {})[slug] = slug
+            self.derived.ties = index
         return self.derived.ties
 
     @cached_property
-    def _met(self) -> dict[str, set[str]]:
-        found: dict[str, set[str]] = {}
-        for one, other in self.met:
-            found.setdefault(one, set()).add(other)
-            found.setdefault(other, set()).add(one)
-        return found
+    def _folded_names(self) -> tuple[str, ...]:
+        return tuple(self.ids_by_name)
 
     @cached_property
-    def _groups(self) -> dict[str, tuple[Group, ...]]:
-        found: dict[str, list[Group]] = {}
+    def _seen_with(self) -> dict[str, set[str]]:
+        seen_with: dict[str, set[str]] = {}
+        for first, second in self.met:
+            seen_with.setdefault(first, set()).add(second)
+            seen_with.setdefault(second, set()).add(first)
+        return seen_with
+
+    @cached_property
+    def _members_by_group(self) -> dict[str, frozenset[str]]:
+        return {group.id: frozenset(group.members) for group in self.groups}
+
+    @cached_property
+    def _groups_by_member(self) -> dict[str, tuple[Group, ...]]:
+        groups_by_member: dict[str, list[Group]] = {}
         for group in self.groups:
             for slug in group.members:
-                found.setdefault(slug, []).append(group)
-        return {slug: tuple(groups) for slug, groups in found.items()}
+                groups_by_member.setdefault(slug, []).append(group)
+        return {slug: tuple(groups) for slug, groups in groups_by_member.items()}
 
 
 def by_id(entries: Iterable[Entry]) -> dict[str, Entry]:
-    """The entries by id, the first of each."""
-    known: dict[str, Entry] = {}
+    """The entries by id. Of entries with the same id, the first wins."""
+    entries_by_id: dict[str, Entry] = {}
     for entry in entries:
-        known.setdefault(entry.person.id, entry)
-    return known
+        entries_by_id.setdefault(entry.person.id, entry)
+    return entries_by_id

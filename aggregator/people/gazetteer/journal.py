@@ -1,8 +1,8 @@
-"""The journal of what a user did to the gazetteer: checked before it is written, and undoable.
+"""The journal of a user's changes to the gazetteer. Each change is validated before it is written, and can be undone.
 
 journal = Journal(config.people_file)
-journal.write(Add("Mara Quill", occupations=("singer",)), "three stories of two outlets")
-journal.write(Call("kim-kardashian", "Kimberly {reality}"))
+journal.write(Add("Mara Quill", occupations=("singer",)), "three stories from two outlets")
+journal.write(AddAlias("mara-quill", "Mara {music}"))
 journal.write(Reject("Beacon Hill"))
 """
 
@@ -13,73 +13,78 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes import record
 from aggregator.people.gazetteer.changes.operations import Operation, Undo
-from aggregator.people.gazetteer.changes.record import Done, Record
-from aggregator.people.gazetteer.check import faults
+from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
+from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 
 
-class Refused(BadGazetteer):
-    """An operation cannot be done, or the gazetteer would contradict itself after it."""
+class ChangeRefused(BadGazetteer):
+    """An operation cannot be applied, or would make the gazetteer inconsistent."""
 
 
 class Journal:
-    """The journal beside a user's own people. Safe for several processes: each change is checked and written alone."""
+    """The journal next to a people file. Several processes can use it at once, because writers take a lock."""
 
-    def __init__(self, own: Path, folder: Path | None = None) -> None:
-        """own: PEOPLE_FILE, which need not exist. folder: of other files than the shipped ones."""
-        self.path = record.path_of(own)
-        self._own = own
+    def __init__(self, people_file: Path, folder: Path | None = None) -> None:
+        """people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files."""
+        self.path = record.journal_path(people_file)
+        self._people_file = people_file
         self._folder = folder
 
-    def read(self) -> Record:
-        """All of it. Raises BadInput if the file cannot be read at all."""
+    def read(self) -> JournalContents:
+        """Raises BadInput if the file cannot be read at all."""
         return record.read(self.path)
 
-    def write(self, operation: Operation, reason: str = "", at: datetime | None = None) -> Done:
-        """Do it, unless the gazetteer would contradict itself. at: now if not given.
+    def write(self, operation: Operation, reason: str = "", at: datetime | None = None) -> JournalEntry:
+        """Validate the operation and append it. at: defaults to now.
 
-        Raises Refused, nothing being written, if it cannot be done; BadGazetteer or BadInput if a file cannot be.
+        Raises ChangeRefused, without writing, if it is invalid. Raises BadGazetteer or BadInput if a file is unusable.
         """
         with record.locked(self.path):
-            found = self.read()
-            return self._append(found, found.next(operation, reason, at))
+            contents = self.read()
+            return self._append(contents, contents.create_entry(operation, reason, at))
 
-    def undo(self, number: int | None = None, reason: str = "", at: datetime | None = None) -> tuple[Done, Done]:
-        """Make an operation, the last that counts if none is named, as if it had never been; (the undo, the undone).
+    def undo(
+        self, number: int | None = None, reason: str = "", at: datetime | None = None
+    ) -> tuple[JournalEntry, JournalEntry]:
+        """Cancel an entry, by default the last active one. Returns the new entry and the cancelled one.
 
-        Raises BadInput if there is no such operation, Refused if a later one needs it.
+        Raises BadInput if there is no such entry, and ChangeRefused if a later entry depends on it.
         """
         with record.locked(self.path):
-            found = self.read()
+            contents = self.read()
             if number is None:
-                if not found.valid:
-                    raise BadInput("there is nothing to undo; see `aggregator people log`")
-                number = found.valid[-1].number
-            undone = next((one for one in found.done if one.number == number), None)
-            if undone is None or number in found.undone:
-                why = "is undone already" if undone else "is not in the journal"
-                raise BadInput(f"operation {number} {why}; see `aggregator people log`")
-            return self._append(found, found.next(Undo(number), reason, at)), undone
+                if not contents.active_entries:
+                    raise BadInput("There is nothing to undo. See `aggregator people log`")
+                number = contents.active_entries[-1].number
+            target = next((entry for entry in contents.entries if entry.number == number), None)
+            if target is None:
+                raise BadInput(f"Journal entry {number} does not exist. See `aggregator people log`")
+            if number in contents.undone:
+                raise BadInput(f"Journal entry {number} is already undone. See `aggregator people log`")
+            return self._append(contents, contents.create_entry(Undo(number), reason, at)), target
 
-    def _append(self, found: Record, one: Done) -> Done:
-        self._refuse_faults(found, one)
-        record.append(self.path, one)
-        return one
+    def _append(self, contents: JournalContents, entry: JournalEntry) -> JournalEntry:
+        self._validate(contents, entry)
+        record.append_entry(self.path, entry)
+        return entry
 
-    def _refuse_faults(self, found: Record, one: Done) -> None:
-        """Raises Refused if *one* cannot be done, or does what `check` would find fault with."""
-        today = one.at.date()
-        after = self._made(Record((*found.done, one)))
-        found_after = faults(after, today)
-        if not found_after:
+    def _validate(self, contents: JournalContents, entry: JournalEntry) -> None:
+        """Raise ChangeRefused if the entry cannot be applied, or adds a problem that `people check` would report."""
+        today = entry.at.date()
+        after = self._build_gazetteer(JournalContents((*contents.entries, entry)))
+        problems_after = find_problems(after, today)
+        if not problems_after:
             return
-        before = self._made(found)
-        new = [fault for fault in after.faults if fault not in before.faults]
-        new = new or sorted({*found_after} - {*faults(before, today)})
-        if new:
-            why = new[0].removeprefix(f"journal {one.number} ({one.operation.told()}): ")
-            raise Refused(f"{one.operation.told()}: refused, for {why}")
+        before = self._build_gazetteer(contents)
+        new_problems = [problem for problem in after.faults if problem not in before.faults]
+        if not new_problems:
+            new_problems = sorted(set(problems_after) - set(find_problems(before, today)))
+        if new_problems:
+            description = entry.operation.describe()
+            problem = new_problems[0].removeprefix(f"journal entry {entry.number} ({description}): ")
+            raise ChangeRefused(f'The change "{description}" was refused: {problem}')
 
-    def _made(self, found: Record) -> Gazetteer:
-        roll = loading.files(self._own, self._folder)
-        return roll.gazetteer(loading.apply(roll, found.valid))
+    def _build_gazetteer(self, contents: JournalContents) -> Gazetteer:
+        draft = loading.load_draft(self._people_file, self._folder)
+        return draft.build(loading.apply_journal(draft, contents.active_entries))

@@ -1,4 +1,4 @@
-"""The gazetteer of all that there is: the shipped files, a user's own people, and what the journal changed."""
+"""Builds the gazetteer from the shipped files, the user's people file and the journal, in that order."""
 
 import logging
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
@@ -8,13 +8,12 @@ from functools import cache
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer
-from aggregator.people.gazetteer import own as own_file
-from aggregator.people.gazetteer import table
+from aggregator.people.gazetteer import people_toml, table
 from aggregator.people.gazetteer.changes import imported, record
+from aggregator.people.gazetteer.changes.draft import GazetteerDraft, merge_entries, with_aliases
 from aggregator.people.gazetteer.changes.operations import Add
-from aggregator.people.gazetteer.changes.record import Done
-from aggregator.people.gazetteer.changes.roll import Roll, joined, with_aliases
-from aggregator.people.gazetteer.contradictions import contradictions, double_ids
+from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
+from aggregator.people.gazetteer.contradictions import contradictions, find_duplicate_ids
 from aggregator.people.gazetteer.entry import Couple, Entry, Group
 from aggregator.people.gazetteer.gazetteer import Gazetteer, by_id
 from aggregator.people.gazetteer.rows import Rows
@@ -22,74 +21,92 @@ from aggregator.people.spelling.fold import key
 
 log = logging.getLogger(__name__)
 DATA = Path(__file__).parent.parent / "data"
-_NOT_PEOPLE = ("couples.csv", "groups.csv", "not_people.csv")
+_NON_PERSON_FILES = ("couples.csv", "groups.csv", "not_people.csv")
 
 
 def load(own: Path | None = None, folder: Path | None = None) -> Gazetteer:
-    """The shipped gazetteer, with the user's file *own* and the journal beside it, where they exist.
+    """The shipped gazetteer, extended by the user's people file *own* and its journal if they exist.
 
-    What the journal has and cannot be done, for a line is torn or a newer release contradicts it, is left out and told.
-    Raises BadGazetteer if a file cannot be read or contradicts another. With nothing of a user's own there is nothing
-    to check: `refused` is asked about the shipped files before they are shipped.
+    folder: replaces the shipped data files. Journal entries that are damaged, or that conflict with a newer release,
+    are skipped and logged. Raises BadGazetteer if a file cannot be read or conflicts with another. The shipped files
+    alone are not validated here, because the tests do that before a release.
     """
-    if folder is None and not (own is not None and has_more(own)):
-        return shipped(DATA)
-    return _changed(files(own, folder), own)
-
-
-def _changed(base: Roll, own: Path | None) -> Gazetteer:
-    """The gazetteer of these people, after the changes in the journal."""
-    found = record.read(record.path_of(own)) if own is not None else record.Record()
-    faults = (*base.left_out, *found.unreadable, *apply(base, found.valid))
-    for fault in faults:
-        log.warning("left out of the gazetteer: %s", fault)
-    return base.gazetteer(faults)
-
-
-def state(own: Path | None = None) -> Hashable:
-    """Another one when `load` would find something else."""
-    paths = (own, record.path_of(own)) if own is not None else ()
-    found = (path.stat() for path in paths if path.exists())
-    return DATA, *((status.st_mtime_ns, status.st_size) for status in found)
+    if folder is None and (own is None or not has_user_data(own)):
+        return load_shipped(DATA)
+    return _build_with_journal(load_draft(own, folder), own)
 
 
 @cache
-def shipped(folder: Path) -> Gazetteer:
-    """The gazetteer of shipped files, its people made when asked for. Raises BadGazetteer if a file cannot be read."""
-    return Gazetteer(Rows(_fields(folder)), *_others(folder))
+def load_shipped(folder: Path) -> Gazetteer:
+    """The gazetteer of a data directory. People are parsed on first use. Raises BadGazetteer."""
+    return Gazetteer(Rows(_person_files(folder)), *_read_non_person_files(folder))
 
 
-def has_more(own: Path) -> bool:
-    """Whether anybody is in a user's file, or the journal beside it has begun. Raises BadGazetteer."""
-    return record.path_of(own).exists() or (own.exists() and own_file.has_tables(own))
+def load_draft(people_file: Path | None, folder: Path | None = None) -> GazetteerDraft:
+    """The shipped files and the people file, without the journal. Raises BadGazetteer."""
+    sources = _SourceData.read(people_file, folder)
+    for problem in find_duplicate_ids(sources.entries):
+        raise BadGazetteer(problem)
+    return sources.to_draft(people_file)
 
 
-def files(own: Path | None, folder: Path | None = None) -> Roll:
-    """What the shipped files and the user's file say, before any operation. Raises BadGazetteer."""
-    read = _Files.read(own, folder)
-    for fault in double_ids(read.entries):
-        raise BadGazetteer(fault)
-    return read.roll(own)
+def load_for_check(people_file: Path | None) -> tuple[tuple[str, ...], Gazetteer]:
+    """Like `load`, but returns all conflicts instead of raising the first. With conflicts, the gazetteer is empty."""
+    sources = _SourceData.read(people_file, DATA)
+    if conflicts := sources.find_conflicts():
+        return (*sources.problems, *conflicts), Gazetteer()
+    return (), _build_with_journal(sources.to_draft(people_file), people_file)
 
 
-def refused(own: Path | None, folder: Path | None = None) -> tuple[str, ...]:
-    """All for which `load` refuses the files, a sentence each. Raises BadGazetteer if one cannot be read."""
-    return _Files.read(own, folder or DATA).refused()  # `shipped` has the first of each id only
+def find_conflicts(people_file: Path | None, folder: Path | None = None) -> tuple[str, ...]:
+    """A message for each conflict that makes `load` fail. Raises BadGazetteer if a file cannot be read."""
+    # Always pass a folder: `load_shipped` would hide duplicate ids.
+    return _SourceData.read(people_file, folder or DATA).find_conflicts()
 
 
-def examined(own: Path | None) -> tuple[tuple[str, ...], Gazetteer]:
-    """All that is to be mended if `load` refuses the files; else nothing, and what `load` finds."""
-    read = _Files.read(own, DATA)
-    if found := read.refused():
-        return (*read.left_out, *found), Gazetteer()
-    return (), _changed(read.roll(own), own)
+def file_signature(people_file: Path | None = None) -> Hashable:
+    """A value that changes when the people file or the journal does."""
+    paths = () if people_file is None else (people_file, record.journal_path(people_file))
+    stats = (path.stat() for path in paths if path.exists())
+    return DATA, *((stat.st_mtime_ns, stat.st_size) for stat in stats)
+
+
+def has_user_data(people_file: Path) -> bool:
+    """Whether a journal exists or the people file defines anything. Raises BadGazetteer."""
+    if record.journal_path(people_file).exists():
+        return True
+    return people_file.exists() and people_toml.has_tables(people_file)
+
+
+def apply_journal(draft: GazetteerDraft, entries: Iterable[JournalEntry]) -> tuple[str, ...]:
+    """Apply the entries to the draft. Returns a message for each entry that had to be skipped."""
+    problems: list[str] = []
+    for entry in entries:
+        source = f"journal entry {entry.number} of {entry.at:%Y-%m-%d}"
+        try:
+            entry.operation.apply_to(draft, source)
+        except BadGazetteer as error:
+            problems.append(f"journal entry {entry.number} ({entry.operation.describe()}): {error}")
+            if isinstance(entry.operation, Add):
+                with suppress(BadGazetteer):
+                    draft.merge_into_shipped(entry.operation.to_entry(source))
+    return tuple(problems)
+
+
+def _build_with_journal(draft: GazetteerDraft, people_file: Path | None) -> Gazetteer:
+    journal = JournalContents() if people_file is None else record.read(record.journal_path(people_file))
+    problems = (*draft.problems, *journal.errors, *apply_journal(draft, journal.active_entries))
+    for problem in problems:
+        log.warning("Ignored while loading the gazetteer: %s", problem)
+    return draft.build(problems)
 
 
 @dataclass(frozen=True, slots=True)
-class _Files:
-    """What is written in the files, the shipped ones first.
+class _SourceData:
+    """The contents of the shipped files, followed by those of the people file.
 
-    merged: ids of the user's people who are shipped under another id, with that id. left_out: as in `Roll`.
+    merged: the shipped id of each of the user's people who is shipped under a different id.
+    problems: messages about ignored parts of the people file.
     """
 
     entries: tuple[Entry, ...]
@@ -97,107 +114,108 @@ class _Files:
     phrases: tuple[str, ...]
     groups: tuple[Group, ...]
     merged: Mapping[str, str]
-    left_out: tuple[str, ...]
+    problems: tuple[str, ...]
 
     @classmethod
-    def read(cls, own: Path | None, folder: Path | None) -> "_Files":
+    def read(cls, people_file: Path | None, folder: Path | None) -> "_SourceData":
         """Raises BadGazetteer at the first row that cannot be read."""
-        people = [*(table.people(*_fields(folder)) if folder else shipped(DATA).entries.values())]
-        couples, phrases, groups = _others(folder or DATA)
-        merged: dict[str, str] = {}
-        left_out: list[str] = []
-        if own is not None and own.exists():
-            own_people, own_couples, own_groups = own_file.read(own)
-            people = _together(people, own_people, merged, left_out)
-            couples = (*couples, *own_couples)
-            ours = {(group.id, key(group.name)) for group in own_groups}
-            groups = (*(group for group in groups if (group.id, key(group.name)) not in ours), *own_groups)
-        return cls(tuple(people), couples, phrases, groups, merged, tuple(left_out))
-
-    def refused(self) -> tuple[str, ...]:
-        """All that makes them unusable, a sentence each."""
-        entries, couples, groups = self.roll(None).parts()
-        return (*double_ids(self.entries), *contradictions(by_id(entries), couples, groups))
-
-    def roll(self, own: Path | None) -> Roll:
-        """The same, to be changed. own: the file beside which imports lie."""
-        imports = imported.folder_of(own) if own is not None else Path()
-        roll = Roll(by_id(self.entries), self.couples, self.phrases, self.groups, imports, self.left_out)
-        roll.merged.update(self.merged)
-        return roll
-
-
-def _together(
-    shipped: Sequence[Entry], own: Iterable[Entry], merged: dict[str, str], left_out: list[str]
-) -> list[Entry]:
-    """The shipped people, then the user's.
-
-    A later release may ship whom the user had added, or give one of their names to somebody else. So two entries of one
-    name are one person, under the shipped id. A further name stays with the user's person if it is a further name of
-    the shipped one, too; else it is left out. merged, left_out: get what `_Files` has under these names.
-    """
-    known, own = by_id(shipped), [*own]
-    said = {key(alias.text) for entry in own for alias in entry.aliases if not alias.needs}
-    names = ((key(entry.person.name), entry.person.id) for entry in shipped if not entry.aliases[0].needs)
-    called = {name: slug for name, slug in names if name in said}
-    ours: dict[str, Entry] = {}
-    others: list[Entry] = []
-    for entry in own:
-        slug, there = entry.person.id, _shipped_as(entry, known, called)
-        free = _without(entry, {alias for alias, holder in called.items() if holder not in (slug, there)})
-        left_out += (
-            f"{entry.source}: {alias.text!r} of {entry.person.name!r} is the name of a shipped person; "
-            "remove it, or mark it with {topic}"
-            for alias in entry.aliases
-            if alias not in free.aliases
-        )
-        if there and there not in ours:
-            ours[there] = joined(known[there], free)
-            if there != slug:
-                merged[slug] = there
+        if folder:
+            people = list(table.read_people(*_person_files(folder)))
         else:
-            others.append(free)
-    taken = {key(alias.text) for entry in (*ours.values(), *others) for alias in entry.aliases if not alias.needs}
-    return [*(ours.get(entry.person.id) or _without(entry, taken) for entry in shipped), *others]
+            people = list(load_shipped(DATA).entries.values())
+        couples, phrases, groups = _read_non_person_files(folder or DATA)
+        if people_file is None or not people_file.exists():
+            return cls(tuple(people), couples, phrases, groups, {}, ())
+
+        user_people, user_couples, user_groups = people_toml.read(people_file)
+        people, merged, problems = _combine_people(people, user_people)
+        overridden = {(group.id, key(group.name)) for group in user_groups}
+        shipped_groups = (group for group in groups if (group.id, key(group.name)) not in overridden)
+        groups = (*shipped_groups, *user_groups)
+        return cls(tuple(people), (*couples, *user_couples), phrases, groups, merged, tuple(problems))
+
+    def find_conflicts(self) -> tuple[str, ...]:
+        entries, couples, groups = self.to_draft(None).resolve_references()
+        return (*find_duplicate_ids(self.entries), *contradictions(by_id(entries), couples, groups))
+
+    def to_draft(self, people_file: Path | None) -> GazetteerDraft:
+        imports = Path() if people_file is None else imported.imports_directory(people_file)
+        draft = GazetteerDraft(by_id(self.entries), self.couples, self.phrases, self.groups, imports, self.problems)
+        draft.merged.update(self.merged)
+        return draft
 
 
-def _shipped_as(entry: Entry, known: Mapping[str, Entry], called: Mapping[str, str]) -> str:
-    """The id under which a user's person is shipped; empty if they are not.
+def _combine_people(
+    shipped: Sequence[Entry], user_people: Sequence[Entry]
+) -> tuple[list[Entry], dict[str, str], list[str]]:
+    """The shipped people followed by the user's, and the `merged` and `problems` of `_SourceData`.
 
-    known: the shipped people by id. called: their ids by name, of those whose name alone means them.
+    A later release may ship a person whom the user has added, or give one of their names to someone else. So entries
+    with the same canonical name are merged under the shipped id. A user's alias wins over a shipped alias, but is
+    ignored if it is a shipped person's canonical name.
     """
+    shipped_by_id = by_id(shipped)
+    user_names = _unconditional_names(user_people)
+    canonical_names = ((key(entry.person.name), entry.person.id) for entry in shipped if not entry.aliases[0].needs)
+    shipped_id_by_name = {name: slug for name, slug in canonical_names if name in user_names}
+
+    extended: dict[str, Entry] = {}
+    added: list[Entry] = []
+    merged: dict[str, str] = {}
+    problems: list[str] = []
+    for entry in user_people:
+        slug = entry.person.id
+        shipped_id = _find_shipped_id(entry, shipped_by_id, shipped_id_by_name)
+        reserved = {name for name, owner in shipped_id_by_name.items() if owner not in (slug, shipped_id)}
+        accepted = _without_aliases(entry, reserved)
+        problems.extend(
+            f"{entry.source}: the alias {alias.text!r} of {entry.person.name!r} is the name of a shipped person. "
+            "Remove it, or add a {topic} condition"
+            for alias in entry.aliases
+            if alias not in accepted.aliases
+        )
+        if shipped_id and shipped_id not in extended:
+            extended[shipped_id] = merge_entries(shipped_by_id[shipped_id], accepted)
+            if shipped_id != slug:
+                merged[slug] = shipped_id
+        else:
+            added.append(accepted)
+
+    claimed = _unconditional_names((*extended.values(), *added))
+    updated = [extended.get(entry.person.id) or _without_aliases(entry, claimed) for entry in shipped]
+    return updated + added, merged, problems
+
+
+def _unconditional_names(entries: Iterable[Entry]) -> set[str]:
+    return {key(alias.text) for entry in entries for alias in entry.aliases if not alias.needs}
+
+
+def _find_shipped_id(entry: Entry, shipped_by_id: Mapping[str, Entry], shipped_id_by_name: Mapping[str, str]) -> str:
+    """The id under which one of the user's people is shipped, or an empty string."""
     slug, name = entry.person.id, key(entry.person.name)
-    if slug in known:
-        return slug if key(known[slug].person.name) == name else ""
-    return "" if entry.aliases[0].needs else called.get(name, "")
+    if slug in shipped_by_id:
+        return slug if key(shipped_by_id[slug].person.name) == name else ""
+    if entry.aliases[0].needs:
+        return ""
+    return shipped_id_by_name.get(name, "")
 
 
-def _without(entry: Entry, taken: Collection[str]) -> Entry:
-    """The entry without those of its further names that somebody else has."""
-    further = entry.aliases[1:]
-    left = tuple(alias for alias in further if alias.needs or key(alias.text) not in taken)
-    return entry if len(left) == len(further) else with_aliases(entry, (entry.aliases[0], *left))
+def _without_aliases(entry: Entry, names: Collection[str]) -> Entry:
+    """The entry without these folded names. The canonical name and aliases with a condition stay."""
+    aliases = entry.aliases[1:]
+    remaining = tuple(alias for alias in aliases if alias.needs or key(alias.text) not in names)
+    if len(remaining) == len(aliases):
+        return entry
+    return with_aliases(entry, (entry.aliases[0], *remaining))
 
 
-def _fields(folder: Path) -> list[Path]:
-    return [path for path in sorted(folder.glob("*.csv")) if path.name not in _NOT_PEOPLE]
+def _person_files(folder: Path) -> list[Path]:
+    return [path for path in sorted(folder.glob("*.csv")) if path.name not in _NON_PERSON_FILES]
 
 
-def _others(folder: Path) -> tuple[tuple[Couple, ...], tuple[str, ...], tuple[Group, ...]]:
-    couples, groups = table.couples(folder / "couples.csv"), table.groups(folder / "groups.csv")
-    return tuple(couples), table.phrases(folder / "not_people.csv"), tuple(groups)
-
-
-def apply(roll: Roll, operations: Iterable[Done]) -> tuple[str, ...]:
-    """Change the roll; a sentence for each operation that could not be done."""
-    faults: list[str] = []
-    for one in operations:
-        source = f"journal {one.number} of {one.at:%Y-%m-%d}"
-        try:
-            one.operation.apply(roll, source)
-        except BadGazetteer as error:
-            faults.append(f"journal {one.number} ({one.operation.told()}): {error}")
-            if isinstance(one.operation, Add):
-                with suppress(BadGazetteer):
-                    roll.shipped_since(one.operation.entry(source))
-    return tuple(faults)
+def _read_non_person_files(folder: Path) -> tuple[tuple[Couple, ...], tuple[str, ...], tuple[Group, ...]]:
+    return (
+        tuple(table.read_couples(folder / "couples.csv")),
+        table.read_phrases(folder / "not_people.csv"),
+        tuple(table.read_groups(folder / "groups.csv")),
+    )

@@ -1,4 +1,4 @@
-"""People as lines of text until somebody asks for one: there are many, and a run meets few."""
+"""Stores people as CSV lines and parses them on demand, because one run needs only a few of them."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,10 +14,10 @@ _FAME = {"1": 1, "2": 2, "3": 3}
 
 
 class Outline(NamedTuple):
-    """What recognition asks of everybody.
+    """The fields that the name tables are built from. Much cheaper to create than an `Entry`.
 
-    born: 0 if unknown. names: all spellings, the canonical name first. links: kind and id of each.
-    is_band: the name has no first name and no surname.
+    born: 0 if unknown. names: all spellings, the canonical name first. links: the kind and id of each.
+    is_band: if true, the name must not be split into a first name and a surname.
     """
 
     slug: str
@@ -29,34 +29,36 @@ class Outline(NamedTuple):
 
 
 class Rows(Mapping[str, Entry]):
-    """People by id, each a line of a CSV file. An entry is made when it is asked for, and checked then."""
+    """People by id. Each line is parsed and validated on first access."""
 
     def __init__(self, paths: Iterable[Path] = ()) -> None:
-        """The people of CSV files, the first of each id. Raises BadGazetteer if a file has other columns."""
+        """Read CSV files. Of rows with the same id, the first wins. Raises BadGazetteer for wrong columns."""
         lines: dict[str, str] = {}
-        for source, line in table.people_lines(paths):
+        for source, line in table.read_person_lines(paths):
             lines.setdefault(line[: line.index(",")], f"{source}\t{line}")
         self._lines: Mapping[str, str] = lines  # id → "SOURCE<tab>LINE"
-        self._made: dict[str, Entry] = {}
+        self._parsed: dict[str, Entry] = {}
 
     @classmethod
     def of(cls, lines: Mapping[str, str]) -> "Rows":
-        """lines: "SOURCE<tab>LINE" of everybody by id. A line may also be JSON, as `model.to_dict` has an entry."""
-        made = cls()
-        made._lines = lines
-        return made
+        """lines: "SOURCE<tab>LINE" by id, where LINE is CSV, or an entry as JSON."""
+        rows = cls()
+        rows._lines = lines
+        return rows
 
     def __getitem__(self, slug: str) -> Entry:
-        if slug not in self._made:
-            self._made[slug] = self.once(slug)
-        return self._made[slug]
+        if slug not in self._parsed:
+            self._parsed[slug] = self.get_uncached(slug)
+        return self._parsed[slug]
 
-    def once(self, slug: str) -> Entry:
-        """The entry, which is not kept: to keep all of them takes 60 MB."""
-        if slug in self._made:
-            return self._made[slug]
+    def get_uncached(self, slug: str) -> Entry:
+        """Get an entry without caching it. Caching all of them takes 60 MB."""
+        if slug in self._parsed:
+            return self._parsed[slug]
         source, _, line = self._lines[slug].partition("\t")
-        return from_dict(Entry, json.loads(line)) if line.startswith("{") else table.entry(table.cells(line), source)
+        if line.startswith("{"):
+            return from_dict(Entry, json.loads(line))
+        return table.parse_entry(table.parse_csv_line(line), source)
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._lines)
@@ -65,60 +67,62 @@ class Rows(Mapping[str, Entry]):
         return len(self._lines)
 
     def __contains__(self, slug: object) -> bool:
-        return slug in self._made or slug in self._lines
+        return slug in self._parsed or slug in self._lines
 
-    def texts(self) -> Mapping[str, str]:
-        """Everybody as `of` takes them."""
+    def raw_lines(self) -> Mapping[str, str]:
+        """The lines in the form that `of` takes."""
         return self._lines
 
-    def links(self) -> Iterator[tuple[str, str]]:
-        """As `links` tells them; most people have none, and their lines end with an empty cell."""
+    def iter_links(self) -> Iterator[tuple[str, str]]:
+        """For each link, the id of the person who declares it and the id of the other person."""
         for slug, text in self._lines.items():
             if text.endswith("}"):
                 yield from ((slug, link.person) for link in self[slug].links)
-            elif not text.endswith(","):
-                for link in table.split(table.cells(text)[-1]):
-                    yield slug, _linked(link)[1]
+            elif not text.endswith(","):  # most people have no links, so their last cell is empty
+                for link in table.split_cell(table.parse_csv_line(text)[-1]):
+                    yield slug, _split_link(link)[1]
 
-    def outlines(self, among: Iterable[str] | None = None) -> Iterator[Outline]:
-        """Everybody, or those of the ids, and no entry made of it."""
-        lines = self._lines.items() if among is None else ((slug, self._lines[slug]) for slug in among)
+    def iter_outlines(self, ids: Iterable[str] | None = None) -> Iterator[Outline]:
+        """The outlines of these people, or of everyone, without creating entries for CSV lines."""
+        lines = self._lines.items() if ids is None else ((slug, self._lines[slug]) for slug in ids)
         for slug, text in lines:
             line = text[text.index("\t") + 1 :]
             if line.startswith("{"):
-                yield _outline(self[slug])
+                yield _to_outline(self[slug])
                 continue
-            _, name, aliases, trades, born, _, fame, links = table.cells(line)
+            _, name, aliases, occupations, born, _, fame, links = table.parse_csv_line(line)
             yield Outline(
                 slug,
                 _FAME.get(fame, 1),
                 int(born) if born.isdecimal() else 0,
-                (name, *_spelt(aliases, name)) if aliases else (name,),
-                tuple(map(_linked, table.split(links))) if links else (),
-                trades == BAND,
+                (name, *_other_names(aliases, name)) if aliases else (name,),
+                tuple(map(_split_link, table.split_cell(links))) if links else (),
+                occupations == BAND,
             )
 
 
-def links(entries: Mapping[str, Entry]) -> Iterator[tuple[str, str]]:
-    """The ids of everybody who names a link, and of the other one."""
+def iter_links(entries: Mapping[str, Entry]) -> Iterator[tuple[str, str]]:
+    """For each link, the id of the person who declares it and the id of the other person."""
     if isinstance(entries, Rows):
-        return entries.links()
+        return entries.iter_links()
     return ((slug, link.person) for slug, entry in entries.items() for link in entry.links)
 
 
-def outlines(entries: Mapping[str, Entry], among: Iterable[str] | None = None) -> Iterator[Outline]:
-    """The outline of every entry, or of those of the ids."""
+def iter_outlines(entries: Mapping[str, Entry], ids: Iterable[str] | None = None) -> Iterator[Outline]:
+    """The outlines of the entries with these ids, or of all entries."""
     if isinstance(entries, Rows):
-        return entries.outlines(among)
-    return map(_outline, entries.values() if among is None else map(entries.__getitem__, among))
+        return entries.iter_outlines(ids)
+    if ids is None:
+        return map(_to_outline, entries.values())
+    return (_to_outline(entries[slug]) for slug in ids)
 
 
 def serialize_entries(entries: Mapping[str, Entry], shipped: Mapping[str, Entry] | None = None) -> Mapping[str, str]:
     """The entries in the form that `Rows.of` takes. The lines of *shipped* are reused for unchanged people."""
     if isinstance(entries, Rows):
-        return entries.texts()
+        return entries.raw_lines()
     reusable = shipped if isinstance(shipped, Rows) else Rows()
-    lines = reusable.texts()
+    lines = reusable.raw_lines()
     return {slug: lines[slug] if reusable.get(slug) is entry else _serialize(entry) for slug, entry in entries.items()}
 
 
@@ -126,14 +130,14 @@ def _serialize(entry: Entry) -> str:
     """A CSV line, or JSON if CSV would lose something, after the source and a tab."""
     person = entry.person
     aliases = entry.aliases if entry.aliases[0].needs else entry.aliases[1:]
-    alias_cell = "; ".join(map(notation.written_alias, aliases))
-    link_cell = "; ".join(map(notation.written_link, entry.links))
+    alias_cell = "; ".join(map(notation.format_alias, aliases))
+    link_cell = "; ".join(map(notation.format_link, entry.links))
     occupations = "; ".join(person.occupations)
-    line = table.written(
+    line = table.format_csv_line(
         (person.id, person.name, alias_cell, occupations, person.born, person.qid, entry.fame, link_cell)
     )
     try:
-        is_lossless = "\n" not in line and table.entry(table.cells(line), entry.source) == entry
+        is_lossless = "\n" not in line and table.parse_entry(table.parse_csv_line(line), entry.source) == entry
     except BadGazetteer:
         is_lossless = False
     if not is_lossless or any(alias.source for alias in entry.aliases):
@@ -141,7 +145,7 @@ def _serialize(entry: Entry) -> str:
     return f"{entry.source}\t{line}"
 
 
-def _outline(entry: Entry) -> Outline:
+def _to_outline(entry: Entry) -> Outline:
     return Outline(
         entry.person.id,
         entry.fame,
@@ -152,12 +156,12 @@ def _outline(entry: Entry) -> Outline:
     )
 
 
-def _spelt(aliases: str, name: str) -> list[str]:
-    """The aliases without what they need, the name not among them."""
-    parts = [part.partition("{")[0].strip() for part in aliases.split(";")]
-    return [part for part in parts if part and part != name]
+def _other_names(alias_cell: str, name: str) -> list[str]:
+    """The aliases without their conditions, except the canonical name."""
+    aliases = [part.partition("{")[0].strip() for part in alias_cell.split(";")]
+    return [alias for alias in aliases if alias and alias != name]
 
 
-def _linked(link: str) -> tuple[str, str]:
+def _split_link(link: str) -> tuple[str, str]:
     kind, _, person = link.partition("@")[0].partition(":")
     return kind, person

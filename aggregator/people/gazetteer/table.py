@@ -1,4 +1,4 @@
-"""Reads the gazetteer's CSV files: one line a person, one file a field."""
+"""Reads the gazetteer's CSV files. A *source* is the file name and line number of a row, as in "film.csv:12"."""
 
 import csv
 import io
@@ -7,129 +7,136 @@ from itertools import chain
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer
-from aggregator.people.gazetteer import notation
 from aggregator.people.gazetteer.entry import Couple, Entry, Group
+from aggregator.people.gazetteer.notation import parse_alias, parse_link
 
 COLUMNS = ("id", "name", "aliases", "occupations", "born", "qid", "fame", "links")
-PRESS = "press.csv"  # beside the files of people: more names of those who are in them
 GROUP_COLUMNS = ("id", "name", "aliases", "kind", "members")
+PRESS_FILE = "press.csv"  # extra aliases for people in the other files, as used by the press in other languages
 
 
-def people(*paths: Path) -> Iterator[Entry]:
-    """The people of CSV files. Raises BadGazetteer at the first row that cannot be read."""
-    return (entry(cells(line), source) for source, line in people_lines(paths))
+def read_people(*paths: Path) -> Iterator[Entry]:
+    """Raises BadGazetteer at the first row that cannot be read."""
+    return (parse_entry(parse_csv_line(line), source) for source, line in read_person_lines(paths))
 
 
-def people_lines(paths: Iterable[Path]) -> Iterator[tuple[str, str]]:
-    """File and line number of everybody, and the line, to which the names that a `PRESS` file gives are added."""
-    everybody = []
-    more: dict[str, str] = {}
+def read_person_lines(paths: Iterable[Path]) -> Iterator[tuple[str, str]]:
+    """The source and CSV line of each person, with the aliases from `PRESS_FILE` merged in."""
+    files = []
+    press_aliases: dict[str, str] = {}
     for path in paths:
-        if path.name == PRESS:
-            more = {slug: aliases for _, (slug, aliases) in rows(path, ("id", "aliases"))}
+        if path.name == PRESS_FILE:
+            press_aliases = {slug: aliases for _, (slug, aliases) in read_rows(path, ("id", "aliases"))}
         else:
-            everybody.append(lines(path, COLUMNS))
-    for source, line in chain.from_iterable(everybody):
+            files.append(read_lines(path, COLUMNS))
+    for source, line in chain.from_iterable(files):
         slug = line[: line.index(",")]
-        if slug in more:
-            row = cells(line)
-            row[2] = _joined(row[2], more.pop(slug))
-            line = written(row)
+        if slug in press_aliases:
+            row = parse_csv_line(line)
+            row[2] = _merge_alias_cells(row[2], press_aliases.pop(slug))
+            line = format_csv_line(row)
         yield source, line
-    for slug in more:
-        raise BadGazetteer(f"{PRESS}: nobody has the id {slug!r}; write one of another file")
+    for slug in press_aliases:
+        raise BadGazetteer(f"{PRESS_FILE}: unknown person id {slug!r}. Use an id from one of the other files")
 
 
-def _joined(aliases: str, more: str) -> str:
-    """Aliases and more of them; one that is in both needs any of what it needs in either."""
-    known = dict(map(_needing, split(aliases)))
-    for alias in split(more):
-        name, needs = _needing(alias)
-        if known.get(name) != "":  # else the name needs nothing
-            known[name] = ", ".join(filter(None, (known.get(name), needs)))
-    return "; ".join(f"{name} {{{needs}}}" if needs else name for name, needs in known.items())
+def _merge_alias_cells(aliases: str, extra_aliases: str) -> str:
+    """An alias that is in both cells gets the conditions of both, unless it has none in the first."""
+    conditions_by_name = dict(map(_split_conditions, split_cell(aliases)))
+    for alias in split_cell(extra_aliases):
+        name, conditions = _split_conditions(alias)
+        existing = conditions_by_name.get(name)
+        if existing != "":
+            conditions_by_name[name] = ", ".join(filter(None, (existing, conditions)))
+    return "; ".join(
+        f"{name} {{{conditions}}}" if conditions else name for name, conditions in conditions_by_name.items()
+    )
 
 
-def _needing(alias: str) -> tuple[str, str]:
-    name, _, needs = alias.partition("{")
-    return name.strip(), needs.rstrip("} ")
+def _split_conditions(alias: str) -> tuple[str, str]:
+    name, _, conditions = alias.partition("{")
+    return name.strip(), conditions.rstrip("} ")
 
 
-def entry(cells: Sequence[str], source: str) -> Entry:
-    """The person of one row. Raises BadGazetteer."""
+def parse_entry(cells: Sequence[str], source: str) -> Entry:
+    """The person in a row of `COLUMNS`. Raises BadGazetteer."""
     slug, name, aliases, occupations, born, qid, fame, links = cells
     return Entry.of(
         slug,
         name,
-        tuple(notation.alias(text, source) for text in split(aliases)),
-        occupations=split(occupations),
-        born=_number(born, "born", source),
+        tuple(parse_alias(text, source) for text in split_cell(aliases)),
+        occupations=split_cell(occupations),
+        born=_parse_number(born, "born", source),
         qid=qid or None,
-        links=tuple(notation.link(text, source) for text in split(links)),
-        fame=_number(fame, "fame", source) or 1,
+        links=tuple(parse_link(text, source) for text in split_cell(links)),
+        fame=_parse_number(fame, "fame", source) or 1,
         source=source,
     )
 
 
-def couples(path: Path) -> Iterator[Couple]:
-    """The names that mean several people."""
-    for source, (name, people) in rows(path, ("name", "people")):
-        yield Couple(name, split(people), source)
+def read_couples(path: Path) -> Iterator[Couple]:
+    """Names that refer to several people."""
+    for source, (name, people) in read_rows(path, ("name", "people")):
+        yield Couple(name, split_cell(people), source)
 
 
-def groups(path: Path) -> Iterator[Group]:
-    """The bands, casts and families of one CSV file. Raises BadGazetteer at the first row that cannot be read."""
-    for source, (slug, name, aliases, kind, members) in rows(path, GROUP_COLUMNS):
-        marked = tuple(notation.alias(text, source) for text in split(aliases))
-        yield Group.of(slug, name, marked, kind, split(members), source)
+def read_groups(path: Path) -> Iterator[Group]:
+    """Bands, casts and families. Raises BadGazetteer at the first row that cannot be read."""
+    for source, (slug, name, alias_cell, kind, members) in read_rows(path, GROUP_COLUMNS):
+        aliases = tuple(parse_alias(text, source) for text in split_cell(alias_cell))
+        yield Group.of(slug, name, aliases, kind, split_cell(members), source)
 
 
-def phrases(path: Path) -> tuple[str, ...]:
-    """Names of works, places and characters that hold a person's name and mean nobody."""
-    return tuple(name for _, (name, _) in rows(path, ("name", "kind")))
+def read_phrases(path: Path) -> tuple[str, ...]:
+    """Names of works, places and characters that contain a person's name but do not refer to the person."""
+    return tuple(name for _, (name, _) in read_rows(path, ("name", "kind")))
 
 
-def rows(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, list[str]]]:
-    """File and line of every row, and its cells: one for each of *columns*. Raises BadGazetteer."""
-    return ((source, cells(line)) for source, line in lines(path, columns))
+def read_rows(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, list[str]]]:
+    """The source and cells of each row. Raises BadGazetteer."""
+    return ((source, parse_csv_line(line)) for source, line in read_lines(path, columns))
 
 
-def lines(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, str]]:
-    """File and line number of every row, and its text, which has a cell for each of *columns*. Raises BadGazetteer."""
+def read_lines(path: Path, columns: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+    """The source and text of each row. Raises BadGazetteer if the header or the number of cells is wrong."""
     with path.open(encoding="utf-8") as file:
-        if tuple(first := cells(next(file, "").rstrip("\n"))) != columns:
-            raise BadGazetteer(f"{path}: the first line is {first!r}; write {','.join(columns)}")
-        commas = len(columns) - 1
+        header = parse_csv_line(next(file, "").rstrip("\n"))
+        if tuple(header) != columns:
+            raise BadGazetteer(f"{path}: unexpected header {header!r}. Use {','.join(columns)}")
+        expected_commas = len(columns) - 1
         for number, text in enumerate(file, 2):
             line = text.rstrip("\n")
-            if line:
-                if line.count(",") != commas and len(cells(line)) != len(columns):
-                    raise BadGazetteer(
-                        f"{path.name}:{number}: not {len(columns)} columns; quote a name that has a comma"
-                    )
-                yield f"{path.name}:{number}", line
+            if not line:
+                continue
+            if line.count(",") != expected_commas and len(parse_csv_line(line)) != len(columns):
+                raise BadGazetteer(
+                    f"{path.name}:{number}: expected {len(columns)} columns. Quote any value that contains a comma"
+                )
+            yield f"{path.name}:{number}", line
 
 
-def cells(line: str) -> list[str]:
-    """The cells of one line."""
+def parse_csv_line(line: str) -> list[str]:
+    """The cells of a line. Most lines have no quotes, and splitting those is faster than the csv module."""
     return next(csv.reader([line]), []) if '"' in line else line.split(",")
 
 
-def written(row: Iterable[object]) -> str:
-    """The line of these cells, without its end."""
-    text = io.StringIO()
-    csv.writer(text, lineterminator="").writerow(row)
-    return text.getvalue()
+def format_csv_line(row: Iterable[object]) -> str:
+    """A CSV line without a line terminator."""
+    buffer = io.StringIO()
+    csv.writer(buffer, lineterminator="").writerow(row)
+    return buffer.getvalue()
 
 
-def split(text: str) -> tuple[str, ...]:
-    """The parts of a cell that holds several."""
-    return tuple(part for part in map(str.strip, text.split(";")) if part) if text else ()
+def split_cell(text: str) -> tuple[str, ...]:
+    """The values in a cell, which are separated by semicolons."""
+    if not text:
+        return ()
+    return tuple(part for part in map(str.strip, text.split(";")) if part)
 
 
-def _number(text: str, column: str, source: str) -> int | None:
+def _parse_number(text: str, column: str, source: str) -> int | None:
     if not text:
         return None
     if not text.isdecimal():
-        raise BadGazetteer(f"{source}: {column} {text!r} is no number; write digits or nothing")
+        raise BadGazetteer(f"{source}: {column} must be a number or empty, not {text!r}")
     return int(text)

@@ -7,33 +7,33 @@ from hashlib import sha256
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.gazetteer import Gazetteer
-from aggregator.people.gazetteer.notation import written_alias, written_link
+from aggregator.people.gazetteer.notation import format_alias, format_link
 from aggregator.people.gazetteer.rows import Rows
 from aggregator.text.files import save
 
-DIGITS = 12  # hexadecimal, of SHA-256
+VERSION_DIGITS = 12  # hexadecimal digits of a SHA-256 hash
 
 
 def version(gazetteer: Gazetteer) -> str:
     """A hash of the people, names, links and groups. It is cached, because it takes a second to compute."""
-    if cached := _read_note(gazetteer, ".version"):
+    if cached := _read_sidecar(gazetteer, ".version"):
         return cached
     digest = _hash(gazetteer)
-    _write_note(gazetteer, ".version", digest)
+    _write_sidecar(gazetteer, ".version", digest)
     return digest
 
 
-def is_sound(gazetteer: Gazetteer, year: int) -> bool:
+def has_passed_check(gazetteer: Gazetteer, year: int) -> bool:
     """Whether the same files passed `people check` in this year."""
-    return _read_note(gazetteer, ".checked") == str(year)
+    return _read_sidecar(gazetteer, ".checked") == str(year)
 
 
-def note_sound(gazetteer: Gazetteer, year: int) -> None:
+def record_passed_check(gazetteer: Gazetteer, year: int) -> None:
     """Remember that `people check` found no problem. The year matters, because no birth may lie in the future."""
-    _write_note(gazetteer, ".checked", str(year))
+    _write_sidecar(gazetteer, ".checked", str(year))
 
 
-def _read_note(gazetteer: Gazetteer, suffix: str) -> str:
+def _read_sidecar(gazetteer: Gazetteer, suffix: str) -> str:
     """The line in a small file beside the gazetteer's cache file. Empty if it is missing or incomplete."""
     if path := gazetteer.derived.cache_file:
         with suppress(OSError, ValueError):
@@ -42,41 +42,41 @@ def _read_note(gazetteer: Gazetteer, suffix: str) -> str:
     return ""
 
 
-def _write_note(gazetteer: Gazetteer, suffix: str, text: str) -> None:
+def _write_sidecar(gazetteer: Gazetteer, suffix: str, text: str) -> None:
     if path := gazetteer.derived.cache_file:
         with suppress(BadInput):  # the cache is read-only
             save(path.with_suffix(suffix), [f"{text}\n"])
 
 
 def _hash(gazetteer: Gazetteer) -> str:
-    text = sha256()
-    for part in _parts(gazetteer):
-        text.update(repr(part).encode("utf-8", "backslashreplace"))
-    return text.hexdigest()[:DIGITS]
+    digest = sha256()
+    for part in _content_to_hash(gazetteer):
+        digest.update(repr(part).encode("utf-8", "backslashreplace"))
+    return digest.hexdigest()[:VERSION_DIGITS]
 
 
-def _parts(gazetteer: Gazetteer) -> Iterator[object]:
+def _content_to_hash(gazetteer: Gazetteer) -> Iterator[object]:
     entries = gazetteer.entries
     for slug in sorted(entries):
-        yield from _told(slug, entries.once(slug) if isinstance(entries, Rows) else entries[slug])
+        entry = entries.get_uncached(slug) if isinstance(entries, Rows) else entries[slug]
+        yield from _entry_content(slug, entry)
     yield sorted((couple.name, couple.people) for couple in gazetteer.couples)
-    yield sorted((group.id, group.kind, _written(group.aliases), group.members) for group in gazetteer.groups)
+    yield sorted((group.id, group.kind, _format_aliases(group.aliases), group.members) for group in gazetteer.groups)
     yield sorted(gazetteer.phrases)
     yield sorted(gazetteer.retired), sorted(gazetteer.merged.items()), sorted(gazetteer.rejected)
     yield sorted(gazetteer.met)
 
 
-def _told(slug: str, entry: Entry) -> tuple[object, object]:
+def _entry_content(slug: str, entry: Entry) -> tuple[object, object]:
     person = entry.person
     facts = slug, person.name, person.occupations, person.born, person.qid, entry.fame
-    return facts, (_written(entry.aliases), [written_link(link) for link in entry.links])
+    return facts, (_format_aliases(entry.aliases), [format_link(link) for link in entry.links])
 
 
-def told(gazetteer: Gazetteer) -> str:
-    """The version with what is in it, for people."""
-    counts = [f"{len(gazetteer.entries)} people", f"{len(gazetteer.groups)} groups"]
-    return f"{', '.join(counts)}, version {version(gazetteer)}"
+def describe_version(gazetteer: Gazetteer) -> str:
+    """The size and version of the gazetteer, for display."""
+    return f"{len(gazetteer.entries)} people, {len(gazetteer.groups)} groups, version {version(gazetteer)}"
 
 
-def _written(aliases: tuple[Alias, ...]) -> list[str]:
-    return [written_alias(alias) for alias in aliases]
+def _format_aliases(aliases: tuple[Alias, ...]) -> list[str]:
+    return [format_alias(alias) for alias in aliases]

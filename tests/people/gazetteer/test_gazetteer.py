@@ -5,7 +5,7 @@ import pytest
 from aggregator.errors import BadGazetteer, UnknownPerson
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.entry import Alias, Couple, Group, Link
-from aggregator.people.gazetteer.loading import refused
+from aggregator.people.gazetteer.loading import find_conflicts
 from tests.people.conftest import entry
 
 
@@ -50,7 +50,7 @@ def test_links_hold_both_ways(invented: Gazetteer) -> None:
 
 
 def test_an_alias_that_two_people_bear_is_refused_naming_both() -> None:
-    with pytest.raises(BadGazetteer, match=r"'Zip' of 'Bo Tarn' is also one of 'Al Fenn'"):
+    with pytest.raises(BadGazetteer, match=r"'Zip' of 'Bo Tarn' also belongs to 'Al Fenn'"):
         Gazetteer.of([entry("Al Fenn", "ZIP"), entry("Bo Tarn", "Zip")])
 
 
@@ -60,23 +60,23 @@ def test_an_alias_may_be_shared_when_the_second_says_what_it_needs() -> None:
 
 
 def test_an_id_given_twice_is_refused_naming_both() -> None:
-    with pytest.raises(BadGazetteer, match=r"id 'x' of 'Bo Tarn' is taken by 'Al Fenn'"):
+    with pytest.raises(BadGazetteer, match=r"id 'x' of 'Bo Tarn' is already used by 'Al Fenn'"):
         Gazetteer.of([entry("Al Fenn", slug="x"), entry("Bo Tarn", slug="x")])
 
 
 def test_somebody_who_is_there_already_is_to_get_a_name_more_not_an_id() -> None:
-    with pytest.raises(BadGazetteer, match="`aggregator people alias al-fenn NAME` gives them one more name"):
+    with pytest.raises(BadGazetteer, match="add other names with `aggregator people alias al-fenn NAME`"):
         Gazetteer.of([entry("Al Fenn"), entry("Al Fenn")])
 
 
 @pytest.mark.parametrize("link", [Link("spouse", "nobody"), Link("rival", "al-fenn")])
 def test_a_link_that_leads_nowhere_is_refused(link: Link) -> None:
-    with pytest.raises(BadGazetteer, match="leads nowhere"):
+    with pytest.raises(BadGazetteer, match="invalid link"):
         Gazetteer.of([entry("Al Fenn"), entry("Bo Tarn", links=(link,))])
 
 
 def test_a_couple_with_a_stranger_is_refused() -> None:
-    with pytest.raises(BadGazetteer, match="'Alnobody' names 'nobody'"):
+    with pytest.raises(BadGazetteer, match="'Alnobody' includes 'nobody'"):
         Gazetteer.of([entry("Al Fenn")], [Couple("Alnobody", ("al-fenn", "nobody"))])
 
 
@@ -104,7 +104,7 @@ def test_an_own_alias_that_is_the_name_of_a_shipped_person_is_left_out_and_told(
     assert [person.id for person in gazetteer.find("kim kardashian")] == ["kim-kardashian"]
     assert [person.id for person in gazetteer.find("quillo")] == ["quill-anstruther-bean"]
     (told,) = gazetteer.faults
-    assert "people.toml, person 1: 'kim kardashian' of 'Quill Anstruther-Bean'" in told
+    assert "people.toml, person 1: the alias 'kim kardashian' of 'Quill Anstruther-Bean'" in told
 
 
 @pytest.mark.usefixtures("few_shipped")
@@ -119,7 +119,7 @@ def test_the_id_of_an_own_person_who_is_shipped_under_another_leads_there(tmp_pa
     assert [person.id for person in gazetteer.find("daya quill")] == ["zendaya"]
     assert gazetteer.person("my-star").id == "zendaya"
     assert [person.id for person in gazetteer.find("quillaya")] == ["zendaya", "quill-anstruther-bean"]
-    assert refused(own) == ()
+    assert find_conflicts(own) == ()
 
 
 @pytest.mark.usefixtures("few_shipped")
@@ -128,7 +128,7 @@ def test_whom_a_user_had_added_before_a_release_ships_them_is_one_person(tmp_pat
     own.write_text('[[person]]\nname = "Zendaya"\naliases = ["Daya Quill"]\noccupations = ["singer"]\nborn = 1996\n')
     (person,) = load(own).find("daya quill")
     assert (person.id, person.occupations, person.born) == ("zendaya", ("actor", "singer"), 1996)
-    assert refused(own) == ()
+    assert find_conflicts(own) == ()
 
 
 @pytest.mark.usefixtures("few_shipped")
@@ -161,10 +161,10 @@ def test_the_name_of_a_group_finds_its_members() -> None:
 @pytest.mark.parametrize(
     ("group", "fault"),
     [
-        (Group.of("x", "Zeds", (), "band", ("al-fenn", "nobody")), "'Zeds' names 'nobody'"),
-        (Group.of("x", "Zeds", (), "gang", ("al-fenn", "bo-tarn")), "kind 'gang' of 'Zeds' is unknown"),
-        (Group.of("quays", "Zeds", (), "band", ("al-fenn", "bo-tarn")), "'id:quays' of group 'Zeds' is also"),
-        (Group.of("x", "QUAYS", (), "band", ("al-fenn", "bo-tarn")), "'quays' of group 'QUAYS' is also"),
+        (Group.of("x", "Zeds", (), "band", ("al-fenn", "nobody")), "'Zeds' includes 'nobody'"),
+        (Group.of("x", "Zeds", (), "gang", ("al-fenn", "bo-tarn")), "unknown kind 'gang' of 'Zeds'"),
+        (Group.of("quays", "Zeds", (), "band", ("al-fenn", "bo-tarn")), "id 'quays' of group 'Zeds' also belongs"),
+        (Group.of("x", "QUAYS", (), "band", ("al-fenn", "bo-tarn")), "'quays' of group 'QUAYS' also belongs"),
     ],
 )
 def test_a_group_that_contradicts_the_rest_is_refused(group: Group, fault: str) -> None:

@@ -13,16 +13,16 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people.gazetteer.changes.operations import (
     Add,
-    Call,
-    Meet,
+    AddAlias,
+    AddCompanions,
     Merge,
     Operation,
     Reject,
+    RemoveAlias,
     Retire,
     Split,
-    Uncall,
 )
-from aggregator.people.gazetteer.check import faults
+from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.people.gazetteer.version import version
 from tests.people.conftest import TODAY
@@ -58,7 +58,7 @@ Now = Callable[[], Gazetteer]
 
 
 def ids(gazetteer: Gazetteer, name: str) -> list[str]:
-    return [person.id for person in gazetteer.known(name)]
+    return [person.id for person in gazetteer.lookup(name)]
 
 
 def test_an_added_person_is_found_and_tagged(journal: Journal, now: Now) -> None:
@@ -74,9 +74,9 @@ def test_a_name_that_needs_a_topic_may_be_that_of_somebody_else(journal: Journal
 
 
 def test_an_alias_is_given_and_taken_away(journal: Journal, now: Now) -> None:
-    journal.write(Call("bo-tarn", "Bozza {music}"), at=AT)
+    journal.write(AddAlias("bo-tarn", "Bozza {music}"), at=AT)
     assert now().entries["bo-tarn"].aliases[-1].needs == {"music"}
-    journal.write(Uncall("bo-tarn", "boz"), at=AT)
+    journal.write(RemoveAlias("bo-tarn", "boz"), at=AT)
     assert ids(now(), "boz") == []
     assert ids(now(), "bozza") == ["bo-tarn"]
 
@@ -136,29 +136,29 @@ def test_a_rejected_name_is_kept_until_somebody_bears_it(journal: Journal, now: 
 @pytest.mark.parametrize(
     ("operation", "fault"),
     [
-        (Add("Bo Tarn"), "id 'bo-tarn' of 'Bo Tarn' is taken"),
-        (Add("Bo Tarn", "bo-2"), "'Bo Tarn' is a name of Bo Tarn \\(bo-tarn\\)"),
-        (Add("!!"), "alias '!!' is no name"),
-        (Add("Dee Lunt", aliases=("BOZ",)), "'BOZ' is a name of Bo Tarn"),
-        (Add("Dee Lunt", born=3000), "born 3000 is impossible"),
-        (Add("Dee Lunt", qid="Q7"), "qid Q7 is that of Bo Tarn too"),
-        (Add("Dee Lunt {cheese}"), "needs 'cheese', which is no topic"),
-        (Add("Dee Lunt", links=("rival:bo-tarn",)), "rival:bo-tarn of 'Dee Lunt' leads nowhere"),
-        (Add("Dee Lunt", links=("spouse:nobody",)), "spouse:nobody of 'Dee Lunt' leads nowhere"),
+        (Add("Bo Tarn"), "id 'bo-tarn' of 'Bo Tarn' is already in use"),
+        (Add("Bo Tarn", "bo-2"), "'Bo Tarn' is already a name of Bo Tarn \\(bo-tarn\\)"),
+        (Add("!!"), "invalid alias '!!'"),
+        (Add("Dee Lunt", aliases=("BOZ",)), "'BOZ' is already a name of Bo Tarn"),
+        (Add("Dee Lunt", born=3000), "birth year 3000 is not between"),
+        (Add("Dee Lunt", qid="Q7"), "qid Q7 is also used by Bo Tarn"),
+        (Add("Dee Lunt {cheese}"), "unknown condition 'cheese'"),
+        (Add("Dee Lunt", links=("rival:bo-tarn",)), "invalid link rival:bo-tarn of 'Dee Lunt'"),
+        (Add("Dee Lunt", links=("spouse:nobody",)), "invalid link spouse:nobody of 'Dee Lunt'"),
         (Add("Dee Lunt", occupations=()), "has no occupation"),
-        (Add("Albo"), "'Albo' is an alias of Albo too"),
-        (Call("nobody", "Zip"), "'nobody' is no id"),
-        (Call("al-fenn", "alf"), "'alf' is an alias of Al Fenn already"),
-        (Call("al-fenn", "Boz"), "'Boz' is a name of Bo Tarn"),
-        (Uncall("al-fenn", "Al Fenn"), "'Al Fenn' is the name of Al Fenn"),
-        (Uncall("al-fenn", "Zip"), "'Zip' is no alias"),
-        (Merge("al-fenn", "nobody"), "'nobody' is no id"),
-        (Merge("al-fenn", "al-fenn"), "are one person already"),
-        (Split("al-fenn", Add("Al Fenn", "al-2")), "'Al Fenn' is a name of Al Fenn"),
-        (Split("nobody", Add("Dee Lunt")), "'nobody' is no id"),
-        (Retire("nobody"), "'nobody' is no id"),
+        (Add("Albo"), "'Albo' is also an alias of Albo"),
+        (AddAlias("nobody", "Zip"), "Unknown person id 'nobody'"),
+        (AddAlias("al-fenn", "alf"), "'alf' is already an alias of Al Fenn"),
+        (AddAlias("al-fenn", "Boz"), "'Boz' is already a name of Bo Tarn"),
+        (RemoveAlias("al-fenn", "Al Fenn"), "'Al Fenn' is the canonical name of Al Fenn"),
+        (RemoveAlias("al-fenn", "Zip"), "'Zip' is not an alias"),
+        (Merge("al-fenn", "nobody"), "Unknown person id 'nobody'"),
+        (Merge("al-fenn", "al-fenn"), "are already the same person"),
+        (Split("al-fenn", Add("Al Fenn", "al-2")), "'Al Fenn' is already a name of Al Fenn"),
+        (Split("nobody", Add("Dee Lunt")), "Unknown person id 'nobody'"),
+        (Retire("nobody"), "Unknown person id 'nobody'"),
         (Reject("Boz"), "'Boz' is a name of bo-tarn"),
-        (Reject("!!"), "'!!' is no name"),
+        (Reject("!!"), "'!!' is not a valid name"),
     ],
 )
 def test_what_would_contradict_the_gazetteer_is_refused_and_not_written(
@@ -186,16 +186,16 @@ def test_an_undo_may_be_undone(journal: Journal, now: Now) -> None:
     journal.undo(1, at=AT)
     journal.undo(2, at=AT)
     assert "cy-tarn" in now().retired
-    with pytest.raises(BadInput, match="operation 2 is undone already"):
+    with pytest.raises(BadInput, match="entry 2 is already undone"):
         journal.undo(2, at=AT)
 
 
 def test_an_operation_that_a_later_one_needs_is_not_undone(journal: Journal) -> None:
     journal.write(Add("Dee Lunt"), at=AT)
-    journal.write(Call("dee-lunt", "Deedee"), at=AT)
-    with pytest.raises(BadGazetteer, match=r"undo 1: refused, for journal 2 .*'dee-lunt' is no id"):
+    journal.write(AddAlias("dee-lunt", "Deedee"), at=AT)
+    with pytest.raises(BadGazetteer, match=r"undo 1. was refused: journal entry 2 .*Unknown person id 'dee-lunt'"):
         journal.undo(1, at=AT)
-    assert len(journal.read().done) == 2
+    assert len(journal.read().entries) == 2
 
 
 def test_a_torn_last_line_is_told_and_the_next_operation_is_whole(journal: Journal, now: Now) -> None:
@@ -204,11 +204,11 @@ def test_a_torn_last_line_is_told_and_the_next_operation_is_whole(journal: Journ
         file.write('{"number": 2, "at": "2026-')
     torn = now()
     assert "cy-tarn" in torn.retired
-    assert "people.jsonl: line 2 is no operation" in torn.faults[0]
-    assert torn.faults[0] in faults(torn, TODAY)
+    assert "people.jsonl: line 2 is not a valid operation" in torn.faults[0]
+    assert torn.faults[0] in find_problems(torn, TODAY)
     journal.write(Reject("Beacon Hill"), at=AT)
     assert now().rejected == {"beacon hill"}
-    assert [one.number for one in journal.read().done] == [1, 2]
+    assert [one.number for one in journal.read().entries] == [1, 2]
 
 
 @pytest.mark.parametrize(
@@ -237,7 +237,7 @@ def test_an_operation_that_a_newer_release_contradicts_is_left_out_and_told(
     journal.write(Add("Dee Lunt"), at=AT)
     journal.write(Retire("cy-tarn"), at=AT)
     (tmp_path / "data" / "field.csv").write_text(PEOPLE + "dee-lunt,Dee Lunt,,actor,,,1,\n")
-    assert now().faults[0].startswith("journal 1 (add Dee Lunt as dee-lunt): id 'dee-lunt'")
+    assert now().faults[0].startswith("journal entry 1 (add Dee Lunt as dee-lunt): The id 'dee-lunt'")
     assert "cy-tarn" in now().retired
 
 
@@ -261,9 +261,9 @@ def test_writers_at_once_lose_nothing(journal: Journal) -> None:
         thread.start()
     for thread in threads:
         thread.join()
-    done = journal.read().done
+    done = journal.read().entries
     assert [one.number for one in done] == list(range(1, 9))
-    assert {one.operation.told() for one in done} == {Add(name).told() for name in names}
+    assert {one.operation.describe() for one in done} == {Add(name).describe() for name in names}
 
 
 def test_a_line_of_the_journal_can_be_read_by_people(journal: Journal) -> None:
@@ -279,7 +279,7 @@ def test_a_line_of_the_journal_can_be_read_by_people(journal: Journal) -> None:
 
 def test_a_folder_in_the_journals_place_is_one_sentence(journal: Journal) -> None:
     journal.path.mkdir()
-    with pytest.raises(BadInput, match=r"people\.jsonl' cannot be read"):
+    with pytest.raises(BadInput, match=r"Could not read .*people\.jsonl'"):
         journal.write(Retire("cy-tarn"), at=AT)
 
 
@@ -299,7 +299,7 @@ def test_a_line_that_does_not_reach_the_disk_is_taken_back(journal: Journal, mon
         raise OSError(errno.ENOSPC, "No space left on device")
 
     monkeypatch.setattr(os, "fsync", full)
-    with pytest.raises(BadInput, match=r"people\.jsonl' cannot be written \(No space left on device\)"):
+    with pytest.raises(BadInput, match=r"Could not write .*people\.jsonl': No space left on device"):
         journal.write(Retire("bo-tarn"), at=AT)
     assert journal.path.read_bytes() == before
 
@@ -309,12 +309,12 @@ def test_an_undo_of_what_another_process_undid_meanwhile_is_refused(journal: Jou
     with ThreadPoolExecutor(4) as pool:
         tried = [pool.submit(journal.undo, 1, at=AT) for _ in range(4)]
     assert sum(one.exception() is None for one in tried) == 1
-    assert len(journal.read().done) == 2
+    assert len(journal.read().entries) == 2
 
 
 def test_who_is_seen_with_whom_is_known_until_it_is_undone(journal: Journal, now: Now) -> None:
     before = version(now())
-    done = journal.write(Meet("albert-fenn", ("cy-tarn", "al-fenn")))
+    done = journal.write(AddCompanions("albert-fenn", ("cy-tarn", "al-fenn")))
     assert now().companions("albert-fenn") == {"cy-tarn", "al-fenn"}
     assert "albert-fenn" in now().companions("cy-tarn")
     assert version(now()) != before
@@ -326,6 +326,6 @@ def test_who_is_seen_with_whom_is_known_until_it_is_undone(journal: Journal, now
 
 def test_nobody_is_seen_with_nobody_or_a_stranger(journal: Journal) -> None:
     for others in ((), ("al-fenn",), ("nobody-known",)):
-        with pytest.raises(BadGazetteer, match=r"seen with nobody|is no id"):
-            journal.write(Meet("al-fenn", others))
-    assert journal.read().done == ()
+        with pytest.raises(BadGazetteer, match=r"No companions given|Unknown person id"):
+            journal.write(AddCompanions("al-fenn", others))
+    assert journal.read().entries == ()

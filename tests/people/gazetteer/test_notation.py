@@ -1,22 +1,22 @@
 import pytest
 
 from aggregator.people.gazetteer.entry import Alias, Link
-from aggregator.people.gazetteer.notation import alias, link, slug, written_alias, written_link
+from aggregator.people.gazetteer.notation import format_alias, format_link, parse_alias, parse_link, slug
 
 
 @pytest.mark.parametrize("text", ["Marble", "Marble {music}", "Marble {film, music}", "Meghan, Duchess of Marrow"])
 def test_an_alias_is_written_as_it_was_read(text: str) -> None:
-    assert written_alias(alias(text, "x")) == text
+    assert format_alias(parse_alias(text, "x")) == text
 
 
 @pytest.mark.parametrize("text", ["ex:bo", "ex:bo@2014-2022", "ex:bo@2014-", "ex:bo@-2022"])
 def test_a_link_is_written_as_it_was_read(text: str) -> None:
-    assert written_link(link(text, "x")) == text
+    assert format_link(parse_link(text, "x")) == text
 
 
 def test_what_is_read_is_meant() -> None:
-    assert alias(" Marble {music,film} ", "x") == Alias("Marble", frozenset({"music", "film"}))
-    assert link("ex:bo@2014-", "x") == Link("ex", "bo", 2014, None)
+    assert parse_alias(" Marble {music,film} ", "x") == Alias("Marble", frozenset({"music", "film"}))
+    assert parse_link("ex:bo@2014-", "x") == Link("ex", "bo", 2014, None)
 
 
 def test_an_id_is_the_folded_name() -> None:

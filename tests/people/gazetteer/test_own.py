@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.errors import BadGazetteer
 from aggregator.people import load
-from aggregator.people.gazetteer import own
+from aggregator.people.gazetteer import people_toml
 
 pytestmark = pytest.mark.usefixtures("few_shipped")
 
@@ -12,42 +12,42 @@ pytestmark = pytest.mark.usefixtures("few_shipped")
 @pytest.mark.parametrize(
     ("text", "fault"),
     [
-        ("[[person]\n", "cannot be read"),
+        ("[[person]\n", "Could not read"),
         ("people = 1\n", "only"),
         ("[person]\nname = 'A'\n", "only"),
-        ("[[person]]\naliases = ['x']\n", "name None"),
+        ("[[person]]\naliases = ['x']\n", "name is missing"),
         ("[[person]]\nname = '!!'\n", "name '!!'"),
         ("[[person]]\nname = 'Al'\nheight = 2\n", "unknown field 'height'"),
-        ("[[person]]\nname = 'Al'\naliases = 'x'\n", "aliases 'x' is no list"),
-        ("[[person]]\nname = 'Al'\noccupations = [1]\n", "occupations \\[1\\] is no list"),
-        ("[[person]]\nname = 'Al'\nborn = 'x'\n", "born 'x' is not int"),
-        ("[[person]]\nname = 'Al'\nqid = 5\n", "qid 5 is not str"),
+        ("[[person]]\nname = 'Al'\naliases = 'x'\n", "aliases must be a list of strings .* not 'x'"),
+        ("[[person]]\nname = 'Al'\noccupations = [1]\n", "occupations must be a list of strings .* not \\[1\\]"),
+        ("[[person]]\nname = 'Al'\nborn = 'x'\n", "born must be an integer, not 'x'"),
+        ("[[person]]\nname = 'Al'\nqid = 5\n", "qid must be a string, not 5"),
     ],
 )
 def test_own_people_that_cannot_be_read_are_refused(tmp_path: Path, text: str, fault: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text, encoding="utf-8")
     with pytest.raises(BadGazetteer, match=fault):
-        own.read(path)
+        people_toml.read(path)
 
 
 @pytest.mark.parametrize("saved", ["utf-8-sig", "utf-16"])
 def test_own_people_are_read_whatever_editor_saved_them(tmp_path: Path, saved: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text("[[person]]\nname = 'Zoë Ümber'\n", encoding=saved)
-    assert [entry.person.name for entry in own.read(path)[0]] == ["Zoë Ümber"]
+    assert [entry.person.name for entry in people_toml.read(path)[0]] == ["Zoë Ümber"]
 
 
 def test_own_people_in_another_charset_are_to_be_saved_as_utf_8(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text("[[person]]\nname = 'Mara'\n[[person]]\nname = 'Zoë'\n", encoding="cp1252")
-    with pytest.raises(BadGazetteer, match="line 4 is not UTF-8; save it as UTF-8"):
-        own.read(path)
+    with pytest.raises(BadGazetteer, match=r"line 4 is not valid UTF-8\. Save the file as UTF-8"):
+        people_toml.read(path)
 
 
 def test_a_folder_in_place_of_own_people_is_refused(tmp_path: Path) -> None:
-    with pytest.raises(BadGazetteer, match="cannot be read"):
-        own.read(tmp_path)
+    with pytest.raises(BadGazetteer, match="Could not read"):
+        people_toml.read(tmp_path)
 
 
 def test_a_users_couple_means_both_of_its_people(tmp_path: Path) -> None:
@@ -97,9 +97,9 @@ def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("text", "fault"),
     [
-        ("[[group]]\nname = 'A'\nkind = 'band'\nmembers = 'x'", "members 'x' is no list"),
-        ("[[group]]\nname = 'A'\nkind = 'gang'", "kind 'gang' of 'A' is unknown"),
-        ("[[group]]\nname = 'A'\nkind = 'band'\nmembers = ['nobody-known']", "names 'nobody-known'"),
+        ("[[group]]\nname = 'A'\nkind = 'band'\nmembers = 'x'", "members must be a list of strings .* not 'x'"),
+        ("[[group]]\nname = 'A'\nkind = 'gang'", "unknown kind 'gang' of 'A'"),
+        ("[[group]]\nname = 'A'\nkind = 'band'\nmembers = ['nobody-known']", "includes 'nobody-known'"),
         ("[[group]]\nname = 'A'\nsince = 1990", "unknown field 'since'"),
     ],
 )
@@ -113,6 +113,6 @@ def test_a_users_group_that_cannot_be_read_is_refused_with_its_place(tmp_path: P
 def test_a_users_namesake_is_marked_with_a_topic_in_the_name(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text('[[person]]\nname = "Al Fenn"\n\n[[person]]\nid = "al-fenn-singer"\nname = "Al Fenn {music}"\n')
-    first, second = own.read(path)[0]
+    first, second = people_toml.read(path)[0]
     assert [one.person.name for one in (first, second)] == ["Al Fenn", "Al Fenn"]
     assert [sorted(alias.needs) for alias in second.aliases] == [["music"]]

@@ -6,7 +6,7 @@ from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer import Gazetteer, table
 from aggregator.people.gazetteer.entry import Link
 from aggregator.people.gazetteer.loading import load
-from aggregator.people.gazetteer.rows import Rows, outlines
+from aggregator.people.gazetteer.rows import Rows, iter_outlines
 
 PEOPLE = """\
 al-fenn,Al Fenn,"Fenner {music}; Albert; Al Fenn {title}",singer; actor,1990,Q1,3,spouse:bo-tarn@2014-; child:cy-tarn
@@ -25,22 +25,22 @@ def path(tmp_path: Path) -> Path:
 
 def test_a_person_is_the_one_of_the_table_and_of_two_rows_with_one_id_the_first(path: Path) -> None:
     rows = Rows([path])
-    assert list(rows.values()) == list(table.people(path))[:3]
+    assert list(rows.values()) == list(table.read_people(path))[:3]
     assert rows["al-fenn"].source == "film.csv:2"
     assert rows["al-fenn"] is rows["al-fenn"]
 
 
 def test_an_outline_of_a_row_is_that_of_its_entry(path: Path) -> None:
     rows = Rows([path])
-    assert list(outlines(rows)) == list(outlines(dict(rows)))
+    assert list(iter_outlines(rows)) == list(iter_outlines(dict(rows)))
 
 
 def test_nobody_is_made_before_they_are_asked_for(path: Path) -> None:
     path.write_text(f"{','.join(table.COLUMNS)}\nal,Al,,actor,19x0,,,\nbo,Bo,,actor,,,,\n", encoding="utf-8")
     rows = Rows([path])
-    assert [outline.slug for outline in outlines(rows)] == ["al", "bo"]
+    assert [outline.slug for outline in iter_outlines(rows)] == ["al", "bo"]
     assert rows["bo"].person.name == "Bo"
-    with pytest.raises(BadGazetteer, match=r"film\.csv:2: born '19x0'"):
+    with pytest.raises(BadGazetteer, match=r"film\.csv:2: born must be a number or empty, not '19x0'"):
         rows["al"]
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Link
-from aggregator.people.gazetteer.version import is_sound, note_sound, version
+from aggregator.people.gazetteer.version import has_passed_check, record_passed_check, version
 from tests.people.conftest import entry
 
 AL = entry("Al Fenn", Alias("Alf", frozenset({"music", "film"})), born=1980, links=(Link("ex", "bo", 2001),))
@@ -54,9 +54,9 @@ def test_a_version_that_was_kept_is_that_of_the_same_files_only(tmp_path: Path) 
 
 def test_a_gazetteer_is_sound_in_the_year_of_its_check_while_its_files_are_the_same(tmp_path: Path) -> None:
     checked, same, changed = (Gazetteer.of([AL, BO]) for _ in range(3))
-    assert not is_sound(checked, 2026)
+    assert not has_passed_check(checked, 2026)
     for gazetteer, made_of in ((checked, "a"), (same, "a"), (changed, "b")):
         gazetteer.derived.cache_file = tmp_path / f"{made_of}.sqlite"
-    note_sound(checked, 2026)
-    assert [is_sound(one, 2026) for one in (checked, same, changed)] == [True, True, False]
-    assert not is_sound(checked, 2027)
+    record_passed_check(checked, 2026)
+    assert [has_passed_check(one, 2026) for one in (checked, same, changed)] == [True, True, False]
+    assert not has_passed_check(checked, 2027)

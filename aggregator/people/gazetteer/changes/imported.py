@@ -1,21 +1,20 @@
-"""What an import brought: a line a person, in a file of the project that only the journal names."""
+"""Reads the result of an import: a JSON Lines file with one person per line, which a journal entry refers to."""
 
 from dataclasses import dataclass, replace
 from pathlib import Path
 
 from aggregator.errors import BadGazetteer
 from aggregator.model import from_dict
-from aggregator.people.gazetteer import notation
 from aggregator.people.gazetteer.entry import Alias, Entry
+from aggregator.people.gazetteer.notation import parse_alias
 from aggregator.text import jsonlines
 
 
 @dataclass(frozen=True, slots=True)
-class Brought:
-    """A new person, or what a known one of that id did not have yet.
+class ImportedPerson:
+    """A new person, or the data that an existing person was missing.
 
-    is_new: whether nobody of that id was known. aliases: as the gazetteer's files write them. row: in the file that
-    was imported.
+    row: the row number in the imported file. aliases: written as `NAME` or `NAME {topic}`.
     """
 
     id: str
@@ -27,16 +26,16 @@ class Brought:
     born: int | None = None
     qid: str | None = None
 
-    def marked(self, source: str) -> tuple[Alias, ...]:
-        """The aliases as the gazetteer has them. Raises BadGazetteer."""
-        return tuple(replace(notation.alias(text, source), source=source) for text in self.aliases)
+    def parse_aliases(self, source: str) -> tuple[Alias, ...]:
+        """The aliases, each marked with its source. Raises BadGazetteer."""
+        return tuple(replace(parse_alias(text, source), source=source) for text in self.aliases)
 
-    def entry(self, source: str) -> Entry:
-        """A new person as the gazetteer has one. Raises BadGazetteer."""
+    def to_entry(self, source: str) -> Entry:
+        """The gazetteer entry for a new person. Raises BadGazetteer."""
         return Entry.of(
             self.id,
             self.name,
-            tuple(notation.alias(text, source) for text in self.aliases),
+            tuple(parse_alias(text, source) for text in self.aliases),
             occupations=self.occupations,
             born=self.born,
             qid=self.qid,
@@ -44,23 +43,25 @@ class Brought:
         )
 
 
-def folder_of(own: Path) -> Path:
-    """Where the imports of a user's own people lie: `people.imports/` beside `people.toml`."""
-    return own.with_suffix(".imports")
+def imports_directory(people_file: Path) -> Path:
+    """`people.imports/` next to `people.toml`."""
+    return people_file.with_suffix(".imports")
 
 
-def read(path: Path) -> tuple[Brought, ...]:
-    """The lines of a file. Raises BadGazetteer if one cannot be read."""
+def read(path: Path) -> tuple[ImportedPerson, ...]:
+    """Raises BadGazetteer if the file or any of its lines cannot be read."""
     try:
         with path.open("rb") as file:
-            return tuple(_brought(line, path) for line in jsonlines.load(file))
+            return tuple(_parse_line(line, path) for line in jsonlines.load(file))
     except OSError as error:
-        raise BadGazetteer(f"{str(path)!r} cannot be read ({error.strerror}); put it back, or undo it") from error
+        raise BadGazetteer(
+            f"Could not read {str(path)!r}: {error.strerror}. Restore the file, or undo the import"
+        ) from error
 
 
-def _brought(line: jsonlines.Line, path: Path) -> Brought:
+def _parse_line(line: jsonlines.Line, path: Path) -> ImportedPerson:
     try:
-        return from_dict(Brought, line.fields or {})
+        return from_dict(ImportedPerson, line.fields or {})
     except ValueError:
-        why = line.error or f"line {line.number} is no person"
-        raise BadGazetteer(f"{str(path)!r}: {why}; mend or remove the line, or undo the import") from None
+        problem = line.error or f"line {line.number} is not a valid person"
+        raise BadGazetteer(f"{str(path)!r}: {problem}. Fix or remove the line, or undo the import") from None

@@ -1,6 +1,6 @@
-"""What a user may do to the gazetteer, one class each: as the journal keeps it, and what it does to a roll.
+"""The changes that a user can make to the gazetteer. Their fields are stored in the journal.
 
-Names and aliases are written as in the gazetteer's files, `NAME {topic}`, links as `KIND:ID@FROM-TO`.
+Names and aliases are written as `NAME` or `NAME {topic}`, links as `KIND:ID@FROM-TO`. A `person` field is an id.
 """
 
 from collections.abc import Mapping
@@ -9,35 +9,34 @@ from pathlib import Path
 from typing import ClassVar
 
 from aggregator.errors import BadGazetteer
-from aggregator.people.gazetteer import notation
 from aggregator.people.gazetteer.changes import imported
-from aggregator.people.gazetteer.changes.roll import Roll
+from aggregator.people.gazetteer.changes.draft import GazetteerDraft
 from aggregator.people.gazetteer.entry import Entry
-from aggregator.people.gazetteer.notation import slug
+from aggregator.people.gazetteer.notation import parse_alias, parse_link, slug
 
 
 class Operation:
-    """One change. Most of them are a method of the roll, which gets their fields in order.
+    """Base class of all changes. Subclasses are dataclasses that set these attributes or override the methods.
 
-    method: its name. sentence: the change in a few words, with the names of fields in braces.
+    method: the method of `GazetteerDraft` to call with the fields. sentence: the format string for `describe`.
     """
 
     __slots__ = ()
     method: ClassVar[str] = ""
     sentence: ClassVar[str] = ""
 
-    def apply(self, roll: Roll, source: str) -> None:
-        """Change the roll. source: where the change was asked for. Raises BadGazetteer, the roll as it was."""
-        getattr(roll, self.method)(*astuple(self))  # type: ignore[call-overload]  # each of them is a dataclass
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        """Change the draft, or raise BadGazetteer and leave it unchanged. source: the journal entry, for messages."""
+        getattr(draft, self.method)(*astuple(self))  # type: ignore[call-overload]  # every subclass is a dataclass
 
-    def told(self) -> str:
-        """The change in a few words."""
+    def describe(self) -> str:
+        """A short description, as `people log` shows it."""
         return self.sentence.format(self)
 
 
 @dataclass(frozen=True, slots=True)
 class Add(Operation):
-    """A new person. id: made of the name if it is not given. links: to people who are there, by id or full name."""
+    """Add a person. id: derived from the name if empty. links: to existing people, by id or full name."""
 
     name: str
     id: str = ""
@@ -48,14 +47,14 @@ class Add(Operation):
     fame: int = 1
     links: tuple[str, ...] = ()
 
-    def entry(self, source: str) -> Entry:
-        """The person, as the gazetteer has one. Raises BadGazetteer."""
-        name = notation.alias(self.name, source)
-        links = (notation.link(text, source) for text in self.links)
+    def to_entry(self, source: str) -> Entry:
+        """The gazetteer entry for the person. Raises BadGazetteer."""
+        name = parse_alias(self.name, source)
+        links = (parse_link(text, source) for text in self.links)
         return Entry.of(
             self.id or slug(name.text),
             name.text,
-            (name, *(notation.alias(text, source) for text in self.aliases)),
+            (name, *(parse_alias(text, source) for text in self.aliases)),
             occupations=self.occupations,
             born=self.born,
             qid=self.qid,
@@ -64,88 +63,93 @@ class Add(Operation):
             source=source,
         )
 
-    def apply(self, roll: Roll, source: str) -> None:
-        roll.add(self.entry(source))
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        draft.add(self.to_entry(source))
 
-    def told(self) -> str:
-        return f"add {self.name} as {self.id or slug(notation.alias(self.name, 'add').text)}"
+    def describe(self) -> str:
+        person_id = self.id or slug(parse_alias(self.name, "add").text)
+        return f"add {self.name} as {person_id}"
 
 
 @dataclass(frozen=True, slots=True)
-class Call(Operation):
-    """One more alias of a person. person: an id."""
+class AddAlias(Operation):
+    """Give a person another alias."""
 
-    sentence = "alias {0.alias} of {0.person}"
+    sentence = "add alias {0.alias} to {0.person}"
     person: str
     alias: str
 
-    def apply(self, roll: Roll, source: str) -> None:
-        roll.call(self.person, replace(notation.alias(self.alias, source), source=source))
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        draft.add_alias(self.person, replace(parse_alias(self.alias, source), source=source))
 
 
 @dataclass(frozen=True, slots=True)
-class Uncall(Operation):
-    """A person loses an alias."""
+class RemoveAlias(Operation):
+    """Remove one of a person's aliases."""
 
-    method, sentence = "uncall", "no alias {0.alias} of {0.person}"
+    method = "remove_alias"
+    sentence = "remove alias {0.alias} from {0.person}"
     person: str
     alias: str
 
 
 @dataclass(frozen=True, slots=True)
 class Merge(Operation):
-    """Two ids are one person. The loser's leads to the winner from now on."""
+    """Merge two entries for the same person. The loser's id redirects to the winner."""
 
-    method, sentence = "merge", "merge {0.loser} into {0.winner}"
+    method = "merge"
+    sentence = "merge {0.loser} into {0.winner}"
     loser: str
     winner: str
 
 
 @dataclass(frozen=True, slots=True)
 class Split(Operation):
-    """One id is two people. The new one takes its aliases from the old one."""
+    """Split one entry into two people. The new person's aliases are removed from the existing one."""
 
     person: str
     new: Add
 
-    def apply(self, roll: Roll, source: str) -> None:
-        roll.split(self.person, self.new.entry(source))
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        draft.split(self.person, self.new.to_entry(source))
 
-    def told(self) -> str:
-        return f"split {self.person}: {self.new.told()}"
+    def describe(self) -> str:
+        return f"split {self.person}: {self.new.describe()}"
 
 
 @dataclass(frozen=True, slots=True)
 class Retire(Operation):
-    """No story is tagged with the person any more."""
+    """Stop tagging stories with a person."""
 
-    method, sentence = "retire", "retire {0.person}"
+    method = "retire"
+    sentence = "retire {0.person}"
     person: str
 
 
 @dataclass(frozen=True, slots=True)
 class Reject(Operation):
-    """The name belongs to nobody."""
+    """Record that a name is not a person's."""
 
-    method, sentence = "reject", "reject {0.name}"
+    method = "reject"
+    sentence = "reject {0.name}"
     name: str
 
 
 @dataclass(frozen=True, slots=True)
-class Meet(Operation):
-    """A person is often in stories with others, all given by id. This tells which bearer of a name is meant there."""
+class AddCompanions(Operation):
+    """Record who often appears in stories with a person, which helps to resolve ambiguous names. others: ids."""
 
-    method = "meet"
+    method = "add_companions"
     person: str
     others: tuple[str, ...]
 
-    def told(self) -> str:
+    def describe(self) -> str:
         return f"{self.person} is seen with {', '.join(self.others)}"
 
 
 @dataclass(frozen=True, slots=True)
 class Import(Operation):
-    """The people of another catalogue. file: in the folder of imports. source: the name of what was imported."""
+    """Add imported people. file: a file in the imports directory. source: the name of the original file."""
 
     sentence = "import {0.source}: {0.added} added, {0.enriched} enriched"
     file: str
@@ -153,39 +157,39 @@ class Import(Operation):
     added: int = 0
     enriched: int = 0
 
-    def apply(self, roll: Roll, source: str) -> None:
-        """An import changes nothing that is there already."""
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        """Add missing data only. Existing data is never overwritten."""
         if Path(self.file).name != self.file:
-            raise BadGazetteer(f"{self.file!r} is no name of a file; write one of {str(roll.imports)!r}")
-        for one in imported.read(roll.imports / self.file):
-            told = f"{self.source} row {one.row}, {source}"
-            if one.is_new:
-                roll.bring(one.entry(told))
+            raise BadGazetteer(f"{self.file!r} is not a plain file name. Name a file in {str(draft.imports)!r}")
+        for person in imported.read(draft.imports / self.file):
+            row_source = f"{self.source} row {person.row}, {source}"
+            if person.is_new:
+                draft.add_imported(person.to_entry(row_source))
             else:
-                roll.enrich(one.id, one.marked(told), one.born, one.qid)
+                draft.enrich(person.id, person.parse_aliases(row_source), person.born, person.qid)
 
 
 @dataclass(frozen=True, slots=True)
 class Undo(Operation):
-    """An earlier operation counts no more. number: of that one in the journal."""
+    """Cancel the journal entry with this number."""
 
     sentence = "undo {0.number}"
     number: int
 
-    def apply(self, roll: Roll, source: str) -> None:
-        """Nothing is done: the operation is left out when the journal is read."""
+    def apply_to(self, draft: GazetteerDraft, source: str) -> None:
+        """Do nothing. The cancelled entry is skipped when the journal is read."""
 
 
 KINDS: Mapping[str, type[Operation]] = {
     "add": Add,
-    "alias": Call,
-    "unalias": Uncall,
+    "alias": AddAlias,
+    "unalias": RemoveAlias,
     "merge": Merge,
     "split": Split,
     "retire": Retire,
     "reject": Reject,
-    "meet": Meet,
+    "meet": AddCompanions,
     "import": Import,
     "undo": Undo,
 }
-"""The operations, by the word that the journal has for them."""
+"""The operation for each value of the journal's `do` field."""

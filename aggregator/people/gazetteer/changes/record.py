@@ -1,10 +1,10 @@
-"""The journal's file: an operation a line, JSON, only ever appended to."""
+"""Reads and writes the journal file: append-only JSON Lines, one operation per line."""
 
 import errno
 import fcntl
 import json
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -16,13 +16,13 @@ from aggregator.model import from_dict, to_dict
 from aggregator.people.gazetteer.changes.operations import KINDS, Operation, Undo
 from aggregator.text import jsonlines
 
-LONGEST = 1000  # characters of a reason
-WHY = 200  # characters of what is wrong with a line
+MAX_REASON_CHARS = 1000
+MAX_ERROR_CHARS = 200
 
 
 @dataclass(frozen=True, slots=True)
-class Done:
-    """One operation of the journal. number: from 1, never used again. reason: the user's words, or empty."""
+class JournalEntry:
+    """One line of the journal. number: counts from 1 and is never reused. reason: the user's comment, or empty."""
 
     number: int
     at: datetime
@@ -31,117 +31,134 @@ class Done:
 
     @property
     def fields(self) -> dict[str, Any]:
-        """As it stands in the file."""
-        do = next(word for word, kind in KINDS.items() if isinstance(self.operation, kind))
-        at = f"{self.at:%Y-%m-%dT%H:%M:%SZ}"
-        return {"number": self.number, "at": at, "do": do, "with": to_dict(self.operation), "reason": self.reason}
+        """The JSON object that is stored in the file."""
+        return {
+            "number": self.number,
+            "at": f"{self.at:%Y-%m-%dT%H:%M:%SZ}",
+            "do": next(name for name, kind in KINDS.items() if isinstance(self.operation, kind)),
+            "with": to_dict(self.operation),
+            "reason": self.reason,
+        }
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
-    """What the file holds. unreadable: a sentence for each line that is none; the others count."""
+class JournalContents:
+    """The entries of a journal file. errors: a message for each line that could not be read."""
 
-    done: tuple[Done, ...] = ()
-    unreadable: tuple[str, ...] = ()
+    entries: tuple[JournalEntry, ...] = ()
+    errors: tuple[str, ...] = ()
 
     @property
     def undone(self) -> frozenset[int]:
-        """Numbers of the operations that count no longer; an undo may be undone, too."""
-        found: set[int] = set()
-        for one in reversed(self.done):
-            if isinstance(one.operation, Undo) and one.number not in found:
-                found.add(one.operation.number)
-        return frozenset(found)
+        """The numbers of the cancelled entries. An undo can itself be undone."""
+        numbers: set[int] = set()
+        for entry in reversed(self.entries):
+            if isinstance(entry.operation, Undo) and entry.number not in numbers:
+                numbers.add(entry.operation.number)
+        return frozenset(numbers)
 
     @property
-    def valid(self) -> tuple[Done, ...]:
-        """The operations that count, in order."""
+    def active_entries(self) -> tuple[JournalEntry, ...]:
+        """The entries to apply, in order."""
         undone = self.undone
-        return tuple(one for one in self.done if one.number not in undone and not isinstance(one.operation, Undo))
+        return tuple(
+            entry for entry in self.entries if entry.number not in undone and not isinstance(entry.operation, Undo)
+        )
 
     @property
     def next_number(self) -> int:
-        """Of the next operation."""
-        return max((one.number for one in self.done), default=0) + 1
+        """One more than the highest number in the journal."""
+        return max((entry.number for entry in self.entries), default=0) + 1
 
-    def next(self, operation: Operation, reason: str, at: datetime | None) -> Done:
-        """The operation as the next one of the journal. at: now if not given."""
-        moment = (at or datetime.now(UTC)).astimezone(UTC)
-        return Done(self.next_number, moment, operation, " ".join(reason[:LONGEST].split()))
-
-
-def path_of(own: Path) -> Path:
-    """Where the journal of a user's own people lies: beside them, `people.jsonl` beside `people.toml`."""
-    return own.with_suffix(".jsonl")
+    def create_entry(self, operation: Operation, reason: str, at: datetime | None) -> JournalEntry:
+        """The next entry, not yet written. at: defaults to now."""
+        timestamp = (at or datetime.now(UTC)).astimezone(UTC)
+        return JournalEntry(self.next_number, timestamp, operation, " ".join(reason[:MAX_REASON_CHARS].split()))
 
 
-def read(path: Path) -> Record:
-    """The journal; none there is an empty one. Raises BadInput if the file cannot be read at all."""
-    done: dict[int, Done] = {}
-    unreadable: list[str] = []
+def journal_path(people_file: Path) -> Path:
+    """`people.jsonl` next to `people.toml`."""
+    return people_file.with_suffix(".jsonl")
+
+
+def read(path: Path) -> JournalContents:
+    """A missing file is an empty journal. Raises BadInput if the file cannot be read at all."""
     try:
         with path.open("rb") as file:
-            for line in jsonlines.load(file):
-                try:
-                    one = _done(line)
-                except ValueError as error:
-                    why = " ".join(str(error).split())[:WHY]
-                    unreadable.append(f"{path}: line {line.number} is no operation ({why}); mend or remove it")
-                    continue
-                if done.setdefault(one.number, one) is not one:
-                    unreadable.append(f"{path}: line {line.number}: number {one.number} is taken; remove one of them")
+            return _parse_lines(jsonlines.load(file), path)
     except FileNotFoundError:
-        return Record()
+        return JournalContents()
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); see that it is a file") from error
-    return Record(tuple(done.values()), tuple(unreadable))
+        raise BadInput(f"Could not read {str(path)!r}: {error.strerror}. Check that it is a readable file") from error
 
 
-def append(path: Path, one: Done) -> None:
-    """Add an operation at the end, whole and on the disk, or not at all. Raises BadInput."""
-    line = jsonlines.dump(one.fields).encode() + b"\n"
+def append_entry(path: Path, entry: JournalEntry) -> None:
+    """Append the entry and flush it to disk. On failure, restore the file and raise BadInput."""
+    line = jsonlines.dump(entry.fields).encode() + b"\n"
     try:
         with path.open("a+b", buffering=0) as file:
-            end = file.seek(0, os.SEEK_END)
-            file.seek(max(0, end - 1))
-            whole = line if file.read(1) in (b"", b"\n") else b"\n" + line  # after a torn line
+            size = file.seek(0, os.SEEK_END)
+            file.seek(max(0, size - 1))
+            if file.read(1) not in (b"", b"\n"):  # a crash left the last line incomplete
+                line = b"\n" + line
             try:
-                if file.write(whole) != len(whole):
+                if file.write(line) != len(line):
                     raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
                 os.fsync(file.fileno())
             except OSError:
-                file.truncate(end)
+                file.truncate(size)
                 raise
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); make room, or see who owns it") from error
+        raise BadInput(
+            f"Could not write {str(path)!r}: {error.strerror}. Check the free disk space and the permissions"
+        ) from error
 
 
 @contextmanager
 def locked(path: Path) -> Iterator[None]:
-    """While nobody else writes in the journal's folder. Raises BadInput if there can be none."""
+    """Hold an exclusive lock on the journal's directory. Raises BadInput if it cannot be created or opened."""
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
-        folder = os.open(path.parent, os.O_RDONLY)
+        descriptor = os.open(path.parent, os.O_RDONLY)
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); see who owns its folder") from error
+        raise BadInput(
+            f"Could not write {str(path)!r}: {error.strerror}. Check the permissions of its directory"
+        ) from error
     try:
-        fcntl.flock(folder, fcntl.LOCK_EX)
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
         yield
     finally:
-        os.close(folder)
+        os.close(descriptor)
 
 
-def _done(line: jsonlines.Line) -> Done:
-    """Raises ValueError, also for fields of another type."""
+def _parse_lines(lines: Iterable[jsonlines.Line], path: Path) -> JournalContents:
+    entries: dict[int, JournalEntry] = {}
+    errors: list[str] = []
+    for line in lines:
+        try:
+            entry = _parse_entry(line)
+        except ValueError as error:
+            detail = " ".join(str(error).split())[:MAX_ERROR_CHARS]
+            errors.append(f"{path}: line {line.number} is not a valid operation ({detail}). Fix or remove it")
+            continue
+        if entry.number in entries:
+            errors.append(f"{path}: line {line.number} repeats entry number {entry.number}. Remove one of the lines")
+        else:
+            entries[entry.number] = entry
+    return JournalContents(tuple(entries.values()), tuple(errors))
+
+
+def _parse_entry(line: jsonlines.Line) -> JournalEntry:
+    """Raises ValueError if the line is malformed or a field has the wrong type."""
     if line.fields is None:
         raise ValueError(line.error)
     fields: dict[str, Any] = {"number": 0, "reason": "", "with": {}, **line.fields}
     kind = KINDS.get(str(fields.get("do")))
     if kind is None:
-        raise ValueError(f"do is {json.dumps(fields.get('do'))[:40]}")
+        raise ValueError(f'unknown value {json.dumps(fields.get("do"))[:40]} for "do"')
     if not isinstance(fields["number"], int) or not isinstance(fields["with"], dict):
-        raise ValueError("number or with is missing")
-    at = datetime.fromisoformat(str(fields.get("at")))
-    if at.tzinfo is None:
-        raise ValueError("at has no time zone")
-    return Done(fields["number"], at, from_dict(kind, fields["with"]), str(fields["reason"]))
+        raise ValueError('"number" must be an integer and "with" an object')
+    timestamp = datetime.fromisoformat(str(fields.get("at")))
+    if timestamp.tzinfo is None:
+        raise ValueError('"at" has no time zone')
+    return JournalEntry(fields["number"], timestamp, from_dict(kind, fields["with"]), str(fields["reason"]))

@@ -1,10 +1,10 @@
-"""What somebody decides about a newcomer, and whether the same was decided before."""
+"""A user's decision about a newcomer (a name that stories use and the gazetteer lacks)."""
 
 from dataclasses import dataclass
 from typing import Literal
 
-from aggregator.people.gazetteer.changes.operations import Add, Call, Operation, Reject, Retire
-from aggregator.people.gazetteer.changes.record import Done, Record
+from aggregator.people.gazetteer.changes.operations import Add, AddAlias, Operation, Reject, Retire
+from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 
@@ -13,7 +13,7 @@ Verdict = Literal["person", "alias", "nobody"]
 
 @dataclass(frozen=True, slots=True)
 class Review:
-    """name: as stories print it. of: the id of the one whose alias it is, empty for another verdict."""
+    """name: as printed in stories. of: for the verdict "alias", the id of the person; otherwise empty."""
 
     name: str
     verdict: Verdict
@@ -21,27 +21,30 @@ class Review:
 
     @property
     def operation(self) -> Operation:
-        """What the journal is to do."""
+        """The journal operation that carries out the decision."""
         if self.verdict == "alias":
-            return Call(self.of, self.name)
-        return Reject(self.name) if self.verdict == "nobody" else Add(self.name)
+            return AddAlias(self.of, self.name)
+        if self.verdict == "nobody":
+            return Reject(self.name)
+        return Add(self.name)
 
-    def decided(self, journal: Record) -> Done | None:
-        """The operation that counts by which the same was decided; None if none was, or the last one was another."""
-        for one in reversed(journal.valid):
-            if isinstance(one.operation, Retire) and one.operation.person == slug(self.name):
+    def find_in_journal(self, journal: JournalContents) -> JournalEntry | None:
+        """The latest entry about this name, if it made the same decision."""
+        for entry in reversed(journal.active_entries):
+            if isinstance(entry.operation, Retire) and entry.operation.person == slug(self.name):
                 return None
-            other = _review(one.operation)
-            if other is not None and key(other.name) == key(self.name):
-                return one if (other.verdict, other.of) == (self.verdict, self.of) else None
+            earlier = _to_review(entry.operation)
+            if earlier is not None and key(earlier.name) == key(self.name):
+                is_same = (earlier.verdict, earlier.of) == (self.verdict, self.of)
+                return entry if is_same else None
         return None
 
 
-def _review(operation: Operation) -> Review | None:
+def _to_review(operation: Operation) -> Review | None:
     match operation:
         case Add(name):
             return Review(name.partition("{")[0], "person")
-        case Call(person, alias):
+        case AddAlias(person, alias):
             return Review(alias.partition("{")[0], "alias", person)
         case Reject(name):
             return Review(name, "nobody")

@@ -1,4 +1,4 @@
-"""People of a list: the result of a Wikidata query (JSON or a table), Pantheon's, or a table that somebody keeps."""
+"""Reads people from an external file: the result of a Wikidata query, a Pantheon CSV, or a user's own table."""
 
 import json
 import re
@@ -11,7 +11,7 @@ from typing import Any, TextIO
 
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.imports.columns import COLUMNS
-from aggregator.people.gazetteer.imports.occupations import ours
+from aggregator.people.gazetteer.imports.occupations import normalize_occupations
 from aggregator.people.spelling.fold import key
 from aggregator.text import tables
 from aggregator.text.encodings import detect_encoding
@@ -20,34 +20,33 @@ from aggregator.text.tables import Row as TableRow
 from aggregator.text.tables import parse_integer
 
 QUERY = Path(__file__).parent.parent / "wikidata.rq"  # for Wikidata's query service
-CHUNK = 1 << 16  # characters read at once
-LONGEST_ROW = 1 << 20  # characters; the longest lists of aliases have some thousands
-LONGEST_NAME = 80  # characters; longer ones are titles, not names
-MOST_ALIASES = 50  # of one person
-UNDECODED = "\ufffd"  # in the place of what is not in the file's charset
-_NOT_IN_NAMES = {*"{};", UNDECODED}
-_JSON = re.compile(r"\s*(?:\[|\{(?!\\rtf))")
-_HEAD = re.compile(r'\s*(?:\[|\{.*?"bindings"\s*:\s*\[)', re.DOTALL)
-_BETWEEN = re.compile(r"[ \t\r\n,]*")
-_NEXT_ROW = re.compile(r"\}\s*,\s*\{")
-_ITEM = re.compile(r"(?:https?://www\.wikidata\.org/(?:entity|wiki)/)?(Q[1-9][0-9]{0,11})")
-_ANCIENT = re.compile(r"\+?([0-9]{3,4})(?:-[0-9T:.Z-]*)?")
+CHUNK_CHARS = 1 << 16
+MAX_ROW_CHARS = 1 << 20  # the longest real lists of aliases have a few thousand
+LONGEST_NAME = 80  # characters; anything longer is a title, not a name
+MOST_ALIASES = 50  # per person
+REPLACEMENT_CHARACTER = "\ufffd"  # stands for bytes that could not be decoded
+QUOTES = ' \t"“”„«»‹›'  # stripped from names: those of English, German, French, Spanish and Italian
+SPREADSHEET_EPOCH = date(1899, 12, 30)
+_FORBIDDEN_IN_NAMES = {*"{};", REPLACEMENT_CHARACTER}
+_EMOJI_JOINERS = "\u200d\ufe0f"
+_JSON_START = re.compile(r"\s*(?:\[|\{(?!\\rtf))")
+_ARRAY_START = re.compile(r'\s*(?:\[|\{.*?"bindings"\s*:\s*\[)', re.DOTALL)
+_ITEM_SEPARATOR = re.compile(r"[ \t\r\n,]*")
+_NEXT_OBJECT = re.compile(r"\}\s*,\s*\{")
+_WIKIDATA_ITEM = re.compile(r"(?:https?://www\.wikidata\.org/(?:entity|wiki)/)?(Q[1-9][0-9]{0,11})")
+_ISO_DATE = re.compile(r"\+?([0-9]{3,4})(?:-[0-9T:.Z-]*)?")
 _YEAR = re.compile(r"(?<!\d)(?:1[0-9]{3}|20[0-9]{2})(?!\d)")
-_UNKNOWN = re.compile(r"t[0-9]+|_:.*|.*/genid/.*|[^0-9]*")  # how Wikidata and people write that nobody knows it
-_SUFFIX = re.compile(
-    r"(?:jr|sr|ii|iii|iv|v|phd|md|obe|mbe|the\b.*)\.?", re.I
-)  # what a comma may stand before in a name
-QUOTES = ' \t"“”„«»‹›'  # around a name: those of English, German, French, Spanish and Italian
-_JOINERS = "\u200d\ufe0f"  # within emoji
-FIRST_DAY = date(1899, 12, 30)  # of the days that spreadsheets count
+_UNKNOWN_DATE = re.compile(r"t[0-9]+|_:.*|.*/genid/.*|[^0-9]*")  # Wikidata's "unknown value", or text without digits
+_NAME_SUFFIX = re.compile(r"(?:jr|sr|ii|iii|iv|v|phd|md|obe|mbe|the\b.*)\.?", re.I)  # may follow a comma in a name
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
-    """A person of another catalogue.
+class PersonRow:
+    """A person in an external file.
 
-    row: from 1, the header not counted. occupations: in the gazetteer's words. editions: Wikipedias that have an
-    article; None if the catalogue does not say.
+    row: counts from 1, without the header. occupations: already mapped to the gazetteer's.
+    sitelinks: the number of Wikipedias with an article, or None if the file does not say.
+    warning: a message about a part of the row that could not be read.
     """
 
     row: int
@@ -56,166 +55,172 @@ class Found:
     aliases: tuple[str, ...] = ()
     occupations: tuple[str, ...] = ()
     born: int | None = None
-    editions: int | None = None
-    left_out: str = field(default="", compare=False)  # what of the row could not be read
+    sitelinks: int | None = None
+    warning: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)
-class Unread:
-    """A row that cannot be read, and why. line: in the file, if it has lines."""
+class InvalidRow:
+    """A row that cannot be used. reason: continues "row 3 ...". line: 0 if the format has no lines."""
 
     row: int
-    why: str
+    reason: str
     line: int = field(default=0, compare=False)
 
 
-Row = Found | Unread
+Row = PersonRow | InvalidRow
 
 
-def read(path: Path, told: Callable[[str], object] = lambda said: None) -> Iterator[Row]:
-    """The rows of a file, one after the other; it may be of any length.
+def read_rows(path: Path, on_warning: Callable[[str], object] = lambda message: None) -> Iterator[Row]:
+    """Stream the rows of a file of any size. Raises BadInput if it cannot be read or has no column for names.
 
-    told: is given a sentence about each thing that was assumed. Raises BadInput if it cannot be read, or names nobody.
+    on_warning: called with a message about each assumption, such as a guessed encoding.
     """
     with readable_file(path) as path:
         try:
             with path.open("rb") as file:
-                start = file.read(4)
-            found = (
-                None
-                if start == tables.ZIP_MAGIC or any(map(start.startswith, tables.UNSUPPORTED_FORMATS))
-                else detect_encoding(path)
-            )
-            if found is not None:
-                with path.open(encoding=found.charset, errors=found.errors) as text:
-                    if _JSON.match(text.read(CHUNK)):
+                magic = file.read(4)
+            is_text = magic != tables.ZIP_MAGIC and not any(map(magic.startswith, tables.UNSUPPORTED_FORMATS))
+            if is_text:
+                encoding = detect_encoding(path)
+                with path.open(encoding=encoding.charset, errors=encoding.errors) as text:
+                    if _JSON_START.match(text.read(CHUNK_CHARS)):
                         text.seek(0)
-                        yield from _json(text, path)
+                        yield from _read_json_rows(text, path)
                         return
         except OSError as error:
-            raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}); name a file") from error
-        for number, row in enumerate(tables.read_table(path, COLUMNS, ("name", "last", "person"), told), 1):
-            yield Unread(number, row.error, row.line) if row.error else _person(number, row)
+            raise BadInput(f"Could not read {str(path)!r}: {error.strerror}. Check the path") from error
+        for number, row in enumerate(tables.read_table(path, COLUMNS, ("name", "last", "person"), on_warning), 1):
+            yield InvalidRow(number, row.error, row.line) if row.error else _parse_person(number, row)
 
 
-def _json(file: TextIO, path: Path) -> Iterator[Row]:
-    for number, item in enumerate(_items(file, path), 1):
-        if isinstance(item, Unread):
-            yield Unread(number, item.why)
+def _read_json_rows(file: TextIO, path: Path) -> Iterator[Row]:
+    for number, item in enumerate(_stream_json_array(file, path), 1):
+        if isinstance(item, InvalidRow):
+            yield InvalidRow(number, item.reason)
         elif not isinstance(item, dict) or not item:
-            yield Unread(number, "is no object")
+            yield InvalidRow(number, "is empty or not a JSON object")
         else:
-            fields = {name: _text(value) for name, value in item.items()}
-            yield _person(number, TableRow(0, tables.map_fields(fields, COLUMNS)))
+            fields = {name: _cell_text(value) for name, value in item.items()}
+            yield _parse_person(number, TableRow(0, tables.map_fields(fields, COLUMNS)))
 
 
-def _items(file: TextIO, path: Path) -> Iterator[Any]:
-    """The values of the array of rows, read piece by piece."""
-    decoder, text = json.JSONDecoder(), file.read(CHUNK)
-    head = _HEAD.match(text)
-    if not head:
-        raise BadInput(f"{str(path)!r} has no list of rows; {_KNOWN}")
-    at, is_at_end = head.end(), False
+def _stream_json_array(file: TextIO, path: Path) -> Iterator[Any]:
+    """The items of the array of rows, read in chunks. A malformed item yields an `InvalidRow`."""
+    decoder = json.JSONDecoder()
+    buffer = file.read(CHUNK_CHARS)
+    array_start = _ARRAY_START.match(buffer)
+    if not array_start:
+        raise BadInput(
+            f"{str(path)!r} contains no list of rows. Use the JSON or CSV result of the query that `aggregator people "
+            "import --query` prints, a Pantheon CSV, or a table with the columns name, other names, occupation and born"
+        )
+    position, is_at_eof = array_start.end(), False
     while True:
-        blank = _BETWEEN.match(text, at)
-        at = blank.end() if blank else at
-        if text.startswith("]", at):
+        if separator := _ITEM_SEPARATOR.match(buffer, position):
+            position = separator.end()
+        if buffer.startswith("]", position):
             return
         try:
-            item, at = decoder.raw_decode(text, at)
+            item, position = decoder.raw_decode(buffer, position)
         except (ValueError, RecursionError) as error:
-            broken = error.pos if isinstance(error, json.JSONDecodeError) else at
-            follows = _NEXT_ROW.search(text, broken)
-            if follows:
-                at = follows.end() - 1
-                yield Unread(0, f"is no JSON ({error})")
-            elif is_at_end or len(text) - at > LONGEST_ROW:
-                yield Unread(0, "is no JSON, or the file ends in it; what follows is not read")
+            error_position = error.pos if isinstance(error, json.JSONDecodeError) else position
+            if next_object := _NEXT_OBJECT.search(buffer, error_position):
+                position = next_object.end() - 1
+                yield InvalidRow(0, f"is not valid JSON ({error})")
+            elif is_at_eof or len(buffer) - position > MAX_ROW_CHARS:
+                yield InvalidRow(0, "is truncated or not valid JSON; the rest of the file was skipped")
                 return
             else:
-                more = file.read(CHUNK)
-                text, at, is_at_end = text[at:] + more, 0, not more
+                chunk = file.read(CHUNK_CHARS)
+                buffer, position, is_at_eof = buffer[position:] + chunk, 0, not chunk
             continue
         yield item
 
 
-def _text(value: object) -> str:
-    """A cell: text, or {type, value} as the query service's protocol has it."""
+def _cell_text(value: object) -> str:
+    """The text of a plain JSON value, or of a SPARQL binding ({type, value})."""
     if isinstance(value, dict):
         value = value.get("value")
-    return value if isinstance(value, str) else "" if value is None else str(value)
+    return "" if value is None else str(value)
 
 
-_KNOWN = (
-    "give the result of the query that `aggregator people import --query` prints, as JSON or CSV, a CSV of Pantheon, "
-    "or a table with the columns name, other names, occupation and born"
-)
-
-
-def _person(number: int, row: TableRow) -> Row:
+def _parse_person(number: int, row: TableRow) -> Row:
     person, name = row.text("person"), row.text("name")
-    item = _ITEM.fullmatch(person or row.text("qid"))
-    if person and name and not item:
-        return Unread(number, f"person {person[:80]!r} is no item of Wikidata", row.line)
-    if item and name in ("", item[1]) and not row.text("last"):
-        return Unread(number, f"{item[1]} has no name in English", row.line)
-    name = _name(name or person, row.text("first"), row.text("last"))
+    item = _WIKIDATA_ITEM.fullmatch(person or row.text("qid"))
+    qid = item[1] if item else None
+    if person and name and not qid:
+        return InvalidRow(number, f"has an invalid Wikidata item {person[:80]!r}", row.line)
+    if qid and name in ("", qid) and not row.text("last"):
+        return InvalidRow(number, f"has no English name for {qid}", row.line)
+    name = _full_name(name or person, row.text("first"), row.text("last"))
     if row.text("is_group").casefold() in ("true", "t", "1"):
-        return Unread(number, f"{name[:80]!r} is a group", row.line)
+        return InvalidRow(number, f"is the group {name[:80]!r}, not a person", row.line)
     if not is_name(name):
-        return Unread(number, f"name {name[:80]!r} is no name", row.line)
-    born = [made for text in row.fields.get("born", ()) if (made := year(text))]
-    unread = next((text for text in row.fields.get("born", ()) if not born and not _UNKNOWN.fullmatch(text)), "")
-    others = dict.fromkeys(part for text in row.fields.get("aliases", ()) for part in parted(text))
-    return Found(
-        number,
-        name,
-        item[1] if item else None,
-        tuple(other for other in others if other != name and is_name(other))[:MOST_ALIASES],
-        ours(row.fields.get("occupations", ())),
-        born[0] if born else None,
-        parse_integer(row.text("editions")),
-        f"{name}: no year of birth can be read in {unread[:40]!r}; write four digits" if unread else "",
+        return InvalidRow(number, f"has an invalid name {name[:80]!r}", row.line)
+
+    birth_cells = row.fields.get("born", ())
+    born = next(filter(None, map(parse_year, birth_cells)), None)
+    unreadable = [text for text in birth_cells if not _UNKNOWN_DATE.fullmatch(text)]
+    warning = ""
+    if not born and unreadable:
+        warning = f"{name}: could not read a birth year in {unreadable[0][:40]!r}. Use four digits"
+    aliases = dict.fromkeys(alias for text in row.fields.get("aliases", ()) for alias in split_names(text))
+    return PersonRow(
+        row=number,
+        name=name,
+        qid=qid,
+        aliases=tuple(alias for alias in aliases if alias != name and is_name(alias))[:MOST_ALIASES],
+        occupations=normalize_occupations(row.fields.get("occupations", ())),
+        born=born,
+        sitelinks=parse_integer(row.text("editions")),
+        warning=warning,
     )
 
 
-def _name(name: str, first: str, last: str) -> str:
-    """The whole name, however it is divided into columns; "Moss, Perpetua" is turned round."""
-    name = "".join(one for one in name if unicodedata.category(one) not in ("So", "Sk") and one not in _JOINERS)
-    if first or last:  # beside a column for first names, "Name" has the surname in German and French
-        return " ".join(f"{first or name} {last or name}".split()) if first or not name.endswith(last) else name
+def _full_name(name: str, first: str, last: str) -> str:
+    """Combine the name columns, drop emoji, and turn "Moss, Perpetua" into "Perpetua Moss"."""
+    name = "".join(
+        char for char in name if unicodedata.category(char) not in ("So", "Sk") and char not in _EMOJI_JOINERS
+    )
+    if last and not first and name.endswith(last):
+        return name
+    if first or last:  # next to a first-name column, "Name" holds the surname in German and French
+        return " ".join(f"{first or name} {last or name}".split())
     surname, _, given = name.partition(", ")
-    if given and "," not in given and not _SUFFIX.fullmatch(given):
+    if given and "," not in given and not _NAME_SUFFIX.fullmatch(given):
         return f"{given} {surname}"
     return " ".join(name.split())
 
 
-def parted(text: str) -> tuple[str, ...]:
-    """The names in one cell. Between them is the strongest of | ; a line's end, / and a comma that is there."""
-    mark = next((mark for mark in "|;\n/," if mark in text), "|")
-    parts: list[str] = []
-    for part in (one.strip(QUOTES) for one in text.split(mark)):
-        if mark == "," and parts and _SUFFIX.fullmatch(part):
-            parts[-1] += f", {part}"
-        elif part:
-            parts.append(part)
-    return tuple(parts)
+def split_names(text: str) -> tuple[str, ...]:
+    """The names in a cell. The separator is the first of these that occurs: | ; newline / comma."""
+    separator = next((char for char in "|;\n/," if char in text), "|")
+    names: list[str] = []
+    for part in text.split(separator):
+        name = part.strip(QUOTES)
+        if separator == "," and names and _NAME_SUFFIX.fullmatch(name):
+            names[-1] += f", {name}"
+        elif name:
+            names.append(name)
+    return tuple(names)
 
 
-def year(text: str) -> int | None:
-    """The year in a date of any country, or in a number as spreadsheets write it. None if it is not certain."""
-    plain = unicodedata.normalize("NFKC", text).strip()
-    number = parse_integer(plain)
-    if number is not None and 10_000 <= number < 60_000:  # the days of a spreadsheet, from 1927 to 2064
-        return (FIRST_DAY + timedelta(days=number)).year
+def parse_year(text: str) -> int | None:
+    """The year in a date of any format, including a spreadsheet's serial number. None if it is ambiguous."""
+    normalized = unicodedata.normalize("NFKC", text).strip()
+    number = parse_integer(normalized)
+    if number is not None and 10_000 <= number < 60_000:  # serial dates from 1927 to 2064
+        return (SPREADSHEET_EPOCH + timedelta(days=number)).year
     if number is not None:
         return number if 100 <= number < 2100 else None
-    if ancient := _ANCIENT.fullmatch(plain):
-        return int(ancient[1])
-    found = {*_YEAR.findall(plain)}
-    return int(found.pop()) if len(found) == 1 else None
+    if iso_date := _ISO_DATE.fullmatch(normalized):
+        return int(iso_date[1])
+    years = set(_YEAR.findall(normalized))
+    return int(years.pop()) if len(years) == 1 else None
 
 
 def is_name(text: str) -> bool:
-    """Whether the gazetteer can have it as a name: some words, and nothing that its files would read otherwise."""
-    return len(text) <= LONGEST_NAME and len(key(text)) > 1 and text.isprintable() and not set(text) & _NOT_IN_NAMES
+    """Whether the text is usable as a name: short, printable, and free of the data files' special characters."""
+    has_valid_length = len(text) <= LONGEST_NAME and len(key(text)) > 1
+    return has_valid_length and text.isprintable() and _FORBIDDEN_IN_NAMES.isdisjoint(text)

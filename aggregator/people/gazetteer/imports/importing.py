@@ -1,26 +1,26 @@
-"""Another catalogue's people into the gazetteer: only what is missing there, and nothing that somebody else has."""
+"""Decides what an import adds: only data that is missing, and no name that belongs to someone else."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from aggregator.people.gazetteer.changes.imported import Brought
+from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.entry import IN_STORY
 from aggregator.people.gazetteer.imports import occupations
-from aggregator.people.gazetteer.imports.foreign import Found, Row, Unread
-from aggregator.people.gazetteer.imports.known import Known, Somebody
-from aggregator.people.gazetteer.imports.occupations import OTHER
+from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow, Row
+from aggregator.people.gazetteer.imports.lookup import KnownPerson, PeopleLookup
 from aggregator.people.gazetteer.notation import slug
 from aggregator.people.spelling.fold import key
 
-LIKE = 1  # years that two catalogues may differ about a birth
-SHOWN = 20  # rows that could not be read that are told one by one
+BIRTH_YEAR_TOLERANCE = 1  # sources may disagree by this many years
+MAX_REPORTED_ROWS = 20
 
 
 @dataclass(slots=True)
-class Account:
-    """What became of the rows and of the aliases.
+class ImportReport:
+    """Counts of what happened to the rows and aliases.
 
-    unread: the first of the rows that could not be read. notes: sentences about what was assumed or left out.
+    little_known: skipped for too few Wikipedia articles. unreadable: the number of invalid rows.
+    invalid_rows: the first of those. notes: messages about assumptions and skipped values.
     """
 
     rows: int = 0
@@ -33,107 +33,119 @@ class Account:
     little_known: int = 0
     retired: int = 0
     unreadable: int = 0
-    unread: list[Unread] = field(default_factory=list)
+    invalid_rows: list[InvalidRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
 
 
-def brought(rows: Iterable[Row], known: Known, account: Account, least: int) -> Iterator[Brought]:
-    """What the rows bring, one by one; the account is kept on the way.
+def plan_import(
+    rows: Iterable[Row], lookup: PeopleLookup, report: ImportReport, min_sitelinks: int
+) -> Iterator[ImportedPerson]:
+    """Yield what each row adds, and update the lookup and the report.
 
-    A row is the known person of its Wikidata item, else the only one of its name whose birth and occupation do not
-    speak against it. least: Wikipedias that must have an article on somebody who is not known.
+    min_sitelinks: the number of Wikipedias that must have an article about a new person.
     """
     for row in rows:
-        account.rows += 1
-        if isinstance(row, Unread):
-            account.unreadable += 1
-            account.unread += [row] if len(account.unread) < SHOWN else []
+        report.rows += 1
+        if isinstance(row, InvalidRow):
+            report.unreadable += 1
+            if len(report.invalid_rows) < MAX_REPORTED_ROWS:
+                report.invalid_rows.append(row)
             continue
-        if row.left_out and len(account.notes) < SHOWN:
-            account.notes.append(row.left_out)
-        if (made := _brought(row, known, account, least)) is not None:
-            yield made
+        if row.warning and len(report.notes) < MAX_REPORTED_ROWS:
+            report.notes.append(row.warning)
+        if person := _import_row(row, lookup, report, min_sitelinks):
+            yield person
 
 
-def _brought(row: Found, known: Known, account: Account, least: int) -> Brought | None:
-    same = _same(row, known)
-    if len(same) > 1:
-        account.names_left_out += 1
-    elif not same:
-        return _added(row, known, account, least)
-    elif same[0].is_gone:
-        account.retired += 1
-    else:
-        return _enriched(row, same[0], known, account)
-    return None
+def _import_row(
+    row: PersonRow, lookup: PeopleLookup, report: ImportReport, min_sitelinks: int
+) -> ImportedPerson | None:
+    matches = _find_matches(row, lookup)
+    if not matches:
+        return _add_person(row, lookup, report, min_sitelinks)
+    if len(matches) > 1:
+        report.names_left_out += 1
+        return None
+    if matches[0].is_retired:
+        report.retired += 1
+        return None
+    return _enrich_person(row, matches[0], lookup, report)
 
 
-def _same(row: Found, known: Known) -> tuple[Somebody, ...]:
-    """Who of those known the row may be."""
-    by_qid = known.by_qid(row.qid) if row.qid else None
-    if by_qid:
-        return (by_qid,)
-    like = [somebody for somebody in known.named(row.name) if _is_like(row, somebody)]
-    born = [somebody for somebody in like if row.born and somebody.born == row.born]
-    return tuple(born or like)
+def _find_matches(row: PersonRow, lookup: PeopleLookup) -> list[KnownPerson]:
+    """The person with the row's Wikidata item, or else those with its name and a compatible birth or occupation."""
+    if row.qid and (person := lookup.by_qid(row.qid)):
+        return [person]
+    compatible = [person for person in lookup.by_name(row.name) if _is_compatible(row, person)]
+    same_year = [person for person in compatible if row.born and person.born == row.born]
+    return same_year or compatible
 
 
-def _is_like(row: Found, other: Somebody) -> bool:
-    if row.qid and other.qid:
-        return False  # another item
-    if row.born and other.born:
-        return abs(row.born - other.born) <= LIKE
-    both = other.occupations & frozenset(row.occupations)
-    return bool(both) or OTHER in other.occupations | frozenset(row.occupations)
+def _is_compatible(row: PersonRow, person: KnownPerson) -> bool:
+    if row.qid and person.qid:
+        return False  # equal items were matched earlier
+    if row.born and person.born:
+        return abs(row.born - person.born) <= BIRTH_YEAR_TOLERANCE
+    is_occupation_unknown = occupations.OTHER in (*person.occupations, *row.occupations)
+    return is_occupation_unknown or not person.occupations.isdisjoint(row.occupations)
 
 
-def _enriched(row: Found, other: Somebody, known: Known, account: Account) -> Brought | None:
-    aliases = _aliases(other.slug, (row.name, *row.aliases), known, account)
-    qid = row.qid if not other.qid else None
-    born = row.born if not other.born else None
+def _enrich_person(
+    row: PersonRow, existing: KnownPerson, lookup: PeopleLookup, report: ImportReport
+) -> ImportedPerson | None:
+    aliases = _select_aliases(existing.slug, (row.name, *row.aliases), lookup, report)
+    qid = None if existing.qid else row.qid
+    born = None if existing.born else row.born
     if not (aliases or qid or born):
-        account.unchanged += 1
+        report.unchanged += 1
         return None
-    made = Brought(other.slug, row.row, False, row.name, aliases, (), born, qid)
-    known.enrich(other.slug, made.marked(""), born, qid)
-    account.enriched += 1
-    account.aliases += len(aliases)
-    return made
+    person = ImportedPerson(existing.slug, row.row, False, row.name, aliases, (), born, qid)
+    lookup.enrich(existing.slug, person.parse_aliases(""), born, qid)
+    report.enriched += 1
+    report.aliases += len(aliases)
+    return person
 
 
-def _added(row: Found, known: Known, account: Account, least: int) -> Brought | None:
-    if row.editions is not None and row.editions < least:
-        account.little_known += 1
+def _add_person(
+    row: PersonRow, lookup: PeopleLookup, report: ImportReport, min_sitelinks: int
+) -> ImportedPerson | None:
+    if row.sitelinks is not None and row.sitelinks < min_sitelinks:
+        report.little_known += 1
         return None
-    needs = () if " " in key(row.name) else occupations.TOPICS.get(row.occupations[0], ())
-    if known.is_held(row.name) or not (" " in key(row.name) or needs):
-        account.names_left_out += 1
+    # A one-word name may be an ordinary word, so it is only added with a condition.
+    is_one_word = " " not in key(row.name)
+    topics = occupations.TOPICS.get(row.occupations[0], ()) if is_one_word else ()
+    if lookup.is_name_in_use(row.name) or (is_one_word and not topics):
+        report.names_left_out += 1
         return None
-    new = _free_id(row, known)
-    name = (f"{row.name} {{{', '.join(needs)}}}",) if needs else ()
-    aliases = _aliases(new, (alias for alias in row.aliases if key(alias) != key(row.name)), known, account)
-    made = Brought(new, row.row, True, row.name, (*name, *aliases), row.occupations, row.born, row.qid)
-    known.add(made.entry(""))
-    account.added += 1
-    account.aliases += len(aliases)
-    return made
+    new_id = _choose_id(row, lookup)
+    other_names = (alias for alias in row.aliases if key(alias) != key(row.name))
+    aliases = _select_aliases(new_id, other_names, lookup, report)
+    report.added += 1
+    report.aliases += len(aliases)
+    if topics:
+        aliases = (f"{row.name} {{{', '.join(topics)}}}", *aliases)
+    person = ImportedPerson(new_id, row.row, True, row.name, aliases, row.occupations, row.born, row.qid)
+    lookup.add(person.to_entry(""))
+    return person
 
 
-def _free_id(row: Found, known: Known) -> str:
-    """The name's id, or if somebody has that the one with the year of birth or the Wikidata item."""
-    plain = slug(row.name)
-    tries = (plain, *(f"{plain}-{mark}".lower() for mark in (row.born, row.qid, f"row-{row.row}") if mark))
-    return next(new for new in tries if not known.is_taken(new))
+def _choose_id(row: PersonRow, lookup: PeopleLookup) -> str:
+    """The slug of the name. If it is in use, the birth year, the Wikidata item or the row number is appended."""
+    base = slug(row.name)
+    with_suffix = [f"{base}-{suffix}".lower() for suffix in (row.born, row.qid, f"row-{row.row}") if suffix]
+    return next(candidate for candidate in (base, *with_suffix) if not lookup.is_id_in_use(candidate))
 
 
-def _aliases(owner: str, names: Iterable[str], known: Known, account: Account) -> tuple[str, ...]:
-    """Those that the owner has not and nobody else holds; a single word counts only in a story that names them."""
-    new: dict[str, str] = {}
+def _select_aliases(owner: str, names: Iterable[str], lookup: PeopleLookup, report: ImportReport) -> tuple[str, ...]:
+    """The names that nobody has yet. A one-word alias gets the condition IN_STORY."""
+    aliases: dict[str, str] = {}
     for name in names:
-        if known.bears(owner, name) or key(name) in new:
+        folded = key(name)
+        if lookup.has_name(owner, name) or folded in aliases:
             continue
-        if known.is_held(name):
-            account.aliases_left_out += 1
+        if lookup.is_name_in_use(name):
+            report.aliases_left_out += 1
         else:
-            new[key(name)] = name if " " in key(name) else f"{name} {{{IN_STORY}}}"
-    return tuple(new.values())
+            aliases[folded] = name if " " in folded else f"{name} {{{IN_STORY}}}"
+    return tuple(aliases.values())

@@ -1,4 +1,4 @@
-"""An import as a whole: a file is read, what it brings lies beside the user's people, and the journal notes it."""
+"""Runs an import: reads the file, saves the new data next to the people file, and adds a journal entry."""
 
 import os
 from collections.abc import Callable, Iterable
@@ -8,68 +8,71 @@ from pathlib import Path
 from aggregator.errors import BadInput
 from aggregator.model import to_dict
 from aggregator.people.gazetteer import loading
-from aggregator.people.gazetteer.changes import imported, record
-from aggregator.people.gazetteer.changes.imported import Brought
+from aggregator.people.gazetteer.changes import record
+from aggregator.people.gazetteer.changes.imported import ImportedPerson, imports_directory
 from aggregator.people.gazetteer.changes.operations import Import
-from aggregator.people.gazetteer.changes.record import Done
-from aggregator.people.gazetteer.imports import foreign
-from aggregator.people.gazetteer.imports.importing import Account, brought
-from aggregator.people.gazetteer.imports.known import Known
+from aggregator.people.gazetteer.changes.record import JournalEntry
+from aggregator.people.gazetteer.imports.foreign import read_rows
+from aggregator.people.gazetteer.imports.importing import ImportReport, plan_import
+from aggregator.people.gazetteer.imports.lookup import PeopleLookup
 from aggregator.people.gazetteer.notation import slug
 from aggregator.text import jsonlines
 
-LEAST = 20  # Wikipedias with an article on somebody new: about 60,000 entertainers and athletes have so many
+DEFAULT_MIN_SITELINKS = 20  # about 60,000 entertainers and athletes have this many Wikipedia articles
 
 
-def take(
-    own: Path,
+def import_people(
+    people_file: Path,
     path: Path,
     *,
-    least: int = LEAST,
+    min_sitelinks: int = DEFAULT_MIN_SITELINKS,
     reason: str = "",
     at: datetime | None = None,
-    told: Callable[[Brought], None] | None = None,
-) -> tuple[Account, Done | None]:
-    """Import the file for the people of *own*; the account, and the operation in the journal, None if nothing is new.
+    preview: Callable[[ImportedPerson], None] | None = None,
+) -> tuple[ImportReport, JournalEntry | None]:
+    """Import the file at *path* in constant memory. Raises BadInput or BadGazetteer.
 
-    least: Wikipedias that must have an article on somebody who is added. told: if it is given, it is called with what
-    would be brought, and nothing is written. The memory does not grow with the file. Raises BadInput, BadGazetteer.
+    min_sitelinks: the number of Wikipedias that must have an article about a new person.
+    preview: for a dry run. It is called with each change, and nothing is written.
+    Returns the report and the journal entry, which is None if nothing was written.
     """
-    journal = record.path_of(own)
-    account = Account()
-    with record.locked(journal):
-        found = record.read(journal)
-        roll = loading.files(own)
-        loading.apply(roll, found.valid)
-        with Known(roll) as known:
-            del roll  # it is in the file by now
-            pieces = brought(foreign.read(path, account.notes.append), known, account, least)
-            if told is not None:
-                for one in pieces:
-                    told(one)
-                return account, None
-            file = imported.folder_of(own) / f"{slug(path.stem)[:60] or 'import'}-{found.next_number:04}.jsonl"
-            _write(file, pieces)
-        if not (account.added or account.enriched):
-            return account, None
-        done = found.next(Import(file.name, path.name, account.added, account.enriched), reason, at)
-        record.append(journal, done)
-    return account, done
+    journal_path = record.journal_path(people_file)
+    report = ImportReport()
+    with record.locked(journal_path):
+        journal = record.read(journal_path)
+        draft = loading.load_draft(people_file)
+        loading.apply_journal(draft, journal.active_entries)
+        with PeopleLookup(draft) as lookup:
+            del draft  # frees the memory; the lookup has a copy on disk
+            people = plan_import(read_rows(path, report.notes.append), lookup, report, min_sitelinks)
+            if preview is not None:
+                for person in people:
+                    preview(person)
+                return report, None
+            file_name = f"{slug(path.stem)[:60] or 'import'}-{journal.next_number:04}.jsonl"
+            _write_people(imports_directory(people_file) / file_name, people)
+        if not (report.added or report.enriched):
+            return report, None
+        entry = journal.create_entry(Import(file_name, path.name, report.added, report.enriched), reason, at)
+        record.append_entry(journal_path, entry)
+    return report, entry
 
 
-def _write(path: Path, pieces: Iterable[Brought]) -> None:
-    """Write a file whole; none if there are no pieces."""
-    scratch = path.with_suffix(".part")
+def _write_people(path: Path, people: Iterable[ImportedPerson]) -> None:
+    """Write the file atomically. No file is created if there are no people."""
+    temporary = path.with_suffix(".part")
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
-        with scratch.open("w", encoding="utf-8", errors="replace") as file:
-            for one in pieces:
-                file.write(f"{jsonlines.dump(to_dict(one))}\n")
+        with temporary.open("w", encoding="utf-8", errors="replace") as file:
+            for person in people:
+                file.write(f"{jsonlines.dump(to_dict(person))}\n")
             file.flush()
             os.fsync(file.fileno())
-        if scratch.stat().st_size:
-            scratch.replace(path)
+        if temporary.stat().st_size:
+            temporary.replace(path)
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); make room, or see who owns it") from error
+        raise BadInput(
+            f"Could not write {str(path)!r}: {error.strerror}. Check the free disk space and the permissions"
+        ) from error
     finally:
-        scratch.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)

@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.people.gazetteer.imports import foreign
-from aggregator.people.gazetteer.imports.foreign import QUERY, Found, Unread
+from aggregator.people.gazetteer.imports.foreign import QUERY, InvalidRow, PersonRow
 from aggregator.text import encodings
 from tests.people.catalogue import as_csv, as_json, as_results, row
 
@@ -20,24 +20,24 @@ ROWS = (
 )
 
 
-def read(folder: Path, text: str) -> list[Found | Unread]:
+def read(folder: Path, text: str) -> list[PersonRow | InvalidRow]:
     path = folder / "rows"
     path.write_text(text, encoding="utf-8")
-    return list(foreign.read(path))
+    return list(foreign.read_rows(path))
 
 
 @pytest.mark.parametrize("form", FORMS)
 def test_each_form_of_a_query_s_result_gives_the_same_people(tmp_path: Path, form: Form) -> None:
     assert read(tmp_path, form(ROWS)) == [
-        Found(1, "Perpetua Moss", "Q900000003", ("Pet Moss", "Pet"), ("presenter",), 1979, 50),
-        Found(2, "Anneka Bellwether", "Q900000021", (), ("actor", "athlete"), 1990, 7),
-        Found(3, "Fenwickia", "Q900000004", (), ("other",), None, 50),
+        PersonRow(1, "Perpetua Moss", "Q900000003", ("Pet Moss", "Pet"), ("presenter",), 1979, 50),
+        PersonRow(2, "Anneka Bellwether", "Q900000021", (), ("actor", "athlete"), 1990, 7),
+        PersonRow(3, "Fenwickia", "Q900000004", (), ("other",), None, 50),
     ]
 
 
 def test_the_quotation_marks_of_any_country_are_no_part_of_a_name(tmp_path: Path) -> None:
     (found,) = read(tmp_path, "Name,Künstlername\nÄnne Pellworm,„Die Änne“; «Ännchen»\n")
-    assert isinstance(found, Found)
+    assert isinstance(found, PersonRow)
     assert found.aliases == ("Die Änne", "Ännchen")
 
 
@@ -45,69 +45,73 @@ def test_the_quotation_marks_of_any_country_are_no_part_of_a_name(tmp_path: Path
 def test_a_list_of_an_old_program_says_how_to_save_it(tmp_path: Path, start: bytes) -> None:
     (tmp_path / "old.xls").write_bytes(start)
     with pytest.raises(BadInput, match=r"save it as \.xlsx or CSV"):
-        list(foreign.read(tmp_path / "old.xls"))
+        list(foreign.read_rows(tmp_path / "old.xls"))
 
 
 def test_a_packed_list_is_read(tmp_path: Path) -> None:
     (tmp_path / "stars.csv.gz").write_bytes(gzip.compress(b"name\nPerpetua Moss\n"))
-    assert [one.name for one in foreign.read(tmp_path / "stars.csv.gz") if isinstance(one, Found)] == ["Perpetua Moss"]
+    assert [one.name for one in foreign.read_rows(tmp_path / "stars.csv.gz") if isinstance(one, PersonRow)] == [
+        "Perpetua Moss"
+    ]
 
 
 @pytest.mark.parametrize(("separator", "saved"), [(";", "utf-8-sig"), ("\t", "utf-16"), (",", "utf-8")])
 def test_a_csv_that_a_spreadsheet_saved_gives_the_same_people(tmp_path: Path, separator: str, saved: str) -> None:
     path = tmp_path / "rows.csv"
     path.write_text(as_csv(ROWS, separator), encoding=saved)
-    assert [one.name for one in foreign.read(path) if isinstance(one, Found)] == [one["personLabel"] for one in ROWS]
+    assert [one.name for one in foreign.read_rows(path) if isinstance(one, PersonRow)] == [
+        one["personLabel"] for one in ROWS
+    ]
 
 
 def test_a_file_of_windows_is_read_and_that_is_told(tmp_path: Path) -> None:
     path, told = tmp_path / "rows.csv", list[str]()
     rows = (row("Q900000005", "Zoë Ümber"), row("Q900000006", "Mara Quillon", "Mära Q"))
     path.write_text(as_csv(rows), encoding="cp1252")
-    found = [one for one in foreign.read(path, told.append) if isinstance(one, Found)]
+    found = [one for one in foreign.read_rows(path, told.append) if isinstance(one, PersonRow)]
     assert [(one.name, one.aliases) for one in found] == [("Zoë Ümber", ()), ("Mara Quillon", ("Mära Q",))]
     assert "line 2 is not UTF-8, and read as Windows-1252" in told[0]
 
 
 @pytest.mark.parametrize("form", FORMS)
 def test_a_file_of_many_pieces_is_read_whole(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(foreign, "CHUNK", 500)
+    monkeypatch.setattr(foreign, "CHUNK_CHARS", 500)
     rows = [
         row(f"Q9{n:06}", f"Perpetua Moss{n:04}é", "|".join(f"P{i} Moss" for i in range(n % 60))) for n in range(200)
     ]
     found = read(tmp_path, form(rows))
-    assert [one.name for one in found if isinstance(one, Found)] == [one["personLabel"] for one in rows]
+    assert [one.name for one in found if isinstance(one, PersonRow)] == [one["personLabel"] for one in rows]
 
 
 @pytest.mark.parametrize("form", [as_json, as_results])
 def test_broken_json_costs_the_row_that_is_broken(tmp_path: Path, form: Form) -> None:
     first, broken, last = read(tmp_path, form(ROWS).replace("Anneka", "Ann\neka"))
-    assert isinstance(broken, Unread)
+    assert isinstance(broken, InvalidRow)
     assert broken.row == 2
-    assert [one.name for one in (first, last) if isinstance(one, Found)] == ["Perpetua Moss", "Fenwickia"]
+    assert [one.name for one in (first, last) if isinstance(one, PersonRow)] == ["Perpetua Moss", "Fenwickia"]
 
 
 @pytest.mark.parametrize("form", FORMS)
 def test_a_file_that_was_cut_off_gives_what_there_is(tmp_path: Path, form: Form) -> None:
     text = form(ROWS)
     found = read(tmp_path, text[: text.rindex("Fenwickia")])
-    assert [type(one) for one in found] == [Found, Found, Unread]
+    assert [type(one) for one in found] == [PersonRow, PersonRow, InvalidRow]
 
 
 def test_nesting_without_end_is_one_row_that_cannot_be_read(tmp_path: Path) -> None:
     text = as_json(ROWS[:2]).replace("}, {", "}, " + "[" * 100_000 + ", {")
-    assert [type(one) for one in read(tmp_path, text)] == [Found, Unread]
+    assert [type(one) for one in read(tmp_path, text)] == [PersonRow, InvalidRow]
 
 
 def test_a_row_without_end_does_not_fill_the_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(foreign, "LONGEST_ROW", 100_000)
+    monkeypatch.setattr(foreign, "MAX_ROW_CHARS", 100_000)
     (cut,) = read(tmp_path, '[{"person": "' + "x" * 1_000_000)
-    assert isinstance(cut, Unread)
+    assert isinstance(cut, InvalidRow)
 
 
 def test_what_is_no_object_is_told(tmp_path: Path) -> None:
     found = read(tmp_path, '[1, null, [], {}, "x", {"person": "Q5", "personLabel": "Pet Moss", "born": null}]')
-    assert [type(one) for one in found] == [Unread] * 5 + [Found]
+    assert [type(one) for one in found] == [InvalidRow] * 5 + [PersonRow]
 
 
 @pytest.mark.parametrize(
@@ -116,16 +120,16 @@ def test_what_is_no_object_is_told(tmp_path: Path) -> None:
 )
 def test_a_birth_is_a_year_or_nothing(tmp_path: Path, born: str, year: int | None) -> None:
     (one,) = read(tmp_path, as_csv([row("Q5", "Pet Moss", born=born)]))
-    assert isinstance(one, Found)
+    assert isinstance(one, PersonRow)
     assert one.born == year
 
 
 @pytest.mark.parametrize("name", ["!!", "x" * 200, "Pet {music}", "Pet; Moss", "Pet\u202eMoss", "P"])
 def test_what_cannot_be_a_name_is_none(tmp_path: Path, name: str) -> None:
     (one,) = read(tmp_path, as_csv([row("Q5", name)]))
-    assert isinstance(one, Unread)
+    assert isinstance(one, InvalidRow)
     (other,) = read(tmp_path, as_csv([row("Q5", "Pet Moss", f"{name}|Pet M. Moss")]))
-    assert isinstance(other, Found)
+    assert isinstance(other, PersonRow)
     assert other.aliases == ("Pet M. Moss",)
 
 
@@ -139,9 +143,9 @@ def test_a_csv_of_pantheon_is_read(tmp_path: Path) -> None:
         '3,"Q900000032",3,"Bells","The Bellwethers","SINGER","",31,"","","TRUE",50\n'
     )
     first, second, group = read(tmp_path, text)
-    assert first == Found(1, "Mara Quillon", "Q900000001", (), ("singer",), 1990, 40)
-    assert second == Found(2, "Anneka Bellwether", None, (), ("athlete",), 1988, 31)
-    assert group == Unread(3, "'The Bellwethers' is a group")
+    assert first == PersonRow(1, "Mara Quillon", "Q900000001", (), ("singer",), 1990, 40)
+    assert second == PersonRow(2, "Anneka Bellwether", None, (), ("athlete",), 1988, 31)
+    assert group == InvalidRow(3, "is the group 'The Bellwethers', not a person")
 
 
 @pytest.mark.parametrize(
@@ -149,7 +153,7 @@ def test_a_csv_of_pantheon_is_read(tmp_path: Path) -> None:
     [
         ("", "column 'name' is missing"),
         ("shoe size,colour\n9,red\n", "column 'name' is missing; line 1 has 'shoe size', 'colour'"),
-        ('{"head": {}}', "has no list of rows"),
+        ('{"head": {}}', "contains no list of rows"),
         ("\x00\x01\x02", "column 'name' is missing"),
     ],
 )
@@ -165,13 +169,13 @@ def test_the_shipped_query_asks_for_the_columns_that_are_read() -> None:
 
 @pytest.mark.parametrize("form", FORMS)
 def test_the_memory_does_not_grow_with_the_file(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(foreign, "CHUNK", 2_000)
+    monkeypatch.setattr(foreign, "CHUNK_CHARS", 2_000)
     monkeypatch.setattr(encodings, "CHUNK_BYTES", 2_000)
     path = tmp_path / "rows"
     path.write_text(form([row(f"Q9{n:06}", "Perpetua Moss", f"Pet Moss|{'x' * 1_000}") for n in range(300)]))
-    assert next(foreign.read(path))  # now all is there that is made once
+    assert next(foreign.read_rows(path))  # now all is there that is made once
     tracemalloc.start()
-    count = sum(isinstance(one, Found) for one in foreign.read(path))
+    count = sum(isinstance(one, PersonRow) for one in foreign.read_rows(path))
     _, peak = tracemalloc.get_traced_memory()
     tracemalloc.stop()
     assert count == 300
@@ -183,8 +187,8 @@ Perpetua Moss,Pet Moss; The Moss,singer,1994
 Renée Bellwether,,TV presenter,1988
 """
 PEOPLE = [
-    Found(1, "Perpetua Moss", None, ("Pet Moss", "The Moss"), ("singer",), 1994),
-    Found(2, "Renée Bellwether", None, (), ("presenter",), 1988),
+    PersonRow(1, "Perpetua Moss", None, ("Pet Moss", "The Moss"), ("singer",), 1994),
+    PersonRow(2, "Renée Bellwether", None, (), ("presenter",), 1988),
 ]
 
 
@@ -211,13 +215,13 @@ def test_a_list_is_read_however_it_was_saved(tmp_path: Path, text: str) -> None:
 def test_a_surname_in_a_column_of_its_own_belongs_to_the_name(tmp_path: Path) -> None:
     for header in ("First name,Surname", "Vorname,Name", "Nombre,Apellidos"):
         (one,) = read(tmp_path, f"{header}\nPerpetua,Moss\n")
-        assert isinstance(one, Found)
+        assert isinstance(one, PersonRow)
         assert one.name == "Perpetua Moss"
 
 
 def test_a_year_that_cannot_be_read_is_told(tmp_path: Path) -> None:
     first, second = read(tmp_path, "name,born\nPet Moss,1/2/94\nMara Quillon,unknown\n")
-    assert isinstance(first, Found)
-    assert isinstance(second, Found)
-    assert "'1/2/94'" in first.left_out
-    assert not second.left_out
+    assert isinstance(first, PersonRow)
+    assert isinstance(second, PersonRow)
+    assert "'1/2/94'" in first.warning
+    assert not second.warning

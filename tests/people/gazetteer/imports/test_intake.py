@@ -7,11 +7,11 @@ import pytest
 
 from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people import Gazetteer, load
-from aggregator.people.gazetteer.changes.operations import Add, Call, Import, Merge, Reject, Retire
-from aggregator.people.gazetteer.changes.record import Done
-from aggregator.people.gazetteer.check import faults
-from aggregator.people.gazetteer.imports.importing import Account
-from aggregator.people.gazetteer.imports.intake import take
+from aggregator.people.gazetteer.changes.operations import Add, AddAlias, Import, Merge, Reject, Retire
+from aggregator.people.gazetteer.changes.record import JournalEntry
+from aggregator.people.gazetteer.check import find_problems
+from aggregator.people.gazetteer.imports.importing import ImportReport
+from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.people.gazetteer.journal import Journal
 from tests.people.catalogue import as_csv, as_json, as_results, row
 from tests.people.conftest import TODAY
@@ -62,10 +62,10 @@ def own(tmp_path: Path) -> Path:
     return path
 
 
-def imported(own: Path, text: str, name: str = "rows.json", **options: Any) -> tuple[Account, Done | None]:
+def imported(own: Path, text: str, name: str = "rows.json", **options: Any) -> tuple[ImportReport, JournalEntry | None]:
     path = own.parent / name
     path.write_text(text, encoding="utf-8")
-    return take(own, path, at=AT, **options)
+    return import_people(own, path, at=AT, **options)
 
 
 ROWS = (
@@ -97,18 +97,18 @@ def test_what_is_missing_is_taken_and_nothing_else_is_changed(own: Path, form: A
     assert after.entries["fenwickia"].aliases[0].needs == {"music"}
     assert len(after.entries) == len(before.entries) + 2
     assert own.read_text() == text
-    assert faults(after, TODAY) == faults(before, TODAY)
+    assert find_problems(after, TODAY) == find_problems(before, TODAY)
 
 
 def test_each_person_and_alias_says_where_it_came_from(own: Path) -> None:
     imported(own, as_csv(ROWS), "wikidata.csv")
     now = load(own)
-    assert now.entries["perpetua-lindgarth-moss"].source == "wikidata.csv row 3, journal 1 of 2026-11-01"
+    assert now.entries["perpetua-lindgarth-moss"].source == "wikidata.csv row 3, journal entry 1 of 2026-11-01"
     assert [alias.source for alias in now.entries["mara-quillon"].aliases] == [
         "",
         "",
-        "wikidata.csv row 1, journal 1 of 2026-11-01",
-        "wikidata.csv row 1, journal 1 of 2026-11-01",
+        "wikidata.csv row 1, journal entry 1 of 2026-11-01",
+        "wikidata.csv row 1, journal entry 1 of 2026-11-01",
     ]
 
 
@@ -130,7 +130,7 @@ def test_an_import_is_undone_as_a_whole(own: Path) -> None:
 
 def test_a_dry_run_tells_what_would_change_and_changes_nothing(own: Path) -> None:
     told: list[str] = []
-    account, done = imported(own, as_csv(ROWS), told=lambda one: told.append(one.id))
+    account, done = imported(own, as_csv(ROWS), preview=lambda one: told.append(one.id))
     assert told == ["mara-quillon", "otto-vanewood", "perpetua-lindgarth-moss", "fenwickia"]
     assert (account.added, account.enriched, done) == (2, 2, None)
     assert sorted(path.name for path in own.parent.iterdir()) == ["people.toml", "rows.json"]
@@ -166,7 +166,7 @@ def test_people_of_one_name_are_told_apart_by_item_birth_and_occupation(
 def test_an_alias_that_is_somebody_elses_is_left_out_and_counted(own: Path, alias: str, left_out: int) -> None:
     account, _ = imported(own, as_csv([row("Q900000001", "Mara Quillon", alias, "singer")]))
     assert account.aliases_left_out == left_out
-    assert faults(load(own), TODAY) == faults(load(), TODAY)
+    assert find_problems(load(own), TODAY) == find_problems(load(), TODAY)
 
 
 def test_of_two_rows_that_claim_one_alias_the_first_has_it(own: Path) -> None:
@@ -194,7 +194,7 @@ def test_people_of_whom_few_write_are_not_added_but_those_known_are_enriched(own
     ]
     account, _ = imported(own, as_csv(rows))
     assert (account.added, account.enriched, account.little_known) == (1, 1, 1)
-    assert imported(own, as_csv(rows), least=0)[0].added == 1
+    assert imported(own, as_csv(rows), min_sitelinks=0)[0].added == 1
 
 
 def test_whom_a_user_retired_or_rejected_stays_so(own: Path) -> None:
@@ -209,11 +209,11 @@ def test_whom_a_user_retired_or_rejected_stays_so(own: Path) -> None:
 def test_what_a_user_writes_later_wins_over_what_was_imported(own: Path) -> None:
     imported(own, as_csv([row("Q900000001", "Mara Quillon", "Empress of Quays", "singer")]))
     journal = Journal(own)
-    journal.write(Call("otto-vanewood", "Empress of Quays"), at=AT)
+    journal.write(AddAlias("otto-vanewood", "Empress of Quays"), at=AT)
     assert [person.id for person in load(own).find("empress of quays")] == ["otto-vanewood"]
     own.write_text(own.read_text().replace('"The Quillon"', '"The Quillon", "Empress of Quays"'), encoding="utf-8")
     assert [person.id for person in load(own).find("empress of quays")] == ["mara-quillon"]
-    assert "'Empress of Quays' is a name of Mara Quillon" in load(own).faults[0]
+    assert "'Empress of Quays' is already a name of Mara Quillon" in load(own).faults[0]
 
 
 @pytest.mark.parametrize("more", ['name = "Perpetua Lindgarth-Moss"', 'name = "Pet L. Moss"\nqid = "Q900000003"'])
@@ -232,7 +232,7 @@ def test_an_imported_person_can_be_merged_and_the_import_then_not_be_undone(own:
     journal = Journal(own)
     journal.write(Merge("fenwickia", "otto-vanewood"), at=AT)
     assert load(own).person("fenwickia").id == "otto-vanewood"
-    with pytest.raises(BadGazetteer, match=r"journal 2 \(merge fenwickia into otto-vanewood\)"):
+    with pytest.raises(BadGazetteer, match=r"journal entry 2 \(merge fenwickia into otto-vanewood\)"):
         journal.undo(1, at=AT)
 
 
@@ -252,12 +252,12 @@ def test_malformed_rows_are_told_and_the_rest_goes_on(own: Path) -> None:
     ]
     account, _ = imported(own, as_csv(rows) + "only,two\r\n" + "".join(as_csv([ROWS[2]]).splitlines(True)[1:]))
     assert (account.added, account.unreadable) == (2, 5)
-    assert [(one.row, one.why.partition(" ")[0]) for one in account.unread] == [
-        (1, "person"),
-        (2, "Q900000021"),
-        (3, "name"),
-        (4, "name"),
-        (6, "person"),
+    assert [(one.row, one.reason.partition(" '")[0]) for one in account.invalid_rows] == [
+        (1, "has an invalid Wikidata item"),
+        (2, "has no English name for Q900000021"),
+        (3, "has an invalid name"),
+        (4, "has an invalid name"),
+        (6, "has an invalid Wikidata item"),
     ]
     assert load(own).entries["bettany-bellwether"].person.aliases == ("Bet B. One",)
 
@@ -271,7 +271,7 @@ def test_another_format_is_refused_and_nothing_is_written(own: Path) -> None:
 
 def test_a_file_that_is_not_there_is_one_sentence(own: Path) -> None:
     with pytest.raises(BadInput, match=r"none\.csv' cannot be read"):
-        take(own, own.parent / "none.csv")
+        import_people(own, own.parent / "none.csv")
 
 
 def test_an_import_whose_file_is_gone_or_broken_is_left_out_and_told(own: Path) -> None:
@@ -279,14 +279,14 @@ def test_an_import_whose_file_is_gone_or_broken_is_left_out_and_told(own: Path) 
     file = own.parent / "people.imports" / "rows-0001.jsonl"
     with file.open("a") as end:
         end.write('{"id": 5}\n')
-    assert "line 5 is no person" in load(own).faults[0]
+    assert "line 5 is not a valid person" in load(own).faults[0]
     file.unlink()
-    assert "rows-0001.jsonl' cannot be read" in load(own).faults[0]
+    assert f"Could not read {str(file)!r}" in load(own).faults[0]
     assert "fenwickia" not in load(own).entries
 
 
 def test_an_import_never_reads_outside_its_folder(own: Path) -> None:
-    with pytest.raises(BadGazetteer, match="is no name of a file"):
+    with pytest.raises(BadGazetteer, match="is not a plain file name"):
         Journal(own).write(Import("../people.toml", "x"), at=AT)
 
 

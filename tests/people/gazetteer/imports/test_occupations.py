@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.people.english import TOPICS as KNOWN
-from aggregator.people.gazetteer.imports.occupations import TOPICS, ours
+from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_occupations
 
 
 @pytest.mark.parametrize(
@@ -16,7 +16,7 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, ours
     ],
 )
 def test_occupations_are_told_in_the_gazetteer_s_words(theirs: list[str], wanted: tuple[str, ...]) -> None:
-    assert ours(theirs) == wanted
+    assert normalize_occupations(theirs) == wanted
 
 
 def test_the_topics_of_occupations_are_topics() -> None:

@@ -1,0 +1,292 @@
+"""A mutable copy of the gazetteer, to which the journal's operations are applied."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from pathlib import Path
+
+from aggregator.errors import BadGazetteer
+from aggregator.people.gazetteer.contradictions import describe_invalid_link
+from aggregator.people.gazetteer.entry import KINDS, Alias, Couple, Entry, Group, Link
+from aggregator.people.gazetteer.gazetteer import Gazetteer
+from aggregator.people.spelling.fold import key
+
+
+class GazetteerDraft:
+    """People, couples and groups while they are being changed. `build` turns them into a `Gazetteer`.
+
+    A change that conflicts with the existing data raises BadGazetteer and leaves the draft unchanged. Imported data
+    never raises: it has the lowest priority, also against later changes.
+    """
+
+    def __init__(
+        self,
+        entries: Mapping[str, Entry],
+        couples: Iterable[Couple],
+        phrases: Iterable[str],
+        groups: Iterable[Group],
+        imports: Path = Path(),
+        problems: tuple[str, ...] = (),
+    ) -> None:
+        """imports: the directory of imported people. problems: messages about ignored parts of the people file."""
+        self.imports = imports
+        self.problems = problems
+        self.entries = dict(entries)
+        self.couples = list(couples)
+        self.phrases = tuple(phrases)
+        self.groups = list(groups)
+        self.retired: dict[str, Entry] = {}
+        self.merged: dict[str, str] = {}  # old id → current id
+        self.rejected: dict[str, str] = {}  # folded name → name as given
+        self.companion_pairs: set[tuple[str, str]] = set()  # sorted pairs of ids
+        self._imported_aliases: set[tuple[str, str]] = set()  # (id, folded name)
+        self._id_by_qid = {entry.person.qid: slug for slug, entry in self.entries.items() if entry.person.qid}
+        # Only aliases without a condition have an owner.
+        self._owner_by_name = {
+            key(alias.text): slug
+            for slug, entry in reversed(self.entries.items())
+            for alias in entry.aliases
+            if not alias.needs
+        }
+
+    def get_entry(self, slug: str) -> Entry:
+        """The entry with this id, or the one that it was merged into."""
+        entry = self.entries.get(self.merged.get(slug, slug))
+        if entry is not None:
+            return entry
+        if slug in self.retired:
+            raise BadGazetteer(f"{slug!r} is retired. Undo the retirement first")
+        raise BadGazetteer(f"Unknown person id {slug!r}. Look it up with `aggregator people find`")
+
+    def add(self, entry: Entry) -> None:
+        """Add a new person."""
+        slug = entry.person.id
+        if self._is_id_in_use(slug):
+            raise BadGazetteer(
+                f"The id {slug!r} of {entry.person.name!r} is already in use (see `aggregator people find {slug}`). "
+                "If this is a different person, choose another id"
+            )
+        for link in entry.links:
+            target_exists = link.person in self.entries or self.merged.get(link.person) in self.entries
+            if link.kind not in KINDS or not target_exists:
+                raise BadGazetteer(describe_invalid_link(entry, link))
+        self._claim_aliases(entry.aliases, slug)
+        self._put(entry)
+
+    def add_alias(self, slug: str, alias: Alias) -> None:
+        """Give a person another alias."""
+        entry = self.get_entry(slug)
+        if _has_alias(entry, alias.text):
+            raise BadGazetteer(f"{alias.text!r} is already an alias of {entry.person.name}")
+        self._claim_aliases((alias,), entry.person.id)
+        self._put(with_aliases(entry, (*entry.aliases, alias)))
+
+    def remove_alias(self, slug: str, text: str) -> None:
+        """Remove an alias other than the canonical name."""
+        entry = self.get_entry(slug)
+        if not _has_alias(entry, text):
+            raise BadGazetteer(f"{text!r} is not an alias of {entry.person.name}")
+        if key(text) == key(entry.person.name):
+            raise BadGazetteer(
+                f"{text!r} is the canonical name of {entry.person.name}. Use `aggregator people retire` or `split`"
+            )
+        self._remove(entry)
+        self._put(with_aliases(entry, tuple(alias for alias in entry.aliases if key(alias.text) != key(text))))
+
+    def merge(self, loser: str, winner: str) -> None:
+        """Move the loser's data to the winner, and redirect the loser's id."""
+        duplicate, target = self.get_entry(loser), self.get_entry(winner)
+        if duplicate is target:
+            raise BadGazetteer(f"{loser!r} and {winner!r} are already the same person")
+        self._remove(duplicate)
+        self._put(merge_entries(target, duplicate))
+        old_id, new_id = duplicate.person.id, target.person.id
+        self.merged = {slug: new_id if current == old_id else current for slug, current in self.merged.items()}
+        self.merged[old_id] = new_id
+
+    def split(self, slug: str, new: Entry) -> None:
+        """Add the person *new*, who takes over any of their aliases that the existing person has."""
+        original = self.get_entry(slug)
+        moved_names = {key(alias.text) for alias in new.aliases} - {key(original.person.name)}
+        remaining = tuple(alias for alias in original.aliases if key(alias.text) not in moved_names)
+        self._remove(original)
+        self._put(with_aliases(original, remaining))
+        try:
+            self.add(new)
+        except BadGazetteer:
+            self._put(original)
+            raise
+
+    def retire(self, slug: str) -> None:
+        """Stop tagging a person."""
+        entry = self.get_entry(slug)
+        self._remove(entry)
+        self.retired[entry.person.id] = entry
+
+    def reject(self, text: str) -> None:
+        """Record that a name is not a person's."""
+        name = key(text)
+        if owner := self._owner_by_name.get(name):
+            raise BadGazetteer(f"{text!r} is a name of {owner}. Use `aggregator people retire` instead")
+        if not name:
+            raise BadGazetteer(f"{text!r} is not a valid name")
+        if name in self.rejected:
+            raise BadGazetteer(f"{text!r} is already rejected")
+        self.rejected[name] = text
+
+    def add_companions(self, slug: str, others: Iterable[str]) -> None:
+        """Record that a person often appears in stories with the others."""
+        person = self.get_entry(slug).person
+        companions = {self.get_entry(other).person.id for other in others} - {person.id}
+        if not companions:
+            raise BadGazetteer(f"No companions given for {person.name}. Name at least one other person")
+        self.companion_pairs.update((min(person.id, other), max(person.id, other)) for other in companions)
+
+    def add_imported(self, entry: Entry) -> None:
+        """Add an imported person, or enrich the existing one with the same id, Wikidata item or name."""
+        slug, born, qid = entry.person.id, entry.person.born, entry.person.qid
+        if self._is_id_in_use(slug):
+            self.enrich(slug, entry.aliases[1:], born, qid)
+            return
+
+        name = "" if entry.aliases[0].needs else key(entry.person.name)
+        existing_id = self._id_by_qid.get(qid or "") or self._owner_by_name.get(name)
+        if existing_id is None:
+            aliases = self._available_aliases(slug, entry.aliases)
+            self._put(with_aliases(entry, aliases))
+            self._imported_aliases.update((slug, key(alias.text)) for alias in aliases[1:])
+            return
+
+        birth_differs = born and self.entries[existing_id].person.born not in (None, born)
+        if qid in self._id_by_qid or not birth_differs:
+            self.merged[slug] = existing_id
+            self.enrich(existing_id, entry.aliases[1:], born, qid)
+
+    def merge_into_shipped(self, entry: Entry) -> None:
+        """Keep the id and aliases of a person whom the user added, and whom a later release also ships."""
+        slug = entry.person.id
+        shipped_id = self._owner_by_name.get(key(entry.person.name))
+        if shipped_id is None or (slug != shipped_id and slug in self.entries):
+            return  # adding the person failed for another reason
+        if slug != shipped_id:
+            self.merged.setdefault(slug, shipped_id)
+        self.enrich(shipped_id, entry.aliases[1:], entry.person.born, entry.person.qid)
+
+    def enrich(self, slug: str, aliases: Iterable[Alias], born: int | None, qid: str | None) -> None:
+        """Fill in missing data from an import. Does nothing if the person no longer exists."""
+        entry = self.entries.get(self.merged.get(slug, slug))
+        if entry is None:
+            return
+        slug, person = entry.person.id, entry.person
+        new_aliases = [alias for alias in self._available_aliases(slug, aliases) if not _has_alias(entry, alias.text)]
+        if qid in self._id_by_qid:
+            qid = None
+        enriched = replace(entry, person=replace(person, born=person.born or born, qid=person.qid or qid))
+        self._put(with_aliases(enriched, (*entry.aliases, *new_aliases)))
+        self._imported_aliases.update((slug, key(alias.text)) for alias in new_aliases)
+
+    def resolve_references(self) -> tuple[list[Entry], list[Couple], list[Group]]:
+        """The people, couples and groups, with merged ids replaced and retired ids removed."""
+        if not self.merged and not self.retired:
+            return list(self.entries.values()), self.couples, self.groups
+        couples = (replace(couple, people=self._current_ids(couple.people)) for couple in self.couples)
+        groups = (replace(group, members=self._current_ids(group.members)) for group in self.groups)
+        return (
+            [self._resolve_links(entry) for entry in self.entries.values()],
+            [couple for couple in couples if len(couple.people) > 1],
+            [group for group in groups if len(group.members) > 1],
+        )
+
+    def build(self, problems: tuple[str, ...] = ()) -> Gazetteer:
+        """The finished gazetteer. problems: messages about ignored changes. Raises BadGazetteer on a conflict."""
+        entries, couples, groups = self.resolve_references()
+        pairs = (tuple(sorted(self._current_ids(pair))) for pair in self.companion_pairs)
+        return replace(
+            Gazetteer.of(entries, couples, self.phrases, groups),
+            retired=self.retired,
+            merged=self.merged,
+            rejected=frozenset(self.rejected),
+            met=frozenset(pair for pair in pairs if len(pair) == 2),
+            faults=problems,
+        )
+
+    def _is_id_in_use(self, slug: str) -> bool:
+        return slug in self.entries or slug in self.retired or slug in self.merged
+
+    def _put(self, entry: Entry) -> None:
+        slug = entry.person.id
+        self.entries[slug] = entry
+        if entry.person.qid:
+            self._id_by_qid.setdefault(entry.person.qid, slug)
+        for alias in entry.aliases:
+            self.rejected.pop(key(alias.text), None)
+            if not alias.needs:
+                self._owner_by_name[key(alias.text)] = slug
+
+    def _remove(self, entry: Entry) -> None:
+        slug, qid = entry.person.id, entry.person.qid
+        del self.entries[slug]
+        if qid and self._id_by_qid.get(qid) == slug:
+            del self._id_by_qid[qid]
+        for alias in entry.aliases:
+            if self._owner_by_name.get(key(alias.text)) == slug:
+                del self._owner_by_name[key(alias.text)]
+
+    def _claim_aliases(self, aliases: Iterable[Alias], slug: str) -> None:
+        """Take the aliases away from other people if they were only imported. Otherwise raise BadGazetteer."""
+        owners = {alias.text: self._owner_by_name.get(key(alias.text), slug) for alias in aliases if not alias.needs}
+        conflicts = {text: owner for text, owner in owners.items() if owner != slug}
+        for text, owner in conflicts.items():
+            if (owner, key(text)) not in self._imported_aliases:
+                raise BadGazetteer(
+                    f"{text!r} is already a name of {self.entries[owner].person.name} ({owner}). "
+                    "Add a {topic} condition, or leave it out"
+                )
+        for text, owner in conflicts.items():
+            self.remove_alias(owner, text)
+
+    def _available_aliases(self, slug: str, aliases: Iterable[Alias]) -> tuple[Alias, ...]:
+        """The aliases that have a condition or belong to no other person."""
+        return tuple(
+            alias for alias in aliases if alias.needs or self._owner_by_name.get(key(alias.text), slug) == slug
+        )
+
+    def _current_ids(self, slugs: Iterable[str]) -> tuple[str, ...]:
+        current = dict.fromkeys(self.merged.get(slug, slug) for slug in slugs)
+        return tuple(slug for slug in current if slug not in self.retired)
+
+    def _resolve_links(self, entry: Entry) -> Entry:
+        links: list[Link] = []
+        for link in entry.links:
+            current = replace(link, person=self.merged.get(link.person, link.person))
+            if current.person != entry.person.id and current.person not in self.retired and current not in links:
+                links.append(current)
+        if tuple(links) == entry.links:
+            return entry  # the cache reuses the stored line of an identical object
+        return replace(entry, links=tuple(links))
+
+
+def merge_entries(primary: Entry, other: Entry) -> Entry:
+    """Combine two entries for the same person. Where they differ, the primary one wins."""
+    new_aliases = [
+        replace(alias, source=alias.source or other.source)
+        for alias in other.aliases
+        if not _has_alias(primary, alias.text)
+    ]
+    person = replace(
+        primary.person,
+        occupations=tuple(dict.fromkeys(primary.person.occupations + other.person.occupations)),
+        born=primary.person.born or other.person.born,
+        qid=primary.person.qid or other.person.qid,
+    )
+    merged = replace(primary, person=person, links=primary.links + other.links, fame=max(primary.fame, other.fame))
+    return with_aliases(merged, (*primary.aliases, *new_aliases))
+
+
+def with_aliases(entry: Entry, aliases: tuple[Alias, ...]) -> Entry:
+    """A copy of the entry with these aliases, of which the first is the canonical name."""
+    person = replace(entry.person, aliases=tuple(alias.text for alias in aliases[1:]))
+    return replace(entry, aliases=aliases, person=person)
+
+
+def _has_alias(entry: Entry, text: str) -> bool:
+    return any(key(alias.text) == key(text) for alias in entry.aliases)

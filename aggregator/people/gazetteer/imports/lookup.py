@@ -1,0 +1,107 @@
+"""Looks up people during an import. It uses a temporary SQLite file, so memory does not grow with the import."""
+
+import sqlite3
+import tempfile
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Self
+
+from aggregator.people.gazetteer.changes.draft import GazetteerDraft
+from aggregator.people.gazetteer.entry import Alias, Entry
+from aggregator.people.spelling.fold import key
+
+CACHE_KIB = 32 * 1024  # SQLite's page cache
+NO_OWNER = ""  # the id stored for the names of couples, groups and works, and for rejected names
+_SCHEMA = """
+CREATE TABLE people (
+    slug TEXT PRIMARY KEY, qid TEXT, born INTEGER, occupations TEXT NOT NULL, retired INTEGER NOT NULL
+) WITHOUT ROWID;
+CREATE UNIQUE INDEX people_by_qid ON people (qid) WHERE qid IS NOT NULL;
+CREATE TABLE names (name TEXT, slug TEXT, PRIMARY KEY (name, slug)) WITHOUT ROWID;
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class KnownPerson:
+    """The fields that distinguish people with the same name."""
+
+    slug: str
+    qid: str | None
+    born: int | None
+    occupations: frozenset[str]
+    is_retired: bool
+
+
+class PeopleLookup:
+    """People by Wikidata item and by name. Use it as a context manager."""
+
+    def __init__(self, draft: GazetteerDraft) -> None:
+        self._file = tempfile.NamedTemporaryFile(suffix=".sqlite")  # noqa: SIM115 - closed in __exit__
+        self._db = sqlite3.connect(self._file.name, isolation_level=None)
+        self._db.executescript(
+            f"PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -{CACHE_KIB}; {_SCHEMA} BEGIN"
+        )
+        for entry in draft.entries.values():
+            self.add(entry)
+        for entry in draft.retired.values():
+            self.add(entry, is_gone=True)
+        for old_id, new_id in draft.merged.items():
+            self._db.execute(
+                "INSERT INTO people SELECT ?, NULL, born, occupations, 0 FROM people WHERE slug = ?", (old_id, new_id)
+            )
+        couple_names = (couple.name for couple in draft.couples)
+        group_names = (alias.text for group in draft.groups for alias in group.aliases)
+        self._add_names(NO_OWNER, (*draft.phrases, *draft.rejected, *couple_names, *group_names))
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self._db.close()
+        self._file.close()
+
+    def add(self, entry: Entry, *, is_gone: bool = False) -> None:
+        """Add a person. is_gone: they are retired. If two people have the same Wikidata item, the first keeps it."""
+        person = entry.person
+        qid = None if person.qid is None or self.by_qid(person.qid) else person.qid
+        row = (person.id, qid, person.born, ";".join(person.occupations), is_gone)
+        self._db.execute("INSERT INTO people VALUES (?, ?, ?, ?, ?)", row)
+        self._add_names(person.id, (alias.text for alias in entry.aliases))
+
+    def enrich(self, slug: str, aliases: Iterable[Alias], born: int | None, qid: str | None) -> None:
+        """Add aliases to a person, and fill in a missing birth year or Wikidata item."""
+        sql = "UPDATE people SET qid = coalesce(qid, ?), born = coalesce(born, ?) WHERE slug = ?"
+        self._db.execute(sql, (qid, born, slug))
+        self._add_names(slug, (alias.text for alias in aliases))
+
+    def is_id_in_use(self, slug: str) -> bool:
+        """Retired and merged ids count too."""
+        return bool(self._db.execute("SELECT 1 FROM people WHERE slug = ?", (slug,)).fetchone())
+
+    def by_qid(self, qid: str) -> KnownPerson | None:
+        """The person with this Wikidata item."""
+        people = self._select_people("WHERE qid = ?", qid)
+        return people[0] if people else None
+
+    def by_name(self, name: str) -> tuple[KnownPerson, ...]:
+        """The people who have this name or alias, with or without a condition."""
+        return self._select_people("WHERE slug IN (SELECT slug FROM names WHERE name = ?)", key(name))
+
+    def has_name(self, slug: str, name: str) -> bool:
+        """Whether the person has this name or alias."""
+        sql = "SELECT 1 FROM names WHERE name = ? AND slug = ?"
+        return bool(self._db.execute(sql, (key(name), slug)).fetchone())
+
+    def is_name_in_use(self, name: str) -> bool:
+        """Whether the name belongs to a person, couple, group or work, or was rejected."""
+        return bool(self._db.execute("SELECT 1 FROM names WHERE name = ?", (key(name),)).fetchone())
+
+    def _select_people(self, where: str, value: str) -> tuple[KnownPerson, ...]:
+        rows = self._db.execute(f"SELECT slug, qid, born, occupations, retired FROM people {where}", (value,))
+        return tuple(
+            KnownPerson(slug, qid, born, frozenset(occupations.split(";")), bool(retired))
+            for slug, qid, born, occupations, retired in rows
+        )
+
+    def _add_names(self, slug: str, names: Iterable[str]) -> None:
+        self._db.executemany("INSERT OR IGNORE INTO names VALUES (?, ?)", ((key(name), slug) for name in names))
