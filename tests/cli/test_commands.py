@@ -34,7 +34,7 @@ def test_a_command_does_not_wait_for_the_others() -> None:
     assert not names & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 
-def test_the_version_is_told_before_anything_is_imported() -> None:
+def test_the_version_is_reported_before_anything_is_imported() -> None:
     assert not imported("--version") & {"pydantic", "aggregator.config.settings", "aggregator.people"}
 
 

@@ -17,7 +17,7 @@ from tests.cli.conftest import Command, aggregator
 COMMAND = [sys.executable, "-m", "aggregator"]
 
 
-def test_the_version_is_told(run: Command) -> None:
+def test_the_version_is_reported(run: Command) -> None:
     assert run("--version").out == f"aggregator {__version__}\n"
 
 
@@ -32,8 +32,8 @@ def test_bad_usage_is_status_2(run: Command) -> None:
         ("TIMEZONE", "Mars/Olympus", "TIMEZONE: unknown time zone 'Mars/Olympus'"),
         ("DIGEST_STORIES", "many", "DIGEST_STORIES"),
         ("LOG_LEVEL", "FOO", "LOG_LEVEL: Input should be 'DEBUG', 'INFO', 'WARNING', 'ERROR' or 'CRITICAL'"),
-        ("INDEX", "nonsense", "INDEX: 'nonsense' names no index"),
-        ("INDEX", "sqlite:x", "INDEX: 'sqlite:x' names no index"),
+        ("INDEX", "nonsense", "INDEX: 'nonsense' is not a valid index"),
+        ("INDEX", "sqlite:x", "INDEX: 'sqlite:x' is not a valid index"),
         ("ALLOWED_PRIVATE_HOSTS", "localhost", "ALLOWED_PRIVATE_HOSTS: 'localhost' is not host:port"),
     ],
 )
@@ -84,7 +84,7 @@ def test_settings_that_are_no_python_are_one_sentence(project: Path) -> None:
     assert "Traceback" not in ended.stdout + ended.stderr
 
 
-def test_what_nobody_foresaw_is_a_sentence_that_says_where_to_look(
+def test_an_unexpected_error_is_a_sentence_that_says_where_to_look(
     run: Command, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def broken(*_: object, **__: object) -> None:
@@ -128,7 +128,7 @@ def test_a_reader_that_goes_away_is_no_error(filled: Path) -> None:
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="no device that is always full")
 @pytest.mark.parametrize("unbuffered", ["", "1"])
 @pytest.mark.parametrize("arguments", [["export"], ["search"], ["--version"]])
-def test_a_full_disk_is_told_in_a_sentence(filled: Path, arguments: list[str], unbuffered: str) -> None:
+def test_a_full_disk_is_reported_in_a_sentence(filled: Path, arguments: list[str], unbuffered: str) -> None:
     environment = os.environ | {"PYTHONUNBUFFERED": unbuffered}
     with open("/dev/full", "w") as full:
         ended = subprocess.run(

@@ -45,7 +45,7 @@ def test_its_own_settings_and_folders_are_in_force(project: Path) -> None:
     assert "(Asia/Tokyo)" in Path(ended.stdout.strip()).read_text(encoding="utf-8")
 
 
-def test_a_folder_with_something_in_it_is_refused_and_left_as_it_is(run: Command, tmp_path: Path) -> None:
+def test_a_folder_with_something_in_it_is_rejected_and_left_as_it_is(run: Command, tmp_path: Path) -> None:
     folder = tmp_path / "full"
     folder.mkdir()
     (folder / "mine.txt").write_text("mine", encoding="utf-8")
@@ -75,7 +75,7 @@ def test_a_project_starts_with_the_sites_and_languages_that_were_chosen(run: Com
     assert len(sites) > 3
 
 
-def test_a_site_or_language_that_is_not_there_is_refused_before_anything_is_written(
+def test_a_site_or_language_that_is_not_there_is_rejected_before_anything_is_written(
     run: Command, tmp_path: Path
 ) -> None:
     for option, value, said in (("--site", "tmzz", "did you mean tmz?"), ("--language", "xx", "there are sites in")):

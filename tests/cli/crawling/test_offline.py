@@ -34,12 +34,12 @@ def test_a_crawl_of_all_sites_without_a_network_ends_soon_with_one_sentence(proj
     )
     assert ended.returncode == 3
     assert len(ended.stderr.splitlines()) <= 4
-    assert " sites answers, and nothing was fetched" in " ".join(ended.stderr.split())
+    assert " sites responded, so nothing was fetched" in " ".join(ended.stderr.split())
     assert "no network" in ended.stderr
     assert time.monotonic() - begun_s < LONGEST_S
 
 
-def test_sites_on_closed_ports_are_told_in_one_sentence(project: Path) -> None:
+def test_sites_on_closed_ports_are_reported_in_one_sentence(project: Path) -> None:
     ports = []
     for number in range(6):
         with Paper() as closed:
@@ -51,7 +51,7 @@ def test_sites_on_closed_ports_are_told_in_one_sentence(project: Path) -> None:
         project, "crawl", SPIDER_MODULES="spiders", ALLOWED_PRIVATE_HOSTS=",".join(ports), DOWNLOAD_DELAY="0.1"
     )
     assert ended.returncode == 3
-    assert "none of the 6 sites answers, and nothing was fetched: 6 refused" in " ".join(ended.stderr.split())
+    assert "none of the 6 sites responded, so nothing was fetched: 6 refused" in " ".join(ended.stderr.split())
 
 
 def test_a_project_in_which_a_crawl_finds_nothing_to_ask_does_not_end_well(project: Path) -> None:

@@ -49,14 +49,16 @@ def test_an_unknown_run_is_one_sentence(run: Command, left: Path) -> None:
 
 def test_only_one_choice_may_be_made(run: Command) -> None:
     ended = run("replay", "--all", "--quarantined")
-    assert (ended.status, "exclude each other" in ended.err) == (1, True)
+    assert (ended.status, "mutually exclusive" in ended.err) == (1, True)
 
 
 def test_an_empty_quarantine_is_nothing_to_replay(run: Command, left: Path) -> None:
     assert "nothing to replay" in run("replay", "--quarantined").err
 
 
-def test_the_index_is_tagged_anew_without_an_archive(run: Command, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_index_is_tagged_again_without_an_archive(
+    run: Command, home: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     newsroom.fill(home / "index", stories())
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
     run("replay", "--only", "people")
@@ -66,6 +68,6 @@ def test_the_index_is_tagged_anew_without_an_archive(run: Command, home: Path, m
     assert "5 stories, 0 changed" in run("replay", "--only", "people").err
 
 
-def test_what_is_tagged_anew_is_not_chosen_by_run(run: Command) -> None:
+def test_what_is_tagged_again_is_not_chosen_by_run(run: Command) -> None:
     ended = run("replay", "--all", "--only", "people")
-    assert (ended.status, "exclude each other" in ended.err) == (1, True)
+    assert (ended.status, "mutually exclusive" in ended.err) == (1, True)

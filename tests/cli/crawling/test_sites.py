@@ -50,7 +50,7 @@ def test_sites_as_json_lines_tell_their_sources(run: Command) -> None:
 
 def test_the_feeds_of_all_sites_are_exported_as_opml(run: Command, tmp_path: Path) -> None:
     out = tmp_path / "sites.opml"
-    assert run("sites", "export", "--out", str(out)).err == f"written {out}\n"
+    assert run("sites", "export", "--out", str(out)).err == f"wrote {out}\n"
     assert out.read_text(encoding="utf-8") == run("sites", "export").out
     feeds = etree.parse(str(out)).xpath("//outline/@xmlUrl")
     assert isinstance(feeds, list)
@@ -60,7 +60,7 @@ def test_the_feeds_of_all_sites_are_exported_as_opml(run: Command, tmp_path: Pat
 def test_an_unknown_site_is_answered_with_the_nearest_name(run: Command) -> None:
     ended = run("sites", "check", "pagesixx")
     assert ended.status == 1
-    assert "site 'pagesixx' is not known; did you mean pagesix" in ended.err
+    assert "Unknown site 'pagesixx'; did you mean pagesix" in ended.err
     assert "did you mean tmz?" in run("sites", "check", "TMZ").err
 
 
@@ -75,7 +75,7 @@ def test_a_list_of_feeds_becomes_sites_and_again_none(project: Path) -> None:
     again = aggregator(project, "sites", "import", "feeds.opml")
     assert again.returncode == 0
     assert again.stdout == ""
-    assert again.stderr.count("already there") == 3
+    assert again.stderr.count("already exists") == 3
 
 
 @pytest.mark.parametrize("text", [None, "", "<html></html>", "\x00\xff"])
@@ -89,7 +89,7 @@ def test_a_list_that_is_none_is_one_sentence(run: Command, tmp_path: Path, text:
 
 
 def test_a_site_that_is_there_is_not_added_again(run: Command) -> None:
-    assert "site 'tmz' is there already" in run("sites", "add", "https://tmz.example/", "--name", "tmz").err
+    assert "site 'tmz' already exists" in run("sites", "add", "https://tmz.example/", "--name", "tmz").err
 
 
 def test_a_new_site_is_looked_at_written_checked_crawled_and_read(project: Path, outlets: Outlets) -> None:
@@ -108,9 +108,9 @@ def test_a_new_site_is_looked_at_written_checked_crawled_and_read(project: Path,
 
     added = aggregator(project, "sites", "add", home, "--name", "glimmer", **settings)
     assert added.returncode == 0, added.stderr
-    assert f"written {project / 'spiders' / 'glimmer.py'}" in added.stdout
+    assert f"wrote {project / 'spiders' / 'glimmer.py'}" in added.stdout
     assert "ok   title" in added.stdout
-    assert "it begins: " in added.stdout
+    assert "excerpt: " in added.stdout
 
     checked = aggregator(project, "sites", "check", "glimmer", **settings)
     assert checked.returncode == 0, checked.stdout + checked.stderr
@@ -142,7 +142,7 @@ def test_a_new_site_is_of_the_language_of_its_story_unless_the_user_says_another
 
 
 @pytest.mark.parametrize("option", ["--name=Bad Name", "--language=english", "--country=Mexico"])
-def test_what_could_not_stand_in_a_spec_is_refused_before_anything_is_fetched(run: Command, option: str) -> None:
+def test_what_could_not_stand_in_a_spec_is_rejected_before_anything_is_fetched(run: Command, option: str) -> None:
     ended = run("sites", "add", "http://127.0.0.1:1/", option)
     assert (ended.status, ended.out) == (1, "")
     assert "of the site is malformed; write it like" in ended.err
@@ -164,8 +164,8 @@ def test_a_gazetteer_that_contradicts_itself_ends_a_crawl_before_it_asks_for_a_s
     assert [asked.path for asked in outlets.requests()[before:] if asked.path.startswith("/celebrity/")] == []
 
 
-def test_a_site_that_cannot_be_reached_is_told_and_nothing_is_written(project: Path) -> None:
+def test_a_site_that_cannot_be_reached_is_reported_and_nothing_is_written(project: Path) -> None:
     ended = aggregator(project, "sites", "add", "http://127.0.0.1:1/", "--name", "nowhere")
     assert ended.returncode == 1
-    assert ended.stderr.startswith("aggregator: no site is written: http://127.0.0.1:1/: forbidden address; see that")
+    assert ended.stderr.startswith("aggregator: could not add http://127.0.0.1:1/: forbidden address; check the URL")
     assert not (project / "spiders" / "nowhere.py").exists()

@@ -38,8 +38,8 @@ def test_a_bad_line_stops_nothing(run: Command) -> None:
     assert (first["cluster"], last["cluster"]) == ("a", "a")
     assert [broken["line"], nameless["line"]] == [2, 3]
     assert "earlier line" in twice["error"]
-    assert "title: 1 is no text" in odd["error"]
-    assert "'soon' is no moment" in undated["error"]
+    assert "title: 1 is not text" in odd["error"]
+    assert "'soon' is not a timestamp" in undated["error"]
 
 
 def test_a_file_that_cannot_be_read_is_one_sentence(run: Command, tmp_path: Path) -> None:

@@ -58,7 +58,7 @@ def test_a_cluster_is_shown_as_a_timeline_with_a_part_and_a_reason_for_each_stor
     assert one.startswith("2026-11-20 12:00  2026-11-20 13:30  People")
     assert "broke" in one
     assert "repeats" in other
-    assert other.rstrip().endswith("credits People, and adds next to nothing  credits People")
+    assert other.rstrip().endswith("credits People and adds little  credits People")
 
 
 def test_the_id_of_any_story_of_the_cluster_will_do(run: Command, stored: Sequence[Story]) -> None:

@@ -37,7 +37,7 @@ def test_companions_come_as_lines_with_most_stories_first(run: Command) -> None:
     assert len(over) == 20
     assert {name: count for name, count in over.items() if count} == {"2026-11-11": 1, "2026-11-20": 1}
     assert (lost["name"], lost["stories"]) == ("lost-since", 1)
-    assert ended.err == "3 stories of Odalys Merrowick\n"
+    assert ended.err == "3 stories with Odalys Merrowick\n"
 
 
 @pytest.mark.usefixtures("together")
@@ -51,12 +51,12 @@ def test_companions_come_as_a_table(run: Command) -> None:
 
 def test_nobody_known_and_no_time_at_all_are_errors(run: Command) -> None:
     assert "did you mean Tavian Brightwater" in run("people", "with", "Tavian Brightwatter").err
-    assert "exchange them" in run("people", "with", "The Merrow", "--since", "2026-11-02", "--until", "2026-11-01").err
+    assert "Swap them" in run("people", "with", "The Merrow", "--since", "2026-11-02", "--until", "2026-11-01").err
 
 
 def test_an_empty_index_has_nobody(run: Command) -> None:
     ended = run("people", "with", "The Merrow")
-    assert (ended.status, ended.out, ended.err) == (0, "", "0 stories of Odalys Merrowick\n")
+    assert (ended.status, ended.out, ended.err) == (0, "", "0 stories with Odalys Merrowick\n")
 
 
 def test_those_often_seen_together_are_noted_in_the_journal(run: Command, home: Path) -> None:

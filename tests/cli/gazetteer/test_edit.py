@@ -19,23 +19,23 @@ def test_a_person_is_added_found_and_tagged(run: Command) -> None:
 def test_all_that_is_known_of_a_person_is_shown(run: Command) -> None:
     run("people", "add", "Wrenna Foxglove {music}", "--link", "partner:Tavian Brightwater@2023-")
     run("people", "alias", "wrenna-foxglove", "Wren {film, music}")
-    told = run("people", "find", "wren").out
+    output = run("people", "find", "wren").out
     for fact in (
         "Wrenna Foxglove needs music",
         "Wren needs film or music (journal 2 of 20",
         "Tavian Brightwater (partner 2023-)",
-        "written in  journal 1 of 20",
+        "defined in  journal 1 of 20",
     ):
-        assert fact in told
+        assert fact in output
     assert "Wrenna Foxglove (partner 2023-)" in run("people", "find", "tavi b").out
 
 
 def test_two_people_are_merged_and_the_search_finds_the_stories_of_both(run: Command, filled: Path) -> None:
     before = run("search", "-c", "Odalys Merrowick", "--format", "json", "--all-copies").json["total"]
     assert run("people", "merge", "Tavi B", "the merrow", "--reason", "one").status == 0
-    told = run("people", "find", "tavian-brightwater").out
-    assert told.startswith("Odalys Merrowick\n")
-    assert "merged      tavian-brightwater" in told
+    output = run("people", "find", "tavian-brightwater").out
+    assert output.startswith("Odalys Merrowick\n")
+    assert "merged      tavian-brightwater" in output
     found = run("search", "-c", "Odalys Merrowick", "--format", "json", "--all-copies").json
     assert found["total"] == 5 > before
     assert "Odalys Merrowick (4), Odalys Merrowick (4)" in run("stats").out
@@ -75,27 +75,27 @@ def test_the_log_tells_what_was_done_and_undone(run: Command) -> None:
 
 
 @pytest.mark.parametrize(
-    ("command", "told"),
+    ("command", "message"),
     [
         (["add", "Tavian Brightwater"], "id 'tavian-brightwater' of 'Tavian Brightwater' is taken"),
         (["add", "Odalys Quay", "--alias", "the merrow"], "'the merrow' is a name of Odalys Merrowick"),
-        (["alias", "Nobody Atall Qqq", "X"], "celebrity 'Nobody Atall Qqq' is not known"),
-        (["alias", "Kimye", "Kimmye"], "'Kimye' means 2 people; give one of the ids"),
+        (["alias", "Nobody Atall Qqq", "X"], "unknown celebrity 'Nobody Atall Qqq'"),
+        (["alias", "Kimye", "Kimmye"], "'Kimye' matches 2 people; use one of the ids"),
         (["merge", "tavi b", "tavi b"], "are one person already"),
         (["undo", "7"], "operation 7 is not in the journal"),
     ],
 )
 def test_what_cannot_be_done_is_one_sentence_and_nothing_is_written(
-    run: Command, home: Path, command: list[str], told: str
+    run: Command, home: Path, command: list[str], message: str
 ) -> None:
     ended = run("people", *command)
     assert (ended.status, ended.out) == (1, "")
-    assert told in ended.err
+    assert message in ended.err
     assert "Traceback" not in ended.err
     assert not (home / "people.jsonl").exists()
 
 
-def test_a_torn_line_is_told_by_check_and_doctor_and_stops_nothing(run: Command, home: Path) -> None:
+def test_a_torn_line_is_reported_by_check_and_doctor_and_stops_nothing(run: Command, home: Path) -> None:
     run("people", "reject", "Beacon Hill")
     with (home / "people.jsonl").open("a") as file:
         file.write('{"number": 2, "at"')
@@ -109,8 +109,8 @@ def test_a_torn_line_is_told_by_check_and_doctor_and_stops_nothing(run: Command,
 
 def test_the_version_is_the_same_everywhere_and_changes_with_the_people(run: Command, filled: Path) -> None:
     version = run("stats", "--format", "json").json["gazetteer"]["version"]
-    for told in (run("stats").out, run("people", "check").err, run("doctor").out):
-        assert f"version {version}" in told
+    for output in (run("stats").out, run("people", "check").err, run("doctor").out):
+        assert f"version {version}" in output
     run("people", "add", "Wrenna Foxglove")
     changed = run("stats", "--format", "json").json["gazetteer"]["version"]
     assert changed != version
@@ -137,15 +137,15 @@ def test_people_of_another_catalogue_are_taken_shown_and_undone(run: Command, ho
     assert not (home / "people.jsonl").exists()
     ended = run("people", "import", str(home / "rows.csv"))
     assert (ended.status, ended.out) == (0, "1 import rows.csv: 1 added, 1 enriched\n")
-    for told in (
-        "4 rows: 1 people added, 1 enriched, 0 as known; 1 aliases added",
-        "1 aliases left out",
-        "1 people left out of whom too few",
+    for message in (
+        "4 rows: 1 people added, 1 enriched, 0 unchanged; 1 aliases added",
+        "1 aliases skipped",
+        "1 people skipped: too few",
         "line 5 person 'nobody' is no item of Wikidata",
     ):
-        assert told in ended.err
+        assert message in ended.err
     assert "T. J. Brightwater (rows.csv row 1, journal 1 of 20" in run("people", "find", "tavi b").out
-    assert "written in  rows.csv row 2, journal 1 of 20" in run("people", "find", "anneka bellwether").out
+    assert "defined in  rows.csv row 2, journal 1 of 20" in run("people", "find", "anneka bellwether").out
     assert run("people", "import", str(home / "rows.csv")).out == ""
     assert run("people", "undo").status == 0
     assert run("people", "find", "anneka bellwether").status == 1
@@ -158,7 +158,7 @@ def test_the_query_of_wikidata_is_printed(run: Command) -> None:
 
 
 def test_an_import_without_a_file_or_of_another_format_is_one_sentence(run: Command, home: Path) -> None:
-    assert "there is no file to import" in run("people", "import").err
+    assert "no file to import" in run("people", "import").err
     (home / "rows.csv").write_text("a,b\n1,2\n", encoding="utf-8")
     ended = run("people", "import", str(home / "rows.csv"))
     assert (ended.status, ended.err.count("\n")) == (1, 1)

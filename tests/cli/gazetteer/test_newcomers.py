@@ -44,7 +44,7 @@ def test_newcomers_are_listed_with_what_is_known_of_them(run: Command) -> None:
         "    quaystreet: Ida Umber sang of the lamp.",
         "    quaystreet: Ida Umber sang of the boat.",
     ]
-    assert ended.err == "1 name to decide about\n"
+    assert ended.err == "1 name to review\n"
 
 
 @pytest.mark.usefixtures("named")
@@ -60,12 +60,12 @@ def test_one_name_is_shown_alone(run: Command) -> None:
     assert run("people", "newcomers", "ole fenn").out.startswith("Ole Fenn\n    1 story (")
     ended = run("people", "newcomers", "Nobody Here")
     assert (ended.status, ended.out) == (1, "")
-    assert "no story names 'Nobody Here'" in ended.err
+    assert "no story contains 'Nobody Here'" in ended.err
 
 
 def test_an_empty_index_has_nobody_to_decide_about(run: Command) -> None:
     ended = run("people", "newcomers")
-    assert (ended.status, ended.out, ended.err) == (0, "", "0 names to decide about\n")
+    assert (ended.status, ended.out, ended.err) == (0, "", "0 names to review\n")
 
 
 @pytest.mark.usefixtures("named")
@@ -114,7 +114,7 @@ def test_on_a_terminal_one_key_decides(run: Command, press: Callable[[str], None
     press(keys)
     ended = run("people", "newcomers")
     assert ended.out.startswith("Ida Umber\n    3 stories")
-    assert "a: add, n: nobody, s: skip, q: quit" in ended.err
+    assert "a: add, n: not a person, s: skip, q: quit" in ended.err
     assert [line[24:].partition("  #")[0] for line in run("people", "log").out.splitlines()] == log
 
 
@@ -135,7 +135,7 @@ def test_an_accepted_name_links_the_earlier_stories_after_a_replay(
 def test_a_decision_is_one_about_one_name(run: Command, options: list[str]) -> None:
     ended = run("people", "newcomers", *options)
     assert (ended.status, ended.out) == (1, "")
-    assert "give one NAME with one of" in ended.err
+    assert "pass one NAME with only one of" in ended.err
 
 
 def test_a_rejected_name_and_a_retired_person_are_no_newcomers(run: Command) -> None:

@@ -55,10 +55,10 @@ def test_a_name_like_no_other_is_answered_with_what_to_do(run: Command) -> None:
 def test_shipped_people_with_invented_ones_have_no_fault(run: Command) -> None:
     ended = run("people", "check")
     assert (ended.status, ended.out) == (0, "")
-    assert "no fault" in ended.err
+    assert "no errors" in ended.err
 
 
-def test_a_fault_in_the_users_people_is_told_also_after_a_check_that_found_none(run: Command, home: Path) -> None:
+def test_a_fault_in_the_users_people_is_reported_also_after_a_check_that_found_none(run: Command, home: Path) -> None:
     assert [run("people", "check").status for _ in range(2)] == [0, 0]
     (home / "people.toml").write_text(
         '[[person]]\nname = "Wrenna Foxglove"\noccupations = ["baker"]\nborn = 3019\n', encoding="utf-8"
@@ -82,7 +82,7 @@ def test_an_alias_given_twice_names_both_people(run: Command, home: Path) -> Non
         assert "Traceback" not in ended.err
 
 
-def test_all_contradictions_are_told_at_once(run: Command, home: Path) -> None:
+def test_all_contradictions_are_reported_at_once(run: Command, home: Path) -> None:
     (home / "people.toml").write_text(
         '[[person]]\nname = "Wrenna Foxglove"\naliases = ["The Fox", "Kim Kardashian"]\noccupations = ["baker"]\n'
         '[[person]]\nname = "Bram Osterley"\naliases = ["The Fox"]\nlinks = ["spouse:Nobody Known"]\n'
@@ -99,7 +99,7 @@ def test_all_contradictions_are_told_at_once(run: Command, home: Path) -> None:
         "'Wrebram' names 'nobody'",
     ):
         assert told in ended.out
-    assert ended.err == "aggregator: 5 contradictions make the gazetteer unusable; mend them\n"
+    assert ended.err == "aggregator: 5 contradictions make the gazetteer unusable; fix them\n"
 
 
 def test_a_people_file_that_is_no_toml_is_one_sentence(run: Command, home: Path) -> None:

@@ -5,7 +5,7 @@ from tests.cli.conftest import Command
 from tests.newsroom import ODALYS, TAVIAN, story, told_otherwise
 
 
-def test_the_words_of_a_celebritys_stories_are_told(run: Command, home: Path) -> None:
+def test_the_words_of_a_celebritys_stories_are_reported(run: Command, home: Path) -> None:
     hers = [
         story(f"h{n}", title="A zeppelin", body=f"The zeppelin {told_otherwise(f'h{n}x')}", people=[ODALYS])
         for n in range(5)
@@ -20,6 +20,6 @@ def test_the_words_of_a_celebritys_stories_are_told(run: Command, home: Path) ->
     assert (ended.out, "too few" in ended.err) == ("", True)
 
 
-def test_the_words_of_nobody_are_refused(run: Command) -> None:
+def test_the_words_of_nobody_are_rejected(run: Command) -> None:
     ended = run("people", "words", "Odalys Merowick")
     assert (ended.status, "did you mean Odalys Merrowick" in ended.err) == (1, True)

@@ -20,13 +20,13 @@ def test_a_project_is_backed_up_and_restored_in_an_empty_folder(project: Path, t
     empty.mkdir()
     restored = aggregator(empty, "restore", str(tmp_path / "backups"))
     assert restored.returncode == 0, restored.stderr
-    assert "is whole" in restored.stderr
+    assert "is intact" in restored.stderr
     found = aggregator(empty, "export").stdout
     assert len([json.loads(line) for line in found.splitlines()]) == 5
     assert (empty / "var" / "index" / "record.sqlite").exists()
 
     again = aggregator(empty, "restore", str(path))
-    assert (again.returncode, "is there already" in again.stderr) == (1, True)
+    assert (again.returncode, "already exists" in again.stderr) == (1, True)
 
 
 def test_a_damaged_backup_is_one_sentence(run: Command, filled: Path, tmp_path: Path) -> None:
@@ -40,7 +40,7 @@ def test_a_damaged_backup_is_one_sentence(run: Command, filled: Path, tmp_path: 
 
 def test_what_is_no_backup_is_one_sentence(run: Command, tmp_path: Path) -> None:
     ended = run("restore", str(tmp_path))
-    assert (ended.status, "is no backup and has none" in ended.err) == (1, True)
+    assert (ended.status, "no backup found in" in ended.err) == (1, True)
 
 
 def test_a_backup_made_in_another_folder_than_that_of_the_project_says_so(
@@ -48,4 +48,4 @@ def test_a_backup_made_in_another_folder_than_that_of_the_project_says_so(
 ) -> None:
     monkeypatch.chdir(home)
     ended = run("backup", str(home / "backups"))
-    assert "is empty; fill it with `aggregator crawl`, or go to the folder of your project" in ended.err
+    assert "is empty; fill it with `aggregator crawl`, or change to your project's directory" in ended.err

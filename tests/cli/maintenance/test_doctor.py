@@ -29,7 +29,7 @@ def test_all_is_well_in_a_filled_house_with_a_contact(
     assert "5 stories of 2 sites" in lines(ended.out)["index"]
 
 
-def test_a_new_house_is_told_what_to_do(run: Command) -> None:
+def test_a_new_project_gets_advice(run: Command) -> None:
     ended = run("doctor")
     said = lines(ended.out)
     assert ended.status == 0
@@ -43,13 +43,13 @@ def test_the_shipped_contact_is_that_of_the_settings(monkeypatch: pytest.MonkeyP
     assert Config.load().contact == doctor.DEFAULT_CONTACT
 
 
-def test_leftovers_and_quarantine_are_told_with_the_command_that_mends_them(run: Command, home: Path) -> None:
+def test_leftovers_and_quarantine_are_reported_with_the_command_that_fixes_them(run: Command, home: Path) -> None:
     for part in (INCOMING, QUARANTINE):
         archive = ArchiveWriter(home / "archive", part)
         archive.write(PAGE)
         archive.close(is_done=False)
     said = lines(run("doctor").out)
-    assert said["archive"].endswith("1 runs not indexed to their end; run `aggregator replay`")
+    assert said["archive"].endswith("1 runs not fully indexed; run `aggregator replay`")
     assert said["quarantine"].endswith("run `aggregator quarantine list`")
 
 
@@ -59,7 +59,7 @@ def test_leftovers_and_quarantine_are_told_with_the_command_that_mends_them(run:
         ("INDEX", "https://127.0.0.1:1/x", "index"),
         ("CONTACT", "two\nlines", "contact"),
         ("TIMEZONE", "Mars/Olympus", "settings"),
-        ("READ_STAGES", "nowhere.Nothing", "line"),
+        ("READ_STAGES", "nowhere.Nothing", "pipeline"),
         ("SPIDER_MODULES", "nowhere", "sites"),
     ],
 )
@@ -89,7 +89,7 @@ def test_an_old_python_is_bad(run: Command, monkeypatch: pytest.MonkeyPatch) -> 
     assert "install Python 99.0 or newer" in lines(run("doctor").out)["python"]
 
 
-def test_a_project_without_sites_is_told_how_to_add_one(
+def test_a_project_without_sites_is_reported_how_to_add_one(
     run: Command, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_SPIDER_MODULES", "tests.digest")
@@ -99,13 +99,13 @@ def test_a_project_without_sites_is_told_how_to_add_one(
 @pytest.mark.parametrize(
     ("setting", "value", "check", "said"),
     [
-        ("JOBS", '{"digset": "6h"}', "schedule", "job 'digset' is not known"),
+        ("JOBS", '{"digset": "6h"}', "schedule", "unknown job 'digset'"),
         ("DIGEST_TO", "adaexample.org", "channels", "DIGEST_TO: "),
         ("DIGEST_TO", "mail:ada@example.org", "channels", "MAIL_SERVER and MAIL_FROM are not set"),
-        ("HEALTH_CHANNEL", "https://hooks.example/x", "channels", "is neither mail:ADDRESS nor file:DIR"),
+        ("HEALTH_CHANNEL", "https://hooks.example/x", "channels", "use mail:ADDRESS or file:DIR"),
     ],
 )
-def test_what_would_fail_at_night_is_told_before(
+def test_what_would_fail_at_night_is_reported_before(
     run: Command, filled: Path, monkeypatch: pytest.MonkeyPatch, setting: str, value: str, check: str, said: str
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{setting}", value)

@@ -23,32 +23,32 @@ def ids(run: Command) -> set[str]:
 def test_a_story_is_forgotten_by_any_of_its_addresses(run: Command, kept: Path) -> None:
     ended = run("forget", URL, "--reason", "asked\x1b[31m to", "--yes")
     assert (ended.status, ended.out) == (0, "")
-    assert "taken out: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in ended.err
-    assert "1 copies of it at other addresses stay" in ended.err
+    assert "deleted: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in ended.err
+    assert "1 duplicates at other URLs remain" in ended.err
     assert ids(run) == {"copy", "divorce", "undated", "hostile"}
     (line,) = run("forget", "--list").out.splitlines()
     assert "quaystreet.example/celebrity/bakery  asked to" in line
 
 
-def test_an_address_of_no_story_is_told(run: Command, kept: Path) -> None:
-    assert "nothing at http://www.quay.example/a is stored" in run("forget", "www.quay.example/a", "--dry-run").err
+def test_an_address_of_no_story_is_reported(run: Command, kept: Path) -> None:
+    assert "nothing is stored for http://www.quay.example/a" in run("forget", "www.quay.example/a", "--dry-run").err
     assert "is stored" not in run("forget", URL, "--dry-run").err
 
 
 def test_all_stories_of_a_site_that_was_never_crawled_here_are_forgotten(run: Command, kept: Path) -> None:
-    assert "taken out: 2 stories" in run("forget", "harbourpost", "--yes").err
+    assert "deleted: 2 stories" in run("forget", "harbourpost", "--yes").err
     assert ids(run) == {"bakery", "undated", "hostile"}
 
 
 def test_a_dry_run_changes_nothing_and_asks_nothing(run: Command, kept: Path) -> None:
-    assert "would be taken out: 1 stories" in run("forget", URL, "--dry-run").err
+    assert "would delete: 1 stories" in run("forget", URL, "--dry-run").err
     assert "bakery" in ids(run)
     assert run("forget", "--list").out == ""
 
 
 def test_without_a_terminal_it_needs_a_yes(run: Command, kept: Path) -> None:
     ended = run("forget", URL)
-    assert (ended.status, "give --yes" in ended.err) == (1, True)
+    assert (ended.status, "pass --yes" in ended.err) == (1, True)
     assert "bakery" in ids(run)
 
 
@@ -66,17 +66,17 @@ def test_a_written_digest_is_redacted(run: Command, kept: Path) -> None:
     ended = run("forget", URL, "--yes")
     assert "1 digests" in ended.err
     after = (kept / "digests" / "digest-2026-11-20.html").read_text()
-    assert "taken out on request" in after
+    assert "removed on request" in after
     assert "quaystreet.example/celebrity/bakery" not in after
 
 
 @pytest.mark.parametrize(
-    ("what", "said"), [("tattler", "is no site and no address"), ("ftp://x/y", "no address of a web page")]
+    ("what", "message"), [("tattler", "is neither a site nor a URL"), ("ftp://x/y", "not the URL of a web page")]
 )
-def test_what_is_nothing_is_one_sentence(run: Command, kept: Path, what: str, said: str) -> None:
+def test_what_is_nothing_is_one_sentence(run: Command, kept: Path, what: str, message: str) -> None:
     ended = run("forget", what, "--yes")
-    assert (ended.status, said in ended.err) == (1, True), ended.err
+    assert (ended.status, message in ended.err) == (1, True), ended.err
 
 
 def test_nothing_to_forget_is_one_sentence(run: Command, kept: Path) -> None:
-    assert "what is to be forgotten?" in run("forget").err
+    assert "nothing to forget" in run("forget").err

@@ -27,19 +27,19 @@ def test_all_is_well_if_there_are_stories(run: Command, home: Path) -> None:
     assert "is empty" in run("health").err
     fill(home / "index", [story()])
     ended = run("health")
-    assert (ended.status, ended.out, ended.err) == (0, "", "all sites are well\n")
+    assert (ended.status, ended.out, ended.err) == (0, "", "all sites are healthy\n")
 
 
-def test_what_ails_a_site_is_shown_with_status_3(run: Command, ill: Path) -> None:
+def test_an_open_incident_is_shown_with_status_3(run: Command, ill: Path) -> None:
     ended = run("health")
     assert ended.status == 3
-    assert "robots.txt forbids 71% of what was asked for" in ended.out
+    assert "robots.txt forbids 71% of the requests" in ended.out
     assert "\x1b" not in ended.out
     (row,) = run("health", "--format", "json").records
     assert (row["cause"], row["healed"], row["opening_told"]) == ("robots", None, False)
 
 
-def test_it_is_told_when_asked_to(run: Command, ill: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_it_is_reported_when_asked_to(run: Command, ill: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGGREGATOR_HEALTH_CHANNEL", f"file:{ill / 'told'}")
     run("health", "--tell")
     run("health", "--tell")
@@ -56,12 +56,12 @@ def test_what_has_healed_is_shown_by_request(run: Command, ill: Path) -> None:
     assert row["healed"] is not None
 
 
-def test_a_first_failure_is_told_and_is_no_incident(run: Command, home: Path) -> None:
+def test_a_first_failure_is_reported_and_is_no_incident(run: Command, home: Path) -> None:
     index = open_index(f"embedded:{home / 'index'}")
     record_crawl(index, "quaystreet", CrawlCounts(discovery_failed=Counter({"timeout": 1})), datetime.now(UTC))
     index.close()
     ended = run("health")
     assert ended.status == 0
-    assert ended.out.startswith("quaystreet does not answer since ")
-    assert "well" not in ended.out + ended.err
+    assert ended.out.startswith("quaystreet is unreachable since ")
+    assert "healthy" not in ended.out + ended.err
     assert run("health", "--format", "json").out == ""

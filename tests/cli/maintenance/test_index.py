@@ -22,7 +22,7 @@ def own(home: Path, stocked: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPat
 
 
 def test_a_sound_index_is_said_to_be_well_and_a_broken_one_what_to_do(run: Command, own: Path) -> None:
-    assert run("index", "check") == Ended(0, "all is well\n", "")
+    assert run("index", "check") == Ended(0, "no problems found\n", "")
     with closing(sqlite3.connect(own / "record.sqlite")) as db:
         db.execute("UPDATE stories SET cluster = '' WHERE row = 1")
         db.commit()
@@ -33,10 +33,10 @@ def test_a_sound_index_is_said_to_be_well_and_a_broken_one_what_to_do(run: Comma
 
 
 def test_rebuilding_and_compacting_tell_what_they_did(run: Command, own: Path) -> None:
-    assert run("index", "rebuild").out == f"{len(stories())} stories in a new inverted index\n"
+    assert run("index", "rebuild").out == f"rebuilt the full-text index with {len(stories())} stories\n"
     ended = run("index", "compact")
     assert ended.status == 0
-    assert [line.split()[0] for line in ended.out.splitlines()] == ["record", "inverted"]
+    assert [line.split()[0] for line in ended.out.splitlines()] == ["database", "full-text"]
     assert run("index", "check").status == 0
 
 
@@ -45,27 +45,27 @@ def test_a_copy_answers_as_its_source_does(
 ) -> None:
     before = run("search", "lighthouse OR bakery", "--format", "jsonl").out
     ended = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}")
-    assert re.fullmatch(rf"copied {len(stories())} stories, 0 pages and \d+ entries of the register\n", ended.out)
+    assert re.fullmatch(rf"copied {len(stories())} stories, 0 pages and \d+ key-value entries\n", ended.out)
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'other'}")
     assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
     refused = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}")
     assert (refused.status, refused.out) == (1, "")
-    assert "name an empty one, or add --into-existing" in refused.err
+    assert "choose an empty index, or add --into-existing" in refused.err
     merged = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}", "--into-existing")
     assert merged.status == 0
     assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
 
 
-def test_what_makes_no_sense_is_refused_in_a_sentence(run: Command, own: Path, tmp_path: Path) -> None:
+def test_what_makes_no_sense_is_rejected_in_a_sentence(run: Command, own: Path, tmp_path: Path) -> None:
     here, nowhere = f"embedded:{own}", f"embedded:{tmp_path / 'nowhere'}"
-    for arguments, said in (
-        (("migrate",), "is embedded, and is never migrated"),
-        (("copy", here, here), "is the source and the target"),
+    for arguments, message in (
+        (("migrate",), "is embedded and needs no migration"),
+        (("copy", here, here), "is both the source and the target"),
         (("copy", nowhere, here), "there is no index in"),
     ):
         ended = run("index", *arguments)
         assert (ended.status, ended.out) == (1, "")
-        assert said in ended.err
+        assert message in ended.err
     assert not (tmp_path / "nowhere").exists()
 
 
@@ -83,5 +83,5 @@ def test_an_index_on_elasticsearch_is_migrated_and_the_old_one_dropped_when_aske
     assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
     dropped = run("index", "migrate", "--drop-old")
     assert [line.split()[0] for line in dropped.out.splitlines()] == ["deleted"] * 3
-    assert run("index", "check").out == "all is well\n"
-    assert "Elasticsearch, which merges by itself" in run("index", "compact").err
+    assert run("index", "check").out == "no problems found\n"
+    assert "Elasticsearch, which compacts itself" in run("index", "compact").err

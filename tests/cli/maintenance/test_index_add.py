@@ -90,7 +90,7 @@ def test_a_word_is_no_address(run: Command, home: Path) -> None:
     (home / "table.csv").write_text("Title,Link\nThe quay opens,open\n")
     ended = run("index", "add", str(home / "table.csv"))
     assert ended.status == 3
-    assert "line 2: url: 'open' is no address" in ended.err
+    assert "line 2: url: 'open' is not a URL" in ended.err
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ def test_a_key_is_shown_once_and_then_only_its_name(run: Command) -> None:
     assert "not shown again" in ended.err
     secret = ended.out.strip().rpartition("_")[2]
     listed = run("keys", "list")
-    assert re.fullmatch(r"newsdesk  review, watch  made \d{4}-\d\d-\d\d  never used\n", listed.out)
+    assert re.fullmatch(r"newsdesk  review, watch  created \d{4}-\d\d-\d\d  never used\n", listed.out)
     (record,) = run("keys", "list", "--format", "jsonl").records
     assert (record["name"], record["may"], record["used"]) == ("newsdesk", ["review", "watch"], None)
     assert secret not in listed.out + listed.err + str(record) + ended.err

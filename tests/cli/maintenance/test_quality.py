@@ -28,7 +28,7 @@ def drifted(home: Path) -> Path:
     return home
 
 
-def test_a_site_that_reads_worse_is_told_with_status_3(run: Command, drifted: Path) -> None:
+def test_a_site_that_reads_worse_is_reported_with_status_3(run: Command, drifted: Path) -> None:
     with time_machine.travel(NOON, tick=False):
         ended = run("quality")
     assert ended.status == 3

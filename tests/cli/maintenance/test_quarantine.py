@@ -78,7 +78,7 @@ def test_what_fails_again_is_back_under_its_id(run: Command, kept: Path) -> None
 def test_dropping_needs_a_yes(run: Command, kept: Path) -> None:
     before = ids(run)
     ended = run("quarantine", "drop", before["bad"])
-    assert (ended.status, "give --yes" in ended.err) == (1, True)
+    assert (ended.status, "pass --yes" in ended.err) == (1, True)
     assert ids(run) == before
     assert run("quarantine", "drop", before["bad"], "--yes").err.endswith("1 dropped\n")
     assert ids(run) == {"good": before["good"]}

@@ -19,7 +19,7 @@ def test_a_dry_run_says_what_would_go(run: Command, home: Path, monkeypatch: pyt
     monkeypatch.setenv("AGGREGATOR_INDEX_MONTHS", "1")
     old = NOON - timedelta(days=1000)
     newsroom.fill(home / "index", [story(published=old, fetched=old)])
-    assert run("retain", "--dry-run").err == "would be removed: 0 runs of the archive (0 bytes), 1 stories\n"
+    assert run("retain", "--dry-run").err == "would delete: 0 archive runs (0 bytes), 1 stories\n"
     assert len(run("export").records) == 1
-    assert run("retain").err.startswith("removed: ")
+    assert run("retain").err.startswith("deleted: ")
     assert run("export").records == []

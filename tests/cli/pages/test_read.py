@@ -59,7 +59,7 @@ def test_a_file_gives_one_line_with_the_fields_of_the_contract(run: Command, pag
     assert [person["id"] for person in read["people"]] == ["odalys-merrowick", "tavian-brightwater"]
 
 
-def test_people_whom_nobody_knows_are_told_with_the_reasons_and_authors_are_not(run: Command, pages: Path) -> None:
+def test_people_whom_nobody_knows_are_reported_with_the_reasons_and_authors_are_not(run: Command, pages: Path) -> None:
     met = (
         "<p>Perpetua Lindgarth met the baker Harriet Blumquist, 34, who was waiting in a van around the corner, and "
         "asked her how many loaves the film crew had bought.</p>"
@@ -105,12 +105,12 @@ def test_a_bad_line_in_the_middle_reports_its_error_and_the_rest_goes_on(run: Co
     assert "missing.html" in errors["b"]
     assert "line 4: path is missing" in errors["c"]
     assert "Is a directory" in errors["d"]
-    assert "'soon' is no moment" in errors["e"]
-    assert "headers are no object" in errors["f"]
-    assert "url: 7 is no text" in errors["g"] or "no path" in errors["g"]
+    assert "'soon' is not a timestamp" in errors["e"]
+    assert "headers must be an object" in errors["f"]
+    assert "url: 7 is not text" in errors["g"] or "no path" in errors["g"]
     assert "more than" in errors["h"]
     assert errors["i"]
-    assert "line 11 is no JSON object" in ended.records[10]["error"]
+    assert "line 11 is not a JSON object" in ended.records[10]["error"]
 
 
 def test_a_page_that_is_no_story_is_dropped_with_a_named_reason(run: Command, pages: Path) -> None:
@@ -155,7 +155,7 @@ def test_a_page_is_explained_stage_by_stage(run: Command, pages: Path) -> None:
     assert ended.status == 0
     assert f"canonical  {URL}" in ended.out
     assert "candidates and decisions" in ended.out
-    assert "taken" in ended.out
+    assert "chosen" in ended.out
     assert "Odalys Merrowick about 1.00 title 0-16 Odalys Merrowick full name 1.00" in " ".join(ended.out.split())
     assert "Her neighbours queued around the block" in ended.out
 
@@ -173,8 +173,8 @@ def test_a_file_that_cannot_be_read_ends_with_status_1(run: Command, pages: Path
     assert "Traceback" not in ended.out + ended.err
 
 
-def test_an_address_without_its_beginning_is_told_what_it_lacks(run: Command) -> None:
-    assert "an address that begins with https://" in run("read", "quaystreet.example").out
+def test_an_address_without_its_beginning_is_reported_what_it_lacks(run: Command) -> None:
+    assert "a URL that starts with https://" in run("read", "quaystreet.example").out
 
 
 def test_hostile_markup_does_not_reach_the_terminal(run: Command, pages: Path) -> None:
@@ -238,7 +238,7 @@ def test_a_page_that_fails_crashes_or_hangs_is_explained_and_the_next_one_is_rea
     assert "error: reading failed (ZeroDivisionError: as asked)" in ended.out
     assert "error: reading crashed its process (exit code 7)" in ended.out
     assert "error: reading took longer than READ_TIMEOUT_S = 1.5 s" in ended.out
-    assert "nobody who is known" in ended.out
+    assert "nobody from the gazetteer" in ended.out
 
 
 @pytest.mark.parametrize("address", ["ftp://x.example/story", "https://", "javascript://x", "file:///etc/passwd"])
@@ -250,7 +250,7 @@ def test_an_address_that_is_none_of_the_web_is_no_file_either_and_is_not_asked_f
 
     monkeypatch.setattr(visit, "make", asked)
     ended = run("read", address, "--format", "jsonl")
-    assert f"{address!r} is no address of a web page" in ended.records[0]["error"]
+    assert f"{address!r} is not the URL of a web page" in ended.records[0]["error"]
 
 
 def test_plain_text_is_read_whatever_it_holds(run: Command, pages: Path) -> None:
@@ -276,7 +276,7 @@ def test_our_text_is_shown_beside_bare_trafilatura_s(run: Command, pages: Path) 
     file.write_text(STORY.replace("<p>Tavian", "<p>Read more: A Mayor Paints a Bridge</p><p>Tavian"), encoding="utf-8")
     out = run("read", "--compare", str(file)).out
     assert "- Read more: A Mayor Paints a Bridge" in out
-    assert "beside bare trafilatura" not in run("read", str(file)).out
+    assert "compared with plain trafilatura" not in run("read", str(file)).out
 
 
 @pytest.mark.parametrize(

@@ -34,7 +34,7 @@ def test_a_port_that_is_taken_is_one_sentence(run: Command) -> None:
     assert "cannot be listened on" in ended.err
 
 
-def test_a_port_that_is_no_port_is_refused(run: Command) -> None:
+def test_a_port_that_is_no_port_is_rejected(run: Command) -> None:
     assert run("serve", "--port", "70000").status == 2
 
 

@@ -33,16 +33,16 @@ def test_a_bad_line_never_stops_the_rest_of_a_batch(run: Command, home: Path) ->
     ended = run("search", "--from-jsonl", str(stories), "--queries", "-", stdin=b'[]\n{"qid": 1, "query": "bakery"}\n')
     bad, good = ended.records
     assert (bad["qid"], bad["ids"]) == (None, [])
-    assert "line 1 is no JSON object" in bad["error"]
+    assert "line 1 is not a JSON object" in bad["error"]
     assert good == {"qid": 1, "ids": ["x"]}
-    assert "left out: line 1 has no id" in ended.err
-    assert "left out: line 2 is not JSON" in ended.err
+    assert "skipped: line 1 has no id" in ended.err
+    assert "skipped: line 2 is not JSON" in ended.err
 
 
 @pytest.mark.parametrize(
     ("arguments", "why"),
     [
-        (["--from-jsonl", "stories.jsonl"], "give the queries with --queries"),
+        (["--from-jsonl", "stories.jsonl"], "requires --queries"),
         (["--queries", "nowhere.jsonl"], "--queries 'nowhere.jsonl' cannot be read"),
         (["--from-jsonl", "nowhere.jsonl", "--queries", "-"], "--from-jsonl 'nowhere.jsonl' cannot be read"),
     ],

@@ -50,7 +50,7 @@ def test_a_digest_folds_copies_and_keeps_to_the_limit(
 
 def test_a_digest_for_one_celebrity_is_only_about_them(run: Command, filled: Path) -> None:
     text = run("digest", *DAY, "-c", "Tavi B", "--format", "markdown", "--out", "-").out
-    assert "# Celebrity digest, Friday, 20 November 2026\n\n2 events, 1 minute (UTC).\n" in text
+    assert "# Celebrity digest, Friday, 20 November 2026\n\n2 events, 1 minute to read (UTC).\n" in text
     assert "lighthouse" in text
     assert "reversed" not in text  # which does not name him
 
@@ -61,12 +61,12 @@ def test_a_digest_gives_no_full_text(run: Command, filled: Path) -> None:
 
 
 def test_a_day_without_stories_says_so(run: Command, filled: Path) -> None:
-    assert "No story of this day" in run("digest", "--date", "2020-01-01", "--format", "markdown", "--out", "-").out
+    assert "No story from this day" in run("digest", "--date", "2020-01-01", "--format", "markdown", "--out", "-").out
 
 
 def test_a_digest_of_no_day_or_nobody_is_one_sentence(run: Command, filled: Path) -> None:
-    assert "is no date" in run("digest", "--date", "someday").err
-    assert "is not known" in run("digest", "--celebrity", "Nobody Known").err
+    assert "is not a date" in run("digest", "--date", "someday").err
+    assert "unknown celebrity" in run("digest", "--celebrity", "Nobody Known").err
     assert not (filled / "digests").exists()
 
 
@@ -83,7 +83,7 @@ def test_a_story_that_comes_late_is_in_the_next_digest_and_leaves_the_written_on
     index.refresh()
     index.close()
     again = run("digest", *DAY, "--format", "markdown")
-    assert "as it was first written" in again.err
+    assert "using the existing digest" in again.err
     assert path.read_text(encoding="utf-8") == before
     assert run("digest", *DAY, "--format", "markdown", "--out", "-").out == before
     assert "It came late" in _written(run, "2026-11-21")
@@ -91,7 +91,7 @@ def test_a_story_that_comes_late_is_in_the_next_digest_and_leaves_the_written_on
     assert "It came late" not in run("digest", *DAY, "--format", "markdown", "--again", "--out", "-").out
 
 
-def test_a_digest_is_composed_anew_if_that_is_asked_for(
+def test_a_digest_is_composed_again_if_that_is_asked_for(
     run: Command, filled: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = Path(run("digest", *DAY, "--format", "json").out.strip())
@@ -122,7 +122,7 @@ def test_a_digest_is_sent_once_to_each_as_it_was_written(run: Command, filled: P
     ended = run(*send)
     assert (ended.status, ended.out) == (0, "")
     assert f"sent to file:{filled / 'sent'}" in ended.err
-    assert "was sent before" in run(*send).err
+    assert "was already sent" in run(*send).err
     assert run(*send, "--again").status == 0
     first, again = (json.loads(line) for line in (filled / "sent" / "digest.jsonl").read_text("utf-8").splitlines())
     assert first == again
@@ -132,9 +132,9 @@ def test_a_digest_is_sent_once_to_each_as_it_was_written(run: Command, filled: P
 
 def test_a_digest_that_goes_nowhere_is_a_sentence(run: Command, filled: Path) -> None:
     for arguments, told in (
-        ((), "goes nowhere"),
-        (("--to", "pigeon"), "is no channel"),
-        (("--to", "feed"), "--watch NAME has one"),
+        ((), "has no recipients"),
+        (("--to", "pigeon"), "invalid channel"),
+        (("--to", "feed"), "pass --watch NAME"),
         (("--watch", "nobody"), "no watch 'nobody'"),
         (("--date", "tomorrow", "--to", f"file:{filled}"), "is not over"),
     ):
@@ -142,7 +142,7 @@ def test_a_digest_that_goes_nowhere_is_a_sentence(run: Command, filled: Path) ->
         assert (ended.status, told in ended.err) == (1, True), ended.err
 
 
-def test_a_digest_that_no_channel_took_needs_a_look(run: Command, filled: Path) -> None:
+def test_a_digest_that_no_channel_took_exits_with_status_3(run: Command, filled: Path) -> None:
     ended = run("digest", "send", *DAY, "--to", "mail:ada@example.org")
     assert ended.status == 3
     assert "not sent to mail:ada@example.org: MAIL_SERVER and MAIL_FROM are not set" in ended.err
@@ -151,7 +151,7 @@ def test_a_digest_that_no_channel_took_needs_a_look(run: Command, filled: Path) 
 def test_a_day_that_has_not_begun_has_no_digest(run: Command, filled: Path) -> None:
     ended = run("digest", "--date", "tomorrow", "--out", "-")
     assert (ended.status, ended.out) == (1, "")
-    assert "has not begun, so it has no digest; give --date" in ended.err
+    assert "is in the future; use --date" in ended.err
 
 
 def test_a_digest_is_written_to_a_file_in_the_format_of_its_ending(run: Command, filled: Path) -> None:
@@ -163,25 +163,25 @@ def test_a_digest_is_written_to_a_file_in_the_format_of_its_ending(run: Command,
 def test_a_digest_written_before_the_first_crawl_is_composed_again_after_it(run: Command, home: Path) -> None:
     early = run("digest", *DAY, "--format", "markdown")
     assert "is empty; fill it with `aggregator crawl`" in early.err
-    assert "No story of this day (UTC) is in the index." in Path(early.out.strip()).read_text(encoding="utf-8")
+    assert "No story from this day (UTC) is in the index." in Path(early.out.strip()).read_text(encoding="utf-8")
     fill(home / "index", stories())
     assert "lighthouse" in _written(run, DAY[1])
-    assert "as it was first written" in run("digest", *DAY).err
+    assert "using the existing digest" in run("digest", *DAY).err
 
 
 def test_the_day_of_a_digest_needs_no_option(run: Command, filled: Path) -> None:
     assert run("digest", DAY[1], "--out", "-").out == run("digest", *DAY, "--out", "-").out
     assert run("digest", "20", "november", "2026", "--out", "-").out == run("digest", *DAY, "--out", "-").out
-    assert "'sent' is no date" in run("digest", "sent").err
+    assert "'sent' is not a date" in run("digest", "sent").err
     assert "not sent to mail:ada@example.org" in run("digest", DAY[1], "--to", "ada@example.org").err
 
 
-def test_a_file_that_is_no_digest_is_refused_and_makes_no_folder(run: Command, filled: Path) -> None:
-    assert "end its name in .html, .md" in run("digest", *DAY, "--out", str(filled / "morning.pdf")).err
+def test_a_file_that_is_no_digest_is_rejected_and_makes_no_folder(run: Command, filled: Path) -> None:
+    assert "use one of: .html, .md" in run("digest", *DAY, "--out", str(filled / "morning.pdf")).err
     assert not (filled / "morning.pdf").exists()
     folder = filled / "site.example"
     assert run("digest", *DAY, "--out", str(folder)).out.startswith(f"{folder}/digest-")
 
 
 def test_a_digest_is_of_one_day(run: Command, filled: Path) -> None:
-    assert "name one day" in run("digest", "--date", "last week").err
+    assert "give a single day" in run("digest", "--date", "last week").err

@@ -29,7 +29,7 @@ def test_a_bad_pair_stops_nothing(run: Command, tmp_path: Path) -> None:
     unknown, array, odd, good = run("duplicates", "score", "--docs", docs(tmp_path), "--pairs", pairs).records
     assert "'nobody'" in unknown["error"]
     assert array["line"] == 2
-    assert "write {a, b}" in odd["error"]
+    assert "expected {a, b}" in odd["error"]
     assert good["same"]
 
 
@@ -64,4 +64,4 @@ def test_pairs_of_addresses_come_on_stdin(run: Command) -> None:
 def test_one_address_is_no_pair(run: Command) -> None:
     ended = run("urls", "same", "https://example.com/")
     assert ended.status == 1
-    assert "give two" in ended.err
+    assert "pass two" in ended.err

@@ -32,7 +32,7 @@ def test_options_narrow_an_export(run: Command, filled: Path) -> None:
 def test_an_export_to_a_file_is_whole_and_leaves_nothing_beside_it(run: Command, filled: Path) -> None:
     target = filled / "new" / "stories.jsonl"
     ended = run("export", "--out", str(target))
-    assert (ended.status, ended.out, ended.err) == (0, "", f"written {target}: 5 stories\n")
+    assert (ended.status, ended.out, ended.err) == (0, "", f"wrote {target}: 5 stories\n")
     assert len([json.loads(line) for line in target.read_text(encoding="utf-8").splitlines()]) == 5
     assert [path.name for path in target.parent.iterdir()] == ["stories.jsonl"]
 
@@ -63,7 +63,7 @@ def test_a_folder_is_no_file_to_write(run: Command, filled: Path) -> None:
     (filled / "taken" / "inner").mkdir(parents=True)
     ended = run("export", "--out", str(filled / "taken"))
     assert ended.status == 1
-    assert "cannot be written (it is a folder); name a file" in ended.err
+    assert "cannot be written (it is a folder); give a file name" in ended.err
     assert sorted(path.name for path in filled.iterdir() if "taken" in path.name) == ["taken"]
 
 
@@ -76,7 +76,7 @@ def test_a_workbook_has_each_text_as_text(run: Command, home: Path) -> None:
     long = "A word. " * 5000
     fill(home / "index", [story("sum", title="=1+1"), story("long", body=long), story("accents", title="Café Été")])
     ended = run("export", "--out", str(home / "stories.xlsx"))
-    assert "1 texts were cut after the 32,767 characters of a cell" in ended.err
+    assert "1 cells were truncated to Excel's limit of 32,767 characters" in ended.err
     sheet = load_workbook(home / "stories.xlsx").active
     assert sheet is not None
     names, *rows = sheet.iter_rows(values_only=True)
@@ -98,8 +98,8 @@ def test_a_csv_for_excel_begins_with_a_byte_order_mark(run: Command, filled: Pat
     assert (filled / "stories.csv").read_bytes().startswith(b"\xef\xbb\xbfid,url,")
 
 
-def test_an_ending_that_means_no_format_is_told(run: Command, filled: Path) -> None:
-    assert "has JSON Lines" in run("export", "--out", str(filled / "stories.pdf")).err
+def test_an_ending_that_means_no_format_is_reported(run: Command, filled: Path) -> None:
+    assert "writing JSON Lines" in run("export", "--out", str(filled / "stories.pdf")).err
 
 
 def test_an_export_without_a_story_says_why(run: Command, filled: Path) -> None:
@@ -107,8 +107,8 @@ def test_an_export_without_a_story_says_why(run: Command, filled: Path) -> None:
     assert "searched for: site harborpost\nsites with stories: quaystreet, harbourpost" in told
 
 
-def test_a_spreadsheet_that_cannot_be_written_is_refused(run: Command, filled: Path) -> None:
-    assert "end the name in .xlsx" in run("export", "--out", str(filled / "stories.xls")).err
+def test_a_spreadsheet_that_cannot_be_written_is_rejected(run: Command, filled: Path) -> None:
+    assert "use .xlsx" in run("export", "--out", str(filled / "stories.xls")).err
     assert not (filled / "stories.xls").exists()
 
 

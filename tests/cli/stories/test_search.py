@@ -49,7 +49,7 @@ def test_of_an_event_one_story_is_shown_that_says_who_else_has_it(run: Command, 
     shown = run("search", "bakery").out
     assert slugs(shown) == ["bakery"]
     assert f"\n    and 1 more outlet: aggregator search cluster:{first.id}\n" in shown
-    assert shown.endswith("\n2 stories, one shown of each event\n")
+    assert shown.endswith("\n2 stories, showing one per event\n")
     (found,) = run("search", "bakery", "--format", "json").json["stories"]
     assert found["event"] == {"stories": 3, "sites": 2}
     for arguments in (["bakery", "--all-stories"], [f"cluster:{first.id}"]):
@@ -96,7 +96,9 @@ def test_somebody_unknown_is_found_by_the_name_in_print(run: Command, home: Path
     )
     ended = run("search", *arguments)
     assert slugs(ended.out) == ["known"]
-    assert ("known" in ended.err) == (not arguments[0].startswith("name:"))  # the note that nobody is known so
+    assert ("not in the gazetteer" in ended.err or "No celebrity called" in ended.err) == (
+        not arguments[0].startswith("name:")
+    )
 
 
 def test_two_celebrities_ask_for_stories_that_name_both(run: Command, filled: Path) -> None:
@@ -112,7 +114,7 @@ def test_celebrities_may_be_written_as_a_list_or_with_the_surname_first(run: Com
         found("Odalys Merrowick; Tavi B") == run("search", "-c", "Odalys Merrowick", "-c", "Tavi B", "-f", "jsonl").out
     )
     assert found("Merrowick, Odalys") == found("Odalys Merrowick’s") == found("Odalys Merrowick") != ""
-    assert "'Tavi B, Nobody Known' is not known" in run("search", "--celebrity", "Tavi B, Nobody Known").err
+    assert "unknown celebrity 'Tavi B, Nobody Known'" in run("search", "--celebrity", "Tavi B, Nobody Known").err
 
 
 def test_an_unknown_celebrity_is_answered_with_the_nearest_names(run: Command, filled: Path) -> None:
@@ -120,7 +122,7 @@ def test_an_unknown_celebrity_is_answered_with_the_nearest_names(run: Command, f
     assert ended.status == 1
     assert ended.out == ""
     assert ended.err.count("\n") == 1
-    assert "celebrity 'Odalys Merowick' is not known; did you mean Odalys Merrowick" in ended.err
+    assert "unknown celebrity 'Odalys Merowick'; did you mean Odalys Merrowick" in ended.err
 
 
 @pytest.mark.parametrize(
@@ -146,10 +148,10 @@ def test_options_and_query_are_both_asked_for(run: Command, filled: Path) -> Non
 def test_a_date_that_is_none_says_how_to_write_one(run: Command, filled: Path) -> None:
     ended = run("search", "--since", "glorp")
     assert (ended.status, ended.out) == (1, "")
-    assert "'glorp' is no date" in ended.err
+    assert "'glorp' is not a date" in ended.err
 
 
-def test_since_after_until_is_refused(run: Command, filled: Path) -> None:
+def test_since_after_until_is_rejected(run: Command, filled: Path) -> None:
     ended = run("search", "--since", "2026-11-05", "--until", "2026-11-01")
     assert ended.status == 1
     assert "is not before --until" in ended.err
@@ -166,7 +168,7 @@ def test_no_result_says_what_was_searched_for_and_which_sites_there_are(run: Com
 
 def test_a_known_celebrity_without_a_story_is_not_offered_again(run: Command, filled: Path) -> None:
     told = run("search", "odalys merrowick", "--until", "2001").err
-    assert "that name is known, but in no such story" in told
+    assert "that person is in the gazetteer, but in no matching story" in told
     assert "--celebrity" not in told
 
 
@@ -191,13 +193,13 @@ def test_the_table_tells_the_cursor_of_the_next_page(run: Command, filled: Path)
     last = run("search", "--limit", "1").out.splitlines()[-1]
     assert last.startswith("4 stories; next page: --page-after ")
     again = run("search", "--limit", "3", "--page-after", last.rpartition(" ")[2])
-    assert again.out.splitlines()[-1] == "4 stories, one shown of each event"
+    assert again.out.splitlines()[-1] == "4 stories, showing one per event"
 
 
-def test_a_cursor_of_nothing_is_refused_in_a_sentence(run: Command, filled: Path) -> None:
+def test_a_cursor_of_nothing_is_rejected_in_a_sentence(run: Command, filled: Path) -> None:
     ended = run("search", "--page-after", "nonsense")
     assert ended.status == 1
-    assert "is no cursor" in ended.err
+    assert "is not a cursor" in ended.err
 
 
 def test_json_lines_hold_nothing_but_stories(run: Command, filled: Path) -> None:
@@ -288,7 +290,7 @@ def test_a_hostile_query_is_answered(run: Command, filled: Path, query: str) -> 
 def test_a_name_in_the_words_finds_the_person_under_another_name(run: Command, filled: Path) -> None:
     assert slugs(run("search", "the merrow").out) == ["bakery", "hostile", "undated"]
     assert slugs(run("search", "the merrow", "--literal").out) == []
-    assert "'the merrow' is Odalys Merrowick; --literal" in run("search", "the merrow").err
+    assert "'the merrow' is Odalys Merrowick; use --literal" in run("search", "the merrow").err
     assert run("search", "odalys merrowick").err == ""
     assert slugs(run("search", "tavi b divorce").out)[0] == "divorce"
 
@@ -307,7 +309,7 @@ def test_the_table_explains_each_story(run: Command, filled: Path) -> None:
     assert sum(1 for line in lines if re.match(r" *score [\d.]+: .*Tavian Brightwater [\d.]+", line)) == 3
 
 
-def test_an_unknown_field_of_the_query_is_told(run: Command, filled: Path) -> None:
+def test_an_unknown_field_of_the_query_is_reported(run: Command, filled: Path) -> None:
     assert "note:" in run("search", "titel:bakery").err
 
 

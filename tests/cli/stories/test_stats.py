@@ -48,5 +48,5 @@ def test_stats_of_nothing_are_zeros(run: Command) -> None:
     ("size", "text"),
     [(0, "0 bytes"), (1023, "1023 bytes"), (2048, "2 KiB"), (5 * 1024**2, "5 MiB"), (3 * 1024**4, "3072.0 GiB")],
 )
-def test_a_size_is_told_for_people(size: int, text: str) -> None:
+def test_a_size_is_reported_for_people(size: int, text: str) -> None:
     assert format_size(size) == text

@@ -66,7 +66,7 @@ def test_earlier_texts_are_shown_when_asked_for(run: Command, home: Path) -> Non
     newsroom.fill(home / "index", [first])
     newsroom.fill(home / "index", [story(fetched=NOON + timedelta(hours=6))])
     assert "The bakery is shut" not in run("story", first.id).out
-    assert "2 (1 earlier kept: --revisions)" in run("story", first.id).out
+    assert "2 (1 earlier stored; see --revisions)" in run("story", first.id).out
     shown = run("story", first.id, "--revisions").out
     assert "revision 1, 2026-11-20 12:00" in shown
     assert "The bakery is shut. So it was." in shown
@@ -112,7 +112,7 @@ def test_a_diff_as_json_gives_both_texts(run: Command, home: Path) -> None:
     assert "revisions" not in told
 
 
-def test_changes_notices_and_a_removal_are_told_of_a_story(run: Command, home: Path) -> None:
+def test_changes_notices_and_a_removal_are_reported_of_a_story(run: Command, home: Path) -> None:
     first = changed(home)
     with closing(open_index(f"embedded:{home / 'index'}")) as index:
         (stored,) = index.get([first.id])

@@ -43,7 +43,7 @@ def test_who_trends_comes_as_lines(run: Command) -> None:
 @pytest.mark.usefixtures("risen")
 def test_who_trends_comes_as_a_table(run: Command) -> None:
     head, line = run("trending", *UNTIL).out.splitlines()
-    assert head.split() == ["who", "stories", "expected", "times", "surprise"]
+    assert head.split() == ["person", "stories", "expected", "ratio", "surprise"]
     assert line.split()[:3] == ["Odalys", "Merrowick", "7"]
 
 
@@ -56,4 +56,4 @@ def test_another_time_is_another_answer(run: Command) -> None:
 def test_a_time_that_is_none_is_an_error(run: Command) -> None:
     ended = run("trending", "--until", "some day or other")
     assert (ended.status, ended.out) == (1, "")
-    assert "is no date" in ended.err
+    assert "is not a date" in ended.err

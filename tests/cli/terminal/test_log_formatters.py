@@ -45,7 +45,7 @@ def test_a_sentence_its_fields_and_its_address_are_apart(told: Told) -> None:
     }
 
 
-def test_a_run_is_told_while_it_lasts(told: Told) -> None:
+def test_a_run_is_reported_while_it_lasts(told: Told) -> None:
     run_name.begin("20261124T120000Z-aa")
     assert told("indexed")["run"] == "20261124T120000Z-aa"
     run_name.end("20261124T120000Z-aa")

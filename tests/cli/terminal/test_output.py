@@ -11,16 +11,16 @@ from tests.cli.test_main import COMMAND
 
 
 @pytest.mark.parametrize(
-    ("arguments", "said"),
+    ("arguments", "message"),
     [
-        (["export", "--out", "stories.jsonl"], "reading the stories"),
+        (["export", "--out", "stories.jsonl"], "exporting stories"),
         (["backup", "kept"], "files copied"),
         (["index", "check"], "comparing the words of"),
-        (["clusters", "rebuild"], "putting the stories into clusters anew"),
+        (["clusters", "rebuild"], "clustering stories"),
     ],
 )
 def test_a_long_command_says_on_a_terminal_what_it_does_and_in_a_pipe_nothing(
-    filled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, arguments: list[str], said: str
+    filled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, arguments: list[str], message: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
     ours, theirs = pty.openpty()
@@ -29,6 +29,6 @@ def test_a_long_command_says_on_a_terminal_what_it_does_and_in_a_pipe_nothing(
     shown = os.read(ours, 100_000).decode()
     os.close(ours)
     assert ended.returncode == 0
-    assert said in shown
+    assert message in shown
     piped = subprocess.run([*COMMAND, *arguments], capture_output=True, text=True, check=False)
-    assert said not in piped.stderr
+    assert message not in piped.stderr

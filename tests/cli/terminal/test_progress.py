@@ -16,7 +16,7 @@ def account() -> dict[str, CrawlCounts]:
 
 
 @pytest.mark.parametrize("width", [80, 60])
-def test_no_number_of_the_account_is_cut_off_on_a_narrow_terminal(width: int) -> None:
+def test_no_number_of_the_report_is_cut_off_on_a_narrow_terminal(width: int) -> None:
     out = io.StringIO()
     progress.print_report(Console(file=out, width=width), account())
     rows = {line.split()[0]: line.split()[1:] for line in out.getvalue().splitlines() if line.count("123")}
@@ -26,26 +26,26 @@ def test_no_number_of_the_account_is_cut_off_on_a_narrow_terminal(width: int) ->
     assert width < 80 or "discovered" in out.getvalue()
 
 
-def test_the_account_says_why_pages_were_dropped_or_failed() -> None:
+def test_the_report_says_why_pages_were_dropped_or_failed() -> None:
     assert list(progress.summary_lines(account())) == [
         "bollywoodlife: dropped 65 listing",
         "bollywoodlife: failed 87 timeout",
     ]
 
 
-def test_the_account_says_that_too_many_stories_are_gone_to_be_believed() -> None:
+def test_the_report_says_that_too_many_stories_are_gone_to_be_believed() -> None:
     (line,) = progress.summary_lines({"quaystreet": CrawlCounts(doubted=9)})
-    assert line == "quaystreet: 9 stories gone at once, which looks like an outage: none is marked as removed"
+    assert line == "quaystreet: 9 stories disappeared at once, which looks like an outage; none was marked as removed"
 
 
-def test_an_account_of_nothing_is_no_empty_table() -> None:
+def test_a_report_of_nothing_is_no_empty_table() -> None:
     out = io.StringIO()
     progress.print_report(Console(file=out), {})
-    assert out.getvalue() == "no page in it\n"
+    assert out.getvalue() == "no pages were processed\n"
 
 
-def test_the_account_says_how_many_stories_were_left_because_their_pages_ask_for_it() -> None:
+def test_the_report_says_how_many_stories_were_left_because_their_pages_ask_for_it() -> None:
     told = list(progress.summary_lines({"quaystreet": CrawlCounts(dropped=Counter(noindex=12, gallery=1))}))
     assert told[0] == "quaystreet: dropped 1 gallery, 12 noindex"
-    assert told[1].startswith("quaystreet: 12 of the dropped pages ask search engines")
+    assert told[1].startswith("quaystreet: 12 of the dropped pages are marked noindex")
     assert "OBEY_NOINDEX=False" in told[1]

@@ -27,7 +27,7 @@ def test_a_watch_is_added_checked_shown_and_removed(run: Command, home: Path) ->
     put_now(home, "quay")
     ended = run("watch", "check")
     assert (ended.status, ended.out) == (0, "")
-    assert "watches: 1; events told: 1; delivered: 2;" in ended.err
+    assert "watches: 1; new events: 1; delivered: 2;" in ended.err
     (line,) = (home / "alerts" / "harbour.jsonl").read_text().splitlines()
     assert json.loads(line)["alerts"][0]["title"] == "quay tells"
     shown = run("watch", "show", "harbour").json
@@ -39,7 +39,7 @@ def test_a_watch_is_added_checked_shown_and_removed(run: Command, home: Path) ->
     (listed,) = run("watch", "list", "--format", "jsonl").records
     assert listed["query"] == "title:tells"
     assert run("watch", "remove", "harbour").status == 0
-    assert "there is no watch" in run("watch", "list").err
+    assert "there are no watches" in run("watch", "list").err
 
 
 @pytest.mark.parametrize("folder", ["alerts", "~/alerts"])
@@ -68,7 +68,7 @@ def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, mo
         hook.statuses = [500]
         ended = run("watch", "test", "harbour")
         assert ended.status == 3
-        assert f"not sent to http://{hook.private}/…: {hook.private} answered with status 500" in ended.err
+        assert f"not sent to http://{hook.private}/…: {hook.private} responded with status 500" in ended.err
         assert "key=secret" not in ended.err
         assert [body["type"] for body in hook.bodies] == ["test", "test"]
         assert run("watch", "check").status == 0  # a test is nothing that was told
@@ -77,17 +77,17 @@ def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, mo
 @pytest.mark.parametrize(
     ("arguments", "told"),
     [
-        (("harbour", '"no end', "--to", "feed"), "is not kept as it is: The query was taken as plain words"),
+        (("harbour", '"no end', "--to", "feed"), "can't be saved as it is: The query was taken as plain words"),
         (("harbour", "colour:red", "--to", "feed"), "there is no field 'colour'"),
-        (("harbour", "title:boat"), "1 to 10 channels"),
-        (("Harbour Watch", "title:boat", "--to", "feed"), "is no name of a watch"),
+        (("harbour", "title:boat"), "1 to 10 different channels"),
+        (("Harbour Watch", "title:boat", "--to", "feed"), "invalid watch name"),
         (("harbour", "title:boat", "--to", "mail:ada@example.org"), "MAIL_SERVER and MAIL_FROM are not set"),
         (("harbour", "title:boat", "--to", "http://hooks.example/"), "WEBHOOK_PRIVATE_HOSTS"),
         (("harbour", "title:boat", "--to", "https://127.0.0.1/"), "WEBHOOK_PRIVATE_HOSTS"),
-        (("harbour", "title:boat", "--to", "feed", "--pace", "yearly"), "'yearly' is no pace"),
+        (("harbour", "title:boat", "--to", "feed", "--pace", "yearly"), "unknown pace 'yearly'"),
     ],
 )
-def test_what_cannot_be_kept_is_refused_in_a_sentence(run: Command, arguments: tuple[str, ...], told: str) -> None:
+def test_what_cannot_be_kept_is_rejected_in_a_sentence(run: Command, arguments: tuple[str, ...], told: str) -> None:
     ended = run("watch", "add", *arguments)
     assert (ended.status, ended.out) == (1, "")
     assert told in ended.err
@@ -114,7 +114,7 @@ def test_an_unknown_watch_is_a_sentence(run: Command) -> None:
         assert (ended.status, "no watch 'nobody'" in ended.err) == (1, True)
 
 
-def test_a_watch_that_cannot_be_read_any_more_needs_a_look(run: Command, home: Path) -> None:
+def test_a_watch_that_cannot_be_read_any_more_exits_with_status_3(run: Command, home: Path) -> None:
     run("watch", "add", "harbour", 'about:"Odalys Merrowick"', "--to", "feed")
     (home / "people.toml").write_text("")
     ended = run("watch", "check")
@@ -140,15 +140,13 @@ def test_watches_of_a_table_in_another_language_have_names_of_plain_letters(run:
     assert run("watch", "import", str(home / "suchen.csv")).out.split() == names
 
 
-def test_a_channel_that_waits_to_be_tried_again_is_told_with_how_to_try_it_now(run: Command, home: Path) -> None:
+def test_a_channel_that_waits_to_be_tried_again_is_reported_with_how_to_try_it_now(run: Command, home: Path) -> None:
     (home / "file").write_text("")
     run(*ADD, f"file:{home / 'file' / 'alerts'}")
     put_now(home, "quay")
     assert "failed: 1;" in run("watch", "check").err
     ended = run("watch", "check")
-    assert (
-        "failed before and is tried again in 1 min; `aggregator watch resume harbour` has the next check" in ended.err
-    )
+    assert "failed earlier and will be retried in 1 min; run `aggregator watch resume harbour`" in ended.err
     (home / "file").unlink()
     run("watch", "resume", "harbour")
     ended = run("watch", "check")
