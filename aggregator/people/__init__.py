@@ -1,4 +1,4 @@
-"""Who a story is about: gazetteer, matcher, resolution inside the story, roles.
+"""Finds the people in a story, using a gazetteer (a list of known people and their aliases).
 
 from aggregator.people import tagger
 tagger().tag(title, body).people
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from aggregator.people.cache import load as load
     from aggregator.people.gazetteer import Gazetteer as Gazetteer
-    from aggregator.people.resolving.reading import Rejected as Rejected
+    from aggregator.people.resolving.state import Rejected as Rejected
     from aggregator.people.tagger import Tagger as Tagger
     from aggregator.people.tagger import Tagging as Tagging
     from aggregator.people.tagger import tagger as tagger
@@ -22,7 +22,7 @@ else:
         __name__,
         {
             "Gazetteer": "gazetteer",
-            "Rejected": "resolving.reading",
+            "Rejected": "resolving.state",
             "Tagger": "tagger",
             "Tagging": "tagger",
             "load": "cache",
@@ -33,11 +33,13 @@ else:
 __all__ = ["Gazetteer", "Rejected", "Tagger", "Tagging", "load", "tagger"]
 
 
-class _Folder(ModuleType):
-    """`tagger` is a function of this folder. Python would replace it by the module of that name."""
+class _PeoplePackage(ModuleType):
+    """Keeps `people.tagger` a function. Importing the submodule `tagger` would otherwise replace it."""
 
     def __setattr__(self, name: str, value: Any) -> None:
-        super().__setattr__(name, value.tagger if name == "tagger" and isinstance(value, ModuleType) else value)
+        if name == "tagger" and isinstance(value, ModuleType):
+            value = value.tagger
+        super().__setattr__(name, value)
 
 
-sys.modules[__name__].__class__ = _Folder
+sys.modules[__name__].__class__ = _PeoplePackage

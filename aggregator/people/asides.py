@@ -1,130 +1,141 @@
-"""What stands in a body and is not its story: teasers, captions, picture credits, lines about the author."""
+"""Finds the parts of a body that don't belong to the story: teasers, captions, picture credits and author notes."""
 
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from aggregator.people.spelling.fold import fold_once
+from aggregator.people.spelling.fold import fold_story_text
 from aggregator.people.spelling.language import Rules
 from aggregator.text.boilerplate import END_OF_STORY, TEASER_LINK
 
-TEASER_WORDS = 40  # a longer line is a paragraph, whatever it begins with
-CAPTION_WORDS = 60  # captions of agencies tell who, where, when, and whose picture it is
-LONGEST = 500  # characters of a line that is looked at as a whole
-HEADLINE_WORDS = 6  # fewer words in Title Case are a heading or a name
-EDGE_LINES = 3  # lines at either end among which the author is named
-MOST_COMMAS = 2  # of a headline; a line with more is a list
-PARAGRAPH = 12  # words of a line from which it is a paragraph
-MOSTLY = 0.75  # share of long words whose capitals make a line Title Case
-LONG = 4  # letters
+MAX_ASIDE_LINE_CHARS = 500
+MAX_TEASER_WORDS = 40  # a longer line is a paragraph, however it starts
+MAX_CAPTION_WORDS = 60  # agency captions say who, where, when and whose picture it is
+MIN_HEADLINE_WORDS = 6  # a shorter line in Title Case is a heading or a name
+MAX_HEADLINE_COMMAS = 2  # a line with more is a list
+MIN_LINK_WORDS = 4
+MIN_PARAGRAPH_WORDS = 12
+BYLINE_LINES = 3  # a byline is within this many lines of the start or the end
+TITLE_CASE_SHARE = 0.75  # of the long words in a line
+MIN_LONG_WORD_CHARS = 4
+
 _LINE = re.compile(r"[^\n]+")
 _WORD = re.compile(r"[^\W\d_][\w'’]*")
-_NUMBERED = re.compile(r"\s*(?:\d+[.):]|#\d|[-•*–] )")
-_STOPS = tuple(".!?…:;,")
+_LIST_MARKER = re.compile(r"\s*(?:\d+[.):]|#\d|[-•*–] )")
+_END_PUNCTUATION = tuple(".!?…:;,")
 
 
 @dataclass(frozen=True, slots=True)
 class Aside:
-    """A part [start, end) of a body that is not the story, and what it is."""
+    """The span [start, end) of a body that doesn't belong to the story. `why` says what it is, such as "a teaser"."""
 
     start: int
     end: int
     why: str
 
 
-def asides(body: str, rules: Rules) -> tuple[Aside, ...]:
-    """The parts of a body whose names do not count, in its order; they do not overlap."""
+def find_asides(body: str, rules: Rules) -> tuple[Aside, ...]:
+    """Return the parts of a body in which names don't count. They are in text order and don't overlap."""
     lines = [match for match in _LINE.finditer(body) if not match[0].isspace()]
-    last = _story_ends(lines)
-    found: list[Aside] = []
-    vocabulary, small = fold_once(body).vocabulary, body.lower()
-    signs = [sign for sign in rules.CREDIT_WORDS if sign.lstrip("([") in vocabulary and sign in small]
-    for number, line in enumerate(lines[:last]):
-        credits = tuple(_credits(line, signs, rules)) if signs else ()
-        why = _kind(line[0], number, last - number, rules) or (credits and _caption(line[0], rules))
-        found.extend((Aside(line.start(), line.end(), why),) if why else credits)
-    if last < len(lines):
-        found.append(Aside(lines[last].start(), len(body), "after the story"))
-    return tuple(found)
+    story_line_count = _count_story_lines(lines)
+    body_words, lowercase_body = fold_story_text(body).vocabulary, body.lower()
+    credit_words = [word for word in rules.CREDIT_WORDS if word.lstrip("([") in body_words and word in lowercase_body]
+    asides: list[Aside] = []
+    for index, line in enumerate(lines[:story_line_count]):
+        credits = tuple(_find_credits(line, credit_words, rules)) if credit_words else ()
+        if kind := _classify_line(line[0], index, story_line_count - index - 1, rules):
+            asides.append(Aside(line.start(), line.end(), kind))
+        elif credits and _is_caption(line[0], rules):
+            asides.append(Aside(line.start(), line.end(), "a caption"))
+        else:
+            asides.extend(credits)
+    if story_line_count < len(lines):
+        asides.append(Aside(lines[story_line_count].start(), len(body), "after the story"))
+    return tuple(asides)
 
 
 def picture_credits(text: str, rules: Rules) -> tuple[Aside, ...]:
-    """Only the picture credits of a text, in text order."""
-    return tuple(credit for line in _LINE.finditer(text) for credit in _credits(line, rules.CREDIT_WORDS, rules))
+    """Return only the picture credits of a text, in text order."""
+    return tuple(credit for line in _LINE.finditer(text) for credit in _find_credits(line, rules.CREDIT_WORDS, rules))
 
 
-def _kind(line: str, number: int, left: int, rules: Rules) -> str | None:
-    """What a whole line is, if it is no part of the story. left: lines from it to the end, itself included."""
-    if len(line) > LONGEST:
+def _classify_line(line: str, lines_before: int, lines_after: int, rules: Rules) -> str | None:
+    """Return the kind of aside if the whole line is a teaser or is about the author."""
+    if len(line) > MAX_ASIDE_LINE_CHARS:
         return None
-    words = line.count(" ") + 1
-    if words <= TEASER_WORDS and (rules.TEASER.match(line) or TEASER_LINK.match(line)):
+    word_count = line.count(" ") + 1
+    is_short = word_count <= MAX_TEASER_WORDS
+    if is_short and (rules.TEASER.match(line) or TEASER_LINK.match(line)):
         return "a teaser"
-    if number and words >= HEADLINE_WORDS and not _NUMBERED.match(line) and _is_headline(line, rules):
+    if lines_before and word_count >= MIN_HEADLINE_WORDS and not _LIST_MARKER.match(line) and _is_headline(line, rules):
         return "a teaser"
-    is_author = min(number, left - 1) < EDGE_LINES and rules.AUTHOR.match(line)
-    if words <= TEASER_WORDS and (is_author or (number and left <= 2 and rules.BIOGRAPHY.match(line))):
-        return "a line about the author"
-    return None
+    if not is_short:
+        return None
+    is_byline = min(lines_before, lines_after) < BYLINE_LINES and rules.AUTHOR.match(line)
+    is_biography = lines_before > 0 and lines_after <= 1 and rules.BIOGRAPHY.match(line)
+    return "a line about the author" if is_byline or is_biography else None
 
 
-def _caption(line: str, rules: Rules) -> str | None:
-    """What a line with a picture credit is, if all of it is the line under the picture."""
-    is_short = len(line) <= LONGEST and len(line.split()) <= CAPTION_WORDS
-    return "a caption" if is_short and rules.CAPTION.search(line) else None
+def _is_caption(line: str, rules: Rules) -> bool:
+    """Whether a line that contains a picture credit is a caption as a whole."""
+    is_short = len(line) <= MAX_ASIDE_LINE_CHARS and len(line.split()) <= MAX_CAPTION_WORDS
+    return is_short and bool(rules.CAPTION.search(line))
 
 
 def _is_headline(line: str, rules: Rules) -> bool:
-    """Whether a line is in Title Case, small words included, and ends without a full stop."""
-    if line.rstrip().endswith(".") or line.count(",") > MOST_COMMAS:
+    """Whether a line is in Title Case, including a function word, and has no final full stop."""
+    if line.rstrip().endswith(".") or line.count(",") > MAX_HEADLINE_COMMAS:
         return False
     words = _WORD.findall(line)
-    long = [word for word in words if len(word) >= LONG]
-    if not long or sum(word[0].isupper() for word in long) < MOSTLY * len(long):
+    long_words = [word for word in words if len(word) >= MIN_LONG_WORD_CHARS]
+    if not long_words or sum(word[0].isupper() for word in long_words) < TITLE_CASE_SHARE * len(long_words):
         return False
-    # Names alone have capitals, too; verbs and pronouns have them only in headlines.
+    # A list of names is capitalised too, but only a headline capitalises function words.
     return any(word[0].isupper() and word.lower() in rules.FUNCTION_WORDS for word in words[1:])
 
 
-def _credits(line: re.Match[str], signs: Iterable[str], rules: Rules) -> Iterator[Aside]:
-    """The credits in a line. signs: those of CREDITING that the body has."""
-    small = line[0].lower()
-    for match in rules.PHOTO_CREDIT.finditer(line[0]) if any(sign in small for sign in signs) else ():
+def _find_credits(line: re.Match[str], credit_words: Iterable[str], rules: Rules) -> Iterator[Aside]:
+    """Yield the picture credits in a line. The slow pattern runs only if the line has one of the credit words."""
+    lowercase_line = line[0].lower()
+    if not any(word in lowercase_line for word in credit_words):
+        return
+    for match in rules.PHOTO_CREDIT.finditer(line[0]):
         yield Aside(line.start() + match.start(), line.start() + match.end(), "a picture credit")
 
 
-def _story_ends(lines: list[re.Match[str]]) -> int:
-    """The number of the line from which on no line is the story."""
-    for number, line in enumerate(lines):
-        if (
-            number
-            and len(line[0]) <= LONGEST
-            and END_OF_STORY.match(line[0].strip())
-            and not _goes_on(lines[number + 1 :])
-        ):
-            return number
-    last = len(lines)
-    while last > 1 and _is_link(lines[last - 1][0]):
-        last -= 1
-    if len(lines) - last <= 1:  # one line without a full stop is a slip
+def _count_story_lines(lines: list[re.Match[str]]) -> int:
+    """Count the lines before a closing label such as "Related stories", or before a trailing list of links."""
+    for index, line in enumerate(lines[1:], 1):
+        is_closing_label = len(line[0]) <= MAX_ASIDE_LINE_CHARS and END_OF_STORY.match(line[0].strip())
+        if is_closing_label and not _is_mostly_prose(lines[index + 1 :]):
+            return index
+    story_end = len(lines)
+    while story_end > 1 and _looks_like_link(lines[story_end - 1][0]):
+        story_end -= 1
+    link_count = len(lines) - story_end
+    if link_count <= 1:  # a single missing full stop is probably a typo
         return len(lines)
-    prose = sum(_is_closed(line[0]) for line in lines[:last])
-    # Where paragraphs lack the full stop, too, its absence says nothing.
-    return last if prose > len(lines) - last else len(lines)
+    # In a text whose paragraphs lack full stops too, their absence means nothing.
+    punctuated_count = sum(_ends_with_punctuation(line[0]) for line in lines[:story_end])
+    return story_end if punctuated_count > link_count else len(lines)
 
 
-def _goes_on(lines: list[re.Match[str]]) -> bool:
-    """Whether most of what stands behind a label are paragraphs, so that it stands in the middle of a story."""
-    sizes = [(len(line[0].split()), _is_closed(line[0])) for line in lines]
-    prose = [size for size, is_closed in sizes if is_closed and size >= PARAGRAPH]
-    return len(prose) > 1 and 2 * sum(prose) > sum(size for size, _ in sizes)
+def _is_mostly_prose(lines: list[re.Match[str]]) -> bool:
+    """Whether there are several paragraphs, and they hold more than half of the words."""
+    word_counts = [len(line[0].split()) for line in lines]
+    paragraph_word_counts = [
+        count
+        for line, count in zip(lines, word_counts, strict=True)
+        if count >= MIN_PARAGRAPH_WORDS and _ends_with_punctuation(line[0])
+    ]
+    return len(paragraph_word_counts) > 1 and 2 * sum(paragraph_word_counts) > sum(word_counts)
 
 
-def _is_link(line: str) -> bool:
-    """Whether a line is a headline of another story: some words without a full stop."""
-    return not _is_closed(line) and HEADLINE_WORDS - 2 <= len(line.split()) <= TEASER_WORDS
+def _looks_like_link(line: str) -> bool:
+    """Whether a line could be another story's headline: a few words without final punctuation."""
+    return not _ends_with_punctuation(line) and MIN_LINK_WORDS <= len(line.split()) <= MAX_TEASER_WORDS
 
 
-def _is_closed(line: str) -> bool:
-    """Whether a line ends with a full stop or another stop, behind which marks may be closed."""
-    return line.rstrip().rstrip("\"”’')]").endswith(_STOPS)
+def _ends_with_punctuation(line: str) -> bool:
+    """Closing quotation marks and brackets after the punctuation are ignored."""
+    return line.rstrip().rstrip("\"”’')]").endswith(_END_PUNCTUATION)

@@ -20,7 +20,7 @@ from aggregator.people.gazetteer.entry import Couple, Group
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.rows import Rows, serialize_entries
 from aggregator.people.gazetteer.sqlite_table import ReadOnlyDatabase, SqliteTable, write_table
-from aggregator.people.matching.spellings import Spellings, spellings
+from aggregator.people.matching.spellings import Spellings, get_spellings
 
 log = logging.getLogger(__name__)
 _PACKAGE = Path(__file__).parent
@@ -28,14 +28,14 @@ _PACKAGE = Path(__file__).parent
 # The fields of `Spellings` that get a table each, with the type of their values.
 _SPELLING_TABLES: dict[str, Any] = {
     "forms": str,
-    "others": tuple[str, ...],
-    "given": None,
+    "ids_by_alias": tuple[str, ...],
+    "first_names": None,
     "surnames": None,
-    "joined": str,
-    "known": str,
-    "famous": str,
-    "household": str,
-    "called": tuple[str, ...],
+    "unspaced_names": str,
+    "well_known_names": str,
+    "headline_names": str,
+    "household_surnames": str,
+    "ids_by_first_name": tuple[str, ...],
     "families": tuple[str, ...],
 }
 
@@ -53,9 +53,9 @@ class _SmallFields:
     met: frozenset[tuple[str, ...]]
     faults: tuple[str, ...]
     pairs: dict[tuple[str, str], tuple[str, ...]]
-    latest: int
-    single: bytes
-    several: bytes
+    latest_birth_year: int
+    one_word_names: bytes
+    multi_word_names: bytes
 
 
 def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = True) -> Gazetteer:
@@ -66,16 +66,16 @@ def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = T
     """
     if folder is not None:
         return loading.load(own, folder)
-    if own is None or not loading.has_more(own):
+    if own is None or not loading.has_user_data(own):
         return shipped(loading.DATA)
-    sources = [*_files_in(loading.DATA), own, record.path_of(own), *_files_in(imported.folder_of(own))]
+    sources = [*_files_in(loading.DATA), own, record.journal_path(own), *_files_in(imported.imports_directory(own))]
     return _load_cached(hash_sources(sources), partial(loading.load, own), write_cache=keeps)
 
 
 @cache
 def shipped(folder: Path) -> Gazetteer:
     """The gazetteer of the data files in a folder, loaded once per process."""
-    return _load_cached(hash_sources(_files_in(folder)), partial(loading.shipped, folder), write_cache=True)
+    return _load_cached(hash_sources(_files_in(folder)), partial(loading.load_shipped, folder), write_cache=True)
 
 
 def hash_sources(paths: Iterable[Path]) -> str:
@@ -116,7 +116,7 @@ def _load_cached(cache_key: str, build: Callable[[], Gazetteer], *, write_cache:
 
 
 def _write_database(gazetteer: Gazetteer, path: Path) -> None:
-    names = spellings(gazetteer)
+    names = get_spellings(gazetteer)
     small = _SmallFields(
         couples=gazetteer.couples,
         phrases=gazetteer.phrases,
@@ -127,13 +127,15 @@ def _write_database(gazetteer: Gazetteer, path: Path) -> None:
         met=gazetteer.met,
         faults=gazetteer.faults,
         pairs=dict(names.pairs),
-        latest=names.latest,
-        single=names.single,
-        several=names.several,
+        latest_birth_year=names.latest_birth_year,
+        one_word_names=names.one_word_names,
+        multi_word_names=names.multi_word_names,
     )
     with closing(sqlite3.connect(path)) as connection:
         connection.executescript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN")
-        write_table(connection, "entries", serialize_entries(gazetteer.entries, loading.shipped(loading.DATA).entries))
+        write_table(
+            connection, "entries", serialize_entries(gazetteer.entries, loading.load_shipped(loading.DATA).entries)
+        )
         write_table(connection, "bearers", gazetteer.bearers)
         write_table(connection, "links", gazetteer.ties)
         for field in _SPELLING_TABLES:
@@ -164,6 +166,10 @@ def _read_database(path: Path) -> Gazetteer:
     derived.bearers = SqliteTable(database, "bearers", tuple[str, ...])
     derived.ties = SqliteTable(database, "links", dict[str, str])
     derived.spellings = Spellings(
-        **tables, pairs=small.pairs, latest=small.latest, single=small.single, several=small.several
+        **tables,
+        pairs=small.pairs,
+        latest_birth_year=small.latest_birth_year,
+        one_word_names=small.one_word_names,
+        multi_word_names=small.multi_word_names,
     )
     return gazetteer

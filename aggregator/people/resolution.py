@@ -1,4 +1,4 @@
-"""Who the names in a story are: full names first, then what they make certain."""
+"""Decides who the names in a story refer to: unambiguous names first, then ambiguous ones, then short forms."""
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
@@ -7,211 +7,242 @@ from typing import NamedTuple
 from aggregator.model import Field, Mention
 from aggregator.people.asides import picture_credits
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.matching.matcher import Hit, Matcher
-from aggregator.people.matching.meanings import HOUSEHOLD, Meaning, Meanings
+from aggregator.people.matching.matcher import Matcher, NameHit
+from aggregator.people.matching.meanings import Meaning, Meanings
 from aggregator.people.matching.names import surname
-from aggregator.people.matching.spellings import load
-from aggregator.people.resolving.bands import bystanding
-from aggregator.people.resolving.composed import families, family_names, joined, nicknamed, pairs, peers, shared, tags
-from aggregator.people.resolving.context import weight
-from aggregator.people.resolving.evidence import SMALL, has_capitals, may_be_name, part_of_name, refusal
-from aggregator.people.resolving.headline import headline_names
-from aggregator.people.resolving.household import household_names
-from aggregator.people.resolving.kin import family_mentions, is_kin, kin_mentions
-from aggregator.people.resolving.passage import Passage, passage
-from aggregator.people.resolving.reading import LONGER, NAMESAKE, STRANGER, Reading, Rejected
-from aggregator.people.resolving.short import occurrences, short_mentions
-from aggregator.people.resolving.strangers import is_stranger
+from aggregator.people.matching.spellings import HOUSEHOLD_FAME, preload_tables
+from aggregator.people.resolving import compound_names
+from aggregator.people.resolving.bands import find_incidental_bands
+from aggregator.people.resolving.context import score_meaning
+from aggregator.people.resolving.headline import tag_headline_names
+from aggregator.people.resolving.household import tag_household_surnames
+from aggregator.people.resolving.namesakes import is_namesake
+from aggregator.people.resolving.passage import StoryPassage, build_passage
+from aggregator.people.resolving.rejections import (
+    NOT_CAPITALISED,
+    check_one_word_name,
+    find_rejection_reason,
+    is_capitalised,
+    is_capitalised_person_or_band,
+)
+from aggregator.people.resolving.relatives import follows_kinship_word, tag_linked_relatives, tag_same_surname_relatives
+from aggregator.people.resolving.short_names import find_occurrences, tag_short_names
+from aggregator.people.resolving.state import NAMESAKE, PART_OF_LONGER_NAME, STRANGERS_NAME, Rejected, StoryState
 from aggregator.people.spelling.fold import fold, key
 from aggregator.people.spelling.language import SAMPLE_CHARS, guess_language, rules_of
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.people.unknown.newcomers import Newcomers
 
 
-class _Found(NamedTuple):
-    passage: Passage
-    hit: Hit
+class _MatchedName(NamedTuple):
+    """A name from the gazetteer in a title or body, with everything it could mean."""
+
+    passage: StoryPassage
+    hit: NameHit
     meanings: tuple[Meaning, ...]
 
 
-class Resolution:
-    """Resolves one story after another against a gazetteer; holds nothing of any story."""
+class NameResolver:
+    """Resolves the names in stories against a gazetteer. It keeps no state between stories."""
 
     def __init__(self, gazetteer: Gazetteer) -> None:
         self._gazetteer = gazetteer
-        load(gazetteer)
+        preload_tables(gazetteer)
         self._meanings = Meanings(gazetteer)
         self._matcher = Matcher(forms=self._meanings.forms, has_possessives=True)
-        self._vocabulary = vocabulary(self._meanings.given)
-        self._newcomers = Newcomers(self._meanings, gazetteer.settled)
+        self._vocabulary = load_vocabulary(self._meanings.first_names)
+        self._unknown_names = Newcomers(self._meanings, gazetteer.settled)
 
     def resolve(
         self, title: str, body: str, language: str | None = None, authors: Collection[str] = (), is_extra: bool = False
     ) -> tuple[tuple[Mention, ...], tuple[Rejected, ...], tuple[Mention, ...]]:
-        """The people in a story, mention by mention in its order; the names that are not; and unknown people.
+        """Return the mentions of known people, the rejected names, and the mentions of people outside the gazetteer.
 
-        authors: names that may stand in the text and are not of the story. is_extra: *body* is `Story.extra_text`,
-        in which captions count as well.
+        authors: the story's authors, who are not reported as unknown people.
+        is_extra: *body* is `Story.extra_text`, in which names in captions count too.
         """
-        rules = rules_of(language or guess_language(title or body, self._languages(title or body)))
-        passages = (passage("title", title, rules), passage("body", body, rules))
+        sample = title or body
+        rules = rules_of(language or guess_language(sample, self._name_languages(sample)))
+        title_passage, body_passage = build_passage("title", title, rules), build_passage("body", body, rules)
         if is_extra:
-            passages = (passages[0], replace(passages[1], asides=picture_credits(body, rules)))
-        story = Reading(passages, rules)
-        found = [
-            _Found(p, hit, meanings)
-            for p in passages
-            for hit in self._matcher.hits(p.text, rules.GENITIVE)
+            body_passage = replace(body_passage, asides=picture_credits(body, rules))
+        story = StoryState((title_passage, body_passage), rules)
+        names = [
+            _MatchedName(passage, hit, meanings)
+            for passage in story.passages
+            for hit in self._matcher.hits(passage.text, rules.GENITIVE)
             if (meanings := self._meanings.of(hit.name, rules.LANGUAGE))
         ]
-        nicknamed(story, self._meanings)
-        peers(story, self._meanings)
-        if rules.LANGUAGE != "en":  # there a family has the same name as one of its members: "los Beckham"
-            family_names(story, self._meanings)
-        self._refuse_strangers(found, story)
-        pending = [name for name in found if not self._settle(name, story)]
-        # What one alias settles may settle another one: two rounds reach everybody but chains of chains.
-        pending = [name for name in pending if not self._settle_ambiguous(name, story)]
-        for name in pending:
-            if not self._settle_ambiguous(name, story):
-                story.reject(name.passage, name.hit, _lacks(name), _candidates(name))
-        self._complete(story)
-        unknown = self._newcomers.find(story, authors)
-        return *story.result(bystanding(story, self._gazetteer)), unknown
+        compound_names.tag_names_with_nicknames(story, self._meanings)
+        compound_names.tag_titled_couples(story, self._meanings)
+        if rules.LANGUAGE != "en":  # "los Beckham" must be claimed before "Beckham" is read as one person
+            compound_names.tag_family_names(story, self._meanings)
+        self._reject_namesakes(names, story)
 
-    def _languages(self, text: str) -> Iterator[str]:
-        """The languages of the names at the beginning of a text, for each name that only the press of some uses."""
+        ambiguous = [name for name in names if not self._resolve_unambiguous(name, story)]
+        # Resolving one name can provide the evidence for another, so ambiguous names get two rounds.
+        ambiguous = [name for name in ambiguous if not self._resolve_by_context(name, story)]
+        for name in ambiguous:
+            if not self._resolve_by_context(name, story):
+                story.add_rejection(name.passage, name.hit, _describe_missing_context(name), _candidate_ids(name))
+
+        self._tag_partial_names(story)
+        unknown_mentions = self._unknown_names.find(story, authors)
+        mentions, rejected = story.finish(find_incidental_bands(story, self._gazetteer))
+        return mentions, rejected, unknown_mentions
+
+    def _name_languages(self, text: str) -> Iterator[str]:
+        """Yield the language codes of the language-specific aliases at the start of a text."""
         for hit in self._matcher.hits(fold(text[:SAMPLE_CHARS])):
             yield from self._meanings.languages(hit.name)
 
-    def _refuse_strangers(self, found: Iterable[_Found], story: Reading) -> None:
-        """Reject all names of those whom title or body introduce, the first time, as somebody else."""
+    def _reject_namesakes(self, names: Iterable[_MatchedName], story: StoryState) -> None:
+        """Reject every occurrence of a name whose first occurrence in the title or body introduces someone else."""
         seen: set[tuple[Field, str]] = set()
-        strangers: set[str] = set()
-        for name in found:
-            place = (name.passage.field, name.hit.name)
-            if not has_capitals(name.passage, name.hit):
+        namesakes: set[str] = set()
+        for name in names:
+            field_and_name = (name.passage.field, name.hit.name)
+            if field_and_name in seen or not is_capitalised(name.passage, name.hit):
                 continue
-            if place not in seen and all(self._is_stranger(name, m, story) for m in name.meanings if m.people):
-                strangers.add(name.hit.name)
-            seen.add(place)
-        for name in found:
-            if name.hit.name in strangers and name.meanings[0].people:
-                story.reject(name.passage, name.hit, NAMESAKE, _candidates(name))
+            seen.add(field_and_name)
+            if all(self._is_namesake(name, meaning, story) for meaning in name.meanings if meaning.people):
+                namesakes.add(name.hit.name)
+        for name in names:
+            if name.hit.name in namesakes and name.meanings[0].people:
+                story.add_rejection(name.passage, name.hit, NAMESAKE, _candidate_ids(name))
 
-    def _is_stranger(self, name: _Found, meaning: Meaning, story: Reading) -> bool:
-        where, hit = name.passage, name.hit
-        entries = [self._gazetteer.entries[slug] for slug in meaning.people]
-        trades = frozenset(trade for entry in entries for trade in entry.person.occupations)
+    def _is_namesake(self, name: _MatchedName, meaning: Meaning, story: StoryState) -> bool:
+        passage, hit = name.passage, name.hit
+        entries = [self._gazetteer.entries[person_id] for person_id in meaning.people]
         fame = max(entry.fame for entry in entries)
-        is_little_known = " " not in hit.name and (fame < HOUSEHOLD or len(entries) > 1)
-        if is_little_known and part_of_name(where, hit, self._meanings.given) in (STRANGER, LONGER):
-            return True
-        is_surname = any(surname(entry.person.name) == hit.name for entry in entries)
-        if is_little_known and is_surname and self._has_unknown_first_name(where, hit):
-            return True
-        return is_stranger(where, hit, trades, 1 if story.is_civic else fame)
+        is_weak_one_word_name = " " not in hit.name and (fame < HOUSEHOLD_FAME or len(entries) > 1)
+        if is_weak_one_word_name:
+            if check_one_word_name(passage, hit, self._meanings.first_names) in (STRANGERS_NAME, PART_OF_LONGER_NAME):
+                return True
+            is_surname = any(surname(entry.person.name) == hit.name for entry in entries)
+            if is_surname and self._follows_unknown_first_name(passage, hit):
+                return True
+        occupations = frozenset(occupation for entry in entries for occupation in entry.person.occupations)
+        # In a story about public affairs, even a household name is likely to be a namesake's.
+        return is_namesake(passage, hit, occupations, 1 if story.is_civic else fame)
 
-    def _has_unknown_first_name(self, where: Passage, hit: Hit) -> bool:
-        """Whether the word in front of a surname can only be somebody's first name: "Otokar Marble"."""
-        begin, end = where.word_before(hit.start)
-        word = where.text.words[begin:end]
-        is_name = where.style == "sentence" and where.gap(end, hit.start) == " " and where.is_capital(begin)
-        return is_name and not (
-            where.starts_sentence(begin) or self._vocabulary.is_ordinary(word) or word in where.rules.COMMON_WORDS
-        )
+    def _follows_unknown_first_name(self, passage: StoryPassage, hit: NameHit) -> bool:
+        """Whether the word before a surname can only be a first name: "Otokar Marble"."""
+        prev_start, prev_end = passage.word_before(hit.start)
+        if passage.style != "sentence" or passage.gap(prev_end, hit.start) != " ":
+            return False
+        if not passage.is_capital(prev_start) or passage.starts_sentence(prev_start):
+            return False
+        prev_word = passage.text.words[prev_start:prev_end]
+        return not self._vocabulary.is_ordinary(prev_word) and prev_word not in passage.rules.COMMON_WORDS
 
-    def _is_own(self, name: _Found, meaning: Meaning) -> bool:
-        """Whether the word behind a name is one of the same person's: "President Xi" of "President Xi Jinping".
+    def _next_word_is_own_name(self, name: _MatchedName, meaning: Meaning) -> bool:
+        """Whether the next word is part of the same person's name, as "Jinping" is after "President Xi".
 
-        The surname of a husband or a wife may be added to one's own: "Zelda Quarrymoor-Vantongeren".
+        A spouse's or relative's surname counts too: "Zelda Quarrymoor-Vantongeren".
         """
-        begin, end = name.passage.word_after(name.hit.end)
-        after = name.passage.text.words[begin:end]
-        entries = (self._gazetteer.entries[slug] for slug in meaning.people)
-        linked = (other for slug in meaning.people for other in self._gazetteer.linked(slug))
-        return any(after in key(alias.text).split() for entry in entries for alias in entry.aliases) or any(
-            after == surname(self._gazetteer.person(other).name) for other in linked
-        )
-
-    def _complete(self, story: Reading) -> None:
-        """Find whom the names so far make certain."""
-        tags(story, self._meanings)
-        together = joined(story)
-        pairs(story, self._gazetteer, self._meanings, together)
-        shared(story, self._gazetteer, self._meanings, together)
-        families(story, self._gazetteer, self._meanings)
-        short_mentions(story, self._gazetteer, self._meanings)
-        family_names(story, self._meanings)
-        kin_mentions(story, self._gazetteer, self._meanings)
-        family_mentions(story, self._gazetteer, self._meanings)
-        if story.is_headline:
-            headline_names(story, self._gazetteer, self._meanings)
-        else:
-            household_names(story, self._gazetteer, self._meanings)
-
-    def _settle(self, name: _Found, story: Reading) -> bool:
-        """Whether the name needs nothing but itself, and so is decided, one way or the other."""
-        if not story.is_free(name.passage, name.hit):
-            if aside := name.passage.aside_at(name.hit.start):
-                story.reject(name.passage, name.hit, aside, _candidates(name))
-            return True
-        if all(meaning.people for meaning in name.meanings) and not may_be_name(name.passage, name.hit):
-            story.reject(name.passage, name.hit, SMALL, _candidates(name))
-            return True
-        plain = [meaning for meaning in name.meanings if not meaning.needs and not meaning.is_common]
-        if len(plain) < len(name.meanings) or is_kin(name.passage, name.hit):
-            return False
-        meaning = plain[0]
-        if meaning.people:
-            self._decide(name, meaning, story)
-        else:
-            story.reject(name.passage, name.hit, meaning.rule)
-        return True
-
-    def _settle_ambiguous(self, name: _Found, story: Reading) -> bool:
-        """Whether what stands around the name decides it."""
-        weights = {m: weight(m, name.passage, name.hit, story, self._gazetteer) for m in name.meanings}
-        best = max(weights.values())
-        chosen = [meaning for meaning, much in weights.items() if much == best]
-        if best <= 0 or len(chosen) > 1:
-            return False
-        self._decide(name, chosen[0], story)
-        return True
-
-    def _decide(self, name: _Found, meaning: Meaning, story: Reading) -> None:
-        """Accept one meaning of a name, unless something speaks against it."""
-        trades = tuple(o for slug in meaning.people for o in self._gazetteer.entries[slug].person.occupations)
-        why = refusal(name.passage, name.hit, trades, self._meanings.given)
-        if why == LONGER and self._is_own(name, meaning):
-            why = None
-        if meaning.is_acronym and not name.passage.text.lies_in_original(name.hit.start, name.hit.end).isupper():
-            why = "not in capitals"
-        if not why and _is_longer_elsewhere(name.passage, name.hit):
-            why = LONGER
-        if why:
-            story.reject(name.passage, name.hit, why, meaning.people)
-        else:
-            story.accept(name.passage, name.hit, meaning.people, meaning.rule, meaning.confidence)
-
-
-def _is_longer_elsewhere(where: Passage, hit: Hit) -> bool:
-    """Whether a sentence shows that the word behind a name in a heading, where all have capitals, belongs to it."""
-    begin, end = where.word_after(hit.end)
-    is_joined = where.gap(hit.end, begin) == " " and where.is_capital(begin)
-    if " " in hit.name or not is_joined or not where.is_heading(begin):
+        next_start, next_end = name.passage.word_after(name.hit.end)
+        next_word = name.passage.text.words[next_start:next_end]
+        gazetteer = self._gazetteer
+        for person_id in meaning.people:
+            if any(next_word in key(alias.text).split() for alias in gazetteer.entries[person_id].aliases):
+                return True
+            if any(next_word == surname(gazetteer.person(other_id).name) for other_id in gazetteer.linked(person_id)):
+                return True
         return False
-    together = occurrences(where, f"{hit.name} {where.text.words[begin:end]}")
-    return any(where.is_capital(other.end - (end - begin)) and not where.is_heading(other.start) for other in together)
+
+    def _tag_partial_names(self, story: StoryState) -> None:
+        """Run the rules that depend on who is identified so far. The order matters: each claims the words it tags."""
+        gazetteer, meanings = self._gazetteer, self._meanings
+        compound_names.tag_hashtags_and_handles(story, meanings)
+        name_pairs = compound_names.find_name_pairs(story)
+        compound_names.tag_first_name_pairs(story, gazetteer, meanings, name_pairs)
+        compound_names.tag_shared_surnames(story, gazetteer, meanings, name_pairs)
+        compound_names.tag_family_lists(story, gazetteer, meanings)
+        tag_short_names(story, gazetteer, meanings)
+        compound_names.tag_family_names(story, meanings)
+        tag_linked_relatives(story, gazetteer, meanings)
+        tag_same_surname_relatives(story, gazetteer, meanings)
+        if story.is_headline:
+            tag_headline_names(story, gazetteer, meanings)
+        else:
+            tag_household_surnames(story, gazetteer, meanings)
+
+    def _resolve_unambiguous(self, name: _MatchedName, story: StoryState) -> bool:
+        """Accept or reject a name that needs no context. Return False if it does need context."""
+        passage, hit = name.passage, name.hit
+        if not story.is_available(passage, hit):
+            if aside := passage.aside_at(hit.start):
+                story.add_rejection(passage, hit, aside, _candidate_ids(name))
+            return True
+        if all(meaning.people for meaning in name.meanings) and not is_capitalised_person_or_band(passage, hit):
+            story.add_rejection(passage, hit, NOT_CAPITALISED, _candidate_ids(name))
+            return True
+        if any(meaning.needs or meaning.is_common for meaning in name.meanings) or follows_kinship_word(passage, hit):
+            return False
+        meaning = name.meanings[0]
+        if meaning.people:
+            self._accept_or_reject(name, meaning, story)
+        else:
+            story.add_rejection(passage, hit, meaning.rule)
+        return True
+
+    def _resolve_by_context(self, name: _MatchedName, story: StoryState) -> bool:
+        """Accept or reject the best-scoring meaning. Return False if there is no evidence, or a tie."""
+        scores = {
+            meaning: score_meaning(meaning, name.passage, name.hit, story, self._gazetteer) for meaning in name.meanings
+        }
+        best_score = max(scores.values())
+        best_meanings = [meaning for meaning, score in scores.items() if score == best_score]
+        if best_score <= 0 or len(best_meanings) > 1:
+            return False
+        self._accept_or_reject(name, best_meanings[0], story)
+        return True
+
+    def _accept_or_reject(self, name: _MatchedName, meaning: Meaning, story: StoryState) -> None:
+        """Record a mention with this meaning, unless the name turns out to be a place, a work or the like."""
+        passage, hit = name.passage, name.hit
+        entries = (self._gazetteer.entries[person_id] for person_id in meaning.people)
+        occupations = [occupation for entry in entries for occupation in entry.person.occupations]
+        reason = find_rejection_reason(passage, hit, occupations, self._meanings.first_names)
+        if reason == PART_OF_LONGER_NAME and self._next_word_is_own_name(name, meaning):
+            reason = None
+        if meaning.is_acronym and not passage.text.original_text(hit.start, hit.end).isupper():
+            reason = "not in capitals"
+        if not reason and _is_longer_name_in_heading(passage, hit):
+            reason = PART_OF_LONGER_NAME
+        if reason:
+            story.add_rejection(passage, hit, reason, meaning.people)
+        else:
+            story.add_mention(passage, hit, meaning.people, meaning.rule, meaning.confidence)
 
 
-def _candidates(name: _Found) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(slug for meaning in name.meanings for slug in meaning.people))
+def _is_longer_name_in_heading(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether a one-word name in a heading forms a longer name with the next word.
+
+    Capitals prove nothing in a heading, so look for the same two words in a sentence.
+    """
+    if " " in hit.name:
+        return False
+    next_start, next_end = passage.word_after(hit.end)
+    if passage.gap(hit.end, next_start) != " " or not passage.is_capital(next_start):
+        return False
+    if not passage.is_heading(next_start):
+        return False
+    next_word = passage.text.words[next_start:next_end]
+    return any(
+        passage.is_capital(occurrence.end - len(next_word)) and not passage.is_heading(occurrence.start)
+        for occurrence in find_occurrences(passage, f"{hit.name} {next_word}")
+    )
 
 
-def _lacks(name: _Found) -> str:
-    """What an ambiguous name still needs; a name that nothing tells apart is open."""
-    needs = sorted({need for meaning in name.meanings for need in meaning.needs})
+def _candidate_ids(name: _MatchedName) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(person_id for meaning in name.meanings for person_id in meaning.people))
+
+
+def _describe_missing_context(name: _MatchedName) -> str:
+    """Return the rejection reason for a name that stayed ambiguous."""
+    needs = " or ".join(sorted({need for meaning in name.meanings for need in meaning.needs}))
     if all(meaning.is_common for meaning in name.meanings):
-        return f"a common name: needs {' or '.join(needs) or 'somebody known'}"
-    return f"ambiguous: needs {' or '.join(needs)}"
+        return f"a common name: needs {needs or 'somebody known'}"
+    return f"ambiguous: needs {needs}"

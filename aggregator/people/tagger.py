@@ -1,4 +1,4 @@
-"""The door of the room: who is in a story."""
+"""The entry point of the package: tags a story with the people in it."""
 
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable
@@ -9,20 +9,23 @@ from pathlib import Path
 from aggregator.model import Mention, Story, TaggedPerson, UnlinkedName
 from aggregator.people import cache
 from aggregator.people.gazetteer import Gazetteer, loading
-from aggregator.people.resolution import Resolution
-from aggregator.people.resolving.reading import Rejected
-from aggregator.people.resolving.roles import SHARE_WEIGHT, weigh
+from aggregator.people.resolution import NameResolver
+from aggregator.people.resolving.roles import SHARE_WEIGHT, assign_roles
+from aggregator.people.resolving.state import Rejected
 
-MAX_TEXT = 200_000  # characters read of a title and of a body: the longest live blogs; 1.5 s of names and nothing else
+# Longer titles and bodies are truncated. This fits the longest live blogs, and takes 1.5 s if it is all names.
+MAX_TEXT_CHARS = 200_000
 
 
 @dataclass(frozen=True, slots=True)
 class Tagging:
-    """The people of a story.
+    """The result of tagging a story.
 
-    people: most salient first. mentions: the title's first, in the order of the text.
-    rejected: names of the gazetteer that mean nobody here, and why.
-    names: of people who are not in the gazetteer, most salient first; places: theirs, `person` being the folded name.
+    people: the known people, most salient first.
+    mentions: where they are named, in text order with the title first.
+    rejected: names from the gazetteer that don't refer to a known person here, with the reason.
+    names: people who are not in the gazetteer, most salient first.
+    places: the mentions of those people. `Mention.person` holds the folded name instead of an id.
     """
 
     people: tuple[TaggedPerson, ...] = ()
@@ -33,30 +36,31 @@ class Tagging:
 
 
 class Tagger:
-    """Tags stories with the people of a gazetteer. Pure; pickles as its gazetteer and is built anew from it."""
+    """Tags stories with the people of a gazetteer. It keeps no state, and pickling saves only the gazetteer."""
 
     def __init__(self, gazetteer: Gazetteer) -> None:
         self.gazetteer = gazetteer
-        self._resolution = Resolution(gazetteer)
+        self._resolver = NameResolver(gazetteer)
 
     def __reduce__(self) -> tuple[type["Tagger"], tuple[Gazetteer]]:
         return Tagger, (self.gazetteer,)
 
     def tag(self, title: str, body: str, language: str | None = None, authors: Collection[str] = ()) -> Tagging:
-        """Who is in the story, where, and how much it is about them. An empty body: a headline alone.
+        """Find who is in the story, where, and how much it is about them. Pass an empty body to tag a headline.
 
-        language: of the story, as in `Story.language`; its rules are `language.rules_of` it. authors: whose names in
-        the text are not of the story.
+        language: a language tag, as in `Story.language`. By default it is detected from the text.
+        authors: the story's authors, who are not reported as unknown people.
         """
-        body = body[:MAX_TEXT]
-        mentions, rejected, places = self._resolution.resolve(title[:MAX_TEXT], body, language, authors)
-        people = [
-            TaggedPerson(slug, person.name, role, salience, person.qid)
-            for slug, (role, salience) in weigh(mentions, has_body=bool(body.strip())).items()
-            for person in (self.gazetteer.person(slug),)
-        ]
+        title, body = title[:MAX_TEXT_CHARS], body[:MAX_TEXT_CHARS]
+        has_body = bool(body.strip())
+        mentions, rejected, unknown_mentions = self._resolver.resolve(title, body, language, authors)
+        people = []
+        for person_id, (role, salience) in assign_roles(mentions, has_body).items():
+            person = self.gazetteer.person(person_id)
+            people.append(TaggedPerson(person_id, person.name, role, salience, person.qid))
         people.sort(key=lambda person: -person.salience)
-        return Tagging(tuple(people), mentions, rejected, _names(mentions, places, bool(body.strip())), places)
+        unlinked_names = _rank_unlinked_names(mentions, unknown_mentions, has_body)
+        return Tagging(tuple(people), mentions, rejected, unlinked_names, unknown_mentions)
 
     def tag_story(self, story: Story) -> Tagging:
         """Like `tag`, and add the people who are named only in `story.extra_text` (embedded posts, captions).
@@ -66,8 +70,8 @@ class Tagger:
         tagging = self.tag(story.title, story.body, story.language, story.authors)
         if not story.extra_text:
             return tagging
-        title, extra_text = story.title[:MAX_TEXT], story.extra_text[:MAX_TEXT]
-        extra, _, _ = self._resolution.resolve(title, extra_text, story.language, story.authors, is_extra=True)
+        title, extra_text = story.title[:MAX_TEXT_CHARS], story.extra_text[:MAX_TEXT_CHARS]
+        extra, _, _ = self._resolver.resolve(title, extra_text, story.language, story.authors, is_extra=True)
         counts = Counter(mention.person for mention in (*tagging.mentions, *extra) if mention.field == "body")
         already_tagged = {person.id for person in tagging.people}
         max_count = max(counts.values(), default=1)
@@ -82,45 +86,52 @@ class Tagger:
 
 
 def tagger(own: Path | None = None) -> Tagger:
-    """A tagger of all that `load` finds; the same one while its files are. Raises BadGazetteer."""
-    return _of(*_source(own))
+    """Return a tagger for the shipped people plus those in the user's people file *own*. Raises BadGazetteer.
+
+    The tagger is reused until one of the files changes.
+    """
+    return _cached_tagger(*_cache_key(own))
 
 
-def known(own: Path | None = None) -> Gazetteer:
-    """The gazetteer of that tagger, without the 0.2 s that the tagger itself takes. Raises BadGazetteer."""
-    return _loaded(*_source(own))
+def current_gazetteer(people_file: Path | None = None) -> Gazetteer:
+    """Return the gazetteer that `tagger` uses, without spending 0.2 s on the tagger itself. Raises BadGazetteer."""
+    return _cached_gazetteer(*_cache_key(people_file))
 
 
-def _source(own: Path | None) -> tuple[Path | None, Hashable]:
-    """The file of a user's people, or None if nobody is in it; and the state of all files."""
-    if own is not None and not _has_more(own, loading.state(own)):
-        own = None
-    return own, loading.state(own)
+def _cache_key(people_file: Path | None) -> tuple[Path | None, Hashable]:
+    """Return the people file (None if it adds nothing) and a value that changes whenever the gazetteer's files do."""
+    if people_file is not None and not _adds_people(people_file, loading.file_signature(people_file)):
+        people_file = None
+    return people_file, loading.file_signature(people_file)
+
+
+# In the next three functions, `files_state` serves only as part of the cache key.
 
 
 @lru_cache(maxsize=4)
-def _has_more(own: Path, state: Hashable) -> bool:
-    """`loading.has_more`, which reads all of the file, once for each state of it."""
-    return loading.has_more(own)
+def _adds_people(people_file: Path, files_state: Hashable) -> bool:
+    return loading.has_user_data(people_file)
 
 
-@lru_cache(maxsize=2)  # of the shipped people, and of those with a user's own
-def _of(own: Path | None, state: Hashable) -> Tagger:
-    return Tagger(_loaded(own, state))
+@lru_cache(maxsize=2)  # one for the shipped people, one with the user's
+def _cached_tagger(people_file: Path | None, files_state: Hashable) -> Tagger:
+    return Tagger(_cached_gazetteer(people_file, files_state))
 
 
 @lru_cache(maxsize=2)
-def _loaded(own: Path | None, state: Hashable) -> Gazetteer:
-    return cache.load(own)
+def _cached_gazetteer(people_file: Path | None, files_state: Hashable) -> Gazetteer:
+    return cache.load(people_file)
 
 
-def _names(mentions: Iterable[Mention], places: tuple[Mention, ...], has_body: bool) -> tuple[UnlinkedName, ...]:
-    """The unknown people as a story keeps them, weighed beside the known ones."""
-    if not places:
+def _rank_unlinked_names(
+    mentions: Iterable[Mention], unknown_mentions: tuple[Mention, ...], has_body: bool
+) -> tuple[UnlinkedName, ...]:
+    """Score the unknown people together with the known ones, and return them under their first spelling."""
+    if not unknown_mentions:
         return ()
-    weighed = weigh((*mentions, *places), has_body)
-    printed: dict[str, str] = {}
-    for place in places:
-        printed.setdefault(place.person, place.text)
-    names = [UnlinkedName(printed[name], *weighed[name]) for name in printed]
+    roles = assign_roles((*mentions, *unknown_mentions), has_body)
+    first_spellings: dict[str, str] = {}
+    for mention in unknown_mentions:
+        first_spellings.setdefault(mention.person, mention.text)
+    names = [UnlinkedName(spelling, *roles[folded_name]) for folded_name, spelling in first_spellings.items()]
     return tuple(sorted(names, key=lambda name: -name.salience))

@@ -23,10 +23,10 @@ def entry(
     needs: frozenset[str] = frozenset(),
 ) -> Entry:
     """An invented celebrity."""
-    made = tuple(alias if isinstance(alias, Alias) else Alias(alias) for alias in aliases)
+    other_aliases = tuple(alias if isinstance(alias, Alias) else Alias(alias) for alias in aliases)
     slug = slug or key(name).replace(" ", "-")
-    person = Person(slug, name, tuple(alias.text for alias in made), occupations, born, qid)
-    return Entry(person, (Alias(name, needs), *made), links, fame, f"invented:{slug}")
+    person = Person(slug, name, tuple(alias.text for alias in other_aliases), occupations, born, qid)
+    return Entry(person, (Alias(name, needs), *other_aliases), links, fame, f"invented:{slug}")
 
 
 CAST = (
@@ -72,7 +72,7 @@ def shipped() -> Tagger:
 def ids(tagger: Tagger) -> Callable[..., set[str]]:
     """The ids of the invented people in a title and a body."""
 
-    def of(title: str, body: str = "") -> set[str]:
+    def tagged_ids(title: str, body: str = "") -> set[str]:
         return {person.id for person in tagger.tag(title, body).people}
 
-    return of
+    return tagged_ids

@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from aggregator.people import Tagger, english
-from aggregator.people.asides import asides
+from aggregator.people.asides import find_asides
 
 Ids = Callable[..., set[str]]
 STORY = "Jane Oddlestone opened the fair.\n\n"
@@ -28,7 +28,7 @@ MORE = "\n\nThen all went home, and the band played until long after midnight."
         "— Zelda Quarrymoor",
     ],
 )
-def test_a_line_that_is_not_the_story_names_nobody(ids: Ids, line: str) -> None:
+def test_names_in_an_aside_are_not_tagged(ids: Ids, line: str) -> None:
     assert ids("", STORY + line + MORE) == {"jane-oddlestone"}
 
 
@@ -43,7 +43,7 @@ def test_a_line_that_is_not_the_story_names_nobody(ids: Ids, line: str) -> None:
         "Follow Zelda Quarrymoor on Twitter",
     ],
 )
-def test_what_stands_behind_the_story_names_nobody(ids: Ids, tail: str) -> None:
+def test_names_after_the_end_of_the_story_are_not_tagged(ids: Ids, tail: str) -> None:
     body = STORY + "She spoke for an hour. It rained all day.\n\nAll stayed until the end.\n\n" + tail
     assert ids("", body) == {"jane-oddlestone"}
 
@@ -65,7 +65,7 @@ def test_a_line_of_the_story_counts(ids: Ids, line: str) -> None:
     assert "zelda-quarrymoor" in ids("", STORY + line + MORE)
 
 
-def test_only_the_credit_behind_a_paragraph_is_passed_over(ids: Ids) -> None:
+def test_only_the_credit_after_a_paragraph_is_skipped(ids: Ids) -> None:
     body = STORY + "Zelda Quarrymoor waved. (Photo: Orlo Vantongeren/Picture Works)" + MORE
     assert ids("", body) == {"jane-oddlestone", "zelda-quarrymoor"}
 
@@ -80,10 +80,10 @@ def test_a_label_in_the_middle_of_a_story_does_not_end_it(ids: Ids) -> None:
     assert "zelda-quarrymoor" in ids("", STORY + "Related stories\n\n" + rest)
 
 
-def test_texts_without_full_stops_have_no_tail() -> None:
-    assert asides("Jane met all the people\nThen she went to the sea\nZelda came along as well", english) == ()
+def test_a_text_without_full_stops_is_not_taken_for_a_list_of_links() -> None:
+    assert find_asides("Jane met all the people\nThen she went to the sea\nZelda came along as well", english) == ()
 
 
-def test_a_page_of_capitals_and_blanks_is_answered() -> None:
-    assert asides("By " + "Al " * 60_000, english) == ()
-    assert asides("Photo by" + " " * 100_000 + "x", english) == ()
+def test_a_page_of_capitals_and_spaces_is_handled() -> None:
+    assert find_asides("By " + "Al " * 60_000, english) == ()
+    assert find_asides("Photo by" + " " * 100_000 + "x", english) == ()

@@ -10,10 +10,10 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger, cache, cache_files, load
 from aggregator.people.gazetteer import loading
-from aggregator.people.gazetteer.changes.operations import Add, Call, Reject, Retire
+from aggregator.people.gazetteer.changes.operations import Add, AddAlias, Reject, Retire
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.people.matching.spellings import spellings
-from aggregator.people.tagger import known, tagger
+from aggregator.people.matching.spellings import get_spellings
+from aggregator.people.tagger import current_gazetteer, tagger
 
 OWN = """
 [[person]]
@@ -57,10 +57,10 @@ def own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     monkeypatch.setattr(cache_files.project, "home", lambda: tmp_path)
     path = tmp_path / "people.toml"
     path.write_text(OWN, "utf-8")
-    loading.shipped.cache_clear()
+    loading.load_shipped.cache_clear()
     cache.shipped.cache_clear()
     yield path
-    loading.shipped.cache_clear()
+    loading.load_shipped.cache_clear()
     cache.shipped.cache_clear()
 
 
@@ -69,16 +69,16 @@ def cached(own: Path) -> list[Path]:
 
 
 def test_the_cached_gazetteer_equals_the_original(own: Path) -> None:
-    made, copied = load(own), load(own)
-    assert made is not copied
-    assert dict(copied.entries) == dict(made.entries)
-    assert [entry.source for entry in copied.entries.values()] == [entry.source for entry in made.entries.values()]
-    assert (copied.couples, copied.groups, copied.phrases) == (made.couples, made.groups, made.phrases)
-    assert spellings(copied) == spellings(made)
-    assert copied.link("otto-vanewood", "mara-quillon") == made.link("otto-vanewood", "mara-quillon")
-    assert copied.find("fire; ice") == made.find("fire; ice") != ()
-    assert Tagger(copied).tag(*STORY) == Tagger(made).tag(*STORY)
-    assert pickle.loads(pickle.dumps(Tagger(load(own)))).tag(*STORY) == Tagger(made).tag(*STORY)
+    built, from_cache = load(own), load(own)
+    assert built is not from_cache
+    assert dict(from_cache.entries) == dict(built.entries)
+    assert [entry.source for entry in from_cache.entries.values()] == [entry.source for entry in built.entries.values()]
+    assert (from_cache.couples, from_cache.groups, from_cache.phrases) == (built.couples, built.groups, built.phrases)
+    assert get_spellings(from_cache) == get_spellings(built)
+    assert from_cache.link("otto-vanewood", "mara-quillon") == built.link("otto-vanewood", "mara-quillon")
+    assert from_cache.find("fire; ice") == built.find("fire; ice") != ()
+    assert Tagger(from_cache).tag(*STORY) == Tagger(built).tag(*STORY)
+    assert pickle.loads(pickle.dumps(Tagger(load(own)))).tag(*STORY) == Tagger(built).tag(*STORY)
     assert "\ud800" not in load(own).entries
 
 
@@ -148,23 +148,23 @@ def test_tagging_leaves_the_garbage_collector_alone(own: Path, monkeypatch: pyte
 
 def test_shipped_people_have_a_cache_that_all_projects_share(own: Path, tmp_path: Path) -> None:
     own.write_text("# nobody yet", "utf-8")
-    made = load(own)
-    assert load() is made
+    built = load(own)
+    assert load() is built
     cache.shipped.cache_clear()
-    assert load() is not made
-    assert dict(load().entries) == dict(made.entries)
+    assert load() is not built
+    assert dict(load().entries) == dict(built.entries)
     assert [path.parent for path in cached(own)] == [tmp_path / "cache/celebrity-aggregator/gazetteer"]
 
 
 def test_people_whom_the_journal_changed_are_in_the_cache(own: Path) -> None:
     journal = Journal(own)
-    for change in (Call("al-fenn", "The Fenn"), Retire("mara-quillon"), Reject("Beacon Hill")):
+    for change in (AddAlias("al-fenn", "The Fenn"), Retire("mara-quillon"), Reject("Beacon Hill")):
         journal.write(change)
-    made, copied = load(own), load(own)
-    assert dict(copied.entries) == dict(made.entries)
-    assert copied.entries["al-fenn"].aliases[-1].source.startswith("journal 1")
-    assert dict(copied.retired) == dict(made.retired) != {}
-    assert copied.settled == made.settled
+    built, from_cache = load(own), load(own)
+    assert dict(from_cache.entries) == dict(built.entries)
+    assert from_cache.entries["al-fenn"].aliases[-1].source.startswith("journal 1")
+    assert dict(from_cache.retired) == dict(built.retired) != {}
+    assert from_cache.settled == built.settled
 
 
 def test_people_who_will_change_at_once_leave_no_cache(own: Path) -> None:
@@ -175,4 +175,4 @@ def test_people_who_will_change_at_once_leave_no_cache(own: Path) -> None:
 
 
 def test_a_check_of_the_people_and_the_tagger_read_them_once(own: Path) -> None:
-    assert known(own) is known(own) is tagger(own).gazetteer
+    assert current_gazetteer(own) is current_gazetteer(own) is tagger(own).gazetteer

@@ -1,26 +1,26 @@
-"""All who are shipped. What asks for everybody stands in this file: a process takes a second to make them, once."""
+"""The shipped gazetteer. Tests that need every entry are together here, because building them takes a second."""
 
 import tomllib
 from pathlib import Path
 
 from aggregator.people import Tagger
-from aggregator.people.gazetteer.check import faults
-from aggregator.people.gazetteer.loading import load, refused
-from aggregator.people.gazetteer.rows import outlines
+from aggregator.people.gazetteer.check import find_problems
+from aggregator.people.gazetteer.loading import find_conflicts, load
+from aggregator.people.gazetteer.rows import iter_outlines
 from tests.newsroom import PEOPLE
 from tests.people.conftest import TODAY
 
 
-def test_the_shipped_gazetteer_has_no_fault() -> None:
-    assert faults(load(), TODAY) == ()
+def test_the_shipped_gazetteer_has_no_errors() -> None:
+    assert find_problems(load(), TODAY) == ()
 
 
 def test_an_outline_of_every_shipped_row_is_that_of_its_entry() -> None:
     entries = load().entries
-    assert list(outlines(entries)) == list(outlines(dict(entries)))
+    assert list(iter_outlines(entries)) == list(iter_outlines(dict(entries)))
 
 
-def test_nobody_who_is_shipped_is_called_like_the_invented_people_of_the_tests(shipped: Tagger) -> None:
+def test_no_shipped_person_shares_a_name_with_the_invented_test_people(shipped: Tagger) -> None:
     invented = {name for person in tomllib.loads(PEOPLE)["person"] for name in (person["name"], *person["aliases"])}
     assert not {name for name in invented if shipped.gazetteer.find(name)}
 
@@ -45,11 +45,11 @@ def test_nicknames_and_former_names_find_the_person(shipped: Tagger) -> None:
         assert [person.name for person in shipped.gazetteer.find(name)] == [wanted]
 
 
-def test_the_shipped_files_which_are_not_checked_at_every_start_contradict_nothing() -> None:
-    assert refused(None) == ()
+def test_the_shipped_files_have_no_contradictions() -> None:
+    assert find_conflicts(None) == ()
 
 
-def test_own_people_are_held_against_the_shipped_ones(tmp_path: Path) -> None:
+def test_a_users_people_are_checked_against_the_shipped_ones(tmp_path: Path) -> None:
     shipped = next(iter(load().entries.values())).person
     own = tmp_path / "people.toml"
     own.write_text(f"[[person]]\nname = {shipped.name!r}\nid = 'somebody-else'\n", encoding="utf-8")

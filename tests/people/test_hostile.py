@@ -1,4 +1,4 @@
-"""Texts and lines that nobody would write in good faith: all are answered, within bounds."""
+"""Hostile texts and input lines are handled within size and time limits."""
 
 import json
 from typing import Any
@@ -8,12 +8,12 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from aggregator.people import Tagger
-from aggregator.people.tagger import MAX_TEXT
-from aggregator.people.wire import tag_lines
+from aggregator.people.jsonl import tag_lines
+from aggregator.people.tagger import MAX_TEXT_CHARS
 
 
 def strict(line: str) -> dict[str, Any]:
-    """A line read as the standard has it, without NaN and its like."""
+    """Parse a line as strict JSON, which has no NaN or Infinity."""
 
     def refused(constant: str) -> float:
         raise AssertionError(f"{constant} is no JSON")
@@ -22,11 +22,11 @@ def strict(line: str) -> dict[str, Any]:
     return read
 
 
-def test_a_title_of_a_hundred_megabytes_is_read_to_the_bound(tagger: Tagger) -> None:
+def test_a_title_of_a_hundred_megabytes_is_truncated(tagger: Tagger) -> None:
     song = "Zelda Quarrymoor sings: la" + " la" * 50 + ". "
     tagging = tagger.tag(song * 600_000, "")
-    assert len(tagging.mentions) >= MAX_TEXT // len(song)
-    assert max(mention.end for mention in tagging.mentions) <= MAX_TEXT
+    assert len(tagging.mentions) >= MAX_TEXT_CHARS // len(song)
+    assert max(mention.end for mention in tagging.mentions) <= MAX_TEXT_CHARS
     assert [person.id for person in tagging.people] == ["zelda-quarrymoor"]
 
 
@@ -57,13 +57,13 @@ def test_a_text_without_letters_names_nobody(tagger: Tagger, text: str) -> None:
         "Z\u0301\u0301\u0301elda Quarrymoor",
     ],
 )
-def test_a_name_between_marks_and_controls_is_found_at_its_place(tagger: Tagger, text: str) -> None:
+def test_a_name_between_punctuation_and_control_characters_has_correct_offsets(tagger: Tagger, text: str) -> None:
     (mention,) = tagger.tag("", f"{text} sings").mentions
     assert mention.person == "zelda-quarrymoor"
     assert f"{text} sings"[mention.start : mention.end] == mention.text
 
 
-# What stands beside a name decides what it is, so each kind of neighbour is tried at the end of a text, too.
+# The rules inspect the words next to a name, so each kind of neighbour is also tried at the end of a text.
 _PARTS = (
     "Zelda Quarrymoor",
     "Quarrymoor",
@@ -83,7 +83,7 @@ _ODD = st.sampled_from("\u00ad\u200b\u200d\u2060\ufeff\u0301👩🏽İß")
 
 @settings(max_examples=3 * settings.default.max_examples, deadline=None)
 @given(*[st.lists(st.one_of(st.sampled_from(_PARTS), _ODD, st.just(" "), st.characters()), max_size=8)] * 2)
-def test_any_characters_around_names_leave_every_mention_at_its_place(
+def test_offsets_are_correct_whatever_characters_surround_the_names(
     tagger: Tagger, head: list[str], rest: list[str]
 ) -> None:
     title, body = "".join(head), " ".join(rest)
@@ -105,20 +105,20 @@ def test_any_characters_around_names_leave_every_mention_at_its_place(
         "\ufeff",
     ],
 )
-def test_a_line_that_cannot_be_read_is_told_in_json(tagger: Tagger, line: str) -> None:
+def test_an_invalid_line_is_reported_as_json(tagger: Tagger, line: str) -> None:
     (answer,) = map(strict, tag_lines([line], tagger))
     assert answer["line"] == 1
     assert answer["error"]
 
 
 @pytest.mark.parametrize("mark", ["\\ud800", "\\u2028", "\\u0085", "\\u0000", "\\n", "\\u009b"])
-def test_an_answer_is_one_line_of_text_whatever_the_id(tagger: Tagger, mark: str) -> None:
+def test_the_output_is_one_line_whatever_the_id(tagger: Tagger, mark: str) -> None:
     (answer,) = tag_lines([f'{{"id": "a{mark}b", "title": "Zelda {mark}Quarrymoor sings{mark}"}}'], tagger)
     assert len(answer.splitlines()) == 1
     assert answer.encode()
     assert strict(answer)["id"].startswith("a")
 
 
-def test_an_error_repeats_no_more_than_a_little_of_its_line(tagger: Tagger) -> None:
+def test_an_error_quotes_little_of_its_line(tagger: Tagger) -> None:
     (answer,) = tag_lines(['{"id": 1, "title": {"' + "x" * 100_000 + '": 1}}'], tagger)
     assert len(answer) < 300

@@ -17,11 +17,11 @@ PEOPLE = (
 
 
 @pytest.fixture(scope="module")
-def known() -> Tagger:
+def invented_tagger() -> Tagger:
     return Tagger(Gazetteer.of(PEOPLE))
 
 
-def found(tagger: Tagger, title: str, body: str = "", language: str | None = None) -> list[str]:
+def tagged_names(tagger: Tagger, title: str, body: str = "", language: str | None = None) -> list[str]:
     return [person.name for person in tagger.tag(title, body, language).people]
 
 
@@ -46,11 +46,11 @@ def found(tagger: Tagger, title: str, body: str = "", language: str | None = Non
         ("en", ""),
     ],
 )
-def test_the_language_of_a_headline_is_told_by_its_small_words(language: str, headline: str) -> None:
+def test_a_headlines_language_is_detected_from_its_function_words(language: str, headline: str) -> None:
     assert guess_language(headline) == language
 
 
-def test_a_name_that_one_press_uses_tells_languages_with_the_same_words_apart() -> None:
+def test_a_language_specific_alias_breaks_a_tie_between_languages() -> None:
     headline = "Zelda se casa"
     assert {guess_language(headline, [language]) for language in ("es", "pt")} == {"es", "pt"}
     assert guess_language("Zelda was seen in the city", ["pt", "pt"]) == "en"
@@ -71,37 +71,39 @@ def test_every_language_has_the_topics_of_english() -> None:
         "Quarrymoor zeigt sich mit ihrem neuen Freund",
     ],
 )
-def test_a_surname_alone_is_enough_in_the_languages_that_the_gazetteer_gives(known: Tagger, headline: str) -> None:
-    assert found(known, headline) == ["Zelda Quarrymoor"]
+def test_a_surname_alone_is_enough_in_the_languages_that_the_gazetteer_gives(
+    invented_tagger: Tagger, headline: str
+) -> None:
+    assert tagged_names(invented_tagger, headline) == ["Zelda Quarrymoor"]
 
 
-def test_a_name_of_one_language_means_nobody_in_another(known: Tagger) -> None:
-    assert found(known, "Zelda zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
-    assert found(known, "Zelda reaparece con su novio en el estreno") == []
-    assert found(known, "Quarrymoor was seen with her new boyfriend") == []
+def test_a_name_of_one_language_means_nobody_in_another(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Zelda zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
+    assert tagged_names(invented_tagger, "Zelda reaparece con su novio en el estreno") == []
+    assert tagged_names(invented_tagger, "Quarrymoor was seen with her new boyfriend") == []
 
 
-def test_a_surname_is_not_the_persons_if_the_story_gives_it_to_somebody_else(known: Tagger) -> None:
+def test_a_surname_is_not_the_persons_if_the_story_gives_it_to_somebody_else(invented_tagger: Tagger) -> None:
     body = "La fiscal Berta Quarrymoor pidió la pena. Quarrymoor habló de los hechos con los periodistas."
-    assert found(known, "Juicio en la ciudad", body, "es") == []
+    assert tagged_names(invented_tagger, "Juicio en la ciudad", body, "es") == []
 
 
-def test_a_familys_or_another_persons_comparison_is_not_the_person(known: Tagger) -> None:
-    assert found(known, "La casa de la familia Quarrymoor sale a la venta") == []
-    assert found(known, "Llega el Quarrymoor de los Andes para ganar la copa") == []
+def test_a_family_or_a_comparison_is_not_the_person(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "La casa de la familia Quarrymoor sale a la venta") == []
+    assert tagged_names(invented_tagger, "Llega el Quarrymoor de los Andes para ganar la copa") == []
 
 
-def test_a_first_name_that_many_bear_needs_a_word_of_the_persons_trade(known: Tagger) -> None:
-    assert found(known, "Alba presenta su nueva canción en un concierto") == ["Alba Ventrosa"]
-    assert found(known, "Alba cuenta cómo perdió a su perro en el parque") == []
+def test_a_common_first_name_needs_a_word_of_the_persons_occupation(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Alba presenta su nueva canción en un concierto") == ["Alba Ventrosa"]
+    assert tagged_names(invented_tagger, "Alba cuenta cómo perdió a su perro en el parque") == []
 
 
-def test_a_relative_in_a_headline_may_lack_the_surname(known: Tagger) -> None:
-    assert found(known, "Zelda Quarrymoor et sa soeur Ibbie réunies pour une fête") == [
+def test_a_relative_in_a_headline_may_lack_the_surname(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Zelda Quarrymoor et sa soeur Ibbie réunies pour une fête") == [
         "Zelda Quarrymoor",
         "Ibbie Quarrymoor",
     ]
-    assert found(known, "Zelda Quarrymoor et Ibbie réunies pour une fête") == ["Zelda Quarrymoor"]
+    assert tagged_names(invented_tagger, "Zelda Quarrymoor et Ibbie réunies pour une fête") == ["Zelda Quarrymoor"]
 
 
 @pytest.mark.parametrize(
@@ -113,8 +115,8 @@ def test_a_relative_in_a_headline_may_lack_the_surname(known: Tagger) -> None:
         "Marina di Ravenna, folla in spiaggia per la festa",
     ],
 )
-def test_words_and_places_with_capitals_are_no_names(known: Tagger, headline: str) -> None:
-    tagging = known.tag(headline, "")
+def test_words_and_places_with_capitals_are_no_names(invented_tagger: Tagger, headline: str) -> None:
+    tagging = invented_tagger.tag(headline, "")
     assert (tagging.people, tagging.names) == ((), ())
 
 
@@ -126,22 +128,24 @@ def test_words_and_places_with_capitals_are_no_names(known: Tagger, headline: st
         "Il premio Zelda Quarrymoor va a una giovane cantante",
     ],
 )
-def test_a_prize_or_a_street_is_not_the_person_whose_name_it_has(known: Tagger, headline: str) -> None:
-    assert found(known, headline) == []
+def test_a_prize_or_a_street_is_not_the_person_whose_name_it_has(invented_tagger: Tagger, headline: str) -> None:
+    assert tagged_names(invented_tagger, headline) == []
 
 
-def test_a_name_of_ordinary_words_is_told_by_its_capitals_at_the_beginning_of_a_headline() -> None:
+def test_capitals_identify_a_name_of_ordinary_words_at_the_start_of_a_headline() -> None:
     tagger = Tagger(Gazetteer.of([entry("Mar Noche", needs=frozenset({"es"}))]))
-    assert found(tagger, "Mar Noche desvela su romance con el torero") == ["Mar Noche"]
-    assert found(tagger, "Mar noche y día en la playa de la ciudad") == []
+    assert tagged_names(tagger, "Mar Noche desvela su romance con el torero") == ["Mar Noche"]
+    assert tagged_names(tagger, "Mar noche y día en la playa de la ciudad") == []
 
 
-def test_a_german_genitive_is_not_a_part_of_the_name(known: Tagger) -> None:
-    assert found(known, "Quarrymoors Tochter zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
+def test_a_german_genitive_is_not_a_part_of_the_name(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Quarrymoors Tochter zeigt sich mit ihrem neuen Freund") == [
+        "Zelda Quarrymoor"
+    ]
 
 
-def test_a_german_compound_is_not_the_name_at_its_end(known: Tagger) -> None:
-    assert found(known, "Die neue Schlager-Quarrymoor zeigt sich mit ihrem Freund") == []
+def test_a_german_compound_is_not_the_name_at_its_end(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Die neue Schlager-Quarrymoor zeigt sich mit ihrem Freund") == []
 
 
 @pytest.mark.parametrize(
@@ -166,54 +170,54 @@ def test_a_family_is_named_by_its_article_as_each_language_writes_it(language: s
     }
 
 
-def test_a_show_that_is_called_after_a_brother_has_no_relatives(known: Tagger) -> None:
-    assert found(known, "Gran Hermano, Quarrymoor gana la prueba de la semana") == ["Zelda Quarrymoor"]
-    assert found(known, "Habla el hermano, Quarrymoor, de la casa") == []
+def test_a_kinship_word_in_a_show_title_does_not_mark_a_relative(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "Gran Hermano, Quarrymoor gana la prueba de la semana") == ["Zelda Quarrymoor"]
+    assert tagged_names(invented_tagger, "Habla el hermano, Quarrymoor, de la casa") == []
 
 
-def test_a_title_may_be_written_small(known: Tagger) -> None:
-    assert found(known, "La princesa Olvia visita un colegio con su hija") == ["Princess Olvia"]
+def test_a_title_may_be_lower_case(invented_tagger: Tagger) -> None:
+    assert tagged_names(invented_tagger, "La princesa Olvia visita un colegio con su hija") == ["Princess Olvia"]
 
 
-def test_a_long_story_names_in_full_whom_it_is_on() -> None:
+def test_a_long_story_must_give_the_full_name() -> None:
     tagger = Tagger(Gazetteer.of([entry("Zelda Quarrymoor", Alias("Quarrymoor", frozenset({"de"})))]))
-    told = "Der Sänger und seine Freundin waren mit dem Quarrymoor auf der Bühne und haben sich gefreut. "
+    opening = "Der Sänger und seine Freundin waren mit dem Quarrymoor auf der Bühne und haben sich gefreut. "
     rest = " ".join(f"Am {number}. Tag kam w{number} mit dem Hund x{number} in die Stadt." for number in range(40))
-    assert found(tagger, "Ein Abend in der Stadt", told, "de") == ["Zelda Quarrymoor"]
-    assert found(tagger, "Ein Abend in der Stadt", told + rest, "de") == []
-    assert found(tagger, "Ein Abend in der Stadt", told + "Zelda Quarrymoor sang. " + rest, "de") == [
+    assert tagged_names(tagger, "Ein Abend in der Stadt", opening, "de") == ["Zelda Quarrymoor"]
+    assert tagged_names(tagger, "Ein Abend in der Stadt", opening + rest, "de") == []
+    assert tagged_names(tagger, "Ein Abend in der Stadt", opening + "Zelda Quarrymoor sang. " + rest, "de") == [
         "Zelda Quarrymoor"
     ]
 
 
-def test_a_small_word_is_no_name_at_the_beginning_of_a_sentence() -> None:
+def test_a_function_word_at_the_start_of_a_sentence_is_not_a_name() -> None:
     tagger = Tagger(Gazetteer.of([entry("Solange", occupations=("singer",))]))
-    assert found(tagger, "Solange die Sonne scheint, bleibt der Zoo in der Stadt offen") == []
-    assert found(tagger, "Solange sings in the city") == ["Solange"]
+    assert tagged_names(tagger, "Solange die Sonne scheint, bleibt der Zoo in der Stadt offen") == []
+    assert tagged_names(tagger, "Solange sings in the city") == ["Solange"]
 
 
-def test_a_title_of_nobility_may_be_written_small() -> None:
+def test_a_title_of_nobility_may_be_lower_case() -> None:
     tagger = Tagger(Gazetteer.of([entry("Zelda Quarrymoor", "marquesa de Olvia")]))
-    assert found(tagger, "La marquesa de Olvia celebra su cumpleaños en el palacio") == ["Zelda Quarrymoor"]
+    assert tagged_names(tagger, "La marquesa de Olvia celebra su cumpleaños en el palacio") == ["Zelda Quarrymoor"]
 
 
-def test_the_press_of_a_country_means_its_own_celebrity_by_a_surname_that_others_bear() -> None:
+def test_a_shared_surname_refers_to_the_celebrity_of_the_storys_language() -> None:
     own, other = (
         entry("Berta Quarrymoor", Alias("Quarrymoor", frozenset({"de"}))),
         entry("Orlo Quarrymoor", "Quarrymoor"),
     )
     tagger = Tagger(Gazetteer.of([own, other]))
-    assert found(tagger, "Quarrymoor zeigt sich mit ihrem neuen Freund") == ["Berta Quarrymoor"]
-    assert found(tagger, "Quarrymoor was seen with a new boyfriend") == ["Orlo Quarrymoor"]
+    assert tagged_names(tagger, "Quarrymoor zeigt sich mit ihrem neuen Freund") == ["Berta Quarrymoor"]
+    assert tagged_names(tagger, "Quarrymoor was seen with a new boyfriend") == ["Orlo Quarrymoor"]
 
 
-def test_an_unknown_person_is_found_by_a_trade_or_a_relative_in_the_language_of_the_story(known: Tagger) -> None:
+def test_an_occupation_or_kinship_word_in_the_storys_language_marks_an_unknown_person(invented_tagger: Tagger) -> None:
     for headline, name in (
         ("Muere el actor Rodolfo Quinterrosa a los 80 años", "Rodolfo Quinterrosa"),
         ("È morto l'attore Gualtiero Bressomano, aveva 80 anni", "Gualtiero Bressomano"),
         ("Schauspieler Tobias Langenhofer ist mit 60 Jahren gestorben", "Tobias Langenhofer"),
     ):
-        assert [one.name for one in known.tag(headline, "").names] == [name]
+        assert [unknown.name for unknown in invented_tagger.tag(headline, "").names] == [name]
 
 
 @pytest.mark.parametrize(
@@ -240,12 +244,14 @@ def test_the_countries_own_celebrities_are_known(shipped: Tagger, headline: str,
         ("Das Oliver Langenhofer Institut sucht Personal", []),
     ],
 )
-def test_an_unknown_person_is_told_from_a_place_in_a_headline(headline: str, names: list[str]) -> None:
+def test_an_unknown_person_is_distinguished_from_a_place_in_a_headline(headline: str, names: list[str]) -> None:
     tagger = Tagger(Gazetteer.of([*PEOPLE, entry("Berta Becker")]))
-    assert [one.name for one in tagger.tag(headline, "").names] == names
+    assert [unknown.name for unknown in tagger.tag(headline, "").names] == names
 
 
-def test_a_full_name_behind_another_first_name_is_somebody_elses() -> None:
+def test_a_full_name_after_another_first_name_is_someone_elses() -> None:
     tagger = Tagger(Gazetteer.of([entry("Luis Marble", needs=frozenset({"film", "es"}))]))
-    assert found(tagger, "Habla el pescador", "El barco de Luis Marble volvió a la ciudad.", "es") == ["Luis Marble"]
-    assert found(tagger, "Habla el pescador", "El barco de José Luis Marble volvió a la ciudad.", "es") == []
+    assert tagged_names(tagger, "Habla el pescador", "El barco de Luis Marble volvió a la ciudad.", "es") == [
+        "Luis Marble"
+    ]
+    assert tagged_names(tagger, "Habla el pescador", "El barco de José Luis Marble volvió a la ciudad.", "es") == []

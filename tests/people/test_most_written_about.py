@@ -1,4 +1,4 @@
-"""Who is written about most, by every spelling that headlines use, and others who are called nearly so."""
+"""The most covered celebrities under every spelling that headlines use, and other people with similar names."""
 
 from pathlib import Path
 
@@ -11,14 +11,16 @@ HEADLINES = {
     "music": "{} on stage: the concert and the album in pictures",
     "film": "{} in pictures: the films, the premiere, the red carpet",
 }
-"""By what stands before a spelling; "!" marks one that is still missed."""
+"""Keyed by the prefix of a spelling; "!" marks one that is still missed."""
 
 
 def lines(name: str) -> list[str]:
     return [line for line in (HERE / name).read_text("utf-8").splitlines() if not line.startswith("#")]
 
 
-PEOPLE = [(slug, spellings) for slug, *spellings in (line.split("; ") for line in lines("most_written_about.txt"))]
+PEOPLE = [
+    (person_id, spellings) for person_id, *spellings in (line.split("; ") for line in lines("most_written_about.txt"))
+]
 
 
 def headline(spelling: str) -> str:
@@ -29,19 +31,25 @@ def headline(spelling: str) -> str:
     return HEADLINES[topic].format(name) if colon and topic in HEADLINES else HEADLINES[""].format(spelling)
 
 
-def test_a_headline_names_exactly_the_person_who_is_spelt_so(shipped: Tagger) -> None:
-    spelt = [(slug, one) for slug, spellings in PEOPLE for one in spellings]
-    missed = [(slug, one) for slug, one in spelt if [p.id for p in shipped.tag(headline(one), "").people] != [slug]]
-    assert missed == [(slug, one) for slug, one in spelt if one.startswith("!")]
+def test_each_spelling_tags_exactly_its_person(shipped: Tagger) -> None:
+    cases = [(person_id, spelling) for person_id, spellings in PEOPLE for spelling in spellings]
+    missed = [
+        (person_id, spelling)
+        for person_id, spelling in cases
+        if [p.id for p in shipped.tag(headline(spelling), "").people] != [person_id]
+    ]
+    assert missed == [(person_id, spelling) for person_id, spelling in cases if spelling.startswith("!")]
 
 
-def test_look_alikes_are_taken_for_none_of_them(shipped: Tagger) -> None:
-    famous = {slug for slug, _ in PEOPLE}
+def test_look_alikes_are_not_tagged(shipped: Tagger) -> None:
+    famous = {person_id for person_id, _ in PEOPLE}
     written = lines("look_alikes.txt")
-    wrong = [one for one in written if famous & {p.id for p in shipped.tag(one.removeprefix("! "), "").people}]
-    assert wrong == [one for one in written if one.startswith("! ")]
+    wrong = [
+        spelling for spelling in written if famous & {p.id for p in shipped.tag(spelling.removeprefix("! "), "").people}
+    ]
+    assert wrong == [spelling for spelling in written if spelling.startswith("! ")]
 
 
-def test_there_are_three_hundred_of_either() -> None:
+def test_both_lists_have_three_hundred_entries() -> None:
     assert len(PEOPLE) >= 300
-    assert sum(not one.startswith("! ") for one in lines("look_alikes.txt")) >= 300
+    assert sum(not spelling.startswith("! ") for spelling in lines("look_alikes.txt")) >= 300

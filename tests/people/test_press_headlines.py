@@ -1,4 +1,4 @@
-"""Headlines of the press of five languages, with the celebrities of their countries. Nothing says the language."""
+"""Headlines of the press of five languages, with the celebrities of their countries. The language is not given."""
 
 from pathlib import Path
 
@@ -16,14 +16,14 @@ LANGUAGES = sorted({language for language, _, _ in HEADLINES})
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_nearly_everybody_is_found_and_hardly_anybody_else(shipped: Tagger, language: str) -> None:
+def test_precision_and_recall_are_high(shipped: Tagger, language: str) -> None:
     wanted = [(headline, people) for written, headline, people in HEADLINES if written == language]
-    found = [frozenset(person.id for person in shipped.tag(headline, "").people) for headline, _ in wanted]
-    right = sum(len(people & got) for (_, people), got in zip(wanted, found, strict=True))
-    assert right >= 0.92 * sum(len(people) for _, people in wanted)
-    assert right >= 0.96 * sum(map(len, found))
+    tagged_ids = [frozenset(person.id for person in shipped.tag(headline, "").people) for headline, _ in wanted]
+    correct = sum(len(people & got) for (_, people), got in zip(wanted, tagged_ids, strict=True))
+    assert correct >= 0.92 * sum(len(people) for _, people in wanted)
+    assert correct >= 0.96 * sum(map(len, tagged_ids))
 
 
-def test_the_language_of_nineteen_headlines_in_twenty_is_told() -> None:
-    told = [guess_language(headline) == language for language, headline, _ in HEADLINES]
-    assert sum(told) >= 0.95 * len(told)
+def test_the_language_of_nineteen_headlines_in_twenty_is_detected() -> None:
+    is_detected = [guess_language(headline) == language for language, headline, _ in HEADLINES]
+    assert sum(is_detected) >= 0.95 * len(is_detected)

@@ -16,7 +16,7 @@ IDA = "Ida Umber"
 NAMED = (UnlinkedName(IDA, "about", 0.5),)
 
 
-def told(key: str, *names: str, role: Role = "about", **fields: Any) -> Story:
+def story_naming(key: str, *names: str, role: Role = "about", **fields: Any) -> Story:
     """A story that names these unknown people."""
     sentences = " ".join(f"{name} sang of {key} today." for name in names)
     body = f"It rains. {sentences} It rains."
@@ -39,59 +39,64 @@ def test_a_name_of_three_stories_and_two_outlets_is_proposed(index: Index, inven
     zelda = person("zelda-quarrymoor")
     fill(
         index,
-        told("a", IDA, at=1, people=(zelda,)),
-        told("b", IDA, at=2, people=(zelda, person("ib"))),
-        told("c", "IDA UMBER", at=3, site="gab", role="mention"),
+        story_naming("a", IDA, at=1, people=(zelda,)),
+        story_naming("b", IDA, at=2, people=(zelda, person("ib"))),
+        story_naming("c", "IDA UMBER", at=3, site="gab", role="mention"),
     )
-    (found,) = Proposals(index, invented)
-    assert (found.name, found.stories, found.about, found.outlets) == (IDA, 3, 2, ("tattle", "gab"))
-    assert (found.first, found.last, found.people, found.guess) == (day(1), day(3), ("zelda-quarrymoor", "ib"), None)
-    assert found.contexts == (
+    (candidate,) = Proposals(index, invented)
+    assert (candidate.name, candidate.stories, candidate.about, candidate.outlets) == (IDA, 3, 2, ("tattle", "gab"))
+    assert (candidate.first, candidate.last, candidate.people, candidate.guess) == (
+        day(1),
+        day(3),
+        ("zelda-quarrymoor", "ib"),
+        None,
+    )
+    assert candidate.contexts == (
         Context("IDA UMBER sang of c today.", "gab", "https://news.example/c"),
         Context("Ida Umber sang of b today.", "tattle", "https://news.example/b"),
         Context("Ida Umber sang of a today.", "tattle", "https://news.example/a"),
     )
 
 
-def test_copies_and_one_outlet_alone_propose_nobody(index: Index, invented: Gazetteer) -> None:
+def test_duplicates_and_a_single_outlet_propose_nobody(index: Index, invented: Gazetteer) -> None:
     fill(
         index,
-        *(told(key, IDA, "Ole Fenn") for key in ("a", "b")),
-        told("a", IDA, "Ole Fenn", keys=(1, 2)),
-        replace(told("a", IDA, "Ole Fenn", at=2, site="gab", keys=(1, 2)), id="copy"),
-        told("c", "Ole Fenn"),
+        *(story_naming(key, IDA, "Ole Fenn") for key in ("a", "b")),
+        story_naming("a", IDA, "Ole Fenn", keys=(1, 2)),
+        replace(story_naming("a", IDA, "Ole Fenn", at=2, site="gab", keys=(1, 2)), id="copy"),
+        story_naming("c", "Ole Fenn"),
     )
     assert [proposal.name for proposal in Proposals(index, invented)] == []
 
 
 def test_somebody_known_by_now_is_not_proposed(index: Index, invented: Gazetteer) -> None:
-    fill(index, *(told(key, "Jane Oddlestone", IDA, site=key) for key in ("a", "b", "c")))
+    fill(index, *(story_naming(key, "Jane Oddlestone", IDA, site=key) for key in ("a", "b", "c")))
     assert [proposal.name for proposal in Proposals(index, invented)] == [IDA]
 
 
-def test_most_stories_come_first_and_a_likely_person_is_told(index: Index, invented: Gazetteer) -> None:
+def test_proposals_are_ordered_by_story_count_and_suggest_a_likely_person(index: Index, invented: Gazetteer) -> None:
     fill(
         index,
-        *(told(key, IDA, "Zelda Quarymoor", site=key) for key in ("a", "b", "c")),
-        told("d", "Zelda Quarymoor"),
+        *(story_naming(key, IDA, "Zelda Quarymoor", site=key) for key in ("a", "b", "c")),
+        story_naming("d", "Zelda Quarymoor"),
     )
     first, second = Proposals(index, invented)
     assert (first.name, first.guess) == ("Zelda Quarymoor", Guess("zelda-quarrymoor", "like 'zelda quarrymoor'"))
     assert (second.name, second.guess) == (IDA, None)
 
 
-def test_a_name_that_no_story_says_to_be_a_persons_is_not_proposed(index: Index, invented: Gazetteer) -> None:
+def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, invented: Gazetteer) -> None:
     names = (UnlinkedName("Ida Umber", "about", 0.5), UnlinkedName("Marla Moor", "about", 0.5))
     body = "Singer Ida Umber saw Marla Moor in the cinema. Marla Moor is two hours long."
     fill(index, *(story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
-    (found,) = Proposals(index, invented)
-    assert (found.name, found.worth) == (IDA, 3.0)
+    (candidate,) = Proposals(index, invented)
+    assert (candidate.name, candidate.worth) == (IDA, 3.0)
 
 
-def test_who_is_introduced_comes_before_whom_more_stories_mention(index: Index, invented: Gazetteer) -> None:
+def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(index: Index, invented: Gazetteer) -> None:
     fill(
         index,
-        *(told(key, "Ole Fenn", site=key, role="mention") for key in ("a", "b", "c", "d")),
+        *(story_naming(key, "Ole Fenn", site=key, role="mention") for key in ("a", "b", "c", "d")),
         *(
             story(key, f"The {key}", f"{key} fell. Actress Ida Umber, 34, saw it.", names=NAMED, site=key)
             for key in "xyz"
@@ -102,9 +107,9 @@ def test_who_is_introduced_comes_before_whom_more_stories_mention(index: Index, 
     assert first.contexts[0].text == "Actress Ida Umber, 34, saw it."
 
 
-def test_one_name_is_told_however_few_stories_have_it(index: Index, invented: Gazetteer) -> None:
-    fill(index, told("a", IDA, "Ole Fenn", at=None))
-    found = Proposals(index, invented).of("ida  umber")
-    assert found
-    assert (found.name, found.stories, found.first, found.last) == (IDA, 1, None, None)
+def test_a_single_name_can_be_looked_up_however_few_stories_have_it(index: Index, invented: Gazetteer) -> None:
+    fill(index, story_naming("a", IDA, "Ole Fenn", at=None))
+    candidate = Proposals(index, invented).of("ida  umber")
+    assert candidate
+    assert (candidate.name, candidate.stories, candidate.first, candidate.last) == (IDA, 1, None, None)
     assert Proposals(index, invented).of("Nobody Here") is None

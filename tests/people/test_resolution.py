@@ -33,7 +33,7 @@ Ids = Callable[..., set[str]]
         ("Quarrymoor Is Back", "", {"zelda-quarrymoor"}),
     ],
 )
-def test_who_is_named_is_found(ids: Ids, title: str, body: str, wanted: set[str]) -> None:
+def test_named_people_are_found(ids: Ids, title: str, body: str, wanted: set[str]) -> None:
     assert ids(title, body) == wanted
 
 
@@ -70,26 +70,26 @@ def test_the_first_name_of_a_stranger_is_rejected(tagger: Tagger) -> None:
     assert [rejected.text for rejected in tagging.rejected] == ["Zelda"]
 
 
-def test_a_surname_that_is_enough_for_somebody_is_another_ones_behind_an_unknown_first_name() -> None:
+def test_a_surname_alias_after_an_unknown_first_name_is_someone_elses() -> None:
     tagger = Tagger(Gazetteer.of([entry("Orlo Vantongeren", "Vantongeren")]))
     assert len(tagger.tag("", "They saw films by Vantongeren there.").people) == 1
     assert not tagger.tag("", "They saw films by Grumboldo Vantongeren there.").people
 
 
-def test_a_surname_tied_to_an_unknown_one_is_somebody_elses(tagger: Tagger) -> None:
+def test_a_surname_hyphenated_to_an_unknown_one_is_someone_elses(tagger: Tagger) -> None:
     body = "Ida Quarrymoor-Sambelu spoke. Her aunt is Zelda Quarrymoor. Quarrymoor-Sambelu left."
     assert [mention.text for mention in tagger.tag("", body).mentions] == ["Zelda Quarrymoor"]
     body = "Zelda Quarrymoor met Jane Oddlestone. The Quarrymoor-Oddlestone talks went well."
     assert [mention.text for mention in tagger.tag("", body).mentions][2:] == ["Quarrymoor"]
 
 
-def test_the_first_name_of_a_stranger_is_so_in_a_heading_too(ids: Ids) -> None:
-    said = "“It was a long day for all of us, and we are glad that it is over,” said the advocate Zeq Mbelu."
-    assert ids("", f"{said}\n\n— Advocate Zeq Mbelu\n\nThe court will sit again.") == set()
+def test_a_strangers_first_name_is_rejected_in_a_heading_too(ids: Ids) -> None:
+    quotation = "“It was a long day for all of us, and we are glad that it is over,” said the advocate Zeq Mbelu."
+    assert ids("", f"{quotation}\n\n— Advocate Zeq Mbelu\n\nThe court will sit again.") == set()
     assert ids("", "Zeq Wins Again\n\nThe crowd was glad, as everybody told the press.") == {"zelda-quarrymoor"}
 
 
-def test_a_first_name_behind_a_title_is_read_with_the_last_name_that_follows(shipped: Tagger) -> None:
+def test_a_first_name_after_a_title_is_read_with_the_following_surname(shipped: Tagger) -> None:
     def who(body: str) -> list[str]:
         return [person.name for person in shipped.tag("", body).people]
 
@@ -98,7 +98,7 @@ def test_a_first_name_behind_a_title_is_read_with_the_last_name_that_follows(shi
     assert who("They came with Princess Diana Frances in a car.") == ["Princess Diana"]
 
 
-def test_who_is_called_by_the_surname_alone_is_found_where_nobody_else_is_called_so(ids: Ids) -> None:
+def test_a_household_surname_counts_if_no_one_else_in_the_story_has_it(ids: Ids) -> None:
     assert ids("", "The crowd at the harbour cheered Falkenrath on Monday.") == {"ondine-falkenrath"}
     assert ids("", "The baker Ida Falkenrath came. The crowd cheered Falkenrath on Monday.") == set()
     assert ids("", "The crowd cheered at Falkenrath Bridge.") == set()
@@ -111,7 +111,7 @@ def test_a_common_first_name_of_a_relative_needs_a_word_of_kinship(ids: Ids) -> 
     assert ids("", "Jane Oddlestone and her brother Peter Marsh came.") == {"jane-oddlestone"}
 
 
-def test_a_first_name_that_two_relatives_bear_is_left_open(ids: Ids) -> None:
+def test_a_first_name_shared_by_two_relatives_is_not_tagged(ids: Ids) -> None:
     assert ids("", "Jed Oddlestone and his son Peter came.") == {"jed"}
 
 
@@ -127,7 +127,7 @@ def test_a_contraction_is_no_short_form() -> None:
     assert len(tagger.tag("", "Donald Quarrymoor waved. “Don’t go,” said Don.").mentions) == 2
 
 
-def test_a_short_form_in_small_letters_is_no_name(tagger: Tagger) -> None:
+def test_a_lower_case_short_form_is_not_a_name(tagger: Tagger) -> None:
     tagging = tagger.tag("", "Swift Lake came. It was a swift walk round the lake.")
     assert [mention.text for mention in tagging.mentions] == ["Swift Lake"]
 
@@ -157,7 +157,7 @@ def test_a_rare_name_in_a_headline_that_belongs_to_a_stranger_is_rejected(tagger
     assert tagging.rejected[0].why == "somebody else's name"
 
 
-def test_a_bare_surname_after_an_unknown_first_name_in_a_headline_is_left_open(tagger: Tagger) -> None:
+def test_a_surname_after_an_unknown_first_name_in_a_headline_is_not_tagged(tagger: Tagger) -> None:
     assert tagger.tag("Big day as Grumbold Quarrymoor wins the cup for his town", "").people == ()
 
 
@@ -182,7 +182,7 @@ def test_an_ordinary_word_counts_with_words_of_its_topic(ids: Ids) -> None:
     assert ids("", "The singer Marble released a new album.") == {"marble"}
 
 
-def test_an_ordinary_word_counts_beside_somebody_who_belongs_to_it(ids: Ids) -> None:
+def test_an_ordinary_word_counts_beside_a_linked_person(ids: Ids) -> None:
     assert ids("", "Orlo Vantongeren met Marble again.") == {"orlo-vantongeren", "marble"}
 
 
@@ -198,7 +198,7 @@ def test_people_of_one_name_are_told_apart_by_topic(ids: Ids) -> None:
     assert ids("", "Sam Twinner is in a film by a young director.") == {"sam-twinner-actor"}
 
 
-def test_the_family_name_means_those_of_it_who_are_in_the_story(tagger: Tagger) -> None:
+def test_a_family_name_refers_to_the_members_in_the_story(tagger: Tagger) -> None:
     tagging = tagger.tag("", "Zelda Quarrymoor and Ibbie Quarrymoor came. The Quarrymoors left.")
     family = {mention.person for mention in tagging.mentions if mention.text == "Quarrymoors"}
     assert family == {"zelda-quarrymoor", "ib"}
@@ -214,7 +214,7 @@ def test_a_shared_surname_in_the_title_means_who_is_named_most(tagger: Tagger) -
     assert tagging.mentions[0].person == "zelda-quarrymoor"
 
 
-def test_a_bare_surname_means_nobody_in_a_story_that_names_no_bearer(ids: Ids) -> None:
+def test_a_surname_alone_is_not_tagged_without_the_full_name(ids: Ids) -> None:
     assert ids("Quarrymoor wins", "It was a good day for the club.") == set()
 
 
@@ -223,7 +223,7 @@ def test_a_surname_may_be_joined_to_that_of_the_husband(ids: Ids) -> None:
     assert ids("", "Zelda Quarrymoor-Lindgarth sang.") == set()
 
 
-def test_who_is_no_relation_is_somebody_else(ids: Ids) -> None:
+def test_an_unrelated_person_is_someone_else(ids: Ids) -> None:
     assert ids("", "Jane Oddlestone, no relation to the actress, runs a bakery.") == set()
 
 

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from aggregator.config import Config
 from aggregator.people import Gazetteer, Tagger, load
-from aggregator.people import tagger as made
+from aggregator.people import tagger as get_tagger
 from pipelines.people import People
 from tests.index.stories import story
 from tests.people.conftest import CAST
@@ -18,7 +18,7 @@ from tests.people.conftest import CAST
 TAGGER = Tagger(Gazetteer.of(CAST))
 
 
-def test_a_tagger_survives_the_way_to_another_process(tagger: Tagger) -> None:
+def test_a_tagger_can_be_pickled(tagger: Tagger) -> None:
     other = pickle.loads(pickle.dumps(tagger))
     assert other.tag("Zelda Quarrymoor sings", "") == tagger.tag("Zelda Quarrymoor sings", "")
 
@@ -67,31 +67,31 @@ def test_an_empty_story_has_nobody(tagger: Tagger) -> None:
     assert (tagging.people, tagging.mentions, tagging.rejected) == ((), (), ())
 
 
-def test_a_page_of_names_and_blanks_is_answered(tagger: Tagger) -> None:
+def test_a_page_of_names_and_spaces_is_handled(tagger: Tagger) -> None:
     assert tagger.tag("", "Zelda Quarrymoor" + " " * 150_000 + "Zelda " * 2_000).people
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_people_are_made_ready_once_until_their_files_change(tmp_path: Path) -> None:
+def test_the_tagger_is_reused_until_its_files_change(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
-    assert made() is made(own)
+    assert get_tagger() is get_tagger(own)
     own.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
-    assert [person.name for person in made(own).tag("Zelda Quarrymoor sings", "").people] == ["Zelda Quarrymoor"]
-    assert not made().tag("Zelda Quarrymoor sings", "").people
-    before = made(own)
-    assert made(own) is before
+    assert [person.name for person in get_tagger(own).tag("Zelda Quarrymoor sings", "").people] == ["Zelda Quarrymoor"]
+    assert not get_tagger().tag("Zelda Quarrymoor sings", "").people
+    before = get_tagger(own)
+    assert get_tagger(own) is before
     with own.open("a") as file:
         file.write('\n[[person]]\nname = "Orlo Marble"\noccupations = ["singer"]\n')
-    assert [person.name for person in made(own).tag("Orlo Marble sings", "").people] == ["Orlo Marble"]
+    assert [person.name for person in get_tagger(own).tag("Orlo Marble sings", "").people] == ["Orlo Marble"]
 
 
-def test_no_reader_makes_a_table_that_all_could_share(tmp_path: Path) -> None:
+def test_no_worker_builds_a_table_that_could_be_shared(tmp_path: Path) -> None:
     config = Config.load().model_copy(update={"people_file": tmp_path / "people.toml"})
     people = load()
     people.derived.ties = None
     People.prepare(config)
     before = set(vars(people))
-    made(config.people_file).tag("#EltonJohn", "Elton John, Kim Kardashian and Jane Oddlestone, 34, sang.")
+    get_tagger(config.people_file).tag("#EltonJohn", "Elton John, Kim Kardashian and Jane Oddlestone, 34, sang.")
     assert isinstance(people.derived.ties, dict)
     assert set(vars(people)) == before
 
@@ -106,7 +106,7 @@ def test_tagging_loads_no_crawler_and_no_language_model() -> None:
     st.text(max_size=80),
     st.lists(st.sampled_from(["Zelda", "Quarrymoor", "and", ",", "Orlo", "’s", "-", "\n", "İ", "Marble"])),
 )
-def test_every_mention_is_the_text_at_its_place(title: str, parts: list[str]) -> None:
+def test_every_mention_matches_the_text_at_its_offsets(title: str, parts: list[str]) -> None:
     texts = {"title": title, "body": " ".join(parts)}
     tagging = TAGGER.tag(texts["title"], texts["body"])
     for mention in tagging.mentions:

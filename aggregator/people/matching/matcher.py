@@ -1,4 +1,4 @@
-"""Finds the aliases of the gazetteer in a text: whole words, longest first, none over another."""
+"""Finds the gazetteer's aliases in a text. Matches are whole words and never overlap."""
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -7,12 +7,12 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from aggregator.people.english import FUNCTION_WORDS
-from aggregator.people.matching.variants import lookup
+from aggregator.people.matching.variants import map_variants
 from aggregator.people.spelling.fold import Folded
 
 
-class Hit(NamedTuple):  # made in a third of the time of a frozen dataclass
-    """One alias at words[start:end) of a folded text; name is the alias as `fold.key` writes it."""
+class NameHit(NamedTuple):  # three times faster to create than a frozen dataclass
+    """A name at `words[start:end]` of a folded text. `name` is its lookup key (see `fold.key`)."""
 
     start: int
     end: int
@@ -20,99 +20,103 @@ class Hit(NamedTuple):  # made in a third of the time of a frozen dataclass
 
 
 class Matcher:
-    """All the names at once, in one pass over the words of a folded text.
+    """Searches for all names in one pass over the words of a folded text.
 
-    One word in three begins a name; what follows it is looked up. Two in three of those are "the", "and", "in": only
-    a few words may follow them. An automaton of 33,000 names reads a word in 0.4 µs less, of the 6 that tagging takes,
-    but takes 0.07 s to build, which is half of the time to the first tag.
+    It uses dictionary lookups, not an automaton. An automaton of 33,000 names saves 0.4 µs of the 6 µs that tagging
+    takes per word, but takes 0.07 s to build.
     """
 
     def __init__(
         self, names: Collection[str] = (), forms: Mapping[str, str] | None = None, *, has_possessives: bool = False
     ) -> None:
-        """names: any spellings; those that differ only by case, accents and punctuation are one.
+        """Names that differ only in case, accents or punctuation are treated as one.
 
-        forms: what `variants.lookup` makes of the names, if that is known. has_possessives: whether a name of several
-        words is also found with an "s" that lost its apostrophe ("Al Fenns dog"), as feeds print it.
+        forms: the result of `map_variants(names)`, if the caller already has it.
+        has_possessives: also match a multi-word name before a possessive "s" without an apostrophe ("Al Fenns dog").
         """
-        forms = lookup(names) if forms is None else forms
-        self._names = forms
+        forms = map_variants(names) if forms is None else forms
+        self._name_by_form = forms
         self._has_possessives = has_possessives
-        self._firsts: set[str] = set()
-        self._begun: dict[str, int] = {}  # the first two words of a longer form → the most spaces behind them
-        self._after: dict[str, set[str]] = {}  # a small word that is no name → what may follow it
+        self._first_words: set[str] = set()
+        # For the first two words of longer names: the largest number of spaces in the rest of such a name.
+        self._max_extra_spaces: dict[str, int] = {}
+        # Most words that can start a name are "the", "and" or "in". Checking the second word rules them out early.
+        self._allowed_second_words: dict[str, set[str]] = {}
         for form in forms:
-            first, _, others = form.partition(" ")
-            self._firsts.add(first)
-            if " " in others:
-                second = others[: others.index(" ")]
-                begin = f"{first} {second}"
-                self._begun[begin] = max(others.count(" "), self._begun.get(begin, 0))
-            elif others:
-                second = others
+            first, _, rest = form.partition(" ")
+            self._first_words.add(first)
+            if " " in rest:
+                second = rest[: rest.index(" ")]
+                prefix = f"{first} {second}"
+                self._max_extra_spaces[prefix] = max(rest.count(" "), self._max_extra_spaces.get(prefix, 0))
+            elif rest:
+                second = rest
             if first in FUNCTION_WORDS and first not in forms:
-                self._after.setdefault(first, set()).add(second)
+                self._allowed_second_words.setdefault(first, set()).add(second)
 
-    def hits(self, text: Folded, genitive: str = "") -> tuple[Hit, ...]:
-        """The names in *text*, in its order; of overlapping ones the longest, then the first.
+    def hits(self, text: Folded, genitive: str = "") -> tuple[NameHit, ...]:
+        """Return the names in text order. Where names overlap, the longest wins, then the first.
 
-        genitive: a letter that names get at their end ("Jane Oddlestones"), and that does not belong to the hit.
+        genitive: a letter that the language appends to names ("Jane Oddlestones"). It is left out of the hit.
         """
-        found = self._spans(text)
+        hits = self._find_all(text)
         if genitive:
-            bare = replace(text, words=re.sub(rf"(?<=[^\W\d_]{{3}}){genitive}(?= )", " ", text.words))
-            found += [hit for hit in self._spans(bare) if text.words[hit.end] == genitive]
-        return free_of_overlap(found)
+            stripped = replace(text, words=re.sub(rf"(?<=[^\W\d_]{{3}}){genitive}(?= )", " ", text.words))
+            hits += [hit for hit in self._find_all(stripped) if text.words[hit.end] == genitive]
+        return remove_overlaps(hits)
 
-    def _spans(self, text: Folded) -> list[Hit]:
-        """All names in a text."""
-        spans: list[Hit] = []
-        firsts, names, begun, after = self._firsts, self._names, self._begun, self._after
-        words, parts = text.words, text.parts
-        letters = [*accumulate(map(len, parts))]  # up to the end of each part
-        begins = [
-            number
-            for number, word in enumerate(parts[:-1])
-            if word in firsts and (word not in after or parts[number + 1] in after[word])
+    def _find_all(self, text: Folded) -> list[NameHit]:
+        """Find all names, including overlapping ones."""
+        hits: list[NameHit] = []
+        first_words, second_words = self._first_words, self._allowed_second_words
+        name_by_form, max_extra_spaces = self._name_by_form, self._max_extra_spaces
+        tokens = text.parts
+        cumulative_lengths = [*accumulate(map(len, tokens))]
+        candidates = [
+            index
+            for index, word in enumerate(tokens[:-1])
+            if word in first_words and (word not in second_words or tokens[index + 1] in second_words[word])
         ]
-        for number in begins:
-            word, follower, end = parts[number], parts[number + 1], letters[number] + number
-            if word in names:
-                spans.append(Hit(end - len(word), end, names[word]))
-            written = f"{word} {follower}"
+        for index in candidates:
+            word, next_word = tokens[index], tokens[index + 1]
+            end = cumulative_lengths[index] + index  # one space precedes each token but the first
             start = end - len(word)
-            if written in names or written in begun:
-                spans.extend(self._longer(words, start, start + len(written), begun.get(written, 0)))
-            elif follower[-1:] == "s" and self._is_owner(written):
-                spans.append(Hit(start, start + len(written) - 1, names[written[:-1]]))
-        return spans
+            if word in name_by_form:
+                hits.append(NameHit(start, end, name_by_form[word]))
+            two_words = f"{word} {next_word}"
+            if two_words in name_by_form or two_words in max_extra_spaces:
+                extra_spaces = max_extra_spaces.get(two_words, 0)
+                hits.extend(self._find_multi_word(text.words, start, start + len(two_words), extra_spaces))
+            elif next_word[-1:] == "s" and self._is_possessive(two_words):
+                hits.append(NameHit(start, start + len(two_words) - 1, name_by_form[two_words[:-1]]))
+        return hits
 
-    def _longer(self, words: str, start: int, stop: int, more: int) -> Iterator[Hit]:
-        """The names of two words and more that begin at words[start]. stop: the end of the second, more: at most."""
-        for _ in range(more + 1):
-            written = words[start:stop]
-            if written in self._names:
-                yield Hit(start, stop, self._names[written])
-            elif written[-1:] == "s" and self._is_owner(written):
-                yield Hit(start, stop - 1, self._names[written[:-1]])
-            stop = words.find(" ", stop + 1)
-            if stop < 0:
+    def _find_multi_word(self, words: str, start: int, end: int, extra_spaces: int) -> Iterator[NameHit]:
+        """Find the names that begin with the two words at `words[start:end]`."""
+        for _ in range(extra_spaces + 1):
+            phrase = words[start:end]
+            if phrase in self._name_by_form:
+                yield NameHit(start, end, self._name_by_form[phrase])
+            elif phrase[-1:] == "s" and self._is_possessive(phrase):
+                yield NameHit(start, end - 1, self._name_by_form[phrase[:-1]])
+            end = words.find(" ", end + 1)
+            if end < 0:
                 return
 
-    def _is_owner(self, written: str) -> bool:
-        """Whether the words are a name with an "s" that lost its apostrophe. "The Moles" are not the Mole's."""
-        is_name = self._has_possessives and written[:-1] in self._names
-        return is_name and written.partition(" ")[0] not in FUNCTION_WORDS
+    def _is_possessive(self, phrase: str) -> bool:
+        """Whether a phrase that ends in "s" is a name plus that letter. "The Moles" is a plural, not "The Mole's"."""
+        is_name = self._has_possessives and phrase[:-1] in self._name_by_form
+        return is_name and phrase.partition(" ")[0] not in FUNCTION_WORDS
 
 
-def free_of_overlap(spans: Sequence[Hit]) -> tuple[Hit, ...]:
-    """Of overlapping hits the longest, of equally long ones the first."""
-    if len(spans) < 2:
-        return tuple(spans)
-    kept: list[Hit] = []
-    taken: set[int] = set()
-    for hit in sorted(spans, key=lambda hit: (hit.start - hit.end, hit.start)):
-        if hit.start not in taken and hit.end - 1 not in taken:
-            kept.append(hit)
-            taken.update(range(hit.start, hit.end))
-    return tuple(sorted(kept, key=lambda hit: hit.start))
+def remove_overlaps(hits: Sequence[NameHit]) -> tuple[NameHit, ...]:
+    """Keep the longest of overlapping hits, or the first if they are equally long. The result is in text order."""
+    if len(hits) < 2:
+        return tuple(hits)
+    selected: list[NameHit] = []
+    used_offsets: set[int] = set()
+    for hit in sorted(hits, key=lambda hit: (hit.start - hit.end, hit.start)):
+        if hit.start not in used_offsets and hit.end - 1 not in used_offsets:
+            selected.append(hit)
+            used_offsets.update(range(hit.start, hit.end))
+    return tuple(sorted(selected, key=lambda hit: hit.start))

@@ -1,4 +1,4 @@
-"""What every name of the gazetteer can mean."""
+"""Looks up the people that a name can refer to."""
 
 from collections.abc import Iterable, Set
 from dataclasses import dataclass
@@ -6,22 +6,27 @@ from dataclasses import dataclass
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Entry
-from aggregator.people.matching.pairs import WELL_KNOWN
-from aggregator.people.matching.spellings import COMMON_SURNAMES, HOUSEHOLD, is_rare, spellings
+from aggregator.people.matching.spellings import COMMON_SURNAMES, HOUSEHOLD_FAME, get_spellings, is_rare
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import LANGUAGES
 
-__all__ = ["HOUSEHOLD", "WELL_KNOWN", "Meaning", "Meanings"]
-LONGEST_ACRONYM = 4  # letters
-_OTHERS: dict[str | None, Set[str]] = {None: frozenset(), **{code: LANGUAGES.keys() - {code} for code in LANGUAGES}}
+MAX_ACRONYM_CHARS = 4
+_OTHER_LANGUAGES: dict[str | None, Set[str]] = {
+    None: frozenset(),
+    **{code: LANGUAGES.keys() - {code} for code in LANGUAGES},
+}
 
 
 @dataclass(frozen=True, slots=True)
 class Meaning:
-    """One thing that a name can mean: these people, if what it needs is there. No people: nobody ("Harry Potter").
+    """One possible meaning of a name.
 
-    is_common: many people who are in no gazetteer bear the name, too, so that something else must speak for these.
-    fame: of the best known of them. is_acronym: nothing but capitals spells it ("SZA").
+    people: person ids. Empty for a phrase that only looks like a name ("Harry Potter").
+    needs: the context that the meaning requires, as in `Alias.needs`. Any one item is enough.
+    rule, confidence: what a mention with this meaning records.
+    is_common: many people outside the gazetteer have this name too, so it needs supporting evidence.
+    fame: that of the best known of the people.
+    is_acronym: the name counts only in capitals ("SZA").
     """
 
     people: tuple[str, ...]
@@ -34,82 +39,108 @@ class Meaning:
 
 
 class Meanings:
-    """Folded name → what it can mean. Meanings are made when they are asked for: 1 in 1,000 is.
+    """Maps folded names to their meanings, which are built on demand because few names are ever looked up.
 
-    The attributes are those of `Spellings`.
+    The public attributes are the lookup tables that `Spellings` documents.
     """
 
     def __init__(self, gazetteer: Gazetteer) -> None:
         self._gazetteer = gazetteer
-        spelt = spellings(gazetteer)
-        self.forms, self.given, self.surnames, self.latest = spelt.forms, spelt.given, spelt.surnames, spelt.latest
-        self.household, self.called, self.known = spelt.household, spelt.called, spelt.known
-        self.pairs, self.families = spelt.pairs, spelt.families
-        self.single, self.several = spelt.single, spelt.several
-        self._others, self._famous, self._joined = spelt.others, spelt.famous, spelt.joined
-        self._written: dict[str, list[Meaning]] = {}
+        self._tables = tables = get_spellings(gazetteer)
+        self.forms = tables.forms
+        self.first_names = tables.first_names
+        self.surnames = tables.surnames
+        self.well_known_names = tables.well_known_names
+        self.household_surnames = tables.household_surnames
+        self.ids_by_first_name = tables.ids_by_first_name
+        self.pairs = tables.pairs
+        self.families = tables.families
+        self.latest_birth_year = tables.latest_birth_year
+        self.one_word_names = tables.one_word_names
+        self.multi_word_names = tables.multi_word_names
+
+        self._couples_and_phrases: dict[str, list[Meaning]] = {}
         for couple in gazetteer.couples:
             meaning = Meaning(couple.people, frozenset(), "couple", 0.95)
-            self._written.setdefault(key(couple.name), []).append(meaning)
-        nobody = Meaning((), frozenset(), "not a person", 1.0)
+            self._couples_and_phrases.setdefault(key(couple.name), []).append(meaning)
+        not_a_person = Meaning((), frozenset(), "not a person", 1.0)
         for phrase in gazetteer.phrases:
-            self._written.setdefault(key(phrase), []).append(nobody)
+            self._couples_and_phrases.setdefault(key(phrase), []).append(not_a_person)
 
     def of(self, name: str, language: str | None = None) -> tuple[Meaning, ...]:
-        """What the folded *name* can mean; given a language, in its stories: names of other languages mean nobody."""
-        others = _OTHERS[language]
-        made = (
-            _meaning(entry, alias) for entry, alias in self._aliases(name) if not alias.needs or alias.needs - others
+        """Return the meanings of a folded name. With a language, skip aliases that count only in other languages."""
+        other_languages = _OTHER_LANGUAGES[language]
+        alias_meanings = (
+            _build_meaning(entry, alias)
+            for entry, alias in self._find_aliases(name)
+            if not alias.needs or alias.needs - other_languages
         )
-        return (*made, *self._written.get(name, ()))
+        return (*alias_meanings, *self._couples_and_phrases.get(name, ()))
 
     def languages(self, name: str) -> frozenset[str]:
-        """The languages whose press uses the folded *name* by itself."""
-        return frozenset[str]().union(*(alias.needs for _, alias in self._aliases(name))) & LANGUAGES.keys()
+        """Return the languages in which the folded name is enough to identify someone."""
+        needs = frozenset[str]().union(*(alias.needs for _, alias in self._find_aliases(name)))
+        return needs & LANGUAGES.keys()
 
-    def _aliases(self, name: str) -> list[tuple[Entry, Alias]]:
-        """All who bear the folded *name*, with how they are written."""
-        own, known = name.replace(" ", "-"), self._gazetteer.entries
-        slugs = (own, *self._others.get(name, ())) if own in known else self._others.get(name, ())
-        return [(known[slug], alias) for slug in slugs for alias in known[slug].aliases if key(alias.text) == name]
+    def _find_aliases(self, name: str) -> list[tuple[Entry, Alias]]:
+        """Find the aliases that fold to this name, each with its entry."""
+        entries = self._gazetteer.entries
+        person_ids = self._tables.ids_by_alias.get(name, ())
+        name_as_id = name.replace(" ", "-")
+        if name_as_id in entries:
+            person_ids = (name_as_id, *person_ids)
+        return [
+            (entries[person_id], alias)
+            for person_id in person_ids
+            for alias in entries[person_id].aliases
+            if key(alias.text) == name
+        ]
 
-    def bearers(self, name: str) -> tuple[str, ...]:
-        """Ids of all whom any spelling of a name can mean, the best known first."""
-        found = {slug: meaning.fame for meaning in self.of(key(name)) for slug in meaning.people}
-        return tuple(sorted(found, key=lambda slug: -found[slug]))
+    def find_ids(self, name: str) -> tuple[str, ...]:
+        """Return the ids of everyone that a name can refer to, best known first. The name need not be folded."""
+        fame_by_id = {person_id: meaning.fame for meaning in self.of(key(name)) for person_id in meaning.people}
+        return tuple(sorted(fame_by_id, key=lambda person_id: -fame_by_id[person_id]))
 
-    def joined(self, word: str) -> str | None:
-        """Whom a name of several words, written as one, means; None unless one person bears it and needs nothing."""
-        spelt = self._aliases(self._joined.get(word, ""))
-        return spelt[0][0].person.id if len(spelt) == 1 and not spelt[0][1].needs else None
+    def find_by_unspaced_name(self, word: str) -> str | None:
+        """Return the id for a name written without spaces, as in a hashtag. None if it is unknown or ambiguous."""
+        matches = self._find_aliases(self._tables.unspaced_names.get(word, ""))
+        if len(matches) != 1:
+            return None
+        entry, alias = matches[0]
+        return None if alias.needs else entry.person.id
 
-    def famous(self, name: str) -> str | None:
-        """The one household name behind a bare surname, or the only well-known bearer of a rare first name."""
-        return self._famous.get(name)
+    def find_by_headline_name(self, name: str) -> str | None:
+        """Return the id that a surname or a rare first name identifies by itself in a headline, if there is one."""
+        return self._tables.headline_names.get(name)
 
     def is_rare(self, name: str) -> bool:
-        """Whether a first name is neither common nor an ordinary word."""
+        """Whether a first name is neither a common name nor an ordinary word."""
         return is_rare(name)
 
 
-def meanings(gazetteer: Gazetteer) -> Meanings:
-    """The meanings of a gazetteer, made once for each."""
+def get_meanings(gazetteer: Gazetteer) -> Meanings:
+    """Return the gazetteer's `Meanings`, building them on first use."""
     if gazetteer.derived.meanings is None:
         gazetteer.derived.meanings = Meanings(gazetteer)
     return gazetteer.derived.meanings
 
 
-def _meaning(entry: Entry, alias: Alias) -> Meaning:
-    rule, confidence = ("full name", 1.0) if alias is entry.aliases[0] else ("alias", 0.95)
+def _build_meaning(entry: Entry, alias: Alias) -> Meaning:
+    people = (entry.person.id,)
+    is_canonical = alias is entry.aliases[0]
+    rule, confidence = ("full name", 1.0) if is_canonical else ("alias", 0.95)
+    if alias.needs:
+        return Meaning(people, alias.needs, rule, confidence - 0.15, fame=entry.fame, is_acronym=alias.text.isupper())
+
     words = key(alias.text).split()
-    if alias.needs or entry.fame >= HOUSEHOLD or len(words) != 2:
-        sure = confidence - 0.15 * bool(alias.needs)
-        is_acronym = alias.text.isupper() and (len(alias.text) <= LONGEST_ACRONYM or bool(alias.needs))
-        return Meaning((entry.person.id,), alias.needs, rule, sure, fame=entry.fame, is_acronym=is_acronym)
-    is_common = words[0] in english.FIRST_NAMES and words[1] in COMMON_SURNAMES
-    needs = _fields(entry.person.occupations) if is_common else frozenset[str]()
-    return Meaning((entry.person.id,), needs, rule, confidence - 0.1 * is_common, is_common, entry.fame)
+    if entry.fame >= HOUSEHOLD_FAME or len(words) != 2:
+        is_acronym = alias.text.isupper() and len(alias.text) <= MAX_ACRONYM_CHARS
+        return Meaning(people, frozenset(), rule, confidence, fame=entry.fame, is_acronym=is_acronym)
+    if words[0] in english.FIRST_NAMES and words[1] in COMMON_SURNAMES:
+        topics = _occupation_topics(entry.person.occupations)
+        return Meaning(people, topics, rule, confidence - 0.1, is_common=True, fame=entry.fame)
+    return Meaning(people, frozenset(), rule, confidence, fame=entry.fame)
 
 
-def _fields(occupations: Iterable[str]) -> frozenset[str]:
-    return frozenset[str]().union(*(english.OCCUPATION_TOPICS.get(trade, frozenset()) for trade in occupations))
+def _occupation_topics(occupations: Iterable[str]) -> frozenset[str]:
+    return frozenset[str]().union(*(english.OCCUPATION_TOPICS.get(occupation, ()) for occupation in occupations))

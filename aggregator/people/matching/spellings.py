@@ -1,4 +1,4 @@
-"""What recognition asks of all names at once. It takes half a second to make, and is kept for a user's own people."""
+"""Lookup tables over all names in the gazetteer. They take half a second to build, so `people.cache` stores them."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -7,174 +7,197 @@ from itertools import islice
 from aggregator.people import english
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import IN_TITLE
-from aggregator.people.gazetteer.rows import Outline, outlines
+from aggregator.people.gazetteer.rows import Outline, iter_outlines
 from aggregator.people.gazetteer.sqlite_table import in_memory
-from aggregator.people.matching.names import given, parts
-from aggregator.people.matching.pairs import WELL_KNOWN, first_names, surnames
-from aggregator.people.matching.variants import lookup
-from aggregator.people.spelling.fold import folds, key, single_spaced
+from aggregator.people.matching.names import given_name, split_name
+from aggregator.people.matching.pairs import WELL_KNOWN_FAME, PersonIds, derive_family_names, derive_first_name_pairs
+from aggregator.people.matching.variants import map_variants
+from aggregator.people.spelling.fold import fold_names, key, single_spaced
 
-HOUSEHOLD = 3  # fame from which a bare surname in a headline means somebody
+HOUSEHOLD_FAME = 3  # a household name: the surname alone identifies the person in a headline
 COMMON_SURNAMES = english.SURNAMES | english.COMMON_WORDS
-_COMMON_NAMES = english.COMMON_WORDS | english.TITLES | english.FUNCTION_WORDS | english.FIRST_NAMES | english.PLACES
-
-People = tuple[str, ...]
+_NOT_RARE = english.COMMON_WORDS | english.TITLES | english.FUNCTION_WORDS | english.FIRST_NAMES | english.PLACES
 
 
 @dataclass(frozen=True, slots=True)
 class Spellings:
-    """All ids are those of people, all names are folded.
+    """The lookup tables. All names are folded, and all ids are person ids.
 
-    forms: what stands in a text → the name by which it is looked up. others: a name → who bears it, but for the one
-    whose id it is ("al fenn" of "al-fenn"). given, surnames: of everybody. known: full names of the well-known → id.
-    famous: a bare name → whom it means in a headline. household: a surname → whom it means wherever nobody else is
-    called so. called: a first name, and what it is shortened to → household names and those who belong to them.
-    pairs: two first names → a couple. families: a plural → a couple. latest: the year of the last birth.
-    joined: a name of several words, written as one → that name. single, several: all that a misspelt name may have
-    meant, of one word and of several; a line each in UTF-8, which is read in a tenth of the time of a table.
+    forms: each spelling that may occur in a text → the name's lookup key.
+    ids_by_alias: name → ids. To save space it omits an id that is just the name ("al-fenn" for "al fenn").
+    first_names, surnames: those of everyone, as mappings without values.
+    well_known_names: the full name of each well-known person → id.
+    headline_names: a surname or rare first name → the id that it identifies in a headline.
+    household_surnames: a surname → the id that it identifies in any story that has no one else of that name.
+    ids_by_first_name: a first name or its nickname → household names and the people linked to them.
+    pairs: two first names → the ids of a couple.
+    families: a plural surname → the ids of a couple.
+    unspaced_names: a multi-word name without its spaces → the name.
+    one_word_names, multi_word_names: the candidates for spelling correction. They are lines of UTF-8, which load ten
+    times faster than a table.
     """
 
     forms: Mapping[str, str]
-    others: Mapping[str, People]
-    given: Mapping[str, None]
+    ids_by_alias: Mapping[str, PersonIds]
+    first_names: Mapping[str, None]
     surnames: Mapping[str, None]
-    known: Mapping[str, str]
-    famous: Mapping[str, str]
-    household: Mapping[str, str]
-    called: Mapping[str, People]
-    pairs: Mapping[tuple[str, str], People]
-    families: Mapping[str, People]
-    latest: int
-    joined: Mapping[str, str]
-    single: bytes
-    several: bytes
+    well_known_names: Mapping[str, str]
+    headline_names: Mapping[str, str]
+    household_surnames: Mapping[str, str]
+    ids_by_first_name: Mapping[str, PersonIds]
+    pairs: Mapping[tuple[str, str], PersonIds]
+    families: Mapping[str, PersonIds]
+    latest_birth_year: int
+    unspaced_names: Mapping[str, str]
+    one_word_names: bytes
+    multi_word_names: bytes
 
 
-def spellings(gazetteer: Gazetteer) -> Spellings:
-    """The spellings of everybody, of couples and of phrases that mean nobody; made once for each gazetteer."""
+def get_spellings(gazetteer: Gazetteer) -> Spellings:
+    """Return the tables for the gazetteer's people, couples and non-person phrases, building them on first use."""
     if gazetteer.derived.spellings is None:
-        gazetteer.derived.spellings = _spellings(gazetteer)
+        gazetteer.derived.spellings = _build_spellings(gazetteer)
     return gazetteer.derived.spellings
 
 
-def load(gazetteer: Gazetteer) -> None:
+def preload_tables(gazetteer: Gazetteer) -> None:
     """Read the tables that a tagger queries for every word from the cache file into memory."""
-    tables = spellings(gazetteer)
+    tables = get_spellings(gazetteer)
     gazetteer.derived.ties = in_memory(gazetteer.ties)
     gazetteer.derived.spellings = replace(
         tables,
         forms=in_memory(tables.forms),
-        others=in_memory(tables.others),
-        given=in_memory(tables.given),
+        ids_by_alias=in_memory(tables.ids_by_alias),
+        first_names=in_memory(tables.first_names),
         surnames=in_memory(tables.surnames),
-        famous=in_memory(tables.famous),
-        household=in_memory(tables.household),
-        called=in_memory(tables.called),
+        headline_names=in_memory(tables.headline_names),
+        household_surnames=in_memory(tables.household_surnames),
+        ids_by_first_name=in_memory(tables.ids_by_first_name),
         families=in_memory(tables.families),
     )
 
 
-def _spellings(gazetteer: Gazetteer) -> Spellings:
-    known: dict[str, Outline] = {}
+def is_rare(name: str) -> bool:
+    """Whether a first name is neither a common name nor an ordinary word."""
+    return len(name) > 3 and name not in _NOT_RARE
+
+
+def _build_spellings(gazetteer: Gazetteer) -> Spellings:
+    well_known: dict[str, Outline] = {}
     names: list[str] = []
-    bearers: list[tuple[str, int]] = []
-    whole: list[int] = []  # where the canonical names of people are among the names
-    latest = 0
-    for outline in outlines(gazetteer.entries):
-        if not outline.is_band:
-            whole.append(len(names))
-        names.extend(outline.names)
-        bearers.append((outline.slug, len(outline.names)))
-        latest = max(latest, outline.born)
-        if outline.fame >= WELL_KNOWN:
-            known[outline.slug] = outline
+    alias_counts: list[tuple[str, int]] = []
+    canonical_indexes: list[int] = []  # into `names`; bands are left out
+    latest_birth_year = 0
+    for person in iter_outlines(gazetteer.entries):
+        if not person.is_band:
+            canonical_indexes.append(len(names))
+        names.extend(person.names)
+        alias_counts.append((person.slug, len(person.names)))
+        latest_birth_year = max(latest_birth_year, person.born)
+        if person.fame >= WELL_KNOWN_FAME:
+            well_known[person.slug] = person
     names += (couple.name for couple in gazetteer.couples)
     names += gazetteer.phrases
-    folded = folds(names)
-    halves = [parts(names[place], folded[place]) for place in whole]
-    others = _others(bearers, map(single_spaced, folded))
-    famous, household = _standing_out(gazetteer, known.values(), others)
-    forms, families = lookup(names, folded), dict(surnames(known))
-    last_names = dict.fromkeys(family for _, family in halves if family)
-    groups = (key(alias.text) for group in gazetteer.groups for alias in group.aliases if not alias.needs)
-    meant = dict.fromkeys((*forms.values(), *groups, *families))
+
+    folded = fold_names(names)
+    forms = map_variants(names, folded)
+    split_names = [split_name(names[index], folded[index]) for index in canonical_indexes]
+    surnames = dict.fromkeys(surname for _, surname in split_names if surname)
+    ids_by_alias = _index_aliases(alias_counts, map(single_spaced, folded))
+    by_first_name, by_surname = _group_by_name_parts(well_known.values())
+    headline_names = _find_headline_names(by_first_name, by_surname)
+    families = dict(derive_family_names(well_known))
+
+    group_names = (key(alias.text) for group in gazetteer.groups for alias in group.aliases if not alias.needs)
+    all_names = dict.fromkeys((*forms.values(), *group_names, *families))
+    one_word_names = [name for name in all_names if " " not in name] + sorted(headline_names.keys() & surnames)
     return Spellings(
         forms=forms,
-        others=others,
-        given=dict.fromkeys(first for first, _ in halves if first),
-        surnames=last_names,
-        known={key(one.names[0]): slug for slug, one in known.items() if " " in one.names[0]},
-        famous=famous,
-        household=household,
-        called=_called(gazetteer, known.values()),
-        pairs=dict(first_names(gazetteer, known)),
+        ids_by_alias=ids_by_alias,
+        first_names=dict.fromkeys(first_name for first_name, _ in split_names if first_name),
+        surnames=surnames,
+        well_known_names={
+            key(person.names[0]): person.slug for person in well_known.values() if " " in person.names[0]
+        },
+        headline_names=headline_names,
+        household_surnames=_find_household_surnames(gazetteer, by_surname, ids_by_alias),
+        ids_by_first_name=_index_first_names(gazetteer, well_known.values()),
+        pairs=dict(derive_first_name_pairs(gazetteer, well_known)),
         families=families,
-        latest=latest,
-        joined={name.replace(" ", ""): name for form, name in forms.items() if form == name and " " in name},
-        single=_lines((*(name for name in meant if " " not in name), *sorted(famous.keys() & last_names))),
-        several=_lines(name for name in meant if " " in name),
+        latest_birth_year=latest_birth_year,
+        unspaced_names={name.replace(" ", ""): name for form, name in forms.items() if form == name and " " in name},
+        one_word_names=_encode_unique_lines(one_word_names),
+        multi_word_names=_encode_unique_lines(name for name in all_names if " " in name),
     )
 
 
-def _lines(names: Iterable[str]) -> bytes:
-    """Each name once, on a line of its own."""
+def _encode_unique_lines(names: Iterable[str]) -> bytes:
     return "\n".join(dict.fromkeys(names)).encode()
 
 
-def _others(bearers: Iterable[tuple[str, int]], keys: Iterator[str]) -> dict[str, People]:
-    """bearers: ids with the number of their names. keys: of all these names, one after the other."""
-    found: dict[str, People] = {}
-    for slug, count in bearers:
-        for name in islice(keys, count):
-            if name.replace(" ", "-") != slug and slug not in found.get(name, ()):
-                found[name] = (*found.get(name, ()), slug)
-    return found
+def _index_aliases(alias_counts: Iterable[tuple[str, int]], alias_keys: Iterator[str]) -> dict[str, PersonIds]:
+    """alias_counts: each id with its number of aliases. alias_keys: the keys of those aliases, in the same order."""
+    ids_by_alias: dict[str, PersonIds] = {}
+    for person_id, count in alias_counts:
+        for alias in islice(alias_keys, count):
+            if alias.replace(" ", "-") != person_id and person_id not in ids_by_alias.get(alias, ()):
+                ids_by_alias[alias] = (*ids_by_alias.get(alias, ()), person_id)
+    return ids_by_alias
 
 
-def _standing_out(
-    gazetteer: Gazetteer, known: Iterable[Outline], others: Mapping[str, People]
-) -> tuple[dict[str, str], dict[str, str]]:
-    """Whom a first name or a surname means in a headline, and whom a surname means in a story, too."""
-    firsts: dict[str, list[Outline]] = {}
-    families: dict[str, list[Outline]] = {}
-    for outline in known:  # the little-known do not take a headline from the others
-        if not outline.is_band:
-            first, family = parts(outline.names[0])
-            firsts.setdefault(first, []).append(outline)
-            families.setdefault(family, []).append(outline)
-    stand_out = ((name, _stands_out(name, bearers)) for name, bearers in families.items())
-    famous = {name: slug for name, slug in stand_out if slug and name not in firsts}
-    for name, bearers in firsts.items():
-        if len(bearers) == 1 and name not in families and is_rare(name):
-            famous.setdefault(name, bearers[0].slug)
-    household = {
-        name: outline.slug
-        for name, bearers in families.items()
-        for outline in bearers
-        if outline.slug in others.get(name, ())
-        for alias in gazetteer.entries[outline.slug].aliases
-        if IN_TITLE in alias.needs and key(alias.text) == name
-    }
-    return famous, household
+def _group_by_name_parts(people: Iterable[Outline]) -> tuple[dict[str, list[Outline]], dict[str, list[Outline]]]:
+    """Group people by first name and by surname. Bands have neither."""
+    by_first_name: dict[str, list[Outline]] = {}
+    by_surname: dict[str, list[Outline]] = {}
+    for person in people:
+        if not person.is_band:
+            first_name, surname = split_name(person.names[0])
+            by_first_name.setdefault(first_name, []).append(person)
+            by_surname.setdefault(surname, []).append(person)
+    return by_first_name, by_surname
 
 
-def _stands_out(name: str, known: list[Outline]) -> str | None:
-    """The one household name among the well-known bearers of a surname that is no common one."""
-    household = [outline.slug for outline in known if outline.fame >= HOUSEHOLD]
-    return household[0] if name and name not in COMMON_SURNAMES and len(household) == 1 else None
+def _find_headline_names(
+    by_first_name: Mapping[str, list[Outline]], by_surname: Mapping[str, list[Outline]]
+) -> dict[str, str]:
+    """Find the uncommon surnames of exactly one household name, and the rare first names of exactly one person.
+
+    Only well-known people are passed in, because a little-known namesake doesn't make a headline ambiguous.
+    """
+    ids_by_name: dict[str, str] = {}
+    for surname, people in by_surname.items():
+        household_ids = [person.slug for person in people if person.fame >= HOUSEHOLD_FAME]
+        if len(household_ids) == 1 and surname and surname not in COMMON_SURNAMES and surname not in by_first_name:
+            ids_by_name[surname] = household_ids[0]
+    for first_name, people in by_first_name.items():
+        if len(people) == 1 and first_name not in by_surname and is_rare(first_name):
+            ids_by_name[first_name] = people[0].slug
+    return ids_by_name
 
 
-def is_rare(name: str) -> bool:
-    """Whether a first name is neither common nor an ordinary word."""
-    return len(name) > 3 and name not in _COMMON_NAMES
+def _find_household_surnames(
+    gazetteer: Gazetteer, by_surname: Mapping[str, list[Outline]], ids_by_alias: Mapping[str, PersonIds]
+) -> dict[str, str]:
+    """Find the surnames that the gazetteer also lists as an alias for headlines."""
+    ids_by_surname: dict[str, str] = {}
+    for surname, people in by_surname.items():
+        for person in people:
+            if person.slug not in ids_by_alias.get(surname, ()):
+                continue
+            aliases = gazetteer.entries[person.slug].aliases
+            if any(IN_TITLE in alias.needs and key(alias.text) == surname for alias in aliases):
+                ids_by_surname[surname] = person.slug
+    return ids_by_surname
 
 
-def _called(gazetteer: Gazetteer, known: Iterable[Outline]) -> dict[str, People]:
-    famous = [outline.slug for outline in known if outline.fame >= HOUSEHOLD]
-    theirs = {other for slug in famous for other in (slug, *gazetteer.linked(slug))}
-    found: dict[str, list[str]] = {}
-    for outline in outlines(gazetteer.entries, sorted(theirs)):
-        first = given(outline.names[0])
-        for name in (first, *english.NICKNAMES.get(first, ())) if first else ():
-            found.setdefault(name, []).append(outline.slug)
-    return {name: tuple(sorted(slugs)) for name, slugs in found.items()}
+def _index_first_names(gazetteer: Gazetteer, well_known: Iterable[Outline]) -> dict[str, PersonIds]:
+    household_ids = {person.slug for person in well_known if person.fame >= HOUSEHOLD_FAME}
+    with_linked_ids = household_ids.union(*map(gazetteer.linked, household_ids))
+    ids_by_name: dict[str, list[str]] = {}
+    for person in iter_outlines(gazetteer.entries, sorted(with_linked_ids)):
+        first_name = given_name(person.names[0])
+        if not first_name:
+            continue
+        for name in (first_name, *english.NICKNAMES.get(first_name, ())):
+            ids_by_name.setdefault(name, []).append(person.slug)
+    return {name: tuple(sorted(person_ids)) for name, person_ids in ids_by_name.items()}

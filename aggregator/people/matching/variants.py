@@ -1,75 +1,79 @@
-"""The ways in which one name is written: "J.K.", "JK" and "J. K."; "D'Elia" and "DElia"."""
+"""Generates the spelling variants of a name: "J.K.", "JK" and "J. K."; "D'Elia" and "DElia".
+
+Variants are folded text, in which each punctuation mark has become a space. So "J. K." has two spaces in the middle.
+"""
 
 import re
 from collections.abc import Collection, Iterable
-from itertools import product
+from itertools import islice, product
 
-from aggregator.people.spelling.fold import folds, key, single_spaced
+from aggregator.people.spelling.fold import fold_names, key, single_spaced
 
-_VARIED = re.compile(r"[.'’,-]|\b\w\b|\b(?:[JjSs]r|[DdSs]t|[Dd]r|[Ll]il|[A-Z]{2,3})\b")
+MAX_VARIANTS = 64  # per name
+
+_VARIABLE_PART = re.compile(r"[.'’,-]|\b\w\b|\b(?:[JjSs]r|[DdSs]t|[Dd]r|[Ll]il|[A-Z]{2,3})\b")
 _INITIALS = re.compile(r"(?:[A-Z]\.?){1,3}")
-_PARTED = re.compile(r"\b([A-Z])\.? (?=[A-Z]\.? )")
-_SPELT = re.compile(r"(?:\w\.)+\w?")  # a whole name of initials: "H.E.R." without its stops is another word
-_INITIAL = re.compile(r"([A-Z])[.-]?([A-Z][a-z]+)$")
+_SPACED_INITIAL = re.compile(r"\b([A-Z])\.? (?=[A-Z]\.? )")
+_ONLY_INITIALS = re.compile(r"(?:\w\.)+\w?")
+_INITIAL_AND_WORD = re.compile(r"([A-Z])[.-]?([A-Z][a-z]+)$")
 _ABBREVIATIONS = frozenset({"dr", "jr", "lil", "mr", "mrs", "ms", "sr", "st"})
 _GENERATIONS = frozenset({"jr", "sr"})
-_SIGNS = str.maketrans("", "", "'’-")
-MOST = 64  # forms of one name
+_DELETE_APOSTROPHES_AND_HYPHENS = str.maketrans("", "", "'’-")
 
 
-def is_varied(name: str) -> bool:
-    """Whether the name may have other forms than the one by which it is looked up."""
-    return name[1:2].isupper() if name.isalpha() else _VARIED.search(name) is not None  # of one word only "JLo"
+def has_variants(name: str) -> bool:
+    """A quick check whether the name may have spellings besides its lookup key."""
+    if name.isalpha():
+        return name[1:2].isupper()  # "JLo"
+    return _VARIABLE_PART.search(name) is not None
 
 
-def forms(name: str) -> set[str]:
-    """The folded texts that mean the name, each as `fold` makes them: a sign and a blank are two spaces."""
-    if _SPELT.fullmatch(name):
+def generate_variants(name: str) -> set[str]:
+    """Return the folded spellings of a name."""
+    if _ONLY_INITIALS.fullmatch(name):  # "H.E.R." without its full stops is a different word
         return {key(name)}
-    if " " not in name and (initial := _INITIAL.match(name)):  # "JLo", "J.Lo" and "J-Lo" are one
-        return {key(name), f"{initial[1]} {initial[2]}".lower(), f"{initial[1]}{initial[2]}".lower()}
-    words = _PARTED.sub(r"\1.", name).split()
-    parts = [_word(word, is_only=len(words) == 1) for word in words]
-    found: set[str] = set()
-    for number, spelling in enumerate(product(*parts)):
-        if number == MOST:
-            break
-        found.add(" ".join(spelling).strip())
-    return found
+    if " " not in name and (match := _INITIAL_AND_WORD.match(name)):  # "JLo", "J.Lo", "J-Lo"
+        initial, word = match[1].lower(), match[2].lower()
+        return {key(name), f"{initial} {word}", f"{initial}{word}"}
+    words = _SPACED_INITIAL.sub(r"\1.", name).split()
+    word_variants = [_word_variants(word, is_whole_name=len(words) == 1) for word in words]
+    return {" ".join(spelling).strip() for spelling in islice(product(*word_variants), MAX_VARIANTS)}
 
 
-def lookup(names: Collection[str], folded: Collection[str] | None = None) -> dict[str, str]:
-    """What may stand in a text for one of the names → that name by `fold.key`.
+def map_variants(names: Collection[str], folded: Collection[str] | None = None) -> dict[str, str]:
+    """Map every folded spelling of the names to the name's lookup key.
 
-    folded: what `fold.folds` makes of the names, if that is known.
+    folded: the result of `fold_names(names)`, if the caller already has it.
     """
-    folded = folds(names) if folded is None else folded
-    singles = list(map(single_spaced, folded))
-    found = dict(zip(singles, singles, strict=True)) | dict(zip(folded, singles, strict=True))
-    for name, single in zip(names, singles, strict=True):
-        if is_varied(name):
-            for form in forms(name):
-                found.setdefault(form, single)  # what somebody else is called is not meant by an abbreviation
-    return found
+    folded = fold_names(names) if folded is None else folded
+    keys = list(map(single_spaced, folded))
+    key_by_variant = dict(zip(keys, keys, strict=True)) | dict(zip(folded, keys, strict=True))
+    for name, name_key in zip(names, keys, strict=True):
+        if has_variants(name):
+            for variant in generate_variants(name):
+                key_by_variant.setdefault(variant, name_key)  # a variant never replaces someone else's actual name
+    return key_by_variant
 
 
-def _word(word: str, *, is_only: bool) -> tuple[str, ...]:
-    """One word of a name in all its forms; a space at its end stands for a stop."""
-    plain = key(word)
-    if _INITIALS.fullmatch(word) and not is_only:
-        return tuple(_initials(plain.replace(" ", "")))
-    if plain in _GENERATIONS:
-        return plain, f" {plain}"  # "Al Fenn, Jr."
-    if plain in _ABBREVIATIONS or word.endswith("."):
-        return plain, f"{plain} "
-    return (plain,) if is_only else tuple(dict.fromkeys((plain, key(word.translate(_SIGNS)))))
+def _word_variants(word: str, *, is_whole_name: bool) -> tuple[str, ...]:
+    """Return the folded spellings of one word of a name. A trailing space stands for a full stop."""
+    folded = key(word)
+    if _INITIALS.fullmatch(word) and not is_whole_name:
+        return tuple(_initials_variants(folded.replace(" ", "")))
+    if folded in _GENERATIONS:
+        return folded, f" {folded}"  # the leading space is the comma of "Al Fenn, Jr."
+    if folded in _ABBREVIATIONS or word.endswith("."):
+        return folded, f"{folded} "
+    if is_whole_name:
+        return (folded,)
+    unpunctuated = key(word.translate(_DELETE_APOSTROPHES_AND_HYPHENS))
+    return (folded,) if unpunctuated == folded else (folded, unpunctuated)
 
 
-def _initials(letters: str) -> Iterable[str]:
-    """ "ab" as "AB", "A B", "A.B." and "A. B."."""
-    yield letters
-    yield f"{letters} "
+def _initials_variants(letters: str) -> Iterable[str]:
+    yield letters  # AB
+    yield f"{letters} "  # AB.
     if len(letters) > 1:
-        yield " ".join(letters)
-        yield f"{' '.join(letters)} "
-        yield f"{'  '.join(letters)} "
+        yield " ".join(letters)  # A B
+        yield f"{' '.join(letters)} "  # A.B.
+        yield f"{'  '.join(letters)} "  # A. B.

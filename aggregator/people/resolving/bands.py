@@ -1,4 +1,4 @@
-"""Bands that a story names in passing, or only to say who somebody is: "Tarns singer Al Fenn"."""
+"""Finds bands that a story names only in passing, or to introduce a member: "Tarns singer Al Fenn"."""
 
 from collections import defaultdict
 
@@ -6,40 +6,52 @@ from aggregator.model import Field, Mention
 from aggregator.people.english import BAND_ROLES
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND
-from aggregator.people.resolving.passage import Passage
-from aggregator.people.resolving.reading import Reading
-from aggregator.people.resolving.roles import LEAD
+from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.roles import LEAD_CHARS
+from aggregator.people.resolving.state import StoryState
+
+MentionStarts = set[tuple[Field, int]]  # offsets in the folded text
 
 
-def bystanding(story: Reading, gazetteer: Gazetteer) -> frozenset[str]:
-    """Ids of the bands that the story is not on.
+def find_incidental_bands(story: StoryState, gazetteer: Gazetteer) -> frozenset[str]:
+    """Return the ids of the bands that should not be tagged.
 
-    A band is of the story if the title names it for itself. It is, too, if the lead does, or the body more than once,
-    and none of its members is in the story.
+    Mentions that introduce a member don't count. A band is tagged if the title names it. It is also tagged if the lead
+    names it, or the body does more than once, provided that none of its members is in the story.
     """
-    found = story.found()
-    named: defaultdict[str, list[Mention]] = defaultdict(list)
-    for mention, _ in found:
+    mentions = story.mentions_with_starts()
+    mentions_by_band: defaultdict[str, list[Mention]] = defaultdict(list)
+    for mention, _ in mentions:
         if BAND in gazetteer.person(mention.person).occupations:
-            named[mention.person].append(mention)
-    starts = {(mention.field, start) for mention, start in found} if named else set()
-    return frozenset(slug for slug, mentions in named.items() if not _is_told(story, slug, mentions, gazetteer, starts))
+            mentions_by_band[mention.person].append(mention)
+    if not mentions_by_band:
+        return frozenset()
+    starts = {(mention.field, start) for mention, start in mentions}
+    return frozenset(
+        band_id
+        for band_id, band_mentions in mentions_by_band.items()
+        if _is_incidental(story, band_id, band_mentions, gazetteer, starts)
+    )
 
 
-def _is_told(
-    story: Reading, slug: str, mentions: list[Mention], gazetteer: Gazetteer, starts: set[tuple[Field, int]]
+def _is_incidental(
+    story: StoryState, band_id: str, mentions: list[Mention], gazetteer: Gazetteer, starts: MentionStarts
 ) -> bool:
-    own = [one for one in mentions if not _tells_of_somebody(story.passage(one.field), one.end, starts)]
-    if any(one.field == "title" for one in own):
+    direct = [mention for mention in mentions if not _introduces_member(story.passage(mention.field), mention, starts)]
+    if any(mention.field == "title" for mention in direct):
+        return False
+    if not gazetteer.members(band_id).isdisjoint(story.identified_ids):
         return True
-    return gazetteer.members(slug).isdisjoint(story.anchored) and (len(own) > 1 or any(o.start < LEAD for o in own))
+    return len(direct) <= 1 and not any(mention.start < LEAD_CHARS for mention in direct)
 
 
-def _tells_of_somebody(where: Passage, end: int, starts: set[tuple[Field, int]]) -> bool:
-    """Whether what follows original[:end) is a member: "singer", "'s Al Fenn". starts: of the names in the story."""
-    last = where.text.place(end - 1) + 1
-    begin, stop = where.word_after(last)
-    if where.gap(last, begin)[:1] in ("'", "’"):
-        begin = where.word_after(stop)[0] if where.text.words[begin:stop] == "s" else begin
-        return (where.field, begin) in starts
-    return where.text.words[begin:stop] in BAND_ROLES and where.gap(last, begin) in (" ", "-")
+def _introduces_member(passage: StoryPassage, mention: Mention, starts: MentionStarts) -> bool:
+    """Whether the band's name is followed by a role ("Tarns singer") or a person ("Tarn's Al Fenn")."""
+    end = passage.text.folded_offset(mention.end - 1) + 1
+    next_start, next_end = passage.word_after(end)
+    next_word, gap = passage.text.words[next_start:next_end], passage.gap(end, next_start)
+    if gap.startswith(("'", "’")):
+        if next_word == "s":
+            next_start, _ = passage.word_after(next_end)
+        return (passage.field, next_start) in starts
+    return next_word in BAND_ROLES and gap in (" ", "-")

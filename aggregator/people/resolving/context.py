@@ -1,163 +1,202 @@
-"""What speaks for one meaning of an ambiguous name: who and what is told around it."""
+"""Scores the meanings of an ambiguous name by the people and the topic words around it."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.gazetteer.entry import BAND, IN_STORY, IN_TITLE
-from aggregator.people.matching.matcher import Hit
-from aggregator.people.matching.meanings import HOUSEHOLD, WELL_KNOWN, Meaning
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.matching.meanings import Meaning
 from aggregator.people.matching.names import surname
-from aggregator.people.resolving.evidence import is_bare_word, is_words
-from aggregator.people.resolving.kin import is_kin
-from aggregator.people.resolving.passage import Passage
-from aggregator.people.resolving.reading import TELLING, Reading
-from aggregator.people.resolving.short import occurrences
+from aggregator.people.matching.pairs import WELL_KNOWN_FAME
+from aggregator.people.matching.spellings import HOUSEHOLD_FAME
+from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.rejections import has_only_ordinary_words, may_be_ordinary_words
+from aggregator.people.resolving.relatives import follows_kinship_word
+from aggregator.people.resolving.short_names import find_occurrences
+from aggregator.people.resolving.state import MIN_FULL_STORY_WORDS, StoryState
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import is_frequent_word
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 
-_NAMES = vocabulary()
-REACH = 240  # characters around an alias in which a word of its topic settles it: about two sentences
-NAMED, LINKED, LISTED = 100.0, 10.0, 3.0  # weights; a word of the topic is 1
-OF_COUNTRY = 0.5  # weight of being called so by the press of one's country: "Raab" is another one elsewhere
-GENERIC = 0.2  # weight of a word that is used of other things, too: five of them tell as much as one of the topic
-FAR_TOPICS = 2  # words of the topic anywhere in the story that tell as much as half a word near the name
+TOPIC_WINDOW_CHARS = 240  # on either side of a name; about two sentences
+MIN_DISTANT_TOPIC_WORDS = 2  # anywhere in the story, to count as half a nearby topic word
+
+# Scores. One topic word near the name scores 1.
+IDENTIFIED_SCORE = 100.0  # the story has already identified the person
+LINKED_SCORE = 10.0  # it names their family, band or cast
+LISTED_SCORE = 3.0  # the name is in a list with someone of the same occupation
+LANGUAGE_SCORE = 0.5  # the press of the story's language uses this alias; elsewhere "Raab" is someone else
+GENERIC_WORD_SCORE = 0.2  # a topic word that has other meanings too
+
+_VOCABULARY = load_vocabulary()
 
 
-def weight(meaning: Meaning, where: Passage, hit: Hit, story: Reading, gazetteer: Gazetteer) -> float:
-    """How much speaks for this meaning of the name at *hit*; 0 for nothing."""
-    if " " not in hit.name and _is_of_another(meaning, where, hit, story, gazetteer):
+def score_meaning(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> float:
+    """Score the evidence that the hit has this meaning. Zero means that there is none."""
+    is_one_word = " " not in hit.name
+    if is_one_word and _refers_to_someone_else(meaning, passage, hit, story, gazetteer):
         return 0.0
     if not meaning.needs and not meaning.is_common:
         return 1.0
-    if story.anchored.issuperset(meaning.people):
-        return NAMED
-    if " " in hit.name and _has_another_first_name(where, hit):
+    if story.identified_ids.issuperset(meaning.people):
+        return IDENTIFIED_SCORE
+    if not is_one_word and _follows_first_name(passage, hit):
         return 0.0
-    if meaning.is_common and not (story.is_civic or (meaning.fame < WELL_KNOWN and story.is_off_topic)):
+    if meaning.is_common:
+        is_doubtful = story.is_civic or (meaning.fame < WELL_KNOWN_FAME and story.is_off_topic)
+        if not is_doubtful:
+            return 1.0
+    return _score_context(meaning, passage, hit, story, gazetteer)
+
+
+def _score_context(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> float:
+    is_local_alias = passage.rules.LANGUAGE in meaning.needs  # the gazetteer lists it for the story's language
+    if is_local_alias and _follows_unknown_name(passage, hit):
+        return 0.0
+    topic_score = score_topic_words(passage, hit, _supporting_topics(meaning, passage, gazetteer))
+    if may_be_ordinary_words(passage, hit) and topic_score + precedes_person_verb(passage, hit) < 2:
+        return _score_ordinary_word(meaning, passage, hit, story, gazetteer)
+
+    is_full_name = " " in hit.name and not has_only_ordinary_words(passage, hit)
+    if is_full_name or meaning.needs != {IN_STORY}:
+        associate_score = _score_associates(meaning, passage, hit, story, gazetteer)
+        if associate_score:
+            return associate_score + topic_score
+    if is_local_alias and _is_partial_name_in_long_story(meaning, story, hit, gazetteer):
+        return 0.0
+    if _is_sufficient_alias(meaning, passage, hit, story):
+        return 1.0 + topic_score + (LANGUAGE_SCORE if is_local_alias else 0.0)
+    if hit.name in passage.rules.FIRST_NAMES:
+        min_topic_score = 1 if is_local_alias else 2
+        if topic_score < min_topic_score or not story.is_standalone(passage, hit):
+            return 0.0
+    if topic_score >= 1 or (is_full_name and topic_score):
+        return 1.0 + topic_score
+    return _score_whole_story(meaning, passage, story, gazetteer) if is_full_name else 0.0
+
+
+def _score_ordinary_word(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> float:
+    """Score a name that may just be an ordinary word and has few topic words near it."""
+    if _score_associates(meaning, passage, hit, story, gazetteer) == LISTED_SCORE:  # "Marble e Salmo", both singers
+        return LISTED_SCORE
+    if story.is_headline and meaning.fame >= HOUSEHOLD_FAME and precedes_person_verb(passage, hit):
         return 1.0
-    return _around(meaning, where, hit, story, gazetteer)
+    return 0.0
 
 
-def _around(meaning: Meaning, where: Passage, hit: Hit, story: Reading, gazetteer: Gazetteer) -> float:
-    """How much the people and the words around the name speak for this meaning of it."""
-    if where.rules.LANGUAGE in meaning.needs and _is_surname(where, hit):
-        return 0.0
-    topics = topics_near(where, hit, _topics(meaning, where, gazetteer))
-    if is_bare_word(where, hit) and topics + is_doing(where, hit) < 2:
-        if _company(meaning, where, hit, story, gazetteer) == LISTED:  # "Marble e Salmo": both are singers
-            return LISTED
-        return 1.0 if is_doing(where, hit) and story.is_headline and meaning.fame >= HOUSEHOLD else 0.0
-    is_whole = " " in hit.name and not is_words(where, hit)
-    company = _company(meaning, where, hit, story, gazetteer) if is_whole or meaning.needs != {IN_STORY} else 0.0
-    if company:
-        return company + topics
-    if where.rules.LANGUAGE in meaning.needs and _is_left_out(meaning, story, hit, gazetteer):
-        return 0.0
-    if _is_called_so(meaning, where, hit, story):
-        return 1.0 + topics + OF_COUNTRY * (where.rules.LANGUAGE in meaning.needs)
-    least = 1 if where.rules.LANGUAGE in meaning.needs else 2
-    if hit.name in where.rules.FIRST_NAMES and (topics < least or not story.stands_alone(where, hit)):
-        return 0.0
-    if topics >= 1 or (is_whole and topics):
-        return 1.0 + topics
-    return _page(meaning, where, story, gazetteer) if is_whole else 0.0
+def _is_partial_name_in_long_story(meaning: Meaning, story: StoryState, hit: NameHit, gazetteer: Gazetteer) -> bool:
+    """Whether the hit is one word of a longer name, in a story that is long enough to have given the full name.
 
-
-def _is_left_out(meaning: Meaning, story: Reading, hit: Hit, gazetteer: Gazetteer) -> bool:
-    """Whether a long story has no more than this part of the name: whom it is on, it names in full.
-
-    In German every noun has a capital, and many are surnames ("Luft").
+    This matters most in German, where every noun is capitalised and many are also surnames ("Luft").
     """
-    is_whole = any(key(gazetteer.person(slug).name) == hit.name for slug in meaning.people)
-    return len(story.words) >= TELLING and " " not in hit.name and not is_whole
+    is_whole_name = any(key(gazetteer.person(person_id).name) == hit.name for person_id in meaning.people)
+    return len(story.words) >= MIN_FULL_STORY_WORDS and " " not in hit.name and not is_whole_name
 
 
-def _has_another_first_name(where: Passage, hit: Hit) -> bool:
-    """Whether a first name in front makes a full name another person's: "José Luis Marble" is not Luis Marble."""
-    begin, end = where.word_before(hit.start)
-    is_name = _NAMES.is_given(where.text.words[begin:end]) and where.is_capital(begin)
-    return is_name and where.gap(end, hit.start) == " " and where.style == "sentence"
+def _follows_first_name(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether a first name comes before a full name: "José Luis Marble" is not Luis Marble."""
+    prev_start, prev_end = passage.word_before(hit.start)
+    is_first_name = _VOCABULARY.is_given(passage.text.words[prev_start:prev_end]) and passage.is_capital(prev_start)
+    return is_first_name and passage.gap(prev_end, hit.start) == " " and passage.style == "sentence"
 
 
-def _topics(meaning: Meaning, where: Passage, gazetteer: Gazetteer) -> frozenset[str]:
-    """The topics that speak for the people: those of their trades, too, where the language alone is not enough."""
-    if where.rules.LANGUAGE not in meaning.needs:
+def _follows_unknown_name(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether the previous word is capitalised and not frequent in the language, so that it is probably a name."""
+    prev_start, prev_end = passage.word_before(hit.start)
+    if passage.style != "sentence" or passage.gap(prev_end, hit.start) != " " or not passage.is_capital(prev_start):
+        return False
+    return not is_frequent_word(passage.text.words[prev_start:prev_end], passage.rules)
+
+
+def _supporting_topics(meaning: Meaning, passage: StoryPassage, gazetteer: Gazetteer) -> frozenset[str]:
+    """Return the topics that the alias needs. An alias for the story's language also gets those of the occupations."""
+    if passage.rules.LANGUAGE not in meaning.needs:
         return meaning.needs
-    trades = {trade for slug in meaning.people for trade in gazetteer.person(slug).occupations}
-    return meaning.needs.union(*(where.rules.OCCUPATION_TOPICS.get(trade, ()) for trade in trades))
+    occupations = _occupations(meaning.people, gazetteer)
+    return meaning.needs.union(*(passage.rules.OCCUPATION_TOPICS.get(occupation, ()) for occupation in occupations))
 
 
-def _is_called_so(meaning: Meaning, where: Passage, hit: Hit, story: Reading) -> bool:
-    """Whether the name is enough here: in a headline that stands alone, or in the language of the story.
+def _is_sufficient_alias(meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState) -> bool:
+    """Whether the alias needs no other evidence, because it is listed for headlines or for the story's language.
 
-    A common first name needs more. In a story with a body a single name must not be a part of somebody else's.
+    The language is not enough for a common first name, or if the alias is part of another name anywhere in the story.
     """
-    is_of_language = where.rules.LANGUAGE in meaning.needs and hit.name not in where.rules.FIRST_NAMES
     if story.is_headline and IN_TITLE in meaning.needs:
-        return story.stands_alone(where, hit)
-    places = [(passage, other) for passage in story.passages for other in occurrences(passage, hit.name)]
-    return is_of_language and all(story.stands_alone(*place) and not _is_surname(*place) for place in places)
+        return story.is_standalone(passage, hit)
+    if passage.rules.LANGUAGE not in meaning.needs or hit.name in passage.rules.FIRST_NAMES:
+        return False
+    return all(
+        story.is_standalone(other_passage, occurrence) and not _follows_unknown_name(other_passage, occurrence)
+        for other_passage in story.passages
+        for occurrence in find_occurrences(other_passage, hit.name)
+    )
 
 
-def _is_surname(where: Passage, hit: Hit) -> bool:
-    """Whether the word in front is a name, as far as its capital and the words of the language tell."""
-    begin, end = where.word_before(hit.start)
-    is_name = where.style == "sentence" and where.gap(end, hit.start) == " " and where.is_capital(begin)
-    return is_name and not is_frequent_word(where.text.words[begin:end], where.rules)
+def _refers_to_someone_else(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> bool:
+    """Whether a one-word name belongs to an unrelated person's relative, or is another identified person's surname."""
+    if follows_kinship_word(passage, hit):
+        has_family_in_story = any(gazetteer.linked(person_id) & story.identified_ids for person_id in meaning.people)
+        if not has_family_in_story:
+            return True
+    if not meaning.needs:
+        return False
+    other_ids = story.identified_ids.difference(meaning.people)
+    return any(surname(gazetteer.person(person_id).name) == hit.name for person_id in other_ids)
 
 
-def _has_relative(meaning: Meaning, story: Reading, gazetteer: Gazetteer) -> bool:
-    """Whether the story names somebody whose relative these people can be."""
-    return any(gazetteer.linked(slug) & story.anchored for slug in meaning.people)
+def score_topic_words(passage: StoryPassage, hit: NameHit, topics: Collection[str]) -> float:
+    """Count the words of these topics near the name. Generic words count less, except the name of a topic."""
+    nearby = passage.words_near(hit.start, hit.end, TOPIC_WINDOW_CHARS) - set(hit.name.split())
+    topic_words = frozenset[str]().union(
+        *(nearby.intersection(passage.rules.TOPICS.get(topic, ())) for topic in topics)
+    )
+    generic_words = (topic_words & passage.rules.GENERIC_TOPIC_WORDS).difference(topics)
+    return len(topic_words) - (1 - GENERIC_WORD_SCORE) * len(generic_words)
 
 
-def _is_of_another(meaning: Meaning, where: Passage, hit: Hit, story: Reading, gazetteer: Gazetteer) -> bool:
-    """Whether a single name is that of somebody's relative, or the surname of another whom the story has named."""
-    if is_kin(where, hit) and not _has_relative(meaning, story, gazetteer):
-        return True
-    others = story.anchored.difference(meaning.people) if meaning.needs else ()
-    return any(surname(gazetteer.person(slug).name) == hit.name for slug in others)
+def precedes_person_verb(passage: StoryPassage, hit: NameHit) -> bool:
+    """Whether the next word is a verb that takes a person as its subject: "Marble sang"."""
+    next_start, next_end = passage.word_after(hit.end)
+    next_word = passage.text.words[next_start:next_end]
+    return next_word in passage.rules.PERSON_VERBS and passage.gap(hit.end, next_start) == " "
 
 
-def topics_near(where: Passage, hit: Hit, needs: Collection[str]) -> float:
-    """How many words of the topics in *needs* stand near the name; those that are used of other things count less.
-
-    The word for the topic itself ("reality") is never one of those.
-    """
-    around = where.near(hit.start, hit.end, REACH) - set(hit.name.split())
-    told = frozenset[str]().union(*(around.intersection(where.rules.TOPICS.get(need, ())) for need in needs))
-    return len(told) - (1 - GENERIC) * len((told & where.rules.GENERIC_TOPIC_WORDS).difference(needs))
-
-
-def is_doing(where: Passage, hit: Hit) -> bool:
-    """Whether the name is followed by what people do: "Marble sang"."""
-    begin, end = where.word_after(hit.end)
-    return where.text.words[begin:end] in where.rules.PERSON_VERBS and where.gap(hit.end, begin) == " "
+def _score_associates(
+    meaning: Meaning, passage: StoryPassage, hit: NameHit, story: StoryState, gazetteer: Gazetteer
+) -> float:
+    """Score family, band or cast members in the story, or else people of the same occupation in the same list."""
+    for person_id in meaning.people:
+        if (gazetteer.linked(person_id) | gazetteer.companions(person_id)) & story.identified_ids:
+            return LINKED_SCORE
+        if any(story.contains(key(group.name)) for group in gazetteer.groups_of(person_id)):
+            return LINKED_SCORE
+    listed_occupations = _occupations(story.listed_with(passage, hit), gazetteer)
+    return LISTED_SCORE if listed_occupations & _occupations(meaning.people, gazetteer) else 0.0
 
 
-def _company(meaning: Meaning, where: Passage, hit: Hit, story: Reading, gazetteer: Gazetteer) -> float:
-    """Weight of family, band or cast in the story, and of others of the same trade listed beside the name."""
-    for slug in meaning.people:
-        if (gazetteer.linked(slug) | gazetteer.companions(slug)) & story.anchored:
-            return LINKED
-        if any(story.says(key(group.name)) for group in gazetteer.groups_of(slug)):
-            return LINKED
-    beside = {trade for slug in story.beside(where, hit) for trade in gazetteer.person(slug).occupations}
-    trades = {trade for slug in meaning.people for trade in gazetteer.person(slug).occupations}
-    return LISTED if beside & trades else 0.0
-
-
-def _page(meaning: Meaning, where: Passage, story: Reading, gazetteer: Gazetteer) -> float:
-    """Weight of the whole story for a full name: its topic, or somebody well known of the same trade."""
-    fields = [where.rules.TOPICS[need] for need in meaning.needs if need in where.rules.TOPICS]
-    if any(len(field & story.words) >= FAR_TOPICS for field in fields):
+def _score_whole_story(meaning: Meaning, passage: StoryPassage, story: StoryState, gazetteer: Gazetteer) -> float:
+    """Score weak evidence for a full name: the story's overall topic, or someone in it with the same occupation."""
+    topics = passage.rules.TOPICS
+    word_lists = [topics[need] for need in meaning.needs if need in topics]
+    if any(len(words & story.words) >= MIN_DISTANT_TOPIC_WORDS for words in word_lists):
         return 0.5
-    if meaning.is_common and not story.is_civic and (story.is_headline or story.anchored):
+    if meaning.is_common and not story.is_civic and (story.is_headline or story.identified_ids):
         return 0.5
-    trades = {trade for slug in meaning.people for trade in gazetteer.person(slug).occupations}
-    is_show = not story.is_civic and (story.is_headline or bool(story.rules.SHOWBIZ_WORDS & story.words))
-    if fields and is_show and BAND not in trades:
+    occupations = _occupations(meaning.people, gazetteer)
+    may_be_showbiz = not story.is_civic and (story.is_headline or bool(story.rules.SHOWBIZ_WORDS & story.words))
+    if word_lists and may_be_showbiz and BAND not in occupations:
         return 0.25
-    known = {trade for slug in story.anchored for trade in gazetteer.person(slug).occupations}
-    return 0.25 if trades & known and IN_STORY not in meaning.needs else 0.0
+    has_colleague = bool(occupations & _occupations(story.identified_ids, gazetteer))
+    return 0.25 if has_colleague and IN_STORY not in meaning.needs else 0.0
+
+
+def _occupations(person_ids: Iterable[str], gazetteer: Gazetteer) -> set[str]:
+    return {occupation for person_id in person_ids for occupation in gazetteer.person(person_id).occupations}

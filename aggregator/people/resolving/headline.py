@@ -1,97 +1,113 @@
-"""Names in a headline that stands alone: nobody names its people in full."""
+"""Resolves first names and surnames in a headline that has no body to give the full names."""
 
 from collections.abc import Iterator
+from itertools import combinations
 
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.matching.matcher import Hit
-from aggregator.people.matching.meanings import HOUSEHOLD, Meanings
-from aggregator.people.matching.names import given
-from aggregator.people.resolving.evidence import has_capitals
-from aggregator.people.resolving.passage import Passage
-from aggregator.people.resolving.reading import LONGER, NAMESAKE, Reading
-from aggregator.people.resolving.short import stranger
-from aggregator.people.resolving.strangers import is_stranger
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.matching.meanings import Meanings
+from aggregator.people.matching.names import given_name
+from aggregator.people.matching.spellings import HOUSEHOLD_FAME
+from aggregator.people.resolving.namesakes import is_namesake
+from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.rejections import is_capitalised
+from aggregator.people.resolving.short_names import check_short_name
+from aggregator.people.resolving.state import NAMESAKE, PART_OF_LONGER_NAME, StoryState
 
-VERB_ENDINGS = ("s", "ed", "ing")  # of what people do in headlines: "Zeq Debuts", "Zeq Stunned"
-MOST_NAMES = 12  # first names that are held against each other; a headline has three or four
+VERB_ENDINGS = ("s", "ed", "ing")  # "Zeq Debuts", "Zeq Stunned"
+MAX_FIRST_NAMES = 12  # to compare with each other; a real headline has three or four
 
 
-def headline_names(story: Reading, gazetteer: Gazetteer, meanings: Meanings) -> None:
-    """Finds bare names that one household name bears, and first names that belong to a pair ("Julia ... Danny")."""
+def tag_headline_names(story: StoryState, gazetteer: Gazetteer, meanings: Meanings) -> None:
+    """Tag the first names of a couple ("Julia ... Danny"), then single names that only one celebrity has."""
     title = story.passages[0]
-    _pairs(title, story, gazetteer, meanings)
-    _household_names(title, story, gazetteer, meanings)
+    _tag_linked_first_names(title, story, gazetteer, meanings)
+    _tag_distinctive_names(title, story, gazetteer, meanings)
 
 
-def _household_names(where: Passage, story: Reading, gazetteer: Gazetteer, meanings: Meanings) -> None:
-    for hit in _words(where):
-        slug = meanings.famous(hit.name)
-        if slug is None or not story.is_free(where, hit) or not has_capitals(where, hit):
+def _tag_distinctive_names(title: StoryPassage, story: StoryState, gazetteer: Gazetteer, meanings: Meanings) -> None:
+    for hit in _iter_words(title):
+        person_id = meanings.find_by_headline_name(hit.name)
+        if person_id is None or not story.is_available(title, hit) or not is_capitalised(title, hit):
             continue
-        kind = "first name" if given(gazetteer.person(slug).name) == hit.name else "surname"
-        if where.rules.LANGUAGE != "en" and (kind == "first name" or hit.name in where.rules.COMMON_WORDS):
-            continue  # a name or a word that is rare in English only
-        is_other = is_stranger(where, hit, gazetteer.person(slug).occupations, HOUSEHOLD)
-        why = NAMESAKE if is_other else stranger(where, hit, kind, meanings) or _tied(where, hit, kind)
-        if why:
-            story.reject(where, hit, why, (slug,))
+        person = gazetteer.person(person_id)
+        kind = "first name" if given_name(person.name) == hit.name else "surname"
+        if title.rules.LANGUAGE != "en" and (kind == "first name" or hit.name in title.rules.COMMON_WORDS):
+            continue  # it may be rare only in English
+        if is_namesake(title, hit, person.occupations, HOUSEHOLD_FAME):
+            story.add_rejection(title, hit, NAMESAKE, (person_id,))
+        elif reason := check_short_name(title, hit, kind, meanings):
+            story.add_rejection(title, hit, reason, (person_id,))
+        elif _may_be_in_longer_name(title, hit, kind):
+            story.add_rejection(title, hit, PART_OF_LONGER_NAME, (person_id,))
         else:
-            story.accept(where, hit, (slug,), f"well-known {kind} in headline", 0.6)
+            story.add_mention(title, hit, (person_id,), f"well-known {kind} in headline", 0.6)
 
 
-def _words(where: Passage) -> Iterator[Hit]:
+def _iter_words(title: StoryPassage) -> Iterator[NameHit]:
     start = 0
-    for word in where.text.words.split():
-        start = where.text.words.index(word, start)
-        yield Hit(start, start + len(word), word)
+    for word in title.text.words.split():
+        start = title.text.words.index(word, start)
+        yield NameHit(start, start + len(word), word)
         start += len(word)
 
 
-def _tied(where: Passage, hit: Hit, kind: str) -> str | None:
-    """Why a bare name in a headline may be a part of an unknown name."""
-    begin, end = where.word_before(hit.start)
-    word, gap = where.text.words[begin:end], where.gap(end, hit.start)
+def _may_be_in_longer_name(title: StoryPassage, hit: NameHit, kind: str) -> bool:
+    prev_start, prev_end = title.word_before(hit.start)
+    prev_word, gap = title.text.words[prev_start:prev_end], title.gap(prev_end, hit.start)
     if gap == "-":
-        return LONGER
-    is_capital = bool(word) and gap == " " and where.is_capital(begin)
-    is_known = word in where.rules.FUNCTION_WORDS or word in where.rules.HONORIFICS
-    if kind == "surname" and is_capital and not is_known and where.style == "sentence":
-        return LONGER
-    return LONGER if (kind == "first name" or where.style == "sentence") and _goes_on(where, hit) else None
-
-
-def _goes_on(where: Passage, hit: Hit) -> bool:
-    """Whether what follows a first name is neither a verb nor a small word, but more likely a surname or a thing."""
-    begin, end = where.word_after(hit.end)
-    follower = where.text.words[begin:end]
-    if follower in where.rules.FIRM_SUFFIXES and where.gap(hit.end, begin) == " & ":
         return True
-    if begin == end or where.gap(hit.end, begin) != " ":
+    if kind == "surname":
+        if title.style != "sentence":
+            return False
+        follows_capital = bool(prev_word) and gap == " " and title.is_capital(prev_start)
+        if follows_capital and prev_word not in title.rules.FUNCTION_WORDS and prev_word not in title.rules.HONORIFICS:
+            return True
+    return _next_word_continues_name(title, hit)
+
+
+def _next_word_continues_name(title: StoryPassage, hit: NameHit) -> bool:
+    """Whether the next word is more likely a surname, or part of a firm or place, than a verb or a function word."""
+    rules = title.rules
+    next_start, next_end = title.word_after(hit.end)
+    next_word, gap = title.text.words[next_start:next_end], title.gap(hit.end, next_start)
+    if next_word in rules.FIRM_SUFFIXES and gap == " & ":
+        return True
+    if not next_word or gap != " ":
         return False
-    if follower in where.rules.PLACE_SUFFIXES:
+    if next_word in rules.PLACE_SUFFIXES:
         return True
-    is_small = (
-        follower in where.rules.FUNCTION_WORDS or follower in where.rules.PERSON_VERBS or follower in where.rules.AND
+    is_verb = next_word in rules.PERSON_VERBS or next_word.endswith(VERB_ENDINGS)
+    if is_verb or next_word in rules.FUNCTION_WORDS or next_word in rules.AND:
+        return False
+    return title.style != "caps" and title.is_capital(next_start)
+
+
+def _tag_linked_first_names(title: StoryPassage, story: StoryState, gazetteer: Gazetteer, meanings: Meanings) -> None:
+    """Tag two first names or nicknames if they fit exactly one linked pair that includes a household name."""
+    ids_by_name = meanings.ids_by_first_name
+    hits = [
+        hit for hit in _iter_words(title) if hit.name in ids_by_name and _is_first_name(title, hit, story, meanings)
+    ]
+    for left, right in combinations(hits[:MAX_FIRST_NAMES], 2):
+        pairs = [
+            (left_id, right_id)
+            for left_id in ids_by_name[left.name]
+            for right_id in ids_by_name[right.name]
+            if right_id in gazetteer.linked(left_id)
+            and max(gazetteer.entries[left_id].fame, gazetteer.entries[right_id].fame) >= HOUSEHOLD_FAME
+        ]
+        if len(pairs) == 1 and story.is_available(title, left) and story.is_available(title, right):
+            left_id, right_id = pairs[0]
+            story.add_mention(title, left, (left_id,), "first name of a pair in headline", 0.6)
+            story.add_mention(title, right, (right_id,), "first name of a pair in headline", 0.6)
+
+
+def _is_first_name(title: StoryPassage, hit: NameHit, story: StoryState, meanings: Meanings) -> bool:
+    return (
+        story.is_available(title, hit)
+        and is_capitalised(title, hit)
+        and hit.name not in title.rules.COMMON_WORDS
+        and story.is_standalone(title, hit)
+        and check_short_name(title, hit, "first name", meanings) is None
     )
-    return where.is_capital(begin) and not is_small and not follower.endswith(VERB_ENDINGS) and where.style != "caps"
-
-
-def _pairs(title: Passage, story: Reading, gazetteer: Gazetteer, meanings: Meanings) -> None:
-    """Accept two first names, or what they are shortened to, if one pair with a household name bears them."""
-    free = [hit for hit in _words(title) if hit.name in meanings.called and _is_first_name(title, hit, story, meanings)]
-    for number, one in enumerate(free[:MOST_NAMES]):
-        for two in free[number + 1 : MOST_NAMES]:
-            linked = [
-                (a, b)
-                for a in meanings.called[one.name]
-                for b in meanings.called[two.name]
-                if b in gazetteer.linked(a) and max(gazetteer.entries[a].fame, gazetteer.entries[b].fame) >= HOUSEHOLD
-            ]
-            if len(linked) == 1 and story.is_free(title, one) and story.is_free(title, two):
-                story.accept(title, one, linked[0][:1], "first name of a pair in headline", 0.6)
-                story.accept(title, two, linked[0][1:], "first name of a pair in headline", 0.6)
-
-
-def _is_first_name(title: Passage, hit: Hit, story: Reading, meanings: Meanings) -> bool:
-    is_name = story.is_free(title, hit) and has_capitals(title, hit) and hit.name not in title.rules.COMMON_WORDS
-    return is_name and story.stands_alone(title, hit) and stranger(title, hit, "first name", meanings) is None

@@ -1,19 +1,24 @@
-"""Bare surnames in a body: nobody says who Trump or Spielberg is."""
+"""Finds household names that a story calls only by their surname, such as Trump or Spielberg."""
 
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.matching.meanings import Meanings
-from aggregator.people.resolving.evidence import refusal
-from aggregator.people.resolving.reading import Reading
-from aggregator.people.resolving.short import occurrences, stranger
+from aggregator.people.resolving.rejections import find_rejection_reason
+from aggregator.people.resolving.short_names import check_short_name, find_occurrences
+from aggregator.people.resolving.state import StoryState
 
 
-def household_names(story: Reading, gazetteer: Gazetteer, meanings: Meanings) -> None:
-    """Finds those who are called by their surname alone, where the story calls nobody else so."""
-    for name in sorted(story.words & meanings.household.keys()):
-        slug = meanings.household[name]
-        found = [(where, hit) for where in story.passages for hit in occurrences(where, name)]
-        if not all(story.is_free(*place) and stranger(*place, "surname", meanings) is None for place in found):
+def tag_household_surnames(story: StoryState, gazetteer: Gazetteer, meanings: Meanings) -> None:
+    """Tag each such surname, unless the story uses it for someone or something else anywhere."""
+    for surname in sorted(story.words & meanings.household_surnames.keys()):
+        person_id = meanings.household_surnames[surname]
+        occurrences = [(passage, hit) for passage in story.passages for hit in find_occurrences(passage, surname)]
+        has_other_use = any(
+            not story.is_available(passage, hit) or check_short_name(passage, hit, "surname", meanings)
+            for passage, hit in occurrences
+        )
+        if has_other_use:
             continue
-        for where, hit in found:
-            if refusal(where, hit, gazetteer.person(slug).occupations, meanings.given) is None:
-                story.accept(where, hit, (slug,), "household name", 0.7, anchors=False)
+        occupations = gazetteer.person(person_id).occupations
+        for passage, hit in occurrences:
+            if find_rejection_reason(passage, hit, occupations, meanings.first_names) is None:
+                story.add_mention(passage, hit, (person_id,), "household name", 0.7, is_anchor=False)

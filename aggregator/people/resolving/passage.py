@@ -1,4 +1,4 @@
-"""A title or a body, with what stands around a name in it."""
+"""A story's title or body, with methods that inspect the words around a name."""
 
 import re
 from bisect import bisect_right
@@ -6,30 +6,35 @@ from dataclasses import dataclass
 from typing import Literal
 
 from aggregator.model import Field
-from aggregator.people.asides import Aside, asides
-from aggregator.people.matching.matcher import Hit
-from aggregator.people.spelling.fold import Folded, fold_once
+from aggregator.people.asides import Aside, find_asides
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.spelling.fold import Folded, fold_story_text
 from aggregator.people.spelling.language import Rules
 
-Style = Literal["sentence", "title", "caps", "lower"]
+Style = Literal["sentence", "title", "caps", "lower"]  # Sentence case, Title Case, ALL CAPS, no capitals
 
-SAMPLE = 4_000  # characters that decide how a text is capitalised
-FAR = 80  # characters between two words that still stand side by side; keeps a page of blanks cheap
-LONG = 4  # letters of a word whose capital says something: short ones stay small in headlines
-MOSTLY = 0.75  # share of long words that makes a headline Title Case or ALL CAPS
-ALL = 1.0  # that share in languages whose headlines are sentences: most of a short one may be names
-HEADING = 80  # characters; a longer line is a sentence
+STYLE_SAMPLE_CHARS = 4_000  # the style is detected from the start of a text
+MAX_GAP_CHARS = 80  # between adjacent words; the limit keeps a page full of spaces fast
+MIN_LONG_WORD_CHARS = 4  # shorter words stay lower case in Title Case, so they say nothing about the style
+CAPITALISED_SHARE = 0.75  # of the long words, for Title Case or ALL CAPS
+NON_ENGLISH_TITLE_CASE_SHARE = 1.0  # those headlines are in sentence case, and a short one may be mostly names
+MAX_HEADING_CHARS = 80
+
 _WORD = re.compile(r"[^\W\d_][\w'’]*")
-_LONG_WORD = re.compile(rf"[^\W\d_][\w'’]{{{LONG - 1},}}")
-_ENDS_SENTENCE = re.compile(r"[.!?:;\"“”‘•|\n–—…(\[]")
+_LONG_WORD = re.compile(rf"[^\W\d_][\w'’]{{{MIN_LONG_WORD_CHARS - 1},}}")
+_PUNCTUATION_BEFORE_CAPITAL = re.compile(r"[.!?:;\"“”‘•|\n–—…(\[]")
+_SENTENCE_END_MARKS = tuple(".!?…\"”’')")
 
 
 @dataclass(frozen=True, slots=True)
-class Passage:
-    """One text of a story.
+class StoryPassage:
+    """The title or the body of a story.
 
-    style: how it uses capitals, and so what they prove. rules: of its language.
-    asides: its parts that are not the story.
+    Unless stated otherwise, offsets refer to the folded text `text.words` (lower case, no accents or punctuation).
+
+    style: how the text is capitalised, which decides whether a capital letter indicates a name.
+    rules: the word lists of its language.
+    asides: the parts that don't belong to the story, such as teasers and captions.
     """
 
     field: Field
@@ -39,114 +44,129 @@ class Passage:
     asides: tuple[Aside, ...] = ()
 
     def aside_at(self, start: int) -> str | None:
-        """What the place of words[start] is, if it is no part of the story."""
+        """Return the kind of aside that contains the offset, or None if it is in the story itself."""
         if not self.asides:
             return None
-        first, _ = self.text.span(start, start + 1)
-        number = bisect_right(self.asides, first, key=lambda aside: aside.start) - 1
-        return self.asides[number].why if number >= 0 and first < self.asides[number].end else None
+        offset, _ = self.text.span(start, start + 1)
+        index = bisect_right(self.asides, offset, key=lambda aside: aside.start) - 1
+        return self.asides[index].why if index >= 0 and offset < self.asides[index].end else None
 
     def word_before(self, start: int) -> tuple[int, int]:
-        """The span of the word before words[start]; empty at the beginning."""
+        """Return the span of the word before the offset. It is empty at the start of the text."""
         words = self.text.words
         end = start - 1
-        if end < 1 or words[end] != " " or words[end - 1] == " ":  # more than one blank lies between, or none
-            first = max(0, start - FAR)
-            end = first + len(words[first:start].rstrip())
+        if end < 1 or words[end] != " " or words[end - 1] == " ":  # anything but a single space
+            window_start = max(0, start - MAX_GAP_CHARS)
+            end = window_start + len(words[window_start:start].rstrip())
         return words.rfind(" ", 0, end) + 1, end
 
-    def name_before(self, start: int) -> Hit:
-        """The word before words[start], with one that a hyphen ties to it ("Mary-Kate"); empty at the beginning."""
-        begin, end = self.word_before(start)
-        first, stop = self.word_before(begin)
-        begin = first if first < stop and self.gap(stop, begin) == "-" else begin
-        return Hit(begin, end, self.text.words[begin:end])
-
-    def name_after(self, end: int) -> Hit:
-        """The word after words[:end], with one that a hyphen ties to it; empty at the end."""
-        start, stop = self.word_after(end)
-        begin, last = self.word_after(stop)
-        stop = last if begin < last and self.gap(stop, begin) == "-" else stop
-        return Hit(start, stop, self.text.words[start:stop])
-
     def word_after(self, end: int) -> tuple[int, int]:
-        """The span of the word after words[:end]; empty at the end."""
+        """Return the span of the word after the offset. It is empty at the end of the text."""
         words = self.text.words
-        start = end + 1
-        if words[end : end + 1] != " " or words[start : start + 1] in (" ", ""):
-            rest = words[end : end + FAR]
-            start = end + len(rest) - len(rest.lstrip())
-        stop = words.find(" ", start)
-        return (start, stop) if stop > start else (end, end)
+        word_start = end + 1
+        if words[end : end + 1] != " " or words[word_start : word_start + 1] in (" ", ""):
+            window = words[end : end + MAX_GAP_CHARS]
+            word_start = end + len(window) - len(window.lstrip())
+        word_end = words.find(" ", word_start)
+        return (word_start, word_end) if word_end > word_start else (end, end)
+
+    def name_before(self, start: int) -> NameHit:
+        """Like `word_before`, but a hyphenated pair ("Mary-Kate") counts as one word."""
+        name_start, name_end = self.word_before(start)
+        prev_start, prev_end = self.word_before(name_start)
+        if prev_start < prev_end and self.gap(prev_end, name_start) == "-":
+            name_start = prev_start
+        return NameHit(name_start, name_end, self.text.words[name_start:name_end])
+
+    def name_after(self, end: int) -> NameHit:
+        """Like `word_after`, but a hyphenated pair counts as one word."""
+        name_start, name_end = self.word_after(end)
+        next_start, next_end = self.word_after(name_end)
+        if next_start < next_end and self.gap(name_end, next_start) == "-":
+            name_end = next_end
+        return NameHit(name_start, name_end, self.text.words[name_start:name_end])
 
     def gap(self, start: int, end: int) -> str:
-        """The original characters between two words: from the end of one, at *start*, to the next, at *end*."""
+        """Return the original characters between a word that ends at *start* and one that starts at *end*.
+
+        At either edge of the text the gap is a newline.
+        """
         if start <= 0 or end >= len(self.text.words):
             return "\n"
         return self.text.between(start, end)
 
     def starts_sentence(self, start: int) -> bool:
-        """Whether the word at *start* would have a capital anyway."""
-        begin, end = self.word_before(start)
-        return begin == end or bool(_ENDS_SENTENCE.search(self.gap(end, start)))
+        """Whether the word at the offset would be capitalised even if it were not a name."""
+        prev_start, prev_end = self.word_before(start)
+        return prev_start == prev_end or bool(_PUNCTUATION_BEFORE_CAPITAL.search(self.gap(prev_end, start)))
 
     def is_heading(self, start: int) -> bool:
-        """Whether the line of words[start] is a heading or an item of a list: short, and without a full stop."""
-        place, _ = self.text.span(start, start + 1)
-        begin = self.text.original.rfind("\n", max(0, place - HEADING), place) + 1
-        end = self.text.original.find("\n", place, place + HEADING)
-        line = self.text.original[begin:end] if end >= 0 else self.text.original[begin:]
-        return self.field == "body" and len(line) < HEADING and line.rstrip()[-1:] not in tuple(".!?…\"”’')")
+        """Whether the offset is in a heading or list item of the body: a short line without a full stop."""
+        original = self.text.original
+        offset, _ = self.text.span(start, start + 1)
+        line_start = original.rfind("\n", max(0, offset - MAX_HEADING_CHARS), offset) + 1
+        line_end = original.find("\n", offset, offset + MAX_HEADING_CHARS)
+        line = original[line_start:line_end] if line_end >= 0 else original[line_start:]
+        is_short = len(line) < MAX_HEADING_CHARS
+        return self.field == "body" and is_short and not line.rstrip().endswith(_SENTENCE_END_MARKS)
 
-    def is_name(self, hit: Hit) -> bool:
-        """Whether there is a word at *hit*, with a capital."""
+    def is_name(self, hit: NameHit) -> bool:
+        """Whether the hit is not empty and starts with a capital."""
         return hit.start < hit.end and self.is_capital(hit.start)
 
-    def hit(self, start: int, end: int) -> Hit:
-        """The folded words of original[start:end)."""
-        first, last = self.text.place(start), self.text.place(end - 1) + 1
-        return Hit(first, last, " ".join(self.text.words[first:last].split()))
+    def hit_from_original(self, start: int, end: int) -> NameHit:
+        """Convert a span of the original text to a hit in the folded text."""
+        folded_start, folded_end = self.text.folded_offset(start), self.text.folded_offset(end - 1) + 1
+        return NameHit(folded_start, folded_end, " ".join(self.text.words[folded_start:folded_end].split()))
 
     def is_capital(self, start: int) -> bool:
-        """Whether the word at *start* begins with a capital letter or a digit; False at the end of the text."""
-        letter = self.text.letter(start)
-        return letter.isupper() or letter.isdigit()
+        """Whether the word at the offset starts with a capital letter or a digit. False at the end of the text."""
+        char = self.text.original_char(start)
+        return char.isupper() or char.isdigit()
 
-    def after(self, end: int, reach: int) -> str:
-        """At most *reach* original characters that follow words[:end)."""
-        _, last = self.text.span(end - 1, end)
-        return self.text.original[last : last + reach]
+    def original_after(self, end: int, max_chars: int) -> str:
+        """Return the original text that follows the offset."""
+        _, original_end = self.text.span(end - 1, end)
+        return self.text.original[original_end : original_end + max_chars]
 
-    def before(self, start: int, reach: int) -> str:
-        """The folded words that end right before words[start], at most *reach* characters; none over a stop."""
-        told = self.text.words[max(0, start - reach) : start].rstrip()
-        return told if self.gap(self.word_before(start)[1], start) == " " else ""
+    def folded_before(self, start: int, max_chars: int) -> str:
+        """Return the folded text before the offset. It is empty if punctuation comes directly before it."""
+        _, prev_end = self.word_before(start)
+        if self.gap(prev_end, start) != " ":
+            return ""
+        return self.text.words[max(0, start - max_chars) : start].rstrip()
 
-    def near(self, start: int, end: int, reach: int) -> frozenset[str]:
-        """The folded words within *reach* characters of words[start:end)."""
-        around = self.text.words[max(0, start - reach) : start] + " " + self.text.words[end : end + reach]
-        return frozenset(around.split())
+    def words_near(self, start: int, end: int, max_chars: int) -> frozenset[str]:
+        """Return the folded words on either side of a span."""
+        words = self.text.words
+        context = words[max(0, start - max_chars) : start] + " " + words[end : end + max_chars]
+        return frozenset(context.split())
 
 
-def passage(field: Field, text: str, rules: Rules) -> Passage:
-    """*text* folded, and told how it uses capitals."""
-    style = _style(text[:SAMPLE], MOSTLY if rules.LANGUAGE == "en" else ALL)
+def build_passage(field: Field, text: str, rules: Rules) -> StoryPassage:
+    """Fold a title or body, and detect its capitalisation style and its asides."""
+    title_case_share = CAPITALISED_SHARE if rules.LANGUAGE == "en" else NON_ENGLISH_TITLE_CASE_SHARE
+    style = _detect_style(text[:STYLE_SAMPLE_CHARS], title_case_share)
     if field == "title":
-        style = "title" if rules.NOUNS_HAVE_CAPITALS and style == "sentence" else style
-        return Passage(field, fold_once(text), style, rules)
-    # A short body is full of names, but nobody writes a body in Title Case.
-    style = "sentence" if style == "title" else style
-    return Passage(field, fold_once(text), style, rules, asides(text, rules) if style == "sentence" else ())
+        if rules.NOUNS_HAVE_CAPITALS and style == "sentence":
+            style = "title"
+        return StoryPassage(field, fold_story_text(text), style, rules)
+    if style == "title":  # no one writes a body in Title Case; this is a short one that is full of names
+        style = "sentence"
+    asides = find_asides(text, rules) if style == "sentence" else ()
+    return StoryPassage(field, fold_story_text(text), style, rules, asides)
 
 
-def _style(text: str, mostly: float) -> Style:
-    long = _LONG_WORD.findall(text)
-    if not long:
+def _detect_style(text: str, title_case_share: float) -> Style:
+    long_words = _LONG_WORD.findall(text)
+    if not long_words:
         return "sentence"
-    with_capital = [word for word in long if word[0].isupper()]
-    if len(with_capital) >= MOSTLY * len(long):
-        if sum(word.isupper() for word in with_capital) >= MOSTLY * len(long):
+    capitalised = [word for word in long_words if word[0].isupper()]
+    if len(capitalised) >= CAPITALISED_SHARE * len(long_words):
+        if sum(word.isupper() for word in capitalised) >= CAPITALISED_SHARE * len(long_words):
             return "caps"
-        if len(with_capital) >= mostly * len(long):
+        if len(capitalised) >= title_case_share * len(long_words):
             return "title"
-    return "sentence" if with_capital or any(word[0].isupper() for word in _WORD.findall(text)) else "lower"
+    if capitalised or any(word[0].isupper() for word in _WORD.findall(text)):
+        return "sentence"
+    return "lower"

@@ -9,7 +9,7 @@ from typing import Any, Protocol, cast
 
 from aggregator.people import english
 from aggregator.people.spelling.fold import fold, key
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.people.spelling.word_lists import WordLists
 
 SAMPLE_CHARS = 600  # the language is detected from the start of a text
@@ -21,7 +21,7 @@ MIN_FUNCTION_WORD_SHARE = 0.3  # most texts have 0.4, and up to 0.3 by the list 
 _FRAGMENTS = frozenset("bcdfghjklmnpqrstuvwxz0123456789")  # initials, or the "s" of "Jane's"; other letters are words
 _LOWERCASE_WORD = re.compile(r"(?<![\w'’])[^\W\d_A-ZÀ-Þ]\w*")
 _SHOWBIZ_TOPICS = ("music", "film", "tv", "reality", "royals")
-_ENGLISH_VOCABULARY = vocabulary()
+_ENGLISH_VOCABULARY = load_vocabulary()
 
 
 class Rules(Protocol):

@@ -1,4 +1,4 @@
-"""Which words are given names, and which are seldom a part of a name."""
+"""Word lists that tell first names from ordinary words."""
 
 from collections.abc import Container
 from dataclasses import dataclass
@@ -9,70 +9,78 @@ from aggregator.people import english
 from aggregator.people.spelling.fold import key
 
 DATA = Path(__file__).parent.parent / "data"
-SHORTEST = 3  # letters of a given name that says something by itself: "an", "do" and "so" are names, too
-_ENDINGS = (("ies", "y"), ("es", ""), ("s", ""), ("ed", ""), ("ed", "e"), ("d", ""), ("ing", ""), ("ing", "e"))
-_LAST = ("s", "d", "g")  # letters of these endings
+MIN_GIVEN_NAME_CHARS = 3  # shorter ones prove nothing: "an", "do" and "so" are names too
+# Each inflected ending, with what replaces it in the base form.
+_INFLECTIONS = (("ies", "y"), ("es", ""), ("s", ""), ("ed", ""), ("ed", "e"), ("d", ""), ("ing", ""), ("ing", "e"))
+_INFLECTION_LAST_LETTERS = ("s", "d", "g")
 
 
 @dataclass(frozen=True)
 class Vocabulary:
-    """Folded. given: names. borne: first names of known people, some of which are words: "Apple", "Sierra".
+    """Sets of folded words (lower case, no accents).
 
-    ordinary: words of headlines, places, outlets and works, in their base form. nobody: whole names of characters,
-    outlets, brands and places.
+    given: first names.
+    gazetteer_first_names: the first names of known people. Some are also words ("Apple", "Sierra").
+    ordinary: the base forms of words that occur in headlines and in the names of places, outlets and works.
+    non_person_names: the full names of fictional characters, outlets, brands and places.
     """
 
     given: frozenset[str]
-    borne: Container[str]
+    gazetteer_first_names: Container[str]
     ordinary: frozenset[str]
-    nobody: frozenset[str]
+    non_person_names: frozenset[str]
 
     def is_given(self, word: str) -> bool:
-        """Whether the word is a given name and hardly anything else."""
+        """Whether the word is a first name and rarely anything else."""
         is_word = word in self.ordinary or word in english.COMMON_WORDS
-        return word in self.given and len(word) >= SHORTEST and not is_word
+        return word in self.given and len(word) >= MIN_GIVEN_NAME_CHARS and not is_word
 
     def may_be_given(self, word: str) -> bool:
-        """Whether it is one, perhaps besides something else ("Grace", "Paris")."""
-        return (word in self.given or word in self.borne) and word not in english.FUNCTION_WORDS
+        """Whether the word can be a first name, even if it has other meanings ("Grace", "Paris")."""
+        return (word in self.given or word in self.gazetteer_first_names) and word not in english.FUNCTION_WORDS
 
     def is_ordinary(self, word: str) -> bool:
-        """Whether the word, or what it is an inflection of, is seldom a part of a name."""
-        is_base = word in self.ordinary or word in english.FUNCTION_WORDS
-        return is_base or (word.endswith(_LAST) and any(map(self._is_base, _bases(word))))
+        """Whether the word, or its base form, is rarely part of a name."""
+        if word in self.ordinary or word in english.FUNCTION_WORDS:
+            return True
+        if not word.endswith(_INFLECTION_LAST_LETTERS):
+            return False
+        return any(base in self.ordinary and base not in english.FUNCTION_WORDS for base in _possible_base_forms(word))
 
-    def _is_base(self, word: str) -> bool:
-        return word in self.ordinary and word not in english.FUNCTION_WORDS
 
-
-def _bases(word: str) -> tuple[str, ...]:
-    """What it may be an inflection of: "splits", "splitting", "dated", "stories"."""
-    found = []
-    for ending, instead in _ENDINGS:
+def _possible_base_forms(word: str) -> list[str]:
+    """Undo the inflection in words such as "splits", "splitting", "dated" and "stories"."""
+    base_forms = []
+    for ending, replacement in _INFLECTIONS:
         if word.endswith(ending) and len(word) > len(ending) + 2:
-            base = word[: -len(ending)]
-            found.append(base + instead)
-            if ending in ("ed", "ing") and base[-1:] == base[-2:-1]:
-                found.append(base[:-1])
-    return tuple(found)
+            stem = word[: -len(ending)]
+            base_forms.append(stem + replacement)
+            if ending in ("ed", "ing") and stem[-1] == stem[-2]:  # a doubled consonant
+                base_forms.append(stem[:-1])
+    return base_forms
 
 
-def vocabulary(borne: Container[str] = frozenset()) -> Vocabulary:
-    """The shipped lists, and the first names of the gazetteer."""
-    return Vocabulary(_words("given_names.txt"), borne, _words("ordinary_words.txt"), _names())
+def load_vocabulary(gazetteer_first_names: Container[str] = frozenset()) -> Vocabulary:
+    """Combine the word lists in data/ with a gazetteer's first names."""
+    return Vocabulary(
+        _read_words("given_names.txt"),
+        gazetteer_first_names,
+        _read_words("ordinary_words.txt"),
+        _read_non_person_names(),
+    )
 
 
 @cache
-def _words(name: str) -> frozenset[str]:
-    """The words of a file, which are folded there: folding 9,000 would take a twentieth of a cold start."""
-    return frozenset(word for line in _lines(name) for word in line.split())
+def _read_words(file_name: str) -> frozenset[str]:
+    """The files hold words that are already folded, since folding 9,000 of them would slow every start."""
+    return frozenset(word for line in _read_lines(file_name) for word in line.split())
 
 
 @cache
-def _names() -> frozenset[str]:
-    return frozenset(map(key, _lines("not_names.txt")))
+def _read_non_person_names() -> frozenset[str]:
+    return frozenset(map(key, _read_lines("not_names.txt")))
 
 
-def _lines(name: str) -> tuple[str, ...]:
-    lines = (DATA / name).read_text("utf-8").splitlines()
+def _read_lines(file_name: str) -> tuple[str, ...]:
+    lines = (DATA / file_name).read_text("utf-8").splitlines()
     return tuple(line for line in lines if line and not line.startswith("#"))

@@ -1,13 +1,13 @@
 from aggregator.people import english
 from aggregator.people.gazetteer.entry import Alias
-from aggregator.people.matching.names import given, plural, short_forms, surname
+from aggregator.people.matching.names import build_short_forms, given_name, plural, surname
 from tests.people.conftest import entry
 
 
 def test_the_parts_of_a_name() -> None:
-    assert (given("Mary-Kate Ashby"), surname("Mary-Kate Ashby")) == ("mary kate", "ashby")
-    assert (given("Nim de la Crux"), surname("Nim de la Crux Jr.")) == ("nim", "de la crux")
-    assert (given("Prince Aldous"), surname("Prince Aldous")) == ("aldous", "")
+    assert (given_name("Mary-Kate Ashby"), surname("Mary-Kate Ashby")) == ("mary kate", "ashby")
+    assert (given_name("Nim de la Crux"), surname("Nim de la Crux Jr.")) == ("nim", "de la crux")
+    assert (given_name("Prince Aldous"), surname("Prince Aldous")) == ("aldous", "")
     assert surname("Jo Taylor-Joy") == "taylor joy"
 
 
@@ -15,8 +15,8 @@ def test_a_family_is_its_plural() -> None:
     assert (plural("quorn"), plural("marsh")) == ("quorns", "marshes")
 
 
-def test_short_forms_say_what_they_are() -> None:
-    forms = short_forms(entry("Maksim Taylor-Joy", Alias("Zip", frozenset({"story"}))), frozenset(), english)
+def test_short_forms_are_labelled_with_their_kind() -> None:
+    forms = build_short_forms(entry("Maksim Taylor-Joy", Alias("Zip", frozenset({"story"}))), frozenset(), english)
     assert forms == {
         "taylor joy": "surname",
         "joy": "surname",
@@ -28,5 +28,5 @@ def test_short_forms_say_what_they_are() -> None:
 
 
 def test_a_common_first_name_is_shortened_as_people_do() -> None:
-    assert short_forms(entry("Christina Quorn"), frozenset(), english).keys() >= {"tina", "chris"}
-    assert "chri" not in short_forms(entry("Christina Quorn"), frozenset(), english)
+    assert build_short_forms(entry("Christina Quorn"), frozenset(), english).keys() >= {"tina", "chris"}
+    assert "chri" not in build_short_forms(entry("Christina Quorn"), frozenset(), english)

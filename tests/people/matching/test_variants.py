@@ -1,6 +1,6 @@
 import pytest
 
-from aggregator.people.matching.variants import MOST, forms, is_varied
+from aggregator.people.matching.variants import MAX_VARIANTS, generate_variants, has_variants
 
 
 @pytest.mark.parametrize(
@@ -16,13 +16,13 @@ from aggregator.people.matching.variants import MOST, forms, is_varied
     ],
 )
 def test_a_name_has_these_forms(name: str, wanted: set[str]) -> None:
-    assert is_varied(name)
-    assert forms(name) == wanted
+    assert has_variants(name)
+    assert generate_variants(name) == wanted
 
 
 def test_most_names_have_one_form() -> None:
-    assert not is_varied("Al Fenn")
+    assert not has_variants("Al Fenn")
 
 
-def test_a_name_of_many_signs_has_a_bounded_number_of_forms() -> None:
-    assert len(forms(" ".join(["A.B."] * 30))) <= MOST
+def test_a_name_with_much_punctuation_has_a_bounded_number_of_variants() -> None:
+    assert len(generate_variants(" ".join(["A.B."] * 30))) <= MAX_VARIANTS

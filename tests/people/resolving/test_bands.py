@@ -43,17 +43,17 @@ def test_a_band_is_found_as_one(title: str, body: str) -> None:
         ("Al Fenn leaves", "He sang with the Quarrymoors for years."),
     ],
 )
-def test_a_band_that_only_says_who_somebody_is_is_not_of_the_story(title: str, body: str) -> None:
+def test_a_band_that_only_introduces_a_member_is_not_tagged(title: str, body: str) -> None:
     tagging = TAGGER.tag(title, body)
     assert {person.id for person in tagging.people} == {"al-fenn"}
     assert "says who somebody is" in {rejected.why for rejected in tagging.rejected}
 
 
-def test_a_band_named_once_deep_in_a_story_is_not_of_it() -> None:
+def test_a_band_named_once_deep_in_a_story_is_not_tagged() -> None:
     assert people("", "It will be May. " * 40 + "The Quarrymoors were loud.") == set()
 
 
-def test_a_band_called_by_a_word_needs_its_topic_and_no_longer_name() -> None:
+def test_a_band_named_with_an_ordinary_word_needs_its_topic_and_no_longer_name() -> None:
     assert people("", "At the concert the band Marble sang.") == {"marble-band"}
     assert people("", "At the concert the band Marble Harbour sang.") == set()
     assert people("", "They came to see Marble in May.") == set()

@@ -1,4 +1,4 @@
-"""Ambiguous names, and what settles them."""
+"""Ambiguous names, and the context that resolves them."""
 
 from dataclasses import replace
 
@@ -44,22 +44,22 @@ def test_a_word_far_away_in_the_story_tells_namesakes_apart() -> None:
     assert ids("", body) == {"sam-actor"}
 
 
-def test_what_nothing_settles_is_left_open_with_its_candidates() -> None:
+def test_an_unresolved_name_is_rejected_with_its_candidates() -> None:
     (rejected,) = TAGGER.tag("", "Sam Twinner came by bus.").rejected
     assert rejected.why == "ambiguous: needs film or music"
     assert rejected.candidates == ("sam-actor", "sam-singer")
 
 
-def test_an_ambiguous_name_in_small_letters_is_none_whatever_stands_around_it() -> None:
+def test_a_lower_case_ambiguous_name_is_rejected_in_any_context() -> None:
     (rejected,) = TAGGER.tag("", "A singer spoke of the future of music.").rejected
     assert rejected.why == "not capitalised"
 
 
-def test_a_word_listed_with_another_of_its_trade_is_a_name() -> None:
+def test_a_word_listed_with_someone_of_the_same_occupation_is_a_name() -> None:
     assert ids("", "On stage were Bo Vantree, Future and a choir.") == {"bo", "future"}
 
 
-def test_a_word_that_acts_is_a_name_with_one_more_sign() -> None:
+def test_a_word_before_a_person_verb_is_a_name_with_one_more_clue() -> None:
     assert ids("", "Future released a new album.") == {"future"}
     assert ids("", "Future albums are long.") == set()
     assert ids("Future Announces Four Nights In London") == {"future"}
@@ -71,7 +71,7 @@ def test_the_relative_of_a_stranger_is_a_stranger() -> None:
     assert ids("", "Kendra came.") == {"kendra-quorn"}
 
 
-def test_a_common_name_needs_a_second_sign_off_the_topic() -> None:
+def test_a_common_name_needs_more_evidence_in_an_off_topic_story() -> None:
     barn = "Then " + " ".join(f"plank{number}" for number in range(80)) + " lay on the floor of the barn."
     assert ids("", f"John Walker mended the roof. {barn}") == set()
     assert ids("", f"John Walker sang in the barn. {barn}") == {"john"}
@@ -80,12 +80,12 @@ def test_a_common_name_needs_a_second_sign_off_the_topic() -> None:
     assert ids("John Walker Is Back") == {"john"}
 
 
-def test_a_common_name_of_somebody_well_known_needs_it_off_the_topic_only() -> None:
+def test_a_well_known_persons_common_name_needs_evidence_only_off_topic() -> None:
     assert ids("", "Chris Pine was at the fair.") == {"pine"}
     assert ids("Union elects new leader", "Chris Pine won the ballot.") == set()
 
 
-def test_words_that_are_used_of_other_things_make_no_name_of_a_word() -> None:
+def test_generic_topic_words_do_not_make_a_word_a_name() -> None:
     assert ids("", "They track the Future of the record label with a chart.") == set()
     assert ids("", "It was on the hip Future cover, track after track.") == set()
 
@@ -115,7 +115,7 @@ def test_the_word_for_the_topic_itself_tells_namesakes_apart() -> None:
     assert person.id == "villa"
 
 
-def test_a_surname_that_is_an_alias_means_the_bearer_whom_the_story_has_named() -> None:
+def test_a_surname_alias_yields_to_an_identified_person_with_that_surname() -> None:
     senator = entry(
         "Otto Brandiger",
         Alias("Brandiger", frozenset({"politics", "title"})),
@@ -133,6 +133,6 @@ def test_a_surname_that_is_an_alias_means_the_bearer_whom_the_story_has_named() 
 
 def test_somebody_often_seen_with_one_of_two_namesakes_tells_them_apart() -> None:
     text = "John Walker came with Sam Twinner."
-    assert ids("", text) == {"john", "sam-singer"}  # of the same trade
+    assert ids("", text) == {"john", "sam-singer"}  # they have the same occupation
     met = replace(TAGGER.gazetteer, met=frozenset({("john", "sam-actor")}))
     assert {person.id for person in Tagger(met).tag("", text).people} == {"john", "sam-actor"}

@@ -2,7 +2,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from aggregator.people.spelling.fold import fold, fold_once, folds, key, single_spaced
+from aggregator.people.spelling.fold import fold, fold_names, fold_story_text, key, single_spaced
 
 
 def test_accents_case_and_curly_apostrophes_make_no_difference() -> None:
@@ -13,30 +13,30 @@ def test_letters_with_strokes_are_folded_to_the_plain_ones() -> None:
     assert key("Søren Łuk Æther Weiß") == "soren luk ather weis"
 
 
-def test_an_accent_written_as_its_own_character_is_passed_over_and_the_offsets_stay_true() -> None:
+def test_a_combining_accent_is_dropped_and_offsets_stay_correct() -> None:
     text = "Ame\u0301lie met Zoe\u0308."
     folded = fold(text)
     start = folded.words.index("zoe")
     assert folded.words.startswith(" amelie met zoe")
-    assert folded.lies_in_original(start, start + 3) == "Zoe\u0308"[:3]
+    assert folded.original_text(start, start + 3) == "Zoe\u0308"[:3]
 
 
-def test_a_soft_hyphen_inside_a_name_is_passed_over() -> None:
+def test_a_soft_hyphen_inside_a_name_is_dropped() -> None:
     folded = fold("Kar\u00addashian")
-    assert folded.lies_in_original(1, 11) == "Kar\u00addashian"
+    assert folded.original_text(1, 11) == "Kar\u00addashian"
 
 
 def test_a_letter_that_grows_when_it_is_lowered_moves_no_offset() -> None:
     text = "İİ ẞ Kim"
     folded = fold(text)
     start = folded.words.index("kim")
-    assert folded.lies_in_original(start, start + 3) == "Kim"
+    assert folded.original_text(start, start + 3) == "Kim"
 
 
 def test_what_an_editor_adds_to_a_name_in_brackets_belongs_to_it() -> None:
-    folded = fold_once("With Kim [Quill], and [Ida] left [sic].")
+    folded = fold_story_text("With Kim [Quill], and [Ida] left [sic].")
     assert folded.words.startswith(" with kim quill ")
-    assert folded.lies_in_original(6, 15) == "Kim [Quill"
+    assert folded.original_text(6, 15) == "Kim [Quill"
 
 
 @given(st.text(max_size=200))
@@ -51,7 +51,7 @@ def test_every_folded_span_lies_in_the_original(text: str) -> None:
 def test_the_spaces_around_the_words_are_no_characters_of_the_original(text: str) -> None:
     folded = fold(text)
     last = len(folded.words) - 1
-    assert folded.lies_in_original(0, 1) == folded.lies_in_original(last, last + 1) == ""
+    assert folded.original_text(0, 1) == folded.original_text(last, last + 1) == ""
     assert folded.span(last, last + 1)[0] == len(text)
 
 
@@ -61,11 +61,11 @@ def test_a_letter_of_another_script_or_a_letter_like_an_apostrophe_ends_a_word(t
 
 
 @given(st.text(st.characters(max_codepoint=0x36F), max_size=60))
-def test_a_text_in_latin_letters_is_folded_as_each_of_them(text: str) -> None:
+def test_latin_text_is_folded_letter_by_letter(text: str) -> None:
     assert fold(text).words[1:-1] == "".join(fold(letter).words[1:-1] for letter in text)
 
 
 @given(st.lists(st.text(max_size=20)))
-def test_many_names_are_folded_as_each_of_them(names: list[str]) -> None:
-    assert folds(names) == [fold(name).words.strip() for name in names]
-    assert [single_spaced(form) for form in folds(names)] == [key(name) for name in names]
+def test_folding_names_in_bulk_equals_folding_each(names: list[str]) -> None:
+    assert fold_names(names) == [fold(name).words.strip() for name in names]
+    assert [single_spaced(form) for form in fold_names(names)] == [key(name) for name in names]

@@ -7,7 +7,7 @@ from aggregator.people import Tagger, english
 from aggregator.people.spelling.language import LANGUAGES, Rules, rules_of
 
 
-def test_a_language_is_told_by_its_first_two_letters() -> None:
+def test_a_language_tag_is_matched_by_its_first_two_letters() -> None:
     assert rules_of("en-GB") is LANGUAGES["en"]
     assert rules_of("EN") is LANGUAGES["en"]
 

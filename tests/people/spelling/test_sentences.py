@@ -19,8 +19,8 @@ def test_the_sentence_that_has_the_name_is_found(body: str, expected: str) -> No
 
 
 def test_a_long_sentence_is_cut_around_the_name() -> None:
-    found = sentence("Ida Umber", story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
-    assert "Ida Umber" in found
-    assert len(found) <= MAX_EXCERPT_CHARS + 4
-    assert found.startswith("… ")
-    assert found.endswith(" …")
+    excerpt = sentence("Ida Umber", story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
+    assert "Ida Umber" in excerpt
+    assert len(excerpt) <= MAX_EXCERPT_CHARS + 4
+    assert excerpt.startswith("… ")
+    assert excerpt.endswith(" …")

@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.vocabulary import DATA, vocabulary
+from aggregator.people.spelling.vocabulary import DATA, load_vocabulary
 
 
 @pytest.mark.parametrize("name", ["given_names.txt", "ordinary_words.txt"])
@@ -12,7 +12,7 @@ def test_a_list_is_folded_and_has_each_word_once(name: str) -> None:
     assert len(words) == len(set(words)) > 3000
 
 
-def test_a_name_of_nobody_is_given_once_and_has_two_words() -> None:
+def test_non_person_names_are_unique_and_have_two_words() -> None:
     lines = (DATA / "not_names.txt").read_text("utf-8").splitlines()
     names = [key(line) for line in lines if line and not line.startswith("#")]
     assert [name for name in names if " " not in name or names.count(name) > 1] == []
@@ -34,5 +34,9 @@ def test_a_name_of_nobody_is_given_once_and_has_two_words() -> None:
     ],
 )
 def test_a_word_is_a_given_name_or_ordinary_or_both(word: str, is_given: bool, may_be: bool, is_ordinary: bool) -> None:
-    known = vocabulary(frozenset({"yodri"}))
-    assert (known.is_given(word), known.may_be_given(word), known.is_ordinary(word)) == (is_given, may_be, is_ordinary)
+    vocabulary = load_vocabulary(frozenset({"yodri"}))
+    assert (vocabulary.is_given(word), vocabulary.may_be_given(word), vocabulary.is_ordinary(word)) == (
+        is_given,
+        may_be,
+        is_ordinary,
+    )

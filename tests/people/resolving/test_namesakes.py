@@ -1,4 +1,4 @@
-"""Others who bear the name of a known person."""
+"""Other people who share a known person's name."""
 
 from collections.abc import Callable
 
@@ -41,7 +41,7 @@ def test_an_introduction_makes_a_namesake(ids: Ids, body: str) -> None:
         "Zelda Quarrymoor came. Later Zelda Quarrymoor, a painter these days, sang.",
     ],
 )
-def test_what_fits_the_person_makes_no_namesake(ids: Ids, body: str) -> None:
+def test_a_fitting_description_does_not_mark_a_namesake(ids: Ids, body: str) -> None:
     assert len(ids("", body)) == 1
 
 

@@ -1,4 +1,4 @@
-"""Names that stand for something else than the person."""
+"""Names that refer to something other than the person."""
 
 from collections.abc import Callable
 
@@ -110,11 +110,11 @@ def test_a_name_of_one_word_may_be_a_part_of_another(named: Callable[[str], list
         "Singer Zaylor left.",
     ],
 )
-def test_what_only_stands_beside_a_name_leaves_it_whole(named: Callable[[str], list[str]], body: str) -> None:
+def test_an_unrelated_adjacent_word_does_not_extend_a_name(named: Callable[[str], list[str]], body: str) -> None:
     assert "Zaylor" in named(body)
 
 
-def test_a_mark_in_a_name_begins_no_word(named: Callable[[str], list[str]]) -> None:
+def test_a_symbol_in_a_name_does_not_start_a_word(named: Callable[[str], list[str]]) -> None:
     assert named("Then K!nk sang.") == ["K!nk"]
 
 
@@ -123,5 +123,5 @@ def test_a_street_in_a_headline_is_no_mention() -> None:
     assert STAGE.tag("Al Fenn Park Hopes For The Best", "").people != ()
 
 
-def test_letters_behind_an_apostrophe_are_no_word_of_their_own(named: Callable[[str], list[str]]) -> None:
+def test_letters_after_an_apostrophe_are_not_a_separate_word(named: Callable[[str], list[str]]) -> None:
     assert named("Then Kin'dle sang.") == ["Kin'dle"]

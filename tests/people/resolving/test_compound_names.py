@@ -1,4 +1,4 @@
-"""Names that a text makes up."""
+"""Names that are combined from parts."""
 
 import pytest
 
@@ -52,16 +52,16 @@ TAGGER = Tagger(Gazetteer.of(FAMILY))
         ("", "They met Dwell, “The Stone,” and Johnsby.", set()),
     ],
 )
-def test_a_made_up_name_means_its_people(title: str, body: str, wanted: set[str]) -> None:
+def test_a_compound_name_tags_its_people(title: str, body: str, wanted: set[str]) -> None:
     assert {person.id for person in TAGGER.tag(title, body).people} == wanted
 
 
-def test_each_of_a_pair_is_mentioned_where_the_name_stands() -> None:
+def test_each_person_of_a_pair_has_the_offsets_of_their_name() -> None:
     texts = [mention.text for mention in TAGGER.tag("", "Will and Jora Quorn came.").mentions]
     assert texts == ["Will", "Jora Quorn"]
 
 
-def test_first_names_apart_in_a_headline_mean_the_one_pair_that_bears_them() -> None:
+def test_separate_first_names_in_a_headline_tag_the_only_matching_pair() -> None:
     tagging = TAGGER.tag("Kate’s $2 Million Drama! Aldous Explodes", "")
     assert {person.id for person in tagging.people} == {"k", "aldous"}
     assert {mention.rule for mention in tagging.mentions} == {"first name of a pair in headline"}
