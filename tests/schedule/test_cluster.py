@@ -19,7 +19,7 @@ from tests.schedule.cluster import DELAY_S, START, Cluster, SharedClock, gaps_s,
 from tests.schedule.town import Town
 
 pytestmark = pytest.mark.timeout(1800)
-NOTHING_QUEUED = "nothing can be queued: Elasticsearch"  # what the beat says while the index is away
+NOTHING_QUEUED = "cannot queue jobs"
 
 
 @pytest.fixture

@@ -221,14 +221,14 @@ def test_each_story_is_in_one_digest_of_a_watch_on_the_days_on_which_clocks_chan
 
 
 def test_a_mail_has_the_picture_of_its_first_event_as_a_part(subscriber: Subscriber, mailbox: Mailbox) -> None:
-    class Kept:
-        async def at(self, url: str) -> bytes:
+    class FakePictureCache:
+        async def get(self, url: str) -> bytes:
             assert url == "https://www.quaystreet.example/bakery.png"
             return PNG
 
     subscriber.index.put([replace(story(), image="https://www.quaystreet.example/bakery.png")])
     today = digests(subscriber, box=mailbox)
-    today.__dict__["pictures"] = Kept()
+    today.__dict__["pictures"] = FakePictureCache()
     assert len([*today.send(TODAY, None, [ADA])]) == 1
     (mail,) = mailbox.mails
     _, related = mail.iter_parts()

@@ -10,8 +10,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.schedule import queue
 from aggregator.schedule.timing.history import JobHistory
-from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, run_job
-from aggregator.schedule.work.maintenance import JobResult
+from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, JobResult, run_job
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LeaseHeld, LeaseManager, active_leases
 from tests.newsroom import story
