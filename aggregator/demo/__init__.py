@@ -1,4 +1,4 @@
-"""Four invented outlets with invented celebrities, for a whole crawl without the internet."""
+"""Four invented outlets with invented celebrities, for running a complete crawl offline."""
 
 from pathlib import Path
 from typing import Final

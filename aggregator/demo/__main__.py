@@ -12,14 +12,18 @@ from aggregator.errors import AggregatorError
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Serve the outlets. Returns 1 if a port is taken."""
+    """Serve the outlets. Returns 1 if a port is in use."""
     parser = argparse.ArgumentParser(prog="python -m aggregator.demo", description="Serve the bundled demo outlets.")
-    parser.add_argument("--port", type=int, default=FIRST_PORT, help="first of four ports (%(default)s); 0: free ones")
-    parser.add_argument("--now", type=_moment, help="print as of this moment (ISO 8601) instead of the present one")
+    parser.add_argument(
+        "--port", type=int, default=FIRST_PORT, help="first of four ports, or 0 for free ports (default: %(default)s)"
+    )
+    parser.add_argument(
+        "--now", type=_parse_time, help="date the stories relative to this ISO 8601 time (default: now)"
+    )
     options = parser.parse_args(arguments)
     stop = threading.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: stop.set())
+    for signal_number in (signal.SIGTERM, signal.SIGINT):
+        signal.signal(signal_number, lambda *_: stop.set())
     try:
         with Outlets(options.now, options.port) as outlets:
             for name in outlets.addresses:
@@ -32,7 +36,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     return 0
 
 
-def _moment(text: str) -> datetime:
+def _parse_time(text: str) -> datetime:
     moment = datetime.fromisoformat(text)
     return moment if moment.tzinfo else moment.replace(tzinfo=UTC)
 

@@ -9,84 +9,118 @@ from typing import Any
 
 from markupsafe import Markup
 
-from aggregator.demo.desk import Desk, Resource
-from aggregator.demo.drafts import Block, Draft
-from aggregator.demo.moments import iso
+from aggregator.demo.date_formats import iso
+from aggregator.demo.drafts import Draft, DraftBlock
+from aggregator.demo.rendering import OutletRenderer, Resource
 
-ZONE = "America/New_York"
-LISTING = "/celebrity"
-NEWS_SPAN = timedelta(hours=48)  # the rules of news sitemaps allow two days
-TYPES = {"story": "NewsArticle", "live": "LiveBlogPosting", "gallery": "NewsArticle"}
-FOLDERS = {"story": "news", "live": "live", "gallery": "gallery"}
-PICTURES = "/gallery/meridian-awards-every-look-90017"  # a gallery without text
-WALL = "/members/the-private-island-diaries-90042"  # a login wall
+TIMEZONE = "America/New_York"
+LISTING_PATH = "/celebrity"
+NEWS_SITEMAP_MAX_AGE = timedelta(hours=48)  # the limit in the specification of news sitemaps
+SCHEMA_TYPES = {"story": "NewsArticle", "live": "LiveBlogPosting", "gallery": "NewsArticle"}
+PATH_PREFIXES = {"story": "news", "live": "live", "gallery": "gallery"}
+TEXTLESS_GALLERY_PATH = "/gallery/meridian-awards-every-look-90017"
+LOGIN_WALL_PATH = "/members/the-private-island-diaries-90042"
 
 
-def address(draft: Draft) -> str:
+def story_path(draft: Draft) -> str:
     """The path of a story, with its number at the end."""
-    return f"/{FOLDERS[draft.kind]}/{draft.slug}-{draft.number}"
+    return f"/{PATH_PREFIXES[draft.kind]}/{draft.slug}-{draft.number}"
 
 
-def resources(desk: Desk) -> Iterator[Resource]:
-    """Everything that the Dispatch serves."""
-    index, news, archive = "/sitemap-index.xml", "/sitemaps/news.xml", "/sitemaps/archive.xml.gz"
-    yield desk.robots("Disallow: /account/", "", f"Sitemap: {desk.origin}{index}")
-    yield desk.xml("/atom.xml", "atom.xml", "application/atom+xml; charset=utf-8", drafts=desk.drafts[:12],
-                   address=address)  # fmt: skip
-    yield desk.xml(index, "sitemap_index.xml", children=(news, archive))
-    fresh = [draft for draft in desk.drafts if desk.now - draft.published <= NEWS_SPAN]
-    yield desk.xml(news, "sitemap_news.xml", drafts=fresh, address=address, zone=ZONE)
-    places = [(address(draft), draft.modified) for draft in desk.drafts]
-    places += [(PICTURES, desk.newest), (WALL, desk.newest)]
-    plain = desk.xml(archive, "sitemap.xml", "application/gzip", places=places)
-    yield replace(plain, body=gzip.compress(plain.body, mtime=0))  # without a time, the bytes are always the same
-    for path, later in ((LISTING, LISTING + "?page={number}"), ("/", "/?page={number}")):
-        for turn in desk.turns(path, later):
-            yield desk.page(turn.path, "dispatch_listing.html", turn=turn, address=address, zone=ZONE)
-    for draft in desk.drafts:
-        yield desk.page(address(draft), "dispatch_story.html", draft.modified, draft=draft, zone=ZONE, address=address,
-                        graph=graph(desk, draft), more=desk.others(draft, 4))  # fmt: skip
-        yield desk.picture(draft)
-    yield desk.page(PICTURES, "dispatch_pictures.html", drafts=desk.drafts[:9])
-    yield desk.page(WALL, "dispatch_wall.html")
+def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
+    """All responses that the Dispatch serves."""
+    index_path, news_path, archive_path = "/sitemap-index.xml", "/sitemaps/news.xml", "/sitemaps/archive.xml.gz"
+    yield outlet.robots("Disallow: /account/", "", f"Sitemap: {outlet.origin}{index_path}")
+    yield outlet.xml(
+        "/atom.xml", "atom.xml", "application/atom+xml; charset=utf-8", drafts=outlet.drafts[:12], story_path=story_path
+    )
+    yield outlet.xml(index_path, "sitemap_index.xml", children=(news_path, archive_path))
+    recent = [draft for draft in outlet.drafts if outlet.now - draft.published <= NEWS_SITEMAP_MAX_AGE]
+    yield outlet.xml(news_path, "sitemap_news.xml", drafts=recent, story_path=story_path, zone=TIMEZONE)
+    entries = [(story_path(draft), draft.modified) for draft in outlet.drafts]
+    entries += [(TEXTLESS_GALLERY_PATH, outlet.last_modified), (LOGIN_WALL_PATH, outlet.last_modified)]
+    uncompressed = outlet.xml(archive_path, "sitemap.xml", "application/gzip", entries=entries)
+    yield replace(uncompressed, body=gzip.compress(uncompressed.body, mtime=0))  # mtime=0 makes the bytes reproducible
+    for path, path_template in ((LISTING_PATH, LISTING_PATH + "?page={number}"), ("/", "/?page={number}")):
+        for listing in outlet.paginate(path, path_template):
+            yield outlet.page(
+                listing.path, "dispatch_listing.html", listing=listing, story_path=story_path, zone=TIMEZONE
+            )
+    for draft in outlet.drafts:
+        yield outlet.page(
+            story_path(draft),
+            "dispatch_story.html",
+            draft.modified,
+            draft=draft,
+            zone=TIMEZONE,
+            story_path=story_path,
+            json_ld=render_json_ld(outlet, draft),
+            related=outlet.related_drafts(draft, 4),
+        )
+        yield outlet.picture(draft)
+    yield outlet.page(TEXTLESS_GALLERY_PATH, "dispatch_pictures.html", drafts=outlet.drafts[:9])
+    yield outlet.page(LOGIN_WALL_PATH, "dispatch_wall.html")
 
 
-def graph(desk: Desk, draft: Draft) -> Markup:
+def render_json_ld(outlet: OutletRenderer, draft: Draft) -> Markup:
     """The JSON-LD of a story, escaped for a script element."""
-    url, site = desk.origin + address(draft), {"@id": desk.origin + "/#organization"}
+    url = outlet.origin + story_path(draft)
+    publisher = {"@id": outlet.origin + "/#organization"}
     names = [name for name in draft.author.split(" and ") if name]
-    authors = [{"@type": "Person", "name": name, "url": f"{desk.origin}/staff/{_slug(name)}"} for name in names]
+    authors = [{"@type": "Person", "name": name, "url": f"{outlet.origin}/staff/{_slug(name)}"} for name in names]
+    if draft.agency:
+        authors = [{"@type": "Organization", "name": draft.agency}]
     story: dict[str, Any] = {
-        "@type": TYPES[draft.kind],
+        "@type": SCHEMA_TYPES[draft.kind],
         "@id": url + "#article",
         "mainEntityOfPage": {"@type": "WebPage", "@id": url},
         "headline": draft.title,
         "description": draft.summary,
-        "datePublished": iso(draft.published, ZONE),
-        "dateModified": iso(draft.modified, ZONE),
-        "author": [{"@type": "Organization", "name": draft.agency}] if draft.agency else authors,
-        "publisher": site,
+        "datePublished": iso(draft.published, TIMEZONE),
+        "dateModified": iso(draft.modified, TIMEZONE),
+        "author": authors,
+        "publisher": publisher,
         "articleSection": draft.section,
         "keywords": list(draft.hints),
         "inLanguage": "en-US",
         "isAccessibleForFree": True,
-        "image": [f"{desk.origin}/media/{draft.slug}.svg"],
+        "image": [f"{outlet.origin}/media/{draft.slug}.svg"],
     }
     if draft.kind == "live":
-        story |= {"coverageStartTime": iso(draft.published, ZONE), "liveBlogUpdate": _updates(draft.blocks)}
-    organization = {"@type": "NewsMediaOrganization", **site, "name": "The Limelight Dispatch", "url": desk.origin}
-    crumbs = {"@type": "BreadcrumbList", "itemListElement": [
-        {"@type": "ListItem", "position": 1, "name": "Celebrity", "item": desk.origin + LISTING}]}  # fmt: skip
-    text = json.dumps({"@context": "https://schema.org", "@graph": [organization, crumbs, story]}, ensure_ascii=False)
+        story |= {
+            "coverageStartTime": iso(draft.published, TIMEZONE),
+            "liveBlogUpdate": _live_blog_updates(draft.blocks),
+        }
+    organization = {
+        "@type": "NewsMediaOrganization",
+        **publisher,
+        "name": "The Limelight Dispatch",
+        "url": outlet.origin,
+    }
+    breadcrumbs = {
+        "@type": "BreadcrumbList",
+        "itemListElement": [
+            {"@type": "ListItem", "position": 1, "name": "Celebrity", "item": outlet.origin + LISTING_PATH}
+        ],
+    }
+    text = json.dumps(
+        {"@context": "https://schema.org", "@graph": [organization, breadcrumbs, story]}, ensure_ascii=False
+    )
     return Markup(text.replace("<", "\\u003c"))  # a "</script>" in a title must not end the element
 
 
-def _updates(blocks: tuple[Block, ...]) -> list[dict[str, Any]]:
+def _live_blog_updates(blocks: tuple[DraftBlock, ...]) -> list[dict[str, Any]]:
     updates: list[dict[str, Any]] = []
     for block in blocks:
         if block.kind == "entry" and block.at:
-            updates.append({"@type": "BlogPosting", "headline": block.text, "datePublished": iso(block.at, ZONE),
-                            "articleBody": ""})  # fmt: skip
+            updates.append(
+                {
+                    "@type": "BlogPosting",
+                    "headline": block.text,
+                    "datePublished": iso(block.at, TIMEZONE),
+                    "articleBody": "",
+                }
+            )
         elif updates:
             updates[-1]["articleBody"] = f"{updates[-1]['articleBody']} {block.text}".strip()
     return updates

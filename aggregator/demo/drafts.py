@@ -1,8 +1,8 @@
-"""Reads the stories of the demo from stories/OUTLET/SLUG.md.
+"""Reads the source of the demo's stories from stories/OUTLET/SLUG.md.
 
-A file has TOML between two lines of +++, and then paragraphs with blank lines between them.
-"## " begins a heading, "> " a quotation, and "@ 2.5 " the heading of a live blog's entry that is 2.5 hours old.
-The outlets in the [[carried]] tables of a file in stories/wire/ print its text word for word.
+A file starts with TOML front matter between two lines of +++, followed by paragraphs separated by blank lines.
+"## " starts a heading, "> " a quotation, and "@ 2.5 " the heading of a live blog entry that is 2.5 hours old.
+A file in stories/wire/ is an agency story: each outlet in its [[carried]] tables publishes the same text.
 """
 
 import tomllib
@@ -15,15 +15,15 @@ from typing import Any, Literal
 from aggregator.errors import BadInput
 
 STORIES = Path(__file__).with_name("stories")
-Kind = Literal["text", "heading", "quote", "entry"]
-MARKS: dict[str, Kind] = {"##": "heading", ">": "quote", "@": "entry"}
+BlockKind = Literal["text", "heading", "quote", "entry"]
+BLOCK_MARKERS: dict[str, BlockKind] = {"##": "heading", ">": "quote", "@": "entry"}
 
 
 @dataclass(frozen=True, slots=True)
-class Block:
+class DraftBlock:
     """A paragraph, a heading or a quotation. at: the time of a live blog's entry."""
 
-    kind: Kind
+    kind: BlockKind
     text: str
     at: datetime | None = None
 
@@ -32,8 +32,8 @@ class Block:
 class Draft:
     """A story before it becomes a page.
 
-    hints: the names of the celebrities in it, which become the tags of the page; it is about the first. agency: who
-    sold it; empty for the outlet's own stories. kind: "story", "live" or "gallery".
+    hints: the names of the celebrities in it, which become the tags of the page; the first is its subject. agency:
+    the news agency, if it is a wire story. kind: "story", "live" or "gallery".
     """
 
     outlet: str
@@ -46,14 +46,14 @@ class Draft:
     summary: str
     caption: str
     hints: tuple[str, ...]
-    blocks: tuple[Block, ...]
+    blocks: tuple[DraftBlock, ...]
     agency: str = ""
     kind: str = "story"
 
     @property
     def number(self) -> int:
-        """A number such as content systems give. The same slug always has the same number."""
-        return 10_000 + sum(place * ord(letter) for place, letter in enumerate(self.slug, 1)) % 80_000
+        """An article ID like that of a CMS, derived from the slug."""
+        return 10_000 + sum(position * ord(letter) for position, letter in enumerate(self.slug, 1)) % 80_000
 
     @property
     def modified(self) -> datetime:
@@ -67,27 +67,29 @@ class Draft:
 
 
 def read_drafts(now: datetime, folder: Path = STORIES) -> tuple[Draft, ...]:
-    """All drafts, the newest first, with times relative to `now` (aware).
+    """All drafts, newest first, with times relative to `now` (aware).
 
     Raises BadInput if a file is incomplete.
     """
-    moment = now.replace(second=0, microsecond=0)
-    drafts = [draft for file in sorted(folder.glob("*/*.md")) for draft in _drafts(file, moment)]
+    this_minute = now.replace(second=0, microsecond=0)
+    drafts = [draft for file in sorted(folder.glob("*/*.md")) for draft in _read_file(file, this_minute)]
     return tuple(sorted(drafts, key=lambda draft: (-draft.published.timestamp(), draft.outlet, draft.slug)))
 
 
-def _drafts(file: Path, now: datetime) -> Iterator[Draft]:
+def _read_file(file: Path, now: datetime) -> Iterator[Draft]:
     try:
-        _, head, text = file.read_text(encoding="utf-8").split("+++\n", 2)
-        fields = tomllib.loads(head)
-        blocks = tuple(_block(part, now) for part in text.strip().split("\n\n"))
-        for carrier in fields.pop("carried", [{"outlet": file.parent.name}]):
-            yield _draft(file.stem, fields | carrier, blocks, now)
+        _, front_matter, text = file.read_text(encoding="utf-8").split("+++\n", 2)
+        fields = tomllib.loads(front_matter)
+        blocks = tuple(_parse_block(paragraph, now) for paragraph in text.strip().split("\n\n"))
+        for outlet_fields in fields.pop("carried", [{"outlet": file.parent.name}]):
+            yield _build_draft(file.stem, fields | outlet_fields, blocks, now)
     except (ValueError, KeyError, TypeError) as error:
-        raise BadInput(f"{file}: not a story of the demo ({error!r}); see aggregator/demo/drafts.py") from error
+        raise BadInput(
+            f"{file}: invalid demo story ({error!r}); see the format in aggregator/demo/drafts.py"
+        ) from error
 
 
-def _draft(slug: str, fields: dict[str, Any], blocks: tuple[Block, ...], now: datetime) -> Draft:
+def _build_draft(slug: str, fields: dict[str, Any], blocks: tuple[DraftBlock, ...], now: datetime) -> Draft:
     updated = fields.pop("updated_hours_ago", None)
     return Draft(
         slug=fields.pop("slug", slug),
@@ -99,12 +101,12 @@ def _draft(slug: str, fields: dict[str, Any], blocks: tuple[Block, ...], now: da
     )
 
 
-def _block(part: str, now: datetime) -> Block:
-    text = " ".join(part.split())
-    mark, _, rest = text.partition(" ")
-    if mark not in MARKS:
-        return Block("text", text)
-    if mark != "@":
-        return Block(MARKS[mark], rest)
+def _parse_block(paragraph: str, now: datetime) -> DraftBlock:
+    text = " ".join(paragraph.split())
+    marker, _, rest = text.partition(" ")
+    if marker not in BLOCK_MARKERS:
+        return DraftBlock("text", text)
+    if marker != "@":
+        return DraftBlock(BLOCK_MARKERS[marker], rest)
     hours, _, heading = rest.partition(" ")
-    return Block("entry", heading, now - timedelta(hours=float(hours)))
+    return DraftBlock("entry", heading, now - timedelta(hours=float(hours)))

@@ -1,11 +1,11 @@
-"""The bundled outlets as real servers on loopback.
+"""Serves the demo's outlets over HTTP on 127.0.0.1.
 
-What a spider needs to know of each (all paths below the outlet's own address; default ports 8901 to 8904):
+The sources and story paths of each outlet, with its default port:
 
 - glimmer (8901): feed /feed/ (RSS 2.0, the newest 10, links with trackers); sitemap /wp-sitemap.xml (an index);
-  listing /category/celebrity/ (next: /category/celebrity/page/2/). Stories: /celebrity/SLUG/, AMP twins: amp/ below.
+  listing /category/celebrity/ (next: /category/celebrity/page/2/). Stories: /celebrity/SLUG/, AMP: the same + amp/.
 - dispatch (8902): feed /atom.xml (Atom, the newest 12); sitemap /sitemap-index.xml (an index of /sitemaps/news.xml with
-  the news extension and /sitemaps/archive.xml.gz, which also names a gallery without text and a login wall);
+  the news extension and /sitemaps/archive.xml.gz, which also lists a gallery without text and a login wall);
   listing /celebrity (next: /celebrity?page=2). Stories: /news/SLUG-N, /live/SLUG-N, /gallery/SLUG-N.
 - scoopster (8903): no feed, no sitemap; listing /showbiz/ (next: /showbiz/?page=2), which also links to a soft 404 and
   to a tag page. Stories: /showbiz/N/SLUG/.
@@ -27,24 +27,24 @@ from types import TracebackType
 from typing import Final, Self
 
 from aggregator.demo import dispatch, farandula, glimmer, scoopster
-from aggregator.demo.desk import Desk, Resource
 from aggregator.demo.drafts import read_drafts
+from aggregator.demo.rendering import OutletRenderer, Resource
 from aggregator.errors import BadInput
 
 log = logging.getLogger(__name__)
 
-PRINTERS: Final[dict[str, Callable[[Desk], Iterator[Resource]]]] = {
-    "glimmer": glimmer.resources,
-    "dispatch": dispatch.resources,
-    "scoopster": scoopster.resources,
-    "farandula": farandula.resources,
+SITE_RENDERERS: Final[dict[str, Callable[[OutletRenderer], Iterator[Resource]]]] = {
+    "glimmer": glimmer.render_site,
+    "dispatch": dispatch.render_site,
+    "scoopster": scoopster.render_site,
+    "farandula": farandula.render_site,
 }
 FIRST_PORT: Final = 8901  # the port of glimmer; the others follow in the order above
-IDLE_S = 30.0  # seconds after which an idle connection is closed
+IDLE_TIMEOUT_S = 30.0
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class LoggedRequest:
     """A request in the log. path: with its query. at_s: `time.monotonic()` when it arrived."""
 
     outlet: str
@@ -56,24 +56,24 @@ class Request:
 
 
 class Outlets:
-    """Serves the outlets while the context lasts. Their pages are printed as if it were `now`.
+    """A context manager that serves the outlets. Their stories are dated relative to `now`.
 
     now: aware; the same time gives the same bytes on the same ports. first_port: 0 chooses free ports. addresses:
-    outlet → "127.0.0.1:PORT", known inside the context. Entering it raises BadInput if a port is taken.
+    outlet → "127.0.0.1:PORT", set on entering. Entering raises BadInput if a port is in use.
     """
 
     def __init__(self, now: datetime | None = None, first_port: int = 0) -> None:
         self.addresses: dict[str, str] = {}
         self._now = now or datetime.now(UTC)
         self._first_port = first_port
-        self._requests: list[Request] = []
+        self._requests: list[LoggedRequest] = []
         self._servers: list[_Server] = []
 
     def url(self, outlet: str, path: str = "/") -> str:
         """The absolute URL of a path at an outlet."""
         return f"http://{self.addresses[outlet]}{path}"
 
-    def requests(self, outlet: str | None = None) -> tuple[Request, ...]:
+    def requests(self, outlet: str | None = None) -> tuple[LoggedRequest, ...]:
         """The requests to one outlet, or to all, in the order in which they were answered."""
         return tuple(request for request in tuple(self._requests) if outlet in (None, request.outlet))
 
@@ -92,19 +92,22 @@ class Outlets:
         encoding = "utf-8" if "utf-8" in page.content_type else "windows-1252"
         body = page.body.replace(old.encode(encoding), new.encode(encoding))
         if body == page.body:
-            raise BadInput(f"{self.url(outlet, path)}: does not hold {old!r}; revise a text that is there")
+            raise BadInput(
+                f"{self.url(outlet, path)}: the page does not contain {old!r}; pass text that is on the page"
+            )
         server.resources[path] = replace(page, body=body, modified=page.modified + timedelta(minutes=1))
 
     def __enter__(self) -> Self:
         drafts = read_drafts(self._now)
         try:
-            for place, (name, printer) in enumerate(PRINTERS.items()):
-                server = _open(name, self._first_port + place if self._first_port else 0, self._requests)
+            for offset, (name, render_site) in enumerate(SITE_RENDERERS.items()):
+                port = self._first_port + offset if self._first_port else 0
+                server = _bind_server(name, port, self._requests)
                 self._servers.append(server)
                 self.addresses[name] = f"127.0.0.1:{server.server_port}"
-                own = tuple(draft for draft in drafts if draft.outlet == name)
-                printed = printer(Desk(name, self.url(name, ""), self._now, own))
-                server.resources = {resource.path: resource for resource in printed}
+                outlet_drafts = tuple(draft for draft in drafts if draft.outlet == name)
+                resources = render_site(OutletRenderer(name, self.url(name, ""), self._now, outlet_drafts))
+                server.resources = {resource.path: resource for resource in resources}
                 threading.Thread(target=server.serve_forever, args=(0.05,), name=name, daemon=True).start()
         except BaseException:
             self._close()
@@ -129,43 +132,43 @@ class _Server(ThreadingHTTPServer):
     request_queue_size = 128
     outlet: str
     resources: dict[str, Resource]
-    requests: list[Request]
+    requests: list[LoggedRequest]
 
     def handle_error(self, request: object, client_address: object) -> None:
-        """A visitor who disconnects is no error. Any other error affects only this connection."""
+        """Log the error, at debug level if the client merely disconnected."""
         level = logging.DEBUG if isinstance(sys.exception(), ConnectionError) else logging.WARNING
-        log.log(level, "a request to a demo outlet broke off outlet=%s", self.outlet, exc_info=True)
+        log.log(level, "request to a demo outlet failed outlet=%s", self.outlet, exc_info=True)
 
 
-def _open(outlet: str, port: int, requests: list[Request]) -> _Server:
+def _bind_server(outlet: str, port: int, requests: list[LoggedRequest]) -> _Server:
     try:
-        server = _Server(("127.0.0.1", port), _Visit)
+        server = _Server(("127.0.0.1", port), _Handler)
     except OSError as error:
         raise BadInput(
-            f"port {port} of 127.0.0.1 is taken or forbidden ({error.strerror}); choose another first port"
+            f"cannot listen on port {port} of 127.0.0.1 ({error.strerror}); choose another first port with --port"
         ) from error
     server.outlet, server.resources, server.requests = outlet, {}, requests
     return server
 
 
-class _Visit(BaseHTTPRequestHandler):
+class _Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     server_version, sys_version = "nginx", ""
-    timeout = IDLE_S
-    wbufsize = -1  # head and body are sent together: else the body would wait 40 ms until the head is acknowledged
+    timeout = IDLE_TIMEOUT_S
+    wbufsize = -1  # send headers and body together; otherwise a delayed ACK holds the body back for 40 ms
     server: _Server
 
     def do_GET(self) -> None:
         at_s = time.monotonic()
-        resource = self._find()
+        resource = self._find_resource()
         status = self._status(resource)
         self.server.requests.append(
-            Request(self.server.outlet, self.path, status, at_s, self.command, self.headers.get("User-Agent", ""))
+            LoggedRequest(self.server.outlet, self.path, status, at_s, self.command, self.headers.get("User-Agent", ""))
         )
         body = b"<h1>404 Not Found</h1>" if resource is None else resource.body
         self.send_response(status)
         if resource is not None:
-            self._describe(resource)
+            self._send_resource_headers(resource)
         if status != HTTPStatus.NOT_MODIFIED:
             self.send_header("Content-Type", resource.content_type if resource else "text/html; charset=utf-8")
             self.send_header("Content-Length", str(len(body)))
@@ -178,21 +181,23 @@ class _Visit(BaseHTTPRequestHandler):
     def log_message(self, format: str, *args: object) -> None:
         """Logs nothing. `Outlets.requests` is the log."""
 
-    def _find(self) -> Resource | None:
-        """The resource for path and query, or for the path alone, so that trackers change nothing."""
+    def _find_resource(self) -> Resource | None:
+        """The resource for path and query, or for the path alone, so that tracking parameters are ignored."""
         return self.server.resources.get(self.path) or self.server.resources.get(self.path.partition("?")[0])
 
     def _status(self, resource: Resource | None) -> int:
         if resource is None:
             return HTTPStatus.NOT_FOUND
-        known = self.headers.get("If-None-Match")
-        if known is not None:
-            is_known = resource.etag in (tag.strip().removeprefix("W/") for tag in known.split(","))
+        client_etags = self.headers.get("If-None-Match")
+        if client_etags is not None:
+            is_cached = resource.etag in (tag.strip().removeprefix("W/") for tag in client_etags.split(","))
         else:
-            is_known = _since(self.headers.get("If-Modified-Since", ""), resource.modified)
-        return HTTPStatus.NOT_MODIFIED if is_known and not resource.location else resource.status
+            is_cached = _is_unmodified_since(self.headers.get("If-Modified-Since", ""), resource.modified)
+        if is_cached and not resource.location:
+            return HTTPStatus.NOT_MODIFIED
+        return resource.status
 
-    def _describe(self, resource: Resource) -> None:
+    def _send_resource_headers(self, resource: Resource) -> None:
         if resource.location:
             self.send_header("Location", resource.location)
             return
@@ -200,8 +205,8 @@ class _Visit(BaseHTTPRequestHandler):
         self.send_header("Last-Modified", format_datetime(resource.modified.astimezone(UTC), usegmt=True))
 
 
-def _since(header: str, modified: datetime) -> bool:
+def _is_unmodified_since(header: str, modified: datetime) -> bool:
     try:
         return parsedate_to_datetime(header) >= modified
-    except (ValueError, TypeError):  # if it is malformed or has no zone, it is ignored
+    except (ValueError, TypeError):  # ignore a date that is malformed or has no time zone
         return False

@@ -1,29 +1,31 @@
-"""The ports on which the demo's outlets listen."""
+"""Finds free ports for the demo's outlets."""
 
 import re
 import socket
 from pathlib import Path
 
-from aggregator.demo.outlets import FIRST_PORT, PRINTERS
+from aggregator.demo.outlets import FIRST_PORT, SITE_RENDERERS
 from aggregator.errors import BadInput
 
-TRIES = 100  # places that are looked at, each as wide as there are outlets
-_KNOWN = re.compile(r'"127\.0\.0\.1:(\d+)"')
+MAX_PORT_RANGES = 100  # ranges to try, each with one port per outlet
+_HOST_SETTING = re.compile(r'"127\.0\.0\.1:(\d+)"')
 
 
 def first_port(folder: Path) -> int:
-    """The first of the neighbouring free ports that the outlets need.
+    """The first of a range of free ports, one for each outlet.
 
-    It is the one that the project in the folder had before, if that is free: the stories then have the same addresses.
-    Raises BadInput if there are no free ports.
+    Prefers the ports that the demo project in *folder* used before, so that the stories keep their URLs.
+    Raises BadInput if no range is free.
     """
+    count = len(SITE_RENDERERS)
+    candidates = list(range(FIRST_PORT, FIRST_PORT + MAX_PORT_RANGES * count, count))
     settings = folder / "settings" / "demo.py"
-    known = _KNOWN.search(settings.read_text(encoding="utf-8")) if settings.exists() else None
-    places = range(FIRST_PORT, FIRST_PORT + TRIES * len(PRINTERS), len(PRINTERS))
-    for first in (*((int(known[1]),) if known else ()), *places):
-        if all(_is_free(port) for port in range(first, first + len(PRINTERS))):
-            return int(first)
-    raise BadInput(f"no {len(PRINTERS)} neighbouring ports from {FIRST_PORT} on are free; name the first with --port")
+    if settings.exists() and (previous := _HOST_SETTING.search(settings.read_text(encoding="utf-8"))):
+        candidates.insert(0, int(previous[1]))
+    for first in candidates:
+        if all(_is_free(port) for port in range(first, first + count)):
+            return first
+    raise BadInput(f"could not find {count} consecutive free ports from {FIRST_PORT}; set the first one with --port")
 
 
 def free_port() -> int:

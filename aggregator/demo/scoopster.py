@@ -2,30 +2,44 @@
 
 from collections.abc import Iterator
 
-from aggregator.demo.desk import Desk, Resource
 from aggregator.demo.drafts import Draft
+from aggregator.demo.rendering import OutletRenderer, Resource
 
-ZONE = "America/New_York"
-LISTING = "/showbiz/"
-LOST = "/showbiz/88123/the-selfie-they-deleted/"  # linked from the listing; says "not found" with status 200
-QUIZ = "/showbiz/tag/quiz/"  # linked from the listing; has only links
+TIMEZONE = "America/New_York"
+LISTING_PATH = "/showbiz/"
+SOFT_404_PATH = "/showbiz/88123/the-selfie-they-deleted/"  # linked from the listing; says "not found" with status 200
+QUIZ_PATH = "/showbiz/tag/quiz/"  # linked from the listing; has only links
 
 
-def address(draft: Draft) -> str:
+def story_path(draft: Draft) -> str:
     """The path of a story, with its number in the middle."""
     return f"/showbiz/{draft.number}/{draft.slug}/"
 
 
-def resources(desk: Desk) -> Iterator[Resource]:
-    """Everything that the Scoopster serves. It has neither feed nor sitemap."""
-    yield desk.robots("Disallow: /search")
-    for path, later in ((LISTING, LISTING + "?page={number}"), ("/", "/?page={number}")):
-        for turn in desk.turns(path, later):
-            yield desk.page(turn.path, "scoopster_listing.html", turn=turn, address=address, lost=LOST, quiz=QUIZ,
-                            zone=ZONE)  # fmt: skip
-    for draft in desk.drafts:
-        yield desk.page(address(draft), "scoopster_story.html", draft.modified, draft=draft, zone=ZONE,
-                        address=address, more=desk.others(draft, 7))  # fmt: skip
-        yield desk.picture(draft)
-    yield desk.page(LOST, "scoopster_lost.html", address=address)
-    yield desk.page(QUIZ, "scoopster_quiz.html", address=address)
+def render_site(outlet: OutletRenderer) -> Iterator[Resource]:
+    """All responses that the Scoopster serves. It has neither feed nor sitemap."""
+    yield outlet.robots("Disallow: /search")
+    for path, path_template in ((LISTING_PATH, LISTING_PATH + "?page={number}"), ("/", "/?page={number}")):
+        for listing in outlet.paginate(path, path_template):
+            yield outlet.page(
+                listing.path,
+                "scoopster_listing.html",
+                listing=listing,
+                story_path=story_path,
+                soft_404_path=SOFT_404_PATH,
+                quiz=QUIZ_PATH,
+                zone=TIMEZONE,
+            )
+    for draft in outlet.drafts:
+        yield outlet.page(
+            story_path(draft),
+            "scoopster_story.html",
+            draft.modified,
+            draft=draft,
+            zone=TIMEZONE,
+            story_path=story_path,
+            related=outlet.related_drafts(draft, 7),
+        )
+        yield outlet.picture(draft)
+    yield outlet.page(SOFT_404_PATH, "scoopster_lost.html", story_path=story_path)
+    yield outlet.page(QUIZ_PATH, "scoopster_quiz.html", story_path=story_path)

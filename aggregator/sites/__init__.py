@@ -1,1 +1,1 @@
-"""The sites themselves: which there are, what a new one offers, whether one is as its spec says."""
+"""Lists the sites of a project, checks them, and generates spiders for new ones."""

@@ -1,15 +1,10 @@
-"""All sites of a project, as their specs say."""
+"""Lists the sites of a project from the attributes of their spiders."""
 
-import importlib
-import inspect
-import pkgutil
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from types import ModuleType
 from typing import TYPE_CHECKING
 
-from aggregator.errors import BadSetting
-from aggregator.pipeline import specs as written
+from aggregator.pipeline.specs import Spec, load_specs, load_spiders
 from aggregator.search.sites import name_from_docstring
 
 if TYPE_CHECKING:
@@ -18,10 +13,12 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class SiteInfo:
-    """title: the first line of its docstring. verified: the day when it was last seen live; None if it never was.
+    """A site as `aggregator sites list` shows it.
 
-    closed_since: the month since which the outlet publishes nothing; empty if it does publish.
-    outlet: the exact name of the outlet, as feed readers show it; empty if the spec has none.
+    title: the first paragraph of the spider's docstring.
+    verified: the date of its last successful check; None if there was none.
+    closed_since: the month in which the outlet stopped publishing; empty if it still publishes.
+    outlet: the outlet's exact name, as feed readers show it; empty if the spider doesn't set it.
     """
 
     name: str
@@ -36,48 +33,32 @@ class SiteInfo:
     outlet: str = ""
 
 
-def catalogue(modules: Sequence[str], verified: Mapping[str, str]) -> tuple[SiteInfo, ...]:
-    """The sites in packages of specs (SPIDER_MODULES), by name. verified: days of this user's own good checks.
+def list_sites(modules: Sequence[str], verified_dates: Mapping[str, str]) -> tuple[SiteInfo, ...]:
+    """The news sites in *modules* (SPIDER_MODULES), sorted by name.
 
+    verified_dates: the date of the user's last successful check, by site.
     Raises BadSetting if a module cannot be imported.
     """
-    return tuple(_info(spec, verified) for _, spec in sorted(written.specs(modules).items()) if spec.is_news)
+    return tuple(_site_info(spec, verified_dates) for _, spec in sorted(load_specs(modules).items()) if spec.is_news)
 
 
-def specs(modules: Sequence[str]) -> "dict[str, type[NewsSpider]]":
-    """The spec of every site by its name; of two of one name the later module's."""
-    return {spec.name: spec for name in modules for module in _walk(name) for spec in _specs(module)}
+def load_news_spiders(modules: Sequence[str]) -> "dict[str, type[NewsSpider]]":
+    """The NewsSpider classes in *modules*, by name. If two have the same name, the later one wins."""
+    from aggregator.spiders.base import NewsSpider  # imports Scrapy
+
+    return {name: spider for name, spider in load_spiders(modules).items() if issubclass(spider, NewsSpider)}
 
 
 def outlet_names(modules: Sequence[str]) -> dict[str, str]:
-    """The names of the outlets as people know them, by site: the titles of the specs up to the colon.
+    """The display name of each outlet, by site: the spider's docstring up to the colon.
 
     Raises BadSetting if a module cannot be imported.
     """
-    return {site.name: name_from_docstring(site.title) for site in catalogue(modules, {})}
+    return {site.name: name_from_docstring(site.title) for site in list_sites(modules, {})}
 
 
-def _walk(name: str) -> Iterator[ModuleType]:
-    try:
-        module = importlib.import_module(name)
-        yield module
-        for found in pkgutil.iter_modules(getattr(module, "__path__", ())):
-            yield from _walk(f"{name}.{found.name}")
-    except (ImportError, SyntaxError) as error:
-        raise BadSetting(f"SPIDER_MODULES: {name!r} cannot be imported ({error}); mend it or take it out") from error
-
-
-def _specs(module: ModuleType) -> "Iterator[type[NewsSpider]]":
-    from aggregator.spiders.base import NewsSpider  # imports Scrapy
-
-    for kind in vars(module).values():
-        is_spec = inspect.isclass(kind) and issubclass(kind, NewsSpider) and kind.__module__ == module.__name__
-        if is_spec and getattr(kind, "name", None):
-            yield kind
-
-
-def _info(spec: written.Spec, verified: Mapping[str, str]) -> SiteInfo:
-    seen = max(filter(None, (spec.verified, verified.get(spec.name))), default=None)
+def _site_info(spec: Spec, verified_dates: Mapping[str, str]) -> SiteInfo:
+    last_verified = max(filter(None, (spec.verified, verified_dates.get(spec.name))), default=None)
     return SiteInfo(
         spec.name,
         spec.title,
@@ -86,7 +67,7 @@ def _info(spec: written.Spec, verified: Mapping[str, str]) -> SiteInfo:
         spec.feeds,
         spec.sitemaps,
         spec.listings,
-        seen,
+        last_verified,
         spec.closed_since,
         spec.outlet,
     )

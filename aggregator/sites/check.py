@@ -1,4 +1,4 @@
-"""A site looked at from outside: what it offers, and whether its sources and one story are as they should be."""
+"""Checks a site by fetching its sources (feeds, sitemaps, listings) and one story. Finds the sources of a new site."""
 
 import asyncio
 from collections.abc import Sequence
@@ -9,34 +9,37 @@ from aggregator.config import Config
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError
 from aggregator.model import Page, Story
-from aggregator.pipeline import Line
-from aggregator.sites.found import Found, discover, is_feed, stories, usual
-from aggregator.spiders import visit
+from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.sites.sources import extract_links, is_feed
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.discovery.feeds import successor
+from aggregator.spiders.discovery.candidates import SourceCandidates, default_candidates, discover
+from aggregator.spiders.discovery.feeds import new_feed_url
 from aggregator.spiders.discovery.links import Link
+from aggregator.spiders.visit import FetchPage, PageUnavailable, run_visits
 from aggregator.text.urls import canonical, strip_trackers
 
-MAX_TRIES = 3  # links tried until one is a story
-NEEDED = ("title", "published", "body")  # without one of these a story is not read well enough
+MAX_TRIES = 3  # links to try until one yields a story
+MAX_ROBOTS_BYTES = 512 * 1024
+REQUIRED_FIELDS = ("title", "published", "body")  # the check fails if the story lacks one of these
 FIELDS = ("title", "authors", "published", "body", "image", "section", "language", "people")
 
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """field: a source ("feed https://...") or a field of the story. said: what was found; empty if nothing was.
+    """One line of a check's report.
 
-    problem: what is missing; empty if all is well.
+    field: what was checked: a URL with its kind ("feed https://..."), "story", or a field of the story.
+    detail: what was found, if anything. problem: what is wrong; empty if nothing is.
     """
 
     field: str
-    said: str = ""
+    detail: str = ""
     problem: str = ""
 
 
 @dataclass(slots=True)
-class Check:
-    """What a check of a site found, in the order of asking. story: the one that was read, not stored."""
+class SiteCheck:
+    """The findings for a site, in the order of the requests. story: the sample story, which is not stored."""
 
     site: str
     findings: list[Finding] = field(default_factory=list)
@@ -44,173 +47,198 @@ class Check:
 
     @property
     def is_good(self) -> bool:
-        """Whether the site is live: every source gave links, and a story was read with all that is needed."""
-        needed = {"story", *NEEDED}
-        problems = {found.field for found in self.findings if found.problem}
-        return self.story is not None and not any(name in needed or " " in name for name in problems)
+        """Whether every source had links, and a story with all required fields was extracted."""
+        if self.story is None:
+            return False
+        return not any(finding.problem and _is_required(finding) for finding in self.findings)
 
 
 @dataclass(slots=True)
-class Look:
-    """What a new site offers. found: sources that were asked for and gave links. check: of these and one story."""
+class SiteInspection:
+    """The sources of a new site that had links to stories, and the check of these sources and of one story."""
 
-    found: Found
-    check: Check
-
-
-def check(config: Config, sites: Sequence[type[NewsSpider]]) -> tuple[Check, ...]:
-    """Ask each site for its sources and one story. Blocks; a process can do it once, and no crawl besides."""
-    line = Line.of(config)
-    visitors = [_Visitor(config, line, site(), Check(site.name)) for site in sites]
-    visit.make(config, [visitor.check for visitor in visitors])
-    return tuple(visitor.result for visitor in visitors)
+    sources: SourceCandidates
+    check: SiteCheck
 
 
-def look(config: Config, url: str) -> Look:
-    """Ask a new site, by its home page, a section or a feed, what it offers. Blocks, as `check` does.
+def check_sites(config: Config, sites: Sequence[type[NewsSpider]]) -> tuple[SiteCheck, ...]:
+    """Fetch the sources and one story of each site.
 
-    Raises BadUrl if *url* is no address; what cannot be had is said in the findings.
+    Blocks and runs Scrapy, so a process can call it only once and cannot also crawl.
     """
-    canonical(url)
-    visitor = _Visitor(config, Line.of(config), NewsSpider(name="new", listings=(url,)), Check(url))
-    visit.make(config, [visitor.look])
-    return Look(visitor.found, visitor.result)
+    pipeline = ReadPipeline.of(config)
+    checkers = [_SiteChecker(config, pipeline, site(), SiteCheck(site.name)) for site in sites]
+    run_visits(config, [checker.check for checker in checkers])
+    return tuple(checker.result for checker in checkers)
 
 
-class _Visitor:
-    def __init__(self, config: Config, line: Line, site: NewsSpider, result: Check) -> None:
+def inspect_site(config: Config, url: str) -> SiteInspection:
+    """Discover the sources of a new site from its home page, a section page or a feed. Blocks like `check_sites`.
+
+    Raises BadUrl if *url* is invalid. Failed requests are reported in the findings.
+    """
+    canonical(url)  # raises BadUrl
+    checker = _SiteChecker(config, ReadPipeline.of(config), NewsSpider(name="new", listings=(url,)), SiteCheck(url))
+    run_visits(config, [checker.inspect])
+    return SiteInspection(checker.sources, checker.result)
+
+
+class _SiteChecker:
+    def __init__(self, config: Config, pipeline: ReadPipeline, site: NewsSpider, result: SiteCheck) -> None:
         self.config = config
-        self.line = line
+        self.pipeline = pipeline
         self.site = site
         self.result = result
-        self.found = Found()
-        self._links: list[Link] = []
-        self._page = ""  # at which the sources were looked for
+        self.sources = SourceCandidates()
+        self._story_links: list[Link] = []
 
-    async def check(self, ask: visit.Ask) -> None:
+    async def check(self, fetch: FetchPage) -> None:
         for source in self.site.sources:
-            self.result.findings.append(await self._source(ask, source.kind, source.url))
-        await self._story(ask)
+            self.result.findings.append(await self._check_source(fetch, source.kind, source.url))
+        await self._check_story(fetch)
 
-    async def look(self, ask: visit.Ask) -> None:
-        """Ask the page for sources and, if it names none, the home page of its site. Then read one story."""
+    async def inspect(self, fetch: FetchPage) -> None:
+        """Look for sources on the given page and, if it has none, on the home page. Then extract one story."""
         (url,) = self.site.listings
-        await self._look_at(ask, url)
-        home, missing = urljoin(url, "/"), tuple(self.result.findings)
-        if not self._links and home != url and all(found.field == f"page {url}" for found in missing):
+        await self._discover_sources(fetch, url)
+        home_url = urljoin(url, "/")
+        page_findings = list(self.result.findings)
+        only_page_failed = all(finding.field == f"page {url}" for finding in page_findings)
+        if not self._story_links and home_url != url and only_page_failed:
             self.result.findings.clear()
-            await self._look_at(ask, home)
-            if not self._links:
-                self.result.findings[:] = missing
+            await self._discover_sources(fetch, home_url)
+            if self._story_links:
+                self.result.findings.insert(0, Finding(f"page {url}", "no feed found; used the home page instead"))
             else:
-                self.result.findings.insert(0, Finding(f"page {url}", "names no feed, so the home page was asked"))
-        await self._story(ask)
+                self.result.findings[:] = page_findings
+        await self._check_story(fetch)
 
-    async def _look_at(self, ask: visit.Ask, url: str) -> None:
-        self._page = url
+    async def _discover_sources(self, fetch: FetchPage, url: str) -> None:
         try:
-            home = await ask(url)
-        except visit.NotHad as error:
-            if f"{error}".startswith("http "):  # the site answers, and may have a feed at the usual place
-                self.found = usual(await self._robots(ask, url), url)
-                await self._keep_what_answers(ask)
-            if not self._links:
-                self.result.findings.append(Finding(f"page {url}", "", f"{error}"))
+            page = await fetch(url)
+        except PageUnavailable as error:
+            if str(error).startswith("http "):  # the server responds, and may have a feed at a common path
+                self.sources = default_candidates(await self._fetch_robots(fetch, url), url)
+                await self._keep_working_sources(fetch, url)
+            if not self._story_links:
+                self.result.findings.append(Finding(f"page {url}", problem=str(error)))
             return
-        content_type = home.headers.get("content-type", "")
-        if named := successor(home.body, home.url):
-            self.found = Found(feeds=(named,))
-        elif is_feed(home.body, home.url, content_type):
-            self.found = Found(feeds=(home.url,))
+        content_type = page.headers.get("content-type", "")
+        if moved_to := new_feed_url(page.body, page.url):
+            self.sources = SourceCandidates(feeds=(moved_to,))
+        elif is_feed(page.body, page.url, content_type):
+            self.sources = SourceCandidates(feeds=(page.url,))
         else:
             try:
-                self.found = discover(home.body, home.url, await self._robots(ask, home.url), content_type)
+                self.sources = discover(page.body, page.url, await self._fetch_robots(fetch, page.url), content_type)
             except AggregatorError as error:
-                self.result.findings.append(Finding(f"page {url}", "", str(error)))
+                self.result.findings.append(Finding(f"page {url}", problem=str(error)))
                 return
-        await self._keep_what_answers(ask)
+        await self._keep_working_sources(fetch, url)
 
-    async def _keep_what_answers(self, ask: visit.Ask) -> None:
-        """One good feed is enough; without one a sitemap, and then the listing."""
-        kept: dict[str, tuple[str, ...]] = {"feeds": (), "sitemaps": (), "listings": ()}
-        for kind, urls in (
-            ("feed", self.found.feeds),
-            ("sitemap", self.found.sitemaps),
-            ("listing", self.found.listings),
-        ):
-            if kind == "listing" and any(kept.values()):
-                continue
-            for url in urls:
-                found = await self._source(ask, kind, url)
-                if not found.problem:
-                    self.result.findings.append(found)
-                    kept[f"{kind}s"] = (url,)
-                    break
-        is_elsewhere = not all(self.site.is_ours(url) for urls in kept.values() for url in urls)
-        home = self._page if is_elsewhere else ""
-        self.found = Found(kept["feeds"], kept["sitemaps"], kept["listings"], self.found.title, home)
-        if not any(kept.values()):
-            self.result.findings.append(
-                Finding(f"page {self.result.site}", "", "no feed, sitemap or listing was found")
-            )
+    async def _keep_working_sources(self, fetch: FetchPage, page_url: str) -> None:
+        """Keep the first feed and the first sitemap that work. Use a listing only if there is neither."""
+        feeds = await self._first_working_source(fetch, "feed", self.sources.feeds)
+        sitemaps = await self._first_working_source(fetch, "sitemap", self.sources.sitemaps)
+        listings: tuple[str, ...] = ()
+        if not feeds and not sitemaps:
+            listings = await self._first_working_source(fetch, "listing", self.sources.listings)
+        urls = feeds + sitemaps + listings
+        is_hosted_elsewhere = not all(self.site.is_ours(url) for url in urls)
+        home = page_url if is_hosted_elsewhere else ""
+        self.sources = SourceCandidates(feeds, sitemaps, listings, self.sources.title, home)
+        if not urls:
+            problem = "no feed, sitemap or listing was found"
+            self.result.findings.append(Finding(f"page {self.result.site}", problem=problem))
 
-    async def _robots(self, ask: visit.Ask, url: str) -> str:
+    async def _first_working_source(self, fetch: FetchPage, kind: str, urls: Sequence[str]) -> tuple[str, ...]:
+        """A tuple of the first URL that has story links, or an empty one."""
+        for url in urls:
+            finding = await self._check_source(fetch, kind, url)
+            if not finding.problem:
+                self.result.findings.append(finding)
+                return (url,)
+        return ()
+
+    async def _fetch_robots(self, fetch: FetchPage, url: str) -> str:
         try:
-            return (await ask(urljoin(url, "/robots.txt"))).body[: 512 * 1024].decode("utf-8", "replace")
-        except visit.NotHad:
+            page = await fetch(urljoin(url, "/robots.txt"))
+        except PageUnavailable:
             return ""
+        return page.body[:MAX_ROBOTS_BYTES].decode("utf-8", "replace")
 
-    async def _source(self, ask: visit.Ask, kind: str, url: str) -> Finding:
-        name = f"{kind} {url}"
+    async def _check_source(self, fetch: FetchPage, kind: str, url: str) -> Finding:
+        label = f"{kind} {url}"
         try:
-            page = await ask(url)
-            content_type = page.headers.get("content-type", "")
-            links = stories(kind, page.body, page.url, self.config.download_maxsize, content_type)
-            if kind == "sitemap" and links and all(".xml" in link.url for link in links):
-                page = await ask(links[0].url)
-                links = stories(kind, page.body, page.url, self.config.download_maxsize, content_type)
+            links = await self._fetch_links(fetch, kind, url)
         except AggregatorError as error:
-            return Finding(name, "", str(error))
-        ours = [link for link in links if self.site.is_story(link.url)]
-        self._links += ours
-        if not ours:
-            is_ours = any(self.site.is_ours(link.url) for link in links)
-            hint = f"; see {'sections, allow and deny' if is_ours else 'allowed_domains'}"
-            return Finding(name, "", f"none of its {len(links)} links is a story of the site{hint if links else ''}")
-        newest = max((link.published for link in ours if link.published), default=None)
-        return Finding(name, f"{len(ours)} links" + (f", the newest of {newest:%Y-%m-%d %H:%M} UTC" if newest else ""))
+            return Finding(label, problem=str(error))
+        story_links = [link for link in links if self.site.is_story(link.url)]
+        if not story_links:
+            return Finding(label, problem=self._explain_no_stories(links))
+        self._story_links += story_links
+        detail = f"{len(story_links)} links"
+        if newest := max((link.published for link in story_links if link.published), default=None):
+            detail += f", newest {newest:%Y-%m-%d %H:%M} UTC"
+        return Finding(label, detail)
 
-    async def _story(self, ask: visit.Ask) -> None:
-        why = "no link to try"
-        for link in self._links[:MAX_TRIES]:
+    async def _fetch_links(self, fetch: FetchPage, kind: str, url: str) -> tuple[Link, ...]:
+        """The links in a source. For a sitemap index, those in its first sitemap."""
+        page = await fetch(url)
+        content_type = page.headers.get("content-type", "")
+        links = extract_links(kind, page.body, page.url, self.config.download_maxsize, content_type)
+        is_sitemap_index = kind == "sitemap" and links and all(".xml" in link.url for link in links)
+        if not is_sitemap_index:
+            return links
+        page = await fetch(links[0].url)
+        return extract_links(kind, page.body, page.url, self.config.download_maxsize, content_type)
+
+    def _explain_no_stories(self, links: Sequence[Link]) -> str:
+        if not links:
+            return "no links found"
+        problem = f"none of its {len(links)} links is a story on this site"
+        if any(self.site.is_ours(link.url) for link in links):
+            return f"{problem}; check the spider's sections, allow and deny"
+        return f"{problem}; check the spider's allowed_domains"
+
+    async def _check_story(self, fetch: FetchPage) -> None:
+        problem = "no story link to fetch"
+        for link in self._story_links[:MAX_TRIES]:
             try:
-                listed = link.headline.published if link.headline else None
-                page = replace(await ask(strip_trackers(link.url)), listed=listed)
-                self.result.story = await asyncio.to_thread(self._read, page)
+                listed_date = link.headline.published if link.headline else None
+                page = replace(await fetch(strip_trackers(link.url)), listed=listed_date)
+                self.result.story = await asyncio.to_thread(self._extract_story, page)
             except Drop as drop:
-                why = f"{drop.reason} {link.url}"
+                problem = f"{drop.reason} {link.url}"
                 continue
             except AggregatorError as error:
-                why = f"{error} {link.url}"
+                problem = f"{error} {link.url}"
                 continue
             self.result.findings.append(Finding("story", page.url))
-            self.result.findings.extend(_field(self.result.story, name) for name in FIELDS)
+            self.result.findings.extend(_check_field(self.result.story, name) for name in FIELDS)
             return
-        self.result.findings.append(Finding("story", "", why))
+        self.result.findings.append(Finding("story", problem=problem))
 
-    def _read(self, page: Page) -> Story:
-        return self.line.read(page).story
+    def _extract_story(self, page: Page) -> Story:
+        return self.pipeline.read(page).story
 
 
-def _field(story: Story, name: str) -> Finding:
+def _is_required(finding: Finding) -> bool:
+    is_source = " " in finding.field  # such as "feed URL"
+    return is_source or finding.field in ("story", *REQUIRED_FIELDS)
+
+
+def _check_field(story: Story, name: str) -> Finding:
     value = getattr(story, name)
     if not value:
-        return Finding(name, "", "missing")
+        return Finding(name, problem="missing")
     if name == "body":
         return Finding(name, f"{len(value.split())} words")
     if name == "people":
         return Finding(name, ", ".join(person.name for person in value))
     if name == "published":
-        shown = f"{value:%Y-%m-%d}" if story.published_precision == "day" else f"{value:%Y-%m-%d %H:%M} UTC"
-        return Finding(name, f"{shown}, from {story.published_source or 'an unknown place'}")
-    return Finding(name, ", ".join(value) if isinstance(value, tuple) else str(value))
+        date_format = "%Y-%m-%d" if story.published_precision == "day" else "%Y-%m-%d %H:%M UTC"
+        return Finding(name, f"{value:{date_format}}, from {story.published_source or 'an unknown source'}")
+    if isinstance(value, tuple):
+        return Finding(name, ", ".join(value))
+    return Finding(name, str(value))

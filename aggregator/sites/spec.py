@@ -1,4 +1,4 @@
-"""The file of a site: written from what was found, without trusting any of it."""
+"""Generates the spider of a new site. The site's title and URLs are untrusted and are always escaped."""
 
 import json
 import keyword
@@ -8,114 +8,129 @@ from pathlib import Path
 
 from aggregator.config import project
 from aggregator.errors import BadInput
-from aggregator.sites.found import Found
+from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.text.urls import canonical, site_of
 
 _NAME = re.compile(r"[a-z][a-z0-9]{1,30}")
 _LANGUAGE = re.compile(r"[a-z]{2,3}")
 _COUNTRY = re.compile(r"[A-Z]{2}")
-LANGUAGE, COUNTRY = "en", "US"  # of a spec that does not say
-MAX_SOURCES = 6  # of all kinds together, so that the file keeps to 25 lines
-LONGEST_TITLE = 200  # characters of an outlet's name
+DEFAULT_LANGUAGE = "en"
+DEFAULT_COUNTRY = "US"
+MAX_SOURCES = 6  # feeds, sitemaps and listings together, so that the file has at most 25 lines
+MAX_OUTLET_CHARS = 200
+MAX_NAME_CHARS = 31
+MAX_DOCSTRING_CHARS = 80
+MAX_INLINE_TUPLE_CHARS = 90
 
 
-def name_of(url: str) -> str:
+def site_name_from_url(url: str) -> str:
     """A name for the site at *url*: its registered domain without the suffix. Raises BadUrl."""
-    label = re.sub(r"[^a-z0-9]", "", site_of(url).removeprefix("www.").partition(":")[0].partition(".")[0])[:31]
-    return label if _NAME.fullmatch(label) else f"site{label}"[:31]
+    host = site_of(url).removeprefix("www.").partition(":")[0]
+    name = re.sub(r"[^a-z0-9]", "", host.partition(".")[0])[:MAX_NAME_CHARS]
+    if _NAME.fullmatch(name):
+        return name
+    return f"site{name}"[:MAX_NAME_CHARS]
 
 
-def refuse_malformed(name: str, language: str, country: str) -> None:
-    """Raise BadInput for a name or a code that could not stand in a spec."""
-    for what, text, shape, example in (
-        ("name", name, _NAME, "justjared"),
-        ("language", language, _LANGUAGE, "en"),
-        ("country", country, _COUNTRY, "US"),
-    ):
-        if not shape.fullmatch(text):
-            raise BadInput(f"the {what} {text!r} of the site is malformed; write it like {example!r}")
+def validate_site(name: str, language: str, country: str) -> None:
+    """Raise BadInput if the name, the language code or the country code is malformed."""
+    _validate("name", name, _NAME, "justjared")
+    _validate("language", language, _LANGUAGE, "en")
+    _validate("country", country, _COUNTRY, "US")
 
 
-def spec_source(name: str, found: Found, language: str = LANGUAGE, country: str = COUNTRY) -> str:
-    """The Python file of a site. Whatever its title and URLs contain, they are text in it and nothing else.
+def generate_spider(
+    name: str, sources: SourceCandidates, language: str = DEFAULT_LANGUAGE, country: str = DEFAULT_COUNTRY
+) -> str:
+    """The Python source of a spider.
 
-    Raises BadInput if the name, the language or the country is malformed or there is no source, BadUrl for a bad one.
+    Raises BadInput if the name, language or country is malformed or there is no source, and BadUrl for an invalid URL.
     """
-    refuse_malformed(name, language, country)
-    kinds = [kind for kind in ("feeds", "sitemaps", "listings") if getattr(found, kind)]
-    sources = [(kind, getattr(found, kind)[: MAX_SOURCES // len(kinds)]) for kind in kinds]
-    if not sources:
-        raise BadInput(f"the site {name!r} has no feed, sitemap or listing; name another page of it")
-    title = _told(found.title) or name
+    validate_site(name, language, country)
+    kinds = [kind for kind in ("feeds", "sitemaps", "listings") if getattr(sources, kind)]
+    if not kinds:
+        raise BadInput(f"the site {name!r} has no feed, sitemap or listing; try another page of the site")
+    docstring = _docstring_text(sources.title) or name
     lines = [
-        f'"""{title}."""',
+        f'"""{docstring}."""',
         "",
         "from aggregator.spiders.base import NewsSpider",
         "",
         "",
         f"class {_class_name(name)}(NewsSpider):",
-        f'    """{title}."""',
+        f'    """{docstring}."""',
         "",
-        f"    name = {_quoted(name)}",
-        *([f"    outlet = {_named(found.title)}"] if _named(found.title) != '""' else []),
-        *([f"    home = {_quoted(found.home)}"] if found.home else []),
-        *(f"    {kind} = {_tuple(urls)}" for kind, urls in sources),
-        *([f"    language = {_quoted(language)}"] if language != LANGUAGE else []),
-        *([f"    country = {_quoted(country)}"] if country != COUNTRY else []),
+        f"    name = {_string_literal(name)}",
     ]
+    if outlet := _printable_line(sources.title)[:MAX_OUTLET_CHARS]:
+        lines.append(f"    outlet = {json.dumps(outlet, ensure_ascii=False)}")  # keeps any alphabet readable
+    if sources.home:
+        lines.append(f"    home = {_string_literal(sources.home)}")
+    for kind in kinds:
+        urls = getattr(sources, kind)[: MAX_SOURCES // len(kinds)]
+        lines.append(f"    {kind} = {_tuple_literal(urls)}")
+    if language != DEFAULT_LANGUAGE:
+        lines.append(f"    language = {_string_literal(language)}")
+    if country != DEFAULT_COUNTRY:
+        lines.append(f"    country = {_string_literal(country)}")
     return "\n".join(lines) + "\n"
 
 
-def folder_of_specs(home: Path) -> Path:
-    """Where the project at *home* keeps its own sites: its `spiders/`, else the one that comes with the program."""
-    own = home / "spiders"
-    return own if own.is_dir() else project.PACKAGE_DIR / "spiders"
+def spiders_directory(home: Path) -> Path:
+    """The `spiders/` directory of the project at *home* or, if it has none, the package's."""
+    directory = home / "spiders"
+    return directory if directory.is_dir() else project.PACKAGE_DIR / "spiders"
 
 
-def write_spec(folder: Path, name: str, source: str) -> Path:
-    """Write the file of a new site; its path. Raises BadInput if there is one already or it cannot be written."""
-    if not _NAME.fullmatch(name):
-        raise BadInput(f"the name {name!r} of the site is malformed; write it like 'justjared'")
+def write_spider(folder: Path, name: str, source: str) -> Path:
+    """Write a new spider and return its path. Raises BadInput if the file exists or cannot be written."""
+    _validate("name", name, _NAME, "justjared")
     path = folder / f"{name}.py"
     try:
         with path.open("x", encoding="utf-8") as file:
             file.write(source)
     except FileExistsError:
-        raise BadInput(f"{str(path)!r} exists; choose another name with --name, or edit the file") from None
+        raise BadInput(f"{str(path)!r} already exists; choose another name with --name, or edit the file") from None
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); choose another folder") from error
+        raise BadInput(f"cannot write {str(path)!r} ({error.strerror}); choose another directory") from error
     return path
 
 
-def _told(title: str) -> str:
-    """A title as it may stand in a docstring: one line without quotes, backslashes and what is not printed."""
-    plain = "".join(letter if letter.isprintable() else " " for letter in title)
-    return " ".join(re.sub(r"[\"\\]", "'", plain).split())[:80].rstrip(". ")
+def _validate(label: str, value: str, pattern: re.Pattern[str], example: str) -> None:
+    if not pattern.fullmatch(value):
+        raise BadInput(f"the {label} {value!r} of the site is malformed; write it like {example!r}")
+
+
+def _printable_line(text: str) -> str:
+    """Replace unprintable characters with spaces and collapse whitespace."""
+    printable = "".join(character if character.isprintable() else " " for character in text)
+    return " ".join(printable.split())
+
+
+def _docstring_text(title: str) -> str:
+    """The title without the double quotes and backslashes that could end a docstring."""
+    return re.sub(r"[\"\\]", "'", _printable_line(title))[:MAX_DOCSTRING_CHARS].rstrip(". ")
 
 
 def _class_name(name: str) -> str:
-    title = name.title()
-    return f"{title}Site" if keyword.iskeyword(title) or title == "NewsSpider" else title
+    class_name = name.title()
+    is_reserved = keyword.iskeyword(class_name) or class_name == "NewsSpider"
+    return f"{class_name}Site" if is_reserved else class_name
 
 
-def _tuple(urls: Iterable[str]) -> str:
-    quoted = []
+def _tuple_literal(urls: Iterable[str]) -> str:
+    literals = []
     for url in urls:
         canonical(url)  # raises BadUrl
-        quoted.append(_quoted(url))
-    inside = ", ".join(quoted)
-    if len(inside) > 90:
-        inside = "\n        " + ",\n        ".join(quoted) + ",\n    "
-        return f"({inside})"
-    return f"({inside}{',' if len(quoted) == 1 else ''})"
+        literals.append(_string_literal(url))
+    inline = ", ".join(literals)
+    if len(inline) > MAX_INLINE_TUPLE_CHARS:
+        return "(\n" + "".join(f"        {literal},\n" for literal in literals) + "    )"
+    if len(literals) == 1:
+        return f"({inline},)"
+    return f"({inline})"
 
 
-def _named(title: str) -> str:
-    """A name in any alphabet as a Python string, without what is not printed."""
-    plain = "".join(letter if letter.isprintable() else " " for letter in title)
-    return json.dumps(" ".join(plain.split())[:LONGEST_TITLE], ensure_ascii=False)
-
-
-def _quoted(text: str) -> str:
-    """A Python string in double quotes."""
+def _string_literal(text: str) -> str:
+    """An ASCII-only Python string literal in double quotes."""
     return '"' + ascii(text)[1:-1].replace("\\'", "'").replace('"', '\\"') + '"'

@@ -1,4 +1,4 @@
-"""Which sites were seen live, and when: a note of this user's, as specs come with the program."""
+"""Stores the date of each site's last successful check in var/sites.json, since bundled spiders are read-only."""
 
 import json
 from collections.abc import Mapping
@@ -7,31 +7,31 @@ from pathlib import Path
 from aggregator.errors import BadInput
 
 
-def path_of(home: Path) -> Path:
-    """The file of a project."""
+def verified_dates_path(home: Path) -> Path:
+    """The file for the project in the directory *home*."""
     return home / "var" / "sites.json"
 
 
-def verified(home: Path) -> Mapping[str, str]:
-    """Site → day ("2026-11-23") of its last good check. Raises BadInput if the file is broken."""
-    path = path_of(home)
+def load_verified_dates(home: Path) -> Mapping[str, str]:
+    """The date ("2026-11-23") of the last successful check, by site. Raises BadInput if the file is corrupt."""
+    path = verified_dates_path(home)
     try:
-        days = json.loads(path.read_text(encoding="utf-8"))["verified"]
-        return {str(site): str(day) for site, day in days.items()}
+        dates = json.loads(path.read_text(encoding="utf-8"))["verified"]
+        return {str(site): str(date) for site, date in dates.items()}
     except FileNotFoundError:
         return {}
     except (OSError, ValueError, KeyError, TypeError, AttributeError) as error:
-        raise BadInput(f"{str(path)!r} cannot be read ({error}); remove it and check the sites again") from error
+        raise BadInput(f"cannot read {str(path)!r} ({error}); delete it and check the sites again") from error
 
 
-def mark(home: Path, days: Mapping[str, str]) -> None:
-    """Note the days of good checks, beside those that are there. Raises BadInput if the file cannot be written."""
-    path = path_of(home)
-    text = json.dumps({"verified": {**verified(home), **days}}, indent=1, sort_keys=True) + "\n"
+def save_verified_dates(home: Path, dates: Mapping[str, str]) -> None:
+    """Merge *dates* into the stored ones. Raises BadInput if the file cannot be written."""
+    path = verified_dates_path(home)
+    text = json.dumps({"verified": {**load_verified_dates(home), **dates}}, indent=1, sort_keys=True) + "\n"
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
-        part = path.with_suffix(".part")
-        part.write_text(text, encoding="utf-8")
-        part.replace(path)
+        temporary_path = path.with_suffix(".part")
+        temporary_path.write_text(text, encoding="utf-8")
+        temporary_path.replace(path)
     except OSError as error:
-        raise BadInput(f"{str(path)!r} cannot be written ({error.strerror}); make its folder writable") from error
+        raise BadInput(f"cannot write {str(path)!r} ({error.strerror}); make its directory writable") from error

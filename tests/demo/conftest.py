@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.demo.outlets import Outlets
-from tests.demo.press import NOW
+from tests.demo.client import NOW
 
 
 @pytest.fixture(scope="session")

@@ -10,7 +10,7 @@ import pytest
 from aggregator.demo import PEOPLE
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.errors import BadInput
-from tests.demo.press import NOW
+from tests.demo.client import NOW
 
 GOOD = """+++
 title = "Wilma sings"
@@ -68,7 +68,7 @@ def test_several_celebrities_are_written_about_by_three_outlets(drafts: tuple[Dr
     assert sum(len(carriers) >= 3 for carriers in outlets.values()) >= 8
 
 
-def test_a_wire_copy_is_carried_word_for_word_by_two_outlets_and_told_anew_by_a_third(
+def test_a_wire_copy_is_carried_word_for_word_by_two_outlets_and_rewritten_by_a_third(
     drafts: tuple[Draft, ...],
 ) -> None:
     copies = [draft for draft in drafts if draft.slug == "juniper-hale-dashiell-marchetti-separate"]
@@ -85,7 +85,7 @@ def test_another_wire_copy_has_a_headline_of_its_own(drafts: tuple[Draft, ...]) 
     assert first.title != second.title
 
 
-def test_all_times_hang_on_the_moment_given(drafts: tuple[Draft, ...]) -> None:
+def test_all_times_are_relative_to_now(drafts: tuple[Draft, ...]) -> None:
     later = read_drafts(NOW + timedelta(days=400))
     assert [draft.slug for draft in later] == [draft.slug for draft in drafts]
     assert {new.published - old.published for new, old in zip(later, drafts, strict=True)} == {timedelta(days=400)}

@@ -16,7 +16,7 @@ ROOT = Path(__file__).parents[2]
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
-def test_a_signal_ends_the_process_in_peace(number: signal.Signals) -> None:
+def test_a_signal_ends_the_process_cleanly(number: signal.Signals) -> None:
     command = [sys.executable, "-m", "aggregator.demo", "--port", "0", "--now", "2026-11-23T07:00"]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None

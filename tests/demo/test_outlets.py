@@ -10,15 +10,15 @@ from email.utils import format_datetime
 
 import pytest
 
-from aggregator.demo.desk import Desk, Resource
-from aggregator.demo.outlets import PRINTERS, Outlets
+from aggregator.demo.outlets import SITE_RENDERERS, Outlets
+from aggregator.demo.rendering import OutletRenderer, Resource
 from aggregator.errors import BadInput
-from tests.demo.press import NOW, ask, text
+from tests.demo.client import NOW, fetch, text
 
 
 def test_every_outlet_has_an_address_of_its_own(outlets: Outlets) -> None:
-    assert list(outlets.addresses) == list(PRINTERS)
-    assert len(set(outlets.addresses.values())) == len(PRINTERS)
+    assert list(outlets.addresses) == list(SITE_RENDERERS)
+    assert len(set(outlets.addresses.values())) == len(SITE_RENDERERS)
     assert outlets.url("dispatch", "/celebrity") == f"http://{outlets.addresses['dispatch']}/celebrity"
 
 
@@ -37,15 +37,15 @@ def free_ports(count: int) -> int:
 
 def test_the_same_moment_on_the_same_ports_gives_the_same_bytes() -> None:
     first = free_ports(4)
-    printed = []
+    rendered = []
     for _ in range(2):
         with Outlets(NOW, first) as outlets:
             assert list(outlets.addresses.values()) == [f"127.0.0.1:{first + place}" for place in range(4)]
-            printed.append([outlets.resources(name) for name in PRINTERS])
-    assert printed[0] == printed[1]
+            rendered.append([outlets.resources(name) for name in SITE_RENDERERS])
+    assert rendered[0] == rendered[1]
 
 
-def test_a_later_moment_prints_other_pages() -> None:
+def test_a_later_time_renders_other_pages() -> None:
     first = free_ports(4)
     with Outlets(NOW, first) as early:
         before = {page.path: page for page in early.resources("scoopster")}
@@ -67,11 +67,11 @@ def test_a_taken_port_is_named_and_nothing_stays_open() -> None:
         socket.create_connection(("127.0.0.1", first), timeout=5)
 
 
-def test_an_outlet_that_cannot_print_closes_them_all(monkeypatch: pytest.MonkeyPatch) -> None:
-    def broken(desk: Desk) -> Iterator[Resource]:
-        raise ValueError(desk.origin)
+def test_an_outlet_that_cannot_render_closes_them_all(monkeypatch: pytest.MonkeyPatch) -> None:
+    def broken(outlet: OutletRenderer) -> Iterator[Resource]:
+        raise ValueError(outlet.origin)
 
-    monkeypatch.setitem(PRINTERS, "dispatch", broken)
+    monkeypatch.setitem(SITE_RENDERERS, "dispatch", broken)
     with pytest.raises(ValueError, match=r"http://127\.0\.0\.1:") as failure, Outlets(NOW):
         pytest.fail("an outlet has nothing to serve")
     with pytest.raises(ConnectionError):
@@ -79,11 +79,11 @@ def test_an_outlet_that_cannot_print_closes_them_all(monkeypatch: pytest.MonkeyP
 
 
 def test_validators_are_honoured(outlets: Outlets) -> None:
-    response, body = ask(outlets, "glimmer", "/feed/")
+    response, body = fetch(outlets, "glimmer", "/feed/")
     etag, modified = response.headers["ETag"], response.headers["Last-Modified"]
     assert body
     for headers in ({"If-None-Match": etag}, {"If-None-Match": f'"x", W/{etag}'}, {"If-Modified-Since": modified}):
-        response, body = ask(outlets, "glimmer", "/feed/", headers)
+        response, body = fetch(outlets, "glimmer", "/feed/", headers)
         assert (response.status, body) == (304, b"")
         assert response.headers["ETag"] == etag
 
@@ -99,7 +99,7 @@ def test_validators_are_honoured(outlets: Outlets) -> None:
     ],
 )
 def test_validators_of_something_else_get_the_page(outlets: Outlets, headers: dict[str, str]) -> None:
-    response, body = ask(outlets, "glimmer", "/feed/", headers)
+    response, body = fetch(outlets, "glimmer", "/feed/", headers)
     assert response.status == 200
     assert b"<rss" in body
 
@@ -111,47 +111,47 @@ def test_validators_of_something_else_get_the_page(outlets: Outlets, headers: di
         ("farandula", "/famosos/lucia-penarrosa-burro-ramiro-adopta.html", "«Padrino»", "«¡Padrino!»"),
     ],
 )
-def test_a_revised_page_is_another_to_whoever_knew_it(outlet: str, path: str, old: str, new: str) -> None:
+def test_a_revised_page_no_longer_matches_old_validators(outlet: str, path: str, old: str, new: str) -> None:
     with Outlets(NOW) as outlets:
-        before = ask(outlets, outlet, path)[0].headers
+        before = fetch(outlets, outlet, path)[0].headers
         outlets.revise(outlet, path, old, new)
         for known in ({"If-None-Match": before["ETag"]}, {"If-Modified-Since": before["Last-Modified"]}):
-            response, _ = ask(outlets, outlet, path, known)
+            response, _ = fetch(outlets, outlet, path, known)
             assert response.status == 200
         seen = text(outlets, outlet, path)
         assert new in seen
         assert old not in seen
-        with pytest.raises(BadInput, match="does not hold"):
+        with pytest.raises(BadInput, match="does not contain"):
             outlets.revise(outlet, path, old, new)
 
 
 def test_head_gets_the_headers_alone(outlets: Outlets) -> None:
-    whole, body = ask(outlets, "dispatch", "/celebrity")
-    head, nothing = ask(outlets, "dispatch", "/celebrity", method="HEAD")
+    whole, body = fetch(outlets, "dispatch", "/celebrity")
+    head, nothing = fetch(outlets, "dispatch", "/celebrity", method="HEAD")
     assert head.headers["Content-Length"] == whole.headers["Content-Length"] == str(len(body))
     assert nothing == b""
 
 
 def test_trackers_change_nothing_but_page_numbers_do(outlets: Outlets) -> None:
-    assert ask(outlets, "dispatch", "/celebrity?utm_source=x")[1] == ask(outlets, "dispatch", "/celebrity")[1]
-    assert ask(outlets, "dispatch", "/celebrity?page=2")[1] != ask(outlets, "dispatch", "/celebrity")[1]
+    assert fetch(outlets, "dispatch", "/celebrity?utm_source=x")[1] == fetch(outlets, "dispatch", "/celebrity")[1]
+    assert fetch(outlets, "dispatch", "/celebrity?page=2")[1] != fetch(outlets, "dispatch", "/celebrity")[1]
 
 
 def test_what_does_not_exist_is_not_found(outlets: Outlets) -> None:
-    assert ask(outlets, "farandula", "/nada")[0].status == 404
+    assert fetch(outlets, "farandula", "/nada")[0].status == 404
 
 
 def test_a_short_link_leads_to_the_story(outlets: Outlets) -> None:
     (shortlink, *_) = (page for page in outlets.resources("glimmer") if page.path.startswith("/?p="))
-    response, body = ask(outlets, "glimmer", shortlink.path, {"If-None-Match": shortlink.etag})
+    response, body = fetch(outlets, "glimmer", shortlink.path, {"If-None-Match": shortlink.etag})
     assert (response.status, response.headers["Location"], body) == (301, shortlink.location, b"")
-    assert ask(outlets, "glimmer", shortlink.location.removeprefix(outlets.url("glimmer", "")))[0].status == 200
+    assert fetch(outlets, "glimmer", shortlink.location.removeprefix(outlets.url("glimmer", "")))[0].status == 200
 
 
 def test_requests_are_logged_by_outlet() -> None:
     with Outlets(NOW) as outlets:
-        ask(outlets, "scoopster", "/showbiz/?page=2", {"User-Agent": "Tester"})
-        ask(outlets, "farandula", "/nada", method="HEAD")
+        fetch(outlets, "scoopster", "/showbiz/?page=2", {"User-Agent": "Tester"})
+        fetch(outlets, "farandula", "/nada", method="HEAD")
         (first,) = outlets.requests("scoopster")
         assert (first.path, first.status, first.method, first.user_agent) == ("/showbiz/?page=2", 200, "GET", "Tester")
         assert [(entry.outlet, entry.status, entry.method) for entry in outlets.requests()] == [
@@ -163,12 +163,12 @@ def test_requests_are_logged_by_outlet() -> None:
 
 def test_nothing_answers_after_the_end() -> None:
     with Outlets(NOW) as outlets:
-        assert ask(outlets, "glimmer", "/")[0].status == 200
+        assert fetch(outlets, "glimmer", "/")[0].status == 200
     with pytest.raises(ConnectionError):
-        ask(outlets, "glimmer", "/")
+        fetch(outlets, "glimmer", "/")
 
 
-def test_a_visitor_who_leaves_in_the_middle_stops_nothing(
+def test_a_client_that_disconnects_stops_nothing(
     capfd: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture
 ) -> None:
     with Outlets(NOW) as outlets:
@@ -176,12 +176,12 @@ def test_a_visitor_who_leaves_in_the_middle_stops_nothing(
         with socket.create_connection((host, int(port)), timeout=5) as visitor:
             visitor.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
             visitor.sendall(b"GET /celebrity HTTP/1.1\r\nHost: x\r\n\r\n" * 50)
-        assert ask(outlets, "dispatch", "/celebrity")[0].status == 200
+        assert fetch(outlets, "dispatch", "/celebrity")[0].status == 200
     assert capfd.readouterr().err == ""
     assert caplog.records == []
 
 
 @pytest.mark.parametrize("target", ["*", "//", "/%00", "/?" + "x" * 60_000])
-def test_a_target_without_sense_is_not_found(outlets: Outlets, target: str) -> None:
-    assert ask(outlets, "scoopster", target)[0].status in (200, 404)
-    assert ask(outlets, "scoopster", "/showbiz/")[0].status == 200
+def test_a_malformed_target_is_not_found(outlets: Outlets, target: str) -> None:
+    assert fetch(outlets, "scoopster", target)[0].status in (200, 404)
+    assert fetch(outlets, "scoopster", "/showbiz/")[0].status == 200

@@ -7,21 +7,21 @@ from dataclasses import replace
 import pytest
 
 from aggregator.demo import dispatch, scoopster
-from aggregator.demo.desk import Desk
-from aggregator.demo.drafts import Block, Draft
-from aggregator.demo.glimmer import address
-from aggregator.demo.outlets import PRINTERS, Outlets
-from tests.demo.press import NOW, found, printed, text, visible
+from aggregator.demo.drafts import Draft, DraftBlock
+from aggregator.demo.glimmer import story_path
+from aggregator.demo.outlets import SITE_RENDERERS, Outlets
+from aggregator.demo.rendering import OutletRenderer
+from tests.demo.client import NOW, story_page, text, visible_text, xpath_strings
 
 KEY = "odessa-quill-endlessly-patient-marlo-vance-mayor"
 
 
-def own(drafts: tuple[Draft, ...], outlet: str) -> list[Draft]:
+def drafts_of(drafts: tuple[Draft, ...], outlet: str) -> list[Draft]:
     return [draft for draft in drafts if draft.outlet == outlet]
 
 
 def graph(page: str) -> dict[str, object]:
-    (raw,) = found(page, "//script[@type='application/ld+json']/text()")
+    (raw,) = xpath_strings(page, "//script[@type='application/ld+json']/text()")
     (story,) = (thing for thing in json.loads(raw)["@graph"] if "headline" in thing)
     assert isinstance(story, dict)
     return story
@@ -29,37 +29,35 @@ def graph(page: str) -> dict[str, object]:
 
 def test_every_page_of_a_story_holds_its_title_and_all_of_its_text(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
-        seen = visible(printed(outlets, draft))
-        assert draft.title in seen
+        page_text = visible_text(story_page(outlets, draft))
+        assert draft.title in page_text
         for block in draft.blocks:
-            assert block.text.upper() in seen.upper(), draft.slug
+            assert block.text.upper() in page_text.upper(), draft.slug
 
 
-@pytest.mark.parametrize("outlet", list(PRINTERS))
-def test_no_page_asks_anybody_else_for_anything(outlets: Outlets, outlet: str) -> None:
+@pytest.mark.parametrize("outlet", list(SITE_RENDERERS))
+def test_no_page_loads_from_another_host(outlets: Outlets, outlet: str) -> None:
     for page in outlets.resources(outlet):
         if page.content_type.startswith("text/html") and page.body:
             source = page.body.decode("windows-1252" if outlet == "farandula" else "utf-8")
-            asked = found(source, "//@src | //link[not(@rel='canonical')]/@href")
+            asked = xpath_strings(source, "//@src | //link[not(@rel='canonical')]/@href")
             assert all(url.startswith(("/", "data:", outlets.url(outlet))) for url in asked)
-            assert not found(source, "//script[not(@type)]")
+            assert not xpath_strings(source, "//script[not(@type)]")
 
 
 def test_every_picture_that_a_story_shows_exists(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
-        paths = set(re.findall(r'src="([^"]+)"', printed(outlets, draft)))
+        paths = set(re.findall(r'src="([^"]+)"', story_page(outlets, draft)))
         assert paths <= {page.path for page in outlets.resources(draft.outlet)}
 
 
-def test_the_magazine_surrounds_its_story_with_everything_that_is_none(
-    outlets: Outlets, drafts: tuple[Draft, ...]
-) -> None:
+def test_the_magazine_surrounds_its_story_with_boilerplate(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
     page = text(outlets, "glimmer", f"/celebrity/{KEY}/")
-    seen = visible(page)
+    page_text = visible_text(page)
     for sign in ("About PollyHarrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
-        assert sign in seen
-    (teaser,) = found(page, "//*[@id='check-also-box']//h2/a/text()")
-    (other,) = (draft for draft in own(drafts, "glimmer") if draft.title == teaser)
+        assert sign in page_text
+    (teaser,) = xpath_strings(page, "//*[@id='check-also-box']//h2/a/text()")
+    (other,) = (draft for draft in drafts_of(drafts, "glimmer") if draft.title == teaser)
     assert not set(other.hints) & {"Odessa Quill", "Marlo Vance"}
 
 
@@ -71,23 +69,23 @@ def test_the_key_story_uses_short_names_and_cites_two_papers(drafts: tuple[Draft
     assert draft.author == "PollyHarrow"
 
 
-def test_the_amp_twin_names_the_story_as_canonical_and_tells_the_same(
+def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
     outlets: Outlets, drafts: tuple[Draft, ...]
 ) -> None:
-    for draft in own(drafts, "glimmer"):
-        amp = text(outlets, "glimmer", address(draft) + "amp/")
-        assert found(amp, "//link[@rel='canonical']/@href") == [outlets.url("glimmer", address(draft))]
-        assert [block.text for block in draft.blocks] == found(
+    for draft in drafts_of(drafts, "glimmer"):
+        amp = text(outlets, "glimmer", story_path(draft) + "amp/")
+        assert xpath_strings(amp, "//link[@rel='canonical']/@href") == [outlets.url("glimmer", story_path(draft))]
+        assert [block.text for block in draft.blocks] == xpath_strings(
             amp, "//div[@class='amp-wp-article-content']//*[self::p or self::h2]/text()"
         )
-        assert found(printed(outlets, draft), "//link[@rel='amphtml']/@href") == [
-            outlets.url("glimmer", address(draft) + "amp/")
+        assert xpath_strings(story_page(outlets, draft), "//link[@rel='amphtml']/@href") == [
+            outlets.url("glimmer", story_path(draft) + "amp/")
         ]
 
 
-def test_the_news_site_says_when_and_who_in_its_graph(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
-    (draft,) = (draft for draft in own(drafts, "dispatch") if draft.slug.startswith("marlo-vance"))
-    story = graph(printed(outlets, draft))
+def test_the_news_site_has_date_and_author_in_json_ld(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
+    (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("marlo-vance"))
+    story = graph(story_page(outlets, draft))
     assert story["@type"] == "NewsArticle"
     assert story["datePublished"] == "2026-11-22T18:48:00-05:00"
     assert story["dateModified"] == "2026-11-22T23:54:00-05:00"
@@ -97,13 +95,13 @@ def test_the_news_site_says_when_and_who_in_its_graph(outlets: Outlets, drafts: 
 
 
 def test_a_wire_copy_is_by_its_agency(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
-    (draft,) = (draft for draft in own(drafts, "dispatch") if draft.slug.startswith("juniper-hale"))
-    assert graph(printed(outlets, draft))["author"] == [{"@type": "Organization", "name": "Harbour Wire"}]
+    (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("juniper-hale"))
+    assert graph(story_page(outlets, draft))["author"] == [{"@type": "Organization", "name": "Harbour Wire"}]
 
 
 def test_the_live_blog_dates_every_entry(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
     (draft,) = (draft for draft in drafts if draft.kind == "live")
-    story = graph(printed(outlets, draft))
+    story = graph(story_page(outlets, draft))
     updates = story["liveBlogUpdate"]
     assert story["@type"] == "LiveBlogPosting"
     assert isinstance(updates, list)
@@ -114,7 +112,7 @@ def test_the_live_blog_dates_every_entry(outlets: Outlets, drafts: tuple[Draft, 
     assert all(len(update["articleBody"]) > 50 for update in updates)
 
 
-def test_a_title_cannot_leave_its_place(drafts: tuple[Draft, ...]) -> None:
+def test_a_title_is_escaped(drafts: tuple[Draft, ...]) -> None:
     evil = tuple(
         replace(
             draft,
@@ -123,20 +121,23 @@ def test_a_title_cannot_leave_its_place(drafts: tuple[Draft, ...]) -> None:
             summary="<script>alert(2)</script>",
             caption="'\"><script>alert(3)</script>",
             hints=("<script>alert(4)</script>",),
-            blocks=(Block("text", "<script>alert(5)</script>"), Block("heading", "<script>alert(6)</script>")),
+            blocks=(
+                DraftBlock("text", "<script>alert(5)</script>"),
+                DraftBlock("heading", "<script>alert(6)</script>"),
+            ),
         )
         for draft in drafts
     )
-    for name, printer in PRINTERS.items():
-        for page in printer(Desk(name, "http://127.0.0.1:1", NOW, evil)):
+    for name, render_site in SITE_RENDERERS.items():
+        for page in render_site(OutletRenderer(name, "http://127.0.0.1:1", NOW, evil)):
             is_markup = "html" in page.content_type or "xml" in page.content_type
             assert not is_markup or b"<script>alert" not in page.body, page.path
             assert not is_markup or b"<img src=x" not in page.body, page.path
 
 
-def test_the_tabloid_says_date_and_author_to_people_only(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
-    for draft in own(drafts, "scoopster"):
-        page = printed(outlets, draft)
+def test_the_tabloid_has_date_and_author_only_in_visible_text(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
+    for draft in drafts_of(drafts, "scoopster"):
+        page = story_page(outlets, draft)
         assert not re.search(r"ld\+json|<meta property|<time|datetime=|itemprop", page)
         assert re.search(rf"By (?:<b>)?{draft.author or draft.agency}", page)
         assert re.search(r"\| (?:\d+ hours? ago|Nov\. \d+, 2026 \d+:\d\d [AP]M EST)", page)
@@ -144,7 +145,7 @@ def test_the_tabloid_says_date_and_author_to_people_only(outlets: Outlets, draft
 
 
 def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(outlets: Outlets, drafts: tuple[Draft, ...]) -> None:
-    for draft in own(drafts, "farandula"):
+    for draft in drafts_of(drafts, "farandula"):
         (page,) = (page for page in outlets.resources("farandula") if page.path.endswith(f"/{draft.slug}.html"))
         assert page.content_type == "text/html"
         assert "á".encode("windows-1252") in page.body
@@ -159,11 +160,11 @@ def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(outlets: Outlets
         ("glimmer", "/celebrity/a-story-that-was-taken-down/", "nothing was found"),
         ("glimmer", "/tag/odessa-quill/", "Read More"),
         ("glimmer", "/about/", "invented"),
-        ("dispatch", dispatch.PICTURES, "(1/9)"),
-        ("dispatch", dispatch.WALL, "Sign in to keep reading"),
-        ("scoopster", scoopster.LOST, "NOT FOUND"),
-        ("scoopster", scoopster.QUIZ, "How well do you know"),
+        ("dispatch", dispatch.TEXTLESS_GALLERY_PATH, "(1/9)"),
+        ("dispatch", dispatch.LOGIN_WALL_PATH, "Sign in to keep reading"),
+        ("scoopster", scoopster.SOFT_404_PATH, "NOT FOUND"),
+        ("scoopster", scoopster.QUIZ_PATH, "How well do you know"),
     ],
 )
-def test_pages_that_are_no_story_say_200_all_the_same(outlets: Outlets, outlet: str, path: str, sign: str) -> None:
-    assert sign in visible(text(outlets, outlet, path))
+def test_non_story_pages_have_status_200(outlets: Outlets, outlet: str, path: str, sign: str) -> None:
+    assert sign in visible_text(text(outlets, outlet, path))

@@ -1,4 +1,4 @@
-"""Where the demo sites are looked for."""
+"""The ports that the demo's spiders use."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_an_address_given_to_a_spider_is_its_own() -> None:
 
 
 @pytest.mark.parametrize("port", ["x", "0", "-1", "70000", "8901a"])
-def test_a_port_that_is_none_is_a_named_error(monkeypatch: pytest.MonkeyPatch, port: str) -> None:
+def test_an_invalid_port_raises_bad_setting(monkeypatch: pytest.MonkeyPatch, port: str) -> None:
     monkeypatch.setenv(FIRST_PORT_VARIABLE, port)
     with pytest.raises(BadSetting, match=FIRST_PORT_VARIABLE):
         Glimmer()

@@ -14,12 +14,12 @@ import pytest
 from aggregator.config import Config
 from aggregator.demo import glimmer
 from aggregator.demo.drafts import Draft, read_drafts
-from aggregator.demo.outlets import PRINTERS, Outlets
+from aggregator.demo.outlets import SITE_RENDERERS, Outlets
 from aggregator.drops import Drop
 from aggregator.model import Page, Story, TaggedPerson
 from aggregator.people import Tagger, load
-from aggregator.pipeline import Line
-from tests.demo.press import ADDRESS, NOW
+from aggregator.pipeline.read_stages import ReadPipeline
+from tests.demo.client import NOW, STORY_PATHS
 
 PEOPLE = Path(str(files("aggregator.demo") / "people.toml"))
 STRAIGHT = str.maketrans("‘’“”", "''\"\"")
@@ -41,7 +41,7 @@ NO_STORIES = {
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What became of a page. place: outlet and path. draft: what it tells; None if it is no story."""
+    """What became of a page. place: outlet and path. draft: its source; None if it is not a story."""
 
     place: str
     draft: Draft | None
@@ -52,34 +52,36 @@ class Outcome:
 @pytest.fixture(scope="module")
 def outcomes(outlets: Outlets) -> tuple[Outcome, ...]:
     """Every HTML page that an outlet serves, read."""
-    line = Line.of(Config.load().model_copy(update={"people_file": PEOPLE}))
+    pipeline = ReadPipeline.of(Config.load().model_copy(update={"people_file": PEOPLE}))
     told = {}
     for draft in read_drafts(NOW):
-        told[draft.outlet, ADDRESS[draft.outlet](draft)] = draft
+        told[draft.outlet, STORY_PATHS[draft.outlet](draft)] = draft
         if draft.outlet == "glimmer":
-            told["glimmer", glimmer.address(draft) + "amp/"] = draft
+            told["glimmer", glimmer.story_path(draft) + "amp/"] = draft
     return tuple(
-        outcome(line, Page(outlets.url(name, page.path), page.body, name, NOW), told.get((name, page.path)), page.path)
-        for name in PRINTERS
+        outcome(
+            pipeline, Page(outlets.url(name, page.path), page.body, name, NOW), told.get((name, page.path)), page.path
+        )
+        for name in SITE_RENDERERS
         for page in outlets.resources(name)
         if page.status == 200 and page.content_type.startswith("text/html") and page.body
     )
 
 
-def outcome(line: Line, page: Page, draft: Draft | None, path: str) -> Outcome:
+def outcome(pipeline: ReadPipeline, page: Page, draft: Draft | None, path: str) -> Outcome:
     try:
-        return Outcome(page.site + path, draft, line.read(page).story)
+        return Outcome(page.site + path, draft, pipeline.read(page).story)
     except Drop as drop:
         return Outcome(page.site + path, draft, None, drop.reason)
 
 
 @pytest.fixture(scope="module")
 def stories(outcomes: tuple[Outcome, ...]) -> tuple[tuple[str, Draft, Story], ...]:
-    """Place, draft and story of each page that tells one."""
+    """Place, draft and story of each story page."""
     return tuple((read.place, read.draft, read.story) for read in outcomes if read.draft and read.story)
 
 
-def told_text(draft: Draft) -> str:
+def expected_body(draft: Draft) -> str:
     """The text of a draft; what a gallery calls headings are the captions of its pictures."""
     kept = [block.text for block in draft.blocks if not (draft.kind == "gallery" and block.kind == "heading")]
     return "\n\n".join(kept)
@@ -90,7 +92,7 @@ def shingles(text: str) -> Counter[tuple[str, ...]]:
     return Counter(tuple(words[place : place + SHINGLE]) for place in range(len(words) - SHINGLE + 1))
 
 
-def likeness(one: str, other: str) -> float:
+def shingle_f1(one: str, other: str) -> float:
     """F1 of the shingles of two texts."""
     ours, theirs = shingles(one), shingles(other)
     return 2 * (ours & theirs).total() / (ours.total() + theirs.total())
@@ -155,7 +157,7 @@ def test_updates_are_those_of_the_drafts(stories: tuple[tuple[str, Draft, Story]
 
 
 def test_bodies_are_the_paragraphs_of_the_drafts(stories: tuple[tuple[str, Draft, Story], ...]) -> None:
-    scores = {place: likeness(story.body, told_text(draft)) for place, draft, story in stories}
+    scores = {place: shingle_f1(story.body, expected_body(draft)) for place, draft, story in stories}
     assert {place: score for place, score in scores.items() if score < 0.97} == {}
     assert mean(scores.values()) >= 0.99
 
@@ -170,5 +172,5 @@ def test_nobody_is_tagged_who_is_only_in_what_surrounds_a_story(
 ) -> None:
     for place, draft, story in stories:
         captions = [block.text for block in draft.blocks if draft.kind == "gallery" and block.kind == "heading"]
-        own = tagger().tag(draft.title, "\n\n".join((told_text(draft), *captions))).people
+        own = tagger().tag(draft.title, "\n\n".join((expected_body(draft), *captions))).people
         assert roles(story.people) == roles(own), place

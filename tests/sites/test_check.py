@@ -1,4 +1,4 @@
-"""Sites looked at over loopback, each in a process of its own, as the command does it."""
+"""Checks sites over loopback, each time in a new process, because Scrapy can run only once."""
 
 import multiprocessing
 import warnings
@@ -13,8 +13,8 @@ from aggregator.config import Config
 from aggregator.demo.outlets import Outlets
 from aggregator.errors import BadInput
 from aggregator.model import Story
-from aggregator.sites.check import Check, Finding, Look, check, look
-from aggregator.sites.spec import spec_source
+from aggregator.sites.check import Finding, SiteCheck, SiteInspection, check_sites, inspect_site
+from aggregator.sites.spec import generate_spider
 from aggregator.spiders.base import NewsSpider
 from aggregator.text.urls import story_id
 from tests.servers import HostileServer
@@ -37,34 +37,34 @@ def config(*hosts: str) -> Config:
     return Config.load({**values, **quick, "READ_STAGES": stages, "ALLOWED_PRIVATE_HOSTS": hosts})
 
 
-def checked(sites: list[dict[str, tuple[str, ...]]], *hosts: str) -> tuple[Check, ...]:
+def check_in_subprocess(sites: list[dict[str, tuple[str, ...]]], *hosts: str) -> tuple[SiteCheck, ...]:
     """The checks of sites given by their attributes, made in another process."""
     with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
         return pool.submit(_check, sites, hosts).result(60)
 
 
-def looked(url: str, *hosts: str) -> Look:
-    """A look at a site, had in another process."""
+def inspect_in_subprocess(url: str, *hosts: str) -> SiteInspection:
+    """Inspect a site in another process."""
     with ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as pool:
         return pool.submit(_look, url, hosts).result(60)
 
 
-def _check(sites: list[dict[str, tuple[str, ...]]], hosts: tuple[str, ...]) -> tuple[Check, ...]:
+def _check(sites: list[dict[str, tuple[str, ...]]], hosts: tuple[str, ...]) -> tuple[SiteCheck, ...]:
     warnings.simplefilter("error")
     specs: list[type[NewsSpider]] = [
         type("Site", (NewsSpider,), {"name": f"site{n}", **site}) for n, site in enumerate(sites)
     ]
-    return check(config(*hosts), specs)
+    return check_sites(config(*hosts), specs)
 
 
-def _look(url: str, hosts: tuple[str, ...]) -> Look:
+def _look(url: str, hosts: tuple[str, ...]) -> SiteInspection:
     warnings.simplefilter("error")
-    return look(config(*hosts), url)
+    return inspect_site(config(*hosts), url)
 
 
-def problems(result: Check) -> dict[str, str]:
+def problems(result: SiteCheck) -> dict[str, str]:
     """What is missing, by field."""
-    return {found.field: found.problem for found in result.findings if found.problem}
+    return {finding.field: finding.problem for finding in result.findings if finding.problem}
 
 
 def test_sites_are_checked_field_by_field_side_by_side(outlets: Outlets) -> None:
@@ -83,99 +83,101 @@ def test_sites_are_checked_field_by_field_side_by_side(outlets: Outlets) -> None
             {"feeds": (paper.url("/empty-feed"), paper.url("/page"), paper.url("/secret"), paper.url("/theirs"))},
             {"feeds": (paper.url("/wall"),)},
         ]
-        good, bad, wall = checked(sites, outlets.addresses["dispatch"], paper.address, dead)
+        good, bad, wall = check_in_subprocess(sites, outlets.addresses["dispatch"], paper.address, dead)
     assert good.is_good
     assert good.story is not None
-    said = {found.field: found.said for found in good.findings}
-    assert said["title"] == good.story.title
-    assert said[f"feed {outlets.url('dispatch', '/atom.xml')}"].startswith("12 links, the newest of 20")
-    assert "words" in said["body"]
-    assert "UTC, from json-ld" in said["published"]
+    details = {finding.field: finding.detail for finding in good.findings}
+    assert details["title"] == good.story.title
+    assert details[f"feed {outlets.url('dispatch', '/atom.xml')}"].startswith("12 links, newest 20")
+    assert "words" in details["body"]
+    assert "UTC, from json-ld" in details["published"]
     assert problems(good) == {"people": "missing"}
     assert not bad.is_good
     assert problems(bad) == {
-        f"feed {paper.url('/empty-feed')}": "none of its 0 links is a story of the site",
+        f"feed {paper.url('/empty-feed')}": "no links found",
         f"feed {paper.url('/page')}": problems(bad)[f"feed {paper.url('/page')}"],
         f"feed {paper.url('/secret')}": "http 403",
-        f"feed {paper.url('/theirs')}": "none of its 1 links is a story of the site; see allowed_domains",
-        "story": "no link to try",
+        f"feed {paper.url('/theirs')}": (
+            "none of its 1 links is a story on this site; check the spider's allowed_domains"
+        ),
+        "story": "no story link to fetch",
     }
     assert "is no feed" in problems(bad)[f"feed {paper.url('/page')}"]
     assert not wall.is_good
     assert "/story/1" in problems(wall)["story"]
 
 
-def test_a_look_at_a_home_page_keeps_the_sources_that_answer_and_reads_a_story(outlets: Outlets) -> None:
-    result = looked(outlets.url("glimmer", "/"), outlets.addresses["glimmer"])
-    assert result.found.feeds == (outlets.url("glimmer", "/feed/"),)
-    assert result.found.sitemaps == (outlets.url("glimmer", "/wp-sitemap.xml"),)
-    assert result.found.listings == ()
+def test_inspecting_a_home_page_keeps_the_sources_that_answer_and_reads_a_story(outlets: Outlets) -> None:
+    result = inspect_in_subprocess(outlets.url("glimmer", "/"), outlets.addresses["glimmer"])
+    assert result.sources.feeds == (outlets.url("glimmer", "/feed/"),)
+    assert result.sources.sitemaps == (outlets.url("glimmer", "/wp-sitemap.xml"),)
+    assert result.sources.listings == ()
     assert result.check.is_good
 
 
-def test_a_look_at_a_site_without_feed_and_sitemap_takes_its_listing(outlets: Outlets) -> None:
+def test_inspecting_a_site_without_feed_and_sitemap_takes_its_listing(outlets: Outlets) -> None:
     url = outlets.url("scoopster", "/showbiz/")
-    result = looked(url, outlets.addresses["scoopster"])
-    assert (result.found.feeds, result.found.sitemaps, result.found.listings) == ((), (), (url,))
+    result = inspect_in_subprocess(url, outlets.addresses["scoopster"])
+    assert (result.sources.feeds, result.sources.sitemaps, result.sources.listings) == ((), (), (url,))
     assert result.check.story is not None
 
 
-def test_a_look_at_a_feed_takes_the_feed(outlets: Outlets) -> None:
+def test_inspecting_a_feed_takes_the_feed(outlets: Outlets) -> None:
     url = outlets.url("farandula", "/feed.json")
-    result = looked(url, outlets.addresses["farandula"])
-    assert result.found.feeds == (url,)
+    result = inspect_in_subprocess(url, outlets.addresses["farandula"])
+    assert result.sources.feeds == (url,)
     assert result.check.story is not None
 
 
-def test_a_look_at_a_feed_that_has_moved_takes_the_new_one() -> None:
+def test_inspecting_a_feed_that_has_moved_takes_the_new_one() -> None:
     with Paper() as paper:
         new = paper.feed("/new.xml", "/story/1")
         paper.put("/old.xml", f"<rss><channel><itunes:new-feed-url>{new}</itunes:new-feed-url></channel></rss>")
-        result = looked(paper.url("/old.xml"), paper.address)
-    assert result.found.feeds == (new,)
+        result = inspect_in_subprocess(paper.url("/old.xml"), paper.address)
+    assert result.sources.feeds == (new,)
 
 
 def test_a_site_that_refuses_its_home_page_is_known_by_its_feed() -> None:
     with Paper() as paper:
         paper.sheets["/"] = Sheet(b"Forbidden", 403)
         paper.feed("/feed/", "/story/1")
-        result = looked(paper.url("/"), paper.address)
-    assert result.found.feeds == (paper.url("/feed/"),)
+        result = inspect_in_subprocess(paper.url("/"), paper.address)
+    assert result.sources.feeds == (paper.url("/feed/"),)
 
 
-def test_the_spec_of_a_site_whose_feed_another_host_keeps_has_its_home_page() -> None:
-    with Paper() as paper, Paper() as keeper:
-        feed = keeper.feed("/gazette", paper.url(paper.story("/story/1")))
+def test_the_spec_of_a_site_whose_feed_is_hosted_elsewhere_has_its_home_page() -> None:
+    with Paper() as paper, Paper() as feed_host:
+        feed = feed_host.feed("/gazette", paper.url(paper.story("/story/1")))
         paper.put("/", f'<link rel="alternate" type="application/rss+xml" href="{feed}">')
-        result = looked(paper.url("/"), paper.address, keeper.address)
-    assert (result.found.feeds, result.found.home) == ((feed,), paper.url("/"))
-    assert f'home = "{paper.url("/")}"' in spec_source("gazette", result.found)
+        result = inspect_in_subprocess(paper.url("/"), paper.address, feed_host.address)
+    assert (result.sources.feeds, result.sources.home) == ((feed,), paper.url("/"))
+    assert f'home = "{paper.url("/")}"' in generate_spider("gazette", result.sources)
 
 
 @pytest.mark.parametrize("path", ["/empty", "/status?code=404", "/reset"])
-def test_a_look_at_what_is_no_site_says_so(path: str) -> None:
+def test_inspecting_a_broken_site_reports_a_problem(path: str) -> None:
     with HostileServer() as server:
-        result = looked(server.url(path), server.address)
+        result = inspect_in_subprocess(server.url(path), server.address)
     assert not result.check.is_good
     assert problems(result.check)
 
 
-def test_a_look_at_a_forbidden_address_asks_nothing() -> None:
+def test_inspecting_a_forbidden_address_makes_no_request() -> None:
     with Paper() as paper:
-        result = looked(paper.url("/"))
+        result = inspect_in_subprocess(paper.url("/"))
     assert paper.asked == []
     assert problems(result.check)[f"page {paper.url('/')}"] == "forbidden address"
 
 
-def test_a_look_at_what_is_no_address_is_a_named_error() -> None:
+def test_inspecting_an_invalid_url_raises_bad_input() -> None:
     with pytest.raises(BadInput):
-        look(config(), "file:///etc/passwd")
+        inspect_site(config(), "file:///etc/passwd")
 
 
 def test_a_site_without_a_byline_is_live_and_one_without_a_date_is_not() -> None:
     url = "https://example.com/a"
     story = Story(story_id(url), url, url, "site", NOW, NOW)
-    assert Check("site", [Finding("authors", "", "missing")], story).is_good
-    assert not Check("site", [Finding("published", "", "missing")], story).is_good
-    assert not Check("site", [Finding("feed https://example.com/feed", "", "http 404")], story).is_good
-    assert not Check("site", []).is_good
+    assert SiteCheck("site", [Finding("authors", "", "missing")], story).is_good
+    assert not SiteCheck("site", [Finding("published", "", "missing")], story).is_good
+    assert not SiteCheck("site", [Finding("feed https://example.com/feed", "", "http 404")], story).is_good
+    assert not SiteCheck("site", []).is_good

@@ -3,11 +3,11 @@
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.sites.catalogue import SiteInfo, catalogue
-from aggregator.sites.found import Found
-from aggregator.sites.opml import MAX_BYTES, MAX_FEEDS, Subscription, by_site, read_opml, write_opml
-from aggregator.sites.spec import spec_source
+from aggregator.sites.catalogue import SiteInfo, list_sites
+from aggregator.sites.opml import MAX_BYTES, MAX_FEEDS, Subscription, group_by_site, read_opml, write_opml
+from aggregator.sites.spec import generate_spider
 from aggregator.spiders.base import NewsSpider
+from aggregator.spiders.discovery.candidates import SourceCandidates
 
 LIST = """<?xml version="1.0" encoding="{encoding}"?><opml version="2.0"><head><title>Mine</title></head><body>
 <outline text="Gossip"><outline type="rss" text="Café  &amp; Vale" xmlUrl="https://a.example.com/feed?x=1&amp;y=2"/></outline>
@@ -24,7 +24,7 @@ def test_the_feeds_of_a_list_are_read_each_once_whatever_its_charset(encoding: s
 
 
 def test_what_is_written_is_read_again() -> None:
-    sites = catalogue(("aggregator.spiders",), {})
+    sites = list_sites(("aggregator.spiders",), {})
     feeds = {feed for site in sites for feed in site.feeds}
     assert {subscription.feed for subscription in read_opml(write_opml(sites))} == feeds
     without = next(site.name for site in sites if not site.feeds)
@@ -70,10 +70,10 @@ def test_six_spellings_of_an_address_are_one_feed_in_whatever_folder() -> None:
     assert len(read_opml(f"<opml><body>{outlines}</body></opml>".encode())) == 1
 
 
-def test_feeds_of_one_site_belong_together_but_not_those_of_a_keeper_of_feeds() -> None:
+def test_feeds_of_one_site_belong_together_but_not_those_of_a_feed_hosting_service() -> None:
     urls = ("https://a.example.com/news", "https://feeds.feedburner.com/a", "https://feeds.feedburner.com/b")
-    found = by_site(Subscription("", url) for url in (*urls, "https://www.example.com/tv"))
-    assert [[one.feed for one in site] for site in found] == [
+    feeds = group_by_site(Subscription("", url) for url in (*urls, "https://www.example.com/tv"))
+    assert [[entry.feed for entry in site] for site in feeds] == [
         ["https://a.example.com/news", "https://www.example.com/tv"],
         ["https://feeds.feedburner.com/a"],
         ["https://feeds.feedburner.com/b"],
@@ -84,14 +84,14 @@ def test_feeds_of_one_site_belong_together_but_not_those_of_a_keeper_of_feeds() 
 def test_the_name_of_an_outlet_is_the_same_after_import_and_export(title: str) -> None:
     feed = "https://a.example.com/feed"
     names: dict[str, type[NewsSpider]] = {}
-    exec(spec_source("example", Found(feeds=(feed,), title=title)), names)
+    exec(generate_spider("example", SourceCandidates(feeds=(feed,), title=title)), names)
     site = SiteInfo("example", "", "en", "US", (feed,), (), (), None, outlet=names["Example"].outlet)
     assert read_opml(write_opml([site])) == (Subscription(title, feed),)
 
 
 def test_an_address_that_was_made_for_feed_readers_is_that_of_a_page() -> None:
     outlines = "".join(
-        f'<outline xmlUrl="{one}"/>' for one in ("feed:https://quay.example/rss", "FEED://port.example/rss")
+        f'<outline xmlUrl="{entry}"/>' for entry in ("feed:https://quay.example/rss", "FEED://port.example/rss")
     )
-    found = read_opml(f"<opml><body>{outlines}</body></opml>".encode())
-    assert [one.feed for one in found] == ["https://quay.example/rss", "http://port.example/rss"]
+    feeds = read_opml(f"<opml><body>{outlines}</body></opml>".encode())
+    assert [entry.feed for entry in feeds] == ["https://quay.example/rss", "http://port.example/rss"]

@@ -1,1 +1,1 @@
-"""The specs of the demo's sites."""
+"""The spiders of the demo's outlets."""

@@ -1,4 +1,4 @@
-"""The base of the demo's spiders, whose address can be chosen at the start."""
+"""The base class of the demo's spiders, whose ports can be set at run time."""
 
 import os
 from typing import Any
@@ -17,14 +17,14 @@ class DemoSpider(NewsSpider):
     AGGREGATOR_DEMO_PORT.
     """
 
-    place: int = 0  # the place of its port among those of the outlets
+    port_offset: int = 0  # added to the first outlet's port
 
     def __init__(self, address: str = "", **kwargs: Any) -> None:
         super().__init__(**kwargs)
-        ours = address or f"127.0.0.1:{_first_port() + self.place}"
-        default = f"//127.0.0.1:{FIRST_PORT + self.place}/"
+        host = address or f"127.0.0.1:{_first_port() + self.port_offset}"
+        default_host = f"//127.0.0.1:{FIRST_PORT + self.port_offset}/"
         self.feeds, self.sitemaps, self.listings = (
-            tuple(url.replace(default, f"//{ours}/") for url in urls)
+            tuple(url.replace(default_host, f"//{host}/") for url in urls)
             for urls in (self.feeds, self.sitemaps, self.listings)
         )
 
@@ -32,5 +32,5 @@ class DemoSpider(NewsSpider):
 def _first_port() -> int:
     port = os.environ.get(FIRST_PORT_VARIABLE) or str(FIRST_PORT)
     if not port.isdecimal() or not 0 < int(port) < 65_533:
-        raise BadSetting(f"{FIRST_PORT_VARIABLE}: {port!r} is no port; write a number such as {FIRST_PORT}")
+        raise BadSetting(f"{FIRST_PORT_VARIABLE}: {port!r} is not a valid port; use a number such as {FIRST_PORT}")
     return int(port)

@@ -7,5 +7,5 @@ class Scoopster(DemoSpider):
     """The Daily Scoopster: invented, a tabloid with neither feed nor sitemap, found by its listing pages."""
 
     name = "scoopster"
-    place = 2
+    port_offset = 2
     listings = ("http://127.0.0.1:8903/showbiz/",)

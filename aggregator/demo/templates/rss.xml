@@ -2,20 +2,20 @@
 <rss version="2.0" xmlns:content="http://purl.org/rss/1.0/modules/content/" xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:atom="http://www.w3.org/2005/Atom">
 <channel>
 <title>Glimmer Magazine</title>
-<atom:link href="{{ desk.origin }}{{ path }}" rel="self" type="application/rss+xml"/>
-<link>{{ desk.origin }}/</link>
+<atom:link href="{{ outlet.origin }}{{ path }}" rel="self" type="application/rss+xml"/>
+<link>{{ outlet.origin }}/</link>
 <description>Celebrity news with a heart</description>
 <language>en-US</language>
-<lastBuildDate>{{ desk.newest|rfc822 }}</lastBuildDate>
+<lastBuildDate>{{ outlet.last_modified|rfc822 }}</lastBuildDate>
 <generator>https://wordpress.org/?v=6.9</generator>
 {% for draft in drafts %}
 <item>
 <title>{{ draft.title }}</title>
-<link>{{ desk.origin }}{{ address(draft) }}?utm_source=rss&amp;utm_medium=rss&amp;utm_campaign={{ draft.slug }}</link>
+<link>{{ outlet.origin }}{{ story_path(draft) }}?utm_source=rss&amp;utm_medium=rss&amp;utm_campaign={{ draft.slug }}</link>
 <dc:creator>{{ draft.author or draft.agency }}</dc:creator>
 <pubDate>{{ draft.published|rfc822 }}</pubDate>
 <category>{{ draft.section }}</category>
-<guid isPermaLink="false">{{ desk.origin }}/?p={{ draft.number }}</guid>
+<guid isPermaLink="false">{{ outlet.origin }}/?p={{ draft.number }}</guid>
 <description>{{ draft.summary }} [&#8230;]</description>
 </item>
 {% endfor %}

@@ -1,10 +1,10 @@
-"""Points in time are printed as outlets do."""
+"""The date formats of the demo's outlets."""
 
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from aggregator.demo.moments import iso, plain, printed, rfc822, spanish, spoken
+from aggregator.demo.date_formats import iso, long_date, newspaper_time, relative_time, rfc822, spanish_time
 
 WINTER = datetime(2026, 11, 5, 20, 45, tzinfo=UTC)
 SUMMER = datetime(2026, 7, 4, 4, 5, tzinfo=UTC)
@@ -17,10 +17,10 @@ def test_machines_get_an_offset() -> None:
 
 
 def test_people_get_their_own_zone_and_its_season() -> None:
-    assert printed(WINTER, "America/New_York") == "Nov. 5, 2026 3:45 PM EST"
-    assert printed(SUMMER, "America/New_York") == "July 4, 2026 12:05 AM EDT"
-    assert plain(SUMMER, "America/Los_Angeles") == "July 3, 2026"
-    assert spanish(SUMMER, "America/Mexico_City") == "3 de julio de 2026, 22:05 h"
+    assert newspaper_time(WINTER, "America/New_York") == "Nov. 5, 2026 3:45 PM EST"
+    assert newspaper_time(SUMMER, "America/New_York") == "July 4, 2026 12:05 AM EDT"
+    assert long_date(SUMMER, "America/Los_Angeles") == "July 3, 2026"
+    assert spanish_time(SUMMER, "America/Mexico_City") == "3 de julio de 2026, 22:05 h"
 
 
 @pytest.mark.parametrize(
@@ -35,5 +35,5 @@ def test_people_get_their_own_zone_and_its_season() -> None:
         (720, "Nov. 5, 2026 3:45 PM EST"),
     ],
 )
-def test_what_is_fresh_is_told_by_its_age(minutes: int, expected: str) -> None:
-    assert spoken(WINTER, "America/New_York", WINTER + timedelta(minutes=minutes)) == expected
+def test_recent_times_are_relative(minutes: int, expected: str) -> None:
+    assert relative_time(WINTER, "America/New_York", WINTER + timedelta(minutes=minutes)) == expected

@@ -1,4 +1,4 @@
-"""Formats times as outlets print them."""
+"""The date formats of the demo's outlets. The templates use them as filters."""
 
 from datetime import datetime
 from email.utils import format_datetime
@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 SPANISH_MONTHS = ("enero", "febrero", "marzo", "abril", "mayo", "junio", "julio", "agosto", "septiembre", "octubre",
                   "noviembre", "diciembre")  # fmt: skip
-# Short forms as newspapers use them.
+# Abbreviated as in US newspapers.
 SHORT_MONTHS = ("Jan.", "Feb.", "March", "April", "May", "June", "July", "Aug.", "Sept.", "Oct.", "Nov.", "Dec.")
 
 
@@ -20,29 +20,29 @@ def rfc822(moment: datetime) -> str:
     return format_datetime(moment)
 
 
-def plain(moment: datetime, zone: str) -> str:
+def long_date(moment: datetime, zone: str) -> str:
     """November 5, 2026"""
     local = moment.astimezone(ZoneInfo(zone))
     return f"{local:%B} {local.day}, {local.year}"
 
 
-def printed(moment: datetime, zone: str) -> str:
+def newspaper_time(moment: datetime, zone: str) -> str:
     """Nov. 5, 2026 3:45 PM EST"""
     local = moment.astimezone(ZoneInfo(zone))
     clock = f"{local.hour % 12 or 12}:{local.minute:02d} {'PM' if local.hour >= 12 else 'AM'}"
     return f"{SHORT_MONTHS[local.month - 1]} {local.day}, {local.year} {clock} {local.tzname()}"
 
 
-def spoken(moment: datetime, zone: str, now: datetime) -> str:
-    """ "2 hours ago". Times more than half a day ago have the format of `printed`."""
+def relative_time(moment: datetime, zone: str, now: datetime) -> str:
+    """Such as "2 hours ago". From 12 hours on, the format is that of `newspaper_time`."""
     minutes = int((now - moment).total_seconds() // 60)
     if minutes >= 12 * 60:
-        return printed(moment, zone)
+        return newspaper_time(moment, zone)
     count, unit = (minutes // 60, "hour") if minutes >= 60 else (minutes, "minute")
     return f"{count} {unit}{'' if count == 1 else 's'} ago"
 
 
-def spanish(moment: datetime, zone: str) -> str:
+def spanish_time(moment: datetime, zone: str) -> str:
     """5 de noviembre de 2026, 15:45 h"""
     local = moment.astimezone(ZoneInfo(zone))
     return f"{local.day} de {SPANISH_MONTHS[local.month - 1]} de {local.year}, {local:%H:%M} h"

@@ -3,7 +3,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.sites.listed import read_list
+from aggregator.sites.feed_list import read_feed_list
 
 
 @pytest.mark.parametrize(
@@ -15,30 +15,30 @@ from aggregator.sites.listed import read_list
 )
 def test_the_feeds_of_a_list_are_read(tmp_path: Path, text: str) -> None:
     (tmp_path / "feeds.csv").write_text(text, encoding="utf-8-sig")
-    found = read_list(tmp_path / "feeds.csv", lambda said: None)
-    assert [one.feed for one in found] == ["https://quay.example/feed", "https://harbour.example/rss.xml"]
+    feeds = read_feed_list(tmp_path / "feeds.csv", lambda message: None)
+    assert [entry.feed for entry in feeds] == ["https://quay.example/feed", "https://harbour.example/rss.xml"]
 
 
-def test_a_page_that_is_no_feed_is_told_with_what_to_do(tmp_path: Path) -> None:
+def test_a_page_url_gets_a_warning_with_a_hint(tmp_path: Path) -> None:
     (tmp_path / "feeds.txt").write_text("https://quay.example/celebrity/\n")
-    told: list[str] = []
-    with pytest.raises(BadInput, match="names no feed"):
-        read_list(tmp_path / "feeds.txt", told.append)
-    assert "line 1: https://quay.example/celebrity/ is a page, not a feed; `aggregator sites add" in told[0]
+    warnings: list[str] = []
+    with pytest.raises(BadInput, match="no feeds found"):
+        read_feed_list(tmp_path / "feeds.txt", warnings.append)
+    assert "line 1: https://quay.example/celebrity/ is a page, not a feed; `aggregator sites add" in warnings[0]
 
 
-def test_the_list_of_a_reader_for_the_terminal_has_tags_titles_and_remarks(tmp_path: Path) -> None:
+def test_a_newsboat_list_may_have_tags_titles_and_comments(tmp_path: Path) -> None:
     lines = (
         '# mine\nhttps://quay.example/feed news "~The Quay"\n\nfeed://port.example/rss "gossip"\n"query:all:unread"\n'
     )
     (tmp_path / "urls").write_text(lines)
-    told: list[str] = []
-    found = read_list(tmp_path / "urls", told.append)
-    assert [(one.title, one.feed) for one in found] == [
+    warnings: list[str] = []
+    feeds = read_feed_list(tmp_path / "urls", warnings.append)
+    assert [(entry.title, entry.feed) for entry in feeds] == [
         ("The Quay", "https://quay.example/feed"),
         ("", "http://port.example/rss"),
     ]
-    assert told == ["line 5: '\"query:all:unread\"' is no address; write it as https://news.example/feed"]
+    assert warnings == ["line 5: '\"query:all:unread\"' is not a URL; use the form https://news.example/feed"]
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,7 @@ def test_the_list_of_a_reader_for_the_terminal_has_tags_titles_and_remarks(tmp_p
 )
 def test_a_list_needs_no_header_and_no_form(tmp_path: Path, text: str) -> None:
     (tmp_path / "feeds").write_text(text)
-    assert [(one.title, one.feed) for one in read_list(tmp_path / "feeds", lambda said: None)] == [
+    assert [(entry.title, entry.feed) for entry in read_feed_list(tmp_path / "feeds", lambda message: None)] == [
         ("Quay", "https://quay.example/feed"),
         ("Harbour", "https://harbour.example/rss"),
     ]

@@ -2,8 +2,9 @@
 
 import pytest
 
-from aggregator.sites.found import Found, discover, is_feed, stories
-from aggregator.spiders.discovery.links import Undiscoverable
+from aggregator.sites.sources import extract_links, is_feed
+from aggregator.spiders.discovery.candidates import SourceCandidates, discover
+from aggregator.spiders.discovery.links import UnreadableSource
 
 URL = "https://www.example.com/celebrity/"
 HOME = """<html><head><title>Celebrity | Example</title><meta property="og:site_name" content="Example  News">
@@ -31,7 +32,7 @@ def test_declared_feeds_come_first_then_links_that_look_like_feeds_then_the_usua
     )
 
 
-def test_a_feed_that_the_page_declares_may_be_kept_by_another_host() -> None:
+def test_a_feed_that_the_page_declares_may_be_hosted_elsewhere() -> None:
     home = '<link rel="alternate" type="application/rss+xml" href="https://feeds.example.org/example">'
     assert discover(home.encode(), URL).feeds[0] == "https://feeds.example.org/example"
 
@@ -69,22 +70,22 @@ def test_a_feed_link_that_is_no_address_is_left_out(href: str) -> None:
 
 
 def test_what_is_no_page_raises_the_named_error() -> None:
-    with pytest.raises(Undiscoverable, match=r"example\.com"):
+    with pytest.raises(UnreadableSource, match=r"example\.com"):
         discover(b"", URL)
 
 
 def test_the_stories_of_each_kind_of_source_are_read() -> None:
     feed = b"<rss><channel><item><link>/a</link></item></channel></rss>"
     index = b"<sitemapindex><sitemap><loc>/b.xml</loc></sitemap></sitemapindex>"
-    assert [link.url for link in stories("feed", feed, URL, 10**6)] == ["https://www.example.com/a"]
-    assert [link.url for link in stories("sitemap", index, URL, 10**6)] == ["https://www.example.com/b.xml"]
-    assert len(stories("listing", HOME.encode(), URL, 10**6)) == 3
+    assert [link.url for link in extract_links("feed", feed, URL, 10**6)] == ["https://www.example.com/a"]
+    assert [link.url for link in extract_links("sitemap", index, URL, 10**6)] == ["https://www.example.com/b.xml"]
+    assert len(extract_links("listing", HOME.encode(), URL, 10**6)) == 3
 
 
-def test_a_feed_is_told_from_a_page() -> None:
+def test_a_feed_is_distinguished_from_a_page() -> None:
     assert is_feed(b"<rss><channel><item><link>/a</link></item></channel></rss>", URL)
     assert not is_feed(HOME.encode(), URL)
-    assert Found() == Found((), (), (), "")
+    assert SourceCandidates() == SourceCandidates((), (), (), "")
 
 
 @pytest.mark.parametrize(

@@ -10,15 +10,15 @@ from aggregator.demo.drafts import Draft
 from aggregator.demo.outlets import Outlets
 
 NOW = datetime(2026, 11, 23, 7, 0, 30, tzinfo=UTC)
-ADDRESS = {
-    "glimmer": glimmer.address,
-    "dispatch": dispatch.address,
-    "scoopster": scoopster.address,
-    "farandula": farandula.address,
+STORY_PATHS = {
+    "glimmer": glimmer.story_path,
+    "dispatch": dispatch.story_path,
+    "scoopster": scoopster.story_path,
+    "farandula": farandula.story_path,
 }
 
 
-def ask(
+def fetch(
     outlets: Outlets, outlet: str, path: str, headers: dict[str, str] | None = None, method: str = "GET"
 ) -> tuple[http.client.HTTPResponse, bytes]:
     """One request on a connection of its own."""
@@ -33,23 +33,23 @@ def ask(
 
 def text(outlets: Outlets, outlet: str, path: str) -> str:
     """The body of a page, as its outlet encodes it."""
-    response, body = ask(outlets, outlet, path)
+    response, body = fetch(outlets, outlet, path)
     assert response.status == 200, path
     return body.decode("windows-1252" if outlet == "farandula" and path.endswith((".html", "/")) else "utf-8")
 
 
-def printed(outlets: Outlets, draft: Draft) -> str:
+def story_page(outlets: Outlets, draft: Draft) -> str:
     """The page of a draft."""
-    return text(outlets, draft.outlet, ADDRESS[draft.outlet](draft))
+    return text(outlets, draft.outlet, STORY_PATHS[draft.outlet](draft))
 
 
-def found(page: str, path: str) -> list[str]:
+def xpath_strings(page: str, path: str) -> list[str]:
     """The strings that an XPath finds in a page."""
     nodes = html.document_fromstring(page).xpath(path)
     assert isinstance(nodes, list)
     return [str(node) for node in nodes]
 
 
-def visible(page: str) -> str:
+def visible_text(page: str) -> str:
     """The text that people see, its white space folded."""
-    return " ".join(" ".join(found(page, "//body//text()[not(parent::script or parent::style)]")).split())
+    return " ".join(" ".join(xpath_strings(page, "//body//text()[not(parent::script or parent::style)]")).split())

@@ -1,0 +1,87 @@
+"""Reads feed URLs from a table, a bookmarks file, or a text file with one URL per line."""
+
+import re
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from aggregator.errors import BadInput
+from aggregator.sites.opml import MAX_FEEDS, MAX_TITLE_CHARS, Subscription, feed_key
+from aggregator.sites.url_input import NamedUrl, find_urls
+from aggregator.text import tables, workbook
+from aggregator.text.encodings import detect_encoding
+
+COLUMNS = {  # the accepted headers of each column
+    "feed": ("feed", "feed url", "rss", "rss url", "rss feed", "xmlurl", "atom", "url", "address", "link", "web"),
+    "title": ("title", "name", "site", "site name", "outlet", "publication", "source", "paper", "magazine"),
+}
+FEED_URL = re.compile(r"feed|rss|atom|\.xml\b", re.I)  # distinguishes a feed's URL from a home page's
+
+_Entry = tuple[int, str, NamedUrl | None]  # line number, text, and a URL in it if there is one
+
+
+def read_feed_list(path: Path, warn: Callable[[str], object]) -> tuple[Subscription, ...]:
+    """The feeds in the file, without duplicates. *warn* is called with a message for each line that has no feed.
+
+    Raises BadInput if the file has no feed at all.
+    """
+    feeds: dict[str, Subscription] = {}
+    for line_number, text, link in _read_entries(path, warn):
+        if link is None:
+            warn(f"line {line_number}: {text[:80]!r} is not a URL; use the form https://news.example/feed")
+        elif not FEED_URL.search(link.url):
+            hint = f"`aggregator sites add {link.url}` finds its feeds"
+            warn(f"line {line_number}: {link.url} is a page, not a feed; {hint}")
+        elif key := feed_key(link.url):
+            feeds.setdefault(key, Subscription(link.name[:MAX_TITLE_CHARS], link.url))
+    if not feeds:
+        raise BadInput(f"no feeds found in {str(path)!r}; use an OPML file, or a table with the columns title and feed")
+    return tuple(feeds.values())[:MAX_FEEDS]
+
+
+def _read_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
+    """Read the file as a table with a header or, failing that, as free text."""
+    try:
+        yield from _table_entries(path, warn)
+    except BadInput:
+        lines = _read_lines(path)
+        has_urls = any(next(find_urls(line), None) for _, line in lines)
+        if not has_urls:
+            raise
+        yield from _text_entries(lines)
+
+
+def _table_entries(path: Path, warn: Callable[[str], object]) -> Iterator[_Entry]:
+    for row in tables.read_table(path, COLUMNS, ("feed",), warn):
+        text = row.text("feed")
+        title = " ".join(row.text("title").split())
+        link = next(find_urls(text), None)
+        if link and title:
+            link = NamedUrl(link.url, title)
+        yield row.line, text, link
+
+
+def _text_entries(lines: list[tuple[int, str]]) -> Iterator[_Entry]:
+    is_markup = lines[0][1].startswith("<")
+    for line_number, line in lines:
+        links = list(find_urls(line))
+        feed_links = [link for link in links if FEED_URL.search(link.url)]
+        if is_markup and not feed_links:  # HTML links to many ordinary pages, which deserve no warning
+            continue
+        if not links:
+            yield line_number, line, None
+        for link in feed_links or links:
+            yield line_number, line, link
+
+
+def _read_lines(path: Path) -> list[tuple[int, str]]:
+    """The numbered lines, without blank lines and comments. A spreadsheet row counts as one line."""
+    with path.open("rb") as file:
+        is_workbook = file.read(4) == tables.ZIP_MAGIC
+    if is_workbook:
+        with workbook.open_sheets(path) as sheets:
+            lines = [(number, " | ".join(filter(None, row))) for sheet in sheets for number, row in enumerate(sheet, 1)]
+    else:
+        encoding = detect_encoding(path)
+        lines = list(enumerate(path.read_text(encoding.charset, encoding.errors).splitlines(), 1))
+    stripped_lines = ((number, line.strip()) for number, line in lines)
+    return [(number, line) for number, line in stripped_lines if line and not line.startswith("#")]

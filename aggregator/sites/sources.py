@@ -1,0 +1,27 @@
+"""Extracts the links from a site's feeds, sitemaps and listing pages."""
+
+from aggregator.errors import AggregatorError
+from aggregator.spiders.discovery import feeds, listings, sitemaps
+from aggregator.spiders.discovery.candidates import is_story_of
+from aggregator.spiders.discovery.links import Link
+
+
+def extract_links(kind: str, body: bytes, url: str, max_bytes: int, content_type: str = "") -> tuple[Link, ...]:
+    """The links in a "feed", "sitemap" or "listing". For a sitemap index, these are links to sitemaps.
+
+    max_bytes: the limit for a decompressed sitemap. Raises Undiscoverable, TooLarge or BadEncoding.
+    """
+    if kind == "feed":
+        return feeds.parse_feed(body, url, content_type)
+    if kind == "sitemap":
+        sitemap = sitemaps.parse_sitemap(body, url, max_bytes)
+        return sitemap.links or sitemap.children
+    return tuple(link for link in listings.parse_listing(body, url, content_type).links if is_story_of(link, url))
+
+
+def is_feed(body: bytes, url: str, content_type: str = "") -> bool:
+    """Whether the document is a feed with at least one link."""
+    try:
+        return bool(feeds.parse_feed(body, url, content_type))
+    except AggregatorError:
+        return False
