@@ -1,1 +1,1 @@
-"""One command for each claim, next to the peers, in one run; floors that may not fall in floors.toml."""
+"""Benchmarks, each of which compares this project with other tools (peers). floors.toml has the minimum results."""

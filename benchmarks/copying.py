@@ -1,9 +1,8 @@
-"""How fast an index is copied, and what a story takes: `python -m benchmarks.copying [--stories N] [--backend NAME]`.
+"""Speed of copying an index, and its size: `python -m benchmarks.copying [--stories N] [--backend NAME]`.
 
-Invented stories as in `benchmarks.growth`, with a text of 400 words, of which a few are in very many stories (Zipf over
-60,000 made-up words), and for each a note in the page log. They are loaded into an embedded index, and copied from it
-to each backend as `aggregator index copy` does it; the copies are compacted, or merged, and measured on the disk.
-Exits 1 if a floor fell.
+Generates stories as `benchmarks.growth` does, each with 400 words (Zipf distribution over 60,000 invented words) and a
+record in the page log. They are loaded into an embedded index and copied to each backend, as by `aggregator index
+copy`. Each copy is then compacted and its size on disk is measured. Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -19,103 +18,103 @@ from itertools import accumulate, islice
 from pathlib import Path
 
 from aggregator.index import Index, open_index
-from aggregator.index.copying import Copying
+from aggregator.index.copying import IndexCopier
 from aggregator.index.elastic.server import Address, Server
 from aggregator.index.embedded.upkeep import EmbeddedUpkeep
 from aggregator.model import PageRecord, Story
-from benchmarks.growth import stories as grown
+from benchmarks.growth import stories as base_stories
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
 
-LENGTH = 400  # words of a text
-VOCABULARY = 60_000
-SYLLABLES = [f"{begin}{vowel}" for begin in "bcdfghjklmnprstvwz" for vowel in "aeiou"]
-AT_ONCE = 1_000
+BODY_WORDS = 400
+VOCABULARY_SIZE = 60_000
+SYLLABLES = [f"{consonant}{vowel}" for consonant in "bcdfghjklmnprstvwz" for vowel in "aeiou"]
+BATCH_SIZE = 1_000
 
 
 def stories(seed: int) -> Iterator[Story]:
-    """Without end, in the order of their dates."""
-    chance = random.Random(seed)
-    words = ["".join(chance.choices(SYLLABLES, k=chance.randint(1, 4))) for _ in range(VOCABULARY)]
-    weights = [*accumulate(1 / rank for rank in range(1, VOCABULARY + 1))]
-    for story in grown(seed):
-        body = " ".join(chance.choices(words, cum_weights=weights, k=LENGTH))
-        yield replace(story, cluster=story.id, title=" ".join(chance.choices(words, k=9)), body=body)
+    """An endless stream of stories in date order."""
+    rng = random.Random(seed)
+    words = ["".join(rng.choices(SYLLABLES, k=rng.randint(1, 4))) for _ in range(VOCABULARY_SIZE)]
+    weights = [*accumulate(1 / rank for rank in range(1, VOCABULARY_SIZE + 1))]
+    for story in base_stories(seed):
+        body = " ".join(rng.choices(words, cum_weights=weights, k=BODY_WORDS))
+        yield replace(story, cluster=story.id, title=" ".join(rng.choices(words, k=9)), body=body)
 
 
-def copied(results: Results, name: str, source: Index, target: Index, size: int) -> None:
-    """Copy, and tell how fast and how large."""
-    began, used = time.perf_counter(), time.process_time()
-    Copying(source, target, "the source", lambda said: None).fill()
-    took, used = time.perf_counter() - began, time.process_time() - used
+def measure_copy(results: Results, name: str, source: Index, target: Index, size: int) -> None:
+    """Copy the index and report the speed."""
+    started_s, started_cpu_s = time.perf_counter(), time.process_time()
+    IndexCopier(source, target, "the source", lambda message: None).fill()
+    wall_s, cpu_s = time.perf_counter() - started_s, time.process_time() - started_cpu_s
     results.tell(
-        f"to {name}: {size / took:,.0f} stories/s ({size / used:,.0f} a second of this process's own time)",
-        **{f"{name}_per_s": size / took, f"{name}_own_per_s": size / used},
+        f"to {name}: {size / wall_s:,.0f} stories/s ({size / cpu_s:,.0f} per CPU second of this process)",
+        **{f"{name}_per_s": size / wall_s, f"{name}_own_per_s": size / cpu_s},
     )
 
 
 def main() -> None:
-    """Run it."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--stories", type=int, default=20_000)
     parser.add_argument("--backend", choices=("embedded", "elasticsearch"), action="append")
     options = parser.parse_args()
-    results, wanted = Results(), options.backend or ["embedded", "elasticsearch"]
+    results, backends = Results(), options.backend or ["embedded", "elasticsearch"]
     with tempfile.TemporaryDirectory() as folder:
         source = open_index(f"embedded:{folder}/source")
         stream = stories(1)
-        for start in range(0, options.stories, AT_ONCE):
-            batch = [*islice(stream, min(AT_ONCE, options.stories - start))]
+        for start in range(0, options.stories, BATCH_SIZE):
+            batch = [*islice(stream, min(BATCH_SIZE, options.stories - start))]
             source.load(batch)
-            source.record([_noted(story) for story in batch])
-        if "embedded" in wanted:
+            source.put_pages([_page_record(story) for story in batch])
+        if "embedded" in backends:
             _run(results, "embedded", source, f"embedded:{Path(folder) / 'target'}", options.stories)
-        if "elasticsearch" in wanted:
+        if "elasticsearch" in backends:
             with server(lasting=True) as elastic:
                 _run(results, "elasticsearch", source, f"{elastic}/copying-{os.getpid()}", options.stories)
         source.close()
-    fallen = results.fallen("copying")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    failures = results.fallen("copying")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 def _run(results: Results, name: str, source: Index, address: str, size: int) -> None:
     target = open_index(address, timeout_s=60)
     try:
-        copied(results, name, source, target, size)
+        measure_copy(results, name, source, target, size)
     finally:
         target.close()
-    held_bytes = _compacted(address)
-    results.tell(f"{name}: {held_bytes / size:,.0f} bytes a story", **{f"{name}_bytes": held_bytes / size})
+    size_bytes = _compacted_size(address)
+    results.tell(f"{name}: {size_bytes / size:,.0f} bytes per story", **{f"{name}_bytes": size_bytes / size})
 
 
-def _noted(story: Story) -> PageRecord:
-    """What a crawl notes of the page of a story."""
-    tag = f'"{story.text_hash:>032}"'
+def _page_record(story: Story) -> PageRecord:
+    """The record that a crawl would store for the story's page."""
+    etag = f'"{story.text_hash:>032}"'
     return PageRecord(
         url=story.canonical_url,
         site=story.site,
         first_seen=story.first_seen,
         checked=story.fetched,
         story=story.id,
-        etag=tag,
-        content_hash=tag[1:-1],
+        etag=etag,
+        content_hash=etag[1:-1],
         published=story.published,
         next_due=story.fetched,
         outcome="new",
     )
 
 
-def _compacted(address: str) -> int:
-    """The size of an index in bytes, without what it does not need."""
-    scheme, _, place = address.partition(":")
+def _compacted_size(address: str) -> int:
+    """Compact the index and return its size in bytes."""
+    scheme, _, path = address.partition(":")
     if scheme == "embedded":
-        _, after, _ = EmbeddedUpkeep(Path(place)).compact(lambda said: None)
+        _, after, _ = EmbeddedUpkeep(Path(path)).compact(lambda message: None)
         return after.record + after.fulltext
-    where = Address.parse(address)
-    with closing(Server(where, timeout_s=300)) as server, server.reached() as client:
-        client.indices.forcemerge(index=f"{where.name}*", max_num_segments=1)
-        sizes = client.indices.stats(index=f"{where.name}*", metric="store")
+    parsed_address = Address.parse(address)
+    with closing(Server(parsed_address, timeout_s=300)) as server, server.reached() as client:
+        client.indices.forcemerge(index=f"{parsed_address.name}*", max_num_segments=1)
+        sizes = client.indices.stats(index=f"{parsed_address.name}*", metric="store")
     return int(sizes["_all"]["primaries"]["store"]["size_in_bytes"])
 
 

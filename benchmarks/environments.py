@@ -1,4 +1,4 @@
-"""Environments of their own for the peers that are no dependency of ours."""
+"""Separate virtual environments for the tools we compare with but don't depend on."""
 
 import os
 import subprocess
@@ -9,7 +9,7 @@ CACHE = Path(os.environ.get("AGGREGATOR_CACHE") or Path.home() / ".cache" / "cel
 
 
 def python_with(requirement: str) -> Path:
-    """The Python of an environment with that release, made if it is not there yet."""
+    """The Python of a virtual environment with this requirement installed. Creates it on first use."""
     folder = CACHE / requirement
     python = folder / "bin" / "python"
     if not python.exists():

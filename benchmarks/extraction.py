@@ -1,12 +1,14 @@
-"""What is read from pages, beside other readers: `python -m benchmarks.extraction [--no-peers] [--sets …] [--every N]`.
+"""Extraction quality against other tools: `python -m benchmarks.extraction [--no-peers] [--sets …] [--every N]`.
 
-Reads the labelled pages with ours, trafilatura (default, precision, fast), newspaper4k, news-please, goose3 and
-readability-lxml, page by page in turn. Prints body F1, precision, recall and exact text, author F1, same day (of the
-publication; of that or the last change, as some labels have the displayed one), same minute (of all labels; of those
-that know a time) and title: of all pages, by publishers (the errors of "fit", three in four, may be looked at; "decide"
-decides), by language and source, and of the tabloids; the difference in body F1 from trafilatura by a paired
-bootstrap; stories told from other pages; CPU time and memory. Without the labelled data, it reads the pages of
-tests/written alone. Exits 1 if a floor fell.
+Runs this project, trafilatura (default, precision, fast), newspaper4k, news-please, goose3 and readability-lxml on the
+labelled pages, taking turns page by page. The measures are body F1, precision, recall and exact text; author F1; same
+day (of publication, or of either publication or update, since some labels have the displayed date); same minute (for
+all labels, and for those with a time); and title. They are printed for all pages, by language, by source, for tabloids,
+and for two groups of publishers: "fit" (three in four, whose errors may be studied) and "decide" (the rest).
+
+Also prints a paired bootstrap of the difference in body F1 from trafilatura, how well stories are distinguished from
+other pages, CPU time and memory. Without the labelled data it uses only the pages of tests/written. Exits with status
+1 if a result misses its floor.
 """
 
 import argparse
@@ -37,18 +39,18 @@ MEASURES = {
     "date_day": "same day", "date_either": "day, either", "date_minute": "same minute",
     "date_timed": "minute, if labelled", "title_loose": "title",
 }  # fmt: skip
-MIDNIGHT = re.compile(r".{10}[T ]00:00(?::00(?:\.0+)?)?")  # in no zone: a label that knows the day alone
-NAMES = {"collection": "listing", "service": "other"}  # what we call the kinds of the labels, where it differs
-MIN_GROUP = 10  # pages; the scores of fewer say little
+MIDNIGHT = re.compile(r".{10}[T ]00:00(?::00(?:\.0+)?)?")  # without a time zone: the label has only a date
+KIND_NAMES = {"collection": "listing", "service": "other"}  # label -> our name, where they differ
+MIN_GROUP = 10  # pages; scores of smaller groups are unreliable
 POOR_F1 = 0.8
 DRAWS = 2000  # of the bootstrap
 TABLOIDS = frozenset((Path(__file__).parent / "tabloids.txt").read_text().split())
-Scored = tuple[dict[str, Any], dict[str, dict[str, Any]]]  # of all pages; of each by id
+Scored = tuple[dict[str, Any], dict[str, dict[str, Any]]]  # overall scores, and scores by page id
 Score = Callable[[Sequence[Mapping[str, Any]], Mapping[str, Any]], Scored]
 
 
-def groups(pages: Sequence[LabelledPage]) -> dict[str, list[LabelledPage]]:
-    """The pages whose scores are told apart, by name; those of fewer than `MIN_GROUP` pages are left out."""
+def group_pages_by_name(pages: Sequence[LabelledPage]) -> dict[str, list[LabelledPage]]:
+    """The groups of pages that are scored separately, by name. Groups under `MIN_GROUP` pages are omitted."""
     by_name: dict[str, list[LabelledPage]] = {"all": list(pages)}
     for page in pages:
         language = page.truth.get("language")
@@ -61,62 +63,69 @@ def groups(pages: Sequence[LabelledPage]) -> dict[str, list[LabelledPage]]:
         for name in names:
             by_name.setdefault(name, []).append(page)
     by_name.pop("language en", None)
-    kept = {name: some for name, some in by_name.items() if len(some) >= MIN_GROUP}
-    return {name: some for name, some in sorted(kept.items()) if name == "all" or len(some) < len(pages)}
+    large_enough = {name: group_pages for name, group_pages in by_name.items() if len(group_pages) >= MIN_GROUP}
+    return {
+        name: group_pages
+        for name, group_pages in sorted(large_enough.items())
+        if name == "all" or len(group_pages) < len(pages)
+    }
 
 
-def compare(results: Results, name: str, pages: Sequence[LabelledPage], told: Mapping[str, Read]) -> None:
-    """The table of one set: a block a group, a line a measure, a column a reader."""
+def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], runs: Mapping[str, Read]) -> None:
+    """Print the tables for one set: one per group, with a row per measure and a column per extractor."""
     score: Score = labelled.scorer("extraction")
-    for group, some in groups(pages).items():
-        truth = [page.truth for page in some]
+    for group, group_pages in group_pages_by_name(pages).items():
+        truth = [page.truth for page in group_pages]
         scores = {
-            reader: score(truth, read.answers)[0] | dated(score, truth, read.answers) for reader, read in told.items()
+            extractor: score(truth, run.answers)[0] | date_scores(score, truth, run.answers)
+            for extractor, run in runs.items()
         }
-        heading(f"{name}, {group}: {len(some)} pages", told)
-        for measure, said in MEASURES.items():
-            row = [one.get(measure) for one in scores.values()]
+        print_heading(f"{name}, {group}: {len(group_pages)} pages", runs)
+        for measure, label in MEASURES.items():
+            row = [extractor_scores.get(measure) for extractor_scores in scores.values()]
             if any(value is not None for value in row):
-                print(f"  {said:22s}" + "".join(f"{'-' if v is None else f'{v:.3f}':>13s}" for v in row))
+                print(f"  {label:22s}" + "".join(f"{'-' if cell is None else f'{cell:.3f}':>13s}" for cell in row))
         key = f"{name}_{group.replace('source ', '').replace('language ', '').replace(' ', '_').replace('-', '_')}"
         results.figures |= {
             f"{key}_{measure}": value for measure in MEASURES if (value := scores[OURS].get(measure)) is not None
         }
-        if BARE in told:
+        if BARE in runs:
             results.figures |= {
                 f"{key}_{measure}_over_bare": scores[OURS][measure] / value
                 for measure in MEASURES
                 if (value := scores[BARE].get(measure))
             }
-    if BARE in told:
+    if BARE in runs:
         truth = [page.truth for page in pages]
-        bootstrap(name, *(score(truth, told[reader].answers)[1] for reader in (OURS, BARE)))
+        bootstrap(name, *(score(truth, runs[extractor].answers)[1] for extractor in (OURS, BARE)))
 
 
-def dated(score: Score, truth: Sequence[Mapping[str, Any]], answers: Mapping[str, Any]) -> dict[str, float | None]:
-    """What the scorer's own figures leave out: days of the publication or the last change, minutes of known times."""
+def date_scores(
+    score: Score, truth: Sequence[Mapping[str, Any]], answers: Mapping[str, Any]
+) -> dict[str, float | None]:
+    """Two measures that the scorer lacks: the day of publication or update, and the minute where it is labelled."""
     days = [{"id": row["id"], "published": row["published"]} for row in truth if row.get("published")]
-    changes = {id: {"published": answer.get("updated")} for id, answer in answers.items()}
-    first, last = (score(days, said)[1] for said in (answers, changes))
-    either = [first[row["id"]].get("date") or last[row["id"]].get("date") for row in days]
+    updates = {id: {"published": answer.get("updated")} for id, answer in answers.items()}
+    by_published, by_updated = (score(days, predictions)[1] for predictions in (answers, updates))
+    either = [by_published[row["id"]].get("date") or by_updated[row["id"]].get("date") for row in days]
     timed = score([row for row in days if not MIDNIGHT.fullmatch(str(row["published"]))], answers)[0].get("date_minute")
     return {"date_either": fmean(map(bool, either)) if either else None, "date_timed": timed}
 
 
-def heading(text: str, told: Iterable[str]) -> None:
-    """A line of names above columns."""
-    print(f"\n{text}\n{'':24s}" + "".join(f"{reader:>13s}" for reader in told))
+def print_heading(text: str, columns: Iterable[str]) -> None:
+    """Print a table's title and column names."""
+    print(f"\n{text}\n{'':24s}" + "".join(f"{extractor:>13s}" for extractor in columns))
 
 
 def bootstrap(name: str, ours: Mapping[str, Any], bare: Mapping[str, Any]) -> None:
-    """How sure it is that our body F1 is above trafilatura's: pages drawn anew, the same ones for both."""
+    """Print a confidence interval for our gain in body F1 over trafilatura, by a paired bootstrap."""
     pairs = [(ours[id]["body"], bare[id]["body"]) for id in ours if "body" in ours[id]]
     if not pairs:
         return
-    draw = random.Random(0)
-    gains = sorted(gain([pairs[draw.randrange(len(pairs))] for _ in range(len(pairs))]) for _ in range(DRAWS))
+    rng = random.Random(0)
+    gains = sorted(gain([pairs[rng.randrange(len(pairs))] for _ in range(len(pairs))]) for _ in range(DRAWS))
     low, high = gains[int(DRAWS * 0.025)], gains[int(DRAWS * 0.975)]
-    above = sum(one > 0 for one in gains) / DRAWS
+    above = sum(difference > 0 for difference in gains) / DRAWS
     print(
         f"{name}: body F1 {gain(pairs):+.4f} from trafilatura's; 95 % of {DRAWS} draws within {low:+.4f} and "
         f"{high:+.4f}, {above:.1%} above"
@@ -124,44 +133,48 @@ def bootstrap(name: str, ours: Mapping[str, Any], bare: Mapping[str, Any]) -> No
 
 
 def gain(pairs: Sequence[tuple[tuple[float, float], tuple[float, float]]]) -> float:
-    """Body F1 of the first readings over that of the second; F1 of the mean precision and recall, as the scorer has."""
-    one, other = (
-        2 * p * r / (p + r) if (p := fmean(pair[i][0] for pair in pairs)) + (r := fmean(pair[i][1] for pair in pairs))
-        else 0.0
-        for i in (0, 1)
-    )  # fmt: skip
-    return one - other
+    """The body F1 of the first extractor minus that of the second."""
+    return _body_f1([first for first, _ in pairs]) - _body_f1([second for _, second in pairs])
 
 
-def kinds(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
-    """Stories told from other pages; of a set of stories, how many are kept."""
+def _body_f1(scores: Sequence[tuple[float, float]]) -> float:
+    """The F1 of the mean precision and mean recall, as the scorer computes it."""
+    precision = fmean(score[0] for score in scores)
+    recall = fmean(score[1] for score in scores)
+    return 2 * precision * recall / (precision + recall) if precision + recall else 0.0
+
+
+def report_story_detection(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
+    """Report how well stories are distinguished from other pages or, for a set of stories, how many are kept."""
     kept = {page.id for page in pages if "dropped" not in ours.answers.get(page.id, {"dropped": ""})}
-    for half in ("all", "fit", "decide"):
-        some = [page for page in pages if half == "all" or page.is_fit == (half == "fit")]
-        stories = {page.id for page in some if page.truth.get("kind", "article") == "article"}
-        found = kept & {page.id for page in some}
-        hits = len(stories & found)
-        f1, recall = 2 * hits / max(1, len(stories) + len(found)), hits / max(1, len(stories))
-        told = f"story or not: F1 {f1:.3f}, precision {hits / max(1, len(found)):.3f}, recall {recall:.3f}"
-        suffix = "" if half == "all" else f"_{half}"
-        is_mixed = len(stories) < len(some)
+    for split in ("all", "fit", "decide"):
+        group_pages = [page for page in pages if split == "all" or page.is_fit == (split == "fit")]
+        stories = {page.id for page in group_pages if page.truth.get("kind", "article") == "article"}
+        kept_in_group = kept & {page.id for page in group_pages}
+        hits = len(stories & kept_in_group)
+        f1, recall = 2 * hits / max(1, len(stories) + len(kept_in_group)), hits / max(1, len(stories))
+        summary = f"story or not: F1 {f1:.3f}, precision {hits / max(1, len(kept_in_group)):.3f}, recall {recall:.3f}"
+        suffix = "" if split == "all" else f"_{split}"
+        is_mixed = len(stories) < len(group_pages)
         results.tell(
-            f"{name}, {half}: {told}" if is_mixed else f"{name}, {half}: {recall:.3f} of the stories are kept",
+            f"{name}, {split}: {summary}" if is_mixed else f"{name}, {split}: {recall:.3f} of the stories are kept",
             **({f"{name}_kind_f1{suffix}": f1} if is_mixed else {}),
             **{f"{name}_kept{suffix}": recall},
         )
 
 
-def named(pages: Sequence[LabelledPage], ours: Read) -> None:
-    """Of the pages that are no stories, how many are dropped, and how many by the name that the labels have."""
-    told: dict[str, list[str]] = {}
+def report_dropped_kinds(pages: Sequence[LabelledPage], ours: Read) -> None:
+    """Print how many pages of each non-story kind are dropped, and how many of them as the labelled kind."""
+    dropped_as: dict[str, list[str]] = {}
     for page in pages:
         answer = ours.answers.get(page.id, {})
         if page.truth.get("kind", "article") != "article":
-            told.setdefault(page.truth["kind"], []).append(answer.get("kind", "") if "dropped" in answer else "")
-    for kind, found in sorted(told.items()):
-        dropped, right = sum(map(bool, found)), found.count(NAMES.get(kind, kind))
-        print(f"  {kind:22s}{len(found):4d} pages, {dropped} dropped, {right} as {NAMES.get(kind, kind)}")
+            dropped_as.setdefault(page.truth["kind"], []).append(answer.get("kind", "") if "dropped" in answer else "")
+    for kind, predicted_kinds in sorted(dropped_as.items()):
+        dropped, correct = sum(map(bool, predicted_kinds)), predicted_kinds.count(KIND_NAMES.get(kind, kind))
+        print(
+            f"  {kind:22s}{len(predicted_kinds):4d} pages, {dropped} dropped, {correct} as {KIND_NAMES.get(kind, kind)}"
+        )
 
 
 def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
@@ -179,50 +192,52 @@ def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage
     )
 
 
-def costs(results: Results, name: str, count: int, told: Mapping[str, Read]) -> None:
-    """What each reader takes."""
-    heading(f"{name}: what {count} pages cost", told)
+def report_costs(results: Results, name: str, count: int, runs: Mapping[str, Read]) -> None:
+    """Print the CPU time and memory of each extractor."""
+    print_heading(f"{name}: cost of {count} pages", runs)
     rows = {
-        "CPU ms a page": [f"{read.cpu_s / count * 1000:.1f}" for read in told.values()],
-        "slowest page, CPU s": [f"{read.slowest_s:.2f}" for read in told.values()],
-        "peak memory, MiB": [f"{read.peak_kib / 1024:.0f}" for read in told.values()],
-        "not read in time": [f"{read.timed_out}" for read in told.values()],
+        "CPU ms per page": [f"{run.cpu_s / count * 1000:.1f}" for run in runs.values()],
+        "slowest page, CPU s": [f"{run.slowest_s:.2f}" for run in runs.values()],
+        "peak memory, MiB": [f"{run.peak_kib / 1024:.0f}" for run in runs.values()],
+        "timed out": [f"{run.timed_out}" for run in runs.values()],
     }
-    for said, row in rows.items():
-        print(f"  {said:22s}" + "".join(f"{cell:>13s}" for cell in row))
-    ours = told[OURS]
+    for label, row in rows.items():
+        print(f"  {label:22s}" + "".join(f"{cell:>13s}" for cell in row))
+    ours = runs[OURS]
     results.figures |= {f"{name}_slowest_s": ours.slowest_s, f"{name}_peak_mib": ours.peak_kib / 1024}
-    if BARE in told:
-        results.figures[f"{name}_cpu_ratio"] = ours.cpu_s / told[BARE].cpu_s
+    if BARE in runs:
+        results.figures[f"{name}_cpu_ratio"] = ours.cpu_s / runs[BARE].cpu_s
 
 
 def main() -> None:
-    """Run it all."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="beside trafilatura's defaults alone")
-    parser.add_argument("--sets", nargs="+", choices=list(SETS), default=list(SETS), help="which pages; all of them")
+    parser.add_argument("--no-peers", action="store_true", help="compare only with trafilatura's defaults")
+    parser.add_argument(
+        "--sets", nargs="+", choices=list(SETS), default=list(SETS), help="sets of pages (default: all)"
+    )
     parser.add_argument("--every", type=int, default=1, metavar="N", help="only every Nth page, for a quick look")
     options = parser.parse_args()
     results = Results()
 
     names = [OURS, BARE] if options.no_peers else [OURS, *PEERS]
-    outcomes = {one.id: (one, outcome(one.page)) for one in written()}
+    outcomes = {sample.id: (sample, outcome(sample.page)) for sample in written()}
     for name, share in marks(outcomes).items():
         results.tell(f"written pages: {name} {share:.3f}", **{f"written_{name}": share})
-    if absent := labelled.absence("extraction"):
-        print(f"no more scores than these: {absent}")
+    if missing_data := labelled.absence("extraction"):
+        print(f"skipping the labelled pages: {missing_data}")
         options.sets = []
     for name in options.sets:
         pages = labelled.pages(*SETS[name])[:: options.every]
-        told = read_all(pages, names)
-        compare(results, name, pages, told)
-        kinds(results, name, pages, told[OURS])
-        named(pages, told[OURS])
-        report_body_choice(results, name, pages, told[OURS])
-        costs(results, name, len(pages), told)
-    fallen = results.fallen("extraction") if options.every == 1 else []
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+        runs = read_all(pages, names)
+        report_scores(results, name, pages, runs)
+        report_story_detection(results, name, pages, runs[OURS])
+        report_dropped_kinds(pages, runs[OURS])
+        report_body_choice(results, name, pages, runs[OURS])
+        report_costs(results, name, len(pages), runs)
+    failures = results.fallen("extraction") if options.every == 1 else []
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

@@ -1,10 +1,10 @@
-"""What is lost when something breaks: `python -m benchmarks.faults [--faults 200] [--seed 1] [--backend embedded]`.
+"""Data loss under faults: `python -m benchmarks.faults [--faults 200] [--seed 1] [--backend embedded]`.
 
-Each fault hits a piece of work in a process of its own: a crawl that stores stories, the desk that groups them, a
-digest, a backup, an upgrade of older data. It is killed, its disk is full or slow, its connections are lost, its clock
-steps, or the files of its inverted index are damaged. Then the work is done again, as the next start does. Nothing that
-was acknowledged may be lost, nothing may be there twice, and nothing may be empty without an error. Everything that is
-wrong is named with its seed. Exits 1 if anything is.
+Each fault is injected into a job in its own process: storing stories, clustering them, a digest, a backup, or an
+upgrade of older data. The process is killed, its disk is full or slow, its connections drop, its clock jumps, or its
+inverted index is corrupted. Then the job runs again, as after a restart. No acknowledged write may be lost, nothing may
+be stored twice, and no result may be empty without an error. Prints each problem with its seed, and exits with status
+1 if there is any.
 """
 
 import argparse
@@ -27,26 +27,28 @@ from tests.index.full_disk import disk, is_possible
 
 FAULTS = ("killed", "full disk", "slow disk", "clock steps", "damaged files")
 REMOTE_FAULTS = ("killed", "lost connections", "clock steps")
-DISK_VARIABLE = "BENCHMARK_DISK"  # the folder of the small disk, once there is one
+DISK_VARIABLE = "BENCHMARK_DISK"  # the mount point of the small file system, set for the child process
 DISK_SIZE = "96m"
 
 
 def cases(count: int, seed: int, backends: list[str], folder: Path, elastic: str) -> Iterator[Case]:
-    """The faults, each with a seed of its own."""
-    kinds = [("embedded", work, fault) for work in works("embedded") for fault in FAULTS]
+    """The cases to run, each with its own seed."""
+    embedded = [("embedded", work, fault) for work in works("embedded") for fault in FAULTS]
     remote = [("elasticsearch", work, fault) for work in works("elasticsearch") for fault in REMOTE_FAULTS]
     # A fault on Elasticsearch takes ten times as long, so there are fewer.
-    chosen = [one for one in (*kinds, *kinds, *kinds, *remote) if one[0] in backends]
-    for number, (backend, work, fault) in enumerate(islice(cycle(chosen), count)):
-        place = f"embedded:{folder / f'index{number}'}" if backend == "embedded" else elastic
-        yield Case(number, seed * 10_000 + number, backend, work, fault, place, folder / f"case{number}")
+    combinations = [
+        combination for combination in (*embedded, *embedded, *embedded, *remote) if combination[0] in backends
+    ]
+    for number, (backend, work, fault) in enumerate(islice(cycle(combinations), count)):
+        address = f"embedded:{folder / f'index{number}'}" if backend == "embedded" else elastic
+        yield Case(number, seed * 10_000 + number, backend, work, fault, address, folder / f"case{number}")
 
 
 def run(results: Results, count: int, seed: int, backends: list[str], folder: Path) -> None:
-    """All faults, and an account of them."""
-    told: Counter[tuple[str, str, str]] = Counter()
-    wrong: list[str] = []
-    began = time.monotonic()
+    """Run all cases and print a summary."""
+    counts: Counter[tuple[str, str, str]] = Counter()
+    problems: list[str] = []
+    started_s = time.monotonic()
     with ExitStack() as stack:
         elastic = stack.enter_context(server()) if "elasticsearch" in backends else ""
         for case in cases(count, seed, backends, folder, f"{elastic}/faults-{os.getpid()}"):
@@ -54,38 +56,41 @@ def run(results: Results, count: int, seed: int, backends: list[str], folder: Pa
                 work = Work(case)
                 work.prepare()
                 acknowledged = breaking.done(work.run)
-                found = [*work.wrong(acknowledged)]
-            told[case.backend, case.work, case.fault] += 1
-            wrong += [f"seed {case.seed}, {case.backend}, {case.work}, {case.fault}: {one}" for one in found]
-    for (backend, work_name, fault), number in sorted(told.items()):
+                case_problems = [*work.wrong(acknowledged)]
+            counts[case.backend, case.work, case.fault] += 1
+            problems += [
+                f"seed {case.seed}, {case.backend}, {case.work}, {case.fault}: {problem}" for problem in case_problems
+            ]
+    for (backend, work_name, fault), number in sorted(counts.items()):
         print(f"  {number:3d} x {backend}, {work_name}, {fault}")
-    print("\n".join(wrong))
+    print("\n".join(problems))
     results.tell(
-        f"{told.total()} faults in {time.monotonic() - began:.0f} s: {len(wrong)} things lost, twice or silently empty",
-        faults=told.total(),
-        wrong=len(wrong),
+        f"{counts.total()} faults in {time.monotonic() - started_s:.0f} s: "
+        f"{len(problems)} cases of lost, duplicated or silently missing data",
+        faults=counts.total(),
+        wrong=len(problems),
     )
 
 
 def main() -> None:
-    """Run it, on a small disk of its own if this machine gives one."""
+    """Run the benchmark, on a small separate file system if this machine allows one."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--faults", type=int, default=200)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--backend", choices=("embedded", "elasticsearch"), action="append")
     options = parser.parse_args()
-    small = os.environ.get(DISK_VARIABLE)
-    if small is None and is_possible():
+    small_disk = os.environ.get(DISK_VARIABLE)
+    if small_disk is None and is_possible():
         with tempfile.TemporaryDirectory() as folder:
             command = disk(Path(folder), DISK_SIZE, sys.executable, "-m", "benchmarks.faults", *sys.argv[1:])
             status = os.spawnvpe(os.P_WAIT, command[0], command, {**os.environ, DISK_VARIABLE: folder})
         sys.exit(status)
     results = Results()
-    with tempfile.TemporaryDirectory(dir=small) as folder:
+    with tempfile.TemporaryDirectory(dir=small_disk) as folder:
         run(results, options.faults, options.seed, options.backend or ["embedded", "elasticsearch"], Path(folder))
-    fallen = results.fallen("faults")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    failures = results.fallen("faults")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

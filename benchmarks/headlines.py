@@ -1,8 +1,8 @@
-"""Who is in Spanish, Portuguese, French, German and Italian headlines: `python -m benchmarks.headlines [-v]`.
+"""Tagging of Spanish, Portuguese, French, German and Italian headlines: `python -m benchmarks.headlines [-v]`.
 
-Tags the labelled headlines and prints precision, recall and F1 of each language, by the scorer that came with them.
-The scorer compares names. A labelled person also counts as found under the name that the gazetteer shows for them
-("Queen Letizia"). Exits 1 if a floor fell.
+Prints precision, recall and F1 for each language, using the scorer that comes with the labelled headlines. The scorer
+compares names, so the gazetteer's display name of a labelled person ("Queen Letizia") is accepted too. Exits with
+status 1 if a result misses its floor.
 """
 
 import argparse
@@ -18,41 +18,47 @@ from aggregator.people.wire import tag_lines
 from benchmarks import labelled
 from benchmarks.results import Results
 
-PLACE = ("people", "languages")
+DATA_PATH = ("people", "languages")
 
 
-def shown(headlines: Iterable[dict[str, Any]], gazetteer: Gazetteer) -> Iterator[dict[str, Any]]:
-    """The labels, with the gazetteer's names of the labelled people among their other names."""
+def add_gazetteer_names(headlines: Iterable[dict[str, Any]], gazetteer: Gazetteer) -> Iterator[dict[str, Any]]:
+    """The labels, with each person's name in the gazetteer added to their accepted names."""
     for headline in headlines:
         people = []
         for person in headline["celebrities"]:
-            written = [person["name"], *person.get("also", [])]
-            meant = [gazetteer.find(name) for name in written]
-            ours = [bearers[0].name for bearers in meant if len(bearers) == 1]
-            people.append(person | {"also": [*written[1:], *ours]})
+            labelled_names = [person["name"], *person.get("also", [])]
+            matches = [gazetteer.find(name) for name in labelled_names]
+            gazetteer_names = [candidates[0].name for candidates in matches if len(candidates) == 1]
+            people.append(person | {"also": [*labelled_names[1:], *gazetteer_names]})
         yield headline | {"celebrities": people}
 
 
 def main() -> None:
-    """Tag, score, and hold the figures against the floors."""
+    """Tag and score the headlines, and compare the results with the floors."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("-v", action="store_true", help="print every mistake")
     options = parser.parse_args()
-    root, gazetteer, results = labelled.folder(*PLACE), load(), Results()
+    root, gazetteer, results = labelled.folder(*DATA_PATH), load(), Results()
     script = root / "evaluate.py"
     with tempfile.TemporaryDirectory() as name:
         with (root / "headlines.jsonl").open(encoding="utf-8") as lines:
-            truth = labelled.write_lines(Path(name) / "truth.jsonl", shown(map(json.loads, lines), gazetteer))
+            truth = labelled.write_lines(
+                Path(name) / "truth.jsonl", add_gazetteer_names(map(json.loads, lines), gazetteer)
+            )
         answers = tag_lines(labelled.scored(script, truth).splitlines(), Tagger(gazetteer))
-        found = labelled.write_lines(Path(name) / "found.jsonl", map(json.loads, answers))
-        told = labelled.scored(script, truth, found, *(["-v"] if options.v else []))
-    print(told)
-    for line in told.splitlines()[-6:]:
-        language, _, p, r, f1 = line.split()
-        results.figures |= {f"{language}_p": float(p), f"{language}_r": float(r), f"{language}_f1": float(f1)}
-    fallen = results.fallen("headlines")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+        predictions = labelled.write_lines(Path(name) / "found.jsonl", map(json.loads, answers))
+        report = labelled.scored(script, truth, predictions, *(["-v"] if options.v else []))
+    print(report)
+    for line in report.splitlines()[-6:]:
+        language, _, precision, recall, f1 = line.split()
+        results.figures |= {
+            f"{language}_p": float(precision),
+            f"{language}_r": float(recall),
+            f"{language}_f1": float(f1),
+        }
+    failures = results.fallen("headlines")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

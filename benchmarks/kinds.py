@@ -1,8 +1,8 @@
-"""The weights by which stories are told from other pages: `python -m benchmarks.kinds [--write]`.
+"""Fits the classifier that distinguishes stories from other pages: `python -m benchmarks.kinds [--write]`.
 
-Fits a logistic regression (scikit-learn, in an environment of its own) to the signs of the labelled pages. Prints what
-models make of publishers that they have not seen, a twentieth at a time. `--write` puts the weights fitted to all
-publishers into `aggregator/reading/kind/kinds.toml`.
+Fits a logistic regression (scikit-learn, in a separate environment) to the features of the labelled pages. Prints the
+results of 20-fold cross-validation by publisher. `--write` saves the weights fitted to all publishers in
+`aggregator/reading/kind/kinds.toml`.
 """
 
 import argparse
@@ -38,22 +38,22 @@ SETS = {
     "": 0.35,
     "extra": 0.35,
     "postlight": 0.35,
-}  # folders, and the weight of a page; all but wcxb are stories
+}  # the sample weight by folder; all but wcxb have only stories
 FOLDS = 20
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One page. fold: of its publisher."""
+    """The features of one page. fold: the cross-validation fold of its publisher."""
 
     set: str
     is_story: bool
     fold: int
-    signs: dict[str, float]
+    features: dict[str, float]
 
 
-def rows() -> list[Row]:
-    """The signs of all labelled pages with text enough."""
+def load_rows() -> list[Row]:
+    """The features of all labelled pages that have enough text."""
     tasks = [(name, page) for name in SETS for page in labelled.pages("extraction", *filter(None, [name]))]
     with ProcessPoolExecutor(2) as pool:
         return [row for row in pool.map(_row, tasks, chunksize=16) if row]
@@ -69,59 +69,75 @@ def _row(task: tuple[str, LabelledPage]) -> Row | None:
     title, body = story.title, story.body
     if sum(map(count_words, body.split("\n\n"))) < MIN_STORY_WORDS:
         return None
-    found = dict(page_features(reading, title, body, visible_text(reading.body)))
-    return Row(name, page.truth.get("kind", "article") == "article", fold(page.publisher), found)
+    features = dict(page_features(reading, title, body, visible_text(reading.body)))
+    return Row(name, page.truth.get("kind", "article") == "article", fold(page.publisher), features)
 
 
 def fold(publisher: str) -> int:
-    """The part of the publishers that one belongs to. It is judged by weights that were fitted to the other parts."""
+    """The cross-validation fold of a publisher."""
     return int.from_bytes(sha256(publisher.encode()).digest()[1:3], "big") % FOLDS
 
 
-def fitted(given: list[Row]) -> dict[str, Any]:
-    """What scikit-learn makes of the rows."""
-    names = sorted({name for row in given for name in row.signs} - set(kinds.FIXED_WEIGHTS))
+def fitted(samples: list[Row]) -> dict[str, Any]:
+    """Fit the model. Returns {bias, weights, held_out}; held_out has each row's cross-validated probability."""
+    names = sorted({name for row in samples for name in row.features} - set(kinds.FIXED_WEIGHTS))
     task = {
         "names": names,
-        "rows": [[row.signs.get(name, 0.0) for name in names] for row in given],
-        "stories": [row.is_story for row in given],
-        "weights": [0.0 if any(map(row.signs.get, kinds.FIXED_WEIGHTS)) else SETS[row.set] for row in given],
-        "folds": [row.fold for row in given],
+        "rows": [[row.features.get(name, 0.0) for name in names] for row in samples],
+        "stories": [row.is_story for row in samples],
+        "weights": [0.0 if any(map(row.features.get, kinds.FIXED_WEIGHTS)) else SETS[row.set] for row in samples],
+        "folds": [row.fold for row in samples],
     }
     with tempfile.TemporaryDirectory() as folder:
-        source, out = Path(folder, "rows.json"), Path(folder, "out.json")
+        source, output = Path(folder, "rows.json"), Path(folder, "out.json")
         source.write_text(json.dumps(task))
-        one_thread = {**os.environ, "OMP_NUM_THREADS": "1"}  # more of them wait for each other on a busy machine
-        subprocess.run([python_with(SCIKIT_LEARN), SCRIPT, source, out], check=True, env=one_thread)
-        told: dict[str, Any] = json.loads(out.read_text())
-    told["held_out"] = [
-        1 / (1 + exp(-(score + sum(weight * row.signs.get(name, 0.0) for name, weight in kinds.FIXED_WEIGHTS.items()))))
-        for row, score in zip(given, told["held_out"], strict=True)
+        one_thread = {**os.environ, "OMP_NUM_THREADS": "1"}  # more threads only contend on a busy machine
+        subprocess.run([python_with(SCIKIT_LEARN), SCRIPT, source, output], check=True, env=one_thread)
+        model: dict[str, Any] = json.loads(output.read_text())
+    model["held_out"] = [
+        1
+        / (
+            1
+            + exp(-(score + sum(weight * row.features.get(name, 0.0) for name, weight in kinds.FIXED_WEIGHTS.items())))
+        )
+        for row, score in zip(samples, model["held_out"], strict=True)
     ]
-    return told
+    return model
 
 
-def report(given: list[Row], held_out: list[float]) -> Iterator[str]:
-    """How the models do on publishers that they have not seen."""
+def report(samples: list[Row], held_out: list[float]) -> Iterator[str]:
+    """Lines with the cross-validated scores at several thresholds."""
     for threshold in (0.2, 0.3, 0.35, 0.4, 0.5, 0.6, kinds.STORY_THRESHOLD):
-        kept = [row for row, told in zip(given, held_out, strict=True) if told >= threshold and row.set == "wcxb"]
-        stories = sum(row.is_story for row in given if row.set == "wcxb")
+        kept = [
+            row
+            for row, probability in zip(samples, held_out, strict=True)
+            if probability >= threshold and row.set == "wcxb"
+        ]
+        stories = sum(row.is_story for row in samples if row.set == "wcxb")
         hits = sum(row.is_story for row in kept)
-        told = f"F1 {2 * hits / (stories + len(kept)):.4f} P {hits / len(kept):.4f} R {hits / stories:.4f}"
+        summary = f"F1 {2 * hits / (stories + len(kept)):.4f} P {hits / len(kept):.4f} R {hits / stories:.4f}"
         shares = []
         for name in SETS:
-            of_set = [told for row, told in zip(given, held_out, strict=True) if row.set == name and row.is_story]
-            shares.append(f"{name or 'news'} {sum(told >= threshold for told in of_set) / len(of_set):.3f}")
-        yield f"at {threshold:.2f}: wcxb {told}; stories kept: {', '.join(shares)}"
+            probabilities = [
+                probability
+                for row, probability in zip(samples, held_out, strict=True)
+                if row.set == name and row.is_story
+            ]
+            kept_count = sum(probability >= threshold for probability in probabilities)
+            shares.append(f"{name or 'news'} {kept_count / len(probabilities):.3f}")
+        yield f"at {threshold:.2f}: wcxb {summary}; stories kept: {', '.join(shares)}"
 
 
-def written(told: dict[str, Any]) -> str:
-    """The artefact."""
-    lines = [f'"{name}" = {weight:+.3f}' for name, weight in sorted(told["weights"].items(), key=lambda one: -one[1])]
+def format_weights(model: dict[str, Any]) -> str:
+    """The contents of kinds.toml."""
+    lines = [
+        f'"{name}" = {weight:+.3f}' for name, weight in sorted(model["weights"].items(), key=lambda item: -item[1])
+    ]
     return "\n".join(
         (
-            "# What each sign says for a story (above 0) and against; made by `python -m benchmarks.kinds --write`.",
-            f"bias = {told['bias']:+.3f}",
+            "# The weight of each feature; a positive one speaks for a story. "
+            "Written by `python -m benchmarks.kinds --write`.",
+            f"bias = {model['bias']:+.3f}",
             "",
             "[weights]",
             *lines,
@@ -131,19 +147,20 @@ def written(told: dict[str, Any]) -> str:
 
 
 def main() -> None:
-    """Fit, tell, and write if asked to."""
+    """Fit the model, print its scores and, with --write, save it."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--write", action="store_true", help="put the weights into the package")
+    parser.add_argument("--write", action="store_true", help="save the weights in the package")
     options = parser.parse_args()
-    given = rows()
-    told = fitted(given)
+    samples = load_rows()
+    model = fitted(samples)
     print(
-        f"{len(given)} pages, {sum(not row.is_story for row in given)} of them no stories; {len(told['weights'])} signs"
+        f"{len(samples)} pages, {sum(not row.is_story for row in samples)} non-stories; "
+        f"{len(model['weights'])} features"
     )
-    print("\n".join(report(given, told["held_out"])))
+    print("\n".join(report(samples, model["held_out"])))
     if options.write:
-        kinds.WEIGHTS_FILE.write_text(written(told))
-        print(f"written {kinds.WEIGHTS_FILE}")
+        kinds.WEIGHTS_FILE.write_text(format_weights(model))
+        print(f"wrote {kinds.WEIGHTS_FILE}")
 
 
 if __name__ == "__main__":

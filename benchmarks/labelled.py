@@ -1,4 +1,4 @@
-"""Where the labelled data is: real pages and stories that may be measured on and not shipped."""
+"""Locates and reads the labelled data: real pages and stories that may be used for measuring but not shipped."""
 
 import gzip
 import json
@@ -15,33 +15,31 @@ from typing import Any
 from aggregator.text.urls import site_of
 
 VARIABLE = "AGGREGATOR_BENCHMARK_DATA"
-BESIDE = Path(__file__).parent.parent.parent / "shared" / "benchmarks"
+DEFAULT_DIRECTORY = Path(__file__).parent.parent.parent / "shared" / "benchmarks"
 
 
 def folder(*parts: str) -> Path:
-    """A folder of the labelled data; exits with a sentence if it is not on this machine."""
-    if absent := absence(*parts):
-        sys.exit(absent)
+    """A folder of the labelled data. Exits with an error message if it is missing."""
+    if message := absence(*parts):
+        sys.exit(message)
     return _path(*parts)
 
 
 def absence(*parts: str) -> str | None:
-    """The sentence that says that a folder of the labelled data is not on this machine; None if it is."""
-    found = _path(*parts)
-    return (
-        None
-        if found.exists()
-        else f"the labelled data is not here: {found} does not exist; set {VARIABLE} to its folder"
-    )
+    """An error message if this folder of the labelled data is missing, otherwise None."""
+    path = _path(*parts)
+    if path.exists():
+        return None
+    return f"labelled data not found: {path} does not exist; set {VARIABLE} to its directory"
 
 
 def _path(*parts: str) -> Path:
-    return Path(os.environ.get(VARIABLE) or BESIDE).joinpath(*parts)
+    return Path(os.environ.get(VARIABLE) or DEFAULT_DIRECTORY).joinpath(*parts)
 
 
 @dataclass(frozen=True, slots=True)
 class LabelledPage:
-    """A page with its truth, as the scorer beside it reads it. file: gzipped, as stored, not decoded."""
+    """A page and its labels (truth), in the scorer's format. file: the gzipped, undecoded HTML."""
 
     id: str
     url: str
@@ -55,19 +53,19 @@ class LabelledPage:
 
     @property
     def publisher(self) -> str:
-        """The registered domain; of a page without an address its id."""
+        """The registered domain, or the page's id if it has no URL."""
         return site_of(self.url) if self.url else self.id
 
     @property
     def is_fit(self) -> bool:
-        """Whether its publisher is one of the three in four whose errors may be looked at; the fourth decides."""
+        """Whether the publisher is among the three in four whose errors may be studied. The rest are for evaluation."""
         return any(byte % 2 == 0 for byte in sha256(self.publisher.encode()).digest()[:2])
 
 
 def pages(*parts: str) -> tuple[LabelledPage, ...]:
-    """The labelled pages of a folder, in the order of its truth."""
+    """The labelled pages of a folder, in the order of its truth.jsonl."""
     root = folder(*parts)
-    with (root / "truth.jsonl").open(encoding="utf-8") as file:  # not by splitlines: texts hold other line ends
+    with (root / "truth.jsonl").open(encoding="utf-8") as file:  # splitlines would also split inside texts
         truth = [json.loads(line) for line in file]
     return tuple(
         LabelledPage(row["id"], row["url"], row["source"], root / "pages" / f"{row['id']}.html.gz", row)
@@ -76,22 +74,22 @@ def pages(*parts: str) -> tuple[LabelledPage, ...]:
 
 
 def write_lines(path: Path, rows: Iterable[Mapping[str, Any]]) -> Path:
-    """JSON Lines."""
+    """Write the rows as JSON Lines and return the path."""
     with path.open("w") as file:
         file.writelines(json.dumps(row) + "\n" for row in rows)
     return path
 
 
 def scored(script: Path, *arguments: str | Path) -> str:
-    """What the scorer beside the labels prints."""
-    run = subprocess.run(
+    """Run a scoring script of the labelled data and return its output."""
+    process = subprocess.run(
         [sys.executable, script, *map(str, arguments)], capture_output=True, text=True, check=True, cwd=script.parent
     )
-    return run.stdout.strip()
+    return process.stdout.strip()
 
 
 def scorer(*parts: str) -> Callable[..., Any]:
-    """The `score` of the scorer beside the labels, to be called for many groups of pages."""
+    """Import the `score` function of a folder's evaluate.py, to call it for many groups of pages."""
     spec = spec_from_file_location("scorer", folder(*parts, "evaluate.py"))
     assert spec
     assert spec.loader

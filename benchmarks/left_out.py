@@ -1,8 +1,8 @@
-"""Reading on publishers that nothing was fitted to: `python -m benchmarks.left_out [--every N]`.
+"""Extraction quality with each publisher left out: `python -m benchmarks.left_out [--every N]`.
 
-Each publisher is judged without the rules that help nobody else, and by weights of the kinds of page that were fitted
-without its pages. Prints body F1, author F1, the same day, and stories told from other pages; then what each rule is
-worth: the change when it is on, and how many publishers it helps and harms.
+Each publisher is scored without the rules that help no other publisher, and with a page classifier that was fitted
+without its pages. Prints body F1, author F1, same day, and the F1 of story detection. Then prints the value of each
+rule: the change in score when it is enabled, and the number of publishers that it helps and harms.
 """
 
 import argparse
@@ -31,7 +31,7 @@ from benchmarks import labelled
 from benchmarks.extraction import SETS, TABLOIDS
 from benchmarks.labelled import LabelledPage
 
-NOTHING = re.compile(r"(?!)")
+MATCH_NOTHING = re.compile(r"(?!)")
 ALL = "all rules"
 MEASURES = ("body", "author", "day")
 Measure = tuple[float, ...]  # precision and recall of a body, F1 of authors, 1 or 0 for a day
@@ -39,7 +39,7 @@ Measure = tuple[float, ...]  # precision and recall of a body, F1 of authors, 1 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A rule that can be turned off. place: the module or object that has it; instead: what then stands there."""
+    """A rule that can be disabled by setting *attribute* of the module or object *place* to *instead*."""
 
     name: str
     measure: str
@@ -48,48 +48,51 @@ class Rule:
     instead: Any
 
 
-def none(*_: Any, **__: Any) -> set[Any]:
-    """What a rule finds that is off."""
+def find_nothing(*_: Any, **__: Any) -> set[Any]:
+    """Replaces a rule that finds something."""
     return set()
 
 
-def same(first: Any, *_: Any) -> Any:
-    """What a rule that changes something gives when it is off."""
+def leave_unchanged(first: Any, *_: Any) -> Any:
+    """Replaces a rule that transforms its first argument."""
     return first
 
 
 RULES = (
-    Rule("boilerplate classes", "body", pruning, "_find_named_boilerplate", none),
-    Rule("boxes with forms", "body", pruning, "_find_form_boxes", none),
-    Rule("lists of teaser cards", "body", pruning, "_is_card_list", none),
-    Rule("promoted galleries", "body", pruning, "_find_promoted_galleries", none),
+    Rule("boilerplate classes", "body", pruning, "_find_named_boilerplate", find_nothing),
+    Rule("boxes with forms", "body", pruning, "_find_form_boxes", find_nothing),
+    Rule("lists of teaser cards", "body", pruning, "_is_card_list", find_nothing),
+    Rule("promoted galleries", "body", pruning, "_find_promoted_galleries", find_nothing),
     Rule("text after the story's end", "body", selection, "_find_story_end", lambda page, *_: len(page.blocks)),
-    Rule("link lists", "body", region, "_is_link_list", none),
+    Rule("link lists", "body", region, "_is_link_list", find_nothing),
     Rule("bare links and labels", "body", formatting, "_is_story_text", lambda *_: True),
-    Rule("calls to action", "body", cleaning, "CALL_TO_ACTION", NOTHING),
-    Rule("teaser links", "body", cleaning, "TEASER_LINK", NOTHING),
-    Rule("interface labels", "body", cleaning, "UI_LABEL", NOTHING),
-    Rule("photo credits", "body", cleaning, "PHOTO_CREDIT", NOTHING),
-    Rule("end-of-story headings", "body", cleaning, "END_OF_STORY", NOTHING),
-    Rule("repeated header", "body", cleaning, "_remove_header", same),
+    Rule("calls to action", "body", cleaning, "CALL_TO_ACTION", MATCH_NOTHING),
+    Rule("teaser links", "body", cleaning, "TEASER_LINK", MATCH_NOTHING),
+    Rule("interface labels", "body", cleaning, "UI_LABEL", MATCH_NOTHING),
+    Rule("photo credits", "body", cleaning, "PHOTO_CREDIT", MATCH_NOTHING),
+    Rule("end-of-story headings", "body", cleaning, "END_OF_STORY", MATCH_NOTHING),
+    Rule("repeated header", "body", cleaning, "_remove_header", leave_unchanged),
     Rule("repeated paragraphs", "body", cleaning, "_remove_repeats", list),
-    Rule("marked bylines", "author", printed, "marked_bylines", none),
-    Rule("labelled bylines", "author", printed, "labelled_bylines", none),
-    Rule("standalone names", "author", printed, "standalone_names", none),
-    Rule("closing signatures", "author", printed, "closing_signatures", none),
-    Rule("owner of the site", "author", bylines, "site_owner_bylines", none),
+    Rule("marked bylines", "author", printed, "marked_bylines", find_nothing),
+    Rule("labelled bylines", "author", printed, "labelled_bylines", find_nothing),
+    Rule("standalone names", "author", printed, "standalone_names", find_nothing),
+    Rule("closing signatures", "author", printed, "closing_signatures", find_nothing),
+    Rule("owner of the site", "author", bylines, "site_owner_bylines", find_nothing),
     Rule("agreement of sources", "author", bylines, "_reward_agreement", list),
-    Rule("earlier printed date", "day", dates, "_find_earlier_printed", none),
-    Rule("date in the URL", "day", datelines, "dates_in_url", none),
-    Rule("dates in the header", "day", dates, "_header_lines", none),
-    Rule("dates in scripts", "day", datelines, "dates_in_scripts", none),
-    Rule("dates far from the headline", "day", dates, "_distant_lines", none),
+    Rule("earlier printed date", "day", dates, "_find_earlier_printed", find_nothing),
+    Rule("date in the URL", "day", datelines, "dates_in_url", find_nothing),
+    Rule("dates in the header", "day", dates, "_header_lines", find_nothing),
+    Rule("dates in scripts", "day", datelines, "dates_in_scripts", find_nothing),
+    Rule("dates far from the headline", "day", dates, "_distant_lines", find_nothing),
 )
 
 
 @dataclass(slots=True)
-class Judged:
-    """One page. scores: by measure and rule that was off. row: its signs; None if other rules than weights drop it."""
+class PageScores:
+    """The results for one page.
+
+    scores: by measure and disabled rule. row: the classifier's input; None if another rule drops the page.
+    """
 
     set: str
     publisher: str
@@ -100,7 +103,7 @@ class Judged:
 
 @contextmanager
 def off(rule: Rule) -> Iterator[None]:
-    """Turn a rule off for a while."""
+    """Disable a rule temporarily."""
     before = getattr(rule.place, rule.attribute)
     setattr(rule.place, rule.attribute, rule.instead)
     try:
@@ -109,16 +112,16 @@ def off(rule: Rule) -> Iterator[None]:
         setattr(rule.place, rule.attribute, before)
 
 
-def judged(task: tuple[str, LabelledPage, Sequence[str]]) -> Judged:
-    """Read a page with all rules, and once without each; of a rule that is off only its own field is read again."""
+def score_page(task: tuple[str, LabelledPage, Sequence[str]]) -> PageScores:
+    """Score a page with all rules, then without each in turn. Only the field that a rule affects is extracted again."""
     name, page, measures = task
-    found = Judged(name, page.publisher, page.truth.get("kind", "article") == "article")
+    result = PageScores(name, page.publisher, page.truth.get("kind", "article") == "article")
     score = labelled.scorer("extraction")
     try:
         reading = Reading.open(Page(url=page.url, body=page.html, site="benchmark", fetched=datetime.now(UTC)))
     except Drop:
-        return found
-    if {"body", "day"} & {*measures}:  # the language of a page says how its day is written
+        return result
+    if {"body", "day"} & {*measures}:  # the language of a page determines its date format
         reading.story = extract.extract(reading)
     readers: Mapping[str, tuple[str, Callable[[], Story]]] = {
         "body": ("body", partial(_body, reading)),
@@ -127,26 +130,24 @@ def judged(task: tuple[str, LabelledPage, Sequence[str]]) -> Judged:
     }
     for measure, (field_name, read) in ((measure, readers[measure]) for measure in measures):
         truth = {"id": page.id, **{key: page.truth.get(key) for key in ("body", "body_alt", "authors", "published")}}
-        last, told = None, None
+        previous_answer, value = None, None
         for rule in (None, *(rule for rule in RULES if rule.measure == measure)):
             if rule is None:
                 story = read()
             else:
                 with off(rule):
                     story = read()
-            when = (
-                utc_offset.to_local_time(story.published, story.published_offset).isoformat()
-                if story.published
-                else None
-            )
-            answer = {"body": story.body, "authors": list(story.authors), "published": when}
-            if answer != last:  # most rules change nothing on most pages, and a body takes long to be scored
-                told, last = score([truth], {page.id: answer})[1][page.id].get(field_name), answer
-            if told is None:
+            published = None
+            if story.published:
+                published = utc_offset.to_local_time(story.published, story.published_offset).isoformat()
+            answer = {"body": story.body, "authors": list(story.authors), "published": published}
+            if answer != previous_answer:  # most rules change nothing on most pages, and scoring a body is slow
+                value, previous_answer = score([truth], {page.id: answer})[1][page.id].get(field_name), answer
+            if value is None:
                 break
-            found.scores[measure, rule.name if rule else ALL] = told if isinstance(told, tuple) else (float(told),)
-    found.row = _row(name, page, reading) if "body" in measures else None
-    return found
+            result.scores[measure, rule.name if rule else ALL] = value if isinstance(value, tuple) else (float(value),)
+    result.row = _row(name, page, reading) if "body" in measures else None
+    return result
 
 
 def _body(reading: Reading) -> Story:
@@ -157,94 +158,99 @@ def _body(reading: Reading) -> Story:
 
 
 def _row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
-    """The signs of a page for the weights; None if it is dropped whatever they say."""
+    """The classifier's input for a page; None if the page is dropped regardless of the classifier."""
     reading.story = dates.extract_dates(reading)
     with off(Rule("", "", kinds, "story_probability", lambda *_: 1.0)):
         try:
             kinds.classify_page(reading)
         except Drop:
             return None
-    found = page_features(reading, reading.story.title, reading.story.body, visible_text(reading.body))
+    features = page_features(reading, reading.story.title, reading.story.body, visible_text(reading.body))
     return weights.Row(
         "" if name in ("news", "gossip") else name,
         page.truth.get("kind", "article") == "article",
         weights.fold(page.publisher),
-        dict(found),
+        dict(features),
     )
 
 
-def mean(pages: Iterable[Judged], measure: str, rule: str = ALL) -> float:
-    """A measure of pages; of bodies the F1 of their mean precision and recall."""
-    told = [page.scores[measure, rule] for page in pages if (measure, rule) in page.scores]
-    if not told:
+def mean(pages: Iterable[PageScores], measure: str, rule: str = ALL) -> float:
+    """The mean of a measure over pages. For bodies, the F1 of the mean precision and recall."""
+    scores = [page.scores[measure, rule] for page in pages if (measure, rule) in page.scores]
+    if not scores:
         return 0.0
-    means = [fmean(values) for values in zip(*told, strict=True)]
+    means = [fmean(values) for values in zip(*scores, strict=True)]
     return 2 * means[0] * means[1] / (sum(means) or 1) if len(means) == 2 else means[0]
 
 
-def strange(pages: Sequence[Judged]) -> dict[str, set[str]]:
-    """The rules that help nobody else, by the publisher whom they help."""
-    by_publisher: defaultdict[str, list[Judged]] = defaultdict(list)
+def publisher_specific_rules(pages: Sequence[PageScores]) -> dict[str, set[str]]:
+    """By publisher, the rules that help it and no one else."""
+    by_publisher: defaultdict[str, list[PageScores]] = defaultdict(list)
     for page in pages:
         by_publisher[page.publisher].append(page)
-    found: defaultdict[str, set[str]] = defaultdict(set)
+    rules: defaultdict[str, set[str]] = defaultdict(set)
     for rule in RULES:
-        for publisher, own in by_publisher.items():
-            if mean(own, rule.measure) <= mean(own, rule.measure, rule.name):
+        for publisher, own_pages in by_publisher.items():
+            if mean(own_pages, rule.measure) <= mean(own_pages, rule.measure, rule.name):
                 continue
             others = [page for page in pages if page.publisher != publisher]
             if mean(others, rule.measure) <= mean(others, rule.measure, rule.name):
-                found[publisher].add(rule.name)
-    return found
+                rules[publisher].add(rule.name)
+    return rules
 
 
-def fair(page: Judged, measure: str, without: Mapping[str, set[str]]) -> Judged:
-    """A page as it is read without the rules that help its publisher alone; of several, the worst reading."""
-    told = [page.scores.get((measure, rule)) for rule in (ALL, *without.get(page.publisher, ()))]
-    worst = min((one for one in told if one is not None), key=sum, default=None)
+def without_specific_rules(page: PageScores, measure: str, excluded_rules: Mapping[str, set[str]]) -> PageScores:
+    """The page's score without the rules that help only its publisher. If there are several, the worst score."""
+    scores = [page.scores.get((measure, rule)) for rule in (ALL, *excluded_rules.get(page.publisher, ()))]
+    worst = min((score for score in scores if score is not None), key=sum, default=None)
     return replace(page, scores={} if worst is None else {(measure, ALL): worst})
 
 
-def story_f1(pages: Sequence[Judged]) -> float:
-    """Stories told from other pages, by weights that were fitted without the page's publisher."""
+def story_f1(pages: Sequence[PageScores]) -> float:
+    """The F1 of story detection, with weights that were fitted without each page's publisher."""
     rows = [page.row for page in pages if page.row]
-    chances = weights.fitted(rows)["held_out"]
+    probabilities = weights.fitted(rows)["held_out"]
     kept = [
-        row for row, chance in zip(rows, chances, strict=True) if row.set == "wcxb" and chance > kinds.STORY_THRESHOLD
+        row
+        for row, probability in zip(rows, probabilities, strict=True)
+        if row.set == "wcxb" and probability > kinds.STORY_THRESHOLD
     ]
     stories = sum(page.is_story for page in pages if page.set == "wcxb")
     return 2 * sum(row.is_story for row in kept) / (stories + len(kept))
 
 
 def main() -> None:
-    """Read, judge, print."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--every", type=int, default=1, metavar="N", help="only every Nth page, for a quick look")
-    parser.add_argument("--only", nargs="+", choices=MEASURES, default=MEASURES, help="which of the measures")
+    parser.add_argument(
+        "--only", nargs="+", choices=MEASURES, default=MEASURES, help="measures to compute (default: all)"
+    )
     options = parser.parse_args()
     tasks = [(name, page, options.only) for name in SETS for page in labelled.pages(*SETS[name])[:: options.every]]
     with ProcessPoolExecutor(2) as pool:
-        pages = list(pool.map(judged, tasks, chunksize=8))
-    without = strange(pages)
+        pages = list(pool.map(score_page, tasks, chunksize=8))
+    excluded_rules = publisher_specific_rules(pages)
     groups = {name: [page for page in pages if page.set == name] for name in SETS}
     groups["tabloids"] = [page for page in groups["news"] if page.publisher in TABLOIDS]
     print(f"{'publisher left out':28s}{'body':>8s}{'author':>8s}{'day':>8s}{'story or not':>14s}")
-    for name, some in groups.items():
+    for name, group in groups.items():
         cells = [
-            mean([fair(page, measure, without) for page in some], measure) for measure in ("body", "author", "day")
+            mean([without_specific_rules(page, measure, excluded_rules) for page in group], measure)
+            for measure in ("body", "author", "day")
         ]
         kind = f"{story_f1(pages):14.3f}" if name == "wcxb" and "body" in options.only else ""
         print(f"{name:28s}" + "".join(f"{cell:8.3f}" if cell else f"{'':8s}" for cell in cells) + kind)
-    print(f"\n{'rule':28s}{'worth':>8s}{'helps':>8s}{'harms':>8s} publishers")
+    print(f"\n{'rule':28s}{'gain':>8s}{'helps':>8s}{'harms':>8s} publishers")
     publishers = {page.publisher for page in pages}
     for rule in (rule for rule in RULES if rule.measure in options.only):
         gains = []
         for publisher in publishers:
-            own = [page for page in pages if page.publisher == publisher]
-            gains.append(mean(own, rule.measure) - mean(own, rule.measure, rule.name))
-        worth = mean(pages, rule.measure) - mean(pages, rule.measure, rule.name)
+            own_pages = [page for page in pages if page.publisher == publisher]
+            gains.append(mean(own_pages, rule.measure) - mean(own_pages, rule.measure, rule.name))
+        total_gain = mean(pages, rule.measure) - mean(pages, rule.measure, rule.name)
         helped, harmed = sum(gain > 0 for gain in gains), sum(gain < 0 for gain in gains)
-        print(f"{rule.name:28s}{worth:+8.4f}{helped:8d}{harmed:8d}")
+        print(f"{rule.name:28s}{total_gain:+8.4f}{helped:8d}{harmed:8d}")
 
 
 if __name__ == "__main__":

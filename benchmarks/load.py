@@ -1,9 +1,8 @@
-"""How fast many stories are searched and loaded: what `python -m benchmarks.search --stories 20000 200000` prints.
+"""Indexing and search speed, as printed by `python -m benchmarks.search --stories 20000 200000`.
 
-Invented stories (`benchmarks/corpus.py`) in both backends. How many are loaded a second; p50 and p95 of a search by
-kind of query, by one client and by eight at once, each a process; what the API adds; beside it SQLite's FTS5, where a
-query is plain words. At the smallest size both backends are asked the same queries: do they have the same totals, and
-the same ten?
+Loads invented stories (`benchmarks/corpus.py`) into both backends. Measures stories loaded per second, p50 and p95 by
+kind of query for one client, throughput for eight client processes, the overhead of the API, and SQLite's FTS5 on the
+plain-word queries. At the smallest size it also compares the totals and the top ten results of the two backends.
 """
 
 import multiprocessing
@@ -24,8 +23,8 @@ from urllib.parse import urlencode
 
 from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
-from aggregator.index.queries.fields import Lookup
-from aggregator.search import Question, Searcher
+from aggregator.query.fields import Lookup
+from aggregator.search import Searcher, SearchRequest
 from aggregator.text.days import Clock
 from aggregator.web.app import create
 from aggregator.web.desk import Desk
@@ -38,116 +37,118 @@ from tests.elasticsearch_server.session import server as elasticsearch
 BACKENDS = ("embedded", "elasticsearch")
 QUERIES = 600
 CLIENTS = 8
-AT_ONCE_S = 8.0  # that the clients ask
+CONCURRENT_S = 8.0  # duration of a turn of concurrent clients
 WARM_UP = {"embedded": 0, "elasticsearch": 6}  # turns that do not count: a new JVM needs a minute to compile its code
-TURNS = 3  # of the clients; the one with the median rate is told
-PARITY = 300  # queries
-WORDY = ("name", "nickname", "name, topic", "misspelt name", "words")  # kinds that are plain words
+TURNS = 3  # the turn with the median rate is reported
+PARITY_QUERIES = 300
+PLAIN_WORD_KINDS = ("name", "nickname", "name, topic", "misspelt name", "words")
 BATCH = 1_000
 
 Times = dict[str, list[float]]  # kind → milliseconds
 
 
 def searcher(index: Index, corpus: Corpus) -> Searcher:
-    """Who knows the people of the corpus."""
-    known = corpus.gazetteer()
-    return Searcher(index, lambda: known, Lookup(known.meant, known.nearest))
+    """A searcher that knows the people of the corpus."""
+    gazetteer = corpus.gazetteer()
+    return Searcher(index, lambda: gazetteer, Lookup(gazetteer.meant, gazetteer.nearest))
 
 
-def question(asked: Asked) -> Question:
-    """As the command and the web ask it, without what they show beside the stories."""
-    return Question(asked.text, Search(sort="newest" if asked.is_news else "relevance"))
+def question(query: Asked) -> SearchRequest:
+    """The query as the CLI and the web app send it, without the extras shown next to the results."""
+    return SearchRequest(query.text, Search(sort="newest" if query.is_news else "relevance"))
 
 
-def timed(queries: Iterable[Asked], ask: Callable[[Asked], object]) -> Times:
-    """One after the other."""
+def time_queries(queries: Iterable[Asked], search: Callable[[Asked], object]) -> Times:
+    """Run the queries sequentially and time each."""
     times: defaultdict[str, list[float]] = defaultdict(list)
-    for one in queries:
-        began = time.perf_counter()
-        ask(one)
-        times[one.kind].append(1000 * (time.perf_counter() - began))
+    for query in queries:
+        started_s = time.perf_counter()
+        search(query)
+        times[query.kind].append(1000 * (time.perf_counter() - started_s))
     return times
 
 
-def everything(times: Times) -> list[float]:
-    """Of all kinds."""
-    return [each for one in times.values() for each in one]
+def flatten(times: Times) -> list[float]:
+    """The times of all kinds of query in one list."""
+    return [time_ms for kind_times in times.values() for time_ms in kind_times]
 
 
 def p95(times: Sequence[float]) -> float:
-    """The 95th of a hundred."""
+    """The 95th percentile."""
     return quantiles(times, n=20)[-1]
 
 
-def told(results: Results, name: str, times: Times) -> None:
-    """A line a kind, and all."""
-    for kind, one in (*times.items(), ("all", everything(times))):
-        print(f"  {kind:14s} p50 {median(one):7.2f} ms  p95 {p95(one):7.2f} ms")
-    whole = everything(times)
-    results.figures |= {f"{name}_p50_ms": median(whole), f"{name}_p95_ms": p95(whole)}
+def report_times(results: Results, name: str, times: Times) -> None:
+    """Print p50 and p95 for each kind of query and overall."""
+    for kind, kind_times in (*times.items(), ("all", flatten(times))):
+        print(f"  {kind:14s} p50 {median(kind_times):7.2f} ms  p95 {p95(kind_times):7.2f} ms")
+    all_times = flatten(times)
+    results.figures |= {f"{name}_p50_ms": median(all_times), f"{name}_p95_ms": p95(all_times)}
 
 
-def loaded(results: Results, name: str, index: Index, corpus: Corpus, size: int) -> None:
-    """Fill the index; the corpus is made beforehand, batch by batch, and is not counted."""
-    took, stories = 0.0, corpus.stories(size)
+def measure_loading(results: Results, name: str, index: Index, corpus: Corpus, size: int) -> None:
+    """Fill the index and report the speed. Generating the stories is not timed."""
+    elapsed_s, stories = 0.0, corpus.stories(size)
     while batch := list(islice(stories, BATCH)):
-        began = time.perf_counter()
+        started_s = time.perf_counter()
         index.load(batch)
-        took += time.perf_counter() - began
-    began = time.perf_counter()
+        elapsed_s += time.perf_counter() - started_s
+    started_s = time.perf_counter()
     index.refresh()
-    took += time.perf_counter() - began
-    results.tell(f"{name}: {size / took:,.0f} stories/s loaded", **{f"{name}_loaded_per_s": size / took})
+    elapsed_s += time.perf_counter() - started_s
+    results.tell(f"{name}: {size / elapsed_s:,.0f} stories/s loaded", **{f"{name}_loaded_per_s": size / elapsed_s})
 
 
-def at_once(address: str, turn: int) -> tuple[float, list[float]]:
-    """(queries a second of all clients together, the milliseconds of each). Each turn has other queries."""
+def measure_concurrent(address: str, turn: int) -> tuple[float, list[float]]:
+    """Run concurrent clients. Returns queries per second and each query's time in ms. Queries differ by turn."""
     context = multiprocessing.get_context("spawn")
     start, answers = context.Barrier(CLIENTS), context.Queue()
-    firsts = (QUERIES * (turn + 1) + 7 * number for number in range(CLIENTS))
-    clients = [context.Process(target=_client, args=(address, first, start, answers)) for first in firsts]
+    offsets = (QUERIES * (turn + 1) + 7 * number for number in range(CLIENTS))
+    clients = [context.Process(target=_client, args=(address, first, start, answers)) for first in offsets]
     for client in clients:
         client.start()
-    times = [each for _ in clients for each in answers.get(timeout=120)]
+    times = [time_ms for _ in clients for time_ms in answers.get(timeout=120)]
     for client in clients:
         client.join()
-    return len(times) / AT_ONCE_S, times
+    return len(times) / CONCURRENT_S, times
 
 
 def _client(
     address: str, first: int, start: "threading.Barrier", answers: "multiprocessing.Queue[list[float]]"
 ) -> None:
     corpus, index = Corpus(), open_index(address)
-    ask, queries = searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]
-    ask.find(question(queries[0]))
+    backend, queries = searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]
+    backend.find(question(queries[0]))
     start.wait()
     times: list[float] = []
-    end = time.perf_counter() + AT_ONCE_S
-    while (began := time.perf_counter()) < end:
-        ask.find(question(queries[len(times) % len(queries)]))
-        times.append(1000 * (time.perf_counter() - began))
+    end = time.perf_counter() + CONCURRENT_S
+    while (started_s := time.perf_counter()) < end:
+        backend.find(question(queries[len(times) % len(queries)]))
+        times.append(1000 * (time.perf_counter() - started_s))
     answers.put(times)
     index.close()
 
 
-def added(index: Index, corpus: Corpus) -> float:
-    """Milliseconds at p50 that the API takes more than the same search."""
+def measure_api_overhead(index: Index, corpus: Corpus) -> float:
+    """The overhead of the API over a direct search, in ms at p50."""
     config = Config.load().model_copy(update={"web_rate": 1e9})
-    desk = Desk(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
-    queries = [one for one in corpus.queries(QUERIES // 2) if not one.is_news]
-    direct = timed(queries, lambda one: desk.searcher.find(Question(one.text, Search(limit=10, highlighted=True))))
-    with _served(desk) as connection:
-        over = timed(queries, lambda one: _got(connection, one.text))
-    return median(everything(over)) - median(everything(direct))
+    service = Desk(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
+    queries = [query for query in corpus.queries(QUERIES // 2) if not query.is_news]
+    direct = time_queries(
+        queries, lambda query: service.searcher.find(SearchRequest(query.text, Search(limit=10, highlighted=True)))
+    )
+    with _serve_api(service) as connection:
+        over_http = time_queries(queries, lambda query: _search_api(connection, query.text))
+    return median(flatten(over_http)) - median(flatten(direct))
 
 
 @contextmanager
-def _served(desk: Desk) -> Iterator[HTTPConnection]:
-    requests = listening("127.0.0.1", 0)
-    serving = server(create(desk))
-    thread = threading.Thread(target=serving.run, args=([requests],))
+def _serve_api(service: Desk) -> Iterator[HTTPConnection]:
+    listener = listening("127.0.0.1", 0)
+    serving = server(create(service))
+    thread = threading.Thread(target=serving.run, args=([listener],))
     thread.start()
-    connection = HTTPConnection(*requests.getsockname()[:2])
+    connection = HTTPConnection(*listener.getsockname()[:2])
     try:
         yield connection
     finally:
@@ -156,7 +157,7 @@ def _served(desk: Desk) -> Iterator[HTTPConnection]:
         thread.join()
 
 
-def _got(connection: HTTPConnection, text: str) -> None:
+def _search_api(connection: HTTPConnection, text: str) -> None:
     connection.request("GET", f"/api/v1/search?{urlencode({'q': text, 'limit': 10})}")
     answer = connection.getresponse()
     if answer.status != 200:
@@ -164,54 +165,54 @@ def _got(connection: HTTPConnection, text: str) -> None:
     answer.read()
 
 
-def parity(results: Results, one: Index, other: Index, corpus: Corpus) -> None:
-    """How alike both answer."""
+def parity(results: Results, first: Index, second: Index, corpus: Corpus) -> None:
+    """Compare the results of two backends."""
     overlaps, differing = [], 0
-    asking = [searcher(index, corpus) for index in (one, other)]
-    for asked in corpus.queries(PARITY):
-        here, there = (each.find(question(asked)).answer for each in asking)
-        differing += here.total != there.total
-        ids, others = ({hit.story.id for hit in one.hits} for one in (here, there))
-        overlaps.append(len(ids & others) / len(ids | others) if ids | others else 1.0)
+    searchers = [searcher(index, corpus) for index in (first, second)]
+    for query in corpus.queries(PARITY_QUERIES):
+        first_answer, second_answer = (backend.find(question(query)).answer for backend in searchers)
+        differing += first_answer.total != second_answer.total
+        first_ids, second_ids = ({hit.story.id for hit in answer.hits} for answer in (first_answer, second_answer))
+        overlaps.append(len(first_ids & second_ids) / len(first_ids | second_ids) if first_ids | second_ids else 1.0)
     results.tell(
-        f"parity: overlap of the ten {mean(overlaps):.4f}, {differing} of {PARITY} totals differ",
+        f"parity: overlap of the top ten {mean(overlaps):.4f}, {differing} of {PARITY_QUERIES} totals differ",
         overlap=mean(overlaps),
         totals_differing=differing,
     )
 
 
-def measured(results: Results, name: str, address: str, corpus: Corpus, size: int) -> Index:
-    """All of one backend at one size; the index is left open."""
+def measure_backend(results: Results, name: str, address: str, corpus: Corpus, size: int) -> Index:
+    """Run all measurements for one backend and size. Returns the open index."""
     index = open_index(address)
-    loaded(results, name, index, corpus, size)
+    measure_loading(results, name, index, corpus, size)
     for turn in range(WARM_UP[name]):
-        at_once(address, TURNS + turn)
-    ask = searcher(index, corpus)
-    timed(corpus.queries(24), lambda one: ask.find(question(one)))  # what is read once
+        measure_concurrent(address, TURNS + turn)
+    backend = searcher(index, corpus)
+    time_queries(corpus.queries(24), lambda query: backend.find(question(query)))  # warms the caches
     print(f"{name}, {size:,} stories, one client:")
-    began = time.process_time()
-    told(results, name, timed(corpus.queries(QUERIES), lambda one: ask.find(question(one))))
-    results.took(**{f"{name}_query": (time.process_time() - began) / QUERIES})
-    print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time a query")
-    turns = [at_once(address, turn) for turn in range(TURNS)]
-    print(f"  each turn of {CLIENTS} at once: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")
+    started_s = time.process_time()
+    report_times(results, name, time_queries(corpus.queries(QUERIES), lambda query: backend.find(question(query))))
+    results.took(**{f"{name}_query": (time.process_time() - started_s) / QUERIES})
+    print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time per query")
+    turns = [measure_concurrent(address, turn) for turn in range(TURNS)]
+    print(f"  each turn of {CLIENTS} clients: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")
     rate, times = sorted(turns)[TURNS // 2]
     results.tell(
-        f"{name}, {CLIENTS} at once: {rate:,.0f} queries/s, p50 {median(times):.1f} ms, p95 {p95(times):.1f} ms",
+        f"{name}, {CLIENTS} clients: {rate:,.0f} queries/s, p50 {median(times):.1f} ms, p95 {p95(times):.1f} ms",
         **{f"{name}_queries_per_s": rate},
     )
-    more = added(index, corpus)
-    results.tell(f"{name}, the API adds {more:.1f} ms at p50", **{f"{name}_api_ms": more})
+    overhead_ms = measure_api_overhead(index, corpus)
+    results.tell(f"{name}, the API adds {overhead_ms:.1f} ms at p50", **{f"{name}_api_ms": overhead_ms})
     return index
 
 
-def beside(results: Results, folder: Path, index: Index, corpus: Corpus, size: int) -> None:
-    """FTS5 and the embedded index on the queries that are words."""
+def compare_with_fts5(results: Results, folder: Path, index: Index, corpus: Corpus, size: int) -> None:
+    """Compare the embedded index with FTS5 on the plain-word queries."""
     peer = Fts5(folder / "fts5.sqlite", corpus.stories(size))
-    queries = [one for one in corpus.queries(QUERIES) if one.kind in WORDY]
-    ask = searcher(index, corpus)
-    ours = everything(timed(queries, lambda one: ask.find(question(one))))
-    theirs = everything(timed(queries, lambda one: peer.find(one.text)))
+    queries = [query for query in corpus.queries(QUERIES) if query.kind in PLAIN_WORD_KINDS]
+    backend = searcher(index, corpus)
+    ours = flatten(time_queries(queries, lambda query: backend.find(question(query))))
+    theirs = flatten(time_queries(queries, lambda query: peer.find(query.text)))
     peer.close()
     results.tell(
         f"SQLite FTS5 on the same words: p50 {median(theirs):.1f} ms, p95 {p95(theirs):.1f} ms: "
@@ -222,15 +223,17 @@ def beside(results: Results, folder: Path, index: Index, corpus: Corpus, size: i
 
 
 def run(results: Results, sizes: Sequence[int], backends: Sequence[str]) -> None:
-    """All sizes; the figures are those of the last."""
+    """Measure all sizes. *results* keeps the figures of the largest."""
     corpus = Corpus()
     for size in sorted(sizes):
         with tempfile.TemporaryDirectory() as name, elasticsearch(lasting=True) as url:
             addresses = {"embedded": f"embedded:{name}/index", "elasticsearch": f"{url}/load-{os.getpid()}-{size}"}
-            made = {one: measured(results, one, addresses[one], corpus, size) for one in backends}
-            if "embedded" in made:
-                beside(results, Path(name), made["embedded"], corpus, size)
-            if len(made) == len(BACKENDS) and size == min(sizes):
-                parity(results, made["embedded"], made["elasticsearch"], corpus)
-            for index in made.values():
+            indexes = {
+                backend: measure_backend(results, backend, addresses[backend], corpus, size) for backend in backends
+            }
+            if "embedded" in indexes:
+                compare_with_fts5(results, Path(name), indexes["embedded"], corpus, size)
+            if len(indexes) == len(BACKENDS) and size == min(sizes):
+                parity(results, indexes["embedded"], indexes["elasticsearch"], corpus)
+            for index in indexes.values():
                 index.close()

@@ -1,7 +1,7 @@
-"""The memory of a crawl with more pages: `python -m benchmarks.memory [--pages N] [--copies N] [--backend NAME ...]`.
+"""Memory use as a crawl grows: `python -m benchmarks.memory [--pages N] [--copies N] [--backend NAME ...]`.
 
-Crawls the labelled pages into an empty index, and then that many marked copies of each into another one. Prints the
-most memory that all processes had together, and how much more it was with the copies. Exits 1 if a floor fell.
+Crawls the labelled pages into an empty index, then several marked copies of each page into another. Prints the peak
+memory of all processes together, and its growth. Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -18,7 +18,7 @@ from tests.elasticsearch_server.session import server
 
 
 def peak_mib(pages: int, copies: int, index: str) -> float:
-    """The peak of one crawl. index: its address; if it is empty, the stories go to a new folder."""
+    """The peak memory of one crawl. index: its address; if empty, a temporary embedded index is used."""
     with tempfile.TemporaryDirectory() as folder:
         bench = Bench(Path(folder), pages, copies, Results())
         with Served(bench.sites) as served:
@@ -29,9 +29,9 @@ def peak_mib(pages: int, copies: int, index: str) -> float:
 
 
 def main() -> None:
-    """Run it."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--pages", type=int, default=1500, help="different pages")
+    parser.add_argument("--pages", type=int, default=1500, help="number of distinct pages")
     parser.add_argument("--copies", type=int, default=7, help="how often each page is served in the second crawl")
     parser.add_argument("--backend", choices=("embedded", "elasticsearch"), action="append")
     options = parser.parse_args()
@@ -39,17 +39,17 @@ def main() -> None:
     with ExitStack() as stack:
         for name in options.backend or ["embedded"]:
             elastic = stack.enter_context(server(lasting=True)) if name == "elasticsearch" else ""
-            few, many = (
+            small_mib, large_mib = (
                 peak_mib(options.pages, copies, elastic and f"{elastic}/memory{copies}-{os.getpid()}")
                 for copies in (1, options.copies)
             )
             results.tell(
-                f"{name}: {many / few:.2f} x the memory for {options.copies} x the pages",
-                **{f"{name}_mib": max(few, many), f"{name}_growth": many / few},
+                f"{name}: {large_mib / small_mib:.2f} x the memory for {options.copies} x the pages",
+                **{f"{name}_mib": max(small_mib, large_mib), f"{name}_growth": large_mib / small_mib},
             )
-    fallen = results.fallen("memory")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    failures = results.fallen("memory")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
-"""Labelled pages served as outlets on loopback, by a process of its own: `python -m benchmarks.outlets`.
+"""Serves labelled pages as outlets on loopback, in a separate process: `python -m benchmarks.outlets`.
 
-Reads from standard input one JSON object {site: {path: file}}; prints {site: "127.0.0.1:PORT"}; serves until its
-standard input ends, then prints the requests as JSON lines [seconds, site, path, status].
+Reads one JSON object {site: {path: file}} from standard input and prints {site: "127.0.0.1:PORT"}. Serves until
+standard input is closed, then prints the requests as JSON lines [seconds, site, path, status].
 """
 
 import asyncio
@@ -16,12 +16,12 @@ from pathlib import Path
 from types import TracebackType
 from typing import Self
 
-FEED = "/feed-"  # what the paths of feeds begin with
-ENTRIES = 500  # of a feed; the spiders read no more of one
+FEED = "/feed-"  # the prefix of feed paths
+ENTRIES = 500  # per feed, which is the most that spiders read
 
 
 class Served:
-    """The outlets as a context; `requests` is filled when it ends."""
+    """A context manager that runs the server process. `requests` is filled on exit."""
 
     def __init__(self, sites: Mapping[str, Mapping[str, str]]) -> None:
         self._sites = sites
@@ -40,18 +40,18 @@ class Served:
         return self
 
     def feeds(self, site: str) -> list[str]:
-        """The addresses of an outlet's feeds."""
-        return [f"http://{self.addresses[site]}{FEED}{begin}" for begin in range(0, len(self._sites[site]), ENTRIES)]
+        """The URLs of an outlet's feeds."""
+        return [f"http://{self.addresses[site]}{FEED}{start}" for start in range(0, len(self._sites[site]), ENTRIES)]
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        printed, _ = self._process.communicate()
-        self.requests = [tuple(json.loads(line)) for line in printed.splitlines()]
+        output, _ = self._process.communicate()
+        self.requests = [tuple(json.loads(line)) for line in output.splitlines()]
 
 
 class Site:
-    """One outlet: its pages, and feeds of them without dates (those are to be read)."""
+    """One outlet's pages and feeds. The feeds have no dates, so that dates must be extracted from the pages."""
 
     def __init__(self, name: str, pages: Mapping[str, str], log: list[tuple[float, str, str, int]]) -> None:
         self.name = name
@@ -65,32 +65,38 @@ class Site:
             f"<item><link>http://{host}:{port}{escape(path)}</link><title>{number}</title></item>"
             for number, path in enumerate(self.bodies)
         ]
-        for begin in range(0, len(items), ENTRIES):
-            entries = "".join(items[begin : begin + ENTRIES])
+        for start in range(0, len(items), ENTRIES):
+            entries = "".join(items[start : start + ENTRIES])
             feed = f'<rss version="2.0"><channel><title>{self.name}</title>{entries}</channel></rss>'
-            self.bodies[f"{FEED}{begin}"] = feed.encode()
+            self.bodies[f"{FEED}{start}"] = feed.encode()
         self.etags = {path: f'"{sha256(body).hexdigest()[:16]}"' for path, body in self.bodies.items()}
         return f"{host}:{port}"
 
     async def _connection(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
             while head := await reader.readuntil(b"\r\n\r\n"):
-                writer.write(self._answer(head.decode("latin-1")))
+                writer.write(self._respond(head.decode("latin-1")))
                 await writer.drain()
         except (asyncio.IncompleteReadError, ConnectionError):
             writer.close()
 
-    def _answer(self, head: str) -> bytes:
+    def _respond(self, head: str) -> bytes:
         path = head.split(" ", 2)[1]
         body = self.bodies.get(path)
-        status = 404 if body is None else 304 if self.etags[path] in head else 200
+        if body is None:
+            status = 404
+        elif self.etags[path] in head:
+            status = 304
+        else:
+            status = 200
         self.log.append((time.time(), self.name, path, status))
-        sent = (body or b"") if status == 200 else b""
-        kind = "application/rss+xml" if path.startswith(FEED) else "text/html"
+        payload = (body or b"") if status == 200 else b""
+        content_type = "application/rss+xml" if path.startswith(FEED) else "text/html"
         etag = self.etags.get(path, "")
         return (
-            f"HTTP/1.1 {status} X\r\nContent-Type: {kind}\r\nETag: {etag}\r\nContent-Length: {len(sent)}\r\n\r\n"
-        ).encode() + sent
+            f"HTTP/1.1 {status} X\r\nContent-Type: {content_type}\r\nETag: {etag}\r\n"
+            f"Content-Length: {len(payload)}\r\n\r\n"
+        ).encode() + payload
 
 
 async def _serve() -> None:

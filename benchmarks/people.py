@@ -1,9 +1,9 @@
-"""Who is in a story: `python -m benchmarks.people [--no-peers]`.
+"""Quality and speed of people tagging: `python -m benchmarks.people [--no-peers]`.
 
-Tags the labelled headlines, stories and entity-linking sets with `aggregator people tag`, beside exact match of our
-canonical names, and spaCy's small English model with look-up, in one run. Prints scores, speed, memory, and how much
-of a written list of celebrities is known. Without the labelled data, it runs on the passages of tests/people alone.
-Exits 1 if a floor fell.
+Tags the labelled headlines, stories and entity-linking sets with `aggregator people tag`, with exact matching of our
+canonical names, and with spaCy's small English model plus a lookup. Prints scores, speed, memory, and the gazetteer's
+coverage of a list of celebrities. Without the labelled data it uses only the passages of tests/people. Exits with
+status 1 if a result misses its floor.
 """
 
 import argparse
@@ -28,46 +28,46 @@ OURS = "ours"
 
 
 def hard_rows() -> list[Row]:
-    """The written passages as input."""
-    return [{"id": f"{HARD}:{one.id}", "title": one.title, "text": one.text} for one in passages()]
+    """The test passages as tagger input."""
+    return [{"id": f"{HARD}:{passage.id}", "title": passage.title, "text": passage.text} for passage in passages()]
 
 
 def hard_scores(answers: Iterable[str]) -> Scores:
-    """The written passages of all classes together."""
+    """The scores over all test passages."""
     rows = map(json.loads, answers)
-    known = ((row["id"], (person["id"] for person in row["celebrities"] if person["id"])) for row in rows)
-    found = {name.partition(":")[2]: frozenset(ids) for name, ids in known}
-    reached = scored(passages(), found)
-    p, r = reached.precision, reached.recall
+    ids_by_row = ((row["id"], (person["id"] for person in row["celebrities"] if person["id"])) for row in rows)
+    ids_by_passage = {name.partition(":")[2]: frozenset(ids) for name, ids in ids_by_row}
+    result = scored(passages(), ids_by_passage)
+    p, r = result.precision, result.recall
     return Scores(p, r, 2 * p * r / (p + r) if p + r else 0.0)
 
 
 def quality(answers: str, sets: Labelled | None) -> dict[tuple[str, str], Scores]:
-    """The scores of one system."""
+    """The scores of one tagger, by set and kind of scoring."""
     lines: dict[bool, list[str]] = {True: [], False: []}
     for line in answers.splitlines():
         lines[line.startswith(f'{{"id": "{HARD}:')].append(line)
     return (sets.scores("\n".join(lines[False])) if sets else {}) | {(HARD, "open"): hard_scores(lines[True])}
 
 
-def table(told: Mapping[str, Measured], scores: Mapping[str, Mapping[tuple[str, str], Scores]]) -> None:
-    """One column a system: precision, recall and F1 of every set; then what it costs."""
-    lines = [("P R F1", list(told))]
-    lines += [(" ".join(row), [str(scores[name][row]) for name in told]) for row in scores[OURS]]
-    lines.append(("words/s a core", [f"{one.words_per_s:,.0f}" for one in told.values()]))
-    lines.append(("built in, CPU s", [f"{one.build_s:.2f}" for one in told.values()]))
-    lines.append(("built from files, CPU s", [f"{one.first_build_s or one.build_s:.2f}" for one in told.values()]))
-    lines.append(("cold start, s", [f"{one.cold_start_s:.2f}" for one in told.values()]))
-    lines.append(("cold start, CPU s", [f"{one.cold_start_cpu_s:.2f}" for one in told.values()]))
-    lines.append(("MiB at the peak", [f"{one.peak_mib:.0f}" for one in told.values()]))
+def print_table(runs: Mapping[str, Measured], scores: Mapping[str, Mapping[tuple[str, str], Scores]]) -> None:
+    """Print a column per tagger, with precision, recall and F1 for every set, followed by its cost."""
+    lines = [("P R F1", list(runs))]
+    lines += [(" ".join(row), [str(scores[name][row]) for name in runs]) for row in scores[OURS]]
+    lines.append(("words/s per core", [f"{run.words_per_s:,.0f}" for run in runs.values()]))
+    lines.append(("built in, CPU s", [f"{run.build_s:.2f}" for run in runs.values()]))
+    lines.append(("built from files, CPU s", [f"{run.first_build_s or run.build_s:.2f}" for run in runs.values()]))
+    lines.append(("cold start, s", [f"{run.cold_start_s:.2f}" for run in runs.values()]))
+    lines.append(("cold start, CPU s", [f"{run.cold_start_cpu_s:.2f}" for run in runs.values()]))
+    lines.append(("MiB at the peak", [f"{run.peak_mib:.0f}" for run in runs.values()]))
     for name, cells in lines:
         print(f"{name:26s}" + "".join(f"{cell:>20s}" for cell in cells))
 
 
-def ratios(results: Results, told: Mapping[str, Measured]) -> None:
-    """Ours to each peer."""
-    ours = told[OURS]
-    for name, peer in told.items():
+def report_ratios(results: Results, runs: Mapping[str, Measured]) -> None:
+    """Report our speed and memory relative to each other tagger."""
+    ours = runs[OURS]
+    for name, peer in runs.items():
         if peer is not ours:
             ratio = ours.words_per_s / peer.words_per_s
             results.tell(
@@ -77,41 +77,41 @@ def ratios(results: Results, told: Mapping[str, Measured]) -> None:
             )
 
 
-def systems(rows: Sequence[Row], folder: Path, with_peers: bool) -> Mapping[str, Measured]:
-    """All systems on the same stories."""
-    run = Systems(rows, folder)
-    told = {OURS: run.ours()}
+def run_taggers(rows: Sequence[Row], folder: Path, with_peers: bool) -> Mapping[str, Measured]:
+    """Run all taggers on the same stories."""
+    taggers = Systems(rows, folder)
+    runs = {OURS: taggers.ours()}
     if with_peers:
-        told |= {"exact": run.exact(), "spacy": run.spacy()}
-    print(f"{len(rows)} texts of {run.words} words")
-    return told
+        runs |= {"exact": taggers.exact(), "spacy": taggers.spacy()}
+    print(f"{len(rows)} texts of {taggers.words} words")
+    return runs
 
 
 def main() -> None:
-    """Run it all."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="without exact match, and spaCy in its own environment")
+    parser.add_argument("--no-peers", action="store_true", help="skip exact matching and spaCy")
     options = parser.parse_args()
     results = Results()
-    absent = labelled.absence("people")
+    missing_data = labelled.absence("people")
     gazetteer = load()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        sets = None if absent else Labelled((*GOSSIP, *GENERAL), folder, gazetteer)
-        told = systems([*hard_rows(), *(sets.rows if sets else ())], folder, not options.no_peers)
-        scores = {name: quality(one.answers, sets) for name, one in told.items()}
+        sets = None if missing_data else Labelled((*GOSSIP, *GENERAL), folder, gazetteer)
+        runs = run_taggers([*hard_rows(), *(sets.rows if sets else ())], folder, not options.no_peers)
+        scores = {name: quality(run.answers, sets) for name, run in runs.items()}
         languages(results, Tagger(gazetteer), folder)
-    table(told, scores)
-    costs = {key: value for key, value in asdict(told[OURS]).items() if key != "answers"}
+    print_table(runs, scores)
+    costs = {key: value for key, value in asdict(runs[OURS]).items() if key != "answers"}
     results.figures |= figures(scores[OURS]) | costs
-    results.took(build=told[OURS].build_s, cold_start=told[OURS].cold_start_cpu_s)
-    ratios(results, told)
+    results.took(build=runs[OURS].build_s, cold_start=runs[OURS].cold_start_cpu_s)
+    report_ratios(results, runs)
     coverage(results, gazetteer)
-    if absent:
-        print(f"no scores but of the written passages: {absent}")
-    fallen = results.fallen("people")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    if missing_data:
+        print(f"scored only the test passages: {missing_data}")
+    failures = results.fallen("people")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Readers of pages that answer in turn, so that all of them meet the same load of the machine."""
+"""Runs extractors in turn on each page, so that the machine's load affects them equally."""
 
 import json
 import os
@@ -17,10 +17,10 @@ from benchmarks.labelled import LabelledPage
 ROOT = Path(__file__).parent.parent
 SCRIPT = ROOT / "benchmarks" / "peers" / "extractors.py"
 OURS = "ours"
-LIMIT_S = 60.0  # for one page; a reader that takes longer is ended, and has read nothing
+TIMEOUT_S = 60.0  # per page; a slower extractor is killed and its result counts as empty
 LANES = min(2, os.cpu_count() or 1)
 PEERS: Mapping[str, str | None] = {
-    "trafilatura": None,  # our own release of it
+    "trafilatura": None,  # the version that this project uses
     "precision": None,
     "fast": None,
     "newspaper4k": "newspaper4k==0.9.6",
@@ -33,7 +33,7 @@ Answer = Mapping[str, Any]
 
 @dataclass(slots=True)
 class Read:
-    """What one reader made of all pages. answers: by id. slowest_s, peak_kib: of any page, CPU time."""
+    """One extractor's results. answers: by page id. slowest_s (CPU time), peak_kib: the maximum over all pages."""
 
     answers: dict[str, Answer] = field(default_factory=dict)
     cpu_s: float = 0.0
@@ -42,10 +42,10 @@ class Read:
     timed_out: int = 0
 
     def add(self, id: str, answer: Answer | None) -> None:
-        """Note an answer; None: none in time."""
+        """Record an answer. None means a timeout."""
         if answer is None:
             self.timed_out += 1
-            self.cpu_s += LIMIT_S
+            self.cpu_s += TIMEOUT_S
             return
         self.answers[id] = answer
         self.cpu_s += answer["cpu_s"]
@@ -54,55 +54,55 @@ class Read:
 
 
 def read_all(pages: Sequence[LabelledPage], names: Sequence[str]) -> dict[str, Read]:
-    """Every page read by every reader, page by page in turn."""
+    """Run the named extractors on every page. Returns the results by extractor."""
     pythons = {name: _python(name) for name in names}
-    told = {name: Read() for name in names}
+    runs = {name: Read() for name in names}
     with ThreadPoolExecutor(LANES) as pool:
-        lanes = [pool.submit(_lane, pages[lane::LANES], pythons) for lane in range(LANES)]
+        lanes = [pool.submit(_run_lane, pages[lane::LANES], pythons) for lane in range(LANES)]
     for lane in lanes:
         for id, name, answer in lane.result():
-            told[name].add(id, answer)
-    return told
+            runs[name].add(id, answer)
+    return runs
 
 
 def _python(name: str) -> Path | str:
-    release = PEERS.get(name)
-    return python_with(release) if release else sys.executable
+    requirement = PEERS.get(name)
+    return python_with(requirement) if requirement else sys.executable
 
 
-def _lane(pages: Sequence[LabelledPage], pythons: Mapping[str, Path | str]) -> list[tuple[str, str, Answer | None]]:
+def _run_lane(pages: Sequence[LabelledPage], pythons: Mapping[str, Path | str]) -> list[tuple[str, str, Answer | None]]:
     readers = {name: _Reader(name, python) for name, python in pythons.items()}
     try:
-        return [(page.id, name, reader.ask(page)) for page in pages for name, reader in readers.items()]
+        return [(page.id, name, reader.extract(page)) for page in pages for name, reader in readers.items()]
     finally:
         for reader in readers.values():
-            reader.end()
+            reader.stop()
 
 
 class _Reader:
-    """One process, started anew if it had to be ended."""
+    """An extractor's process, which is restarted after a timeout or a crash."""
 
     def __init__(self, name: str, python: Path | str) -> None:
         self._command = [str(python), str(SCRIPT), name]
         self._process = self._start()
 
-    def ask(self, page: LabelledPage) -> Answer | None:
-        """The answer; None if there is none in time."""
+    def extract(self, page: LabelledPage) -> Answer | None:
+        """The extractor's answer for a page; None after a timeout or a crash."""
         assert self._process.stdin
         assert self._process.stdout
         try:
             self._process.stdin.write(json.dumps({"id": page.id, "url": page.url, "file": str(page.file)}) + "\n")
             self._process.stdin.flush()
-            if select.select([self._process.stdout], [], [], LIMIT_S)[0]:
+            if select.select([self._process.stdout], [], [], TIMEOUT_S)[0]:
                 answer: Answer = json.loads(self._process.stdout.readline())
                 return answer
-        except (BrokenPipeError, json.JSONDecodeError):  # it has died
+        except (BrokenPipeError, json.JSONDecodeError):  # the process crashed
             pass
-        self.end()
+        self.stop()
         self._process = self._start()
         return None
 
-    def end(self) -> None:
+    def stop(self) -> None:
         self._process.kill()
         self._process.communicate()
 

@@ -1,4 +1,4 @@
-"""The figures of a run, and the floors they may not fall below."""
+"""Collects the figures of a benchmark and compares them with the limits (floors) in floors.toml."""
 
 import tomllib
 from dataclasses import dataclass, field
@@ -17,21 +17,24 @@ class Results:
     figures: dict[str, float] = field(default_factory=dict)
 
     def tell(self, text: str, **figures: float) -> None:
-        """Print a line and keep its figures."""
+        """Print a line and record its figures."""
         self.figures |= figures
         print(text, flush=True)
 
     def took(self, **seconds: float) -> None:
-        """Keep CPU times as `NAME_units`: how often this machine counts to a million meanwhile, be it quick or slow."""
+        """Record CPU times as `NAME_units`. A unit is the time this machine needs to count to a million."""
         unit = median(unit_s() for _ in range(9))
         self.figures |= {f"{name}_units": value / unit for name, value in seconds.items()}
 
     def fallen(self, section: str) -> list[str]:
-        """Floors of a section that do not hold; a floor whose name ends in _max is a ceiling."""
+        """A message for each floor of the section that is missed. A name that ends in _max is an upper limit."""
         floors = tomllib.loads(FLOORS.read_text())[section]
-        fell = []
+        failures = []
         for name, floor in floors.items():
             figure = self.figures.get(name.removesuffix("_max"))
-            if figure is not None and (figure > floor if name.endswith("_max") else figure < floor):
-                fell.append(f"{name}: {figure:.3f}, floor {floor}")
-        return fell
+            if figure is None:
+                continue
+            is_missed = figure > floor if name.endswith("_max") else figure < floor
+            if is_missed:
+                failures.append(f"{name}: {figure:.3f}, floor {floor}")
+        return failures

@@ -1,4 +1,4 @@
-"""What was read, scored by the scorers that came with the labels."""
+"""Scores the results of a crawl with the scripts that come with the labelled data."""
 
 import json
 from collections import Counter
@@ -26,7 +26,7 @@ QUERIES = (
 
 
 def account(bench: Bench, name: str, cost: Cost) -> None:
-    """Every page has one fate: indexed, or dropped for a named reason."""
+    """Report the outcomes of a crawl. A page counts as lost unless it was indexed or dropped with a reason."""
     sites = json.loads(cost.output[cost.output.index("{") :])
     total: Counter[str] = Counter()
     for site in sites.values():
@@ -34,15 +34,17 @@ def account(bench: Bench, name: str, cost: Cost) -> None:
         total.update({f"dropped {reason}": count for reason, count in site["dropped"].items()})
         total.update({f"only a headline, {reason}": count for reason, count in site["headlines"].items()})
         total.update({f"failed {reason}": count for reason, count in site["failed"].items()})
-    told = ", ".join(f"{count} {fate}" for fate, count in total.items() if count)
-    ended = sum(count for fate, count in total.items() if fate != "pending" and not fate.startswith("failed"))
+    summary = ", ".join(f"{count} {outcome}" for outcome, count in total.items() if count)
+    finished = sum(
+        count for outcome, count in total.items() if outcome != "pending" and not outcome.startswith("failed")
+    )
     bench.results.tell(
-        f"{name}: {bench.count} pages served; {told}; {bench.count - ended} lost", lost=bench.count - ended
+        f"{name}: {bench.count} pages served; {summary}; {bench.count - finished} lost", lost=bench.count - finished
     )
 
 
 def extraction_scores(bench: Bench, exported: str) -> None:
-    """By the scorer that came with the pages; a dropped page counts as read empty."""
+    """Score the exported stories. A dropped page counts as an empty extraction."""
     stories = map(json.loads, exported.splitlines())
     predictions = [
         {"id": bench.ids[path]} | {name: story[name] for name in ("title", "authors", "published", "body")}
@@ -52,27 +54,32 @@ def extraction_scores(bench: Bench, exported: str) -> None:
     root = labelled.folder("extraction")
     file = labelled.write_lines(bench.folder / "predictions.jsonl", predictions)
     for language, suffix in (("en", "_en"), ("", "")):
-        out = bench.folder / "scores.json"
-        chosen = ("--language", language) if language else ()
-        labelled.scored(root / "evaluate.py", root / "truth.jsonl", file, "--json", out, *chosen)
+        scores_file = bench.folder / "scores.json"
+        language_option = ("--language", language) if language else ()
+        labelled.scored(root / "evaluate.py", root / "truth.jsonl", file, "--json", scores_file, *language_option)
         scores = {
-            f"{name}{suffix}": value for name, value in json.loads(out.read_text())["all"].items() if value is not None
+            f"{name}{suffix}": value
+            for name, value in json.loads(scores_file.read_text())["all"].items()
+            if value is not None
         }
-        shown = " ".join(f"{name}={value:.3f}" for name, value in scores.items() if isinstance(value, float))
-        bench.results.tell(f"extraction {language or 'all'}: {shown}", **scores)
+        summary = " ".join(f"{name}={value:.3f}" for name, value in scores.items() if isinstance(value, float))
+        bench.results.tell(f"extraction {language or 'all'}: {summary}", **scores)
 
 
 def parity(bench: Bench, environments: Sequence[Mapping[str, str]]) -> None:
-    """The same stories for the same question on both backends."""
+    """Check that both backends return the same stories for the same queries."""
     differing = 0
     for query in QUERIES:
-        one, other = ({story["id"] for story in found(bench, environment, query)} for environment in environments)
-        differing += one != other
-        print(f"parity: {len(one):5d} and {len(other):5d} stories {'' if one == other else 'DIFFERENT '}{query}")
+        first_ids, second_ids = (
+            {story["id"] for story in search_stories(bench, environment, query)} for environment in environments
+        )
+        differing += first_ids != second_ids
+        marker = "" if first_ids == second_ids else "DIFFERENT "
+        print(f"parity: {len(first_ids):5d} and {len(second_ids):5d} stories {marker}{query}")
     bench.results.tell(f"parity: {differing} of {len(QUERIES)} queries differ", queries_differing=differing)
 
 
-def found(bench: Bench, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
-    """All stories of a query, up to a thousand; copies too, as each crawl has seen another one first."""
-    printed = bench.ours(environment, "search", query, "--all-copies", "--limit", "1000", "--format", "jsonl")
-    return [json.loads(line) for line in printed.splitlines()]
+def search_stories(bench: Bench, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
+    """Up to 1,000 results, including duplicates, since each crawl may choose a different original."""
+    output = bench.ours(environment, "search", query, "--all-copies", "--limit", "1000", "--format", "jsonl")
+    return [json.loads(line) for line in output.splitlines()]

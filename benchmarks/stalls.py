@@ -1,4 +1,4 @@
-"""How long the event loop of a crawl stands still: a Scrapy extension for measuring, set up by benchmarks.line."""
+"""A Scrapy extension that measures how long the event loop of a crawl is blocked. benchmarks.bench enables it."""
 
 import asyncio
 import json
@@ -10,19 +10,19 @@ from typing import Self
 from scrapy import signals
 from scrapy.crawler import Crawler
 
-EVERY_S = 0.05  # each 10 ms would cost the crawl 1 % of its time
+INTERVAL_S = 0.05  # 10 ms would cost the crawl 1 % of its time
 FILE_VARIABLE = "BENCHMARK_STALLS"
 
 
 class Stalls:
-    """Asks to be woken every 50 ms and writes down by how much it is late."""
+    """Sleeps for 50 ms at a time and records how late it wakes up."""
 
     def __init__(self) -> None:
         self.late_ms: list[float] = []
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Self:
-        """Scrapy's way to build it."""
+        """Create the extension and connect its signals."""
         extension = cls()
         crawler.signals.connect(extension.opened, signals.spider_opened)
         crawler.signals.connect(extension.closed, signals.spider_closed)
@@ -37,6 +37,6 @@ class Stalls:
 
     async def _watch(self) -> None:
         while True:
-            asked = time.perf_counter()
-            await asyncio.sleep(EVERY_S)
-            self.late_ms.append((time.perf_counter() - asked - EVERY_S) * 1000)
+            started_s = time.perf_counter()
+            await asyncio.sleep(INTERVAL_S)
+            self.late_ms.append((time.perf_counter() - started_s - INTERVAL_S) * 1000)

@@ -1,4 +1,4 @@
-"""People tagged in the labelled headlines and stories, by the scorer that came with them."""
+"""Scores people tagging on the labelled headlines and stories, with the scorer that comes with them."""
 
 import json
 from collections import defaultdict
@@ -17,7 +17,7 @@ KINDS: Mapping[str, tuple[str, ...]] = {
     "about": ("--role", "about"),
     "known": ("--closed",),
 }
-"""How a set is scored: people of the reference list; everybody; whom a story is about; people of our gazetteer."""
+"""The scorer's options. closed: people in its reference list. open: everyone. about: subjects. known: our gazetteer."""
 
 
 class Scores(NamedTuple):
@@ -32,26 +32,26 @@ class Scores(NamedTuple):
 
 
 class Labelled:
-    """Some sets as one input, and the scores of what was made of it.
+    """Combines several sets into one tagger input, and scores the tagger's output.
 
-    folder: where answers are written. gazetteer: without it, nothing is scored as "known".
+    folder: where answers are written. gazetteer: required for the "known" scores.
     """
 
     def __init__(self, sets: Sequence[str], folder: Path, gazetteer: Gazetteer | None = None) -> None:
         self.sets = sets
-        self._known = _written(gazetteer, folder / "known.jsonl") if gazetteer else None
+        self._reference_list = _write_reference_list(gazetteer, folder / "known.jsonl") if gazetteer else None
         self._root = labelled.folder("people")
         self._folder = folder
-        self.rows = tuple(row for name in sets for row in self._marked(name))
+        self.rows = tuple(row for name in sets for row in self._read_set(name))
         self.lines = "".join(json.dumps(row) + "\n" for row in self.rows)
 
-    def _marked(self, name: str) -> Iterable[dict[str, Any]]:
+    def _read_set(self, name: str) -> Iterable[dict[str, Any]]:
         for line in (self._root / f"{name}.jsonl").read_text().splitlines():
             row = json.loads(line)
             yield {"id": f"{name}:{row['id']}", "title": row["title"], "text": row["text"]}
 
     def scores(self, answers: str) -> dict[tuple[str, str], Scores]:
-        """By set and kind, what the scorer says of answers (JSON Lines {id, celebrities}) to `lines`."""
+        """Score a tagger's answers to `lines` (JSON Lines {id, celebrities}), by set and kind of scoring."""
         by_set: dict[str, list[dict[str, Any]]] = defaultdict(list)
         for answer in map(json.loads, answers.splitlines()):
             name, _, answer["id"] = answer["id"].partition(":")
@@ -60,28 +60,31 @@ class Labelled:
             (name, kind): self._score(name, kind, by_set[name])
             for name in self.sets
             for kind in KINDS
-            if (kind != "about" or name in GOSSIP) and (kind != "known" or self._known)  # general sets have no roles
+            if (kind != "about" or name in GOSSIP)
+            and (kind != "known" or self._reference_list)  # general sets have no roles
         }
 
     def _score(self, name: str, kind: str, answers: Iterable[dict[str, Any]]) -> Scores:
         file = labelled.write_lines(self._folder / f"{name}.jsonl", answers)
-        reference = self._known if kind == "known" and self._known else self._root / "reference_names.jsonl"
+        reference = (
+            self._reference_list if kind == "known" and self._reference_list else self._root / "reference_names.jsonl"
+        )
         script, truth = self._root / "evaluate.py", self._root / f"{name}.jsonl"
-        told = json.loads(labelled.scored(script, truth, file, "--gazetteer", reference, *KINDS[kind]))
-        return Scores(told["P"], told["R"], told["F1"])
+        result = json.loads(labelled.scored(script, truth, file, "--gazetteer", reference, *KINDS[kind]))
+        return Scores(result["P"], result["R"], result["F1"])
 
 
-def _written(gazetteer: Gazetteer, path: Path) -> Path:
-    """Our people, as the scorer reads a reference list."""
+def _write_reference_list(gazetteer: Gazetteer, path: Path) -> Path:
+    """Write our people in the format of the scorer's reference list."""
     people = (entry.person for entry in gazetteer.entries.values())
-    rows = ({"id": p.id, "name": p.name, "aliases": p.aliases, "qid": p.qid} for p in people)
+    rows = ({"id": person.id, "name": person.name, "aliases": person.aliases, "qid": person.qid} for person in people)
     return labelled.write_lines(path, rows)
 
 
 def figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:
-    """The scores as figures of a run: "stories_f1_closed"."""
+    """The scores under the names that floors.toml uses, such as "stories_f1_closed", for `Results`."""
     return {
         f"{name.replace('-', '_')}_{measure}_{kind}": value
-        for (name, kind), one in scores.items()
-        for measure, value in one._asdict().items()
+        for (name, kind), set_scores in scores.items()
+        for measure, value in set_scores._asdict().items()
     }

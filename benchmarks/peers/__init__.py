@@ -1,1 +1,1 @@
-"""What the line is measured beside; each is a program of its own."""
+"""The other tools and baselines that the benchmarks compare with. Most run as separate programs."""

@@ -9,8 +9,8 @@ from trafilatura import bare_extraction
 from trafilatura.settings import Document
 
 
-def read(task: tuple[str, str]) -> str:
-    """One page as a JSON line."""
+def extract(task: tuple[str, str]) -> str:
+    """Extract one page and return it as a JSON line."""
     key, file = task
     document = bare_extraction(Path(file).read_bytes(), with_metadata=True)
     fields = document.as_dict() if isinstance(document, Document) else {}
@@ -20,4 +20,4 @@ def read(task: tuple[str, str]) -> str:
 if __name__ == "__main__":
     tasks = list(json.loads(Path(sys.argv[1]).read_text()).items())
     with ProcessPoolExecutor(2) as pool, Path(sys.argv[2]).open("w") as out:
-        out.writelines(line + "\n" for line in pool.map(read, tasks, chunksize=4))
+        out.writelines(line + "\n" for line in pool.map(extract, tasks, chunksize=4))

@@ -1,8 +1,7 @@
-"""A peer for clusters, in an environment of its own: `python centroids.py STORIES OUT`, JSON Lines both.
+"""A clustering baseline, run in a separate environment: `python centroids.py STORIES OUT` (both JSON Lines).
 
-scikit-learn's TF-IDF, and one pass over the stream: a story joins the nearest centroid, or founds a cluster if none is
-near enough. It knows how rare each word is in the whole stream from the beginning. Writes {threshold, id, cluster} for
-each of several thresholds.
+Single-pass clustering on scikit-learn's TF-IDF: a story joins the nearest centroid, or starts a cluster if none is
+close enough. IDF is computed on all stories in advance. Writes {threshold, id, cluster} for several thresholds.
 """
 
 import json
@@ -20,25 +19,25 @@ def main() -> None:
     stories = [json.loads(line) for line in Path(sys.argv[1]).read_text().splitlines()]
     texts = [f"{story['title']} {story['title']} {story['title']} {story['text']}" for story in stories]
     rows = TfidfVectorizer(sublinear_tf=True, stop_words="english").fit_transform(texts)
-    alike = (rows @ rows.T).toarray()
+    similarities = (rows @ rows.T).toarray()
     with Path(sys.argv[2]).open("w") as out:
         for threshold in THRESHOLDS:
-            for story, cluster in zip(stories, assigned(alike, threshold), strict=True):
+            for story, cluster in zip(stories, assign_clusters(similarities, threshold), strict=True):
                 out.write(json.dumps({"threshold": threshold, "id": story["id"], "cluster": str(cluster)}) + "\n")
 
 
-def assigned(alike: np.ndarray, threshold: float) -> list[int]:
-    """The cluster of each story. alike: cosines of the stories, from which those with a centroid follow."""
-    sums = np.zeros_like(alike)  # a row a cluster: the cosines of its stories with each story, added up
-    squares = np.zeros(len(alike))  # of the length of the sum of a cluster's stories
+def assign_clusters(similarities: np.ndarray, threshold: float) -> list[int]:
+    """The cluster of each story. Similarity to a centroid is derived from the pairwise cosine similarities."""
+    sums = np.zeros_like(similarities)  # per cluster: the summed similarity of its stories to each story
+    squared_norms = np.zeros(len(similarities))  # of the sum of each cluster's vectors
     clusters: list[int] = []
-    size = 0
-    for place, row in enumerate(alike):
-        nearness = sums[:size, place] / np.sqrt(squares[:size])
-        best = int(np.argmax(nearness)) if size else -1
-        if best < 0 or nearness[best] < threshold:
-            best, size = size, size + 1
-        squares[best] += 2 * sums[best, place] + row[place]
+    cluster_count = 0
+    for index, row in enumerate(similarities):
+        to_centroids = sums[:cluster_count, index] / np.sqrt(squared_norms[:cluster_count])
+        best = int(np.argmax(to_centroids)) if cluster_count else -1
+        if best < 0 or to_centroids[best] < threshold:
+            best, cluster_count = cluster_count, cluster_count + 1
+        squared_norms[best] += 2 * sums[best, index] + row[index]
         sums[best] += row
         clusters.append(best)
     return clusters

@@ -1,4 +1,4 @@
-"""Exact match of names, whole words as they are written.
+"""A tagging baseline: case-sensitive, whole-word matching of names.
 
 `python -m benchmarks.peers.exact NAMES.json IN.jsonl OUT.jsonl`
 Writes {id, title: [name], text: [name]} for each story, and prints {build_s, tag_s} in CPU seconds.
@@ -12,32 +12,33 @@ from pathlib import Path
 
 from ahocorasick_rs import AhoCorasick, MatchKind
 
-PASSES = 3  # the quickest counts
+PASSES = 3  # the fastest counts
 
 
-def found(automaton: AhoCorasick, names: list[str], text: str) -> Iterator[str]:
-    """The names in a text, the longest at each place."""
+def find_names(automaton: AhoCorasick, names: list[str], text: str) -> Iterator[str]:
+    """The names in a text; the longest one at each position."""
     for number, start, end in automaton.find_matches_as_indexes(text):
         if not text[start - 1 : start].isalnum() and not text[end : end + 1].isalnum():
             yield names[number]
 
 
 def main() -> None:
-    """Build, read, write."""
-    names, stories = (Path(argument) for argument in sys.argv[1:3])
-    known = json.loads(names.read_text())
-    rows = [json.loads(line) for line in stories.read_text().splitlines()]
-    began = time.process_time()
-    automaton = AhoCorasick(known, matchkind=MatchKind.LeftmostLongest, store_patterns=False)
-    build_s = time.process_time() - began
+    """Run the baseline and print its timings."""
+    names_file, stories_file = (Path(argument) for argument in sys.argv[1:3])
+    names = json.loads(names_file.read_text())
+    rows = [json.loads(line) for line in stories_file.read_text().splitlines()]
+    started_s = time.process_time()
+    automaton = AhoCorasick(names, matchkind=MatchKind.LeftmostLongest, store_patterns=False)
+    build_s = time.process_time() - started_s
     passes = []
     for _ in range(PASSES):
-        began = time.process_time()
+        started_s = time.process_time()
         answers = [
-            {"id": row["id"]} | {part: list(found(automaton, known, row[part] or "")) for part in ("title", "text")}
+            {"id": row["id"]}
+            | {part: list(find_names(automaton, names, row[part] or "")) for part in ("title", "text")}
             for row in rows
         ]
-        passes.append(time.process_time() - began)
+        passes.append(time.process_time() - started_s)
     Path(sys.argv[3]).write_text("".join(json.dumps(answer) + "\n" for answer in answers))
     print(json.dumps({"build_s": build_s, "tag_s": min(passes)}))
 

@@ -1,8 +1,8 @@
-"""Readers of pages side by side, each a process: `PYTHON extractors.py READER`.
+"""Runs one extractor as a process: `PYTHON extractors.py READER`.
 
-Reads JSON Lines {id, url, file} from standard input, a gzipped page each, and answers each with
-{id, title, authors, published, updated, body, cpu_s, peak_kib}; what a reader lacks is left out. An error is an empty
-answer.
+Reads JSON Lines {id, url, file} from standard input, where file is a gzipped page. Answers each with
+{id, title, authors, published, updated, body, cpu_s, peak_kib}, omitting fields that the extractor lacks. After an
+error, the answer has no extracted fields.
 """
 
 import gzip
@@ -20,7 +20,7 @@ META_CHARSET = re.compile(rb"""<meta[^>]{0,200}charset=["']?([\w-]+)""", re.I)
 
 
 def ours() -> Reader:
-    """This project: from the bytes to the story with its dates, and what kind of page it is."""
+    """This project's extraction, date parsing and page classification."""
     from datetime import UTC, datetime
 
     from aggregator.drops import Drop
@@ -56,7 +56,7 @@ def ours() -> Reader:
 
 
 def trafilatura(**options: Any) -> Reader:
-    """With metadata, as ours."""
+    """trafilatura with metadata extraction, to match the fields that we extract."""
     import logging
 
     from trafilatura import bare_extraction
@@ -64,8 +64,8 @@ def trafilatura(**options: Any) -> Reader:
     logging.disable(logging.CRITICAL)
 
     def read(html: bytes, url: str) -> Fields:
-        found = bare_extraction(html, url=url, with_metadata=True, include_comments=False, **options)
-        fields = found.as_dict() if found is not None and not isinstance(found, dict) else {}
+        document = bare_extraction(html, url=url, with_metadata=True, include_comments=False, **options)
+        fields = document.as_dict() if document is not None and not isinstance(document, dict) else {}
         authors = [name.strip() for name in (fields.get("author") or "").split(";") if name.strip()]
         return {
             "title": fields.get("title"), "authors": authors, "published": fields.get("date"),
@@ -76,12 +76,12 @@ def trafilatura(**options: Any) -> Reader:
 
 
 def newspaper4k() -> Reader:
-    """Its article, without a network."""
+    """newspaper4k, without network access."""
     from newspaper import Article
 
     def read(html: bytes, url: str) -> Fields:
         article = Article(url, fetch_images=False)
-        article.download(input_html=decoded(html))
+        article.download(input_html=decode_html(html))
         article.parse()
         published = article.publish_date.isoformat() if article.publish_date else None
         return {"title": article.title, "authors": article.authors, "published": published, "body": article.text}
@@ -90,11 +90,11 @@ def newspaper4k() -> Reader:
 
 
 def news_please() -> Reader:
-    """Its own combination of readers."""
+    """news-please, which combines several extractors."""
     from newsplease import NewsPlease
 
     def read(html: bytes, url: str) -> Fields:
-        article = NewsPlease.from_html(decoded(html), url, fetch_images=False)
+        article = NewsPlease.from_html(decode_html(html), url, fetch_images=False)
         published = article.date_publish.isoformat() if article.date_publish else None
         return {"title": article.title, "authors": article.authors, "published": published, "body": article.maintext}
 
@@ -102,29 +102,29 @@ def news_please() -> Reader:
 
 
 def goose3() -> Reader:
-    """Its article, without images."""
+    """goose3, without fetching images."""
     from goose3 import Goose
 
     goose = Goose({"enable_image_fetching": False})
 
     def read(html: bytes, url: str) -> Fields:
-        article = goose.extract(raw_html=decoded(html))
-        when = article.publish_datetime_utc
+        article = goose.extract(raw_html=decode_html(html))
+        published = article.publish_datetime_utc
         return {
             "title": article.title, "authors": article.authors,
-            "published": when.isoformat() if when else article.publish_date, "body": article.cleaned_text,
+            "published": published.isoformat() if published else article.publish_date, "body": article.cleaned_text,
         }  # fmt: skip
 
     return read
 
 
 def readability() -> Reader:
-    """Title and body; it reads no byline and no date."""
+    """readability-lxml, which extracts only the title and body."""
     from lxml.html import fromstring
     from readability import Document
 
     def read(html: bytes, url: str) -> Fields:
-        document = Document(decoded(html))
+        document = Document(decode_html(html))
         tree: Any = fromstring(document.summary(html_partial=True))
         lines = (" ".join(line.split()) for line in tree.text_content().split("\n"))
         return {"title": document.short_title(), "body": "\n".join(line for line in lines if line)}
@@ -144,8 +144,8 @@ READERS: Mapping[str, Callable[[], Reader]] = {
 }
 
 
-def decoded(html: bytes) -> str:
-    """For those who take no bytes: in the declared charset, else UTF-8."""
+def decode_html(html: bytes) -> str:
+    """Decode with the declared charset or UTF-8, for extractors that don't accept bytes."""
     declared = META_CHARSET.search(html[:4096])
     try:
         return html.decode(declared[1].decode() if declared else "utf-8", "replace")
@@ -154,26 +154,26 @@ def decoded(html: bytes) -> str:
 
 
 def peak_kib() -> int:
-    """The most memory that this program has had; `getrusage` counts what the process had before it began, too."""
+    """This program's peak memory. `getrusage` would include the process's memory before the exec."""
     lines = Path("/proc/self/status").read_text(encoding="utf-8").splitlines()
     return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM"))
 
 
 def main() -> None:
-    """Answer until the standard input ends."""
+    """Answer requests until standard input is closed."""
     out = sys.stdout
-    sys.stdout = sys.stderr  # what a reader prints is no answer
+    sys.stdout = sys.stderr  # keeps an extractor's own output out of the answers
     read = READERS[sys.argv[1]]()
     for line in sys.stdin:
         task = json.loads(line)
         html = gzip.decompress(Path(task["file"]).read_bytes())
-        began = time.process_time()
+        started_s = time.process_time()
         try:
             fields = read(html, task["url"])
         except Exception as error:  # noqa: BLE001 - its failures are counted as empty pages
             fields = {"error": repr(error)[:200]}
         cost = {
-            "cpu_s": time.process_time() - began,
+            "cpu_s": time.process_time() - started_s,
             "peak_kib": peak_kib(),
         }
         out.write(json.dumps({"id": task["id"], **fields, **cost}, default=str) + "\n")

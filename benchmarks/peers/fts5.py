@@ -1,4 +1,4 @@
-"""SQLite's own full-text search over the same stories: BM25 of title and body, any of the words."""
+"""A search baseline: SQLite FTS5 with BM25 over title and body, matching any of the words."""
 
 import re
 import sqlite3
@@ -7,11 +7,11 @@ from pathlib import Path
 
 from aggregator.model import Story
 
-_ASKED = "SELECT id FROM stories WHERE stories MATCH ? ORDER BY bm25(stories) LIMIT ?"
+_SEARCH_SQL = "SELECT id FROM stories WHERE stories MATCH ? ORDER BY bm25(stories) LIMIT ?"
 
 
 class Fts5:
-    """A file of stories, stemmed by Porter's rules."""
+    """An FTS5 table of stories, with Porter stemming."""
 
     def __init__(self, file: Path, stories: Iterable[Story]) -> None:
         self._db = sqlite3.connect(file)
@@ -21,10 +21,10 @@ class Fts5:
             self._db.executemany("INSERT INTO stories VALUES (?, ?, ?)", rows)
 
     def find(self, text: str, limit: int = 10) -> list[str]:
-        """The best ids."""
+        """The ids of the best matches."""
         words = " OR ".join(f'"{word}"' for word in re.findall(r"\w+", text))
-        return [key for (key,) in self._db.execute(_ASKED, (words, limit))]
+        return [key for (key,) in self._db.execute(_SEARCH_SQL, (words, limit))]
 
     def close(self) -> None:
-        """Let the file go."""
+        """Close the database."""
         self._db.close()

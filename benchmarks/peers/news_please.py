@@ -1,4 +1,4 @@
-"""news-please, in two processes, writing JSON lines: PYTHON_OF_ITS_ENVIRONMENT news_please.py OUT.jsonl URLS.json."""
+"""news-please, in two processes, writing JSON lines: `PYTHON news_please.py OUT.jsonl URLS.json`."""
 
 import json
 import sys
@@ -9,9 +9,9 @@ from newsplease import NewsPlease
 
 
 def read(url: str) -> str:
-    """One page, fetched and read, as a JSON line."""
+    """Fetch and extract one page, and return it as a JSON line."""
     try:
-        article = NewsPlease.from_url(url, fetch_images=False)  # images lie on hosts of others
+        article = NewsPlease.from_url(url, fetch_images=False)  # the images are on external hosts
         return json.dumps({"url": url, **article.get_serializable_dict()}, default=str)
     except Exception as error:  # noqa: BLE001 - its failures are counted
         return json.dumps({"url": url, "error": repr(error)})

@@ -1,7 +1,7 @@
-"""Peers for near-duplicates, in environments of their own: `python sketches.py PEER DOCS PAIRS OUT`, JSON Lines all.
+"""Near-duplicate baselines, run in separate environments: `python sketches.py PEER DOCS PAIRS OUT` (JSON Lines).
 
 PEER: rensa, datasketch (MinHash of 128 permutations over 2-word shingles) or simhash (64 bits).
-Writes {a, b, score} for every pair, and last {docs, cpu_s}: what the sketches of all documents cost.
+Writes {a, b, score} for every pair, then {docs, cpu_s}, the cost of sketching all documents.
 """
 
 import json
@@ -17,7 +17,7 @@ PERMUTATIONS = 128
 
 
 def shingles(text: str) -> list[str]:
-    """Two words in a row."""
+    """All pairs of consecutive words."""
     words = WORD.findall(text.lower())
     return [" ".join(pair) for pair in pairwise(words)] or words
 
@@ -47,20 +47,20 @@ def simhash(text: str) -> Any:
     return Simhash(shingles(text))
 
 
-def jaccard(one: Any, other: Any) -> float:
-    """The share that two MinHashes have in common."""
-    return float(one.jaccard(other))
+def jaccard(first: Any, second: Any) -> float:
+    """The estimated Jaccard similarity of two MinHashes."""
+    return float(first.jaccard(second))
 
 
-def bits(one: Any, other: Any) -> float:
+def bit_similarity(first: Any, second: Any) -> float:
     """The share of equal bits."""
-    return 1 - float(one.distance(other)) / 64
+    return 1 - float(first.distance(second)) / 64
 
 
 PEERS: dict[str, tuple[Callable[[str], Any], Callable[[Any, Any], float]]] = {
     "rensa": (rensa, jaccard),
     "datasketch": (datasketch, jaccard),
-    "simhash": (simhash, bits),
+    "simhash": (simhash, bit_similarity),
 }
 
 
@@ -70,13 +70,13 @@ def main(peer: str, docs: str, pairs: str, out: str) -> None:
     with open(docs, encoding="utf-8") as file:
         texts = {line["id"]: line["text"] for line in map(json.loads, file)}
     sketch("the import is not what is measured")
-    began = time.process_time()
+    started_s = time.process_time()
     sketches = {key: sketch(text) for key, text in texts.items()}
-    cost = {"docs": len(texts), "cpu_s": time.process_time() - began}
+    cost = {"docs": len(texts), "cpu_s": time.process_time() - started_s}
     with open(pairs, encoding="utf-8") as file, open(out, "w", encoding="utf-8") as scores:
         for pair in map(json.loads, file):
-            found = score(sketches[pair["a"]], sketches[pair["b"]])
-            scores.write(json.dumps({"a": pair["a"], "b": pair["b"], "score": found}) + "\n")
+            similarity = score(sketches[pair["a"]], sketches[pair["b"]])
+            scores.write(json.dumps({"a": pair["a"], "b": pair["b"], "score": similarity}) + "\n")
         scores.write(json.dumps(cost) + "\n")
 
 

@@ -1,7 +1,7 @@
 """A logistic regression of scikit-learn: PYTHON_OF_ITS_ENVIRONMENT weights.py ROWS.json OUT.json.
 
 ROWS: {names, rows: [[number]], stories: [bool], weights: [number], folds: [int]}. Writes {bias, weights: {name:
-number}, held_out: [score]}, the last in log odds, as told by a model that has not seen the row's fold.
+number}, held_out: [score]}, the last in log odds, from a model fitted without the row's fold.
 """
 
 import json
@@ -11,29 +11,31 @@ from pathlib import Path
 import numpy as np
 from sklearn.linear_model import LogisticRegression
 
-STRENGTH = 0.1  # the inverse of the penalty; .03 to .3 are alike on publishers held out
+STRENGTH = 0.1  # the inverse of the penalty; .03 to .3 score about the same in cross-validation
 
 
 def main() -> None:
-    """Fit once a fold, and once on all."""
-    given = json.loads(Path(sys.argv[1]).read_text())
-    rows, stories = np.array(given["rows"], float), np.array(given["stories"])
-    weights, folds = np.array(given["weights"]), np.array(given["folds"])
-    centre, spread = rows.mean(axis=0), rows.std(axis=0) + 1e-9
-    scaled = (rows - centre) / spread
+    """Fit one model per fold, and one on all rows."""
+    task = json.loads(Path(sys.argv[1]).read_text())
+    rows, stories = np.array(task["rows"], float), np.array(task["stories"])
+    weights, folds = np.array(task["weights"]), np.array(task["folds"])
+    means, deviations = rows.mean(axis=0), rows.std(axis=0) + 1e-9
+    scaled = (rows - means) / deviations
     held_out = np.zeros(len(stories))
-    for fold in sorted(set(given["folds"])):
-        seen = folds != fold
-        model = LogisticRegression(C=STRENGTH, max_iter=1000).fit(scaled[seen], stories[seen], weights[seen])
-        held_out[~seen] = model.decision_function(scaled[~seen])
+    for fold in sorted(set(task["folds"])):
+        is_training = folds != fold
+        model = LogisticRegression(C=STRENGTH, max_iter=1000).fit(
+            scaled[is_training], stories[is_training], weights[is_training]
+        )
+        held_out[~is_training] = model.decision_function(scaled[~is_training])
     model = LogisticRegression(C=STRENGTH, max_iter=1000).fit(scaled, stories, weights)
-    found = model.coef_[0] / spread
-    told = {
-        "bias": float(model.intercept_[0] - found @ centre),
-        "weights": dict(zip(given["names"], map(float, found), strict=True)),
+    coefficients = model.coef_[0] / deviations
+    result = {
+        "bias": float(model.intercept_[0] - coefficients @ means),
+        "weights": dict(zip(task["names"], map(float, coefficients), strict=True)),
         "held_out": held_out.tolist(),
     }
-    Path(sys.argv[2]).write_text(json.dumps(told))
+    Path(sys.argv[2]).write_text(json.dumps(result))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The yardstick: a minimal Scrapy spider with trafilatura in two processes, writing JSON lines.
+"""The crawl baseline: a minimal Scrapy spider with trafilatura in two processes, writing JSON lines.
 
 python -m benchmarks.peers.yardstick OUT.jsonl FEED...
 """
@@ -26,7 +26,7 @@ def read(html: bytes, url: str) -> dict[str, Any]:
 
 
 class Yardstick(scrapy.Spider):
-    """Feed, pages, text."""
+    """Follows the links in the feeds and extracts each page."""
 
     name = "yardstick"
 
