@@ -35,5 +35,5 @@ def test_a_spec_with_a_mistake_in_it_is_a_named_error(tmp_path: Path, monkeypatc
     (tmp_path / "own_sites").mkdir()
     (tmp_path / "own_sites" / "broken.py").write_text("class Broken(")
     monkeypatch.syspath_prepend(str(tmp_path))
-    with pytest.raises(BadSetting, match=r"own_sites\.broken"):
+    with pytest.raises(BadSetting, match=r"own_sites.*broken\.py"):
         list_sites(("own_sites",), {})

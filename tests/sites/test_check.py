@@ -102,7 +102,7 @@ def test_sites_are_checked_field_by_field_side_by_side(outlets: Outlets) -> None
         ),
         "story": "no story link to fetch",
     }
-    assert "is no feed" in problems(bad)[f"feed {paper.url('/page')}"]
+    assert "is not a feed" in problems(bad)[f"feed {paper.url('/page')}"]
     assert not wall.is_good
     assert "/story/1" in problems(wall)["story"]
 
