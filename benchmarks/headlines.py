@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.people import Gazetteer, Tagger, load
-from aggregator.people.wire import tag_lines
+from aggregator.people.jsonl import tag_lines
 from benchmarks import labelled
 from benchmarks.results import Results
 

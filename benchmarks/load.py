@@ -50,7 +50,7 @@ Times = dict[str, list[float]]  # kind → milliseconds
 def searcher(index: Index, corpus: Corpus) -> Searcher:
     """A searcher that knows the people of the corpus."""
     gazetteer = corpus.gazetteer()
-    return Searcher(index, lambda: gazetteer, Lookup(gazetteer.meant, gazetteer.nearest))
+    return Searcher(index, lambda: gazetteer, Lookup(gazetteer.lookup_ids, gazetteer.nearest))
 
 
 def question(query: Asked) -> SearchRequest:
