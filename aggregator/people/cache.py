@@ -136,8 +136,8 @@ def _write_database(gazetteer: Gazetteer, path: Path) -> None:
         write_table(
             connection, "entries", serialize_entries(gazetteer.entries, loading.load_shipped(loading.DATA).entries)
         )
-        write_table(connection, "bearers", gazetteer.bearers)
-        write_table(connection, "links", gazetteer.ties)
+        write_table(connection, "bearers", gazetteer.ids_by_name)
+        write_table(connection, "links", gazetteer.link_index)
         for field in _SPELLING_TABLES:
             write_table(connection, f"spelling_{field}", getattr(names, field))
         connection.execute("CREATE TABLE small_fields AS SELECT ? AS value", (msgspec.msgpack.encode(small),))

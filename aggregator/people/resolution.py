@@ -51,7 +51,7 @@ class NameResolver:
         self._meanings = Meanings(gazetteer)
         self._matcher = Matcher(forms=self._meanings.forms, has_possessives=True)
         self._vocabulary = load_vocabulary(self._meanings.first_names)
-        self._unknown_names = Newcomers(self._meanings, gazetteer.settled)
+        self._unknown_names = Newcomers(self._meanings, gazetteer.ignored_names)
 
     def resolve(
         self, title: str, body: str, language: str | None = None, authors: Collection[str] = (), is_extra: bool = False

@@ -164,7 +164,7 @@ def test_people_whom_the_journal_changed_are_in_the_cache(own: Path) -> None:
     assert dict(from_cache.entries) == dict(built.entries)
     assert from_cache.entries["al-fenn"].aliases[-1].source.startswith("journal 1")
     assert dict(from_cache.retired) == dict(built.retired) != {}
-    assert from_cache.settled == built.settled
+    assert from_cache.ignored_names == built.ignored_names
 
 
 def test_people_who_will_change_at_once_leave_no_cache(own: Path) -> None:

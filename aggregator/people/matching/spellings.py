@@ -63,7 +63,7 @@ def get_spellings(gazetteer: Gazetteer) -> Spellings:
 def preload_tables(gazetteer: Gazetteer) -> None:
     """Read the tables that a tagger queries for every word from the cache file into memory."""
     tables = get_spellings(gazetteer)
-    gazetteer.derived.ties = in_memory(gazetteer.ties)
+    gazetteer.derived.ties = in_memory(gazetteer.link_index)
     gazetteer.derived.spellings = replace(
         tables,
         forms=in_memory(tables.forms),
