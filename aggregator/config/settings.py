@@ -18,7 +18,7 @@ from aggregator.config.diagnostics import (
     warn_misspelled,
 )
 from aggregator.config.times import QuietHours, Recurrence, parse_duration
-from aggregator.environment import environment
+from aggregator.environment import read_environment
 from aggregator.errors import BadSetting
 
 Strings = tuple[str, ...]
@@ -191,7 +191,7 @@ class Config(BaseModel):
 
         Raises BadSetting, which names every missing or invalid setting.
         """
-        overrides = environment()
+        overrides = read_environment()
         valid_names = [name.upper() for name in cls.model_fields]
         if settings is None:
             settings = _import_project_settings()
@@ -238,7 +238,7 @@ def from_environment(settings: Mapping[str, Any]) -> dict[str, Any]:
     Settings that only Scrapy has remain strings. So do all of them if *settings* is not a valid configuration, as in a
     Scrapy project that only uses the add-on.
     """
-    overrides = environment()
+    overrides = read_environment()
     if not overrides:
         return {}
     try:

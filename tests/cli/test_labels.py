@@ -23,8 +23,8 @@ POST = "The ovens are lit and the first loaves are in"
 PAGE = f"""<!doctype html><html lang="en"><head><title>{TITLE}</title>
 <meta property="og:site_name" content="Quay Street"></head><body><article><h1>{TITLE}</h1>
 <p>{SENTENCE}</p><p>{BACKGROUND}</p>
-<blockquote class="twitter-tweet"><p lang="en">{POST}</p>&mdash; Odalys Merrowick (@odalys)
-<a href="https://twitter.com/odalys/status/1">November 20, 2026</a></blockquote></article></body></html>"""
+<blockquote class="instagram-media"><p><a href="https://www.instagram.com/p/1/">{POST}</a></p>
+<p>A post shared by Odalys Merrowick (@odalys)</p></blockquote></article></body></html>"""
 LABELLED = replace(
     label_story(story("engaged", title=TITLE, body=f"{SENTENCE}\n\n{BACKGROUND}")),
     extra_text=POST,

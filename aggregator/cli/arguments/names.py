@@ -30,15 +30,15 @@ class PersonLookup:
 
     def find_people(self, name: str) -> tuple[Person, ...]:
         """The people with this alias or id, most famous first. Empty if the name is unknown."""
-        return self.gazetteer.known(name)
+        return self.gazetteer.lookup(name)
 
     def find_ids(self, name: str) -> tuple[str, ...]:
         """The ids under which stories about these people are tagged, including ids that were merged into theirs."""
-        return self.gazetteer.meant(name)
+        return self.gazetteer.lookup_ids(name)
 
     def is_settled(self, name: str) -> bool:
         """Whether the name is in the gazetteer, or was rejected as not being a person."""
-        return self.gazetteer.is_settled(name)
+        return self.gazetteer.is_known_or_ignored(name)
 
     def display_name(self, person_id: str) -> str:
         """The person's name, or the id itself if the person is no longer in the gazetteer."""

@@ -117,7 +117,7 @@ def _cache_images() -> None:
         urls = [story.image for story in index.scan(Everything()) if story.image]
 
     async def fetch_all() -> None:
-        await asyncio.gather(*map(open_picture_cache(config).at, urls))
+        await asyncio.gather(*map(open_picture_cache(config).get, urls))
 
     asyncio.run(fetch_all())
 

@@ -9,14 +9,14 @@ from aggregator.cli.gazetteer.edit import Reason, print_retag_hint
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.people.gazetteer.changes.imported import Brought
+from aggregator.people.gazetteer.changes.imported import ImportedPerson
 from aggregator.people.gazetteer.imports.foreign import QUERY
-from aggregator.people.gazetteer.imports.importing import Account
-from aggregator.people.gazetteer.imports.intake import take
+from aggregator.people.gazetteer.imports.importing import ImportReport
+from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.text.printable import sanitize
 
 
-def import_people(
+def import_command(
     path: Annotated[
         Path | None,
         typer.Argument(metavar="FILE", help="A table of people (CSV, xlsx), or the result of a Wikidata query."),
@@ -50,14 +50,16 @@ def import_people(
     if path is None:
         raise BadInput("no file to import; pass FILE, or use --query to print the Wikidata query")
     preview = _print_person if dry_run else None
-    report, change = take(Config.load().people_file, path, least=min_wikipedias, reason=reason, told=preview)
+    report, change = import_people(
+        Config.load().people_file, path, min_sitelinks=min_wikipedias, reason=reason, preview=preview
+    )
     _print_report(report)
     if change is not None:
-        print_lines([f"{change.number} {sanitize(change.operation.told())}"])
+        print_lines([f"{change.number} {sanitize(change.operation.describe())}"])
         print_retag_hint()
 
 
-def _print_person(person: Brought) -> None:
+def _print_person(person: ImportedPerson) -> None:
     """Print one line of a dry run. "+" marks a new person."""
     details = [*person.aliases]
     if person.born:
@@ -70,7 +72,7 @@ def _print_person(person: Brought) -> None:
     print_lines([sanitize(line)])
 
 
-def _print_report(report: Account) -> None:
+def _print_report(report: ImportReport) -> None:
     people = f"{report.added} people added, {report.enriched} enriched, {report.unchanged} unchanged"
     print_message(f"{report.rows} rows: {people}; {report.aliases} aliases added")
     for note in report.notes:
@@ -85,8 +87,8 @@ def _print_report(report: Account) -> None:
     for description, count in skipped.items():
         if count:
             print_message(f"  {count} {description}")
-    for row in report.unread:
+    for row in report.invalid_rows:
         location = f"line {row.line}" if row.line else f"row {row.row}"
-        print_message(f"  {location} {sanitize(row.why)}")
-    if report.unreadable > len(report.unread):
-        print_message(f"  and {report.unreadable - len(report.unread)} more")
+        print_message(f"  {location} {sanitize(row.reason)}")
+    if report.unreadable > len(report.invalid_rows):
+        print_message(f"  and {report.unreadable - len(report.invalid_rows)} more")

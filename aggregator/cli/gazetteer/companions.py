@@ -13,7 +13,7 @@ from aggregator.cli.terminal.formatting import add_row, format_day, make_table, 
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.model import to_dict
-from aggregator.people.gazetteer.changes.operations import Meet
+from aggregator.people.gazetteer.changes.operations import AddCompanions
 from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -64,7 +64,7 @@ def list_companions(
 def _save_links(person_id: str, result: CompanionReport, names: PersonLookup) -> None:
     frequent = tuple(other_id for other_id in frequent_companions(result) if other_id in names.gazetteer.entries)
     if frequent:
-        apply_change(Meet(person_id, frequent), "seen together")
+        apply_change(AddCompanions(person_id, frequent), "seen together")
     else:
         print_message("nobody appears with this person often enough to be recorded")
 

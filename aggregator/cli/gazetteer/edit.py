@@ -9,8 +9,17 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import DetailFormat
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
-from aggregator.people.gazetteer.changes.operations import Add, Call, Merge, Operation, Reject, Retire, Split, Uncall
-from aggregator.people.gazetteer.changes.record import Record
+from aggregator.people.gazetteer.changes.operations import (
+    Add,
+    AddAlias,
+    Merge,
+    Operation,
+    Reject,
+    RemoveAlias,
+    Retire,
+    Split,
+)
+from aggregator.people.gazetteer.changes.record import JournalContents
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
@@ -79,7 +88,7 @@ def edit_alias(
         aggregator people alias kim-kardashian "Kimberly" --remove
     """
     person_id = _resolve_id(person)
-    apply_change(Uncall(person_id, name) if remove else Call(person_id, name), reason)
+    apply_change(RemoveAlias(person_id, name) if remove else AddAlias(person_id, name), reason)
 
 
 def merge_people(
@@ -155,7 +164,7 @@ def undo(
         aggregator people undo 3
     """
     change, undone = _open_journal().undo(number, reason)
-    print_lines([sanitize(f"{change.number} {change.operation.told()}: {undone.operation.told()}")])
+    print_lines([sanitize(f"{change.number} {change.operation.describe()}: {undone.operation.describe()}")])
 
 
 def show_log(output_format: DetailFormat = "text") -> None:
@@ -172,8 +181,8 @@ def show_log(output_format: DetailFormat = "text") -> None:
         print_lines(_format_history(history))
     else:
         undone = history.undone
-        print_lines(jsonlines.dump(change.fields | {"undone": change.number in undone}) for change in history.done)
-    for error in history.unreadable:
+        print_lines(jsonlines.dump(change.fields | {"undone": change.number in undone}) for change in history.entries)
+    for error in history.errors:
         print_message(sanitize(error))
 
 
@@ -186,7 +195,7 @@ def apply_change(operation: Operation, reason: str) -> None:
 def record_change(operation: Operation, reason: str) -> None:
     """Append a change to the journal, and print it."""
     change = _open_journal().write(operation, reason)
-    print_lines([f"{change.number} {sanitize(change.operation.told())}"])
+    print_lines([f"{change.number} {sanitize(change.operation.describe())}"])
 
 
 def print_retag_hint() -> None:
@@ -216,10 +225,10 @@ def _new_person(
     return Add(name, person_id, tuple(aliases or ()), all_occupations, born, qid, fame, tuple(links or ()))
 
 
-def _format_history(history: Record) -> Iterator[str]:
+def _format_history(history: JournalContents) -> Iterator[str]:
     undone = history.undone
-    for change in history.done:
-        line = f"{change.number:>4}  {change.at:%Y-%m-%d %H:%M}  {sanitize(change.operation.told())}"
+    for change in history.entries:
+        line = f"{change.number:>4}  {change.at:%Y-%m-%d %H:%M}  {sanitize(change.operation.describe())}"
         if change.number in undone:
             line += " (undone)"
         if change.reason:

@@ -11,7 +11,7 @@ from aggregator.cli import exit_status
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import PersonName
 from aggregator.cli.gazetteer import edit
-from aggregator.cli.gazetteer.bulk_import import import_people
+from aggregator.cli.gazetteer.bulk_import import import_command
 from aggregator.cli.gazetteer.companions import list_companions
 from aggregator.cli.gazetteer.newcomers import review_newcomers
 from aggregator.cli.gazetteer.words import list_typical_words
@@ -20,10 +20,10 @@ from aggregator.config import Config
 from aggregator.errors import BadGazetteer
 from aggregator.model import Person
 from aggregator.people import Gazetteer, Tagger
-from aggregator.people.gazetteer.check import faults
+from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.entry import Alias, Link
-from aggregator.people.gazetteer.loading import examined
-from aggregator.people.gazetteer.version import is_sound, note_sound, told
+from aggregator.people.gazetteer.loading import load_for_check
+from aggregator.people.gazetteer.version import describe_version, has_passed_check, record_passed_check
 from aggregator.people.wire import tag_lines
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
@@ -37,7 +37,7 @@ app.command("retire")(edit.retire)
 app.command("reject")(edit.reject)
 app.command("undo")(edit.undo)
 app.command("log")(edit.show_log)
-app.command("import")(import_people)
+app.command("import")(import_command)
 app.command("with")(list_companions)
 app.command("words")(list_typical_words)
 app.command("newcomers")(review_newcomers)
@@ -95,19 +95,19 @@ def check() -> None:
     config, today = Config.load(), datetime.now(UTC).date()
     names = PersonLookup(config)
     with suppress(BadGazetteer):  # the full check below reports it in more detail
-        if is_sound(names.gazetteer, today.year):  # this version has passed before
-            print_message(f"{told(names.gazetteer)}, no errors")
+        if has_passed_check(names.gazetteer, today.year):  # this version has passed before
+            print_message(f"{describe_version(names.gazetteer)}, no errors")
             return
-    conflicts, gazetteer = examined(config.people_file)
+    conflicts, gazetteer = load_for_check(config.people_file)
     if conflicts:
         print_lines(map(sanitize, conflicts))
         raise BadGazetteer(f"{len(conflicts)} contradictions make the gazetteer unusable; fix them")
-    if errors := faults(gazetteer, today):
+    if errors := find_problems(gazetteer, today):
         print_lines(map(sanitize, errors))
-        print_message(f"{len(errors)} errors in {told(names.gazetteer)}")
+        print_message(f"{len(errors)} errors in {describe_version(names.gazetteer)}")
         raise typer.Exit(exit_status.ERROR)
-    note_sound(names.gazetteer, today.year)
-    print_message(f"{told(names.gazetteer)}, no errors")
+    record_passed_check(names.gazetteer, today.year)
+    print_message(f"{describe_version(names.gazetteer)}, no errors")
 
 
 def _person_fields(person: Person, gazetteer: Gazetteer) -> Iterator[tuple[str, str]]:

@@ -16,7 +16,7 @@ from aggregator.config import Config
 from aggregator.index import IndexResponse, Search
 from aggregator.index.base import IndexCounts
 from aggregator.model import to_dict
-from aggregator.people.gazetteer.version import told, version
+from aggregator.people.gazetteer.version import describe_version, version
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 
@@ -59,7 +59,7 @@ def show_stats(
     run_summary = ", ".join(f"{count} {state}" for state, count in run_counts.items())
     print_lines([f"archive {config.archive_dir}: runs {run_summary}, {format_size(archive_bytes)}"])
     print_lines(f"  {run}  {state}" for run, state in recent_runs)
-    print_lines([f"gazetteer {told(names.gazetteer)}"])
+    print_lines([f"gazetteer {describe_version(names.gazetteer)}"])
 
 
 def _print_index_stats(config: Config, counts: IndexCounts, answer: IndexResponse, names: PersonLookup) -> None:

@@ -96,9 +96,8 @@ def test_somebody_unknown_is_found_by_the_name_in_print(run: Command, home: Path
     )
     ended = run("search", *arguments)
     assert slugs(ended.out) == ["known"]
-    assert ("not in the gazetteer" in ended.err or "No celebrity called" in ended.err) == (
-        not arguments[0].startswith("name:")
-    )
+    has_note = "not in the gazetteer" in ended.err or "No celebrity called" in ended.err
+    assert has_note == (not arguments[0].startswith("name:"))
 
 
 def test_two_celebrities_ask_for_stories_that_name_both(run: Command, filled: Path) -> None:
