@@ -88,7 +88,7 @@ def test_a_changed_file_and_a_changed_journal_are_read_again(own: Path) -> None:
     assert load(own).find("Otto Vanewould")
     Journal(own).write(Add("Zora Ambrosius"))
     assert load(own).find("Zora Ambrosius")
-    assert load(own).entries["zora-ambrosius"].source.startswith("journal 1")
+    assert load(own).entries["zora-ambrosius"].source.startswith("journal entry 1")
 
 
 @pytest.mark.parametrize("damage", ["half", "letter", "head", "nothing"])
@@ -162,7 +162,7 @@ def test_people_whom_the_journal_changed_are_in_the_cache(own: Path) -> None:
         journal.write(change)
     built, from_cache = load(own), load(own)
     assert dict(from_cache.entries) == dict(built.entries)
-    assert from_cache.entries["al-fenn"].aliases[-1].source.startswith("journal 1")
+    assert from_cache.entries["al-fenn"].aliases[-1].source.startswith("journal entry 1")
     assert dict(from_cache.retired) == dict(built.retired) != {}
     assert from_cache.ignored_names == built.ignored_names
 
