@@ -1,4 +1,4 @@
-"""Runs of capitalised words in a text, and where in them a person's name may begin and end."""
+"""Finds runs of capitalised words, and the part of each run that may be a person's name."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -11,147 +11,161 @@ from aggregator.people.spelling.language import Rules, is_frequent_word
 from aggregator.people.spelling.vocabulary import SHORTEST, Vocabulary
 from aggregator.people.unknown import english_names
 
-LONGEST = 4  # words of a name, particles not counted
+MAX_NAME_WORDS = 4  # not counting particles such as "van"
 _INITIALS = r"(?:[A-Z]\.){1,3}"
-_MADE_BY = r"(?:[a-z]+ed|led|style|starrer)\b"  # "Jane Doe-penned"
-# Possessive and bounded: a page may be one word.
+_CREDIT_SUFFIX = r"(?:[a-z]+ed|led|style|starrer)\b"  # "Jane Doe-penned"
 _CAPITAL = r"[^\W\d_a-zß-öø-ÿ]"
-_REST = rf"(?:\w|['’](?!s\b)(?=\w)|-(?=\w)(?!{_MADE_BY})){{0,40}}+"
-_TOKEN = rf"(?:{_INITIALS}|{_CAPITAL}{_REST})"
-# A search for a capital is fast; what stands before it is looked at afterwards.
-_FIRST = rf"[A-Z\u00aa-\u00de\u0100-\U0010ffff](?<={_CAPITAL})(?<![\w@#-].)(?:(?<=[A-Z])\.(?:[A-Z]\.){{0,2}}|{_REST})"
+# The quantifier is possessive and bounded, because a page may consist of one long word.
+_REST_OF_WORD = rf"(?:\w|['’](?!s\b)(?=\w)|-(?=\w)(?!{_CREDIT_SUFFIX})){{0,40}}+"
+_WORD = rf"(?:{_INITIALS}|{_CAPITAL}{_REST_OF_WORD})"
+# Starts with a plain character class, which is fast to search for, and looks behind only after a hit.
+_FIRST_WORD = (
+    rf"[A-Z\u00aa-\u00de\u0100-\U0010ffff](?<={_CAPITAL})(?<![\w@#-].)"
+    rf"(?:(?<=[A-Z])\.(?:[A-Z]\.){{0,2}}|{_REST_OF_WORD})"
+)
 _PARTICLE = r"(?:(?:de|del|della|di|da|dos|du|la|le|van|von|der|den|ter|ten|bin|ibn|al|el) )"
-_RUN = re.compile(rf"{_FIRST}(?: {_PARTICLE}{{0,2}}{_TOKEN})+(?!\w)")
-_PART = re.compile(_TOKEN)
-_LEADS = english.FUNCTION_WORDS | english.KINSHIP | english_names.OCCUPATIONS | (english.TITLES - english.FIRST_NAMES)
-_NO_PART = english.PLACE_SUFFIXES | english.FUNCTION_WORDS
+_CAPITALISED_RUN = re.compile(rf"{_FIRST_WORD}(?: {_PARTICLE}{{0,2}}{_WORD})+(?!\w)")
+_CAPITALISED_WORD = re.compile(_WORD)
+_WORDS_BEFORE_NAMES = (
+    english.FUNCTION_WORDS | english.KINSHIP | english_names.OCCUPATIONS | (english.TITLES - english.FIRST_NAMES)
+)
+_NEVER_IN_NAMES = english.PLACE_SUFFIXES | english.FUNCTION_WORDS
 
 
 class Candidate(NamedTuple):
-    """original[start:end), which may be a name. words: its capitalised words, folded."""
+    """A possible name. start, end: offsets in the original text. words: its capitalised words, folded."""
 
     start: int
     end: int
     words: tuple[str, ...]
 
 
-class _Token(NamedTuple):  # a hundred a page: made in a third of the time of a frozen dataclass
+class _Token(NamedTuple):  # a page has about 100, and this is three times faster to create than a frozen dataclass
     start: int
     end: int
     text: str
-    word: str
+    folded: str
 
 
-def candidates(
-    where: Passage, known: Vocabulary, taken: set[int] | frozenset[int] = frozenset()
+def find_candidates(
+    passage: Passage, vocabulary: Vocabulary, resolved: set[int] | frozenset[int] = frozenset()
 ) -> Iterator[Candidate]:
-    """What may be the names of people in a text that is written like a sentence or like a headline.
+    """Possible names in a text in sentence case or title case.
 
-    taken: offsets in the original of what is decided: a run of words that lies in it is passed over.
+    resolved: offsets in the original text that are already accounted for. A run that lies within them is skipped.
     """
-    for run in _RUN.finditer(where.text.original):
+    for run in _CAPITALISED_RUN.finditer(passage.text.original):
         start = run.start()
-        if taken.issuperset(range(start, run.end())):
+        if resolved.issuperset(range(start, run.end())):
             continue
-        tokens = [_token(part[0], start + part.start()) for part in _PART.finditer(run[0])]
-        for number, parts in enumerate(_apart(tokens) if "-" in run[0] else (tokens,)):
-            if where.style == "sentence":
-                may_begin = not number and len(parts) > 2  # else the place says nothing
-                places = _in_sentence(parts, known, may_begin and where.starts_sentence(where.text.place(start)))
+        run_tokens = [_make_token(word[0], start + word.start()) for word in _CAPITALISED_WORD.finditer(run[0])]
+        segments = _split_at_hyphens(run_tokens) if "-" in run[0] else (run_tokens,)
+        for index, tokens in enumerate(segments):
+            if passage.style == "sentence":
+                # The position matters only if a name remains without the first word.
+                starts_sentence = index == 0 and len(tokens) > 2 and passage.starts_sentence(passage.text.place(start))
+                spans = _find_in_sentence(tokens, vocabulary, starts_sentence)
             else:
-                places = _in_headline(parts, known, where.rules)
-            for first, last in places:
-                words = tuple([one.word for one in parts[first : last + 1]])
-                yield Candidate(parts[first].start, parts[last].end, words)
+                spans = _find_in_headline(tokens, vocabulary, passage.rules)
+            for first, last in spans:
+                words = tuple([token.folded for token in tokens[first : last + 1]])
+                yield Candidate(tokens[first].start, tokens[last].end, words)
 
 
-def _apart(tokens: Sequence[_Token]) -> Iterator[Sequence[_Token]]:
-    """The names that a hyphen ties to one another: "Jane Doe-Mary Major"; nobody has a hyphen in a middle name."""
-    tied = next((number for number, token in enumerate(tokens[1:-1], 1) if "-" in token.text), None)
-    if tied is None or len(tokens) > 2 * LONGEST:
+def _split_at_hyphens(tokens: Sequence[_Token]) -> Iterator[Sequence[_Token]]:
+    """Split "Jane Doe-Mary Major" into two names. Middle names are assumed to have no hyphen."""
+    index = next((index for index, token in enumerate(tokens[1:-1], 1) if "-" in token.text), None)
+    if index is None or len(tokens) > 2 * MAX_NAME_WORDS:
         yield tokens
         return
-    token = tokens[tied]
+    token = tokens[index]
     before, _, after = token.text.partition("-")
-    yield (*tokens[:tied], _token(before, token.start))
-    yield from _apart((_token(after, token.end - len(after)), *tokens[tied + 1 :]))
+    yield (*tokens[:index], _make_token(before, token.start))
+    yield from _split_at_hyphens((_make_token(after, token.end - len(after)), *tokens[index + 1 :]))
 
 
-def _token(text: str, start: int) -> _Token:
-    word = text.lower() if text.isascii() and text.isalpha() else key(text)
-    return _Token(start, start + len(text), text, word)
+def _make_token(text: str, start: int) -> _Token:
+    folded = text.lower() if text.isascii() and text.isalpha() else key(text)
+    return _Token(start, start + len(text), text, folded)
 
 
-def _in_sentence(tokens: Sequence[_Token], known: Vocabulary, starts_sentence: bool) -> Iterator[tuple[int, int]]:
-    """The name at the end of a run, after what somebody is: "Former Actress Jane Doe". Anything after it is no name."""
+def _find_in_sentence(
+    tokens: Sequence[_Token], vocabulary: Vocabulary, starts_sentence: bool
+) -> Iterator[tuple[int, int]]:
+    """The first and last index of a name at the end of the run, as in "Former Actress Jane Doe"."""
     first, last = 0, len(tokens) - 1
-    for number, token in enumerate(tokens[:-1]):
-        if token.word in english_names.OCCUPATIONS and not known.may_be_given(token.word):
-            first = number + 1  # "South Carolina Congressman Jane Doe"
-    while last > 0 and tokens[last].word in english.FUNCTION_WORDS:
+    for index, token in enumerate(tokens[:-1]):
+        if token.folded in english_names.OCCUPATIONS and not vocabulary.may_be_given(token.folded):
+            first = index + 1  # "South Carolina Congressman Jane Doe"
+    while last > 0 and tokens[last].folded in english.FUNCTION_WORDS:
         last -= 1
-    while first < last and _is_lead(tokens[first], tokens[first + 1], known):
+    while first < last and _precedes_name(tokens[first], tokens[first + 1], vocabulary):
         first += 1
-    if first == 0 and last >= 2 and not known.may_be_given(tokens[0].word) and known.is_given(tokens[1].word):
+    could_start_later = first == 0 and last >= 2 and not vocabulary.may_be_given(tokens[0].folded)
+    if could_start_later and vocabulary.is_given(tokens[1].folded):
         if not starts_sentence:
-            return  # "São Jorge Island": what the first word means is unknown
-        first = 1  # "Stunning Jane Doe": a word with the capital of its place
-    parts = tokens[first : last + 1]
-    count = sum(len(one.word) > 1 and one.word not in english.GENERATIONS for one in parts)
-    has_two = len(parts) <= LONGEST and count + _begins_with_initials(parts) >= 2
-    if has_two and all(_is_part(one, number, parts, known) for number, one in enumerate(parts)):
+            return  # "São Jorge Island": the first word is unknown, and may be part of the name
+        first = 1  # "Stunning Jane Doe": capitalised only because it starts the sentence
+    name = tokens[first : last + 1]
+    word_count = sum(len(token.folded) > 1 and token.folded not in english.GENERATIONS for token in name)
+    has_name_length = len(name) <= MAX_NAME_WORDS and word_count + _starts_with_initials(name) >= 2
+    if has_name_length and all(_fits_name(name, index, vocabulary) for index in range(len(name))):
         yield first, last
 
 
-def _begins_with_initials(parts: Sequence[_Token]) -> bool:
-    return bool(parts) and len(parts[0].word.replace(" ", "")) < SHORTEST
+def _starts_with_initials(name: Sequence[_Token]) -> bool:
+    return bool(name) and len(name[0].folded.replace(" ", "")) < SHORTEST
 
 
-def _is_lead(token: _Token, follower: _Token, known: Vocabulary) -> bool:
-    if token.word in _LEADS:
+def _precedes_name(token: _Token, next_token: _Token, vocabulary: Vocabulary) -> bool:
+    """Whether the token is a title or an ordinary word rather than the start of a name."""
+    if token.folded in _WORDS_BEFORE_NAMES:
         return True
-    return known.is_ordinary(token.word) and not (known.may_be_given(token.word) and not known.is_given(follower.word))
+    if not vocabulary.is_ordinary(token.folded):
+        return False
+    return not vocabulary.may_be_given(token.folded) or vocabulary.is_given(next_token.folded)
 
 
-def _is_part(token: _Token, number: int, parts: Sequence[_Token], known: Vocabulary) -> bool:
-    """Whether a capitalised word can be this part of a name. A surname may be an ordinary word after a given name."""
-    if not _is_name_like(token) or token.word in _NO_PART:
+def _fits_name(name: Sequence[_Token], index: int, vocabulary: Vocabulary) -> bool:
+    """Whether the word at this index can be part of the name. After a given name, a surname may be an ordinary word."""
+    word = name[index].folded
+    if not _is_written_like_name(name[index]) or word in _NEVER_IN_NAMES:
         return False
-    if number == 0 and token.word in english_names.PLACE_FIRST_WORDS:
-        return False
-    if number == 0:
-        return known.may_be_given(token.word) or not known.is_ordinary(token.word)
-    if number < len(parts) - 1 and known.may_be_given(token.word):
+    if index == 0:
+        if word in english_names.PLACE_FIRST_WORDS:
+            return False
+        return vocabulary.may_be_given(word) or not vocabulary.is_ordinary(word)
+    if index < len(name) - 1 and vocabulary.may_be_given(word):
         return True
-    return not known.is_ordinary(token.word) or (len(parts) == 2 and known.is_given(parts[0].word))
+    return not vocabulary.is_ordinary(word) or (len(name) == 2 and vocabulary.is_given(name[0].folded))
 
 
-def _is_name_like(token: _Token) -> bool:
-    """Whether it is written as a part of a name is: no acronym, no lone letter but an initial, no foreign script."""
+def _is_written_like_name(token: _Token) -> bool:
+    """False for acronyms and for words in other scripts. Initials and suffixes such as "III" are allowed."""
+    if not token.text[0].isupper() or not token.folded:
+        return False
     letters = token.text.replace(".", "")
-    if not token.text[0].isupper() or not token.word:
-        return False
     is_initials = len(letters) == 1 or letters != token.text or (len(letters) == 2 and "J" in letters)
-    return not letters.isupper() or is_initials or token.word in english.GENERATIONS
+    return not letters.isupper() or is_initials or token.folded in english.GENERATIONS
 
 
-def _in_headline(tokens: Sequence[_Token], known: Vocabulary, rules: Rules) -> Iterator[tuple[int, int]]:
-    """Names between words that surely belong to none: a given name and one more, with an initial or not."""
+def _find_in_headline(tokens: Sequence[_Token], vocabulary: Vocabulary, rules: Rules) -> Iterator[tuple[int, int]]:
+    """The first and last index of each name: a given name and a surname, between words that cannot be names."""
 
-    def is_word(word: str) -> bool:
-        return known.is_ordinary(word) or (rules.NOUNS_HAVE_CAPITALS and is_frequent_word(word, rules))
+    def is_ordinary(word: str) -> bool:
+        return vocabulary.is_ordinary(word) or (rules.NOUNS_HAVE_CAPITALS and is_frequent_word(word, rules))
 
-    def is_given(word: str) -> bool:
-        return known.is_given(word) or (rules.LANGUAGE != "en" and word in rules.FIRST_NAMES)
+    def is_given_name(word: str) -> bool:
+        return vocabulary.is_given(word) or (rules.LANGUAGE != "en" and word in rules.FIRST_NAMES)
 
-    first = 0
-    while first < len(tokens):
-        last = first
-        while last < len(tokens) and _is_name_like(tokens[last]) and not is_word(tokens[last].word):
-            last += 1
-        parts = tokens[first:last]
-        if len(parts) > 2 and parts[-1].word in english.GENERATIONS:
-            parts = parts[:-1]
-        if len(parts) == 2 and is_given(parts[0].word) and len(parts[1].word) >= 3:
-            yield first, last - 1
-        first = last + 1
+    start = 0
+    while start < len(tokens):
+        end = start
+        while end < len(tokens) and _is_written_like_name(tokens[end]) and not is_ordinary(tokens[end].folded):
+            end += 1
+        name = tokens[start:end]
+        if len(name) > 2 and name[-1].folded in english.GENERATIONS:
+            name = name[:-1]
+        if len(name) == 2 and is_given_name(name[0].folded) and len(name[1].folded) >= 3:
+            yield start, end - 1
+        start = end + 1

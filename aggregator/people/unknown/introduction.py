@@ -1,4 +1,4 @@
-"""How a story introduces somebody whom nobody knows: is the name a person's, and which sentence tells it best."""
+"""Finds the sentence of a story that best explains who an unknown person is."""
 
 from dataclasses import dataclass
 
@@ -10,33 +10,33 @@ from aggregator.people.resolving.short import occurrences
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import rules_of
 from aggregator.people.spelling.sentences import sentence, sentence_around
-from aggregator.people.unknown.surroundings import evidence, refusal
+from aggregator.people.unknown.surroundings import find_clues, find_exclusion_reason
 
-ENOUGH = 2.0  # points from which nothing is left to say: an age, a trade, a relative
-DOING = 1.0  # points of a verb behind the name: "sang" is said of people, "returned" of series, too
+CERTAIN_SCORE = 2.0  # reached by one strong clue: an age, an occupation or a relative
+VERB_SCORE = 1.0  # for a verb after the name that is used only of people: "sang", but not "returned"
 
 
 @dataclass(frozen=True, slots=True)
 class Introduction:
-    """sureness: 0..1, that the name is a person's. sentence: the one that tells it, on one line."""
+    """confidence: 0..1, that the name is a person's. sentence: the one that shows it best, on one line."""
 
-    sureness: float
+    confidence: float
     sentence: str
 
 
-def introduction(name: str, story: Story) -> Introduction:
-    """What the story says of the name, as it is printed."""
+def find_introduction(name: str, story: Story) -> Introduction:
+    """The best occurrence of a name in the story. name: as printed."""
     rules = rules_of(story.language)
-    passages = (passage("body", story.body, rules), passage("title", story.title, rules))
-    places = [(where, hit) for where in passages for hit in occurrences(where, key(name))]
-    if not places:
+    parts = (passage("body", story.body, rules), passage("title", story.title, rules))
+    matches = [(part, hit) for part in parts for hit in occurrences(part, key(name))]
+    if not matches:
         return Introduction(0.0, sentence(name, story))
-    where, hit = max(places, key=lambda place: _points(*place))
-    told = sentence_around(where.text.original, *where.text.span(hit.start, hit.end))
-    return Introduction(min(1.0, max(0.0, _points(where, hit) / ENOUGH)), told)
+    part, hit = max(matches, key=lambda match: _score(*match))
+    confidence = min(1.0, max(0.0, _score(part, hit) / CERTAIN_SCORE))
+    return Introduction(confidence, sentence_around(part.text.original, *part.text.span(hit.start, hit.end)))
 
 
-def _points(where: Passage, hit: Hit) -> float:
-    if refusal(where, hit):
-        return -ENOUGH
-    return sum(points for _, points in evidence(where, hit)) + DOING * is_doing(where, hit)
+def _score(part: Passage, hit: Hit) -> float:
+    if find_exclusion_reason(part, hit):
+        return -CERTAIN_SCORE
+    return sum(weight for _, weight in find_clues(part, hit)) + VERB_SCORE * is_doing(part, hit)

@@ -1,4 +1,4 @@
-"""Names of people who are not in the gazetteer, found by what they are made of and what stands around them."""
+"""Finds people who are not in the gazetteer, by scoring the words of each possible name and its context."""
 
 import re
 from collections.abc import Collection, Iterator
@@ -17,171 +17,193 @@ from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import is_foreign_word
 from aggregator.people.spelling.vocabulary import SHORTEST, vocabulary
 from aggregator.people.unknown import english_names
-from aggregator.people.unknown.candidates import Candidate, candidates
-from aggregator.people.unknown.slips import Slips
-from aggregator.people.unknown.surroundings import PLACE, evidence, refusal
+from aggregator.people.unknown.candidates import Candidate, find_candidates
+from aggregator.people.unknown.misspellings import MisspellingFinder
+from aggregator.people.unknown.surroundings import PERSON_ONLY_CLUES, PLACE, find_clues, find_exclusion_reason
 
-ENOUGH = 2.0  # points from which a name is a person's
-SURE = 5.0  # points from which nothing is left to doubt
-MOST = 100  # names of one story that are weighed: each costs a few passes over its text
-_IN_WORD = re.compile(r"[\w@#./]")  # in front of a part of a longer word, an address or a tag
-_GOES_ON = re.compile(r"\w|@|\.\w")
-_PERSONAL = frozenset({"age", "occupation or kinship", "a partner", "a player", "speech"})  # what only people have
+MIN_SCORE = 2.0  # for a name to count as a person's
+CERTAIN_SCORE = 5.0  # gives a confidence of 1
+MAX_NAMES_PER_STORY = 100  # each name costs a few passes over the text
+# These show that a match is only part of a longer word, a URL, an address or a hashtag.
+_JOINED_BEFORE = re.compile(r"[\w@#./]")
+_JOINED_AFTER = re.compile(r"\w|@|\.\w")
 
 
 @dataclass(slots=True)
-class _Name:
-    """One name with its places, what speaks for it and against it, and where its surname stands alone."""
+class _ScoredName:
+    """A possible name in one story. words: folded. clues: the weight of each, by label."""
 
     words: tuple[str, ...]
-    places: list[tuple[Passage, Hit]] = field(default_factory=list)
-    points: dict[str, float] = field(default_factory=dict)
-    alone: tuple[tuple[Passage, Hit], ...] = ()
+    full_hits: list[tuple[Passage, Hit]] = field(default_factory=list)
+    surname_hits: tuple[tuple[Passage, Hit], ...] = ()
+    clues: dict[str, float] = field(default_factory=dict)
 
     @property
-    def given(self) -> str:
+    def first_name(self) -> str:
         return self.words[0]
 
     @property
     def surname(self) -> str:
         return next(word for word in reversed(self.words) if word not in english.GENERATIONS)
 
-    def note(self, what: str, points: float) -> None:
-        """What speaks for it or against it counts once, at its strongest."""
-        if abs(points) > abs(self.points.get(what, 0.0)):
-            self.points[what] = points
+    @property
+    def score(self) -> float:
+        return sum(self.clues.values())
+
+    def add_clue(self, label: str, weight: float) -> None:
+        """Each clue counts once, with its strongest weight."""
+        if abs(weight) > abs(self.clues.get(label, 0.0)):
+            self.clues[label] = weight
 
 
-class Newcomers:
-    """Finds the unknown people of one story after another; holds nothing of any story."""
+class NewcomerFinder:
+    """Finds the unknown people in a story. It keeps no state between stories."""
 
-    def __init__(self, meanings: Meanings, settled: frozenset[str] = frozenset()) -> None:
-        """settled: folded names about which somebody has decided."""
+    def __init__(self, meanings: Meanings, ignored_names: frozenset[str] = frozenset()) -> None:
+        """ignored_names: folded names that are never reported."""
         self._meanings = meanings
         self._vocabulary = vocabulary(meanings.given)
-        self._nobody = self._vocabulary.nobody | settled
+        self._ignored_names = self._vocabulary.nobody | ignored_names
 
     def find(self, story: Reading, authors: Collection[str] = ()) -> tuple[Mention, ...]:
-        """All their places, name by name, in full first; `person` is the folded name.
+        """All mentions of unknown people, grouped by name, full names first. `Mention.person` is the folded name.
 
-        story: with the known people resolved: their words are nobody else's. authors: who only wrote it.
+        story: with the known people already resolved. Misspelt names of known people are added to it.
+        authors: the story's authors, who are not reported.
         """
-        taken = story.taken_for_good()
-        names: dict[tuple[str, str], _Name] = {}
-        for where in reversed(story.passages):
-            if where.style == "sentence" or (where.style == "title" and story.is_headline):
-                for found in candidates(where, self._vocabulary, taken[where.field]):
-                    if taken[where.field].isdisjoint(range(found.start, found.end)):
-                        self._gather(where, found, names)
-        written = frozenset(key(author) for author in authors)
-        kept = [name for name in names.values() if not written & _spellings(name) and self._is_person(name, story)]
-        unknown = [name for name in kept if not self._is_misspelt(name, story)]
-        return tuple(mention for name in unknown for mention in self._mentions(name, story))
+        author_names = frozenset(map(key, authors))
+        people = [
+            name
+            for name in self._collect_names(story)
+            if author_names.isdisjoint(hit.name for _, hit in name.full_hits) and self._is_person(name, story)
+        ]
+        unknown = [name for name in people if not self._tag_if_misspelt(name, story)]
+        return tuple(mention for name in unknown for mention in _build_mentions(name, story))
 
-    def _is_misspelt(self, name: _Name, story: Reading) -> bool:
-        """Whether the name is a slip of a known person's, whom the story then names."""
-        slug = self._slips.meant(" ".join(name.words), story)
-        for where, hit in name.places if slug else ():
-            story.accept(where, hit, (slug or "",), "misspelt name", 0.6)
-        return slug is not None
+    def _collect_names(self, story: Reading) -> Collection[_ScoredName]:
+        resolved = story.taken_for_good()
+        names: dict[tuple[str, str], _ScoredName] = {}
+        for passage in reversed(story.passages):
+            has_useful_capitals = passage.style == "sentence" or (passage.style == "title" and story.is_headline)
+            if not has_useful_capitals:
+                continue
+            for candidate in find_candidates(passage, self._vocabulary, resolved[passage.field]):
+                if resolved[passage.field].isdisjoint(range(candidate.start, candidate.end)):
+                    self._add_candidate(passage, candidate, names)
+        return names.values()
+
+    def _add_candidate(self, passage: Passage, candidate: Candidate, names: dict[tuple[str, str], _ScoredName]) -> None:
+        """Record an occurrence under its first name and surname, unless it is known, ignored or excluded."""
+        hit = passage.hit(candidate.start, candidate.end)
+        if hit.name in self._ignored_names or self._meanings.of(hit.name) or find_exclusion_reason(passage, hit):
+            return
+        name = _ScoredName(candidate.words)
+        name_key = name.first_name, name.surname
+        if name_key not in names and len(names) >= MAX_NAMES_PER_STORY:
+            return
+        name = names.setdefault(name_key, name)
+        name.full_hits.append((passage, hit))
+        for label, weight in find_clues(passage, hit):
+            name.add_clue(label, weight)
+
+    def _is_person(self, name: _ScoredName, story: Reading) -> bool:
+        """Add the clues from the name itself and from the whole story, and compare the score with MIN_SCORE."""
+        words, first_word = self._vocabulary, name.first_name.split()[0]
+        has_person_clue = not PERSON_ONLY_CLUES.isdisjoint(name.clues)
+        if words.is_given(first_word) or (story.rules.LANGUAGE != "en" and first_word in story.rules.FIRST_NAMES):
+            name.add_clue("a given name", 2.0)
+            name.clues.pop(PLACE, None)
+        elif words.may_be_given(first_word) and len(first_word) >= SHORTEST:
+            is_stage_name = first_word not in words.given and words.is_ordinary(first_word)  # "Night", "Little"
+            name.add_clue("perhaps a given name", 1.0 if is_stage_name else 1.5)
+        elif not has_person_clue:
+            return False
+        if not has_person_clue and (_is_fiction_recap(story) or self._is_foreign_phrase(name, story)):
+            return False
+
+        if name.surname in self._meanings.surnames:
+            name.add_clue("a known surname", 0.5)
+        if words.is_ordinary(name.surname):
+            name.add_clue("an ordinary word", -1.0)
+        if any(_occurs_in_lower_case(word, story) for word in (name.first_name, name.surname)):
+            name.add_clue("in lower case elsewhere", -1.5)
+        if len(name.full_hits) > 1:
+            name.add_clue("repeated", 0.5)
+        name.surname_hits = tuple(self._find_surname_hits(name, story))
+        if name.surname_hits:
+            weight = 0.5 * min(len(name.surname_hits), 2) + 0.5 * words.is_given(first_word)
+            name.add_clue("the surname alone", weight)
+        return name.score >= MIN_SCORE
+
+    def _is_foreign_phrase(self, name: _ScoredName, story: Reading) -> bool:
+        """Whether the name consists of ordinary words of a language other than English: "Monte Bianco", "Cruz Roja".
+
+        Many surnames are also words ("Cruz", "Becker"). After a given name, such a word is a surname.
+        """
+        rules = story.rules
+        is_known_surname = name.surname in self._meanings.surnames
+        if is_foreign_word(name.first_name, rules):
+            return not is_known_surname or is_foreign_word(name.surname, rules)
+        if is_known_surname and self._vocabulary.is_given(name.first_name) and name.surname not in rules.PLACES:
+            return False
+        return is_foreign_word(name.surname, rules)
+
+    def _find_surname_hits(self, name: _ScoredName, story: Reading) -> Iterator[tuple[Passage, Hit]]:
+        """Where the surname alone refers to the person."""
+        in_full_name = {
+            (passage.field, offset) for passage, hit in name.full_hits for offset in range(hit.start, hit.end)
+        }
+        for passage in story.passages:
+            for hit in occurrences(passage, name.surname):
+                if (passage.field, hit.start) in in_full_name or not story.is_free(passage, hit):
+                    continue
+                if has_capitals(passage, hit) and not stranger(passage, hit, "surname", self._meanings):
+                    yield passage, hit
+
+    def _tag_if_misspelt(self, name: _ScoredName, story: Reading) -> bool:
+        """If the name is a misspelling of a known person's, tag the story with that person and return True."""
+        slug = self._misspellings.find_person(" ".join(name.words), story)
+        if slug is None:
+            return False
+        for passage, hit in name.full_hits:
+            story.accept(passage, hit, (slug,), "misspelt name", 0.6)
+        return True
 
     @cached_property
-    def _slips(self) -> Slips:
-        return Slips(self._meanings)
-
-    def _gather(self, where: Passage, found: Candidate, names: dict[tuple[str, str], _Name]) -> None:
-        """Note one more place of a name, unless it is a known person's or none of the story's."""
-        hit = where.hit(found.start, found.end)
-        name = _Name(found.words)
-        name = names.get((name.given, name.surname), name)
-        if hit.name in self._nobody or self._meanings.of(hit.name) or refusal(where, hit):
-            return
-        if name.places or len(names) < MOST:
-            names[name.given, name.surname] = name
-            name.places.append((where, hit))
-            for what, points in evidence(where, hit):
-                name.note(what, points)
-
-    def _is_person(self, name: _Name, story: Reading) -> bool:
-        """Whether enough speaks for it."""
-        known, given = self._vocabulary, name.given.split()[0]
-        is_told = bool(_PERSONAL & name.points.keys())
-        if known.is_given(given) or (story.rules.LANGUAGE != "en" and given in story.rules.FIRST_NAMES):
-            name.note("a given name", 2.0)
-            name.points.pop(PLACE, None)
-        elif known.may_be_given(given) and len(given) >= SHORTEST:
-            is_stage_name = given not in known.given and known.is_ordinary(given)  # "Night", "Little"
-            name.note("perhaps a given name", 1.0 if is_stage_name else 1.5)
-        elif not is_told:
-            return False
-        if not is_told and (self._is_retold(story) or self._is_words(name, story)):
-            return False
-        if name.surname in self._meanings.surnames:
-            name.note("a known surname", 0.5)
-        if known.is_ordinary(name.surname):
-            name.note("an ordinary word", -1.0)
-        if any(_is_written_small(word, story) for word in (name.given, name.surname)):
-            name.note("written small elsewhere", -1.5)
-        if len(name.places) > 1:
-            name.note("repeated", 0.5)
-        name.alone = tuple(self._alone(name, story))
-        if name.alone:
-            name.note("the surname alone", 0.5 * min(len(name.alone), 2) + 0.5 * known.is_given(given))
-        return sum(name.points.values()) >= ENOUGH
-
-    @staticmethod
-    def _is_retold(story: Reading) -> bool:
-        """Whether the story retells a series, so that its names are mostly those of characters."""
-        return bool(story.words & english_names.RECAP_WORDS) and not story.words & english_names.REALITY_SHOW_WORDS
-
-    def _is_words(self, name: _Name, story: Reading) -> bool:
-        """Whether the name is made of words of a language that is not English: "Monte Bianco", "Cruz Roja".
-
-        Many surnames are also words ("Cruz", "Becker"). Behind a given name, such a word is a surname.
-        """
-        rules, is_known = story.rules, name.surname in self._meanings.surnames
-        if is_foreign_word(name.given, rules):
-            return not is_known or is_foreign_word(name.surname, rules)
-        is_surname = is_known and self._vocabulary.is_given(name.given) and name.surname not in rules.PLACES
-        return is_foreign_word(name.surname, rules) and not is_surname
-
-    def _alone(self, name: _Name, story: Reading) -> Iterator[tuple[Passage, Hit]]:
-        """Where the surname stands for the person, after the name was given in full."""
-        held = {(where.field, place) for where, hit in name.places for place in range(hit.start, hit.end)}
-        for where in story.passages:
-            for hit in occurrences(where, name.surname):
-                is_free = (where.field, hit.start) not in held and story.is_free(where, hit)
-                if is_free and has_capitals(where, hit) and not stranger(where, hit, "surname", self._meanings):
-                    yield where, hit
-
-    def _mentions(self, name: _Name, story: Reading) -> Iterator[Mention]:
-        """The places of one name: in full, by the surname, and in a headline where capitals prove nothing."""
-        full = name.places[0][1].name
-        held = {(where.field, hit.start) for where, hit in name.places}
-        again = [
-            (where, hit)
-            for where in story.passages
-            for hit in occurrences(where, full)
-            if (where.field, hit.start) not in held and story.is_free(where, hit)
-        ]
-        rule = ", ".join(name.points)
-        confidence = round(min(1.0, sum(name.points.values()) / SURE), 2)
-        for where, hit in (*name.places, *again, *name.alone):
-            start, end = where.text.span(hit.start, hit.end)
-            yield Mention(full, where.field, start, end, where.text.original[start:end], rule, confidence)
+    def _misspellings(self) -> MisspellingFinder:
+        return MisspellingFinder(self._meanings)
 
 
-def _spellings(name: _Name) -> set[str]:
-    return {hit.name for _, hit in name.places}
+def _build_mentions(name: _ScoredName, story: Reading) -> Iterator[Mention]:
+    """The mentions by full name, including those in passages whose capitals prove nothing, then by surname."""
+    full_name = name.full_hits[0][1].name
+    seen = {(passage.field, hit.start) for passage, hit in name.full_hits}
+    other_hits = [
+        (passage, hit)
+        for passage in story.passages
+        for hit in occurrences(passage, full_name)
+        if (passage.field, hit.start) not in seen and story.is_free(passage, hit)
+    ]
+    rule = ", ".join(name.clues)
+    confidence = round(min(1.0, name.score / CERTAIN_SCORE), 2)
+    for passage, hit in (*name.full_hits, *other_hits, *name.surname_hits):
+        start, end = passage.text.span(hit.start, hit.end)
+        yield Mention(full_name, passage.field, start, end, passage.text.original[start:end], rule, confidence)
 
 
-def _is_written_small(word: str, story: Reading) -> bool:
-    """Whether the word stands in small letters somewhere in the body: then its capital may not make it a name."""
+def _is_fiction_recap(story: Reading) -> bool:
+    """Whether the story recaps a scripted series, so that most of its names are characters."""
+    return bool(story.words & english_names.RECAP_WORDS) and not story.words & english_names.REALITY_SHOW_WORDS
+
+
+def _occurs_in_lower_case(word: str, story: Reading) -> bool:
+    """Whether the body also has the word in lower case, which suggests that it is not a name."""
+    if len(word) <= 2:
+        return False
     body = story.passages[-1].text.original
-    at = body.find(word) if len(word) > 2 else -1
-    while at >= 0:
-        end = at + len(word)
-        if not _IN_WORD.match(body[at - 1 : at]) and not _GOES_ON.match(body, end):
+    start = body.find(word)
+    while start >= 0:
+        if not _JOINED_BEFORE.match(body[start - 1 : start]) and not _JOINED_AFTER.match(body, start + len(word)):
             return True
-        at = body.find(word, at + 1)
+        start = body.find(word, start + 1)
     return False

@@ -1,4 +1,4 @@
-"""What stands around an unknown name: what makes it a person's, and what makes it none of the story's people."""
+"""Examines the words around an unknown name for signs that it is, or is not, a person in the story."""
 
 import re
 from collections.abc import Iterator
@@ -9,132 +9,153 @@ from aggregator.people.resolving.passage import Passage
 from aggregator.people.resolving.reading import LONGER
 from aggregator.people.unknown import english_names
 
-_AGE = re.compile(r",? \(?(?:aged? )?[1-9]\d[,).;:](?!\d)|,? aged? [1-9]\d\b")
+# The labels of the clues that other code refers to. `aggregator read` shows all labels.
+AGE = "age"
+OCCUPATION = "occupation or kinship"
+ACTOR = "an actor in brackets"
+PARTNER = "a partner"
+SPEECH = "speech"
 PLACE = "perhaps a place"
-# What stands behind a character: who plays it, in words or in brackets.
-_CAST = re.compile(r",? \(?(?:played|portrayed) by\b| \((?:[\w’']+[’']s )?[A-Z][\w.’'-]+ (?:[A-Z][\w.’'-]+ ?){1,2}\)")
-_QUOTES = "\"“”'‘’"
+PERSON_ONLY_CLUES = frozenset({AGE, OCCUPATION, ACTOR, PARTNER, SPEECH})
+
+_AGE_AFTER_NAME = re.compile(r",? \(?(?:aged? )?[1-9]\d[,).;:](?!\d)|,? aged? [1-9]\d\b")
+# Follows a character's name: "played by", or the actor's name in brackets.
+_PLAYED_BY = re.compile(
+    r",? \(?(?:played|portrayed) by\b| \((?:[\w’']+[’']s )?[A-Z][\w.’'-]+ (?:[A-Z][\w.’'-]+ ?){1,2}\)"
+)
+_QUOTES = frozenset("\"“”'‘’")
+_CONTEXT_CHARS = 60
 
 
-def refusal(where: Passage, hit: Hit) -> str | None:
-    """Why the name at *hit* counts for nothing there; None if it does."""
-    if aside := where.aside_at(hit.start):
+def find_exclusion_reason(passage: Passage, hit: Hit) -> str | None:
+    """Why this occurrence of a name should be ignored, or None if it counts."""
+    if aside := passage.aside_at(hit.start):
         return aside
-    text = where.text
-    before, gap = _before(where, hit)
-    after, follows = _after(where, hit)
-    first, last = text.span(hit.start, hit.end)
-    if _CAST.match(text.original, last) and before not in english.STAR_OF_WORK:
+    original = passage.text.original
+    before, gap_before = _previous_word(passage, hit)
+    after, gap_after = _next_word(passage, hit)
+    start, end = passage.text.span(hit.start, hit.end)
+    char_before, char_after = original[start - 1 : start], original[end : end + 1]
+
+    if _PLAYED_BY.match(original, end) and before not in english.STAR_OF_WORK:
         return "a character"
     if before in english_names.BIRTH_NAME_WORDS:
         return "an earlier name"
-    if before in ("a", "an", "the") and gap == " " and after not in english.WORKS:
+    if before in ("a", "an", "the") and gap_before == " " and after not in english.WORKS:
         return "with an article"
-    if (before in where.rules.PLACE_PREFIXES and gap == " ") or hit.name.partition(" ")[
-        0
-    ] in where.rules.PLACE_PREFIXES:
+    prefixes = passage.rules.PLACE_PREFIXES
+    if (before in prefixes and gap_before == " ") or hit.name.partition(" ")[0] in prefixes:
         return "a prize or a street"  # "premio Jane Doe"
-    is_signed = text.original[first - 1 : first] == "(" and follows == "/"  # "(Jane Doe/The Daily Moor)"
-    is_agency = after in english_names.AGENCIES and follows.strip() in ("/", "for", "via", "|")
-    if is_signed or is_agency or _is_credited(where, hit, before, gap):
+    is_bracketed_credit = char_before == "(" and gap_after == "/"  # "(Jane Doe/The Daily Moor)"
+    is_agency_credit = after in english_names.AGENCIES and gap_after.strip() in ("/", "for", "via", "|")
+    if is_bracketed_credit or is_agency_credit or _follows_credit_word(passage, hit, before, gap_before):
         return "a credit"
-    if text.original.startswith(" (@", last):
+    if original.startswith(" (@", end):
         return "the author of a post"
-    if text.original[first - 1 : first] in tuple(_QUOTES) and text.original[last : last + 1] in tuple(_QUOTES + ","):
+    if char_before in _QUOTES and (char_after in _QUOTES or char_after == ","):
         return "in quotation marks"
-    if text.original[last : last + 1] == "@" or text.original[max(0, first - 1) : first] in ("/", "#", "@"):
+    if char_after == "@" or char_before in ("/", "#", "@"):
         return LONGER
     return None
 
 
-def _is_credited(where: Passage, hit: Hit, before: str, gap: str) -> bool:
-    """Whether somebody is named there who made the page: "By Jane Doe", "Photo: Jane Doe", "styled by Jane Doe"."""
+def _follows_credit_word(passage: Passage, hit: Hit, before: str, gap: str) -> bool:
+    """Whether the name is that of a contributor: "By Jane Doe", "Photo: Jane Doe", "styled by Jane Doe"."""
     if before == "by" and gap == " ":
-        begin, _ = where.word_before(hit.start)
-        earlier = where.word_before(begin)
-        return where.starts_sentence(begin) or where.text.words[slice(*earlier)] in english_names.CREDIT_WORDS
+        start, _ = passage.word_before(hit.start)
+        return passage.starts_sentence(start) or _second_word_before(passage, hit) in english_names.CREDIT_WORDS
     return before in english_names.CREDIT_WORDS and (gap.strip() in (":", "/", "©", "-") or gap == " ")
 
 
-def evidence(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
-    """What speaks for (> 0) or against (< 0) a person at *hit*, with its weight."""
-    before, gap = _before(where, hit)
-    after, follows = _after(where, hit)
-    _, last = where.text.span(hit.start, hit.end)
-    original = where.text.original
-    if _AGE.match(original, last):
-        yield "age", 2.0
-    if _is_introduced(where, hit, before, gap):
-        yield "occupation or kinship", 2.0
-    if gap == " (" and original[last : last + 1] == ")" and where.is_capital(where.word_before(hit.start)[0]):
-        yield "a player", 2.0
-    if gap == " " and _is_union(where, hit, before):
-        yield "a partner", 2.0
-    if follows == ", " and after in english_names.APPOSITION_WORDS:
+def find_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
+    """The label and weight of each sign that the name is a person's (positive) or is not (negative)."""
+    before, gap_before = _previous_word(passage, hit)
+    after, gap_after = _next_word(passage, hit)
+    _, end = passage.text.span(hit.start, hit.end)
+    original = passage.text.original
+    if _AGE_AFTER_NAME.match(original, end):
+        yield AGE, 2.0
+    if _follows_occupation_or_kinship(passage, hit, before, gap_before):
+        yield OCCUPATION, 2.0
+    is_in_brackets = gap_before == " (" and original[end : end + 1] == ")"
+    if is_in_brackets and passage.is_capital(passage.word_before(hit.start)[0]):
+        yield ACTOR, 2.0  # "Sam (Jane Doe)"
+    if gap_before == " " and _follows_partner_word(passage, hit, before):
+        yield PARTNER, 2.0
+    if gap_after == ", " and after in english_names.APPOSITION_WORDS:
         yield "apposition", 0.5
-    if (after in english_names.SPEECH_VERBS and follows == " ") or (
-        before in english_names.SPEECH_VERBS and gap == " "
-    ):
-        yield "speech", 1.5
-    if where.rules.LANGUAGE != "en" and after in where.rules.PERSON_VERBS and follows == " ":
-        yield "what people do", 0.5
-    yield from _doubts(where, hit)
+    speech_verbs = english_names.SPEECH_VERBS
+    if (after in speech_verbs and gap_after == " ") or (before in speech_verbs and gap_before == " "):
+        yield SPEECH, 1.5
+    if passage.rules.LANGUAGE != "en" and after in passage.rules.PERSON_VERBS and gap_after == " ":
+        yield "a verb used of people", 0.5
+    yield from _find_negative_clues(passage, hit)
 
 
-def _doubts(where: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
-    """What makes a place, a character, a work or a brand of the name, with its weight."""
-    before, gap = _before(where, hit)
-    after, follows = _after(where, hit)
-    if before in english_names.PLACE_PREPOSITIONS and gap == " ":
+def _find_negative_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
+    """Signs that the name is that of a place, a character, a work or a brand."""
+    before, gap_before = _previous_word(passage, hit)
+    after, gap_after = _next_word(passage, hit)
+    if before in english_names.PLACE_PREPOSITIONS and gap_before == " ":
         yield PLACE, -0.5
-    is_owner = after == "s" and follows in ("'", "’")
-    is_cast = before == "as" and bool(_near(where, hit) & english_names.CASTING_WORDS)
-    if is_cast or (before in english_names.PORTRAYAL_WORDS and not is_owner):
-        yield "a part", -1.5
-    is_star = after in english.STAR_OF_WORK and follows == " "
-    if is_star and where.is_name(where.name_after(where.word_after(hit.end)[1])):
-        yield "a title", -3.0  # "JANE DOE star Al Fenn"
-    if follows == ": " and where.rules.LANGUAGE == "en" and not where.starts_sentence(hit.start):
-        yield "a title", -1.5  # in other languages the headline is about them: "Nuevo disco de Jane Doe: así suena"
-    if (before in english.WEARING - {"in"} and gap == " ") or (after in english.GOODS and follows == " "):
+    is_possessive = after == "s" and gap_after in ("'", "’")
+    is_cast_as = before == "as" and bool(_preceding_words(passage, hit) & english_names.CASTING_WORDS)
+    if is_cast_as or (before in english_names.PORTRAYAL_WORDS and not is_possessive):
+        yield "an acting role", -1.5
+    precedes_star = after in english.STAR_OF_WORK and gap_after == " "
+    if precedes_star and passage.is_name(passage.name_after(passage.word_after(hit.end)[1])):
+        yield "the title of a work", -3.0  # "JANE DOE star Al Fenn"
+    # Only in English. In other languages such a headline is about the person: "Nuevo disco de Jane Doe: así suena".
+    if gap_after == ": " and passage.rules.LANGUAGE == "en" and not passage.starts_sentence(hit.start):
+        yield "the title of a work", -1.5
+    is_worn = before in english.WEARING and before != "in" and gap_before == " "
+    if is_worn or (after in english.GOODS and gap_after == " "):
         yield "a brand", -1.5
 
 
-def _is_introduced(where: Passage, hit: Hit, before: str, gap: str) -> bool:
-    """Whether the word in front says what the person does, or whose relative they are: "l'actrice Jane Doe"."""
+def _follows_occupation_or_kinship(passage: Passage, hit: Hit, before: str, gap: str) -> bool:
+    """As in "l'actrice Jane Doe" or "his sister, Jane Doe"."""
+    rules = passage.rules
     if before in english.PARTICLES and gap == " ":  # "hijo de Jane Doe"
-        begin, _ = where.word_before(hit.start)
-        return where.text.words[slice(*where.word_before(begin))] in where.rules.KINSHIP
-    known = (english_names.OCCUPATIONS, english.KINSHIP, where.rules.HONORIFICS, where.rules.KINSHIP)
-    return any(before in words for words in known) and gap in (" ", ", ") and _is_told(where, hit, before)
+        return _second_word_before(passage, hit) in rules.KINSHIP
+    word_lists = (english_names.OCCUPATIONS, english.KINSHIP, rules.HONORIFICS, rules.KINSHIP)
+    if gap not in (" ", ", ") or not any(before in words for words in word_lists):
+        return False
+    if before in english_names.RANKS or rules.NOUNS_HAVE_CAPITALS:
+        return True
+    # Any other capitalised word in mid-sentence is part of a longer name: "Star Trek Nemesis".
+    start, _ = passage.word_before(hit.start)
+    return not passage.is_capital(start) or passage.starts_sentence(start)
 
 
-def _is_told(where: Passage, hit: Hit, before: str) -> bool:
-    """Whether the word in front is not itself a part of a longer name ("Star Trek Nemesis")."""
-    begin, _ = where.word_before(hit.start)
-    is_noun = before in english_names.RANKS or where.rules.NOUNS_HAVE_CAPITALS
-    return is_noun or not where.is_capital(begin) or where.starts_sentence(begin)
+def _follows_partner_word(passage: Passage, hit: Hit, before: str) -> bool:
+    """As in "dating Jane Doe" or "married to Jane Doe"."""
+    if before == "to":
+        return _second_word_before(passage, hit) in english_names.PARTNER_WORDS_BEFORE_TO
+    return before in english_names.PARTNER_VERBS
 
 
-def _is_union(where: Passage, hit: Hit, before: str) -> bool:
-    """Whether somebody is told to be the partner of the name: "dating Jane Doe", "married to Jane Doe"."""
-    if before != "to":
-        return before in english_names.PARTNER_VERBS
-    begin, _ = where.word_before(hit.start)
-    return where.text.words[slice(*where.word_before(begin))] in english_names.PARTNER_WORDS_BEFORE_TO
+def _preceding_words(passage: Passage, hit: Hit) -> frozenset[str]:
+    return frozenset(passage.text.words[max(0, hit.start - _CONTEXT_CHARS) : hit.start].split())
 
 
-def _near(where: Passage, hit: Hit) -> frozenset[str]:
-    return frozenset(where.text.words[max(0, hit.start - 60) : hit.start].split())
+def _second_word_before(passage: Passage, hit: Hit) -> str:
+    previous_start, _ = passage.word_before(hit.start)
+    start, end = passage.word_before(previous_start)
+    return passage.text.words[start:end]
 
 
-def _before(where: Passage, hit: Hit) -> tuple[str, str]:
-    """The word in front, and what lies between."""
-    begin, end = where.word_before(hit.start)
-    return (where.text.words[begin:end], where.gap(end, hit.start)) if begin < end else ("", "\n")
+def _previous_word(passage: Passage, hit: Hit) -> tuple[str, str]:
+    """The folded word before the name, and the original characters between the two."""
+    start, end = passage.word_before(hit.start)
+    if start >= end:
+        return "", "\n"
+    return passage.text.words[start:end], passage.gap(end, hit.start)
 
 
-def _after(where: Passage, hit: Hit) -> tuple[str, str]:
-    """The word behind, and what lies between."""
-    begin, end = where.word_after(hit.end)
-    return (where.text.words[begin:end], where.gap(hit.end, begin)) if begin < end else ("", "\n")
+def _next_word(passage: Passage, hit: Hit) -> tuple[str, str]:
+    """The folded word after the name, and the original characters between the two."""
+    start, end = passage.word_after(hit.end)
+    if start >= end:
+        return "", "\n"
+    return passage.text.words[start:end], passage.gap(hit.end, start)

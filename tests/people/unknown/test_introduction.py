@@ -12,7 +12,7 @@ def test_the_sentence_that_says_who_somebody_is_is_told() -> None:
 
 
 @pytest.mark.parametrize(
-    ("body", "sureness"),
+    ("body", "confidence"),
     [
         ("Ida Umber, 34, lives here.", 1.0),
         ("He saw his sister Ida Umber.", 1.0),
@@ -22,10 +22,10 @@ def test_the_sentence_that_says_who_somebody_is_is_told() -> None:
         ("They saw the Ida Umber sail.", 0.0),
     ],
 )
-def test_how_surely_a_story_means_a_person(body: str, sureness: float) -> None:
-    assert introduction(IDA, story("a", "", body)).sureness == sureness
+def test_how_surely_a_story_means_a_person(body: str, confidence: float) -> None:
+    assert introduction(IDA, story("a", "", body)).confidence == confidence
 
 
 def test_a_story_without_the_name_gives_its_title() -> None:
     told = introduction(IDA, story("a", "Of somebody else", "Rain fell."))
-    assert (told.sureness, told.sentence) == (0.0, "Of somebody else")
+    assert (told.confidence, told.sentence) == (0.0, "Of somebody else")
