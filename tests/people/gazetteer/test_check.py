@@ -7,7 +7,7 @@ from tests.people.conftest import TODAY, entry
 
 
 @pytest.mark.parametrize(
-    ("people", "fault"),
+    ("people", "message"),
     [
         ([entry("Al Fenn", "AL FENN")], "alias 'al fenn' is listed twice"),
         ([entry("Al Fenn", Alias("Alf", frozenset({"cheese"})))], "unknown condition 'cheese'"),
@@ -43,22 +43,22 @@ from tests.people.conftest import TODAY, entry
         ([entry("Al Fenn", qid="Q1"), entry("Bo Tarn", qid="Q1")], "qid Q1 is also used by Al Fenn"),
     ],
 )
-def test_a_fault_in_the_table_is_told(people: list[Entry], fault: str) -> None:
-    assert any(fault in told for told in find_problems(Gazetteer.of(people), TODAY))
+def test_a_problem_with_a_person_is_reported(people: list[Entry], message: str) -> None:
+    assert any(message in problem for problem in find_problems(Gazetteer.of(people), TODAY))
 
 
-def test_a_couple_of_one_is_told() -> None:
+def test_a_couple_of_one_is_reported() -> None:
     lonely = Gazetteer.of([entry("Al Fenn")], [Couple("Alal", ("al-fenn",), "x:1")])
     assert find_problems(lonely, TODAY) == ("x:1: Alal: a couple needs at least 2 people, not 1",)
 
 
-def test_the_years_of_a_marriage_are_no_fault() -> None:
+def test_plausible_marriage_years_pass() -> None:
     pair = [entry("Al Fenn", born=1960, links=(Link("spouse", "bo", 1990, 2026),)), entry("Bo", slug="bo", born=1961)]
     assert find_problems(Gazetteer.of(pair), TODAY) == ()
 
 
 @pytest.mark.parametrize(
-    ("group", "fault"),
+    ("group", "message"),
     [
         (Group.of("g", "Zeds", (), "band", ("bo",)), "Zeds: a group needs at least 2 members, not 1"),
         (Group.of("g", "Zeds", (), "band", ("bo", "al-fenn", "bo")), "Zeds: member 'bo' is listed twice"),
@@ -69,10 +69,10 @@ def test_the_years_of_a_marriage_are_no_fault() -> None:
         ),
     ],
 )
-def test_a_fault_in_a_group_is_told(group: Group, fault: str) -> None:
+def test_a_problem_with_a_group_is_reported(group: Group, message: str) -> None:
     people = [entry("Al Fenn", "Fenn"), entry("Bo", slug="bo")]
-    (told,) = find_problems(Gazetteer.of(people, groups=[group]), TODAY)
-    assert fault in told
+    (problem,) = find_problems(Gazetteer.of(people, groups=[group]), TODAY)
+    assert message in problem
 
 
 def test_a_group_that_is_an_entry_itself_may_have_its_id_and_its_name() -> None:
@@ -81,12 +81,12 @@ def test_a_group_that_is_an_entry_itself_may_have_its_id_and_its_name() -> None:
     assert find_problems(Gazetteer.of(people, groups=[group]), TODAY) == ()
 
 
-def test_namesakes_of_another_year_are_no_fault() -> None:
+def test_namesakes_born_in_different_years_pass() -> None:
     music = frozenset({"music"})
     people = [entry("Al Fenn", born=1980), entry("Al Fenn", slug="al-2", born=1970, needs=music)]
     assert find_problems(Gazetteer.of(people), TODAY) == ()
 
 
-def test_a_parent_of_a_fitting_age_is_no_fault() -> None:
+def test_a_parent_of_plausible_age_passes() -> None:
     family = [entry("Al Fenn", born=1960, links=(Link("child", "bo"),)), entry("Bo", slug="bo", born=1991)]
     assert find_problems(Gazetteer.of(family), TODAY) == ()

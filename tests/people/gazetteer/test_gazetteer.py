@@ -28,9 +28,11 @@ def test_an_unknown_spelling_is_answered_with_the_nearest_names(invented: Gazett
 
 
 def test_a_first_name_is_answered_with_the_best_known_who_have_it() -> None:
-    made = Gazetteer.of([entry("Marlo Abbott"), entry("Marlo Vance", fame=3), entry("Marla"), entry("Ida Marlowe")])
-    assert made.nearest("marlo") == ("Marlo Vance", "Marlo Abbott", "Marla")
-    assert made.nearest("abott", limit=1) == ("Marlo Abbott",)
+    gazetteer = Gazetteer.of(
+        [entry("Marlo Abbott"), entry("Marlo Vance", fame=3), entry("Marla"), entry("Ida Marlowe")]
+    )
+    assert gazetteer.nearest("marlo") == ("Marlo Vance", "Marlo Abbott", "Marla")
+    assert gazetteer.nearest("abott", limit=1) == ("Marlo Abbott",)
 
 
 def test_a_query_of_a_million_characters_is_answered(invented: Gazetteer) -> None:
@@ -49,12 +51,12 @@ def test_links_hold_both_ways(invented: Gazetteer) -> None:
     assert "zelda-quarrymoor" in invented.linked("orlo-vantongeren")
 
 
-def test_an_alias_that_two_people_bear_is_refused_naming_both() -> None:
+def test_a_shared_alias_is_refused_naming_both_people() -> None:
     with pytest.raises(BadGazetteer, match=r"'Zip' of 'Bo Tarn' also belongs to 'Al Fenn'"):
         Gazetteer.of([entry("Al Fenn", "ZIP"), entry("Bo Tarn", "Zip")])
 
 
-def test_an_alias_may_be_shared_when_the_second_says_what_it_needs() -> None:
+def test_an_alias_with_a_condition_can_be_shared() -> None:
     shared = Gazetteer.of([entry("Al Fenn", "Zip"), entry("Bo Tarn", Alias("Zip", frozenset({"music"})))])
     assert len(shared.find("zip")) == 2
 
@@ -64,18 +66,18 @@ def test_an_id_given_twice_is_refused_naming_both() -> None:
         Gazetteer.of([entry("Al Fenn", slug="x"), entry("Bo Tarn", slug="x")])
 
 
-def test_somebody_who_is_there_already_is_to_get_a_name_more_not_an_id() -> None:
+def test_the_error_for_a_duplicate_person_suggests_an_alias() -> None:
     with pytest.raises(BadGazetteer, match="add other names with `aggregator people alias al-fenn NAME`"):
         Gazetteer.of([entry("Al Fenn"), entry("Al Fenn")])
 
 
 @pytest.mark.parametrize("link", [Link("spouse", "nobody"), Link("rival", "al-fenn")])
-def test_a_link_that_leads_nowhere_is_refused(link: Link) -> None:
+def test_an_invalid_link_is_refused(link: Link) -> None:
     with pytest.raises(BadGazetteer, match="invalid link"):
         Gazetteer.of([entry("Al Fenn"), entry("Bo Tarn", links=(link,))])
 
 
-def test_a_couple_with_a_stranger_is_refused() -> None:
+def test_a_couple_with_an_unknown_person_is_refused() -> None:
     with pytest.raises(BadGazetteer, match="'Alnobody' includes 'nobody'"):
         Gazetteer.of([entry("Al Fenn")], [Couple("Alnobody", ("al-fenn", "nobody"))])
 
@@ -97,18 +99,18 @@ def test_a_missing_file_of_own_people_adds_nobody(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_an_own_alias_that_is_the_name_of_a_shipped_person_is_left_out_and_told(tmp_path: Path) -> None:
+def test_a_users_alias_that_is_a_shipped_name_is_ignored_and_reported(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Quill Anstruther-Bean"\naliases = ["kim kardashian", "Quillo"]\n')
     gazetteer = load(own)
     assert [person.id for person in gazetteer.find("kim kardashian")] == ["kim-kardashian"]
     assert [person.id for person in gazetteer.find("quillo")] == ["quill-anstruther-bean"]
-    (told,) = gazetteer.faults
-    assert "people.toml, person 1: the alias 'kim kardashian' of 'Quill Anstruther-Bean'" in told
+    (problem,) = gazetteer.faults
+    assert "people.toml, person 1: the alias 'kim kardashian' of 'Quill Anstruther-Bean'" in problem
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_the_id_of_an_own_person_who_is_shipped_under_another_leads_there(tmp_path: Path) -> None:
+def test_a_users_id_redirects_to_the_shipped_id(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text(
         '[[person]]\nname = "Zendaya"\nid = "my-star"\naliases = ["Daya Quill"]\n'
@@ -123,7 +125,7 @@ def test_the_id_of_an_own_person_who_is_shipped_under_another_leads_there(tmp_pa
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_whom_a_user_had_added_before_a_release_ships_them_is_one_person(tmp_path: Path) -> None:
+def test_a_users_person_is_merged_with_the_shipped_one(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Zendaya"\naliases = ["Daya Quill"]\noccupations = ["singer"]\nborn = 1996\n')
     (person,) = load(own).find("daya quill")
@@ -132,7 +134,7 @@ def test_whom_a_user_had_added_before_a_release_ships_them_is_one_person(tmp_pat
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_a_further_name_of_a_shipped_person_gives_way_to_that_of_a_users_own(tmp_path: Path) -> None:
+def test_a_users_alias_wins_over_a_shipped_alias(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Kimberly Quill"\naliases = ["Kim K"]\n')
     assert [person.id for person in load(own).find("kim k")] == ["kimberly-quill"]
@@ -159,7 +161,7 @@ def test_the_name_of_a_group_finds_its_members() -> None:
 
 
 @pytest.mark.parametrize(
-    ("group", "fault"),
+    ("group", "message"),
     [
         (Group.of("x", "Zeds", (), "band", ("al-fenn", "nobody")), "'Zeds' includes 'nobody'"),
         (Group.of("x", "Zeds", (), "gang", ("al-fenn", "bo-tarn")), "unknown kind 'gang' of 'Zeds'"),
@@ -167,6 +169,6 @@ def test_the_name_of_a_group_finds_its_members() -> None:
         (Group.of("x", "QUAYS", (), "band", ("al-fenn", "bo-tarn")), "'quays' of group 'QUAYS' also belongs"),
     ],
 )
-def test_a_group_that_contradicts_the_rest_is_refused(group: Group, fault: str) -> None:
-    with pytest.raises(BadGazetteer, match=fault):
+def test_a_group_that_contradicts_the_rest_is_refused(group: Group, message: str) -> None:
+    with pytest.raises(BadGazetteer, match=message):
         Gazetteer.of(PAIR, groups=[QUAYS, group])

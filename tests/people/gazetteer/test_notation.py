@@ -5,16 +5,16 @@ from aggregator.people.gazetteer.notation import format_alias, format_link, pars
 
 
 @pytest.mark.parametrize("text", ["Marble", "Marble {music}", "Marble {film, music}", "Meghan, Duchess of Marrow"])
-def test_an_alias_is_written_as_it_was_read(text: str) -> None:
+def test_an_alias_round_trips(text: str) -> None:
     assert format_alias(parse_alias(text, "x")) == text
 
 
 @pytest.mark.parametrize("text", ["ex:bo", "ex:bo@2014-2022", "ex:bo@2014-", "ex:bo@-2022"])
-def test_a_link_is_written_as_it_was_read(text: str) -> None:
+def test_a_link_round_trips(text: str) -> None:
     assert format_link(parse_link(text, "x")) == text
 
 
-def test_what_is_read_is_meant() -> None:
+def test_aliases_and_links_are_parsed() -> None:
     assert parse_alias(" Marble {music,film} ", "x") == Alias("Marble", frozenset({"music", "film"}))
     assert parse_link("ex:bo@2014-", "x") == Link("ex", "bo", 2014, None)
 

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.usefixtures("few_shipped")
 
 
 @pytest.mark.parametrize(
-    ("text", "fault"),
+    ("text", "message"),
     [
         ("[[person]\n", "Could not read"),
         ("people = 1\n", "only"),
@@ -24,28 +24,28 @@ pytestmark = pytest.mark.usefixtures("few_shipped")
         ("[[person]]\nname = 'Al'\nqid = 5\n", "qid must be a string, not 5"),
     ],
 )
-def test_own_people_that_cannot_be_read_are_refused(tmp_path: Path, text: str, fault: str) -> None:
+def test_an_invalid_people_file_is_refused(tmp_path: Path, text: str, message: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text, encoding="utf-8")
-    with pytest.raises(BadGazetteer, match=fault):
+    with pytest.raises(BadGazetteer, match=message):
         people_toml.read(path)
 
 
 @pytest.mark.parametrize("saved", ["utf-8-sig", "utf-16"])
-def test_own_people_are_read_whatever_editor_saved_them(tmp_path: Path, saved: str) -> None:
+def test_a_people_file_with_a_byte_order_mark_is_read(tmp_path: Path, saved: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text("[[person]]\nname = 'Zoë Ümber'\n", encoding=saved)
     assert [entry.person.name for entry in people_toml.read(path)[0]] == ["Zoë Ümber"]
 
 
-def test_own_people_in_another_charset_are_to_be_saved_as_utf_8(tmp_path: Path) -> None:
+def test_a_legacy_encoding_is_refused_with_advice(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text("[[person]]\nname = 'Mara'\n[[person]]\nname = 'Zoë'\n", encoding="cp1252")
     with pytest.raises(BadGazetteer, match=r"line 4 is not valid UTF-8\. Save the file as UTF-8"):
         people_toml.read(path)
 
 
-def test_a_folder_in_place_of_own_people_is_refused(tmp_path: Path) -> None:
+def test_a_directory_in_place_of_the_people_file_is_refused(tmp_path: Path) -> None:
     with pytest.raises(BadGazetteer, match="Could not read"):
         people_toml.read(tmp_path)
 
@@ -67,7 +67,7 @@ def test_a_users_couple_means_both_of_its_people(tmp_path: Path) -> None:
         "[[couple]]\nnames = ['A']\npeople = ['Nobody Known']",
     ],
 )
-def test_a_users_couple_that_names_nobody_is_refused(tmp_path: Path, text: str) -> None:
+def test_an_invalid_couple_is_refused(tmp_path: Path, text: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text)
     with pytest.raises(BadGazetteer, match=r"people\.toml, couple 1"):
@@ -95,7 +95,7 @@ def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "fault"),
+    ("text", "message"),
     [
         ("[[group]]\nname = 'A'\nkind = 'band'\nmembers = 'x'", "members must be a list of strings .* not 'x'"),
         ("[[group]]\nname = 'A'\nkind = 'gang'", "unknown kind 'gang' of 'A'"),
@@ -103,10 +103,10 @@ def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:
         ("[[group]]\nname = 'A'\nsince = 1990", "unknown field 'since'"),
     ],
 )
-def test_a_users_group_that_cannot_be_read_is_refused_with_its_place(tmp_path: Path, text: str, fault: str) -> None:
+def test_an_invalid_group_is_refused_with_its_location(tmp_path: Path, text: str, message: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text)
-    with pytest.raises(BadGazetteer, match=f"people.toml, group 1: .*{fault}"):
+    with pytest.raises(BadGazetteer, match=f"people.toml, group 1: .*{message}"):
         load(path)
 
 

@@ -18,12 +18,12 @@ al-fenn,Another Fenn,,actor,,,,
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
-    made = tmp_path / "film.csv"
-    made.write_text(f"{','.join(table.COLUMNS)}\n{PEOPLE}", encoding="utf-8")
-    return made
+    file = tmp_path / "film.csv"
+    file.write_text(f"{','.join(table.COLUMNS)}\n{PEOPLE}", encoding="utf-8")
+    return file
 
 
-def test_a_person_is_the_one_of_the_table_and_of_two_rows_with_one_id_the_first(path: Path) -> None:
+def test_rows_match_the_table_and_the_first_of_an_id_wins(path: Path) -> None:
     rows = Rows([path])
     assert list(rows.values()) == list(table.read_people(path))[:3]
     assert rows["al-fenn"].source == "film.csv:2"
@@ -35,7 +35,7 @@ def test_an_outline_of_a_row_is_that_of_its_entry(path: Path) -> None:
     assert list(iter_outlines(rows)) == list(iter_outlines(dict(rows)))
 
 
-def test_nobody_is_made_before_they_are_asked_for(path: Path) -> None:
+def test_entries_are_parsed_lazily(path: Path) -> None:
     path.write_text(f"{','.join(table.COLUMNS)}\nal,Al,,actor,19x0,,,\nbo,Bo,,actor,,,,\n", encoding="utf-8")
     rows = Rows([path])
     assert [outline.slug for outline in iter_outlines(rows)] == ["al", "bo"]
@@ -45,14 +45,14 @@ def test_nobody_is_made_before_they_are_asked_for(path: Path) -> None:
 
 
 def test_links_hold_both_ways(path: Path) -> None:
-    made = Gazetteer(Rows([path]))
-    assert made.link("bo-tarn", "al-fenn") == Link("spouse", "al-fenn", 2014)
-    assert made.link("cy-tarn", "al-fenn") == Link("parent", "al-fenn")
-    assert made.link("al-fenn", "cy-tarn") == Link("child", "cy-tarn")
+    gazetteer = Gazetteer(Rows([path]))
+    assert gazetteer.link("bo-tarn", "al-fenn") == Link("spouse", "al-fenn", 2014)
+    assert gazetteer.link("cy-tarn", "al-fenn") == Link("parent", "al-fenn")
+    assert gazetteer.link("al-fenn", "cy-tarn") == Link("child", "cy-tarn")
 
 
 @pytest.mark.parametrize("text", ["", "# nobody yet\n"])
-def test_an_own_file_without_people_costs_no_start(tmp_path: Path, text: str) -> None:
+def test_an_empty_people_file_keeps_loading_lazy(tmp_path: Path, text: str) -> None:
     own = tmp_path / "people.toml"
     own.write_text(text, encoding="utf-8")
     assert isinstance(load(own).entries, Rows)

@@ -9,7 +9,7 @@ from aggregator.people.gazetteer.entry import Alias, Link
 HEAD = ",".join(table.COLUMNS) + "\n"
 
 
-def written(folder: Path, rows: str, head: str = HEAD) -> Path:
+def write_csv(folder: Path, rows: str, head: str = HEAD) -> Path:
     path = folder / "field.csv"
     path.write_text(head + rows, encoding="utf-8")
     return path
@@ -17,16 +17,16 @@ def written(folder: Path, rows: str, head: str = HEAD) -> Path:
 
 def test_a_row_gives_a_person_with_marked_aliases_and_links(tmp_path: Path) -> None:
     row = 'marble,Marble,"Marble {music, film}; Marbs",singer; actor,1990,Q5,2,spouse:al; ex:bo\n'
-    (one,) = table.read_people(written(tmp_path, row))
-    assert one.person.aliases == ("Marbs",)
-    assert one.aliases[0].needs == {"music", "film"}
-    assert one.aliases[1].needs == frozenset()
-    assert [(link.kind, link.person) for link in one.links] == [("spouse", "al"), ("ex", "bo")]
-    assert (one.person.born, one.person.qid, one.fame, one.source) == (1990, "Q5", 2, "field.csv:2")
+    (person,) = table.read_people(write_csv(tmp_path, row))
+    assert person.person.aliases == ("Marbs",)
+    assert person.aliases[0].needs == {"music", "film"}
+    assert person.aliases[1].needs == frozenset()
+    assert [(link.kind, link.person) for link in person.links] == [("spouse", "al"), ("ex", "bo")]
+    assert (person.person.born, person.person.qid, person.fame, person.source) == (1990, "Q5", 2, "field.csv:2")
 
 
 @pytest.mark.parametrize(
-    ("row", "fault"),
+    ("row", "message"),
     [
         ("a,A B,,actor,soon,,1,", "born must be a number or empty, not 'soon'"),
         ("a,A B,,actor,,,one,", "fame must be a number or empty, not 'one'"),
@@ -42,34 +42,34 @@ def test_a_row_gives_a_person_with_marked_aliases_and_links(tmp_path: Path) -> N
         ("a,A, B,,actor,,,1,", "expected 8 columns"),
     ],
 )
-def test_a_row_that_cannot_be_read_is_refused_with_its_line(tmp_path: Path, row: str, fault: str) -> None:
+def test_a_row_that_cannot_be_read_is_refused_with_its_line(tmp_path: Path, row: str, message: str) -> None:
     with pytest.raises(BadGazetteer) as refused:
-        list(table.read_people(written(tmp_path, row + "\n")))
-    assert fault in str(refused.value)
+        list(table.read_people(write_csv(tmp_path, row + "\n")))
+    assert message in str(refused.value)
     assert "field.csv:2" in str(refused.value)
 
 
 def test_a_file_with_other_columns_is_refused(tmp_path: Path) -> None:
     with pytest.raises(BadGazetteer, match="unexpected header"):
-        list(table.read_people(written(tmp_path, "", head="name,id\n")))
+        list(table.read_people(write_csv(tmp_path, "", head="name,id\n")))
 
 
 def test_the_years_of_a_link_are_read_and_either_may_be_missing(tmp_path: Path) -> None:
     row = "a,A B,,actor,,,1,spouse:x@2014-2022; partner:y@2023-; ex:z@-2010; child:w"
-    (one,) = table.read_people(written(tmp_path, row + "\n"))
-    assert one.links == (
+    (person,) = table.read_people(write_csv(tmp_path, row + "\n"))
+    assert person.links == (
         Link("spouse", "x", 2014, 2022),
         Link("partner", "y", 2023),
         Link("ex", "z", None, 2010),
         Link("child", "w"),
     )
-    assert "; ".join(map(notation.format_link, one.links)) == row.rpartition(",")[2]
+    assert "; ".join(map(notation.format_link, person.links)) == row.rpartition(",")[2]
 
 
 def test_a_row_gives_a_group_with_its_members(tmp_path: Path) -> None:
     head = ",".join(table.GROUP_COLUMNS) + "\n"
     row = "the-quays,The Quays,The Quays {music}; Quays {music},band,al-fenn; bo-tarn\n"
-    (group,) = table.read_groups(written(tmp_path, row, head))
+    (group,) = table.read_groups(write_csv(tmp_path, row, head))
     assert (group.id, group.name, group.kind, group.members) == (
         "the-quays",
         "The Quays",

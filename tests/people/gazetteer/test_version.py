@@ -28,19 +28,19 @@ def test_any_change_of_a_person_changes_the_version(changed: Entry) -> None:
     assert version(Gazetteer.of([changed, BO])) != version(Gazetteer.of([AL, BO]))
 
 
-def test_couples_groups_and_names_of_nobody_are_part_of_the_version() -> None:
+def test_couples_groups_and_phrases_are_part_of_the_version() -> None:
     people = [AL, BO]
     group = Group.of("quays", "Quays", (), "band", ("al-fenn", "bo"))
-    made = [
+    gazetteers = [
         Gazetteer.of(people),
         Gazetteer.of(people, [Couple("Albo", ("al-fenn", "bo"))]),
         Gazetteer.of(people, phrases=["Al Fenn Bridge"]),
         Gazetteer.of(people, groups=[group]),
     ]
-    assert len({version(one) for one in made}) == 4
+    assert len({version(one) for one in gazetteers}) == 4
 
 
-def test_a_version_that_was_kept_is_that_of_the_same_files_only(tmp_path: Path) -> None:
+def test_the_version_is_cached_per_cache_file(tmp_path: Path) -> None:
     file, one, other = tmp_path / "people.version", Gazetteer.of([AL, BO]), Gazetteer.of([BO])
     one.derived.cache_file = file
     assert version(one) == version(Gazetteer.of([AL, BO]))
@@ -52,11 +52,11 @@ def test_a_version_that_was_kept_is_that_of_the_same_files_only(tmp_path: Path) 
     assert version(other) == version(Gazetteer.of([BO]))
 
 
-def test_a_gazetteer_is_sound_in_the_year_of_its_check_while_its_files_are_the_same(tmp_path: Path) -> None:
+def test_a_passed_check_holds_for_the_same_year_and_files(tmp_path: Path) -> None:
     checked, same, changed = (Gazetteer.of([AL, BO]) for _ in range(3))
     assert not has_passed_check(checked, 2026)
-    for gazetteer, made_of in ((checked, "a"), (same, "a"), (changed, "b")):
-        gazetteer.derived.cache_file = tmp_path / f"{made_of}.sqlite"
+    for gazetteer, cache_key in ((checked, "a"), (same, "a"), (changed, "b")):
+        gazetteer.derived.cache_file = tmp_path / f"{cache_key}.sqlite"
     record_passed_check(checked, 2026)
     assert [has_passed_check(one, 2026) for one in (checked, same, changed)] == [True, True, False]
     assert not has_passed_check(checked, 2027)

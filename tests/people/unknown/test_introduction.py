@@ -1,14 +1,14 @@
 import pytest
 
-from aggregator.people.unknown.introduction import introduction
+from aggregator.people.unknown.introduction import find_introduction
 from tests.index.stories import story
 
 IDA = "Ida Umber"
 
 
-def test_the_sentence_that_says_who_somebody_is_is_told() -> None:
+def test_the_most_informative_sentence_is_chosen() -> None:
     body = "Rain fell on Ida Umber. The boat left with actress Ida Umber on board. Ida Umber it was."
-    assert introduction(IDA, story("a", "", body)).sentence == "The boat left with actress Ida Umber on board."
+    assert find_introduction(IDA, story("a", "", body)).sentence == "The boat left with actress Ida Umber on board."
 
 
 @pytest.mark.parametrize(
@@ -22,10 +22,10 @@ def test_the_sentence_that_says_who_somebody_is_is_told() -> None:
         ("They saw the Ida Umber sail.", 0.0),
     ],
 )
-def test_how_surely_a_story_means_a_person(body: str, confidence: float) -> None:
-    assert introduction(IDA, story("a", "", body)).confidence == confidence
+def test_confidence_that_the_name_is_a_person(body: str, confidence: float) -> None:
+    assert find_introduction(IDA, story("a", "", body)).confidence == confidence
 
 
 def test_a_story_without_the_name_gives_its_title() -> None:
-    told = introduction(IDA, story("a", "Of somebody else", "Rain fell."))
-    assert (told.confidence, told.sentence) == (0.0, "Of somebody else")
+    introduction = find_introduction(IDA, story("a", "Of somebody else", "Rain fell."))
+    assert (introduction.confidence, introduction.sentence) == (0.0, "Of somebody else")

@@ -87,7 +87,7 @@ def test_an_unknown_person_is_found(names: Names, body: str, wanted: str) -> Non
         "Our critic Harriet Blumquist was there.",
     ],
 )
-def test_what_is_nobody_unknown_is_left_out(names: Names, body: str) -> None:
+def test_known_people_and_non_people_are_not_reported(names: Names, body: str) -> None:
     assert names(body) == []
 
 
@@ -103,7 +103,7 @@ def test_what_is_nobody_unknown_is_left_out(names: Names, body: str) -> None:
         ("harriet blumquist buys a harbour", []),
     ],
 )
-def test_a_headline_alone_is_read_with_care(names: Names, title: str, wanted: list[str]) -> None:
+def test_a_headline_without_a_body_yields_only_certain_names(names: Names, title: str, wanted: list[str]) -> None:
     assert names("", title) == wanted
 
 
@@ -115,11 +115,11 @@ def test_in_title_case_a_name_counts_if_the_body_has_it(tagger: Tagger) -> None:
     assert (name.name, name.role) == ("Harriet Blumquist", "about")
 
 
-def test_a_hyphen_ties_two_names_to_one_another(names: Names) -> None:
+def test_names_joined_by_a_hyphen_are_split(names: Names) -> None:
     assert names("They sang for Harriet Blumquist-Oliver Trank fans.") == ["Harriet Blumquist", "Oliver Trank"]
 
 
-def test_who_only_wrote_the_story_is_not_of_it(names: Names) -> None:
+def test_authors_are_not_reported(names: Names) -> None:
     body = "Harriet Blumquist met Oliver Trank."
     assert names(body, authors=("Harriet Blumquist",)) == ["Oliver Trank"]
 
@@ -131,7 +131,7 @@ def test_known_people_keep_their_salience_and_the_others_come_most_salient_first
     assert [(person.id, person.salience) for person in tagging.people] == [("zelda-quarrymoor", 0.5)]
 
 
-def test_every_place_of_a_name_is_the_text_at_its_place(tagger: Tagger) -> None:
+def test_mention_offsets_match_the_text(tagger: Tagger) -> None:
     texts = {
         "title": "Harriet Blumquist is back",
         "body": "Ha\u0301rriet\u00a0Blumquist. Harriet Blumquist’s a\u0301rt. " * 2,
@@ -141,7 +141,7 @@ def test_every_place_of_a_name_is_the_text_at_its_place(tagger: Tagger) -> None:
     assert all(texts[place.field][place.start : place.end] == place.text for place in places)
 
 
-def test_a_page_of_nothing_but_names_is_answered_soon(tagger: Tagger) -> None:
+def test_the_number_of_names_per_story_is_limited(tagger: Tagger) -> None:
     body = " and ".join(
         f"Harriet Blum{chr(97 + n % 26)}{chr(97 + n // 26 % 26)}{chr(97 + n // 676)}" for n in range(3000)
     )

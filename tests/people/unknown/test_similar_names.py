@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.people import Gazetteer
-from aggregator.people.unknown.likeness import Likeness
+from aggregator.people.unknown.similar_names import SimilarNames
 
 
 @pytest.mark.parametrize(
@@ -13,12 +13,12 @@ from aggregator.people.unknown.likeness import Likeness
         ("Orlo Quarrymoor", "orlo-vantongeren", "the surname of a relative"),
     ],
 )
-def test_a_name_that_somebody_known_may_have_is_told(invented: Gazetteer, name: str, person: str, why: str) -> None:
-    guess = Likeness(invented).guess(name)
+def test_a_similar_name_suggests_the_known_person(invented: Gazetteer, name: str, person: str, why: str) -> None:
+    guess = SimilarNames(invented).guess(name)
     assert guess
     assert (guess.person, guess.why) == (person, why)
 
 
 @pytest.mark.parametrize("name", ["Harriet Blumquist", "Zelda", "Zelda Blumquist", "Ida Quarrymoor", "", "x" * 100_000])
-def test_a_name_that_is_like_nobodys_has_no_guess(invented: Gazetteer, name: str) -> None:
-    assert Likeness(invented).guess(name) is None
+def test_a_dissimilar_name_has_no_guess(invented: Gazetteer, name: str) -> None:
+    assert SimilarNames(invented).guess(name) is None

@@ -22,7 +22,7 @@ def journal(*operations: Operation) -> JournalContents:
         (Review("Ida Umber", "nobody"), Reject("Ida Umber")),
     ],
 )
-def test_a_verdict_is_an_operation_and_known_by_it_again(review: Review, operation: Operation) -> None:
+def test_a_review_maps_to_an_operation_and_is_found_in_the_journal(review: Review, operation: Operation) -> None:
     assert review.operation == operation
     decided = review.find_in_journal(journal(Reject("Else"), operation, Reject("Other")))
     assert decided
@@ -34,7 +34,7 @@ def test_a_verdict_is_an_operation_and_known_by_it_again(review: Review, operati
     "later",
     [Reject("ida umber"), AddAlias("ada-umber", "IDA UMBER"), Retire("ida-umber"), Undo(1)],
 )
-def test_a_verdict_that_something_came_after_does_not_count(later: Operation) -> None:
+def test_a_superseded_review_is_not_found(later: Operation) -> None:
     assert IDA.find_in_journal(journal(Add("Ida Umber"), later)) is None
 
 

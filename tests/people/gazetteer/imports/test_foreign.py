@@ -35,20 +35,20 @@ def test_each_form_of_a_query_s_result_gives_the_same_people(tmp_path: Path, for
     ]
 
 
-def test_the_quotation_marks_of_any_country_are_no_part_of_a_name(tmp_path: Path) -> None:
-    (found,) = read(tmp_path, "Name,Künstlername\nÄnne Pellworm,„Die Änne“; «Ännchen»\n")
-    assert isinstance(found, PersonRow)
-    assert found.aliases == ("Die Änne", "Ännchen")
+def test_quotation_marks_are_stripped_from_names(tmp_path: Path) -> None:
+    (parsed,) = read(tmp_path, "Name,Künstlername\nÄnne Pellworm,„Die Änne“; «Ännchen»\n")
+    assert isinstance(parsed, PersonRow)
+    assert parsed.aliases == ("Die Änne", "Ännchen")
 
 
 @pytest.mark.parametrize("start", [b"\xd0\xcf\x11\xe0\xa1\xb1", b"{\\rtf1 Ada}", b"<html><table>"])
-def test_a_list_of_an_old_program_says_how_to_save_it(tmp_path: Path, start: bytes) -> None:
+def test_an_unsupported_format_is_refused_with_advice(tmp_path: Path, start: bytes) -> None:
     (tmp_path / "old.xls").write_bytes(start)
     with pytest.raises(BadInput, match=r"save it as \.xlsx or CSV"):
         list(foreign.read_rows(tmp_path / "old.xls"))
 
 
-def test_a_packed_list_is_read(tmp_path: Path) -> None:
+def test_a_compressed_file_is_read(tmp_path: Path) -> None:
     (tmp_path / "stars.csv.gz").write_bytes(gzip.compress(b"name\nPerpetua Moss\n"))
     assert [one.name for one in foreign.read_rows(tmp_path / "stars.csv.gz") if isinstance(one, PersonRow)] == [
         "Perpetua Moss"
@@ -64,27 +64,27 @@ def test_a_csv_that_a_spreadsheet_saved_gives_the_same_people(tmp_path: Path, se
     ]
 
 
-def test_a_file_of_windows_is_read_and_that_is_told(tmp_path: Path) -> None:
-    path, told = tmp_path / "rows.csv", list[str]()
+def test_windows_1252_is_read_with_a_warning(tmp_path: Path) -> None:
+    path, warnings = tmp_path / "rows.csv", list[str]()
     rows = (row("Q900000005", "Zoë Ümber"), row("Q900000006", "Mara Quillon", "Mära Q"))
     path.write_text(as_csv(rows), encoding="cp1252")
-    found = [one for one in foreign.read_rows(path, told.append) if isinstance(one, PersonRow)]
-    assert [(one.name, one.aliases) for one in found] == [("Zoë Ümber", ()), ("Mara Quillon", ("Mära Q",))]
-    assert "line 2 is not UTF-8, and read as Windows-1252" in told[0]
+    parsed = [one for one in foreign.read_rows(path, warnings.append) if isinstance(one, PersonRow)]
+    assert [(one.name, one.aliases) for one in parsed] == [("Zoë Ümber", ()), ("Mara Quillon", ("Mära Q",))]
+    assert "line 2 is not UTF-8, and read as Windows-1252" in warnings[0]
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_a_file_of_many_pieces_is_read_whole(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_file_of_many_chunks_is_read_completely(tmp_path: Path, form: Form, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(foreign, "CHUNK_CHARS", 500)
     rows = [
         row(f"Q9{n:06}", f"Perpetua Moss{n:04}é", "|".join(f"P{i} Moss" for i in range(n % 60))) for n in range(200)
     ]
-    found = read(tmp_path, form(rows))
-    assert [one.name for one in found if isinstance(one, PersonRow)] == [one["personLabel"] for one in rows]
+    parsed = read(tmp_path, form(rows))
+    assert [one.name for one in parsed if isinstance(one, PersonRow)] == [one["personLabel"] for one in rows]
 
 
 @pytest.mark.parametrize("form", [as_json, as_results])
-def test_broken_json_costs_the_row_that_is_broken(tmp_path: Path, form: Form) -> None:
+def test_malformed_json_loses_only_its_row(tmp_path: Path, form: Form) -> None:
     first, broken, last = read(tmp_path, form(ROWS).replace("Anneka", "Ann\neka"))
     assert isinstance(broken, InvalidRow)
     assert broken.row == 2
@@ -92,40 +92,40 @@ def test_broken_json_costs_the_row_that_is_broken(tmp_path: Path, form: Form) ->
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_a_file_that_was_cut_off_gives_what_there_is(tmp_path: Path, form: Form) -> None:
+def test_a_truncated_file_yields_its_complete_rows(tmp_path: Path, form: Form) -> None:
     text = form(ROWS)
-    found = read(tmp_path, text[: text.rindex("Fenwickia")])
-    assert [type(one) for one in found] == [PersonRow, PersonRow, InvalidRow]
+    parsed = read(tmp_path, text[: text.rindex("Fenwickia")])
+    assert [type(one) for one in parsed] == [PersonRow, PersonRow, InvalidRow]
 
 
-def test_nesting_without_end_is_one_row_that_cannot_be_read(tmp_path: Path) -> None:
+def test_deep_nesting_is_one_invalid_row(tmp_path: Path) -> None:
     text = as_json(ROWS[:2]).replace("}, {", "}, " + "[" * 100_000 + ", {")
     assert [type(one) for one in read(tmp_path, text)] == [PersonRow, InvalidRow]
 
 
-def test_a_row_without_end_does_not_fill_the_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unterminated_row_does_not_exhaust_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(foreign, "MAX_ROW_CHARS", 100_000)
     (cut,) = read(tmp_path, '[{"person": "' + "x" * 1_000_000)
     assert isinstance(cut, InvalidRow)
 
 
-def test_what_is_no_object_is_told(tmp_path: Path) -> None:
-    found = read(tmp_path, '[1, null, [], {}, "x", {"person": "Q5", "personLabel": "Pet Moss", "born": null}]')
-    assert [type(one) for one in found] == [InvalidRow] * 5 + [PersonRow]
+def test_json_values_other_than_objects_are_invalid_rows(tmp_path: Path) -> None:
+    parsed = read(tmp_path, '[1, null, [], {}, "x", {"person": "Q5", "personLabel": "Pet Moss", "born": null}]')
+    assert [type(one) for one in parsed] == [InvalidRow] * 5 + [PersonRow]
 
 
 @pytest.mark.parametrize(
     ("born", "year"),
     [("1979", 1979), ("+1979-05-01", 1979), ("1979.0", 1979), ("t123456", None), ("-0050-01-01T00:00:00Z", None)],
 )
-def test_a_birth_is_a_year_or_nothing(tmp_path: Path, born: str, year: int | None) -> None:
+def test_a_birth_date_is_parsed_to_a_year_or_none(tmp_path: Path, born: str, year: int | None) -> None:
     (one,) = read(tmp_path, as_csv([row("Q5", "Pet Moss", born=born)]))
     assert isinstance(one, PersonRow)
     assert one.born == year
 
 
 @pytest.mark.parametrize("name", ["!!", "x" * 200, "Pet {music}", "Pet; Moss", "Pet\u202eMoss", "P"])
-def test_what_cannot_be_a_name_is_none(tmp_path: Path, name: str) -> None:
+def test_invalid_names_and_aliases_are_skipped(tmp_path: Path, name: str) -> None:
     (one,) = read(tmp_path, as_csv([row("Q5", name)]))
     assert isinstance(one, InvalidRow)
     (other,) = read(tmp_path, as_csv([row("Q5", "Pet Moss", f"{name}|Pet M. Moss")]))
@@ -149,7 +149,7 @@ def test_a_csv_of_pantheon_is_read(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "fault"),
+    ("text", "message"),
     [
         ("", "column 'name' is missing"),
         ("shoe size,colour\n9,red\n", "column 'name' is missing; line 1 has 'shoe size', 'colour'"),
@@ -157,8 +157,8 @@ def test_a_csv_of_pantheon_is_read(tmp_path: Path) -> None:
         ("\x00\x01\x02", "column 'name' is missing"),
     ],
 )
-def test_another_format_is_refused_with_what_is_wanted(tmp_path: Path, text: str, fault: str) -> None:
-    with pytest.raises(BadInput, match=fault):
+def test_a_file_without_names_is_refused_with_the_reason(tmp_path: Path, text: str, message: str) -> None:
+    with pytest.raises(BadInput, match=message):
         read(tmp_path, text)
 
 
@@ -173,7 +173,7 @@ def test_the_memory_does_not_grow_with_the_file(tmp_path: Path, form: Form, monk
     monkeypatch.setattr(encodings, "CHUNK_BYTES", 2_000)
     path = tmp_path / "rows"
     path.write_text(form([row(f"Q9{n:06}", "Perpetua Moss", f"Pet Moss|{'x' * 1_000}") for n in range(300)]))
-    assert next(foreign.read_rows(path))  # now all is there that is made once
+    assert next(foreign.read_rows(path))  # warms up the caches
     tracemalloc.start()
     count = sum(isinstance(one, PersonRow) for one in foreign.read_rows(path))
     _, peak = tracemalloc.get_traced_memory()
@@ -219,7 +219,7 @@ def test_a_surname_in_a_column_of_its_own_belongs_to_the_name(tmp_path: Path) ->
         assert one.name == "Perpetua Moss"
 
 
-def test_a_year_that_cannot_be_read_is_told(tmp_path: Path) -> None:
+def test_an_unreadable_year_gives_a_warning(tmp_path: Path) -> None:
     first, second = read(tmp_path, "name,born\nPet Moss,1/2/94\nMara Quillon,unknown\n")
     assert isinstance(first, PersonRow)
     assert isinstance(second, PersonRow)

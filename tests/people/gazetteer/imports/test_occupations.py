@@ -15,7 +15,7 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_oc
         ([], ("other",)),
     ],
 )
-def test_occupations_are_told_in_the_gazetteer_s_words(theirs: list[str], wanted: tuple[str, ...]) -> None:
+def test_occupations_are_normalized(theirs: list[str], wanted: tuple[str, ...]) -> None:
     assert normalize_occupations(theirs) == wanted
 
 
