@@ -15,7 +15,7 @@ from aggregator.model import Person
 from aggregator.people.gazetteer.contradictions import contradictions, find_duplicate_ids
 from aggregator.people.gazetteer.entry import KINDS, Couple, Entry, Group, Link
 from aggregator.people.gazetteer.rows import Outline, iter_links, iter_outlines
-from aggregator.people.spelling.fold import folds, key, single_spaced
+from aggregator.people.spelling.fold import fold_names, key, single_spaced
 
 if TYPE_CHECKING:
     from aggregator.people.matching.meanings import Meanings
@@ -190,7 +190,7 @@ class Gazetteer:
     def _build_ids_by_name(self) -> dict[str, tuple[str, ...]]:
         ids_by_name: dict[str, tuple[str, ...]] = {}
         by_fame = sorted(self.outlines.values(), key=lambda outline: -outline.fame)
-        folded_names = iter(folds([name for outline in by_fame for name in outline.names]))  # faster in one call
+        folded_names = iter(fold_names([name for outline in by_fame for name in outline.names]))  # faster in one call
         for outline in by_fame:
             own_id = (outline.slug,)
             for name in map(single_spaced, islice(folded_names, len(outline.names))):

@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from aggregator.people import english
-from aggregator.people.resolving.passage import Passage
+from aggregator.people.resolving.passage import StoryPassage
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import Rules, is_frequent_word
-from aggregator.people.spelling.vocabulary import SHORTEST, Vocabulary
+from aggregator.people.spelling.vocabulary import MIN_GIVEN_NAME_CHARS, Vocabulary
 from aggregator.people.unknown import english_names
 
 MAX_NAME_WORDS = 4  # not counting particles such as "van"
@@ -48,7 +48,7 @@ class _Token(NamedTuple):  # a page has about 100, and this is three times faste
 
 
 def find_candidates(
-    passage: Passage, vocabulary: Vocabulary, resolved: set[int] | frozenset[int] = frozenset()
+    passage: StoryPassage, vocabulary: Vocabulary, resolved: set[int] | frozenset[int] = frozenset()
 ) -> Iterator[Candidate]:
     """Possible names in a text in sentence case or title case.
 
@@ -114,7 +114,7 @@ def _find_in_sentence(
 
 
 def _starts_with_initials(name: Sequence[_Token]) -> bool:
-    return bool(name) and len(name[0].folded.replace(" ", "")) < SHORTEST
+    return bool(name) and len(name[0].folded.replace(" ", "")) < MIN_GIVEN_NAME_CHARS
 
 
 def _precedes_name(token: _Token, next_token: _Token, vocabulary: Vocabulary) -> bool:

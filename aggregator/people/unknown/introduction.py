@@ -3,10 +3,10 @@
 from dataclasses import dataclass
 
 from aggregator.model import Story
-from aggregator.people.matching.matcher import Hit
-from aggregator.people.resolving.context import is_doing
-from aggregator.people.resolving.passage import Passage, passage
-from aggregator.people.resolving.short import occurrences
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.resolving.context import precedes_person_verb
+from aggregator.people.resolving.passage import StoryPassage, build_passage
+from aggregator.people.resolving.short_names import find_occurrences
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import rules_of
 from aggregator.people.spelling.sentences import sentence, sentence_around
@@ -27,8 +27,8 @@ class Introduction:
 def find_introduction(name: str, story: Story) -> Introduction:
     """The best occurrence of a name in the story. name: as printed."""
     rules = rules_of(story.language)
-    parts = (passage("body", story.body, rules), passage("title", story.title, rules))
-    matches = [(part, hit) for part in parts for hit in occurrences(part, key(name))]
+    parts = (build_passage("body", story.body, rules), build_passage("title", story.title, rules))
+    matches = [(part, hit) for part in parts for hit in find_occurrences(part, key(name))]
     if not matches:
         return Introduction(0.0, sentence(name, story))
     part, hit = max(matches, key=lambda match: _score(*match))
@@ -36,7 +36,7 @@ def find_introduction(name: str, story: Story) -> Introduction:
     return Introduction(confidence, sentence_around(part.text.original, *part.text.span(hit.start, hit.end)))
 
 
-def _score(part: Passage, hit: Hit) -> float:
+def _score(part: StoryPassage, hit: NameHit) -> float:
     if find_exclusion_reason(part, hit):
         return -CERTAIN_SCORE
-    return sum(weight for _, weight in find_clues(part, hit)) + VERB_SCORE * is_doing(part, hit)
+    return sum(weight for _, weight in find_clues(part, hit)) + VERB_SCORE * precedes_person_verb(part, hit)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from rapidfuzz.distance import OSA
 
 from aggregator.people.matching.meanings import Meanings
-from aggregator.people.resolving.reading import Reading
+from aggregator.people.resolving.state import StoryState
 
 MIN_NAME_CHARS = 9  # in a shorter name, one letter often makes a different name: "Al Fenn", "Al Penn"
 
@@ -26,7 +26,7 @@ class MisspellingFinder:
             for word in _first_and_last_word(name):
                 self._people_by_word[word].append((name, slug))
 
-    def find_person(self, name: str, story: Reading) -> str | None:
+    def find_person(self, name: str, story: StoryState) -> str | None:
         """The id of the only person whose name is one edit away from this folded name, or None.
 
         A person whom the story also names correctly always matches. Any other well-known person matches only in an

@@ -7,15 +7,15 @@ from functools import cached_property
 
 from aggregator.model import Mention
 from aggregator.people import english
-from aggregator.people.matching.matcher import Hit
+from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
-from aggregator.people.resolving.evidence import has_capitals
-from aggregator.people.resolving.passage import Passage
-from aggregator.people.resolving.reading import Reading
-from aggregator.people.resolving.short import occurrences, stranger
+from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.rejections import is_capitalised
+from aggregator.people.resolving.short_names import check_short_name, find_occurrences
+from aggregator.people.resolving.state import StoryState
 from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.language import is_foreign_word
-from aggregator.people.spelling.vocabulary import SHORTEST, vocabulary
+from aggregator.people.spelling.vocabulary import MIN_GIVEN_NAME_CHARS, load_vocabulary
 from aggregator.people.unknown import english_names
 from aggregator.people.unknown.candidates import Candidate, find_candidates
 from aggregator.people.unknown.misspellings import MisspellingFinder
@@ -34,8 +34,8 @@ class _ScoredName:
     """A possible name in one story. words: folded. clues: the weight of each, by label."""
 
     words: tuple[str, ...]
-    full_hits: list[tuple[Passage, Hit]] = field(default_factory=list)
-    surname_hits: tuple[tuple[Passage, Hit], ...] = ()
+    full_hits: list[tuple[StoryPassage, NameHit]] = field(default_factory=list)
+    surname_hits: tuple[tuple[StoryPassage, NameHit], ...] = ()
     clues: dict[str, float] = field(default_factory=dict)
 
     @property
@@ -62,10 +62,10 @@ class NewcomerFinder:
     def __init__(self, meanings: Meanings, ignored_names: frozenset[str] = frozenset()) -> None:
         """ignored_names: folded names that are never reported."""
         self._meanings = meanings
-        self._vocabulary = vocabulary(meanings.given)
+        self._vocabulary = load_vocabulary(meanings.given)
         self._ignored_names = self._vocabulary.nobody | ignored_names
 
-    def find(self, story: Reading, authors: Collection[str] = ()) -> tuple[Mention, ...]:
+    def find(self, story: StoryState, authors: Collection[str] = ()) -> tuple[Mention, ...]:
         """All mentions of unknown people, grouped by name, full names first. `Mention.person` is the folded name.
 
         story: with the known people already resolved. Misspelt names of known people are added to it.
@@ -80,7 +80,7 @@ class NewcomerFinder:
         unknown = [name for name in people if not self._tag_if_misspelt(name, story)]
         return tuple(mention for name in unknown for mention in _build_mentions(name, story))
 
-    def _collect_names(self, story: Reading) -> Collection[_ScoredName]:
+    def _collect_names(self, story: StoryState) -> Collection[_ScoredName]:
         resolved = story.taken_for_good()
         names: dict[tuple[str, str], _ScoredName] = {}
         for passage in reversed(story.passages):
@@ -92,7 +92,9 @@ class NewcomerFinder:
                     self._add_candidate(passage, candidate, names)
         return names.values()
 
-    def _add_candidate(self, passage: Passage, candidate: Candidate, names: dict[tuple[str, str], _ScoredName]) -> None:
+    def _add_candidate(
+        self, passage: StoryPassage, candidate: Candidate, names: dict[tuple[str, str], _ScoredName]
+    ) -> None:
         """Record an occurrence under its first name and surname, unless it is known, ignored or excluded."""
         hit = passage.hit(candidate.start, candidate.end)
         if hit.name in self._ignored_names or self._meanings.of(hit.name) or find_exclusion_reason(passage, hit):
@@ -106,14 +108,14 @@ class NewcomerFinder:
         for label, weight in find_clues(passage, hit):
             name.add_clue(label, weight)
 
-    def _is_person(self, name: _ScoredName, story: Reading) -> bool:
+    def _is_person(self, name: _ScoredName, story: StoryState) -> bool:
         """Add the clues from the name itself and from the whole story, and compare the score with MIN_SCORE."""
         words, first_word = self._vocabulary, name.first_name.split()[0]
         has_person_clue = not PERSON_ONLY_CLUES.isdisjoint(name.clues)
         if words.is_given(first_word) or (story.rules.LANGUAGE != "en" and first_word in story.rules.FIRST_NAMES):
             name.add_clue("a given name", 2.0)
             name.clues.pop(PLACE, None)
-        elif words.may_be_given(first_word) and len(first_word) >= SHORTEST:
+        elif words.may_be_given(first_word) and len(first_word) >= MIN_GIVEN_NAME_CHARS:
             is_stage_name = first_word not in words.given and words.is_ordinary(first_word)  # "Night", "Little"
             name.add_clue("perhaps a given name", 1.0 if is_stage_name else 1.5)
         elif not has_person_clue:
@@ -135,7 +137,7 @@ class NewcomerFinder:
             name.add_clue("the surname alone", weight)
         return name.score >= MIN_SCORE
 
-    def _is_foreign_phrase(self, name: _ScoredName, story: Reading) -> bool:
+    def _is_foreign_phrase(self, name: _ScoredName, story: StoryState) -> bool:
         """Whether the name consists of ordinary words of a language other than English: "Monte Bianco", "Cruz Roja".
 
         Many surnames are also words ("Cruz", "Becker"). After a given name, such a word is a surname.
@@ -148,19 +150,19 @@ class NewcomerFinder:
             return False
         return is_foreign_word(name.surname, rules)
 
-    def _find_surname_hits(self, name: _ScoredName, story: Reading) -> Iterator[tuple[Passage, Hit]]:
+    def _find_surname_hits(self, name: _ScoredName, story: StoryState) -> Iterator[tuple[StoryPassage, NameHit]]:
         """Where the surname alone refers to the person."""
         in_full_name = {
             (passage.field, offset) for passage, hit in name.full_hits for offset in range(hit.start, hit.end)
         }
         for passage in story.passages:
-            for hit in occurrences(passage, name.surname):
+            for hit in find_occurrences(passage, name.surname):
                 if (passage.field, hit.start) in in_full_name or not story.is_free(passage, hit):
                     continue
-                if has_capitals(passage, hit) and not stranger(passage, hit, "surname", self._meanings):
+                if is_capitalised(passage, hit) and not check_short_name(passage, hit, "surname", self._meanings):
                     yield passage, hit
 
-    def _tag_if_misspelt(self, name: _ScoredName, story: Reading) -> bool:
+    def _tag_if_misspelt(self, name: _ScoredName, story: StoryState) -> bool:
         """If the name is a misspelling of a known person's, tag the story with that person and return True."""
         slug = self._misspellings.find_person(" ".join(name.words), story)
         if slug is None:
@@ -174,14 +176,14 @@ class NewcomerFinder:
         return MisspellingFinder(self._meanings)
 
 
-def _build_mentions(name: _ScoredName, story: Reading) -> Iterator[Mention]:
+def _build_mentions(name: _ScoredName, story: StoryState) -> Iterator[Mention]:
     """The mentions by full name, including those in passages whose capitals prove nothing, then by surname."""
     full_name = name.full_hits[0][1].name
     seen = {(passage.field, hit.start) for passage, hit in name.full_hits}
     other_hits = [
         (passage, hit)
         for passage in story.passages
-        for hit in occurrences(passage, full_name)
+        for hit in find_occurrences(passage, full_name)
         if (passage.field, hit.start) not in seen and story.is_free(passage, hit)
     ]
     rule = ", ".join(name.clues)
@@ -191,12 +193,12 @@ def _build_mentions(name: _ScoredName, story: Reading) -> Iterator[Mention]:
         yield Mention(full_name, passage.field, start, end, passage.text.original[start:end], rule, confidence)
 
 
-def _is_fiction_recap(story: Reading) -> bool:
+def _is_fiction_recap(story: StoryState) -> bool:
     """Whether the story recaps a scripted series, so that most of its names are characters."""
     return bool(story.words & english_names.RECAP_WORDS) and not story.words & english_names.REALITY_SHOW_WORDS
 
 
-def _occurs_in_lower_case(word: str, story: Reading) -> bool:
+def _occurs_in_lower_case(word: str, story: StoryState) -> bool:
     """Whether the body also has the word in lower case, which suggests that it is not a name."""
     if len(word) <= 2:
         return False

@@ -7,8 +7,8 @@ from itertools import islice
 from rapidfuzz import fuzz, process
 
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.matching.names import given, parts, surname
-from aggregator.people.spelling.fold import folds, key, single_spaced
+from aggregator.people.matching.names import given_name, split_name, surname
+from aggregator.people.spelling.fold import fold_names, key, single_spaced
 from aggregator.people.unknown.guess import Guess
 
 __all__ = ["Guess", "SimilarNames"]
@@ -28,12 +28,12 @@ class SimilarNames:
         self._ids_by_surname: defaultdict[str, list[str]] = defaultdict(list)
         self._ids_by_first_name: defaultdict[str, list[str]] = defaultdict(list)
         outlines = gazetteer.outlines.values()
-        folded_names = iter(folds([name for outline in outlines for name in outline.names]))
+        folded_names = iter(fold_names([name for outline in outlines for name in outline.names]))
         for outline in outlines:
             for name in map(single_spaced, islice(folded_names, len(outline.names))):
                 if " " in name:
                     self._id_by_name.setdefault(name, outline.slug)
-            first_name, last_name = parts(outline.names[0])
+            first_name, last_name = split_name(outline.names[0])
             self._ids_by_surname[last_name].append(outline.slug)
             self._ids_by_first_name[first_name].append(outline.slug)
 
@@ -46,14 +46,14 @@ class SimilarNames:
         for known_name, _, _ in similar:
             if _all_words_are_similar(query, known_name):
                 return Guess(self._id_by_name[known_name], f"like {known_name!r}")
-        return next(self._guess_from_name_parts(given(query), surname(query)), None)
+        return next(self._guess_from_name_parts(given_name(query), surname(query)), None)
 
     def _guess_from_name_parts(self, first_name: str, last_name: str) -> Iterator[Guess]:
         """People with a longer or shorter form of the first name, then those whose relative has the surname."""
         if not first_name or not last_name:
             return
         for slug in self._ids_by_surname[last_name]:
-            prefix = given(self._gazetteer.person(slug).name)[:SHARED_PREFIX_CHARS]
+            prefix = given_name(self._gazetteer.person(slug).name)[:SHARED_PREFIX_CHARS]
             if len(prefix) == SHARED_PREFIX_CHARS and first_name.startswith(prefix):
                 yield Guess(slug, "another form of the first name")
         for slug in self._ids_by_first_name[first_name]:

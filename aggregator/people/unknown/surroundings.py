@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 
 from aggregator.people import english
-from aggregator.people.matching.matcher import Hit
-from aggregator.people.resolving.passage import Passage
-from aggregator.people.resolving.reading import LONGER
+from aggregator.people.matching.matcher import NameHit
+from aggregator.people.resolving.passage import StoryPassage
+from aggregator.people.resolving.state import PART_OF_LONGER_NAME
 from aggregator.people.unknown import english_names
 
 # The labels of the clues that other code refers to. `aggregator read` shows all labels.
@@ -27,7 +27,7 @@ _QUOTES = frozenset("\"“”'‘’")
 _CONTEXT_CHARS = 60
 
 
-def find_exclusion_reason(passage: Passage, hit: Hit) -> str | None:
+def find_exclusion_reason(passage: StoryPassage, hit: NameHit) -> str | None:
     """Why this occurrence of a name should be ignored, or None if it counts."""
     if aside := passage.aside_at(hit.start):
         return aside
@@ -55,11 +55,11 @@ def find_exclusion_reason(passage: Passage, hit: Hit) -> str | None:
     if char_before in _QUOTES and (char_after in _QUOTES or char_after == ","):
         return "in quotation marks"
     if char_after == "@" or char_before in ("/", "#", "@"):
-        return LONGER
+        return PART_OF_LONGER_NAME
     return None
 
 
-def _follows_credit_word(passage: Passage, hit: Hit, before: str, gap: str) -> bool:
+def _follows_credit_word(passage: StoryPassage, hit: NameHit, before: str, gap: str) -> bool:
     """Whether the name is that of a contributor: "By Jane Doe", "Photo: Jane Doe", "styled by Jane Doe"."""
     if before == "by" and gap == " ":
         start, _ = passage.word_before(hit.start)
@@ -67,7 +67,7 @@ def _follows_credit_word(passage: Passage, hit: Hit, before: str, gap: str) -> b
     return before in english_names.CREDIT_WORDS and (gap.strip() in (":", "/", "©", "-") or gap == " ")
 
 
-def find_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
+def find_clues(passage: StoryPassage, hit: NameHit) -> Iterator[tuple[str, float]]:
     """The label and weight of each sign that the name is a person's (positive) or is not (negative)."""
     before, gap_before = _previous_word(passage, hit)
     after, gap_after = _next_word(passage, hit)
@@ -92,7 +92,7 @@ def find_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
     yield from _find_negative_clues(passage, hit)
 
 
-def _find_negative_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, float]]:
+def _find_negative_clues(passage: StoryPassage, hit: NameHit) -> Iterator[tuple[str, float]]:
     """Signs that the name is that of a place, a character, a work or a brand."""
     before, gap_before = _previous_word(passage, hit)
     after, gap_after = _next_word(passage, hit)
@@ -113,7 +113,7 @@ def _find_negative_clues(passage: Passage, hit: Hit) -> Iterator[tuple[str, floa
         yield "a brand", -1.5
 
 
-def _follows_occupation_or_kinship(passage: Passage, hit: Hit, before: str, gap: str) -> bool:
+def _follows_occupation_or_kinship(passage: StoryPassage, hit: NameHit, before: str, gap: str) -> bool:
     """As in "l'actrice Jane Doe" or "his sister, Jane Doe"."""
     rules = passage.rules
     if before in english.PARTICLES and gap == " ":  # "hijo de Jane Doe"
@@ -128,24 +128,24 @@ def _follows_occupation_or_kinship(passage: Passage, hit: Hit, before: str, gap:
     return not passage.is_capital(start) or passage.starts_sentence(start)
 
 
-def _follows_partner_word(passage: Passage, hit: Hit, before: str) -> bool:
+def _follows_partner_word(passage: StoryPassage, hit: NameHit, before: str) -> bool:
     """As in "dating Jane Doe" or "married to Jane Doe"."""
     if before == "to":
         return _second_word_before(passage, hit) in english_names.PARTNER_WORDS_BEFORE_TO
     return before in english_names.PARTNER_VERBS
 
 
-def _preceding_words(passage: Passage, hit: Hit) -> frozenset[str]:
+def _preceding_words(passage: StoryPassage, hit: NameHit) -> frozenset[str]:
     return frozenset(passage.text.words[max(0, hit.start - _CONTEXT_CHARS) : hit.start].split())
 
 
-def _second_word_before(passage: Passage, hit: Hit) -> str:
+def _second_word_before(passage: StoryPassage, hit: NameHit) -> str:
     previous_start, _ = passage.word_before(hit.start)
     start, end = passage.word_before(previous_start)
     return passage.text.words[start:end]
 
 
-def _previous_word(passage: Passage, hit: Hit) -> tuple[str, str]:
+def _previous_word(passage: StoryPassage, hit: NameHit) -> tuple[str, str]:
     """The folded word before the name, and the original characters between the two."""
     start, end = passage.word_before(hit.start)
     if start >= end:
@@ -153,7 +153,7 @@ def _previous_word(passage: Passage, hit: Hit) -> tuple[str, str]:
     return passage.text.words[start:end], passage.gap(end, hit.start)
 
 
-def _next_word(passage: Passage, hit: Hit) -> tuple[str, str]:
+def _next_word(passage: StoryPassage, hit: NameHit) -> tuple[str, str]:
     """The folded word after the name, and the original characters between the two."""
     start, end = passage.word_after(hit.end)
     if start >= end:
