@@ -23,7 +23,7 @@ from pathlib import Path
 from statistics import mean
 from typing import Any
 
-from aggregator.clusters import Told, assigned, events, profile
+from aggregator.clusters import ClusterInput, assign_events, events, profile
 from aggregator.model import TaggedPerson
 from aggregator.people import tagger
 from benchmarks import labelled
@@ -51,7 +51,7 @@ def days(results: Results, root: Path) -> None:
         since = str(date.fromisoformat(day) - HISTORY)
         began = time.process_time()
         told = [_told(row, people[row["id"]]) for row in rows if since <= row["published"][:10] <= day]
-        found = assigned(told)
+        found = assign_events(told)
         cost_ms = 1000 * (time.process_time() - began) / len(told)
         events_of_day = [one for one in labels if one["day"] == day and "event" in one]
         stories = next(one["stories"] for one in labels if one["day"] == day and "stories" in one)
@@ -64,7 +64,7 @@ def days(results: Results, root: Path) -> None:
         usual = events.SAME_EVENT
         for step in BESIDE:
             events.SAME_EVENT = usual + step
-            results.tell(f"  at {usual + step:.2f}: F1 {pairs(stories, events_of_day, assigned(told))[2]:.3f}")
+            results.tell(f"  at {usual + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(told))[2]:.3f}")
         events.SAME_EVENT = usual
 
 
@@ -86,9 +86,9 @@ def pairs(stories: Sequence[str], labels: Sequence[Row], found: Mapping[str, str
     return precision, recall, 2 * precision * recall / ((precision + recall) or 1)
 
 
-def _told(row: Row, people: Sequence[TaggedPerson]) -> Told:
+def _told(row: Row, people: Sequence[TaggedPerson]) -> ClusterInput:
     at = datetime.fromisoformat(row["published"])
-    return Told(row["id"], profile(row["title"], row["text"], people), at, at)
+    return ClusterInput(row["id"], profile(row["title"], row["text"], people), at, at)
 
 
 def streams(rows: Sequence[Row]) -> Streams:
@@ -111,7 +111,7 @@ def ours(results: Results, rows: Sequence[Row], orders: Streams, root: Path, fol
         found = []
         for stream in streams:
             at = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
-            found.append(assigned([Told(id, profiles[id], moment, moment) for id, moment in at.items()]))
+            found.append(assign_events([ClusterInput(id, profiles[id], moment, moment) for id, moment in at.items()]))
         join_ms = 1000 * (time.process_time() - began) / sum(map(len, streams))
         scores = [_scored(root, folder, clusters, stream) for clusters, stream in zip(found, streams, strict=True)]
         results.tell(f"ours, {name}: {_shown(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})

@@ -12,8 +12,8 @@ import math
 import subprocess
 from collections import Counter, defaultdict
 
-from aggregator.clusters.commonness import DATA, RAREST
-from aggregator.clusters.words import base, counted
+from aggregator.clusters.commonness import DATA, MAX_WEIGHT
+from aggregator.clusters.words import base_form, count_terms
 from benchmarks import labelled
 from benchmarks.environments import python_with
 
@@ -36,17 +36,17 @@ def main() -> None:
     ).stdout
     counts: dict[str, int] = defaultdict(int)
     for word, count in json.loads(told):
-        counts[base(word)] += int(count)
+        counts[base_form(word)] += int(count)
     total = sum(counts.values())
     stories, size = _stream()
     levels: dict[float, list[str]] = defaultdict(list)
     for word in {*counts, *stories}:
         english = min(counts.get(word, 0) / total * STORY_WORDS, MOST)
         share = (english * ENGLISH_STORIES + stories[word]) / (ENGLISH_STORIES + size)
-        weight = round(-math.log(share) / STEP) * STEP if share else RAREST
-        is_english = english > math.exp(-RAREST)
-        if word.isalpha() and (weight < RAREST or is_english):
-            levels[min(weight, RAREST)].append(word)
+        weight = round(-math.log(share) / STEP) * STEP if share else MAX_WEIGHT
+        is_english = english > math.exp(-MAX_WEIGHT)
+        if word.isalpha() and (weight < MAX_WEIGHT or is_english):
+            levels[min(weight, MAX_WEIGHT)].append(word)
     lines = [f"{weight} {' '.join(sorted(words))}\n" for weight, words in sorted(levels.items())]
     DATA.write_text("".join(lines), encoding="utf-8")
     print(f"{sum(map(len, levels.values())):,} words in {DATA}")
@@ -56,7 +56,7 @@ def _stream() -> tuple[Counter[str], int]:
     """(how many stories of the week each word is in, how many there are)."""
     with gzip.open(labelled.folder("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if WEEK[0] <= (row["published"] or "") < WEEK[1]]
-    return Counter(word for row in rows for word in counted(f"{row['title']}\n{row['text']}")), len(rows)
+    return Counter(word for row in rows for word in count_terms(f"{row['title']}\n{row['text']}")), len(rows)
 
 
 if __name__ == "__main__":

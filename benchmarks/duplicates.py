@@ -17,10 +17,10 @@ from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
-from aggregator.clusters import Told, profile
-from aggregator.clusters.copies import NEAR_DUPLICATE, Text, likeness
-from aggregator.clusters.window import Window, resemblance
-from aggregator.index.copies import RESEMBLANCE
+from aggregator.clusters import ClusterInput, profile
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.window import StoryWindow, cosine_similarity
+from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
 from aggregator.text.urls import canonical
 from benchmarks import labelled
 from benchmarks.environments import python_with
@@ -35,19 +35,23 @@ class Shelf:
     """Documents as a desk remembers them."""
 
     def __init__(self, docs: Iterable[Mapping[str, Any]]) -> None:
-        self.window = Window()
-        self._texts = {doc["id"]: Text.of(doc["text"]) for doc in docs}
+        self.window = StoryWindow()
+        self._texts = {doc["id"]: ShingledText.of(doc["text"]) for doc in docs}
         for doc in docs:
-            self.window.put(Told(doc["id"], profile(doc.get("title", ""), doc["text"])))
+            self.window.put(ClusterInput(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
     def resemblance(self, one: str, other: str) -> float:
         """Of two documents, by id."""
-        return resemblance(self.window.stories[one], self.window.stories[other])
+        return cosine_similarity(self.window.stories[one], self.window.stories[other])
 
     def likeness(self, one: str, other: str) -> float:
         """How probable it is that the one was made from the other; 0 if the desk would not compare them."""
         alike = self.resemblance(one, other)
-        return likeness(self._texts[one], self._texts[other], alike) if alike >= RESEMBLANCE else 0.0
+        return (
+            duplicate_probability(self._texts[one], self._texts[other], alike)
+            if alike >= MIN_PROFILE_SIMILARITY
+            else 0.0
+        )
 
 
 def pairs(results: Results, root: Path, folder: Path) -> None:
@@ -57,7 +61,7 @@ def pairs(results: Results, root: Path, folder: Path) -> None:
     shelf = Shelf(docs)
     rate = len(docs) / (time.process_time() - began)
     copies = [pair for pair in wanted if pair["label"]]
-    recall = sum(shelf.resemblance(pair["a"], pair["b"]) >= RESEMBLANCE for pair in copies) / len(copies)
+    recall = sum(shelf.resemblance(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in copies) / len(copies)
     results.tell(
         f"{recall:.4f} of the copies are compared, {rate:,.0f} stories per CPU second",
         candidate_recall=recall,

@@ -33,10 +33,10 @@ from starlette.testclient import TestClient
 
 from aggregator.config import Config
 from aggregator.index import open_index
+from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.web.app import create
-from aggregator.web.desk import Desk
-from aggregator.web.server import listening, server
+from aggregator.web.app import create_app
+from aggregator.web.server import create_server, listen
 from benchmarks.corpus import A_DAY, START, Corpus
 from benchmarks.results import Results
 from benchmarks.sizes import fill
@@ -53,11 +53,11 @@ def serve(folder: Path, stories: int, ready: Connection) -> None:
     index.load([*corpus.stories(stories)])
     index.refresh()
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
-    desk = Desk(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
+    desk = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
     desk.prepare()
-    with listening("127.0.0.1", 0) as requests:
+    with listen("127.0.0.1", 0) as requests:
         ready.send(requests.getsockname()[1])
-        server(create(desk)).run([requests])
+        create_server(create_app(desk)).run([requests])
 
 
 def cost(results: Results, folder: Path) -> None:
@@ -71,9 +71,9 @@ def cost(results: Results, folder: Path) -> None:
         for one in map("new{}".format, itertools.count())
     )
     with closing(open_index(f"embedded:{folder}")) as index:
-        desk = Desk(config, index, corpus.gazetteer(), lambda: clock)
+        desk = AppContext(config, index, corpus.gazetteer(), lambda: clock)
         desk.prepare()
-        client, took = TestClient(create(desk)), dict[str, float]()
+        client, took = TestClient(create_app(desk)), dict[str, float]()
         for kind, path in addresses(corpus, clock.now.date() - timedelta(days=1)):
             for _ in range(TRIES if kind in ("page", "feed") else 0):
                 index.load([next(arriving)])

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 
-from aggregator.clusters.copies import keys
+from aggregator.clusters.duplicates import text_keys
 from aggregator.index import open_index
 from aggregator.model import Role, Story, TaggedPerson, UnlinkedName
 from aggregator.reading.extract import text_hash
@@ -64,7 +64,7 @@ def story(
         language="en",
         people=tuple(people),
         text_hash=text_hash(title, body),
-        keys=keys(body),
+        keys=text_keys(body),
         names=tuple(names),
     )
 

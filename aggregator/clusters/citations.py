@@ -26,6 +26,11 @@ def cite(story: Story) -> Citation | None:
     return Citation(story.evidence, story.id, story.site, story.url, story.published or story.first_seen)
 
 
+def is_quotable(story: Story) -> bool:
+    """False if the outlet has taken the story down or retracted it."""
+    return story.removed is None and not any(notice.kind == "retraction" for notice in story.notices)
+
+
 def latest_denial(citations: Iterable[Citation | None]) -> Citation | None:
     """The most recent citation that reports a denial, if there is one."""
     denials = [citation for citation in citations if citation and citation.evidence.label == "denial"]
@@ -34,20 +39,19 @@ def latest_denial(citations: Iterable[Citation | None]) -> Citation | None:
 
 def choose_citation(stories: Iterable[Story], shown: Story) -> Citation | None:
     """For a list of events: the latest denial among the stories, otherwise the evidence of the one that is shown."""
-    return latest_denial(cite(story) for story in stories if story.removed is None) or cite(shown)
+    return latest_denial(cite(story) for story in stories if is_quotable(story)) or cite(shown)
 
 
 def group_citations(stories: Iterable[Story]) -> tuple[CitationGroup, ...]:
     """The evidence of an event's stories, oldest first, with repeats of one source folded into the earliest.
 
-    Stories that their outlet has taken down are left out.
+    Stories that their outlet has taken down or retracted are left out.
     """
-    statements = [_parse_statement(story, citation) for story in stories if (citation := cite(story))]
+    quotable = filter(is_quotable, stories)
+    statements = [_parse_statement(story, citation) for story in quotable if (citation := cite(story))]
     statements.sort(key=lambda statement: (statement.citation.at, statement.citation.story))
     groups: list[list[_Statement]] = []
     for statement in statements:
-        if statement.is_removed:
-            continue
         group = next((group for group in groups if statement.repeats(group[0])), None)
         if group:
             group.append(statement)
@@ -82,7 +86,6 @@ class _Statement:
     citation: Citation
     source: str
     words: frozenset[str]
-    is_removed: bool
 
     def repeats(self, earlier: "_Statement") -> bool:
         evidence, earlier_evidence = self.citation.evidence, earlier.citation.evidence
@@ -99,4 +102,4 @@ class _Statement:
 def _parse_statement(story: Story, citation: Citation) -> _Statement:
     source = compact_name(credited_outlet(story) or story.publisher or story.site)
     words = frozenset(_WORD.findall(citation.evidence.sentence.casefold()))
-    return _Statement(citation, source, words, story.removed is not None)
+    return _Statement(citation, source, words)

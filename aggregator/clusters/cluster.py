@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Self
 
-from aggregator.clusters.citations import cite, latest_denial
+from aggregator.clusters.citations import cite, is_quotable, latest_denial
 from aggregator.clusters.turns import find_turns
 from aggregator.model import Attribution, Citation, Claim, Cluster, Profile, Story, TaggedPerson
 
@@ -21,7 +21,7 @@ class Member:
     """The parts of a story that the summary of its cluster needs.
 
     outlet: the name of its site. at: when it was published, or first seen if that is unknown. is_copy: it is a
-    duplicate. citation: its evidence; None if it has none or was taken down.
+    duplicate. citation: its evidence; None if it has none, or was taken down or retracted.
     """
 
     id: str
@@ -50,7 +50,7 @@ class Member:
             claim=story.main_claim,
             credits=story.attributions,
             is_copy=story.duplicate_of is not None,
-            citation=cite(story) if story.removed is None else None,
+            citation=cite(story) if is_quotable(story) else None,
         )
 
 

@@ -1,4 +1,4 @@
-"""What Python programs, notebooks and assistants use. `import aggregator` offers the same names."""
+"""The Python interface. `import aggregator` offers the same names."""
 
 from aggregator.errors import AggregatorError
 from aggregator.programs.news import Celebrity, Event, NewsIndex, open

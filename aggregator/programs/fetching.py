@@ -1,4 +1,4 @@
-"""`python -m aggregator.programs.fetching URL` writes the page at an address, or why it was not had, to its parent."""
+"""`python -m aggregator.programs.fetching URL` writes the page, or an error message, to stdout as a pickle."""
 
 import pickle
 import sys
@@ -9,22 +9,23 @@ from aggregator.model import Page
 from aggregator.spiders import visit
 
 
-def fetched(url: str) -> Page | str:
-    """The page, fetched as a crawl does, or a sentence that says why it was not."""
-    found: list[Page | str] = ["it was stopped"]
+def fetch_page(url: str) -> Page | str:
+    """Fetch a URL by the rules of a crawl. Returns an error message if that fails."""
+    result: Page | str = "the download was interrupted"
 
-    async def asked(ask: visit.Ask) -> None:
+    async def download(request: visit.FetchPage) -> None:
+        nonlocal result
         try:
-            found[0] = await ask(url)
-        except visit.NotHad as error:
-            found[0] = str(error)
+            result = await request(url)
+        except visit.PageUnavailable as error:
+            result = str(error)
 
     try:
-        visit.make(Config.load(), [asked])
+        visit.run_visits(Config.load(), [download])
     except AggregatorError as error:
         return str(error)
-    return found[0]
+    return result
 
 
 if __name__ == "__main__":
-    sys.stdout.buffer.write(pickle.dumps(fetched(sys.argv[1])))
+    sys.stdout.buffer.write(pickle.dumps(fetch_page(sys.argv[1])))

@@ -1,4 +1,4 @@
-"""An open index: search it, add to it, and ask who and what is in the news."""
+"""The Python interface to an index: search it, add stories, and get celebrities, events and digests."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
@@ -10,34 +10,35 @@ from types import TracebackType
 from typing import Any, Final, Literal, Self
 
 from aggregator import model
+from aggregator.clusters.citations import CitationGroup, group_citations
 from aggregator.config import Config
-from aggregator.digest import Format, Shelf, render
-from aggregator.digest.composing import composed, written
-from aggregator.digest.order import Reader
+from aggregator.digest import DigestStore, Format, render
+from aggregator.digest.composing import compose_day, load_or_compose
+from aggregator.digest.order import ReaderProfile
 from aggregator.errors import BadInput
-from aggregator.index import Search, index_of
+from aggregator.index import Search, open_configured_index
 from aggregator.index.pagelog import story_at
-from aggregator.index.queries.nodes import Everything, Exact, Node, both
-from aggregator.line import records
-from aggregator.line.read_stages import Line
 from aggregator.people import load
+from aggregator.pipeline import imports
+from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.programs.story import Stories, Story
-from aggregator.search import Question, lookup
-from aggregator.search.analytics.hot_clusters import MOST_STORIES, SPARE, described, largest
+from aggregator.query.nodes import Everything, Exact, Node, all_of
+from aggregator.search import SearchRequest, lookup
+from aggregator.search.analytics.hot_clusters import MAX_STORIES, OVERFETCH_FACTOR, describe_cluster, find_largest
+from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.text.urls import BadUrl, joined
-from aggregator.watch.following import followed
-from aggregator.watch.meaning import Meanings
-from aggregator.web.desk import Desk
+from aggregator.text.urls import BadUrl, join_url
+from aggregator.watch.following import followed_people
+from aggregator.watch.queries import WatchQueryParser
 
 Names = str | Iterable[str]
-When = str | date  # as people write it, or a date or datetime of Python; one without a time zone is of TIMEZONE
-PAGE: Final = 500  # stories that are asked for at once
+When = str | date  # a date as people write it, or a date or datetime; a naive one is in TIMEZONE
+PAGE: Final = 500  # stories per request to the index
 
 
 @dataclass(frozen=True, slots=True)
 class Celebrity:
-    """What is known of a celebrity. aliases: other spellings. qid: the Wikidata item. stories: the newest first."""
+    """A celebrity. aliases: other spellings. qid: the Wikidata item. stories: the newest first."""
 
     id: str
     name: str
@@ -48,32 +49,37 @@ class Celebrity:
     stories: Stories
 
     def to_dict(self) -> dict[str, Any]:
-        """The fields as JSON values. Of the stories it has the number."""
-        known = model.to_dict(model.Person(self.id, self.name, self.aliases, self.occupations, self.born, self.qid))
-        return known | {"stories": self.stories.total}
+        """The fields as JSON values. `stories` is their number."""
+        person = model.to_dict(model.Person(self.id, self.name, self.aliases, self.occupations, self.born, self.qid))
+        return person | {"stories": self.stories.total}
 
 
 @dataclass(frozen=True, slots=True)
 class Event(model.Cluster):
-    """An event that outlets told of. Its other fields are described at `aggregator.model.Cluster`.
+    """An event with its stories. `aggregator.model.Cluster` describes the other fields.
 
-    stories: those of all outlets, in the order in which they were published.
+    stories: from all outlets, in order of publication.
     """
 
     stories: tuple[Story, ...] = ()
 
+    @property
+    def evidence(self) -> tuple[CitationGroup, ...]:
+        """What each outlet wrote about its sources, oldest first, with repeats of one source folded."""
+        return group_citations(self.stories)
+
     def to_dict(self) -> dict[str, Any]:
-        """The event as JSON values. Of the stories it has the addresses."""
+        """The event as JSON values. `stories` are their URLs."""
         fields = model.to_dict(model.Cluster(**{name: getattr(self, name) for name in model.Cluster.__slots__}))
         return fields | {"stories": [story.url for story in self.stories]}
 
 
 class NewsIndex:
-    """An open index. Use it as a context, or close it. Safe for several threads."""
+    """An open index. Use it as a context manager, or close it. Thread-safe."""
 
     def __init__(self, config: Config) -> None:
         self._config = config
-        self._index = index_of(config)
+        self._index = open_configured_index(config)
 
     def __enter__(self) -> Self:
         return self
@@ -103,114 +109,126 @@ class NewsIndex:
         sort: Literal["relevance", "newest"] | None = None,
         limit: int | None = 100,
     ) -> Stories:
-        """The stories that match, without copies. docs/query.md describes what a query may contain.
+        """The stories that match, without duplicates. docs/query.md describes what a query may contain.
 
         celebrity, site, author, language: one name or several. A story must name every celebrity, and have one of the
         sites, authors and languages. since, until: as people write them ("yesterday", "2026-11-05", "2 weeks ago"), or
-        dates. sort: by relevance if there is a query, else the newest first. limit: None gives all.
-        Raises UnknownPerson for a celebrity whom nobody knows and no story names, and BadInput for what is no date.
+        dates. sort: by relevance if there is a query, otherwise newest first. limit: None returns all.
+        Raises UnknownPerson for a name that is in neither the gazetteer nor a story, and BadInput for an invalid date.
         """
         limit = maxsize if limit is None else limit
-        chosen = both(*self._chosen(celebrity, site, author, language), self._between(since, until))
-        search = Search(chosen, sort or ("relevance" if query.strip() else "newest"), min(limit, PAGE))
-        finding = self._desk.searcher.find(Question(query, search))
-        found, following = [*finding.answer.hits], finding.answer.next
-        while following and len(found) < limit:
-            rest = Search(chosen, search.sort, min(limit - len(found), PAGE), following)
-            answer = self._desk.searcher.find(Question(query, rest)).answer
-            found, following = [*found, *answer.hits], answer.next
-        return Stories(tuple(Story.of(hit.story) for hit in found), finding.answer.total, finding.notes)
+        filters = all_of(*self._filters(celebrity, site, author, language), self._between(since, until))
+        search = Search(filters, sort or ("relevance" if query.strip() else "newest"), min(limit, PAGE))
+        result = self._context.searcher.find(SearchRequest(query, search))
+        hits, cursor = list(result.answer.hits), result.answer.next
+        while cursor and len(hits) < limit:
+            next_search = Search(filters, search.sort, min(limit - len(hits), PAGE), cursor)
+            page = self._context.searcher.find(SearchRequest(query, next_search)).answer
+            hits += page.hits
+            cursor = page.next
+        return Stories(tuple(Story.of(hit.story) for hit in hits), result.answer.total, result.notes)
 
     def story(self, which: str) -> Story:
-        """The story at an address, or with an id. Raises BadInput if it is not in the index."""
-        address = joined("", which)
+        """The story with this URL or id. Raises BadInput if it is not in the index."""
+        url = join_url("", which)
         try:
-            found = story_at(address, self._index) if address else self._index.get([which])[0]
+            story = story_at(url, self._index) if url else self._index.get([which])[0]
         except BadUrl as error:
             raise BadInput(str(error)) from error
-        if found is None:
+        if story is None:
             raise BadInput(f"the story {which!r} is not in the index; search for it")
-        return Story.of(found)
+        return Story.of(story)
 
     def add(self, *stories: model.Story | Mapping[str, Any]) -> tuple[Story, ...]:
-        """Store stories, and find their copies and events. Returns them as stored.
+        """Store stories, and find their duplicates and events. Returns them as stored.
 
-        stories: of `read`, or records of another program with at least a title and a URL. People and credits are found
-        in these. Raises BadInput, BadUrl or Drop for a record that is no story; then nothing is stored.
+        stories: results of `read`, or records from another program with at least a title and a URL, which are tagged
+        with people and credits. Raises BadInput, BadUrl or Drop for an invalid record, and then stores nothing.
         """
-        line, now = Line.of(self._config), datetime.now(UTC)
-        made = [one if isinstance(one, model.Story) else line.told(records.story(one, "", now)) for one in stories]
-        self._index.put([_plain(one) for one in made])
+        pipeline, now = ReadPipeline.of(self._config), datetime.now(UTC)
+        tagged = [
+            _to_model(story)
+            if isinstance(story, model.Story)
+            else pipeline.analyse(imports.parse_story(story, "", now))
+            for story in stories
+        ]
+        self._index.put(tagged)
         self._index.refresh()
-        return tuple(Story.of(one) for one in self._index.get([story.id for story in made]) if one)
+        return tuple(Story.of(stored) for stored in self._index.get([story.id for story in tagged]) if stored)
 
     def celebrity(self, name: str, limit: int = 20) -> Celebrity:
-        """What is known of a celebrity, and the newest stories. name: any alias, or the id.
+        """A celebrity with their newest stories. name: any alias, or the id.
 
         Raises UnknownPerson, and BadInput if the name means several people.
         """
-        people = self._desk.gazetteer.known(name)
+        people = self._context.gazetteer.known(name)
         if not people:
-            raise self._desk.unknown(name)
+            raise self._context.unknown_person(name)
         if len(people) > 1:
-            raise BadInput(
-                f"{name!r} means {len(people)} people; give one of the ids {', '.join(one.id for one in people)}"
-            )
-        known = people[0]
-        stories = self.search(celebrity=known.id, limit=limit)
-        return Celebrity(known.id, known.name, known.aliases, known.occupations, known.born, known.qid, stories)
+            ids = ", ".join(person.id for person in people)
+            raise BadInput(f"{name!r} means {len(people)} people; give one of the ids {ids}")
+        person = people[0]
+        stories = self.search(celebrity=person.id, limit=limit)
+        return Celebrity(person.id, person.name, person.aliases, person.occupations, person.born, person.qid, stories)
 
     def clusters(self, day: When | None = None, celebrity: Names = (), limit: int = 20) -> tuple[Event, ...]:
-        """The events that stories tell of, the hottest first: many outlets, lately.
+        """The events, hottest first: those that many outlets have covered recently.
 
-        day: only events with a story of this day: "today", "2026-11-05", or a date. celebrity: only events with all of
+        day: only events with a story on this day: "today", "2026-11-05", or a date. celebrity: only events with all of
         them.
         """
-        query = both(*self._chosen(celebrity), self._between(day, day))
-        found = [self.event(id) for id in largest(self._index, query, SPARE * limit)]
-        return tuple(sorted(found, key=lambda event: (-event.heat, event.id))[:limit])
+        query = all_of(*self._filters(celebrity), self._between(day, day))
+        events = [self.event(id) for id in find_largest(self._index, query, OVERFETCH_FACTOR * limit)]
+        return tuple(sorted(events, key=lambda event: (-event.heat, event.id))[:limit])
 
     def event(self, which: str) -> Event:
         """The event with this id, or of the story with this id. Raises BadInput if there is none."""
         (story,) = self._index.get([which])
         id = story.cluster if story and story.cluster else which
-        stories = [*islice(self._index.scan(Exact("cluster", id)), MOST_STORIES)]
+        stories = [*islice(self._index.scan(Exact("cluster", id)), MAX_STORIES)]
         if not stories:
             raise BadInput(f"the event {which!r} is not in the index; `clusters` lists them")
-        told = described(id, stories, self._clock.now)
-        fields = {name: getattr(told, name) for name in model.Cluster.__slots__}
+        cluster = describe_cluster(id, stories, self._clock.now)
+        fields = {name: getattr(cluster, name) for name in model.Cluster.__slots__}
         return Event(**fields, stories=tuple(map(Story.of, stories)))
 
     def digest(self, day: When = "yesterday", form: Format = "markdown") -> str:
         """The digest of a day, as `aggregator digest` writes it. Nothing is written or sent."""
-        clock, desk, index = self._clock, self._desk, self._index
-        shelf, meant = Shelf(self._config.digest_dir, str(clock.zone), ()), clock.day(_written(day) or "yesterday")
-        meanings = Meanings.by(lambda: desk.gazetteer, clock, index)
+        clock, context, index = self._clock, self._context, self._index
+        shelf, parsed_day = (
+            DigestStore(self._config.digest_dir, str(clock.zone), ()),
+            clock.day(_as_text(day) or "yesterday"),
+        )
+        meanings = WatchQueryParser.from_gazetteer(lambda: context.gazetteer, clock, index)
         hears_rumours = self._config.digest_rumours
-        reader = Reader.of(desk.gazetteer, followed(index, meanings), hears_rumours=hears_rumours)
-        make = partial(
-            composed, index, shelf, meant, clock,
-            per_person=self._config.digest_stories, is_known=desk.gazetteer.is_settled, reader=reader,
+        reader = ReaderProfile.from_gazetteer(
+            context.gazetteer, followed_people(index, meanings), include_rumours=hears_rumours
+        )
+        build = partial(
+            compose_day, index, shelf, parsed_day, clock,
+            per_person=self._config.digest_stories, is_known=context.gazetteer.is_settled, reader=reader,
         )  # fmt: skip
-        made, _ = written(shelf, meant, clock.now, make, keeps=False)
-        return render(made.edition, form, web=self._config.web_address, name=self._config.web_name)
+        digest, _ = load_or_compose(shelf, parsed_day, clock.now, build, save=False)
+        return render(digest.edition, form, web=self._config.web_address, name=self._config.web_name)
 
     @property
     def _clock(self) -> Clock:
         return Clock.of(self._config.timezone)
 
     @cached_property
-    def _desk(self) -> Desk:
-        return Desk(self._config, self._index, load(self._config.people_file), lambda: self._clock)
+    def _context(self) -> AppContext:
+        return AppContext(self._config, self._index, load(self._config.people_file), lambda: self._clock)
 
-    def _chosen(self, celebrity: Names, site: Names = (), author: Names = (), language: Names = ()) -> Iterator[Node]:
-        yield from (self._desk.named(name) for name in _several(celebrity))
-        yield from lookup.filters(
-            {"site": _several(site), "author": _several(author), "language": _several(language)}, self._index
+    def _filters(self, celebrity: Names, site: Names = (), author: Names = (), language: Names = ()) -> Iterator[Node]:
+        yield from (self._context.name_query(name) for name in _as_tuple(celebrity))
+        yield from lookup.build_filters(
+            {"site": _as_tuple(site), "author": _as_tuple(author), "language": _as_tuple(language)}, self._index
         )
 
     def _between(self, since: When | None, until: When | None) -> Node:
-        return lookup.between(_written(since), _written(until), self._clock) if since or until else Everything()
+        return (
+            lookup.parse_time_range(_as_text(since), _as_text(until), self._clock) if since or until else Everything()
+        )
 
 
 def open(address: str = "") -> NewsIndex:
@@ -222,15 +240,15 @@ def open(address: str = "") -> NewsIndex:
     return NewsIndex(config.model_copy(update={"index": address}) if address else config)
 
 
-def _written(when: When | None) -> str | None:
-    """A time as people write it."""
+def _as_text(when: When | None) -> str | None:
+    """A date in ISO format; text is returned as it is."""
     return when.isoformat() if isinstance(when, date) else when
 
 
-def _several(names: Names) -> tuple[str, ...]:
+def _as_tuple(names: Names) -> tuple[str, ...]:
     return (names,) if isinstance(names, str) else tuple(names)
 
 
-def _plain(story: model.Story) -> model.Story:
-    """The story without the methods of `Story`: the index compares stories with others of the same class."""
+def _to_model(story: model.Story) -> model.Story:
+    """Convert to the base class, because the index compares stories and dataclasses of two classes are never equal."""
     return model.Story(**{name: getattr(story, name) for name in model.Story.__slots__})

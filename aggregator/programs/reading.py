@@ -1,4 +1,4 @@
-"""Reads a page, and says whom a text names."""
+"""Extracts the story from a page, and finds the celebrities in a text."""
 
 import pickle
 import subprocess
@@ -10,22 +10,22 @@ from typing import Any, Final
 
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.line.read_stages import Line
 from aggregator.model import Page, Role, to_dict
 from aggregator.people import tagger
+from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.programs.story import Story
 from aggregator.reading import files
-from aggregator.text.urls import joined
+from aggregator.text.urls import join_url
 
-LONGEST_HEADLINE: Final = 250  # characters of a line that is taken for a headline and not for a story
+MAX_HEADLINE_CHARS: Final = 250  # a single line up to this length is tagged as a headline
 
 
 @dataclass(frozen=True, slots=True)
 class Tag:
-    """A celebrity whom a text names.
+    """A celebrity who is named in a text.
 
-    role: "about" or "mention". salience: how much the text is about the person, 0..1. places: the start and the end of
-    each name in the text.
+    role: "about" or "mention". salience: how much the text is about the person, 0..1. places: the start and end offset
+    of each mention.
     """
 
     id: str
@@ -40,47 +40,50 @@ class Tag:
 
 
 def read(page: str | Path | bytes, url: str = "") -> Story:
-    """The story on a page, with its people and credits. It is not stored.
+    """Extract the story from a page, with its people and credits. It is not stored.
 
-    page: the name of a file, a web address, or the HTML itself. An address is asked as a crawl would ask it.
-    url: the address of a page that is no address itself; relative links start there.
-    Raises Drop if the page is no story, and BadInput if it cannot be had.
+    page: a file name, a URL, or the HTML itself. A URL is fetched by the rules of a crawl.
+    url: the URL of a file or of HTML; relative links are resolved against it.
+    Raises Drop if the page is not a story, and BadInput if it can't be read or fetched.
     """
     config = Config.load()
-    return Story.of(Line.of(config).read(_page(page, url, config.download_maxsize)).story)
+    return Story.of(ReadPipeline.of(config).read(_load_page(page, url, config.download_maxsize)).story)
 
 
 def tag(text: str, language: str | None = None) -> tuple[Tag, ...]:
-    """The celebrities whom a headline or a whole text names, the most salient first.
+    """The celebrities in a headline or a full text, the most salient first.
 
-    language: as in "en"; it is recognised if none is given.
+    language: a code such as "en"; it is detected by default.
     """
-    is_headline = "\n" not in text.strip() and len(text) <= LONGEST_HEADLINE
-    found = tagger(Config.load().people_file).tag(*((text, "") if is_headline else ("", text)), language)
-    places = {person.id: [one for one in found.mentions if one.person == person.id] for person in found.people}
-    return tuple(
-        Tag(one.id, one.name, one.role, one.salience, tuple((place.start, place.end) for place in places[one.id]))
-        for one in found.people
-    )
+    is_headline = "\n" not in text.strip() and len(text) <= MAX_HEADLINE_CHARS
+    title, body = (text, "") if is_headline else ("", text)
+    result = tagger(Config.load().people_file).tag(title, body, language)
+    tags = []
+    for person in result.people:
+        offsets = tuple((mention.start, mention.end) for mention in result.mentions if mention.person == person.id)
+        tags.append(Tag(person.id, person.name, person.role, person.salience, offsets))
+    return tuple(tags)
 
 
-def _page(page: str | Path | bytes, url: str, limit: int) -> Page:
+def _load_page(page: str | Path | bytes, url: str, max_bytes: int) -> Page:
     now = datetime.now(UTC)
     if isinstance(page, bytes):
-        return files.page(page, url, now)
+        return files.page_from_bytes(page, url, now)
     if isinstance(page, str) and page.lstrip().startswith("<"):
-        return files.page(page.encode("utf-8", "replace"), url, now, {"content-type": "text/html; charset=utf-8"})
-    if isinstance(page, str) and (address := joined("", page)):
-        return _fetched(address)
-    return files.page(files.body(Path(page), limit), url or str(page), now)
+        return files.page_from_bytes(
+            page.encode("utf-8", "replace"), url, now, {"content-type": "text/html; charset=utf-8"}
+        )
+    if isinstance(page, str) and (address := join_url("", page)):
+        return _fetch(address)
+    return files.page_from_bytes(files.read_page_file(Path(page), max_bytes), url or str(page), now)
 
 
-def _fetched(url: str) -> Page:
-    """The page at an address. Another process asks, because Scrapy can run only once in each."""
+def _fetch(url: str) -> Page:
+    """Fetch in a child process, because Scrapy can run only once per process."""
     command = [sys.executable, "-m", "aggregator.programs.fetching", url]
-    ended = subprocess.run(command, stdout=subprocess.PIPE, check=True)
-    found = pickle.loads(ended.stdout)
-    if isinstance(found, str):
-        raise BadInput(f"{url!r} was not fetched: {found}")
-    page: Page = found
+    process = subprocess.run(command, stdout=subprocess.PIPE, check=True)
+    result = pickle.loads(process.stdout)
+    if isinstance(result, str):
+        raise BadInput(f"{url!r} could not be fetched: {result}")
+    page: Page = result
     return page

@@ -1,4 +1,4 @@
-"""Stories as programs and notebooks see them."""
+"""Stories and lists of stories in the Python interface, and their display in notebooks."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, fields
@@ -7,26 +7,30 @@ from typing import Any, Final, Protocol, Self, overload
 
 from aggregator import model
 from aggregator.digest.excerpt import excerpt
-from aggregator.digest.render import address
+from aggregator.digest.render import safe_url
 from aggregator.errors import BadInput
-from aggregator.line.exported import record
-from aggregator.text.printable import plain
+from aggregator.pipeline.exports import story_to_dict
+from aggregator.text.printable import sanitize
 
-DATES: Final = ("published", "updated", "fetched", "removed", "first_seen", "last_seen")  # columns of a data frame
+DATE_COLUMNS: Final = ("published", "updated", "fetched", "removed", "first_seen", "last_seen")
+
+
+def _to_html(text: str) -> str:
+    return escape(sanitize(text))
 
 
 class Story(model.Story):
-    """A story. Its fields are described at `aggregator.model.Story`; the most used ones are these.
+    """A story. `aggregator.model.Story` describes all fields.
 
-    title, body, authors, url, site, language. published: in UTC. people: whom it names, the most salient first; the
-    role of each is "about" or "mention". credits: the outlets that it credits.
+    The most useful are title, body, authors, url, site, language and published (in UTC). people: the most salient
+    first, each with the role "about" or "mention". label, sentence: show them only together, credited to the outlet.
     """
 
     __slots__ = ()
 
     @classmethod
     def of(cls, story: model.Story) -> Self:
-        """The same story with the methods of this class."""
+        """Convert a story of the data model to this class."""
         return cls(**{field.name: getattr(story, field.name) for field in fields(story)})
 
     @property
@@ -34,31 +38,45 @@ class Story(model.Story):
         """The outlets that the story credits for a claim, a quotation or a post."""
         return self.attributions
 
+    @property
+    def label(self) -> model.EvidenceLabel | None:
+        """How the main claim is sourced, such as "unnamed_source" or "denial". None for most stories."""
+        return self.evidence.label if self.evidence else None
+
+    @property
+    def sentence(self) -> str | None:
+        """The story's sentence that justifies `label`."""
+        return self.evidence.sentence if self.evidence else None
+
+    @property
+    def speaker(self) -> str | None:
+        """Who is quoted or denies, in the words of `sentence`. None if it names nobody."""
+        return self.evidence.speaker if self.evidence and self.evidence.speaker else None
+
     def to_dict(self) -> dict[str, Any]:
         """The story as JSON values, with the fields of `aggregator export`."""
-        return record(self)
+        return story_to_dict(self)
 
     def __repr__(self) -> str:
-        return f"<Story {plain(self.title)!r} of {self.site or 'no site'}>"
+        return f"<Story {sanitize(self.title)!r} of {self.site or 'no site'}>"
 
     def _repr_html_(self) -> str:
-        """The story as a card in a notebook. It loads nothing."""
-        when = f"{self.published:%Y-%m-%d}" if self.published else ""
-        told = " · ".join(filter(None, (self.site, when, ", ".join(self.authors))))
-        names = ", ".join(person.name for person in self.people)
-        title, line, people, opening = (
-            escape(plain(text)) for text in (self.title, told, names, excerpt(self.body, self.title))
-        )
+        """The story as a card in a notebook. It loads nothing from the web."""
+        day = f"{self.published:%Y-%m-%d}" if self.published else ""
+        title = _to_html(self.title)
+        byline = _to_html(" · ".join(filter(None, (self.site, day, ", ".join(self.authors)))))
+        people = _to_html(", ".join(person.name for person in self.people))
+        opening = _to_html(excerpt(self.body, self.title))
         return (
-            '<div style="border-left: 3px solid #c33; margin: .5em 0; padding-left: .8em; max-width: 44em">'
-            f'<a href="{escape(address(self.url))}"><b>{title}</b></a><br><small>{line}</small>'
+            '<div style="border-left: 3px solid #888; margin: .5em 0; padding-left: .8em; max-width: 44em">'
+            f'<a href="{escape(safe_url(self.url))}"><b>{title}</b></a><br><small>{byline}</small>'
             f'<p style="margin: .4em 0">{opening}</p><small>{people}</small></div>'
         )
 
 
 @dataclass(frozen=True, slots=True)
 class Stories(Sequence[Story]):
-    """Stories that were found, in order. total: how many there are, also beyond the limit.
+    """The results of a search, in order. total: the number of matches, including those beyond the limit.
 
     notes: sentences that say how the query was understood.
     """
@@ -71,35 +89,35 @@ class Stories(Sequence[Story]):
         return len(self.found)
 
     @overload
-    def __getitem__(self, place: int) -> Story: ...
+    def __getitem__(self, index: int) -> Story: ...
 
     @overload
-    def __getitem__(self, place: slice) -> tuple[Story, ...]: ...
+    def __getitem__(self, index: slice) -> tuple[Story, ...]: ...
 
-    def __getitem__(self, place: int | slice) -> Story | tuple[Story, ...]:
-        return self.found[place]
+    def __getitem__(self, index: int | slice) -> Story | tuple[Story, ...]:
+        return self.found[index]
 
     def _repr_html_(self) -> str:
         cards = "".join(story._repr_html_() for story in self.found)
         return f"{cards}<small>{len(self.found):,} of {self.total:,} stories</small>"
 
 
-class Told(Protocol):
-    """Whatever can be told as JSON values."""
+class SupportsToDict(Protocol):
+    """Anything that can be converted to JSON values."""
 
     def to_dict(self) -> dict[str, Any]:
         """The fields."""
         ...
 
 
-def frame(things: Iterable[Told]) -> Any:
+def frame(things: Iterable[SupportsToDict]) -> Any:
     """A pandas data frame with a row for each story, event or person. Raises BadInput if pandas is not installed."""
     try:
         import pandas
     except ImportError:
         raise BadInput("a data frame needs pandas, which is not installed; run: pip install pandas") from None
     table = pandas.DataFrame([thing.to_dict() for thing in things])
-    for name in DATES:
+    for name in DATE_COLUMNS:
         if name in table:
             table[name] = pandas.to_datetime(table[name], utc=True, format="ISO8601")
     return table

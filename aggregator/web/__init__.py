@@ -1,1 +1,1 @@
-"""Serves pages for browsers, an API for programs and feeds for feed readers, over either index."""
+"""The web application: HTML pages, the JSON API and feeds, on top of either index."""

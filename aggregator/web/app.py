@@ -1,4 +1,4 @@
-"""The application: pages, API and feeds, and how errors are answered."""
+"""Builds the FastAPI application, and turns errors into responses."""
 
 import logging
 from typing import Any
@@ -12,141 +12,133 @@ from starlette.middleware.gzip import GZipMiddleware
 from starlette.responses import Response
 
 from aggregator.errors import AggregatorError, BadInput, IndexBehind, IndexUnavailable, UnknownPerson
-from aggregator.operations.metrics import Exposed
-from aggregator.text.printable import plain
+from aggregator.operations.metrics import MetricsExporter
+from aggregator.service.context import AppContext
+from aggregator.text.printable import sanitize
 from aggregator.version import __version__
-from aggregator.web import exports, feeds, monitor, pictures, readers
+from aggregator.web import exports, feeds, monitor, pictures, readers, watch_feeds
 from aggregator.web.api import celebrities, clusters, newcomers, others, stories, watchlists
-from aggregator.web.desk import Desk
-from aggregator.web.desks import Desks
 from aggregator.web.html import files, pages
-from aggregator.web.html.printed import page
-from aggregator.web.monitor import Timed
-from aggregator.web.requests.access import SHARE
-from aggregator.web.requests.below import Below
-from aggregator.web.requests.bounded import Bounded
-from aggregator.web.requests.envelope import HEADERS, Sealed, Tagged
-from aggregator.web.requests.problem import Conflict, NotWritten, Problem
-from aggregator.web.requests.rate import Limited, Rate
-from aggregator.web.views import watched
+from aggregator.web.html.rendering import render_page
+from aggregator.web.monitor import TimingMiddleware
+from aggregator.web.reloading import ContextReloader
+from aggregator.web.requests.body_limit import BodyLimitMiddleware
+from aggregator.web.requests.dependencies import KEY_RATE_SHARE
+from aggregator.web.requests.headers import SECURITY_HEADERS, ETagMiddleware, SecurityHeadersMiddleware
+from aggregator.web.requests.path_prefix import PathPrefixMiddleware
+from aggregator.web.requests.problem import Conflict, Problem, WriteFailed
+from aggregator.web.requests.rate import RateLimitMiddleware, TokenBuckets
 from aggregator.web.views.lookup import NotFound
 
 log = logging.getLogger(__name__)
 
-PROGRAMS = ("/api/", "/feeds/")  # addresses whose errors are JSON, not a page
-SMALLEST_BYTES = 500  # smaller answers are not compressed
-RETRY_S = 30  # seconds after which to ask again if the index does not answer
-ABOUT = "Celebrity news: stories by celebrity, with excerpts and a link to the outlet. To write needs an API key."
+JSON_ERROR_PATHS = ("/api/", "/feeds/")  # errors anywhere else are HTML pages
+MIN_GZIP_BYTES = 500
+RETRY_AFTER = {"Retry-After": "30"}
+SUMMARY = "Celebrity news: stories by celebrity, with excerpts and a link to the outlet. Writing needs an API key."
 _TITLES = {
-    400: "Not understood",
-    401: "No API key",
+    400: "Bad request",
+    401: "API key required",
     403: "Not allowed",
     404: "Not found",
     405: "Not allowed",
-    409: "Contradicted",
-    422: "Not understood",
+    409: "Conflict",
+    422: "Invalid request",
     429: "Too many requests",
-    503: "Not now",
+    503: "Temporarily unavailable",
 }
 
 
-def create(desk: Desk, exposed: Exposed | None = None) -> FastAPI:
-    """The application over the index of a desk.
-
-    exposed: the metrics. They include the time of each call of the index if the desk uses the index of `exposed`.
-    """
-    below = urlsplit(desk.config.web_address).path.rstrip("/")
-    exposed = exposed or Exposed(desk.index, desk.config.archive_dir)
+def create_app(context: AppContext, metrics: MetricsExporter | None = None) -> FastAPI:
+    """metrics: they include the duration of index calls if the context uses the index that they wrap."""
+    metrics = metrics or MetricsExporter(context.index, context.config.archive_dir)
+    middleware = [
+        Middleware(SecurityHeadersMiddleware),
+        Middleware(RateLimitMiddleware, rate=TokenBuckets(context.config.web_rate)),
+        Middleware(BodyLimitMiddleware),
+        Middleware(GZipMiddleware, minimum_size=MIN_GZIP_BYTES, compresslevel=5),
+        Middleware(ETagMiddleware),
+        Middleware(TimingMiddleware, process=metrics.process),
+    ]
+    if path_prefix := urlsplit(context.config.web_address).path.rstrip("/"):
+        middleware.append(Middleware(PathPrefixMiddleware, path=path_prefix))
     app = FastAPI(
         title="Celebrity news",
-        summary=ABOUT,
+        summary=SUMMARY,
         version=__version__,
         openapi_url="/api/v1/openapi.json",
         docs_url=None,  # its page would load scripts from another host
         redoc_url=None,
-        middleware=[
-            Middleware(Sealed),
-            Middleware(Limited, rate=Rate(desk.config.web_rate)),
-            Middleware(Bounded),
-            Middleware(GZipMiddleware, minimum_size=SMALLEST_BYTES, compresslevel=5),
-            Middleware(Tagged),
-            Middleware(Timed, process=exposed.process),
-            *([Middleware(Below, path=below)] if below else []),
-        ],
+        middleware=middleware,
         exception_handlers={
-            AggregatorError: _ours,
-            HTTPException: _http,
-            RequestValidationError: _unreadable,
-            Exception: _unforeseen,
+            AggregatorError: _handle_aggregator_error,
+            HTTPException: _handle_http_error,
+            RequestValidationError: _handle_validation_error,
+            Exception: _handle_unexpected_error,
         },
     )
-    app.state.desks = Desks(desk)
-    app.state.uses = Rate(SHARE * desk.config.web_rate)
-    for room in (stories, clusters, celebrities, newcomers, watchlists, others):
-        app.include_router(room.router, prefix=monitor.API)
-    app.state.exposed = exposed
-    app.include_router(monitor.router)
-    app.include_router(feeds.router)
-    app.include_router(watched.router)
-    app.state.pictures = desk.pictures
-    app.include_router(pictures.router)
-    app.include_router(readers.router)
-    app.include_router(exports.router)
-    app.include_router(pages.router)
-    app.include_router(files.router)
+    app.state.reloader = ContextReloader(context)
+    app.state.key_rate = TokenBuckets(KEY_RATE_SHARE * context.config.web_rate)
+    app.state.metrics = metrics
+    app.state.pictures = context.pictures
+    for module in (stories, clusters, celebrities, newcomers, watchlists, others):
+        app.include_router(module.router, prefix=monitor.API)
+    for module in (monitor, feeds, watch_feeds, pictures, readers, exports, pages, files):
+        app.include_router(module.router)
     return app
 
 
-async def _ours(request: Request, error: Exception) -> Response:
-    """Answer an error that a person can mend. What went wrong in the index is written to the log only."""
+async def _handle_aggregator_error(request: Request, error: Exception) -> Response:
+    """The details of an index failure go to the log only."""
     match error:
         case IndexBehind():
-            return _answer(request, 503, str(error), {"Retry-After": f"{RETRY_S}"})
+            return _error_response(request, 503, str(error), RETRY_AFTER)
         case IndexUnavailable():
-            log.error("the index does not answer: %s", error)
-            return _answer(request, 503, "The index does not answer; ask again later.", {"Retry-After": f"{RETRY_S}"})
+            log.error("the index is unavailable: %s", error)
+            return _error_response(request, 503, "The index is unavailable. Try again later.", RETRY_AFTER)
         case UnknownPerson() | NotFound():
-            return _answer(request, 404, str(error))
+            return _error_response(request, 404, str(error))
         case BadInput():
-            return _answer(request, 400, str(error))
+            return _error_response(request, 400, str(error))
         case Conflict():
-            return _answer(request, 409, str(error))
-        case NotWritten():
-            return _answer(request, 503, str(error))
-    return await _unforeseen(request, error)
+            return _error_response(request, 409, str(error))
+        case WriteFailed():
+            return _error_response(request, 503, str(error))
+    return await _handle_unexpected_error(request, error)
 
 
-async def _http(request: Request, error: Any) -> Response:
+async def _handle_http_error(request: Request, error: Any) -> Response:
     detail = "There is nothing at this address." if error.status_code == 404 else f"{error.detail}."
-    return _answer(request, error.status_code, detail, error.headers)
+    return _error_response(request, error.status_code, detail, error.headers)
 
 
-async def _unreadable(request: Request, error: Any) -> Response:
-    told = "; ".join(map(_told, error.errors()[:5]))
-    is_json = "json" in request.headers.get("content-type", "")
-    hint = (
-        "" if request.method == "GET" or is_json else "; send the body as JSON, with `Content-Type: application/json`"
-    )
-    return _answer(request, 422, f"{told}{hint}")
+async def _handle_validation_error(request: Request, error: Any) -> Response:
+    detail = "; ".join(map(_describe_invalid_field, error.errors()[:5]))
+    if request.method != "GET" and "json" not in request.headers.get("content-type", ""):
+        detail += "; send the body as JSON, with `Content-Type: application/json`"
+    return _error_response(request, 422, detail)
 
 
-def _told(mistake: Any) -> str:
-    place, *inner = mistake["loc"]
-    is_unknown = mistake["type"] == "extra_forbidden" and place == "query"
-    message = "there is no such parameter; /api/v1/openapi.json has them all" if is_unknown else mistake["msg"]
-    message = "write it as 2026-11-05" if mistake["type"].startswith("date_") else message
-    return f"{'.'.join(map(str, inner)) or 'the request'}: {message}"
+def _describe_invalid_field(error: Any) -> str:
+    location, *path = error["loc"]
+    message = error["msg"]
+    if error["type"] == "extra_forbidden" and location == "query":
+        message = "there is no such parameter; see /api/v1/openapi.json"
+    elif error["type"].startswith("date_"):
+        message = "write it as 2026-11-05"
+    return f"{'.'.join(map(str, path)) or 'the request'}: {message}"
 
 
-async def _unforeseen(request: Request, error: Exception) -> Response:
+async def _handle_unexpected_error(request: Request, error: Exception) -> Response:
     log.error("a request failed %s", request.url.path[:200], exc_info=error)
-    return _answer(request, 500, "This should not happen; it has been noted.", HEADERS)  # does not pass `Sealed`
+    # This response bypasses the middleware, so it needs the security headers itself.
+    return _error_response(request, 500, "Something went wrong. The error has been logged.", SECURITY_HEADERS)
 
 
-def _answer(request: Request, status: int, detail: str, headers: Any = None) -> Response:
-    problem = Problem(status, _TITLES.get(status, "Failed"), plain(detail)[:500])
-    if request.url.path.startswith(PROGRAMS):
+def _error_response(request: Request, status: int, detail: str, headers: Any = None) -> Response:
+    problem = Problem(status, _TITLES.get(status, "Server error"), sanitize(detail)[:500])
+    if request.url.path.startswith(JSON_ERROR_PATHS):
         return problem.response(headers)
-    response = page("error", request.app.state.desks.now, status, problem=problem)
+    response = render_page("error", request.app.state.reloader.current, status, problem=problem)
     response.headers.update(headers or {})
     return response

@@ -1,76 +1,80 @@
-"""The stories of a search as a table or as JSON Lines: what the page shows, without whole texts."""
+"""Downloads of search results as a spreadsheet or JSON Lines. They contain excerpts, not full texts."""
 
 import csv
 import io
-from collections.abc import Iterator
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Annotated, Literal
 from urllib.parse import quote
 
 from fastapi import APIRouter, Query, Response
 
-from aggregator.model import to_dict
+from aggregator.model import EVIDENCE_HEADINGS, to_dict
+from aggregator.service.context import AppContext
 from aggregator.text import jsonlines
-from aggregator.text.spreadsheet import cell, workbook
-from aggregator.web.desk import Desk
-from aggregator.web.requests import asked
-from aggregator.web.requests.access import AtDesk
-from aggregator.web.requests.asked import Wanted
-from aggregator.web.views.wire import Listed, found
+from aggregator.text.spreadsheet import build_workbook, escape_formula
+from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.parameters import SearchParams, run_search
+from aggregator.web.views.schemas import StorySummary
+from aggregator.web.views.serializers import serialize_results
 
 router = APIRouter(include_in_schema=False)
-Form = Literal["xlsx", "csv", "jsonl"]
-STORIES = 500  # in an export; `aggregator export` writes all of them
-MEDIA_TYPES: dict[Form, str] = {
+ExportFormat = Literal["xlsx", "csv", "jsonl"]
+MAX_EXPORTED_STORIES = 500  # `aggregator export` has no limit
+MEDIA_TYPES: dict[ExportFormat, str] = {
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
     "csv": "text/csv; charset=utf-8",
     "jsonl": "application/jsonl; charset=utf-8",
 }
-COLUMNS = ("title", "outlet", "published", "url", "authors", "people", "language", "excerpt", "event")
+COLUMNS = (
+    *("title", "outlet", "published", "url", "authors", "people", "language", "excerpt", "event"),
+    *("label", "sentence"),
+)
 
 
 @router.get("/search.{form}")
-def of_search(form: Form, wanted: Annotated[Wanted, Query()], desk: AtDesk) -> Response:
-    """The first STORIES stories of a search, in its order. Stories are not grouped by event."""
-    finding = asked.found(wanted, desk, limit=STORIES, highlighted=False, is_by_event=False)
-    stories = found(finding).stories
-    if form == "xlsx":
-        body = workbook([COLUMNS, *(_row(one, desk) for one in stories)])[0]
-    elif form == "csv":
-        body = "".join(_csv(stories, desk)).encode("utf-8-sig")  # with a byte order mark, for Excel
+def export_search(form: ExportFormat, params: Annotated[SearchParams, Query()], context: CurrentContext) -> Response:
+    """The first stories of a search, in its order and not grouped by event."""
+    result = run_search(params, context, limit=MAX_EXPORTED_STORIES, highlighted=False, is_by_event=False)
+    stories = serialize_results(result).stories
+    if form == "jsonl":
+        body = "".join(f"{jsonlines.dump(to_dict(story))}\n" for story in stories).encode()
     else:
-        body = "".join(f"{jsonlines.dump(to_dict(one))}\n" for one in stories).encode()
-    name = quote(f"{wanted.q[:60].strip() or 'stories'}.{form}")
-    headers = {"Content-Disposition": f"attachment; filename=\"stories.{form}\"; filename*=UTF-8''{name}"}
+        rows = [COLUMNS, *(_row(story, context) for story in stories)]
+        body = build_workbook(rows)[0] if form == "xlsx" else _to_csv(rows)
+    filename = quote(f"{params.q[:60].strip() or 'stories'}.{form}")
+    headers = {"Content-Disposition": f"attachment; filename=\"stories.{form}\"; filename*=UTF-8''{filename}"}
     return Response(body, media_type=MEDIA_TYPES[form], headers=headers)
 
 
-def _row(story: Listed, desk: Desk) -> tuple[str | date, ...]:
-    """The cells of a story."""
+def _row(story: StorySummary, context: AppContext) -> tuple[str | date, ...]:
     return (
         story.title.text,
-        desk.site(story.site),
-        _published(story, desk) or "",
+        context.site_name(story.site),
+        _local_time(story, context) or "",
         story.url,
         "; ".join(story.authors),
         "; ".join(person.name for person in story.people),
         story.language or "",
         " ".join(excerpt.text for excerpt in story.excerpts),
         story.cluster or "",
+        EVIDENCE_HEADINGS[story.label] if story.label else "",
+        story.sentence or "",
     )
 
 
-def _published(story: Listed, desk: Desk) -> date | None:
-    """The day, or the minute in the time zone of the settings, as a spreadsheet has it: without the zone."""
-    if story.published is None or story.published_precision == "day":
-        return story.published and story.published.date()
-    return story.published.astimezone(desk.now().zone).replace(second=0, microsecond=0, tzinfo=None)
+def _local_time(story: StorySummary, context: AppContext) -> date | None:
+    """The publication day, or the minute in the configured time zone. It is naive, as spreadsheets have no zones."""
+    if story.published is None:
+        return None
+    if story.published_precision == "day":
+        return story.published.date()
+    return story.published.astimezone(context.now().zone).replace(second=0, microsecond=0, tzinfo=None)
 
 
-def _csv(stories: tuple[Listed, ...], desk: Desk) -> Iterator[str]:
-    for row in (COLUMNS, *(_row(one, desk) for one in stories)):
-        line = io.StringIO()
-        csv.writer(line, lineterminator="\r\n").writerow(
-            cell(one if isinstance(one, str) else str(one)[:16]) for one in row
-        )
-        yield line.getvalue()
+def _to_csv(rows: Iterable[Sequence[str | date]]) -> bytes:
+    output = io.StringIO()
+    writer = csv.writer(output, lineterminator="\r\n")
+    for row in rows:
+        writer.writerow(escape_formula(value if isinstance(value, str) else str(value)[:16]) for value in row)
+    return output.getvalue().encode("utf-8-sig")  # Excel needs the byte order mark

@@ -1,4 +1,4 @@
-"""Endpoints for monitors: whether the process lives, whether it can answer, and its metrics."""
+"""Liveness and readiness checks, and Prometheus metrics."""
 
 import time
 from typing import Annotated
@@ -8,48 +8,49 @@ from starlette.responses import PlainTextResponse, Response
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from aggregator.errors import AggregatorError
-from aggregator.operations.metrics import CONTENT_TYPE, Exposed, Process
-from aggregator.web.requests.access import AtDesk
+from aggregator.operations.metrics import CONTENT_TYPE, MetricsExporter, ProcessMetrics
+from aggregator.web.requests.dependencies import CurrentContext
 
 API = "/api/v1"
-UNKNOWN = "other"  # the name of the route for requests without one
-NOW = {"Cache-Control": "no-store"}
+UNMATCHED_ROUTE = "other"  # the metric label of requests that match no route
+NO_STORE = {"Cache-Control": "no-store"}
 router = APIRouter(include_in_schema=False)
 
 
-async def _exposed(request: Request) -> Exposed:
-    exposed: Exposed = request.app.state.exposed
+async def _get_metrics(request: Request) -> MetricsExporter:
+    exposed: MetricsExporter = request.app.state.metrics
     return exposed
 
 
 @router.get("/healthz")
-async def lives() -> Response:
-    """200 as long as the process can answer at all. It does not ask the index."""
-    return PlainTextResponse("ok\n", headers=NOW)
+async def check_liveness() -> Response:
+    """Always 200. It doesn't touch the index."""
+    return PlainTextResponse("ok\n", headers=NO_STORE)
 
 
 @router.get("/readyz")
-def is_ready(desk: AtDesk) -> Response:
-    """200 if the index answers and people are known, else 503 with what is missing."""
+def check_readiness(context: CurrentContext) -> Response:
+    """200 if the index responds and the gazetteer is not empty, otherwise 503 with the reason."""
     try:
-        desk.index.entry("ready", "asked")
-        known = len(desk.gazetteer.entries)
+        context.index.get_entry("ready", "asked")
+        people = len(context.gazetteer.entries)
     except AggregatorError as error:
-        return PlainTextResponse(f"not ready: {type(error).__name__}\n", 503, headers=NOW)
-    return PlainTextResponse(f"ready: {known} celebrities\n" if known else "not ready: nobody is known\n",
-                             200 if known else 503, headers=NOW)  # fmt: skip
+        return PlainTextResponse(f"not ready: {type(error).__name__}\n", 503, headers=NO_STORE)
+    if not people:
+        return PlainTextResponse("not ready: the gazetteer is empty\n", 503, headers=NO_STORE)
+    return PlainTextResponse(f"ready: {people} celebrities\n", headers=NO_STORE)
 
 
 @router.get("/metrics")
-def metrics(exposed: Annotated[Exposed, Depends(_exposed)]) -> Response:
-    """The metrics for Prometheus."""
-    return Response(exposed.text(), media_type=CONTENT_TYPE, headers=NOW)
+def metrics(exposed: Annotated[MetricsExporter, Depends(_get_metrics)]) -> Response:
+    """The metrics in Prometheus's text format."""
+    return Response(exposed.text(), media_type=CONTENT_TYPE, headers=NO_STORE)
 
 
-class Timed:
-    """Measures how long answers take, by the pattern of the address."""
+class TimingMiddleware:
+    """Records the duration of each request, by route pattern and status."""
 
-    def __init__(self, app: ASGIApp, process: Process) -> None:
+    def __init__(self, app: ASGIApp, process: ProcessMetrics) -> None:
         self._app, self._process = app, process
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -58,20 +59,21 @@ class Timed:
             return
         start, status = time.perf_counter(), 500
 
-        async def told(message: Message) -> None:
+        async def send_and_record_status(message: Message) -> None:
             nonlocal status
             if message["type"] == "http.response.start":
                 status = message["status"]
             await send(message)
 
         try:
-            await self._app(scope, receive, told)
+            await self._app(scope, receive, send_and_record_status)
         finally:
-            self._process.request(_route(scope), status, time.perf_counter() - start)
+            self._process.record_request(_route_pattern(scope), status, time.perf_counter() - start)
 
 
-def _route(scope: Scope) -> str:
-    """The whole pattern of the address. For routes of a router, the scope lacks the prefix."""
-    pattern: str = getattr(scope.get("route"), "path", UNKNOWN)
-    prefix = API if pattern != UNKNOWN and scope["path"].startswith(API) else ""
-    return pattern if pattern.startswith(prefix) else prefix + pattern
+def _route_pattern(scope: Scope) -> str:
+    """The full pattern. For the routes of an included router, the one in the scope lacks the prefix."""
+    pattern: str = getattr(scope.get("route"), "path", UNMATCHED_ROUTE)
+    if pattern != UNMATCHED_ROUTE and scope["path"].startswith(API) and not pattern.startswith(API):
+        return API + pattern
+    return pattern

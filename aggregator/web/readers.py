@@ -1,4 +1,4 @@
-"""What a reader has read, starred, clipped, followed, muted and hidden: kept in the register under a random cookie."""
+"""Stores what a reader has read, starred, clipped, followed, muted and hidden, under a random cookie."""
 
 import re
 import secrets
@@ -14,31 +14,33 @@ from fastapi.responses import RedirectResponse
 
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from aggregator.index.base import Entry
-from aggregator.index.register import change
-from aggregator.web.desk import Desk
-from aggregator.web.requests.access import AtDesk
+from aggregator.service.context import AppContext
+from aggregator.store.entries import StoreEntry, update_entry
+from aggregator.web.requests.dependencies import CurrentContext
 
 router = APIRouter(include_in_schema=False)
 
-KIND = "reader"  # of the entries in the register
+KIND = "reader"  # of the entries in the index's key-value store
 COOKIE = "reader"
-COOKIE_S = 400 * 24 * 3600  # seconds; browsers keep no cookie longer
-UNUSED = timedelta(days=200)  # after which a reader is forgotten
-MOST = {"read": 500, "searches": 20}  # values of a list; the oldest go first. An entry holds 64 KiB
-MOST_OTHERS = 150
-AGAIN = timedelta(minutes=1)  # after which an event that is opened once more is noted as read then
-_CHANGE = re.compile(r"([+-])([\w.'-]{1,100})")
-_SEARCH = re.compile(r"([+-])([\w.~%&=+*-]{1,500})", re.ASCII)  # the parameters of an address
+COOKIE_MAX_AGE_S = 400 * 24 * 3600  # the longest that browsers allow
+EXPIRY = timedelta(days=200)  # lists that haven't changed for this long are deleted
+MAX_LENGTHS = {"read": 500, "searches": 20}  # the oldest values are dropped, because an entry holds 64 KiB
+DEFAULT_MAX_LENGTH = 150
+REREAD_INTERVAL = timedelta(minutes=1)  # opening an event again sooner doesn't update its time
+_ID_CHANGE = re.compile(r"([+-])([\w.'-]{1,100})")
+_SEARCH_CHANGE = re.compile(r"([+-])([\w.~%&=+*-]{1,500})", re.ASCII)  # the value is a query string
 _TOKEN = re.compile(r"[\w-]{20,64}", re.ASCII)
+
+ListChange = tuple[str, str, str]  # the name of a list, "+" or "-", and a value
+ReaderToken = Annotated[str, Cookie(alias=COOKIE)]
 
 
 @dataclass(frozen=True, slots=True)
-class Reader:
-    """The lists of a reader, each with the latest value last.
+class ReaderState:
+    """A reader's lists, each with the latest value last.
 
-    read, starred, clips, muted: ids of events. follows, mutes: ids of people. hidden: sites. searches: the
-    parameters of searches, as in their addresses. times: when the latest of `read` were read, in seconds since 1970.
+    read, starred, clips, muted: event ids. follows, mutes: person ids. hidden: sites. searches: query strings.
+    times: when the last items of `read` were read, as Unix times.
     """
 
     read: tuple[str, ...] = ()
@@ -52,104 +54,129 @@ class Reader:
     times: tuple[int, ...] = ()
 
     @classmethod
-    def of(cls, entry: Entry | None) -> Self:
-        """The reader of an entry of the register. Without one, all lists are empty."""
-        return cls(**{one.name: tuple(entry.value.get(one.name, ())) for one in fields(cls)}) if entry else cls()
+    def from_entry(cls, entry: StoreEntry | None) -> Self:
+        """Without an entry, all lists are empty."""
+        if entry is None:
+            return cls()
+        return cls(**{field.name: tuple(entry.value.get(field.name, ())) for field in fields(cls)})
 
-    def when(self, event: str) -> datetime | None:
-        """When an event was read. None if it was not, or if that is not known."""
-        seconds = dict(zip(reversed(self.read), reversed(self.times), strict=False)).get(event)
+    def read_times(self) -> dict[str, int]:
+        """The Unix time at which each event was read, as far as it was recorded."""
+        return dict(zip(reversed(self.read), reversed(self.times), strict=False))
+
+    def read_at(self, event: str) -> datetime | None:
+        """None if the event is unread, or the time was not recorded."""
+        seconds = self.read_times().get(event)
         return datetime.fromtimestamp(seconds, UTC) if seconds else None
 
     @property
-    def last(self) -> datetime | None:
-        """When an event was last read. None if that is not known."""
+    def last_read_at(self) -> datetime | None:
+        """When the reader last read any event, if that was recorded."""
         return datetime.fromtimestamp(max(self.times), UTC) if any(self.times) else None
 
 
-LISTS = tuple(one.name for one in fields(Reader) if one.name != "times")
+LISTS = tuple(field.name for field in fields(ReaderState) if field.name != "times")
 
 
-def _key(token: str) -> str:
-    """The key of the entry. Who reads the register does not learn the cookie."""
+def _entry_key(token: str) -> str:
+    """A hash, so that somebody who can read the index doesn't learn the cookie."""
     return blake2b(token.encode(), digest_size=16).hexdigest()
 
 
-def reader(desk: AtDesk, token: Annotated[str, Cookie(alias=COOKIE)] = "") -> Reader:
-    """The reader whose cookie the request has."""
-    return Reader.of(desk.index.entry(KIND, _key(token))) if _TOKEN.fullmatch(token) else Reader()
+def load_reader(context: CurrentContext, token: ReaderToken = "") -> ReaderState:
+    """The lists that belong to the request's cookie."""
+    if not _TOKEN.fullmatch(token):
+        return ReaderState()
+    return ReaderState.from_entry(context.index.get_entry(KIND, _entry_key(token)))
 
 
-AtReader = Annotated[Reader, Depends(reader)]
+CurrentReader = Annotated[ReaderState, Depends(load_reader)]
 
 
-def note(desk: Desk, token: str, changes: list[tuple[str, str, str]]) -> None:
-    """Change lists of a reader. changes: (list, "+" or "-", value)."""
-    now = desk.now().now
+def update_lists(context: AppContext, token: str, changes: list[ListChange]) -> None:
+    """Apply the changes atomically."""
+    now = context.now().now
 
-    def edit(entry: Entry | None) -> Mapping[str, Any]:
-        before = Reader.of(entry)
-        lists = {one: list(getattr(before, one)) for one in LISTS}
-        times = dict(zip(reversed(before.read), reversed(before.times), strict=False))
+    def apply_changes(entry: StoreEntry | None) -> Mapping[str, Any]:
+        reader = ReaderState.from_entry(entry)
+        lists = {name: list(getattr(reader, name)) for name in LISTS}
+        read_times = reader.read_times()
         for name, sign, value in changes:
-            lists[name] = [one for one in lists[name] if one != value] + ([value] if sign == "+" else [])
+            lists[name] = [existing for existing in lists[name] if existing != value]
+            if sign == "+":
+                lists[name].append(value)
             if name == "read":
-                times[value] = int(now.timestamp())
-        kept = {name: lists[name][-MOST.get(name, MOST_OTHERS) :] for name in LISTS}
-        return kept | {"times": [times.get(one, 0) for one in kept["read"]], "used": now.date().isoformat()}
+                read_times[value] = int(now.timestamp())
+        trimmed = {name: lists[name][-MAX_LENGTHS.get(name, DEFAULT_MAX_LENGTH) :] for name in LISTS}
+        times = [read_times.get(event, 0) for event in trimmed["read"]]
+        return trimmed | {"times": times, "used": now.date().isoformat()}
 
-    change(desk.index, KIND, _key(token), edit)
+    update_entry(context.index, KIND, _entry_key(token), apply_changes)
 
 
-def opened(desk: Desk, request: Request, event: str | None) -> None:
-    """Note that a reader has opened an event. Who has no cookie gets none by reading."""
+def mark_read(context: AppContext, request: Request, event: str | None) -> None:
+    """Record that the reader opened an event. Reading alone never sets a cookie."""
     token = request.cookies.get(COOKIE, "")
-    is_ahead = "prefetch" in request.headers.get("sec-purpose", "")  # the browser asks before anybody has clicked
-    if event and _TOKEN.fullmatch(token) and not is_ahead:
-        at = reader(desk, token).when(event)
-        if at is None or desk.now().now - at > AGAIN:
-            note(desk, token, [("read", "+", event)])
+    is_prefetch = "prefetch" in request.headers.get("sec-purpose", "")
+    if not event or not _TOKEN.fullmatch(token) or is_prefetch:
+        return
+    read_at = load_reader(context, token).read_at(event)
+    if read_at is None or context.now().now - read_at > REREAD_INTERVAL:
+        update_lists(context, token, [("read", "+", event)])
 
 
-async def _changes(request: Request) -> list[tuple[str, str, str]]:
-    """What a form asks for. Raises BadInput, and HTTPException for a form of another site."""
-    origin = urlsplit(request.headers.get("origin", "")).netloc
-    fetched_from = request.headers.get("sec-fetch-site", "same-origin" if origin in ("", request.url.netloc) else "")
-    if fetched_from not in ("same-origin", "none"):
+def _is_same_origin(request: Request) -> bool:
+    if "sec-fetch-site" in request.headers:
+        return request.headers["sec-fetch-site"] in ("same-origin", "none")
+    return urlsplit(request.headers.get("origin", "")).netloc in ("", request.url.netloc)
+
+
+async def _parse_changes(request: Request) -> list[ListChange]:
+    """The changes in a submitted form. Raises BadInput, and HTTPException for a cross-site request."""
+    if not _is_same_origin(request):
         raise HTTPException(403, "This form was sent by another site")
-    found = []
+    changes = []
     for name, text in parse_qsl((await request.body()).decode(errors="replace")):
-        match = (_SEARCH if name == "searches" else _CHANGE).fullmatch(text)
+        match = (_SEARCH_CHANGE if name == "searches" else _ID_CHANGE).fullmatch(text)
         if name not in LISTS or not match:
-            raise BadInput(f"{name[:20]}={text[:40]!r} is no change; send a list and +ID or -ID")
-        found.append((name, match[1], match[2]))
-    return found
+            raise BadInput(f"{name[:20]}={text[:40]!r} is not a valid change; send LIST=+ID or LIST=-ID")
+        changes.append((name, match[1], match[2]))
+    return changes
 
 
 @router.post("/reader")
-def changed(
+def post_changes(
     request: Request,
-    desk: AtDesk,
-    changes: Annotated[list[tuple[str, str, str]], Depends(_changes)],
-    token: Annotated[str, Cookie(alias=COOKIE)] = "",
+    context: CurrentContext,
+    changes: Annotated[list[ListChange], Depends(_parse_changes)],
+    token: ReaderToken = "",
 ) -> Response:
-    """Change the lists of the reader, and go back to the page. The first change gives a cookie."""
+    """Change the reader's lists and redirect back. The first change sets the cookie."""
     if not _TOKEN.fullmatch(token):
         token = secrets.token_urlsafe(24)
-        today = desk.now().now.date()
-        desk.kept.get("readers", UNUSED.total_seconds() / 100, lambda: forget(desk.index, today), lasts=True)
-    note(desk, token, changes)
-    back = urlsplit(request.headers.get("referer", ""))
-    place = f"#e-{changes[0][2]}" if len(changes) == 1 and changes[0][0] in ("starred", "clips", "read") else ""
-    address = f"/{back.path.lstrip('/')}{f'?{back.query}' if back.query else ''}{place}"
-    answer = RedirectResponse(address, 303)
+        today = context.now().now.date()
+        interval_s = EXPIRY.total_seconds() / 100  # the cache serves as a timer for the clean-up
+        context.cache.get_or_set("readers", interval_s, lambda: delete_expired(context.index, today), allow_stale=True)
+    update_lists(context, token, changes)
+    response = RedirectResponse(_return_path(request, changes), 303)
     is_secure = request.url.scheme == "https"
-    answer.set_cookie(COOKIE, token, max_age=COOKIE_S, httponly=True, samesite="lax", secure=is_secure)
-    return answer
+    response.set_cookie(COOKIE, token, max_age=COOKIE_MAX_AGE_S, httponly=True, samesite="lax", secure=is_secure)
+    return response
 
 
-def forget(index: Index, today: date) -> int:
-    """Delete the readers who have changed nothing for UNUSED. Returns their number."""
-    last = (today - UNUSED).isoformat()
-    old = [one for one in index.entries(KIND) if str(one.value.get("used", "")) < last]
-    return sum(index.strike(KIND, one.key, one.version) for one in old)
+def _return_path(request: Request, changes: list[ListChange]) -> str:
+    """The page that sent the form, scrolled to the event if only one was changed. Never another host."""
+    referer = urlsplit(request.headers.get("referer", ""))
+    path = f"/{referer.path.lstrip('/')}"
+    if referer.query:
+        path += f"?{referer.query}"
+    if len(changes) == 1 and changes[0][0] in ("starred", "clips", "read"):
+        path += f"#e-{changes[0][2]}"
+    return path
+
+
+def delete_expired(index: Index, today: date) -> int:
+    """Delete the lists that haven't changed for EXPIRY. Returns the number of readers."""
+    cutoff = (today - EXPIRY).isoformat()
+    expired = [entry for entry in index.list_entries(KIND) if str(entry.value.get("used", "")) < cutoff]
+    return sum(index.delete_entry(KIND, entry.key, entry.version) for entry in expired)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from aggregator.clusters import Member, describe
 from aggregator.clusters.citations import choose_citation, group_citations
-from aggregator.model import Attribution, Claim, ClaimStatus, Cluster, Evidence, EvidenceLabel, Story
+from aggregator.model import Attribution, Claim, ClaimStatus, Cluster, Evidence, EvidenceLabel, Notice, Story
 from tests.clusters.coverage.clusters import NOON, story
 
 STATUSES: dict[EvidenceLabel, ClaimStatus] = {"unnamed_source": "rumour", "denial": "denied", "on_record": "confirmed"}
@@ -36,11 +36,13 @@ def test_a_list_shows_the_latest_denial_or_else_the_evidence_of_its_story() -> N
     assert summary(rumour, *denials).citation.site == choose_citation(denials, rumour).site == "quay"
 
 
-def test_a_story_that_was_taken_down_is_not_quoted() -> None:
+def test_a_story_that_was_taken_down_or_retracted_is_not_quoted() -> None:
     rumour, denial = report("glimmer", 0, "unnamed_source", RUMOUR), report("gab", 5, "denial", DENIAL)
     stories = rumour, replace(denial, removed=NOON)
     assert summary(*stories).citation.site == "glimmer"
     assert grouped_sites(*stories) == [["glimmer"]]
+    retracted = replace(rumour, notices=(Notice("retraction", "We retract this story."),))
+    assert (summary(retracted).citation, grouped_sites(retracted)) == (None, [])
 
 
 def test_repeats_of_a_sentence_or_of_a_credited_source_are_folded_into_the_earliest() -> None:

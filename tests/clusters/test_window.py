@@ -8,7 +8,7 @@ from tests.clusters.events import BAKERY, NOON, TRIAL, story
 
 
 def known(told: ClusterInput) -> WindowStory:
-    return StoryWindow().add(told)
+    return StoryWindow().put(told)
 
 
 def test_stories_of_one_event_are_more_alike_than_others() -> None:
@@ -34,7 +34,7 @@ def test_a_word_that_everybody_used_the_days_before_says_less() -> None:
     before = [told(f"b{number}", "panto", f"w{number}", days=2) for number in range(500)]
     one, other = told("one", "panto", "loaf"), told("other", "panto", "pie")
     fresh, busy = StoryWindow([], NOON.date()), StoryWindow(before, NOON.date())
-    assert event_similarity(busy.add(one), busy.add(other)) < 0.5 * event_similarity(fresh.add(one), fresh.add(other))
+    assert event_similarity(busy.put(one), busy.put(other)) < 0.5 * event_similarity(fresh.put(one), fresh.put(other))
 
 
 def test_a_removed_story_is_found_no_more() -> None:
@@ -67,7 +67,7 @@ def test_a_known_person_alone_makes_no_event_on_the_first_day() -> None:
     star = TaggedPerson("odalys-merrowick", "Odalys Merrowick", "about", 0.9)
     one, other = (ClusterInput(id, profile(*texts, [star])) for id, texts in told.items())
     window = StoryWindow()
-    assert event_similarity(window.put(one), window.add(other)) < SAME_EVENT
+    assert event_similarity(window.put(one), window.put(other)) < SAME_EVENT
 
 
 def test_stories_whose_titles_name_different_people_are_half_as_alike() -> None:

@@ -11,7 +11,7 @@ import pytest
 
 import aggregator
 from aggregator.errors import BadInput
-from aggregator.programs.assistants import QUOTED, server
+from aggregator.programs.assistants import QUOTED, create_mcp_server
 
 Asked = Callable[..., Coroutine[Any, Any, Any]]
 
@@ -23,7 +23,7 @@ def asked(work: Callable[[Any], Coroutine[Any, Any, None]]) -> None:
 
     async def connected() -> None:
         with aggregator.open() as index:
-            async with mcp.Client(server(index)) as client:
+            async with mcp.Client(create_mcp_server(index)) as client:
                 await work(client)
 
     asyncio.run(connected())
@@ -52,7 +52,7 @@ def test_every_tool_only_reads_and_its_errors_say_what_to_do(demo: Path) -> None
         for name, arguments in (("celebrity", {"name": "Odesa Quil"}), ("search", {"since": "whenever"})):
             answer = await client.call_tool(name, arguments)
             assert answer.is_error
-            assert "Odessa Quill" in answer.content[0].text or "is no date" in answer.content[0].text
+            assert "Odessa Quill" in answer.content[0].text or "is not a date" in answer.content[0].text
 
     asked(work)
 
@@ -101,4 +101,4 @@ def test_the_command_answers_on_stdin_and_stdout(demo: Path) -> None:
 def test_without_the_library_it_is_said_what_to_install(demo: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setitem(sys.modules, "mcp.server", None)
     with aggregator.open() as index, pytest.raises(BadInput, match=r"pip install 'celebrity-aggregator\[mcp\]'"):
-        server(index)
+        create_mcp_server(index)

@@ -5,6 +5,7 @@ import re
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pandas
 import pytest
 
 import aggregator
@@ -19,8 +20,8 @@ PAGE = "news/marlo-vance-mayor"
 
 def page(demo: Path) -> bytes:
     """A page that the demo has fetched."""
-    files = runs.files(demo / "var/archive", "done")
-    return next(one.body for path in files for one in runs.pages(path) if PAGE in one.url)
+    files = runs.list_files(demo / "var/archive", "done")
+    return next(one.body for path in files for one in runs.read_pages(path) if PAGE in one.url)
 
 
 def test_the_examples_of_the_docs_work_as_written(demo: Path) -> None:
@@ -93,7 +94,6 @@ def test_a_card_shows_a_page_as_text(demo: Path) -> None:
 
 
 def test_a_data_frame_is_one_call_away_where_pandas_is(demo: Path) -> None:
-    pandas = pytest.importorskip("pandas")
     with aggregator.open() as index:
         table = aggregator.frame(index.search("Odessa Quill"))
         assert isinstance(table, pandas.DataFrame)

@@ -20,14 +20,14 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.model import Attribution, Story, TaggedPerson
-from aggregator.operations.metrics import Exposed
+from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Link
+from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web import app
-from aggregator.web.desk import Desk
-from aggregator.web.server import listening, server
+from aggregator.web.server import create_server, listen
 from tests.conftest import refuse_without_server
 from tests.newsroom import BODY, NOON, ODALYS, TAVIAN, story, told_otherwise
 
@@ -115,12 +115,12 @@ def stocked(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
 ROUTES: list[BaseRoute] = []  # of the first application
 
 
-def create(desk: Desk, exposed: Exposed | None = None) -> FastAPI:
+def create(desk: AppContext, exposed: MetricsExporter | None = None) -> FastAPI:
     """As `aggregator.web.app.create`, with the routes of the first application.
 
     FastAPI prepares routes at the first request. That takes longer than most tests.
     """
-    made = app.create(desk, exposed)
+    made = app.create_app(desk, exposed)
     own = [route for route in made.router.routes if isinstance(route, Route)]  # it describes this application
     if not ROUTES:
         ROUTES.extend(route for route in made.router.routes if route not in own)
@@ -131,7 +131,7 @@ def create(desk: Desk, exposed: Exposed | None = None) -> FastAPI:
 def application(index: Index, **settings: object) -> FastAPI:
     """The application at NOW, for clients that may ask as often as they like."""
     config = Config.load().model_copy(update={"web_rate": 100_000.0, **settings})
-    return create(Desk(config, index, people(), lambda: NOW))
+    return create(AppContext(config, index, people(), lambda: NOW))
 
 
 def client_of(app: FastAPI) -> TestClient:
@@ -148,8 +148,8 @@ def client(stocked: Index) -> TestClient:
 @contextmanager
 def serving(index: Index) -> Iterator[str]:
     """The address of a real server of the application over an index."""
-    with listening("127.0.0.1", 0) as requests, ThreadPoolExecutor(1) as thread:
-        running = server(application(index))
+    with listen("127.0.0.1", 0) as requests, ThreadPoolExecutor(1) as thread:
+        running = create_server(application(index))
         ended = thread.submit(running.run, [requests])
         try:
             yield f"http://127.0.0.1:{requests.getsockname()[1]}"

@@ -22,12 +22,12 @@ from aggregator.demo import PEOPLE, desk, dispatch, glimmer
 from aggregator.demo.drafts import read_drafts
 from aggregator.drops import Drop
 from aggregator.index import Index, open_index
-from aggregator.line.read_stages import Line
 from aggregator.model import Page, Story
 from aggregator.people import load
+from aggregator.pipeline.read_stages import ReadPipeline
+from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.web.api.answers import FILE
-from aggregator.web.desk import Desk
+from aggregator.web.api.responses import FILE
 from aggregator.web.requests import api_keys
 from tests.demo.press import ADDRESS, NOW
 from tests.web.conftest import create
@@ -61,7 +61,7 @@ def pages() -> Iterator[Page]:
 
 def stories(config: Config) -> Iterator[Story]:
     """The stories, read as a crawl would."""
-    line = Line.of(config)
+    line = ReadPipeline.of(config)
     for page in pages():
         with suppress(Drop):
             yield line.read(page).story
@@ -76,7 +76,7 @@ def application(index: Index, folder: Path) -> FastAPI:
     for story in stories(config):
         index.put([story])
     index.refresh()
-    return create(Desk(config, index, load(own), lambda: CLOCK))
+    return create(AppContext(config, index, load(own), lambda: CLOCK))
 
 
 def brief(value: Any) -> Any:

@@ -7,18 +7,19 @@ from pydantic import TypeAdapter
 from starlette.testclient import TestClient
 
 from aggregator.errors import IndexUnavailable
-from aggregator.index import Answer, Index, Search
-from aggregator.web.api.answers import EXAMPLES
-from aggregator.web.api.newcomers import Asked
+from aggregator.index import Index, IndexResponse, Search
+from aggregator.web.api.newcomers import ReviewRequest
 from aggregator.web.api.others import Suggestions
-from aggregator.web.api.watchlists import Asked as Watchlist
-from aggregator.web.requests.asked import MOST_STORIES, Time
-from aggregator.web.views.clusters import Account, Clustered
-from aggregator.web.views.newcomers import Decision, Newcomer
-from aggregator.web.views.over import Timeline
-from aggregator.web.views.placing import Placed
-from aggregator.web.views.watchlists import Watched
-from aggregator.web.views.wire import Found, Whole
+from aggregator.web.api.responses import EXAMPLES
+from aggregator.web.api.watchlists import WatchRequest as Watchlist
+from aggregator.web.requests.parameters import MAX_PAGE_SIZE, TimeRangeParams
+from aggregator.web.views.assignments import ClusterMembership
+from aggregator.web.views.cluster_detail import ClusterDetail
+from aggregator.web.views.clusters import ClusterSummary
+from aggregator.web.views.newcomers import NewcomerSummary, ReviewResult
+from aggregator.web.views.schemas import StoryDetail, StoryPage
+from aggregator.web.views.timelines import Timeline
+from aggregator.web.views.watchlists import WatchDetail
 from tests.newsroom import NOON, story, told_otherwise
 from tests.web.conftest import API, HOSTILE, SECRET, application, client_of, fill, got, titles
 
@@ -175,7 +176,7 @@ def test_names_are_completed(client: TestClient) -> None:
     [
         ("/nothing", {}, 404),
         ("/search", {"q": "x" * 1001}, 422),
-        ("/search", {"limit": MOST_STORIES + 1}, 422),
+        ("/search", {"limit": MAX_PAGE_SIZE + 1}, 422),
         ("/search", {"site": ["s"] * 11}, 422),
         ("/search", {"since": "no date at all"}, 400),
         ("/search", {"since": "2026-11-02", "until": "2026-11-01"}, 400),
@@ -209,7 +210,7 @@ def test_a_plus_before_a_time_zone_need_not_be_escaped(client: TestClient) -> No
     answers = [client.get(f"{API}/search?until=2026-11-20T13:00:00{sign}01:00") for sign in ("+", "%2B")]
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json()["total"] == answers[1].json()["total"]
-    assert Time(since="2026-11-20 13:00").since == "2026-11-20 13:00"
+    assert TimeRangeParams(since="2026-11-20 13:00").since == "2026-11-20 13:00"
 
 
 def test_nothing_is_written_and_nothing_else_is_listened_to(client: TestClient) -> None:
@@ -230,7 +231,7 @@ def test_a_hostile_query_is_answered(client: TestClient, text: Any) -> None:
 def test_an_index_that_does_not_answer_is_503_without_its_address(
     stocked: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def gone(_: Search) -> Answer:
+    def gone(_: Search) -> IndexResponse:
         raise IndexUnavailable("Elasticsearch at https://inside.example:9200 cannot be reached")
 
     monkeypatch.setattr(stocked, "search", gone)
@@ -241,7 +242,7 @@ def test_an_index_that_does_not_answer_is_503_without_its_address(
 
 
 def test_what_nobody_foresaw_is_a_problem_that_tells_nothing(stocked: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    def broken(_: Search) -> Answer:
+    def broken(_: Search) -> IndexResponse:
         raise ZeroDivisionError("a secret")
 
     monkeypatch.setattr(stocked, "search", broken)
@@ -287,19 +288,19 @@ def test_the_description_names_the_key_as_openapi_allows(client: TestClient) -> 
 @pytest.mark.parametrize(
     ("name", "kind"),
     [
-        ("search", Found),
-        ("story", Whole),
-        ("clusters", tuple[Clustered, ...]),
-        ("cluster", Account),
-        ("placed", Placed),
+        ("search", StoryPage),
+        ("story", StoryDetail),
+        ("clusters", tuple[ClusterSummary, ...]),
+        ("cluster", ClusterDetail),
+        ("placed", ClusterMembership),
         ("timeline", Timeline),
         ("suggest", Suggestions),
-        ("newcomers", tuple[Newcomer, ...]),
-        ("decide", Asked),
-        ("decision", Decision),
+        ("newcomers", tuple[NewcomerSummary, ...]),
+        ("decide", ReviewRequest),
+        ("decision", ReviewResult),
         ("watch", Watchlist),
-        ("watched", Watched),
-        ("watches", tuple[Watched, ...]),
+        ("watched", WatchDetail),
+        ("watches", tuple[WatchDetail, ...]),
     ],
 )
 def test_an_example_is_what_an_answer_is(name: str, kind: type[Any]) -> None:

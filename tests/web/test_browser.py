@@ -12,13 +12,13 @@ from playwright.sync_api import Browser, Page, expect
 
 from aggregator.index import Index
 from aggregator.model import Attribution, Story
-from aggregator.watch.digests import letter
-from aggregator.watch.printed import printed
+from aggregator.watch.digests import digest_message
+from aggregator.watch.rendering import render_bulletin
 from tests.digest.test_render import CHANGE, EDITION
 from tests.newsroom import story, told_otherwise
 from tests.watch.test_printed import BULLETIN
 from tests.web.conftest import HOSTILE, serving
-from tests.web.html.test_words import FIRST, put_denied, together
+from tests.web.html.test_evidence import FIRST, put_denied, together
 
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1280, "height": 900}
 PATHS = (
@@ -41,7 +41,7 @@ BYTES = """["navigation", "resource"].flatMap((kind) => performance.getEntriesBy
     .reduce((sum, entry) => sum + entry.decodedBodySize, 0)"""
 
 SMALL = """[...document.querySelectorAll("a, button, summary, select, input")]
-    .filter((one) => one.checkVisibility() && !one.closest("p, .unseen"))
+    .filter((one) => one.checkVisibility() && !one.closest("p, .visually-hidden"))
     .map((one) => `${Math.round(one.getBoundingClientRect().height)} ${one.outerHTML}`)
     .filter((one) => parseInt(one) < 44)"""  # too small for a finger; links in sentences may be
 
@@ -77,9 +77,9 @@ def test_pages_are_accessible(chromium: Browser, address: str, size: Any, scheme
 
 
 MAILS = {
-    "digest": letter(replace(EDITION, changes=(CHANGE,))).html,
-    "alerts": printed(BULLETIN, "https://news.example").html,
-    "test": printed(replace(BULLETIN, alerts=(), is_test=True)).html,
+    "digest": digest_message(replace(EDITION, changes=(CHANGE,))).html,
+    "alerts": render_bulletin(BULLETIN, "https://news.example").html,
+    "test": render_bulletin(replace(BULLETIN, alerts=(), is_test=True)).html,
 }
 
 
@@ -103,7 +103,7 @@ def test_a_story_is_accessible_and_markup_in_it_is_text(chromium: Browser, addre
         expect(page.get_by_role("heading", level=1)).to_have_text(HOSTILE)
         page.goto(f"{address}/search?q=bakery")
         page.get_by_role("link", name="Odalys Merrowick opens a bakery", exact=True).click()
-        expect(page.get_by_role("heading", name="Whom it credits")).to_be_visible()
+        expect(page.get_by_role("heading", name="Credits")).to_be_visible()
         accessible(page)
 
 
@@ -112,17 +112,17 @@ def test_a_search_goes_from_words_to_facet_to_celebrity_without_a_script(chromiu
         page.goto(address)
         page.get_by_role("searchbox").fill("race OR bakery")
         page.get_by_role("button", name="Search").click()
-        expect(page.locator(".views b")).to_have_text("30 stories")
+        expect(page.locator(".tabs b")).to_have_text("30 stories")
         page.get_by_role("link", name="More stories").click()
         expect(page.locator("article.event")).to_have_count(10)
         page.locator("[aria-labelledby=by-celebrity]").get_by_role("link", name="Odalys Merrowick").click()
-        expect(page.locator(".views b")).to_have_text("1 story")
+        expect(page.locator(".tabs b")).to_have_text("1 story")
         expect(page.locator("main mark").first).to_have_text("bakery")
         page.locator(".chips a").click()
-        expect(page.locator(".views b")).to_have_text("30 stories")
+        expect(page.locator(".tabs b")).to_have_text("30 stories")
         page.locator(".people").get_by_role("link", name="Tavian Brightwater").first.click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Tavian Brightwater")
-        page.get_by_text("The same as a table").click()
+        page.get_by_text("Show as a table").click()
         expect(page.locator("figure tbody tr")).to_have_count(30)
 
 
@@ -195,20 +195,22 @@ def test_an_event_is_shown_once_and_leads_to_all_its_stories(chromium: Browser, 
     with opened(chromium, viewport=DESKTOP) as page:
         page.goto(f"{address}/search?q=bakery")
         expect(page.locator("article.event")).to_have_count(1)
-        page.get_by_role("link", name="Copies, too").click()
+        page.get_by_role("link", name="Include duplicates").click()
         expect(page.locator("article.event")).to_have_count(2)
-        page.get_by_role("link", name="One story of each event").click()
+        page.get_by_role("link", name="One story per event").click()
         page.get_by_role("link", name="+1 outlet").click()
-        expect(page).to_have_url(f"{address}/clusters/{story().id}#told")
+        expect(page).to_have_url(f"{address}/clusters/{story().id}#timeline")
 
 
-def test_a_denied_event_is_drawn_with_a_cut_line_and_says_so(chromium: Browser, index: Index) -> None:
+def test_only_a_denial_is_red_and_quotations_are_serif(chromium: Browser, index: Index) -> None:
     put_denied(index)
     with serving(index) as address, opened(chromium, viewport=PHONE) as page:
         page.goto(f"{address}/clusters/{FIRST.id}")
-        expect(page.locator(".turns .word").first).to_have_text(re.compile("Denied by a representative"))
-        drawn = "one => getComputedStyle(one, '::before').borderBlockStartStyle"
-        assert page.locator(".turns .word").evaluate_all(f"all => all.map({drawn})") == ["solid", "dashed"]
+        rumour, denial = page.locator(".evidence").all()
+        expect(denial.locator(".label")).to_have_css("color", "rgb(179, 18, 45)")
+        expect(rumour.locator(".label")).to_have_css("color", "rgb(23, 24, 28)")
+        expect(denial.locator("q")).to_have_css("font-family", re.compile(", serif$"))
+        assert page.evaluate(SMALL) == []
         accessible(page)
 
 
@@ -217,7 +219,7 @@ def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium
     together(index, *chain, *(credited(f"site{n}x", "Velvet") for n in range(12, 40)))
     with serving(index) as address, opened(chromium, viewport=PHONE) as page:
         page.goto(f"{address}/clusters/{chain[0].id}")
-        tree = page.get_by_role("list", name="Where it comes from")
+        tree = page.get_by_role("list", name="Who credits whom")
         expect(tree.get_by_text("site39x")).to_be_hidden()
         tree.locator("summary").press("Enter")
         expect(tree.get_by_text("site39x")).to_be_visible()
@@ -225,7 +227,7 @@ def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium
         assert page.evaluate(SMALL) == []
         accessible(page)
         tree.get_by_role("link", name="site3x").press("Enter")
-        expect(page.locator(".told > :target b")).to_have_text("site3x")
+        expect(page.locator(".timeline > :target b")).to_have_text("site3x")
 
 
 def credited(site: str, outlet: str) -> Story:
@@ -248,8 +250,8 @@ def test_events_are_reached_starred_and_opened_by_single_keys(chromium: Browser,
         expect(star).to_have_attribute("aria-pressed", "true")
         accessible(page)
         page.keyboard.press("?")
-        expect(page.get_by_role("dialog", name="Keys")).to_be_visible()
-        page.get_by_label("Keys are on").uncheck()
+        expect(page.get_by_role("dialog", name="Keyboard shortcuts")).to_be_visible()
+        page.get_by_label("Enable shortcuts").uncheck()
         page.get_by_role("button", name="Close").click()
         page.keyboard.press("/")
         expect(page.get_by_role("combobox", name="Search the stories")).not_to_be_focused()

@@ -10,8 +10,8 @@ from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.operations import Reject
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.web.desk import Desk
-from aggregator.web.desks import Desks
+from aggregator.service.context import AppContext
+from aggregator.web.reloading import ContextReloader
 from tests.web.conftest import application, people
 
 
@@ -44,65 +44,67 @@ def own(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def desks(stocked: Index, own: Path, files: Files) -> Desks:
-    desk: Desk = application(stocked, people_file=own).state.desks.now
-    return Desks(desk, files.load)
+def desks(stocked: Index, own: Path, files: Files) -> ContextReloader:
+    desk: AppContext = application(stocked, people_file=own).state.reloader.current
+    return ContextReloader(desk, files.load)
 
 
-def test_the_desk_stays_while_nobody_changes_who_is_known(desks: Desks, files: Files) -> None:
-    first = desks.now
-    assert not desks.is_behind()
-    assert desks.renew() is first
+def test_the_desk_stays_while_nobody_changes_who_is_known(desks: ContextReloader, files: Files) -> None:
+    first = desks.current
+    assert not desks.is_stale()
+    assert desks.reload() is first
     assert files.reads == 0
 
 
 @pytest.mark.usefixtures("few_shipped")
-def test_a_line_of_the_journal_makes_another_desk_once(desks: Desks, own: Path, files: Files) -> None:
-    first = desks.now
-    assert first.kept.get("question", 60, lambda: "old") == "old"
+def test_a_line_of_the_journal_makes_another_desk_once(desks: ContextReloader, own: Path, files: Files) -> None:
+    first = desks.current
+    assert first.cache.get_or_set("question", 60, lambda: "old") == "old"
     files.gazetteer = replace(people(), rejected=frozenset({"beacon hill"}))
     Journal(own).write(Reject("Beacon Hill"))
-    assert desks.is_behind()
-    second = desks.renew()
-    assert (second is desks.now, second is first, desks.is_behind()) == (True, False, False)
+    assert desks.is_stale()
+    second = desks.reload()
+    assert (second is desks.current, second is first, desks.is_stale()) == (True, False, False)
     assert second.gazetteer.rejected == {"beacon hill"}
-    assert second.kept.get("question", 60, lambda: "new") == "new"
-    assert desks.renew() is second
+    assert second.cache.get_or_set("question", 60, lambda: "new") == "new"
+    assert desks.reload() is second
     assert files.reads == 1
 
 
-def test_a_change_of_the_own_people_that_keeps_their_size_is_seen(desks: Desks, own: Path) -> None:
+def test_a_change_of_the_own_people_that_keeps_their_size_is_seen(desks: ContextReloader, own: Path) -> None:
     before = own.stat()
     os.utime(own, ns=(before.st_atime_ns, before.st_mtime_ns + 1))
-    assert desks.is_behind()
-    desks.renew()
+    assert desks.is_stale()
+    desks.reload()
     own.unlink()
-    assert desks.is_behind()
+    assert desks.is_stale()
 
 
 def test_people_that_cannot_be_read_leave_the_desk_as_it_was(
-    desks: Desks, own: Path, files: Files, caplog: pytest.LogCaptureFixture
+    desks: ContextReloader, own: Path, files: Files, caplog: pytest.LogCaptureFixture
 ) -> None:
-    first, files.fault = desks.now, "people.toml: torn"
+    first, files.fault = desks.current, "people.toml: torn"
     own.write_text("[[")
     with caplog.at_level(logging.WARNING):
-        assert desks.renew() is first
-        assert desks.renew() is first
-    assert [record.getMessage() for record in caplog.records] == ["who is known stays as it was: people.toml: torn"]
+        assert desks.reload() is first
+        assert desks.reload() is first
+    assert [record.getMessage() for record in caplog.records] == [
+        "could not reload the gazetteer; using the previous one: people.toml: torn"
+    ]
     files.fault = ""
     own.write_text("")
-    assert desks.renew() is not first
+    assert desks.reload() is not first
 
 
 def test_a_desk_that_was_not_made_ready_is_made_again(
-    desks: Desks, own: Path, stocked: Index, monkeypatch: pytest.MonkeyPatch
+    desks: ContextReloader, own: Path, stocked: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first = desks.now
+    first = desks.current
     own.write_text("# other\n")
     with monkeypatch.context() as patch:
-        patch.setattr(Desk, "prepare", lambda _: (_ for _ in ()).throw(IndexUnavailable("away")))
+        patch.setattr(AppContext, "prepare", lambda _: (_ for _ in ()).throw(IndexUnavailable("away")))
         with pytest.raises(IndexUnavailable):
-            desks.renew()
-    assert desks.now is first
-    assert desks.is_behind()
-    assert desks.renew() is not first
+            desks.reload()
+    assert desks.current is first
+    assert desks.is_stale()
+    assert desks.reload() is not first

@@ -9,17 +9,17 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index
-from aggregator.operations.metrics import Exposed
+from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
-from aggregator.web.desk import Desk
+from aggregator.service.context import AppContext
 from tests.operations.metrics.conftest import numbers
 from tests.web.conftest import NOW, create, people
 
 
 @pytest.fixture
-def desk(stocked: Index) -> Desk:
+def desk(stocked: Index) -> AppContext:
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
-    return Desk(config, stocked, people(), lambda: NOW)
+    return AppContext(config, stocked, people(), lambda: NOW)
 
 
 class Away:
@@ -32,14 +32,14 @@ class Away:
         return called
 
 
-def test_the_process_lives_whatever_the_index_does(desk: Desk) -> None:
+def test_the_process_lives_whatever_the_index_does(desk: AppContext) -> None:
     client = TestClient(create(replace(desk, index=Away())))  # type: ignore[arg-type]
     assert (client.get("/healthz").status_code, client.get("/healthz").text) == (200, "ok\n")
     answer = client.get("/readyz")
     assert (answer.status_code, answer.text) == (503, "not ready: IndexUnavailable\n")
 
 
-def test_it_is_ready_when_the_index_answers_and_people_are_known(desk: Desk) -> None:
+def test_it_is_ready_when_the_index_answers_and_people_are_known(desk: AppContext) -> None:
     answer = TestClient(create(desk)).get("/readyz")
     assert (answer.status_code, answer.text) == (200, "ready: 3 celebrities\n")
     assert answer.headers["cache-control"] == "no-store"
@@ -47,8 +47,8 @@ def test_it_is_ready_when_the_index_answers_and_people_are_known(desk: Desk) -> 
     assert nobody.get("/readyz").status_code == 503
 
 
-def test_requests_are_counted_by_the_pattern_of_their_address(desk: Desk, tmp_path: Path) -> None:
-    exposed = Exposed(desk.index, tmp_path)
+def test_requests_are_counted_by_the_pattern_of_their_address(desk: AppContext, tmp_path: Path) -> None:
+    exposed = MetricsExporter(desk.index, tmp_path)
     client = TestClient(create(replace(desk, index=exposed.index), exposed), raise_server_exceptions=False)
     for number in range(3):
         client.get(f"/api/v1/celebrities/nobody-{number}")
@@ -62,7 +62,7 @@ def test_requests_are_counted_by_the_pattern_of_their_address(desk: Desk, tmp_pa
     assert not [key for key in found if "nobody-1" in str(key)]
 
 
-def test_the_numbers_are_text_for_prometheus(desk: Desk) -> None:
+def test_the_numbers_are_text_for_prometheus(desk: AppContext) -> None:
     answer = TestClient(create(desk)).get("/metrics")
     assert answer.headers["content-type"].startswith("text/plain; version=")
     assert answer.headers["cache-control"] == "no-store"

@@ -41,7 +41,7 @@ class Visit(BaseHTTPRequestHandler):
             "/private/a.png": PNG,
             "/a.svg": SVG,
             "/page.png": b"<!doctype html><title>No picture</title>",
-            "/huge.png": PNG + bytes(pictures.MOST_BYTES),
+            "/huge.png": PNG + bytes(pictures.MAX_BYTES),
         }
         moved = {"/moved.png": "/a.png", "/inside.png": "http://127.0.0.1:1/a.png", "/loop.png": "/loop.png"}
         body = known.get(self.path, b"")
@@ -169,11 +169,11 @@ def test_lists_load_pictures_lazily_from_this_server_with_a_settled_size(index: 
 
 
 def test_the_oldest_pictures_make_room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pictures, "MOST_FILES", 2)
+    monkeypatch.setattr(pictures, "MAX_FILES", 2)
     for n in range(3):
         (tmp_path / f"{n}").write_bytes(PNG)
         os.utime(tmp_path / f"{n}", (n, n))
-    pictures._keep(tmp_path / "new", PNG, trims=True)
+    pictures._write_cache(tmp_path / "new", PNG, trim=True)
     assert sorted(one.name for one in tmp_path.iterdir()) == ["2", "new"]
 
 

@@ -13,9 +13,9 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Notice
+from aggregator.service.context import AppContext
 from aggregator.web import readers
-from aggregator.web.desk import Desk
-from aggregator.web.readers import KIND, MOST, forget
+from aggregator.web.readers import KIND, MAX_LENGTHS, delete_expired
 from tests import newsroom
 from tests.conftest import copied
 from tests.newsroom import ODALYS, TAVIAN, story, told_otherwise
@@ -75,7 +75,7 @@ def test_a_star_is_kept_and_taken_away_again(client: TestClient) -> None:
 def test_who_only_reads_gets_no_cookie_and_is_not_noted(client: TestClient, paper: Index) -> None:
     for path in ("/", f"/clusters/{BAKERY.id}", f"/stories/{BAKERY.id}"):
         assert "set-cookie" not in client.get(path).headers
-    assert paper.entries(KIND) == ()
+    assert paper.list_entries(KIND) == ()
 
 
 def test_an_event_that_was_opened_is_read(client: TestClient) -> None:
@@ -115,7 +115,7 @@ def test_people_who_are_followed_are_marked_and_have_a_view(client: TestClient) 
 def test_people_who_are_followed_stand_on_the_first_page_with_what_is_new(index: Index) -> None:
     now = [NOW]
     fill(index, [replace(BAKERY, people=(ODALYS,)), replace(RACE, published=NOW.now - timedelta(days=3))])
-    client = client_of(create(Desk(Config.load(), index, people(), lambda: now[0])))
+    client = client_of(create(AppContext(Config.load(), index, people(), lambda: now[0])))
     for person in ("odalys-merrowick", "tavian-brightwater"):
         press(client, f"/celebrities/{person}", "Follow")
 
@@ -136,7 +136,7 @@ def test_another_reader_sees_nothing_of_it(client: TestClient, paper: Index) -> 
     other = client_of(application(paper))
     assert headlines(seen(other, "/?show=starred")) == []
     token = client.cookies["reader"]
-    assert token not in str(paper.entries(KIND))
+    assert token not in str(paper.list_entries(KIND))
 
 
 @pytest.mark.parametrize(
@@ -166,33 +166,33 @@ def test_the_way_back_stays_on_this_server(client: TestClient) -> None:
 
 
 def test_a_list_keeps_its_latest_values_and_old_readers_are_forgotten(client: TestClient, paper: Index) -> None:
-    many = "&".join(f"read=%2B{'a' * 28}{n:04}" for n in range(MOST["read"] + 5))
+    many = "&".join(f"read=%2B{'a' * 28}{n:04}" for n in range(MAX_LENGTHS["read"] + 5))
     for part in (many[:14_000].rpartition("&")[0], many[14_000:].partition("&")[2]):
         assert client.post("/reader", content=part).status_code == 303
-    (entry,) = paper.entries(KIND)
-    assert len(entry.value["read"]) <= MOST["read"]
-    assert entry.value["read"][-1].endswith(f"{MOST['read'] + 4:04}")
+    (entry,) = paper.list_entries(KIND)
+    assert len(entry.value["read"]) <= MAX_LENGTHS["read"]
+    assert entry.value["read"][-1].endswith(f"{MAX_LENGTHS['read'] + 4:04}")
     today = date.fromisoformat(entry.value["used"])
-    assert forget(paper, today) == 0
-    assert forget(paper, today + readers.UNUSED + timedelta(days=1)) == 1
+    assert delete_expired(paper, today) == 0
+    assert delete_expired(paper, today + readers.UNUSED + timedelta(days=1)) == 1
 
 
 def test_an_event_in_which_something_is_new_since_it_was_read_is_unread_again(index: Index) -> None:
     now = [NOW]
     fill(index, [replace(BAKERY, people=(ODALYS,)), PLAIN])
-    client = client_of(create(Desk(Config.load(), index, people(), lambda: now[0])))
+    client = client_of(create(AppContext(Config.load(), index, people(), lambda: now[0])))
     press(client, "/", "Mark these as read")
-    assert not seen(client, "/").cssselect(".since")
+    assert not seen(client, "/").cssselect(".update")
     later = NOW.now + timedelta(hours=1)
     now[0] = replace(NOW, now=later + timedelta(hours=1))
     corrected = replace(BAKERY, fetched=later, notices=(Notice("correction", "An earlier text named another baker."),))
     fill(index, [corrected])
     page = seen(client, "/")
     (event,) = page.cssselect("article:not(.read)")
-    assert text(event.cssselect(".since")[0]).startswith("Since you read it: quaystreet corrected its story")
+    assert text(event.cssselect(".update")[0]).startswith("Since you read it: quaystreet corrected its story")
     assert headlines(seen(client, "/?show=unread")) == [BAKERY.title]
     client.get(f"/stories/{BAKERY.id}")
-    assert not seen(client, "/").cssselect(".since")
+    assert not seen(client, "/").cssselect(".update")
 
 
 def test_a_search_that_is_followed_is_on_the_first_page_with_what_it_found_lately(client: TestClient) -> None:
@@ -216,10 +216,10 @@ def test_an_event_is_followed_by_its_headline_and_found_by_a_feed_of_its_name(cl
 def test_the_first_page_says_what_began_since_an_event_was_read(index: Index) -> None:
     now = [NOW]
     fill(index, [BAKERY])
-    client = client_of(create(Desk(Config.load(), index, people(), lambda: now[0])))
-    assert "1 event in the last 24 hours" in text(seen(client, "/").cssselect(".hello")[0])
+    client = client_of(create(AppContext(Config.load(), index, people(), lambda: now[0])))
+    assert "1 event in the last 24 hours" in text(seen(client, "/").cssselect(".dateline")[0])
     press(client, "/", "Mark these as read")
-    assert "Nothing new since 20:00" in text(seen(client, "/").cssselect(".hello")[0])
+    assert "Nothing new since 20:00" in text(seen(client, "/").cssselect(".dateline")[0])
     now[0] = replace(NOW, now=NOW.now + timedelta(hours=2))
     fill(index, [replace(RACE, published=NOW.now + timedelta(hours=1))])
-    assert "Since 20:00: 1 new" in text(seen(client, "/").cssselect(".hello")[0])
+    assert "Since 20:00: 1 new" in text(seen(client, "/").cssselect(".dateline")[0])

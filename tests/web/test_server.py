@@ -5,26 +5,26 @@ import httpx2
 import pytest
 
 from aggregator.errors import BadInput
-from aggregator.web.requests import prompt
-from aggregator.web.server import LONGEST_HEAD_BYTES, listening
+from aggregator.web.requests import head_timeout
+from aggregator.web.server import MAX_HEAD_BYTES, listen
 
 
 def test_small_packets_are_sent_at_once() -> None:
-    with listening("127.0.0.1", 0) as requests:
+    with listen("127.0.0.1", 0) as requests:
         assert requests.proto == socket.IPPROTO_TCP  # what asyncio asks for before it sets TCP_NODELAY
 
 
 def test_an_address_that_cannot_be_had_is_one_sentence() -> None:
-    with listening("127.0.0.1", 0) as requests, pytest.raises(BadInput, match="cannot be listened on"):
-        listening("127.0.0.1", requests.getsockname()[1])
+    with listen("127.0.0.1", 0) as requests, pytest.raises(BadInput, match="cannot be listened on"):
+        listen("127.0.0.1", requests.getsockname()[1])
     with pytest.raises(BadInput, match="choose another one"):
-        listening("nowhere.invalid", 80)
+        listen("nowhere.invalid", 80)
 
 
 def test_a_request_whose_head_does_not_end_is_refused(address: str) -> None:
     where = urlsplit(address)
     with socket.create_connection((where.hostname or "", where.port or 0), timeout=30) as line:
-        line.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + b"x" * LONGEST_HEAD_BYTES)
+        line.sendall(b"GET / HTTP/1.1\r\nHost: x\r\nX-Long: " + b"x" * MAX_HEAD_BYTES)
         assert line.recv(100).startswith(b"HTTP/1.1 400 ")
 
 
@@ -35,7 +35,7 @@ def test_the_server_does_not_say_what_it_is(address: str) -> None:
 
 @pytest.mark.parametrize("sent", [b"", b"GET / HTTP/1.1\r\nHost: x\r\nX-Slow: "])
 def test_half_a_head_does_not_hold_a_connection(address: str, sent: bytes, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(prompt, "HEAD_S", 0.2)
+    monkeypatch.setattr(head_timeout, "HEAD_TIMEOUT_S", 0.2)
     where = urlsplit(address)
     with socket.create_connection((where.hostname or "", where.port or 0), timeout=30) as line:
         line.sendall(sent)

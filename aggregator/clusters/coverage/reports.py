@@ -65,7 +65,7 @@ class Publishers:
         """An unlisted publisher is recognised by its own name, its site's name, and its domain."""
         unlisted: dict[str, str] = {}
         for story in stories:
-            if outlets.of_url(story.canonical_url) is None:
+            if outlets.find_by_url(story.canonical_url) is None:
                 domain = _domain(story.canonical_url)
                 names = domain, domain.partition(".")[0], story.site, story.publisher or domain
                 unlisted |= dict.fromkeys(map(_without_spaces, names), domain)
@@ -73,13 +73,13 @@ class Publishers:
 
     def of_story(self, story: Story) -> tuple[str, str]:
         """The id and the name of the publisher. The id of an unlisted one is its domain."""
-        if listed := self.outlets.of_url(story.canonical_url):
+        if listed := self.outlets.find_by_url(story.canonical_url):
             return listed.id, listed.name
         return _domain(story.canonical_url), " ".join((story.publisher or "").split()) or story.site
 
     def of_url(self, url: str) -> tuple[str, str]:
         """The id and the name of the outlet at a URL. For an unlisted one, both are its domain."""
-        if listed := self.outlets.of_url(url):
+        if listed := self.outlets.find_by_url(url):
             return listed.id, listed.name
         return _domain(url), _domain(url)
 

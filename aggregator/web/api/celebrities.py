@@ -1,99 +1,118 @@
-"""Endpoints for celebrities: find one by name, who is in the news, and what the stories say of one."""
+"""Endpoints for celebrities: lookup by name, trends, and their stories and events."""
 
 from typing import Annotated
 
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, Field
 
-from aggregator.index.queries.nodes import Between, both
+from aggregator.query.nodes import Between, all_of
 from aggregator.search.analytics.terms import Term
-from aggregator.web.api.answers import answers
-from aggregator.web.requests.access import AtDesk, Slug
-from aggregator.web.requests.asked import Cursor, Limit, Time
-from aggregator.web.views.clusters import MOST_CLUSTERS, Clustered, hottest, recently
-from aggregator.web.views.lookup import newest
-from aggregator.web.views.over import Periods, Timeline, over
-from aggregator.web.views.profile import MOST_TRENDING, Beside, Profile, Rising, beside, profile, rising, words
-from aggregator.web.views.wire import Found
+from aggregator.web.api.responses import documented
+from aggregator.web.requests.dependencies import CurrentContext, Slug
+from aggregator.web.requests.parameters import Cursor, Limit, TimeRangeParams
+from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, hottest_clusters, recent_range
+from aggregator.web.views.lookup import newest_stories
+from aggregator.web.views.profile import (
+    MAX_TRENDING,
+    CelebrityProfile,
+    CoMention,
+    TrendingCelebrity,
+    build_profile,
+    co_mentions,
+    trending_celebrities,
+    typical_terms,
+)
+from aggregator.web.views.schemas import StoryPage
+from aggregator.web.views.timelines import PeriodParams, Timeline, build_timeline
 
 router = APIRouter(prefix="/celebrities", tags=["celebrities"])
-Few = Annotated[int, Field(ge=1, le=100, description="At most so many.")]
+MAX_NAMESAKES = 10
+ResultLimit = Annotated[int, Field(ge=1, le=100, description="The maximum number of results.")]
 
 
-class Over(Time, Periods, extra="forbid"):
-    """A time that is divided into periods."""
+class TimelineParams(TimeRangeParams, PeriodParams, extra="forbid"):
+    """A time range, divided into periods."""
 
 
-class Latest(BaseModel, extra="forbid"):
+class PagingParams(BaseModel, extra="forbid"):
     """A page of stories."""
 
     limit: Limit = 10
     after: Cursor = None
 
 
-class Among(Time, extra="forbid"):
-    """A time, and how many people are wanted."""
+class CoMentionParams(TimeRangeParams, extra="forbid"):
+    """A time range, and the number of people."""
 
-    limit: Few = 20
-
-
-class Told(Time, extra="forbid"):
-    """A time, and how many clusters are wanted."""
-
-    limit: Annotated[int, Field(ge=1, le=MOST_CLUSTERS, description="Clusters at most.")] = 5
+    limit: ResultLimit = 20
 
 
-@router.get("", responses=answers("people", 404), summary="Find celebrities by any of their names")
-def named(
-    name: Annotated[str, Query(max_length=200, description="Any alias, or the id.", examples=["Kim K"])], desk: AtDesk
-) -> tuple[Profile, ...]:
-    """Everybody whom the name means, the best known first. The name of a couple means both. 404 names the nearest."""
-    people = desk.gazetteer.known(name)[:10]
+class CelebrityClusterParams(TimeRangeParams, extra="forbid"):
+    """A time range, and the number of clusters."""
+
+    limit: Annotated[int, Field(ge=1, le=MAX_CLUSTERS, description="The maximum number of clusters.")] = 5
+
+
+@router.get("", responses=documented("people", 404), summary="Find celebrities by any of their names")
+def find_celebrities(
+    name: Annotated[str, Query(max_length=200, description="A name, alias or id.", examples=["Kim K"])],
+    context: CurrentContext,
+) -> tuple[CelebrityProfile, ...]:
+    """Everybody with this name, the best known first. A couple's name returns both. A 404 suggests similar names."""
+    people = context.gazetteer.known(name)[:MAX_NAMESAKES]
     if not people:
-        raise desk.unknown(name)
-    return tuple(profile(desk, person) for person in people)
+        raise context.unknown_person(name)
+    return tuple(build_profile(context, person) for person in people)
 
 
-@router.get("/trending", responses=answers("trending"), summary="Who is in the news more than usual")
-def most(desk: AtDesk, limit: Annotated[int, Query(ge=1, le=MOST_TRENDING)] = 10) -> tuple[Rising, ...]:
-    """Celebrities whose stories of the last day surprise most, by their own 28 days before it."""
-    return rising(desk, limit)
+@router.get("/trending", responses=documented("trending"), summary="Who is in the news more than usual")
+def list_trending(
+    context: CurrentContext, limit: Annotated[int, Query(ge=1, le=MAX_TRENDING)] = 10
+) -> tuple[TrendingCelebrity, ...]:
+    """The celebrities whose number of stories in the last day is most surprising, compared with the 28 days before."""
+    return trending_celebrities(context, limit)
 
 
-@router.get("/{slug}", responses=answers("person", 404), summary="What is known of one")
-def one(slug: Slug, desk: AtDesk) -> Profile:
-    """If the id was merged into another, the answer is about that person."""
-    return profile(desk, desk.person(slug))
+@router.get("/{slug}", responses=documented("person", 404), summary="One celebrity")
+def get_celebrity(slug: Slug, context: CurrentContext) -> CelebrityProfile:
+    """If the id was merged into another, that person is returned."""
+    return build_profile(context, context.person(slug))
 
 
-@router.get("/{slug}/timeline", responses=answers("timeline", 404), summary="Stories by hour, day or week")
-def over_time(slug: Slug, desk: AtDesk, asked: Annotated[Over, Query()]) -> Timeline:
-    """Without a time the last 48 hours, 30 days or 26 weeks. timezone: the server's TIMEZONE if not given."""
-    return over(desk, desk.of(desk.person(slug)), asked, asked)
+@router.get("/{slug}/timeline", responses=documented("timeline", 404), summary="Their stories by hour, day or week")
+def get_celebrity_timeline(slug: Slug, context: CurrentContext, params: Annotated[TimelineParams, Query()]) -> Timeline:
+    """The default range is the last 48 hours, 30 days or 26 weeks. The default time zone is the server's TIMEZONE."""
+    return build_timeline(context, context.person_query(context.person(slug)), params, params)
 
 
-@router.get("/{slug}/with", responses=answers("beside", 404), summary="Who is in stories with them")
-def together(slug: Slug, desk: AtDesk, asked: Annotated[Among, Query()]) -> tuple[Beside, ...]:
-    """Most stories first; copies are not counted."""
-    return beside(desk, desk.person(slug), asked.between(desk.now()), asked.limit)
+@router.get("/{slug}/with", responses=documented("beside", 404), summary="Who appears in stories with them")
+def list_co_mentions(
+    slug: Slug, context: CurrentContext, params: Annotated[CoMentionParams, Query()]
+) -> tuple[CoMention, ...]:
+    """Sorted by the number of shared stories. Duplicates are not counted."""
+    return co_mentions(context, context.person(slug), params.between(context.now()), params.limit)
 
 
-@router.get("/{slug}/terms", responses=answers("terms", 404), summary="The words of their stories")
-def typical(slug: Slug, desk: AtDesk, limit: Annotated[Few, Query()] = 20) -> tuple[Term, ...]:
-    """The words that are more frequent in the celebrity's newest stories than in those of everybody."""
-    return words(desk, desk.person(slug), limit)
+@router.get("/{slug}/terms", responses=documented("terms", 404), summary="The typical words of their stories")
+def list_terms(slug: Slug, context: CurrentContext, limit: Annotated[ResultLimit, Query()] = 20) -> tuple[Term, ...]:
+    """The words that are more frequent in the celebrity's newest stories than in all recent stories."""
+    return typical_terms(context, context.person(slug), limit)
 
 
-@router.get("/{slug}/clusters", responses=answers("clusters", 404), summary="Their latest clusters")
-def told(slug: Slug, desk: AtDesk, asked: Annotated[Told, Query()]) -> tuple[Clustered, ...]:
-    """The events that stories with them tell of, the hottest first. Without a time, those of the last two weeks."""
-    person = desk.person(slug)
-    between = asked.between(desk.now())
-    node = both(desk.of(person), between if between != Between() else recently(desk))
-    return hottest(desk, ("celebrity", person.id, asked), node, asked.limit)
+@router.get("/{slug}/clusters", responses=documented("clusters", 404), summary="Their latest events")
+def list_celebrity_clusters(
+    slug: Slug, context: CurrentContext, params: Annotated[CelebrityClusterParams, Query()]
+) -> tuple[ClusterSummary, ...]:
+    """The clusters of the stories that name them, hottest first. The default range is the last two weeks."""
+    person = context.person(slug)
+    time_range = params.between(context.now())
+    if time_range == Between():
+        time_range = recent_range(context)
+    query = all_of(context.person_query(person), time_range)
+    return hottest_clusters(context, ("celebrity", person.id, params), query, params.limit)
 
 
-@router.get("/{slug}/stories", responses=answers("search", 404), summary="Their latest stories")
-def latest(slug: Slug, desk: AtDesk, asked: Annotated[Latest, Query()]) -> Found:
-    """The newest first, without copies. A search with `celebrity` and other parts does more."""
-    return newest(desk, desk.of(desk.person(slug)), asked.limit, asked.after)
+@router.get("/{slug}/stories", responses=documented("search", 404), summary="Their latest stories")
+def list_celebrity_stories(slug: Slug, context: CurrentContext, params: Annotated[PagingParams, Query()]) -> StoryPage:
+    """Newest first, without duplicates. For more filters, use the search endpoint with `celebrity`."""
+    return newest_stories(context, context.person_query(context.person(slug)), params.limit, params.after)

@@ -1,48 +1,49 @@
-"""Endpoints for clusters: the hottest ones, one with its stories, and moving a story to another cluster."""
+"""Endpoints for clusters: list them, get one with its stories, and move a story between them."""
 
 from typing import Annotated
 
 from fastapi import APIRouter, Query
 from pydantic import Field
 
-from aggregator.web.api.answers import answers
-from aggregator.web.requests.access import AtDesk, ClusterId, Reviewer, StoryId
-from aggregator.web.requests.asked import Chosen, chosen
-from aggregator.web.views.clusters import MOST_CLUSTERS, Account, Clustered, account, hottest
-from aggregator.web.views.placing import Placed, put_in, take_out
+from aggregator.web.api.responses import documented
+from aggregator.web.requests.dependencies import ClusterId, CurrentContext, ReviewKey, StoryId
+from aggregator.web.requests.parameters import FilterParams, filter_query
+from aggregator.web.views.assignments import ClusterMembership, add_to_cluster, remove_from_cluster
+from aggregator.web.views.cluster_detail import ClusterDetail, load_cluster_detail
+from aggregator.web.views.clusters import MAX_CLUSTERS, ClusterSummary, hottest_clusters
 
 router = APIRouter(prefix="/clusters", tags=["clusters"])
-_PLACED = answers("placed", 401, 403, 404, 409)
+_MOVE_RESPONSES = documented("placed", 401, 403, 404, 409)
 
 
-class Hot(Chosen, extra="forbid"):
-    """Which stories the clusters must have, and how many clusters are wanted."""
+class ClusterListParams(FilterParams, extra="forbid"):
+    """Filters that at least one story of each cluster must match, and the number of clusters."""
 
-    limit: Annotated[int, Field(ge=1, le=MOST_CLUSTERS, description="Clusters at most.")] = 10
-
-
-@router.get("", responses=answers("clusters", 404), summary="The hottest clusters")
-def hot(wanted: Annotated[Hot, Query()], desk: AtDesk) -> tuple[Clustered, ...]:
-    """The largest clusters with a matching story are compared, and the hottest of them are given."""
-    return hottest(desk, wanted, chosen(wanted, desk), wanted.limit)
+    limit: Annotated[int, Field(ge=1, le=MAX_CLUSTERS, description="The maximum number of clusters.")] = 10
 
 
-@router.get("/{key}", responses=answers("cluster", 404), summary="One cluster: who broke it, who follows, who repeats")
-def one(key: ClusterId, desk: AtDesk) -> Account:
-    """Its stories by the time they came out, each with its part and the reason, and who credits or copies whom.
+@router.get("", responses=documented("clusters", 404), summary="The hottest clusters")
+def list_clusters(params: Annotated[ClusterListParams, Query()], context: CurrentContext) -> tuple[ClusterSummary, ...]:
+    """The hottest among the largest clusters that have a matching story."""
+    return hottest_clusters(context, params, filter_query(params, context), params.limit)
 
-    If the cluster has gone into another one, the answer is that one.
+
+@router.get("/{key}", responses=documented("cluster", 404), summary="One cluster with its stories and evidence")
+def get_cluster(key: ClusterId, context: CurrentContext) -> ClusterDetail:
+    """Its stories in order of publication, the role of each, who credits whom, and the quoted evidence.
+
+    If the cluster was merged into another, that one is returned.
     """
-    return account(desk, key)
+    return load_cluster_detail(context, key)
 
 
-@router.put("/{key}/stories/{story}", responses=_PLACED, summary="Put a story into a cluster")
-def put(key: ClusterId, story: StoryId, reviewer: Reviewer, desk: AtDesk) -> Placed:
-    """The story and its copies stay there, whatever comes. Needs an API key that may review."""
-    return put_in(desk, story, key, reviewer)
+@router.put("/{key}/stories/{story}", responses=_MOVE_RESPONSES, summary="Move a story into a cluster")
+def add_story(key: ClusterId, story: StoryId, reviewer: ReviewKey, context: CurrentContext) -> ClusterMembership:
+    """The story and its duplicates stay there until a reviewer moves them. Needs a key with the scope `review`."""
+    return add_to_cluster(context, story, key, reviewer)
 
 
-@router.delete("/{key}/stories/{story}", responses=_PLACED, summary="Take a story out of a cluster")
-def take(key: ClusterId, story: StoryId, reviewer: Reviewer, desk: AtDesk) -> Placed:
-    """The story gets a cluster of its own, and no other story takes it from there. Needs an API key that may review."""
-    return take_out(desk, story, key, reviewer)
+@router.delete("/{key}/stories/{story}", responses=_MOVE_RESPONSES, summary="Take a story out of a cluster")
+def remove_story(key: ClusterId, story: StoryId, reviewer: ReviewKey, context: CurrentContext) -> ClusterMembership:
+    """The story gets a cluster of its own and stays there. Needs a key with the scope `review`."""
+    return remove_from_cluster(context, story, key, reviewer)

@@ -1,52 +1,52 @@
-"""Endpoints for stories: many by a search, or one by its id."""
+"""Endpoints for searching stories and for getting one by id."""
 
 from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from aggregator.search.searcher import explained
-from aggregator.web.api.answers import answers
-from aggregator.web.requests import asked
-from aggregator.web.requests.access import AtDesk, StoryId
-from aggregator.web.requests.asked import Batch, Wanted
-from aggregator.web.views.lookup import FACETS, counts, story
-from aggregator.web.views.over import Periods, Timeline, over
-from aggregator.web.views.wire import Found, Whole, found
+from aggregator.search.searcher import explain_scores
+from aggregator.web.api.responses import documented
+from aggregator.web.requests.dependencies import CurrentContext, StoryId
+from aggregator.web.requests.parameters import ApiSearchParams, SearchParams, run_search
+from aggregator.web.views.lookup import FACETS, facet_counts, load_story
+from aggregator.web.views.schemas import StoryDetail, StoryPage
+from aggregator.web.views.serializers import serialize_results
+from aggregator.web.views.timelines import PeriodParams, Timeline, build_timeline
 
 router = APIRouter(tags=["stories"])
 
 
-class Spanned(Wanted, Periods, extra="forbid"):
+class SearchTimelineParams(SearchParams, PeriodParams, extra="forbid"):
     """A search, divided into periods."""
 
 
-@router.get("/search", responses=answers("search", 404), summary="Search the stories")
-def searched(wanted: Annotated[Batch, Query()], desk: AtDesk) -> Found:
-    """A page of stories, the best or the newest first. While stories arrive, none comes twice and none is lost.
+@router.get("/search", responses=documented("search", 404), summary="Search the stories")
+def search_stories(params: Annotated[ApiSearchParams, Query()], context: CurrentContext) -> StoryPage:
+    """A page of stories, by relevance or newest first. Paging neither repeats nor skips a story while new ones arrive.
 
-    Each event is shown by one story, in the place of its best one, with how many stories and sites tell of it.
-    `stories=true` and `q=cluster:ID` show every story. The total and the facets count stories.
+    Each event is represented by one story, ranked by its best match, with the number of its stories and sites.
+    `stories=true` and `q=cluster:ID` return every story. The total and the facets count stories.
     """
-    facets = FACETS if wanted.facets else ()
-    finding = asked.found(wanted, desk, limit=wanted.limit, after=wanted.after, facets=facets)
-    reasons = explained(desk.index, finding) if wanted.explain else {}
-    return found(finding, counts(desk, finding.answer) if facets else None, reasons, desk.meaning(finding))
+    result = run_search(params, context, limit=params.limit, after=params.after, facets=FACETS if params.facets else ())
+    facets = facet_counts(context, result.answer) if params.facets else None
+    reasons = explain_scores(context.index, result) if params.explain else {}
+    return serialize_results(result, facets, reasons, context.describe_query(result))
 
 
-@router.get("/search/timeline", responses=answers("timeline", 404), summary="A search over time")
-def over_time(wanted: Annotated[Spanned, Query()], desk: AtDesk) -> Timeline:
-    """The stories of a search by hour, day or week, without copies.
+@router.get("/search/timeline", responses=documented("timeline", 404), summary="A search over time")
+def get_search_timeline(params: Annotated[SearchTimelineParams, Query()], context: CurrentContext) -> Timeline:
+    """The number of matching stories by hour, day or week, without duplicates.
 
-    Without a time the last 48 hours, 30 days or 26 weeks. timezone: the server's TIMEZONE if not given.
+    The default range is the last 48 hours, 30 days or 26 weeks. The default time zone is the server's TIMEZONE.
     """
-    finding = asked.found(wanted, desk, limit=0, highlighted=False, is_by_event=False)
-    return over(desk, finding.search.query, wanted, wanted)
+    result = run_search(params, context, limit=0, highlighted=False, is_by_event=False)
+    return build_timeline(context, result.search.query, params, params)
 
 
-@router.get("/stories/{key}", responses=answers("story", 404), summary="One story with its revisions")
-def one(key: StoryId, desk: AtDesk) -> Whole:
-    """What was read, who is in it, whom it credits, its copies and its earlier texts.
+@router.get("/stories/{key}", responses=documented("story", 404), summary="One story with its revisions")
+def get_story(key: StoryId, context: CurrentContext) -> StoryDetail:
+    """Its metadata, people, credits, duplicates and earlier texts.
 
-    Texts are excerpts with a link to the outlet. Whole texts are given only if the operator has set WEB_FULL_TEXT.
+    Texts are excerpts with a link to the outlet. Full texts are included only if the operator has set WEB_FULL_TEXT.
     """
-    return story(desk, key)
+    return load_story(context, key)

@@ -1,71 +1,74 @@
-"""Endpoints for watches, which are saved searches with alerts. All of them need an API key that may watch."""
+"""Endpoints for watches, which are saved searches with alerts. They need a key with the scope `watch`."""
 
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Response
 from pydantic import BaseModel, ConfigDict, Field
 
-from aggregator.index.queries.query import MOST_CHARS
+from aggregator.query.parser import MAX_QUERY_CHARS
 from aggregator.watch import Pace, Watch
-from aggregator.watch.watch import LONGEST_NAME, MOST_CHANNELS, distinct
-from aggregator.web.api.answers import EXAMPLES, answers, problems
-from aggregator.web.requests.access import AtDesk, Watcher
-from aggregator.web.views.watchlists import Watched, drop, keep, kept, one
+from aggregator.watch.watch import MAX_CHANNELS, MAX_NAME_CHARS, normalise_channels
+from aggregator.web.api.responses import EXAMPLES, documented, error_responses
+from aggregator.web.requests.dependencies import CurrentContext, WatchKey
+from aggregator.web.views.watchlists import WatchDetail, all_watches, discard_watch, find_watch, save_watch
 
 router = APIRouter(prefix="/watchlists", tags=["watchlists"])
 _NAME = r"^[a-z0-9]+(?:-[a-z0-9]+)*$"
-Name = Annotated[str, Path(max_length=LONGEST_NAME, pattern=_NAME, description="Of a watch.", examples=["harbour"])]
+Name = Annotated[
+    str, Path(max_length=MAX_NAME_CHARS, pattern=_NAME, description="A watch's name.", examples=["harbour"])
+]
 
 
-class Asked(BaseModel):
-    """A search to be saved."""
+class WatchRequest(BaseModel):
+    """A search to save."""
 
     model_config = ConfigDict(frozen=True, extra="forbid", json_schema_extra={"examples": [EXAMPLES["watch"]]})
 
-    name: str = Field(max_length=LONGEST_NAME, pattern=_NAME, description="Small letters, digits and single -.")
-    query: str = Field(min_length=1, max_length=MOST_CHARS, description="What to look for, as in a search.")
+    name: str = Field(max_length=MAX_NAME_CHARS, pattern=_NAME, description="Lower-case letters, digits and hyphens.")
+    query: str = Field(min_length=1, max_length=MAX_QUERY_CHARS, description="What to look for, as in a search.")
     to: tuple[str, ...] = Field(
-        min_length=1, max_length=MOST_CHANNELS, description="Channels: `mail:ada@example.org`, an https URL, `feed`."
+        min_length=1, max_length=MAX_CHANNELS, description="Channels: `mail:ada@example.org`, an https URL, `feed`."
     )
-    pace: Pace = Field(default="15m", description="At most one message in that time; `digest`: that of each day.")
-    quiet: str = Field(default="", max_length=11, description='Hours in which nothing is sent, as "22:00-07:00".')
-    timezone: str = Field(default="", max_length=50, description="Of the hours and days; else the server's.")
+    pace: Pace = Field(default="15m", description="The minimum time between messages. `digest` sends the daily digest.")
+    quiet: str = Field(default="", max_length=11, description='Hours in which nothing is sent, such as "22:00-07:00".')
+    timezone: str = Field(default="", max_length=50, description="For hours and days. The default is the server's.")
 
 
-@router.get("", responses=answers("watches", 401, 403), summary="The watches")
-def listed(key: Watcher, desk: AtDesk) -> tuple[Watched, ...]:
-    """All watches by name, whoever added them."""
-    return kept(desk)
+@router.get("", responses=documented("watches", 401, 403), summary="All watches")
+def list_watches(key: WatchKey, context: CurrentContext) -> tuple[WatchDetail, ...]:
+    """Sorted by name, whoever added them."""
+    return all_watches(context)
 
 
-@router.get("/{name}", responses=answers("watched", 401, 403, 404), summary="One watch with its feed")
-def shown(name: Name, key: Watcher, desk: AtDesk) -> Watched:
-    """What it looks for, and where its alerts go."""
-    return one(desk, name)
+@router.get("/{name}", responses=documented("watched", 401, 403, 404), summary="One watch with its feed")
+def get_watch(name: Name, key: WatchKey, context: CurrentContext) -> WatchDetail:
+    """Its query, and where its alerts go."""
+    return find_watch(context, name)
 
 
 @router.post(
-    "", status_code=201, responses=answers("watched", 401, 403, 408, 409, 413, also=201), summary="Keep a search"
+    "", status_code=201, responses=documented("watched", 401, 403, 408, 409, 413, also=201), summary="Add a watch"
 )
-def added(asked: Asked, key: Watcher, desk: AtDesk, response: Response) -> Watched:
-    """Alerts begin with what is new from now on, as with `aggregator watch add`. The secret is shown only this once.
+def create_watch(body: WatchRequest, key: WatchKey, context: CurrentContext, response: Response) -> WatchDetail:
+    """Alerts cover stories from now on, as with `aggregator watch add`. Only this response contains the secret.
 
-    The same watch again is answered with the existing one and 200. Another watch of that name is answered with 409.
+    Repeating the request returns the existing watch with 200. A different watch with the same name returns 409.
     """
-    clock = desk.now()
-    zone = asked.timezone or desk.config.timezone
-    watch = Watch(asked.name, asked.query, distinct(asked.to), clock.now, asked.pace, asked.quiet, zone)
-    watched, is_new = keep(desk, watch, key)
+    timezone = body.timezone or context.config.timezone
+    watch = Watch(
+        body.name, body.query, normalise_channels(body.to), context.now().now, body.pace, body.quiet, timezone
+    )
+    detail, is_new = save_watch(context, watch, key)
     response.status_code = 201 if is_new else 200
-    return watched
+    return detail
 
 
 @router.delete(
     "/{name}",
     status_code=204,
-    responses={204: {"description": "It is gone, with all that it told."}, **problems(401, 403, 404)},
-    summary="Forget a watch",
+    responses={204: {"description": "The watch and its alerts were deleted."}, **error_responses(401, 403, 404)},
+    summary="Delete a watch",
 )
-def deleted(name: Name, key: Watcher, desk: AtDesk) -> None:
+def delete_watch(name: Name, key: WatchKey, context: CurrentContext) -> None:
     """No more alerts are sent."""
-    drop(desk, name, key)
+    discard_watch(context, name, key)

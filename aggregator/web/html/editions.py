@@ -1,4 +1,4 @@
-"""The digests for the pages and the API, made from the index as it is now."""
+"""Composes digests for the pages and the API from the current index. Unlike a digest that was sent, they can change."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -6,24 +6,24 @@ from datetime import MAXYEAR, date, timedelta
 from itertools import islice
 
 from aggregator.digest import Edition, compose, gather
-from aggregator.digest.gathered import is_gone
-from aggregator.digest.leading import leading
-from aggregator.digest.order import OURS, Reader, is_other
+from aggregator.digest.order import DIGEST_LANGUAGE, ReaderProfile, is_foreign
+from aggregator.digest.selection import is_withdrawn
+from aggregator.digest.top_events import find_top_events
 from aggregator.errors import BadInput
-from aggregator.index.queries.nodes import Between, Everything, Exact
-from aggregator.search.analytics.timeline import timeline
-from aggregator.text.printable import plain
-from aggregator.web.desk import Desk
+from aggregator.query.nodes import Between, Everything, Exact
+from aggregator.search.analytics.timeline import count_over_time
+from aggregator.service.context import AppContext
+from aggregator.text.printable import sanitize
 
-KEPT_S = 120  # seconds for which a digest is kept: late stories may still be added to any day
-TEASER_S = 900  # seconds for which the headline of a past day is kept
-FIRST = 20  # stories of an event among which its headline is looked for
-EARLIEST = 1991  # the year in which the web began
+DIGEST_TTL_S = 120  # late stories can still be added to any day
+TEASER_TTL_S = 900
+MAX_HEADLINE_CANDIDATES = 20
+FIRST_YEAR = 1991  # of the web
 
 
 @dataclass(frozen=True, slots=True)
 class Teaser:
-    """A headline of a day. title: empty if the day has no story. more: how many further events the day has."""
+    """The top headline of a day. title: empty if the day has no stories. more: the number of other events."""
 
     day: date
     title: str = ""
@@ -31,68 +31,76 @@ class Teaser:
     more: int = 0
 
 
-def teaser(desk: Desk, day: date, followed: Collection[str] = ()) -> Teaser:
-    """The headline of the event that most outlets told of on a day: that of its first story, if possible in English.
+def day_teaser(context: AppContext, day: date, followed: Collection[str] = ()) -> Teaser:
+    """The first headline of the day's top event, in English if possible. Three times as fast as a digest.
 
-    followed: ids of people whose events count more. Composing the digest of the day would take three times as long.
+    followed: the ids of people whose events rank higher.
     """
     follows = frozenset(followed)
 
-    def found() -> Teaser:
-        best = leading(desk.index, day, desk.now(), Reader.of(desk.gazetteer, follows))
-        told = (one for id in best.clusters[:1] for one in desk.index.scan(Exact("cluster", id)))
-        stories = [one for one in islice(told, FIRST) if not is_gone(one)]
+    def find() -> Teaser:
+        top = find_top_events(
+            context.index, day, context.now(), ReaderProfile.from_gazetteer(context.gazetteer, follows)
+        )
+        if not top.clusters:
+            return Teaser(day)
+        candidates = islice(context.index.scan(Exact("cluster", top.clusters[0])), MAX_HEADLINE_CANDIDATES)
+        stories = [story for story in candidates if not is_withdrawn(story)]
         if not stories:
             return Teaser(day)
-        first = min(stories, key=lambda one: is_other(one, OURS))
-        return Teaser(day, plain(first.title), first.language, len(best.clusters) - 1 + best.left)
+        story = min(stories, key=lambda story: is_foreign(story, DIGEST_LANGUAGE))
+        return Teaser(day, sanitize(story.title), story.language, len(top.clusters) - 1 + top.omitted)
 
-    return desk.kept.get(("teaser", day, follows), TEASER_S, found, lasts=True)
-
-
-def edition(desk: Desk, day: date) -> Edition:
-    """The digest of a day. Raises BadInput for a day before the web began or far in the future."""
-    _check(day)
-    return desk.kept.get(("digest", day), KEPT_S, lambda: _composed(desk, day))
+    return context.cache.get_or_set(("teaser", day, follows), TEASER_TTL_S, find, allow_stale=True)
 
 
-def page(desk: Desk, day: date, followed: Collection[str] = ()) -> Edition:
-    """The events of a day's digest, as its page shows them: without stories by celebrity, which take most of the time.
+def full_digest(context: AppContext, day: date) -> Edition:
+    """Raises BadInput for a day before the web existed or far in the future."""
+    _check_day(day)
 
-    followed: ids of people whose events come first. Raises BadInput as `edition`.
+    def build() -> Edition:
+        reader = ReaderProfile.from_gazetteer(context.gazetteer, include_rumours=context.config.digest_rumours)
+        return compose(
+            context.index,
+            gather(context.index, day, context.now()),
+            per_person=context.config.digest_stories,
+            is_known=context.gazetteer.is_settled,
+            reader=reader,
+        )
+
+    return context.cache.get_or_set(("digest", day), DIGEST_TTL_S, build)
+
+
+def events_digest(context: AppContext, day: date, followed: Collection[str] = ()) -> Edition:
+    """A digest without the stories by celebrity, which take most of the time. Raises BadInput like `full_digest`.
+
+    followed: the ids of people whose events come first.
     """
-    _check(day)
+    _check_day(day)
     follows = frozenset(followed)
 
-    def composed() -> Edition:
-        reader = Reader.of(desk.gazetteer, follows, hears_rumours=desk.config.digest_rumours)
-        clock = desk.now()
-        gathered = gather(desk.index, day, clock, leading=leading(desk.index, day, clock, reader))
-        return compose(desk.index, gathered, per_person=0, is_known=desk.gazetteer.is_settled, reader=reader)
+    def build() -> Edition:
+        index, clock = context.index, context.now()
+        reader = ReaderProfile.from_gazetteer(context.gazetteer, follows, include_rumours=context.config.digest_rumours)
+        stories = gather(index, day, clock, leading=find_top_events(index, day, clock, reader))
+        return compose(index, stories, per_person=0, is_known=context.gazetteer.is_settled, reader=reader)
 
-    return desk.kept.get(("digest page", day, follows), KEPT_S, composed)
-
-
-def _composed(desk: Desk, day: date) -> Edition:
-    """The digest from the index as it is now. Unlike a digest that was sent, a page may change."""
-    gathered = gather(desk.index, day, desk.now())
-    per_person = desk.config.digest_stories
-    reader = Reader.of(desk.gazetteer, hears_rumours=desk.config.digest_rumours)
-    return compose(desk.index, gathered, per_person=per_person, is_known=desk.gazetteer.is_settled, reader=reader)
+    return context.cache.get_or_set(("digest page", day, follows), DIGEST_TTL_S, build)
 
 
-def days(desk: Desk, year: int, month: int) -> tuple[tuple[date, int], ...]:
-    """The days of a month that have stories, with their number, the latest day first. Raises BadInput."""
+def days_with_stories(context: AppContext, year: int, month: int) -> tuple[tuple[date, int], ...]:
+    """The days of a month that have stories, with their number, latest first. Raises BadInput."""
     if not 1 <= month <= 12:
-        raise BadInput(f"{year}-{month} is no month; write it as 2026-11")
-    _check(date(year, month, 1) if EARLIEST <= year < MAXYEAR else date.max)
-    clock, first = desk.now(), date(year, month, 1)
-    following = (first + timedelta(days=31)).replace(day=1)
-    between = Between(clock.span(first)[0], clock.span(following)[0])
-    periods = timeline(desk.index, Everything(), clock, "day", between)
-    return tuple((one.start.date(), one.stories) for one in reversed(periods) if one.stories)
+        raise BadInput(f"{year}-{month} is not a month; write it as 2026-11")
+    first_day = date(year, month, 1) if FIRST_YEAR <= year < MAXYEAR else date.max
+    _check_day(first_day)
+    clock = context.now()
+    next_month = (first_day + timedelta(days=31)).replace(day=1)
+    between = Between(clock.span(first_day)[0], clock.span(next_month)[0])
+    periods = count_over_time(context.index, Everything(), clock, "day", between)
+    return tuple((period.start.date(), period.stories) for period in reversed(periods) if period.stories)
 
 
-def _check(day: date) -> None:
-    if not EARLIEST <= day.year < EARLIEST + 1000:
-        raise BadInput(f"{day} is not of the web's time; ask for a day since {EARLIEST}")
+def _check_day(day: date) -> None:
+    if not FIRST_YEAR <= day.year < FIRST_YEAR + 1000:
+        raise BadInput(f"{day} is out of range; choose a day since {FIRST_YEAR}")

@@ -1,13 +1,13 @@
-"""Files that belong to the pages: style, scripts, icon, robots.txt, and what programs look for at its usual address."""
+"""Serves the static files, robots.txt, and redirects from the paths where programs expect feeds and icons."""
 
 from fastapi import APIRouter, Request, Response
 from fastapi.responses import PlainTextResponse, RedirectResponse
 
-from aggregator.web.html.printed import ICON, KEYS, SCRIPT, STYLE
+from aggregator.web.html.rendering import ICON, KEYS_SCRIPT, STYLE, SUGGEST_SCRIPT
 
 router = APIRouter(include_in_schema=False)
-ROBOTS = "User-agent: *\nDisallow: /api/\nDisallow: /search\n"  # readers of feeds obey it, too
-USUAL = {  # addresses that programs ask for without having been told them, and where these things are
+ROBOTS = "User-agent: *\nDisallow: /api/\nDisallow: /search\n"  # /feeds stays open, because feed readers obey it too
+WELL_KNOWN_PATHS = {
     "/favicon.ico": "/icon.svg",
     "/feed": "/feeds/search.atom",
     "/feeds": "/feeds/search.atom",
@@ -17,43 +17,43 @@ USUAL = {  # addresses that programs ask for without having been told them, and 
     "/rss.xml": "/feeds/search.rss",
     "/feed.json": "/feeds/search.json",
 }
-FOR_EVER = {"Cache-Control": "public, max-age=31536000, immutable"}  # the address changes with the version
+IMMUTABLE = {"Cache-Control": "public, max-age=31536000, immutable"}  # pages add a hash of the files to their URLs
 
 
 @router.get("/style.css")
 def style() -> Response:
     """The style sheet of all pages."""
-    return Response(STYLE, media_type="text/css", headers=FOR_EVER)
+    return Response(STYLE, media_type="text/css", headers=IMMUTABLE)
 
 
 @router.get("/suggest.js")
 def script() -> Response:
-    """The script that suggests names and events below the search box."""
-    return Response(SCRIPT, media_type="text/javascript", headers=FOR_EVER)
+    """The script for suggestions under the search box."""
+    return Response(SUGGEST_SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 
 @router.get("/keys.js")
 def keys() -> Response:
-    """The script for the keys."""
-    return Response(KEYS, media_type="text/javascript", headers=FOR_EVER)
+    """The script for keyboard shortcuts, menus and stars."""
+    return Response(KEYS_SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 
 @router.get("/icon.svg")
 def icon() -> Response:
-    """The icon of the pages."""
-    return Response(ICON, media_type="image/svg+xml", headers=FOR_EVER)
+    """The favicon."""
+    return Response(ICON, media_type="image/svg+xml", headers=IMMUTABLE)
 
 
 @router.get("/robots.txt")
 def robots() -> PlainTextResponse:
-    """Asks crawlers to leave out addresses without end, such as searches."""
+    """Keeps crawlers out of the endless URL spaces: searches and the API."""
     return PlainTextResponse(ROBOTS)
 
 
-def usual(request: Request) -> Response:
-    """Leads to where a thing is that programs look for at its usual address."""
-    return RedirectResponse(USUAL[request.url.path])
+def redirect_well_known(request: Request) -> Response:
+    """Redirect from one of WELL_KNOWN_PATHS."""
+    return RedirectResponse(WELL_KNOWN_PATHS[request.url.path])
 
 
-for _address in USUAL:
-    router.add_api_route(_address, usual)
+for _path in WELL_KNOWN_PATHS:
+    router.add_api_route(_path, redirect_well_known)

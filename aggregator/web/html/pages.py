@@ -1,4 +1,4 @@
-"""The pages: news, search, celebrities, clusters, stories, sites, digests. They work without scripts."""
+"""The HTML pages: front page, search, celebrities, events, stories, sites and digests. They work without scripts."""
 
 import re
 from calendar import month_name
@@ -10,267 +10,277 @@ from fastapi import APIRouter, Path, Query, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
 from aggregator.errors import BadInput, UnknownPerson
-from aggregator.index.queries.nodes import Between
-from aggregator.search import Finding
-from aggregator.search.analytics.timeline import timeline
-from aggregator.web.desk import Desk
-from aggregator.web.exports import STORIES as STORIES_EXPORTED
+from aggregator.query.nodes import Between
+from aggregator.search import SearchResult
+from aggregator.search.analytics.timeline import count_over_time
+from aggregator.service.context import AppContext
+from aggregator.web.exports import MAX_EXPORTED_STORIES
 from aggregator.web.html import editions
-from aggregator.web.html.printed import page
-from aggregator.web.html.tree import tree
-from aggregator.web.readers import AtReader, opened
-from aggregator.web.requests import asked
-from aggregator.web.requests.access import AtDesk, ClusterId, StoryId
-from aggregator.web.requests.asked import LONGEST_CURSOR, Page, Wanted
-from aggregator.web.views.cards import of_events, of_stories, pictured, portrait
-from aggregator.web.views.cards import picture as picture_of
-from aggregator.web.views.clusters import Clustered, account, clustered, folded, known
-from aggregator.web.views.followed import followed, key_of, new_of, of_event
-from aggregator.web.views.front import EVENTS, Front, choices, personal, ranked, views
-from aggregator.web.views.lookup import FACETS, apart, by_word, counts, newest, shown, story, title
-from aggregator.web.views.profile import beside, profile, rising
-from aggregator.web.views.since import changed, lately
-from aggregator.web.views.sites import health, sites
-from aggregator.web.views.wire import found
+from aggregator.web.html.rendering import render_page
+from aggregator.web.html.tree import credit_tree
+from aggregator.web.readers import CurrentReader, mark_read
+from aggregator.web.requests.dependencies import ClusterId, CurrentContext, StoryId
+from aggregator.web.requests.parameters import MAX_CURSOR_CHARS, PagedSearchParams, SearchParams, run_search
+from aggregator.web.views import cards, followed, front, lookup
+from aggregator.web.views.cluster_detail import load_cluster_detail, timeline_rows
+from aggregator.web.views.clusters import ClusterSummary, cluster_summaries, cluster_summary
+from aggregator.web.views.front import EVENTS_PER_PAGE, FrontPageParams
+from aggregator.web.views.profile import build_profile, co_mentions, trending_celebrities
+from aggregator.web.views.quotations import quote_story
+from aggregator.web.views.serializers import serialize_results
+from aggregator.web.views.sites import overall_health, site_activity
+from aggregator.web.views.updates import recent_events, updates_since_read
 
 router = APIRouter(include_in_schema=False, default_response_class=HTMLResponse)
-STORIES = 20  # on a page
-TRENDING = 10
-COMPANIONS = 12
-Cursor = Annotated[str | None, Query(max_length=LONGEST_CURSOR)]
+RESULTS_PER_PAGE = 20
+MAX_TRENDING = 10
+MAX_CO_MENTIONS = 12
+MAX_QUERY_PEOPLE = 5  # linked above the search results
+ONE_DAY = timedelta(days=1)
+Cursor = Annotated[str | None, Query(max_length=MAX_CURSOR_CHARS)]
 _MONTH = re.compile(r"[0-9]{4}-[0-9]{2}")
-MEANT = 5  # people in a query that are shown
 
 
 @router.get("/")
-def home(wanted: Annotated[Front, Query()], desk: AtDesk, reader: AtReader) -> Response:
-    """The events of a day, the best first, and the celebrities in the news."""
-    events = personal(desk, ranked(desk, wanted), reader)
-    news = changed(desk, reader, events.ids)
-    shown_as = views(desk, events, reader, news)
-    ids = shown_as[wanted.show]
-    first = (wanted.page - 1) * EVENTS
-    shown_day = events.day or _today(desk)
-    read = reader.last if events.day is None else None
-    return page(
+def front_page(params: Annotated[FrontPageParams, Query()], context: CurrentContext, reader: CurrentReader) -> Response:
+    """The events of a day, the most important first, and the celebrities who are trending."""
+    events = front.apply_mutes(context, front.rank_events(context, params), reader)
+    updates = updates_since_read(context, reader, events.ids)
+    tabs = front.events_by_tab(context, events, reader, updates)
+    remaining = tabs[params.show][(params.page - 1) * EVENTS_PER_PAGE :]
+    day = events.day or _today(context)
+    last_read = reader.last_read_at if events.day is None else None
+    start_times = [events.started[id] for id in events.ids if id in events.started]
+    return render_page(
         "home",
-        desk,
-        wanted=wanted,
-        heading=f"{shown_day:%A}, {shown_day.day} {shown_day:%B}",
-        ranked=events,
+        context,
+        params=params,
+        heading=f"{day:%A}, {day.day} {day:%B}",
+        events=events,
         reader=reader,
-        news=news,
-        read=read,
-        begun=sum(events.begun[one] > read for one in events.ids if one in events.begun) if read else 0,
-        searches=followed(desk, reader),
-        person=desk.name,
-        views=shown_as,
-        follows=new_of(desk, reader),
-        cards=of_events(desk, known(desk, ids[first : first + EVENTS])),
-        left=max(0, len(ids) - first - EVENTS),
-        size=EVENTS,
-        choices=choices(events),
-        is_narrowed=wanted.address("/", day=None, page=None, show=None) != "/",
-        elsewhere=wanted.address("/search", day=None, page=None, show=None),
-        before=shown_day - timedelta(days=1),
-        yesterday=editions.teaser(desk, _today(desk) - timedelta(days=1), reader.follows),
-        trending=rising(desk, TRENDING),
+        updates=updates,
+        last_read=last_read,
+        new_events=sum(start > last_read for start in start_times) if last_read else 0,
+        searches=followed.followed_searches(context, reader),
+        follows=followed.followed_people(context, reader),
+        person_name=context.person_name,
+        tabs=tabs,
+        cards=cards.event_cards(context, cluster_summaries(context, remaining[:EVENTS_PER_PAGE])),
+        next_page_size=len(remaining[EVENTS_PER_PAGE : 2 * EVENTS_PER_PAGE]),
+        page_size=EVENTS_PER_PAGE,
+        options=front.filter_options(events),
+        is_filtered=params.url("/", day=None, page=None, show=None) != "/",
+        search_url=params.url("/search", day=None, page=None, show=None),
+        previous_day=day - ONE_DAY,
+        yesterday=editions.day_teaser(context, _today(context) - ONE_DAY, reader.follows),
+        trending=trending_celebrities(context, MAX_TRENDING),
     )
 
 
 @router.get("/search")
-def searched(wanted: Annotated[Page, Query()], desk: AtDesk, reader: AtReader) -> Response:
-    """The stories of a search. The address of the page holds everything that was asked for."""
-    finding = asked.found(wanted, desk, limit=STORIES, after=wanted.after, facets=FACETS)
-    facets = {"claim": by_word(desk, finding)} | counts(desk, finding.answer)
-    seen = found(finding, facets, meaning=desk.meaning(finding))
-    cards = of_stories(desk, seen.stories)
-    people = [one for name in seen.people or () for one in name.people][:MEANT]
-    return page(
+def search_page(
+    params: Annotated[PagedSearchParams, Query()], context: CurrentContext, reader: CurrentReader
+) -> Response:
+    """Search results. The URL holds the complete search."""
+    result = run_search(params, context, limit=RESULTS_PER_PAGE, after=params.after, facets=lookup.FACETS)
+    facets = {"claim": lookup.claim_counts(context, result)} | lookup.facet_counts(context, result.answer)
+    page = serialize_results(result, facets, meaning=context.describe_query(result))
+    result_cards = cards.story_cards(context, page.stories, is_by_event=params.granularity == "event")
+    people = [person for name in page.people for person in name.people][:MAX_QUERY_PEOPLE]
+    similar_people = () if people or page.total else context.similar_people(params.q, MAX_QUERY_PEOPLE)
+    return render_page(
         "search",
-        desk,
-        wanted=wanted,
+        context,
+        params=params,
         reader=reader,
-        found=seen,
-        cards=cards,
-        offered=of_stories(desk, seen.near),
-        news=changed(desk, reader, [card.id for card in cards]),
-        key=key_of(wanted),
-        spelt=_spelt(wanted, finding),
-        chips=_chips(wanted, desk),
-        taken=[one for one in seen.people or () if one.used],
-        people=apart(desk, people),
-        near=apart(desk, () if people or seen.total else desk.near(wanted.q, MEANT)),
-        most=STORIES_EXPORTED,
-        is_first=not wanted.after,
+        results=page,
+        cards=result_cards,
+        closest_cards=cards.story_cards(context, page.near),
+        updates=updates_since_read(context, reader, [card.id for card in result_cards]),
+        search_key=followed.search_key(params),
+        watch_query=_watch_query(params, result),
+        chips=_filter_chips(params, context),
+        recognised=[name for name in page.people if name.used],
+        people=lookup.disambiguate_names(context, people),
+        similar_people=lookup.disambiguate_names(context, similar_people),
+        export_limit=MAX_EXPORTED_STORIES,
     )
 
 
 @router.get("/celebrities")
-def named(desk: AtDesk, name: Annotated[str, Query(max_length=200)] = "") -> Response:
-    """The page of the person whom a name means, or a choice if it means several.
-
-    Without a name, the celebrities in the news.
-    """
+def name_lookup_page(context: CurrentContext, name: Annotated[str, Query(max_length=200)] = "") -> Response:
+    """Redirects to the person with this name, or lists the candidates. Without a name, goes to who is trending."""
     if not name.strip():
         return RedirectResponse("/#trending")
-    people = desk.gazetteer.known(name)[:STORIES]
+    people = context.gazetteer.known(name)[:RESULTS_PER_PAGE]
     if len(people) == 1:
-        return RedirectResponse(_of(people[0].id))
-    near = () if people else desk.near(name, STORIES)
-    return page("choice", desk, 200 if people else 404, name=name, people=people, near=near)
+        return RedirectResponse(_celebrity_path(people[0].id))
+    similar = () if people else context.similar_people(name, RESULTS_PER_PAGE)
+    return render_page("choice", context, 200 if people else 404, name=name, people=people, similar_people=similar)
 
 
 @router.get("/celebrities/{slug}")
-def celebrity(
-    slug: Annotated[str, Path(max_length=100)], desk: AtDesk, reader: AtReader, after: Cursor = None
+def celebrity_page(
+    slug: Annotated[str, Path(max_length=100)], context: CurrentContext, reader: CurrentReader, after: Cursor = None
 ) -> Response:
-    """What is known of a celebrity, stories over time, people in the same stories, the latest stories."""
+    """A celebrity's profile, events, stories per day, and the people who appear with them."""
     try:
-        person = desk.person(slug)
-    except UnknownPerson:  # a name that somebody typed
-        return named(desk, slug)
+        person = context.person(slug)
+    except UnknownPerson:  # somebody may have typed a name
+        return name_lookup_page(context, slug)
     if person.id != slug:
-        return RedirectResponse(_of(person.id), 308)
-    node = desk.of(person)
-    found = newest(desk, node, EVENTS, after, is_by_event=True)
-    cards = of_stories(desk, found.stories)
-    return page(
+        return RedirectResponse(_celebrity_path(person.id), 308)
+    query = context.person_query(person)
+    page = lookup.newest_stories(context, query, EVENTS_PER_PAGE, after, is_by_event=True)
+    event_cards = cards.story_cards(context, page.stories)
+    return render_page(
         "celebrity",
-        desk,
+        context,
         reader=reader,
-        person=profile(desk, person),
-        periods=timeline(desk.index, node, desk.now(), "day"),
-        companions=beside(desk, person, Between(), COMPANIONS),
-        portrait=portrait(desk, person),
-        latest=() if after else lately(desk, found.stories),
-        cards=cards,
-        news=changed(desk, reader, [card.id for card in cards]),
-        next=found.next,
+        person=build_profile(context, person),
+        periods=count_over_time(context.index, query, context.now(), "day"),
+        co_mentions=co_mentions(context, person, Between(), MAX_CO_MENTIONS),
+        portrait=cards.find_portrait(context, person),
+        recent=() if after else recent_events(context, page.stories),
+        cards=event_cards,
+        updates=updates_since_read(context, reader, [card.id for card in event_cards]),
+        next_cursor=page.next,
     )
 
 
 @router.get("/stories/{key}")
-def one(key: StoryId, desk: AtDesk, request: Request) -> Response:
-    """An excerpt of a story, who is in it, whom it credits, its copies and earlier texts."""
-    whole = story(desk, key)
-    event = clustered(desk, whole.story.cluster)
-    opened(desk, request, whole.story.cluster)
-    original = title(desk, whole.story.duplicate_of)
-    return page(
+def story_page(key: StoryId, context: CurrentContext, request: Request) -> Response:
+    """An excerpt of a story, with its evidence, people, credits, duplicates and earlier texts."""
+    detail = lookup.load_story(context, key)
+    event = cluster_summary(context, detail.story.cluster)
+    mark_read(context, request, detail.story.cluster)
+    citation = event.citation if event else None
+    is_denied_elsewhere = citation is not None and citation.label == "denial" and detail.story.label != "denial"
+    return render_page(
         "story",
-        desk,
-        whole=whole,
-        original=original,
+        context,
+        detail=detail,
+        evidence=quote_story(context, detail.story),
+        denial=citation if is_denied_elsewhere else None,
+        original=lookup.story_summary(context, detail.story.duplicate_of),
         event=event,
-        outlets=_outlets(desk, event) if event else 0,
-        has_picture=bool(pictured(desk, [key])),
+        outlet_count=_count_outlets(context, event) if event else 0,
+        has_picture=bool(cards.stories_with_pictures(context, [key])),
     )
 
 
 @router.get("/clusters/{key}")
-def cluster(key: ClusterId, desk: AtDesk, reader: AtReader, request: Request) -> Response:
-    """Who told of an event when, who broke it, who credits whom."""
-    told = account(desk, key)
-    if told.cluster.id != key:
-        return RedirectResponse(f"/clusters/{told.cluster.id}")
-    opened(desk, request, key)
-    wanted = of_event(key)
-    return page(
+def event_page(key: ClusterId, context: CurrentContext, reader: CurrentReader, request: Request) -> Response:
+    """What each outlet wrote about an event and when, and who credits whom."""
+    detail = load_cluster_detail(context, key)
+    cluster = detail.cluster
+    if cluster.id != key:
+        return RedirectResponse(f"/clusters/{cluster.id}")
+    mark_read(context, request, key)
+    params = followed.event_search(key)
+    picture_id = cards.event_picture(context, cluster)
+    stories = {story.id: story for story in detail.stories}
+    return render_page(
         "cluster",
-        desk,
+        context,
         reader=reader,
-        wanted=wanted,
-        key=key_of(wanted),
-        cluster=told.cluster,
-        outlets=_outlets(desk, told.cluster),
-        shown=desk.index.get([photo])[0] if (photo := picture_of(desk, told.cluster)) else None,
-        coverage=told.coverage,
-        timeline=folded(told),
-        changed=[(one.change, story) for one in told.changed for story in told.stories if story.id == one.story],
-        words=told.words,
-        statuses=told.statuses,
-        sources=tree(told.coverage, {one.id: one.claim for one in told.stories}),
+        params=params,
+        search_key=followed.search_key(params),
+        cluster=cluster,
+        outlet_count=_count_outlets(context, cluster),
+        picture_story=context.index.get([picture_id])[0] if picture_id else None,
+        coverage=detail.coverage,
+        evidence=detail.evidence,
+        timeline=timeline_rows(detail),
+        edits=[(edit.change, stories[edit.story]) for edit in detail.changed],
+        tree=credit_tree(detail.coverage),
     )
 
 
 @router.get("/sites")
-def all_sites(desk: AtDesk) -> Response:
-    """The sites, and whether they still bring stories."""
-    return page("sites", desk, sites=sites(desk), health=health(desk))
+def sites_page(context: CurrentContext) -> Response:
+    """The sites, and whether they still deliver stories."""
+    return render_page("sites", context, sites=site_activity(context), health=overall_health(context))
 
 
 @router.get("/words")
-def meanings(desk: AtDesk) -> Response:
-    """What rumour, confirmed and denied mean."""
-    return page("words", desk)
+def labels_page(context: CurrentContext) -> Response:
+    """Explains the labels."""
+    return render_page("labels", context)
 
 
 @router.get("/digests")
-def archive(desk: AtDesk, month: Annotated[str, Query(max_length=20)] = "") -> Response:
+def digest_archive_page(context: CurrentContext, month: Annotated[str, Query(max_length=20)] = "") -> Response:
     """The days of a month that have a digest."""
-    present = f"{_today(desk):%Y-%m}"
-    if not _MONTH.fullmatch(month or present):
-        raise BadInput(f"{month!r} is no month; write it as 2026-11")
-    year, number = map(int, (month or present).split("-"))
-    listed = editions.days(desk, year, number)
-    first = date(year, number, 1)
-    following = f"{first + timedelta(days=31):%Y-%m}"
-    around = (f"{first - timedelta(days=1):%Y-%m}", following if following <= present else "")
-    return page("digests", desk, name=f"{month_name[number]} {year}", days=listed, around=around)
-
-
-@router.get("/digests/{day}")
-def of_day(day: str, desk: AtDesk, reader: AtReader) -> Response:
-    """The digest of a day, such as 2026-11-05 or yesterday. A month is the list of its days."""
-    if _MONTH.fullmatch(day):
-        return RedirectResponse(f"/digests?month={day}")
-    meant = desk.now().day(day[:40])
-    if meant.isoformat() != day:
-        return RedirectResponse(f"/digests/{meant.isoformat()}")
-    is_last = meant >= _today(desk)
-    told = editions.page(desk, meant, reader.follows)
-    return page(
-        "digest",
-        desk,
-        edition=told,
-        pictured=pictured(desk, [one.lead.id for one in told.events[:1]]),
-        step=timedelta(days=1),
-        is_last=is_last,
-        has_begun=meant <= _today(desk),
+    current_month = f"{_today(context):%Y-%m}"
+    if not _MONTH.fullmatch(month or current_month):
+        raise BadInput(f"{month!r} is not a month; write it as 2026-11")
+    year, number = map(int, (month or current_month).split("-"))
+    days = editions.days_with_stories(context, year, number)
+    first_day = date(year, number, 1)
+    next_month = f"{first_day + timedelta(days=31):%Y-%m}"
+    return render_page(
+        "digests",
+        context,
+        month=f"{month_name[number]} {year}",
+        days=days,
+        previous_month=f"{first_day - ONE_DAY:%Y-%m}",
+        next_month=next_month if next_month <= current_month else "",
     )
 
 
-def _today(desk: Desk) -> date:
-    clock = desk.now()
+@router.get("/digests/{day}")
+def digest_page(day: str, context: CurrentContext, reader: CurrentReader) -> Response:
+    """The digest of a day, such as 2026-11-05 or "yesterday". A month redirects to the list of its days."""
+    if _MONTH.fullmatch(day):
+        return RedirectResponse(f"/digests?month={day}")
+    parsed_day = context.now().day(day[:40])
+    if parsed_day.isoformat() != day:
+        return RedirectResponse(f"/digests/{parsed_day.isoformat()}")
+    edition = editions.events_digest(context, parsed_day, reader.follows)
+    return render_page(
+        "digest",
+        context,
+        edition=edition,
+        with_pictures=cards.stories_with_pictures(context, [event.lead.id for event in edition.events[:1]]),
+        previous_day=parsed_day - ONE_DAY,
+        next_day=parsed_day + ONE_DAY if parsed_day < _today(context) else None,
+        has_started=parsed_day <= _today(context),
+    )
+
+
+def _today(context: AppContext) -> date:
+    clock = context.now()
     return clock.now.astimezone(clock.zone).date()
 
 
-def _outlets(desk: Desk, event: Clustered) -> int:
-    """How many outlets tell of an event. An outlet may have several sites."""
-    return len({*map(desk.site, event.outlets)})
+def _count_outlets(context: AppContext, event: ClusterSummary) -> int:
+    """An outlet may have several sites."""
+    return len(set(map(context.site_name, event.outlets)))
 
 
-def _of(slug: str) -> str:
+def _celebrity_path(slug: str) -> str:
     return f"/celebrities/{quote(slug, safe='')}"
 
 
-def _spelt(wanted: Wanted, finding: Finding) -> str:
-    """The query for a watch, with the names spelt right: a watch does not guess."""
-    words = wanted.q
-    for chip in finding.understood.chips:
+def _watch_query(params: SearchParams, result: SearchResult) -> str:
+    """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
+    words = params.q
+    for chip in result.understood.chips:
         if chip.is_used and chip.meant:
             words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
-    return wanted.model_copy(update={"q": words}).query
+    return params.model_copy(update={"q": words}).query
 
 
-def _chips(wanted: Wanted, desk: Desk) -> list[tuple[str, str, str]]:
-    """(field, value for people, address without this value) for each value that narrows the search."""
-    chips: list[tuple[str, str, str]] = [
-        (field, shown(desk, field, value), wanted.address("/search", **less))
-        for field in ("claim", *FACETS)
-        for value in getattr(wanted, field)
-        for less in [wanted.without(field, value)]
-    ]
-    times = ((name, getattr(wanted, name)) for name in ("since", "until"))
-    return chips + [(name, value, wanted.address("/search", **{name: None})) for name, value in times if value]
+def _filter_chips(params: SearchParams, context: AppContext) -> list[tuple[str, str, str]]:
+    """For each active filter: its field, its display value, and the URL of the search without it."""
+    chips: list[tuple[str, str, str]] = []
+    for field in ("claim", *lookup.FACETS):
+        for value in getattr(params, field):
+            url = params.url("/search", **params.without(field, value))
+            chips.append((field, lookup.display_value(context, field, value), url))
+    for bound in ("since", "until"):
+        if value := getattr(params, bound):
+            url = params.url("/search", **{bound: None})
+            chips.append((bound, value, url))
+    return chips

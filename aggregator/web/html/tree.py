@@ -1,139 +1,84 @@
-"""Where an event comes from, as a tree: each outlet stands below the one from which it took the event."""
+"""Arranges the outlets of an event as a tree, each under the outlet that it credits or copies."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from aggregator.clusters.coverage import Coverage, Entry
-from aggregator.web.views.wire import Judged
-
-SAID: Mapping[str, str] = {  # by the basis of a claim, or by the kind of a credit
-    "own_word": "Their own words",
-    "spokesperson": "A representative",
-    "representative": "A representative",
-    "document": "Official papers",
-    "witness": "A witness",
-    "named_person": "A named person",
-    "seen": "Seen in public",
-    "insider": "Unnamed insiders",
-}
-UNKNOWN = "No source named"
-
-Claims = Mapping[str, Judged | None]  # by the id of a story
+from aggregator.clusters.coverage import Coverage
 
 
 @dataclass(frozen=True, slots=True)
-class Branch:
-    """An outlet, and those that took the event from it.
+class OutletBranch:
+    """An outlet, and those that credit or copy it.
 
-    row: the id of the story in whose row of the timeline the outlet stands; empty if it has no story here. status: what
-    its story tells, such as `rumour`; empty if that is not known.
+    row: the id of the story whose timeline row the outlet links to; empty if it has no story in the event.
     """
 
     name: str
     row: str
-    status: str
-    below: tuple["Branch", ...]
+    children: tuple["OutletBranch", ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Source:
-    """Who told outlets of the event. said: the source, in words. outlets: those that took it from no other outlet."""
-
-    said: str
-    outlets: tuple[Branch, ...]
-
-
-@dataclass(frozen=True, slots=True)
-class _Teller:
-    """An outlet with one of its stories. id: of the story, or of the outlet if it has no story here."""
+class _TreeNode:
+    """A story, or an outlet that has no story in the event. id: as in `Coverage.nodes`."""
 
     id: str
     outlet: str
     name: str
-    said: str
     row: str = ""
-    status: str = ""
 
 
-def tree(coverage: Coverage, claims: Claims) -> tuple[Source, ...]:
-    """The sources, in the order in which the event was told. Outlets that name none come last.
+def credit_tree(coverage: Coverage) -> tuple[OutletBranch, ...]:
+    """The outlets that others credit or copy. An outlet appears only once under each parent."""
+    parents, nodes = _find_parents(coverage), _nodes_by_id(coverage)
+    children: dict[str, list[_TreeNode]] = defaultdict(list)
+    for id, parent in parents.items():
+        children[parent].append(nodes[id])
 
-    Each story is in the tree once, and an outlet once below each other outlet. Empty if no outlet names a source or
-    credits another one.
+    def build_branches(siblings: Iterable[_TreeNode]) -> tuple[OutletBranch, ...]:
+        by_outlet: dict[str, list[_TreeNode]] = defaultdict(list)
+        for node in siblings:
+            by_outlet[node.outlet].append(node)
+        branches = []
+        for group in by_outlet.values():
+            descendants = build_branches(child for node in group for child in children[node.id])
+            branches.append(OutletBranch(group[0].name, group[0].row, descendants))
+        return tuple(sorted(branches, key=lambda branch: not branch.children))
+
+    roots = dict.fromkeys(list(_path_to_root(entry.story, parents))[-1] for entry in coverage.timeline)
+    return tuple(branch for branch in build_branches(nodes[id] for id in roots) if branch.children)
+
+
+def _find_parents(coverage: Coverage) -> dict[str, str]:
+    """The parent node of each story: its original if it is a duplicate, otherwise the first outlet that it credits.
+
+    The story that had the news first has no parent. Of two stories that credit each other, only one has.
     """
-    above, tellers = _above(coverage), {one.id: one for one in _tellers(coverage, claims)}
-    below: dict[str, list[_Teller]] = defaultdict(list)
-    for id, other in above.items():
-        below[other].append(tellers[id])
-
-    def branches(some: Iterable[_Teller]) -> tuple[Branch, ...]:
-        """The outlets of these stories. Those from which others took the event come first."""
-        outlets: dict[str, list[_Teller]] = defaultdict(list)
-        for one in some:
-            outlets[one.outlet].append(one)
-        found = (
-            Branch(first.name, first.row, first.status, branches(other for one in same for other in below[one.id]))
-            for same in outlets.values()
-            for first in same[:1]
-        )
-        return tuple(sorted(found, key=lambda one: not one.below))
-
-    sources: dict[str, list[_Teller]] = defaultdict(list)
-    for top in dict.fromkeys([*_up(one.story, above)][-1] for one in coverage.timeline):
-        sources[tellers[top].said].append(tellers[top])
-    if not above and {*sources} == {UNKNOWN}:
-        return ()
-    return tuple(Source(said, branches(sources[said])) for said in sorted(sources, key=UNKNOWN.__eq__))
+    outlet_of = {entry.story: entry.outlet for entry in coverage.timeline}
+    first_story_of = {outlet: story for story, outlet in reversed(outlet_of.items())}
+    parents: dict[str, str] = {}
+    for entry in coverage.timeline:
+        if entry.role == "broke":
+            continue
+        credits = sorted(entry.credits, key=lambda credit: (credit.is_platform, not credit.leads))
+        candidates = [first_story_of.get(credit.outlet, f"outlet:{credit.outlet}") for credit in credits]
+        if entry.copy_of in outlet_of and outlet_of[entry.copy_of] != entry.outlet:
+            candidates.insert(0, entry.copy_of)
+        if parent := next((id for id in candidates if entry.story not in _path_to_root(id, parents)), None):
+            parents[entry.story] = parent
+    return parents
 
 
-def _above(coverage: Coverage) -> dict[str, str]:
-    """By story, from where it took the event: the id of another story, or of an outlet that has no story here.
-
-    A copy took it from its original. Another story took it from the first outlet that it credits for the news. If two
-    stories credit each other, one is below the other. The story that had the event first is below none.
-    """
-    outlets = {one.story: one.outlet for one in coverage.timeline}
-    first = {outlet: story for story, outlet in reversed(outlets.items())}
-    above: dict[str, str] = {}
-    for one in coverage.timeline:
-        credits = sorted(one.credits, key=lambda credit: (credit.is_platform, not credit.leads))
-        whom = [first.get(credit.outlet, f"outlet:{credit.outlet}") for credit in credits]
-        if one.copy_of in outlets and outlets[one.copy_of] != one.outlet:
-            whom.insert(0, one.copy_of)
-        free = (id for id in whom if one.role != "broke" and one.story not in _up(id, above))
-        if id := next(free, None):
-            above[one.story] = id
-    return above
-
-
-def _up(id: str, above: Mapping[str, str]) -> Iterator[str]:
-    """An id, and all ids above it in the tree."""
+def _path_to_root(id: str, parents: Mapping[str, str]) -> Iterator[str]:
     yield id
-    while id in above:
-        id = above[id]
+    while id in parents:
+        id = parents[id]
         yield id
 
 
-def _tellers(coverage: Coverage, claims: Claims) -> Iterator[_Teller]:
-    """Each story, and each credited outlet. If a story names no source, the credits of other stories may name it."""
-    credited: dict[str, str] = {}
-    for one in coverage.timeline:
-        for credit in one.credits:
-            for kind in credit.kinds:
-                if kind in SAID:
-                    credited.setdefault(credit.outlet, SAID[kind])
-    for node in coverage.nodes:
-        outlet = node.id.removeprefix("outlet:")
-        yield _Teller(node.id, outlet, node.name, credited.get(outlet, UNKNOWN))
-    for one in coverage.timeline:
-        yield _told(one, claims.get(one.story), credited.get(one.outlet, UNKNOWN))
-
-
-def _told(one: Entry, claim: Judged | None, credited: str) -> _Teller:
-    if claim is None:
-        return _Teller(one.story, one.outlet, one.name, credited, one.copy_of or one.story)
-    said = SAID.get(claim.basis, credited)
-    if claim.status == "denied":
-        said = "They deny it themselves" if claim.denied == "own_word" else "A representative denies it"
-    return _Teller(one.story, one.outlet, one.name, said, one.copy_of or one.story, claim.status)
+def _nodes_by_id(coverage: Coverage) -> dict[str, _TreeNode]:
+    nodes = {node.id: _TreeNode(node.id, node.id.removeprefix("outlet:"), node.name) for node in coverage.nodes}
+    for entry in coverage.timeline:
+        nodes[entry.story] = _TreeNode(entry.story, entry.outlet, entry.name, entry.copy_of or entry.story)
+    return nodes

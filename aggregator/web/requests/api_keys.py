@@ -1,4 +1,4 @@
-"""API keys, with which programs may write. The register of the index holds only a hash of each."""
+"""API keys, which programs need for writing. The index's key-value store holds only a hash of each."""
 
 import hmac
 import re
@@ -10,26 +10,23 @@ from hashlib import sha256
 from typing import Literal, get_args
 
 from aggregator.errors import BadInput
-from aggregator.index import Entry, Index
+from aggregator.index import Index, StoreEntry
 
 Scope = Literal["review", "watch"]
 SCOPES: tuple[Scope, ...] = get_args(Scope)
 
-KIND = "key"  # kind of the entries in the register
-SECRET_BYTES = 32  # too many to be guessed, so a plain hash of them is safe
+KIND = "key"  # of the entries in the key-value store
+SECRET_BYTES = 32  # too many to guess, so an unsalted hash is safe
 _NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
-_TEXT = re.compile(rf"agg_({_NAME.pattern})_[0-9a-f]{{{2 * SECRET_BYTES}}}")
-_NO_HASH = "0" * 64
+_TOKEN = re.compile(rf"agg_({_NAME.pattern})_[0-9a-f]{{{2 * SECRET_BYTES}}}")
+_DUMMY_HASH = "0" * 64  # compared for an unknown name, so that it takes as long as a wrong secret
 
 
 @dataclass(frozen=True, slots=True)
 class ApiKey:
-    """An API key without its text.
+    """An API key without its secret.
 
-    name: whose key it is.
-    may: what it may do.
-    made: a day in UTC.
-    used: the day of the last use; None if there was none.
+    name: its owner. may: its scopes. made: the day it was created, in UTC. used: the day it was last used, if ever.
     """
 
     name: str
@@ -39,49 +36,52 @@ class ApiKey:
 
 
 def add(index: Index, name: str, may: Collection[str], today: date) -> str:
-    """Make a key and return its text, which cannot be shown again. may: some of SCOPES. Raises BadInput."""
+    """Create a key and return its token, which can't be shown again. may: some of SCOPES. Raises BadInput."""
     if not _NAME.fullmatch(name):
-        raise BadInput(f"{name[:80]!r} cannot name a key; use up to 40 small letters, digits and '-'")
+        raise BadInput(f"{name[:80]!r} is not a valid key name; use up to 40 lower-case letters, digits and '-'")
     if not may or not set(may) <= set(SCOPES):
-        asked = ", ".join(map(repr, may)) or "nothing"
-        raise BadInput(f"the key {name!r} cannot be for {asked}; say what it may, of {', '.join(SCOPES)}")
-    text = f"agg_{name}_{secrets.token_hex(SECRET_BYTES)}"
-    value = {"sha256": _hash(text), "may": [one for one in SCOPES if one in may], "made": str(today), "used": None}
-    if index.enter(KIND, name, value, None) is None:
+        requested = ", ".join(map(repr, may)) or "none"
+        raise BadInput(f"invalid scopes for the key {name!r}: {requested}; use one or more of {', '.join(SCOPES)}")
+    token = f"agg_{name}_{secrets.token_hex(SECRET_BYTES)}"
+    scopes = [scope for scope in SCOPES if scope in may]
+    if (
+        index.put_entry(KIND, name, {"sha256": _hash(token), "may": scopes, "made": str(today), "used": None}, None)
+        is None
+    ):
         raise BadInput(f"there is a key {name!r} already; choose another name, or revoke that one first")
-    return text
+    return token
 
 
-def listed(index: Index) -> tuple[ApiKey, ...]:
-    """All keys, by name."""
-    return tuple(map(_key, index.entries(KIND)))
+def list_keys(index: Index) -> tuple[ApiKey, ...]:
+    """All keys, sorted by name."""
+    return tuple(map(_from_entry, index.list_entries(KIND)))
 
 
 def revoke(index: Index, name: str) -> None:
-    """Make a key invalid from now on. Raises BadInput if no key has this name."""
-    while (entry := index.entry(KIND, name)) is not None:
-        if index.strike(KIND, name, entry.version):
+    """Delete a key. Raises BadInput if there is none with this name."""
+    while (entry := index.get_entry(KIND, name)) is not None:
+        if index.delete_entry(KIND, name, entry.version):
             return
-    raise BadInput(f"there is no key {name[:80]!r}; `aggregator keys list` names those that there are")
+    raise BadInput(f"there is no key {name[:80]!r}; see `aggregator keys list`")
 
 
-def shown(index: Index, text: str, today: date) -> ApiKey | None:
-    """The key with this text, after noting that it was used today. None if there is no such key."""
-    named = _TEXT.fullmatch(text)
-    entry = index.entry(KIND, named[1]) if named else None
-    kept = str(entry.value["sha256"]) if entry else _NO_HASH
-    if not hmac.compare_digest(_hash(text), kept) or entry is None:
+def authenticate(index: Index, token: str, today: date) -> ApiKey | None:
+    """The key for a token, or None if the token is invalid. Records the day of use."""
+    match = _TOKEN.fullmatch(token)
+    entry = index.get_entry(KIND, match[1]) if match else None
+    expected = str(entry.value["sha256"]) if entry else _DUMMY_HASH
+    if not hmac.compare_digest(_hash(token), expected) or entry is None:
         return None
-    if entry.value["used"] != str(today):  # two requests at once write the same day
-        index.enter(KIND, entry.key, {**entry.value, "used": str(today)}, entry.version)
-    return _key(entry)
+    if entry.value["used"] != str(today):  # a concurrent request would write the same day, so conflicts don't matter
+        index.put_entry(KIND, entry.key, {**entry.value, "used": str(today)}, entry.version)
+    return _from_entry(entry)
 
 
-def _hash(text: str) -> str:
-    return sha256(text.encode(errors="replace")).hexdigest()
+def _hash(token: str) -> str:
+    return sha256(token.encode(errors="replace")).hexdigest()
 
 
-def _key(entry: Entry) -> ApiKey:
-    used = entry.value["used"]
-    may = tuple(one for one in SCOPES if one in entry.value["may"])
-    return ApiKey(entry.key, may, date.fromisoformat(entry.value["made"]), date.fromisoformat(used) if used else None)
+def _from_entry(entry: StoreEntry) -> ApiKey:
+    scopes = tuple(scope for scope in SCOPES if scope in entry.value["may"])
+    last_used = date.fromisoformat(entry.value["used"]) if entry.value["used"] else None
+    return ApiKey(entry.key, scopes, date.fromisoformat(entry.value["made"]), last_used)

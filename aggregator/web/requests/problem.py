@@ -1,4 +1,4 @@
-"""Errors as answers in the format of RFC 9457, and two reasons for which nothing is written."""
+"""Error responses in the format of RFC 9457, and the errors of write requests."""
 
 import json
 from collections.abc import Mapping
@@ -13,14 +13,14 @@ MEDIA_TYPE = "application/problem+json"
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """title: the kind of problem. detail: a sentence that says what, which, and what to do."""
+    """title: the kind of problem. detail: what went wrong, and what to do about it."""
 
     status: int
     title: str
     detail: str
 
     def response(self, headers: Mapping[str, str] | None = None) -> Response:
-        """The problem as an answer for programs."""
+        """The problem as a JSON response."""
         return Response(json.dumps(asdict(self)), self.status, dict(headers or {}), MEDIA_TYPE)
 
 
@@ -28,5 +28,5 @@ class Conflict(AggregatorError):
     """The request contradicts what is stored."""
 
 
-class NotWritten(AggregatorError):
-    """Nothing can be written. The log of the server says why."""
+class WriteFailed(AggregatorError):
+    """The server could not store a change. Its log has the reason."""

@@ -1,4 +1,4 @@
-"""Limits how often a client may ask."""
+"""Limits the request rate of each client."""
 
 import ipaddress
 import threading
@@ -10,53 +10,54 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from aggregator.web.requests.problem import Problem
 
-BURST_S = 10.0  # a client may save up the requests of this many seconds: a page with its style sheet and some links
-CLIENTS = 10_000  # clients that are remembered; the one not seen for longest is forgotten
-IPV6_NETWORK = 64  # bits of a network; one customer has at least a whole one
+BURST_S = 10.0  # a bucket holds this many seconds of requests: a page with its style sheet and a few clicks
+MAX_CLIENTS = 10_000  # the least recently seen client is forgotten first
+IPV6_PREFIX_BITS = 64  # one customer has at least a whole network of this size
 
 
-class Rate:
-    """Gives each client tokens at a steady rate. Every request takes one."""
+class TokenBuckets:
+    """One token bucket for each client. Thread-safe."""
 
     def __init__(self, per_second: float, clock: Callable[[], float] = time.monotonic) -> None:
         self._per_second, self._clock = per_second, clock
         self._lock = threading.Lock()
-        self._buckets: OrderedDict[str, tuple[float, float]] = OrderedDict()  # tokens, when
+        self._buckets: OrderedDict[str, tuple[float, float]] = OrderedDict()  # tokens, time of the last request
 
     def wait_s(self, client: str) -> float:
-        """0 if the client may ask now; the request is then counted. Else the seconds until it may."""
-        now, size = self._clock(), max(1.0, self._per_second * BURST_S)
+        """Take a token and return 0, or return the seconds until the client has one."""
+        now, capacity = self._clock(), max(1.0, self._per_second * BURST_S)
         with self._lock:
-            tokens, seen = self._buckets.get(client, (size, now))
-            tokens = min(size, tokens + (now - seen) * self._per_second)
-            may = tokens >= 1.0
-            self._buckets[client] = (tokens - 1.0 if may else tokens, now)
+            tokens, last_seen = self._buckets.get(client, (capacity, now))
+            tokens = min(capacity, tokens + (now - last_seen) * self._per_second)
+            is_allowed = tokens >= 1.0
+            self._buckets[client] = (tokens - 1.0 if is_allowed else tokens, now)
             self._buckets.move_to_end(client)
-            if len(self._buckets) > CLIENTS:
+            if len(self._buckets) > MAX_CLIENTS:
                 self._buckets.popitem(last=False)
-        return 0.0 if may else (1.0 - tokens) / self._per_second
+        return 0.0 if is_allowed else (1.0 - tokens) / self._per_second
 
 
-class Limited:
-    """Refuses requests of clients that ask too often."""
+class RateLimitMiddleware:
+    """Responds with 429 to clients that send too many requests."""
 
-    def __init__(self, app: ASGIApp, rate: Rate) -> None:
-        self._app, self._rate = app, rate
+    def __init__(self, app: ASGIApp, rate: TokenBuckets) -> None:
+        self._app, self._buckets = app, rate
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] != "http" or not (wait_s := self._rate.wait_s(_client(scope))):
+        wait_s = self._buckets.wait_s(_client_key(scope)) if scope["type"] == "http" else 0
+        if not wait_s:
             await self._app(scope, receive, send)
             return
         seconds = int(wait_s) + 1
-        problem = Problem(429, "Too many requests", f"Ask again in {seconds} s.")
+        problem = Problem(429, "Too many requests", f"Try again in {seconds} s.")
         await problem.response({"Retry-After": f"{seconds}"})(scope, receive, send)
 
 
-def _client(scope: Scope) -> str:
-    """The address of the client. For IPv6, its network."""
+def _client_key(scope: Scope) -> str:
+    """The client's IP address or, for IPv6, its network."""
     host = (scope.get("client") or ("",))[0]
     try:
         address = ipaddress.ip_address(host)
     except ValueError:
         return str(host)[:100]
-    return str(ipaddress.ip_network((address, IPV6_NETWORK), strict=False)) if address.version == 6 else host
+    return str(ipaddress.ip_network((address, IPV6_PREFIX_BITS), strict=False)) if address.version == 6 else host

@@ -1,146 +1,134 @@
-"""Events and stories as the lists of the pages show them."""
+"""Builds the cards that represent events and stories in the lists on the pages."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from aggregator.clusters.word import Line, line
 from aggregator.index import Search
-from aggregator.index.queries.nodes import Exact, any_of
-from aggregator.index.texts.marks import Mark
-from aggregator.model import Person, Story, Turn
-from aggregator.web.desk import Desk
-from aggregator.web.views.clusters import KEPT_S, Clustered
-from aggregator.web.views.wire import Listed, Marked, Named
+from aggregator.model import Person, Story
+from aggregator.query.nodes import Exact, any_of
+from aggregator.service.context import AppContext
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary
+from aggregator.web.views.quotations import QuotedEvidence, latest_denials, quote_story
+from aggregator.web.views.schemas import HighlightedText, PersonTag, StorySummary
 
-LOOKED_AT = 10  # stories of an event, or about a person, that may have a picture
-PORTRAIT_S = 300  # seconds for which the picture of a celebrity is kept
+MAX_PICTURE_CANDIDATES = 10  # stories that are checked for a picture
+PORTRAIT_TTL_S = 300
 
 
 @dataclass(frozen=True, slots=True)
-class Card:
-    """An event in a list.
+class EventCard:
+    """An event in a list, represented by one story.
 
-    id: that of its cluster. address: the page about it. outlet: who told it first or, if is_first is false, whose story
-    is shown. others: how many more outlets tell of it. when: of its latest story; is_day if only the day is known.
-    picture: the id of the story whose picture is shown; None if there is none. word: on whose word the event rests;
-    None if no story says so clearly.
+    id: the cluster id. path: the page that the headline links to.
+    outlet: the publisher of that story. other_outlets: how many more outlets cover the event.
+    when: the time of its latest story. is_day: only the day of that time is known.
+    picture: the id of the story whose picture is shown.
+    first: the outlet that had it first, if that is established.
     """
 
     id: str
-    address: str
-    title: Marked
-    says: tuple[Marked, ...]
-    language: str | None
+    path: str
+    story: StorySummary
     outlet: str
-    site: str
-    is_first: bool
-    others: int
+    other_outlets: int
     when: datetime | None
     is_day: bool
-    people: tuple[Named, ...]
-    marks: tuple[Mark, ...]
-    picture: str | None = None
-    word: Line | None = None
+    people: tuple[PersonTag, ...]
+    picture: str | None
+    evidence: QuotedEvidence | None
+    first: str = ""
+
+    @property
+    def excerpt(self) -> HighlightedText | None:
+        """None if it would only repeat the quoted evidence."""
+        if not self.story.excerpts:
+            return None
+        excerpt = self.story.excerpts[0]
+        is_repeated = self.evidence is not None and self.evidence.sentence[:60] in excerpt.text
+        return None if is_repeated and not excerpt.marks else excerpt
 
 
-def of_events(desk: Desk, events: Iterable[Clustered]) -> tuple[Card, ...]:
-    """The cards of events."""
-    named = ((one, one.first or desk.site(one.outlets[0])) for one in events)
-    return tuple(
-        Card(
-            id=one.id,
-            address=f"/clusters/{one.id}" if one.size > 1 else f"/stories/{one.story.id}",
-            title=one.story.title,
-            says=one.story.excerpts[:1],
-            language=one.story.language,
+def event_cards(context: AppContext, events: Iterable[ClusterSummary]) -> tuple[EventCard, ...]:
+    """A card for each event, with its most central story."""
+    cards = []
+    for event in events:
+        outlet = context.site_name(event.story.site)
+        card = EventCard(
+            id=event.id,
+            path=f"/clusters/{event.id}" if event.size > 1 else f"/stories/{event.story.id}",
+            story=event.story,
             outlet=outlet,
-            site=one.outlets[0],
-            is_first=one.first != "",
-            others=len({*map(desk.site, one.outlets)} - {outlet}),
-            when=one.last_seen,
-            is_day=one.size == 1 and one.story.published_precision == "day",
-            people=one.people,
-            marks=one.story.marks,
-            picture=picture(desk, one),
-            word=word(desk, one),
+            other_outlets=len(set(map(context.site_name, event.outlets)) - {outlet}),
+            when=event.last_seen,
+            is_day=event.size == 1 and event.story.published_precision == "day",
+            people=event.people,
+            picture=event_picture(context, event),
+            evidence=event.citation,
+            first=event.first,
         )
-        for one, outlet in named
-    )
+        cards.append(card)
+    return tuple(cards)
 
 
-def of_stories(desk: Desk, stories: Iterable[Listed]) -> tuple[Card, ...]:
-    """The cards of stories. Each stands for its event, as far as the story says how far that has spread."""
-    found = list(stories)
-    pictures = pictured(desk, [one.id for one in found])
+def story_cards(
+    context: AppContext, stories: Iterable[StorySummary], *, is_by_event: bool = True
+) -> tuple[EventCard, ...]:
+    """is_by_event: each story stands for its event, so a denial anywhere in the event replaces its own evidence."""
+    stories = list(stories)
+    with_pictures = stories_with_pictures(context, [story.id for story in stories])
+    clusters = sorted({story.cluster for story in stories if story.cluster})
+    denials = latest_denials(context, clusters) if is_by_event else {}
     return tuple(
-        Card(
-            id=one.cluster or one.id,
-            address=f"/stories/{one.id}",
-            title=one.title,
-            says=one.excerpts[:1],
-            language=one.language,
-            outlet=desk.site(one.site),
-            site=one.site,
-            is_first=False,
-            others=one.event.sites - 1 if one.event else 0,
-            when=one.published,
-            is_day=one.published_precision == "day",
-            people=one.people,
-            marks=one.marks,
-            picture=one.id if one.id in pictures else None,
-            word=_told(desk, one),
+        EventCard(
+            id=story.cluster or story.id,
+            path=f"/stories/{story.id}",
+            story=story,
+            outlet=context.site_name(story.site),
+            other_outlets=story.event.sites - 1 if story.event else 0,
+            when=story.published,
+            is_day=story.published_precision == "day",
+            people=story.people,
+            picture=story.id if story.id in with_pictures else None,
+            evidence=denials.get(story.cluster or "") or quote_story(context, story),
         )
-        for one in found
+        for story in stories
     )
 
 
-def word(desk: Desk, event: Clustered) -> Line | None:
-    """On whose word an event rests now."""
-    return line(event.turns[0], desk.site, len(event.outlets)) if event.turns else None
+def event_picture(context: AppContext, event: ClusterSummary) -> str | None:
+    """The id of the story whose picture represents an event: the main one if it has a picture, otherwise another."""
 
-
-def _told(desk: Desk, story: Listed) -> Line | None:
-    """On whose word a story rests, whatever other outlets say."""
-    if story.claim is None or story.published is None:
-        return None
-    source = next((credit.outlet for credit in story.credits if not credit.self_credit), "")
-    judged = story.claim
-    turn = Turn(judged.status, judged.basis, story.published, story.id, story.site, source, judged.denied)
-    return line(turn, desk.site, story.event.sites if story.event else 1)
-
-
-def picture(desk: Desk, event: Clustered) -> str | None:
-    """The id of the story whose picture an event is shown with: its main one, else another that has one."""
-
-    def found() -> str | None:
-        if pictured(desk, [event.story.id]):
+    def find() -> str | None:
+        if stories_with_pictures(context, [event.story.id]):
             return event.story.id
-        stories = (
-            hit.story
-            for hit in desk.index.search(Search(Exact("cluster", event.id), limit=LOOKED_AT, folded=False)).hits
-        )
-        return next((story.id for story in stories if _has_picture(desk, story)), None)
+        hits = context.index.search(
+            Search(Exact("cluster", event.id), limit=MAX_PICTURE_CANDIDATES, deduplicated=False)
+        ).hits
+        return next((hit.story.id for hit in hits if _has_picture(context, hit.story)), None)
 
-    return desk.kept.get(("picture", event.id, event.story.id), KEPT_S, found)
-
-
-def portrait(desk: Desk, person: Person) -> str | None:
-    """The id of the latest story with a picture that is about a person more than about anybody else."""
-    ids = desk.gazetteer.ids(person.id)
-
-    def found() -> str | None:
-        latest = desk.index.search(Search(any_of(Exact("about", id) for id in ids), "newest", LOOKED_AT)).hits
-        led = (hit.story for hit in latest if max(hit.story.people, key=lambda one: one.salience).id in ids)
-        return next((story.id for story in led if _has_picture(desk, story)), None)
-
-    return desk.kept.get(("portrait", person.id), PORTRAIT_S, found, lasts=True)
+    return context.cache.get_or_set(("picture", event.id, event.story.id), CLUSTER_TTL_S, find)
 
 
-def pictured(desk: Desk, ids: Sequence[str]) -> set[str]:
-    """The ids of the stories whose outlet declares a picture for sharing, without those that could not be had."""
-    return {story.id for story in desk.index.get(ids) if story and _has_picture(desk, story)}
+def find_portrait(context: AppContext, person: Person) -> str | None:
+    """The id of the latest story that has a picture and whose most salient person is this one."""
+    ids = context.gazetteer.ids(person.id)
+
+    def find() -> str | None:
+        search = Search(any_of(Exact("about", id) for id in ids), "newest", MAX_PICTURE_CANDIDATES)
+        for hit in context.index.search(search).hits:
+            main_person = max(hit.story.people, key=lambda tagged: tagged.salience)
+            if main_person.id in ids and _has_picture(context, hit.story):
+                return hit.story.id
+        return None
+
+    return context.cache.get_or_set(("portrait", person.id), PORTRAIT_TTL_S, find, allow_stale=True)
 
 
-def _has_picture(desk: Desk, story: Story) -> bool:
-    return bool(story.image) and not desk.pictures.lacks(story.image or "")
+def stories_with_pictures(context: AppContext, ids: Sequence[str]) -> set[str]:
+    """Those of the story ids that have a picture whose download hasn't failed."""
+    return {story.id for story in context.index.get(ids) if story and _has_picture(context, story)}
+
+
+def _has_picture(context: AppContext, story: Story) -> bool:
+    return bool(story.image) and not context.pictures.has_failed(story.image or "")

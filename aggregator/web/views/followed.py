@@ -1,31 +1,30 @@
-"""The people, searches and events that a reader follows, with how much is new of each."""
+"""The people, searches and events that a reader follows, with the number of new stories for each."""
 
 import re
-from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from urllib.parse import parse_qs
 
 from pydantic import ValidationError
 
 from aggregator.errors import AggregatorError
-from aggregator.index.base import TALLY_SIZE
-from aggregator.index.queries.nodes import Between, Exact, any_of, both
-from aggregator.web.desk import Desk
-from aggregator.web.readers import Reader
-from aggregator.web.requests import asked
-from aggregator.web.requests.asked import Wanted
-from aggregator.web.views.clusters import clustered
-from aggregator.web.views.lookup import shown
+from aggregator.index.base import MAX_BUCKETS
+from aggregator.query.nodes import Between, Exact, all_of, any_of
+from aggregator.service.context import AppContext
+from aggregator.web.readers import ReaderState
+from aggregator.web.requests.parameters import SearchParams, run_search
+from aggregator.web.views.clusters import cluster_summary
+from aggregator.web.views.lookup import display_value
 
-KEPT_S = 60
-NEW = "1 day ago"
-_EVENT = re.compile(r"cluster:([\w-]+)")
+COUNT_TTL_S = 60
+_EVENT_QUERY = re.compile(r"cluster:([\w-]+)")
+_LIST_PARAMS = tuple(name for name, field in SearchParams.model_fields.items() if field.default == ())
 
 
 @dataclass(frozen=True, slots=True)
-class Followed:
-    """A search that a reader follows. key: see `key_of`. name: what it looks for. stories: those of the last day."""
+class FollowedSearch:
+    """key: its query string. address: the path of its page. name: its title. stories: the number in the last day."""
 
     key: str
     address: str
@@ -34,65 +33,68 @@ class Followed:
 
 
 @dataclass(frozen=True, slots=True)
-class Star:
-    """A person whom a reader follows. stories: the number since the reader last read an event, but at most of a day."""
+class FollowedPerson:
+    """stories: the number since the reader last read an event, but no further back than a day."""
 
     id: str
     name: str
     stories: int
 
 
-def new_of(desk: Desk, reader: Reader) -> tuple[Star, ...]:
-    """The people whom a reader follows, with their new stories. Those whom the gazetteer lacks are left out."""
-    ids = {one: desk.gazetteer.ids(one) for one in reader.follows if one in desk.gazetteer.entries}
-    if not ids:
+def followed_people(context: AppContext, reader: ReaderState) -> tuple[FollowedPerson, ...]:
+    """People who are no longer in the gazetteer are left out."""
+    gazetteer = context.gazetteer
+    ids_by_person = {person: gazetteer.ids(person) for person in reader.follows if person in gazetteer.entries}
+    if not ids_by_person:
         return ()
-    day = desk.now().now - timedelta(days=1)
-    time = Between(max(day, reader.last or day), None)
-    named = any_of(Exact("celebrity", id) for some in ids.values() for id in some)
-    new = {one.value: one.stories for one in desk.index.tally(both(time, named), "celebrity", TALLY_SIZE)}
-    return tuple(Star(one, desk.name(one), sum(new.get(id, 0) for id in some)) for one, some in ids.items())
+    yesterday = context.now().now - timedelta(days=1)
+    recent = Between(max(yesterday, reader.last_read_at or yesterday), None)
+    people = any_of(Exact("celebrity", id) for ids in ids_by_person.values() for id in ids)
+    counts = {
+        row.value: row.stories for row in context.index.top_values(all_of(recent, people), "celebrity", MAX_BUCKETS)
+    }
+    return tuple(
+        FollowedPerson(person, context.person_name(person), sum(counts.get(id, 0) for id in ids))
+        for person, ids in ids_by_person.items()
+    )
 
 
-def key_of(wanted: Wanted) -> str:
-    """The parameters of a search, by which a reader follows it."""
-    return wanted.address("", sort=None, stories=None, copies=None).removeprefix("?")
-
-
-def of_event(event: str) -> Wanted:
-    """The search for the stories of an event."""
-    return Wanted(q=f"cluster:{event}")
-
-
-def subject(desk: Desk, wanted: Wanted) -> tuple[str, str]:
-    """What a search looks for, and the path of its page. For an event, these are its headline and its own page."""
-    of = _EVENT.fullmatch(wanted.q)
-    if event := clustered(desk, of[1]) if of else None:
-        return event.headline, f"/clusters/{event.id}"
-    filters = (shown(desk, field, value) for field in _LISTS if field != "off" for value in getattr(wanted, field))
-    return ", ".join(filter(None, (wanted.q, *filters))), wanted.address("/search")
-
-
-def followed(desk: Desk, reader: Reader) -> tuple[Followed, ...]:
-    """The searches of a reader, the latest first. One that is no longer understood is left out."""
-    return tuple(_followed(desk, reader))
-
-
-def _followed(desk: Desk, reader: Reader) -> Iterator[Followed]:
+def followed_searches(context: AppContext, reader: ReaderState) -> tuple[FollowedSearch, ...]:
+    """The latest first. A search that is no longer valid is left out."""
+    searches = []
     for key in reversed(reader.searches):
-        fields = {field: values if field in _LISTS else values[0] for field, values in parse_qs(key).items()}
+        fields = {name: values if name in _LIST_PARAMS else values[0] for name, values in parse_qs(key).items()}
         try:
-            wanted = Wanted.model_validate(fields)
-            count = desk.kept.get(("followed", key), KEPT_S, lambda wanted=wanted: _count(desk, wanted))  # type: ignore[misc]
+            params = SearchParams.model_validate(fields)
+            count = context.cache.get_or_set(("followed", key), COUNT_TTL_S, partial(_count_recent, context, params))
         except (ValidationError, AggregatorError):
             continue
-        name, address = subject(desk, wanted)
-        yield Followed(key, address, name, count)
+        title, path = search_title(context, params)
+        searches.append(FollowedSearch(key, path, title, count))
+    return tuple(searches)
 
 
-def _count(desk: Desk, wanted: Wanted) -> int:
-    recent = wanted if wanted.since else wanted.model_copy(update={"since": NEW})
-    return asked.found(recent, desk, limit=1, highlighted=False, is_by_event=False).answer.total
+def search_key(params: SearchParams) -> str:
+    """The query string under which a followed search is stored."""
+    return params.url("", sort=None, stories=None, copies=None).removeprefix("?")
 
 
-_LISTS = tuple(name for name, field in Wanted.model_fields.items() if field.default == ())
+def event_search(event: str) -> SearchParams:
+    """The search for the stories of the event with this id."""
+    return SearchParams(q=f"cluster:{event}")
+
+
+def search_title(context: AppContext, params: SearchParams) -> tuple[str, str]:
+    """A title for a search, and the path of its page. For an event, these are its headline and its own page."""
+    match = _EVENT_QUERY.fullmatch(params.q)
+    if match and (event := cluster_summary(context, match[1])):
+        return event.headline, f"/clusters/{event.id}"
+    filters = [
+        display_value(context, name, value) for name in _LIST_PARAMS if name != "off" for value in getattr(params, name)
+    ]
+    return ", ".join(filter(None, (params.q, *filters))), params.url("/search")
+
+
+def _count_recent(context: AppContext, params: SearchParams) -> int:
+    recent = params if params.since else params.model_copy(update={"since": "1 day ago"})
+    return run_search(recent, context, limit=1, highlighted=False, is_by_event=False).answer.total

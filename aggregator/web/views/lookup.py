@@ -1,26 +1,27 @@
-"""Stories for the API and the pages."""
+"""Loads stories and facets for the API and the pages."""
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Protocol
+from typing import Protocol, cast
 
-from aggregator.clusters.word import STRONGEST
 from aggregator.errors import AggregatorError
-from aggregator.index import Answer, Search
+from aggregator.index import Hit, IndexResponse, Search
 from aggregator.index.base import FacetField
-from aggregator.index.queries.nodes import Exact, Node, both
-from aggregator.model import ClaimStatus
-from aggregator.search import Finding, Question
-from aggregator.text.languages import own_name
-from aggregator.web.desk import Desk
-from aggregator.web.views.wire import Count, Found, Listed, Whole, found, listed, whole
+from aggregator.query.nodes import Exact, Node, all_of
+from aggregator.search import SearchRequest, SearchResult
+from aggregator.service.context import AppContext
+from aggregator.text.languages import native_name
+from aggregator.web.requests.parameters import ClaimFilter
+from aggregator.web.views.quotations import CLAIM_FILTER_NAMES, canonical_filter
+from aggregator.web.views.schemas import FacetCount, StoryDetail, StoryPage, StorySummary
+from aggregator.web.views.serializers import serialize_hit, serialize_results, serialize_story
 
 FACETS: tuple[FacetField, ...] = ("celebrity", "site", "author", "cites", "language", "kind")
-MOST_COPIES = 20  # copies of a story that are listed
+MAX_DUPLICATES = 20  # listed for one story
 
 
-class Named(Protocol):
-    """Somebody with an id and a name."""
+class PersonLike(Protocol):
+    """Anything with a person's id and name."""
 
     @property
     def id(self) -> str: ...
@@ -29,72 +30,74 @@ class Named(Protocol):
 
 
 class NotFound(AggregatorError):
-    """There is no such thing."""
+    """The requested object doesn't exist. The application responds with 404."""
 
 
-def story(desk: Desk, key: str) -> Whole:
+def load_story(context: AppContext, key: str) -> StoryDetail:
     """The story with this id. Raises NotFound."""
-    (stored,) = desk.index.get([key])
-    if stored is None:
+    (story,) = context.index.get([key])
+    if story is None:
         raise NotFound(f"There is no story {key!r}; it may have been taken down")
-    copies = desk.index.search(Search(Exact("duplicate_of", key), "newest", MOST_COPIES, folded=False))
-    return whole(stored, tuple(map(listed, copies.hits)), with_texts=desk.config.web_full_text)
+    duplicates = context.index.search(Search(Exact("duplicate_of", key), "newest", MAX_DUPLICATES, deduplicated=False))
+    return serialize_story(story, tuple(map(serialize_hit, duplicates.hits)), with_texts=context.config.web_full_text)
 
 
-def title(desk: Desk, key: str | None) -> Listed | None:
-    """The story with this id, as in a list. None if there is none."""
-    (stored,) = desk.index.get([key]) if key else (None,)
-    return whole(stored, (), with_texts=False).story if stored else None
+def story_summary(context: AppContext, key: str | None) -> StorySummary | None:
+    """None if there is no story with this id."""
+    story = context.index.get([key])[0] if key else None
+    return serialize_hit(Hit(story, 0.0)) if story else None
 
 
-def newest(desk: Desk, node: Node, limit: int, after: str | None = None, *, is_by_event: bool = False) -> Found:
-    """The newest matching stories, without copies. is_by_event: show one story of each event."""
-    search = Search(node, "newest", limit, after or None)
-    return found(desk.searcher.find(Question("", search, is_by_event=is_by_event)))
+def newest_stories(
+    context: AppContext, query: Node, limit: int, after: str | None = None, *, is_by_event: bool = False
+) -> StoryPage:
+    """The newest matching stories, without duplicates. is_by_event: return one story per event."""
+    search = Search(query, "newest", limit, after or None)
+    return serialize_results(context.searcher.find(SearchRequest("", search, is_by_event=is_by_event)))
 
 
-def counts(desk: Desk, answer: Answer) -> dict[str, tuple[Count, ...]]:
-    """The facets of an answer, with the names of people and outlets."""
+def facet_counts(context: AppContext, result: IndexResponse) -> dict[str, tuple[FacetCount, ...]]:
+    """The facets of a search result, with a display name for each value."""
     return {
-        facet.field: tuple(Count(value, shown(desk, facet.field, value), stories) for value, stories in facet.counts)
-        for facet in answer.facets
+        facet.field: tuple(
+            FacetCount(value, display_value(context, facet.field, value), stories) for value, stories in facet.counts
+        )
+        for facet in result.facets
     }
 
 
-def by_word(desk: Desk, finding: Finding) -> tuple[Count, ...]:
-    """The number of found stories by the status of their claim, such as `rumour`. A status of no story is left out."""
+def claim_counts(context: AppContext, result: SearchResult) -> tuple[FacetCount, ...]:
+    """The number of matching stories for each value of the `claim` filter that has any."""
+    counts = []
+    for value, name in CLAIM_FILTER_NAMES.items():
+        query = all_of(result.search.query, Exact("is", value))
+        if total := context.index.search(Search(query, limit=0, deduplicated=result.search.deduplicated)).total:
+            counts.append(FacetCount(value, name, total))
+    return tuple(counts)
 
-    def stories(status: ClaimStatus) -> int:
-        query = both(finding.search.query, Exact("is", status))
-        return desk.index.search(Search(query, limit=0, folded=finding.search.folded)).total
 
-    told = ((status, stories(status)) for status in STRONGEST)
-    return tuple(Count(status, shown(desk, "claim", status), number) for status, number in told if number)
-
-
-def shown(desk: Desk, field: str, value: str) -> str:
-    """A value of a field as people read it: the name of a person, an outlet or a language."""
+def display_value(context: AppContext, field: str, value: str) -> str:
+    """A filter value as readers see it, such as the name of a person, an outlet or a language."""
     match field:
         case "celebrity":
-            return desk.name(value)
+            return context.person_name(value)
         case "cites":
-            return desk.outlet(value)
+            return context.outlet_name(value)
         case "site":
-            return desk.site(value)
+            return context.site_name(value)
         case "language":
-            return own_name(value)
+            return native_name(value)
         case "claim":
-            return value.capitalize()
+            return CLAIM_FILTER_NAMES.get(canonical_filter(cast(ClaimFilter, value)), value.capitalize())
     return value
 
 
-def apart(desk: Desk, people: Iterable[Named]) -> tuple[tuple[str, str], ...]:
-    """The id of each person and the name, with what they do if several of them have that name."""
-    found = list(people)
-    shared = [name for name, count in Counter(one.name for one in found).items() if count > 1]
-
-    def shown(one: Named) -> str:
-        does = ", ".join(desk.person(one.id).occupations[:1]) if one.name in shared else ""
-        return f"{one.name} ({does})" if does else one.name
-
-    return tuple((one.id, shown(one)) for one in found)
+def disambiguate_names(context: AppContext, people: Iterable[PersonLike]) -> tuple[tuple[str, str], ...]:
+    """The id and name of each person. People who share a name get their occupation in brackets."""
+    people = list(people)
+    name_counts = Counter(person.name for person in people)
+    labelled = []
+    for person in people:
+        occupations = context.person(person.id).occupations if name_counts[person.name] > 1 else ()
+        labelled.append((person.id, f"{person.name} ({occupations[0]})" if occupations else person.name))
+    return tuple(labelled)

@@ -1,4 +1,4 @@
-"""Newcomers for the API, and the decisions about them."""
+"""Lists the names that are not in the gazetteer, and records reviewers' decisions about them."""
 
 import logging
 from dataclasses import dataclass
@@ -11,26 +11,26 @@ from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import Journal, Refused
 from aggregator.people.unknown.likeness import Guess
 from aggregator.search.analytics.newcomers import Context, Proposal, Proposals, reason
-from aggregator.text.printable import plain
-from aggregator.web.desk import LONGEST, Desk
-from aggregator.web.desks import Desks
-from aggregator.web.requests.access import note
+from aggregator.service.context import MAX_ECHOED_CHARS, AppContext
+from aggregator.text.printable import sanitize
+from aggregator.web.reloading import ContextReloader
 from aggregator.web.requests.api_keys import ApiKey
-from aggregator.web.requests.problem import Conflict, NotWritten
+from aggregator.web.requests.dependencies import log_write
+from aggregator.web.requests.problem import Conflict, WriteFailed
 from aggregator.web.views.lookup import NotFound
-from aggregator.web.views.wire import Known
+from aggregator.web.views.schemas import PersonRef
 
 log = logging.getLogger(__name__)
 
-KEPT_S = 60
+NEWCOMERS_TTL_S = 60
 
 
 @dataclass(frozen=True, slots=True)
-class Newcomer:
-    """A name that stories print and nobody is known by.
+class NewcomerSummary:
+    """A name that appears in stories but is not in the gazetteer.
 
-    about: how many of the newest stories are about them. people: those who are in most stories with them. guess: a
-    known person who may be meant.
+    about: how many of the newest stories are about them. people: who appears with them most often. guess: a known
+    person who may be meant. contexts: passages with the name.
     """
 
     name: str
@@ -39,16 +39,16 @@ class Newcomer:
     outlets: tuple[str, ...]
     first: datetime | None
     last: datetime | None
-    people: tuple[Known, ...]
+    people: tuple[PersonRef, ...]
     guess: Guess | None
     contexts: tuple[Context, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Decision:
-    """A decision about a name. number: its line in the journal, by which `aggregator people undo` takes it back.
+class ReviewResult:
+    """A recorded decision about a name.
 
-    at: when it was made. told: what was done. reason: who decided it, and why.
+    number: its line in the journal, for `aggregator people undo`. told: what was done. reason: who decided, and why.
     """
 
     number: int
@@ -57,61 +57,64 @@ class Decision:
     reason: str
 
 
-def newcomers(desk: Desk, limit: int) -> tuple[Newcomer, ...]:
-    """The names to decide about, those first for whom most speaks."""
-    return desk.kept.get(("newcomers", limit), KEPT_S, lambda: _newcomers(desk, limit))
+def find_newcomers(context: AppContext, limit: int) -> tuple[NewcomerSummary, ...]:
+    """The names that await a decision, the most certain first."""
+
+    def find() -> tuple[NewcomerSummary, ...]:
+        proposals = islice(Proposals(context.index, context.gazetteer), limit)
+        return tuple(_summarise(context, proposal) for proposal in proposals)
+
+    return context.cache.get_or_set(("newcomers", limit), NEWCOMERS_TTL_S, find)
 
 
-def decide(desks: Desks, review: Review, key: ApiKey, why: str) -> tuple[Decision, bool]:
-    """(the decision, whether it is new). A decision is a line of the journal. If the same was decided before, it is
-    that one.
+def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: str) -> tuple[ReviewResult, bool]:
+    """Write a decision to the journal, unless it is already there. Returns it, and whether it is new.
 
-    Raises NotFound if no story has the name, Conflict, NotWritten.
+    Raises NotFound if no story has the name, Conflict, WriteFailed.
     """
     try:
-        done, is_new = _done(desks.renew(), review, key, why)
+        entry, is_new = _write_journal(reloader.reload(), review, key, note)
     except Refused as error:
         raise Conflict(str(error)) from None
     except (BadGazetteer, BadInput) as error:
         log.error("the journal cannot be written: %s", error)
-        raise NotWritten("The journal cannot be written; the log of the server says why") from None
+        raise WriteFailed("The journal cannot be written; see the server's log") from None
+    description = sanitize(entry.operation.told())
     if is_new:
-        note(key, f"journal {done.number}: {plain(done.operation.told())}")
-        desks.renew()
-    at = done.at.replace(microsecond=0)  # the journal has no microseconds
-    return Decision(done.number, at, plain(done.operation.told()), plain(done.reason)), is_new
+        log_write(key, f"journal {entry.number}: {description}")
+        reloader.reload()
+    at = entry.at.replace(microsecond=0)  # the journal doesn't store microseconds
+    return ReviewResult(entry.number, at, description, sanitize(entry.reason)), is_new
 
 
-def _done(desk: Desk, review: Review, key: ApiKey, why: str) -> tuple[Done, bool]:
-    journal = Journal(desk.config.people_file)
-    if before := review.decided(journal.read()):
-        return before, False
-    proposal = Proposals(desk.index, desk.gazetteer).of(review.name)
+def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) -> tuple[Done, bool]:
+    journal = Journal(context.config.people_file)
+    if existing := review.decided(journal.read()):
+        return existing, False
+    proposal = Proposals(context.index, context.gazetteer).of(review.name)
     if proposal is None:
-        raise NotFound(f"No story names {review.name[:LONGEST]!r} without knowing who that is; look at the newcomers")
-    found = Review(proposal.name, review.verdict, review.of)
-    told = "; ".join(filter(None, (f"by {key.name}", why, reason(proposal))))
+        raise NotFound(f"No story has the unknown name {review.name[:MAX_ECHOED_CHARS]!r}; see the list of newcomers")
+    operation = Review(proposal.name, review.verdict, review.of).operation
     try:
-        return journal.write(found.operation, told), True
+        return journal.write(operation, "; ".join(filter(None, (f"by {key.name}", note, reason(proposal))))), True
     except Refused:
-        if before := review.decided(journal.read()):  # another process decided the same just now
-            return before, False
+        if existing := review.decided(journal.read()):  # another process has just written the same decision
+            return existing, False
         raise
 
 
-def _newcomers(desk: Desk, limit: int) -> tuple[Newcomer, ...]:
-    return tuple(_newcomer(desk, one) for one in islice(Proposals(desk.index, desk.gazetteer), limit))
-
-
-def _newcomer(desk: Desk, one: Proposal) -> Newcomer:
-    return Newcomer(
-        plain(one.name),
-        one.stories,
-        one.about,
-        tuple(map(plain, one.outlets)),
-        one.first,
-        one.last,
-        tuple(Known(slug, plain(desk.name(slug))) for slug in one.people),
-        one.guess and Guess(one.guess.person, plain(one.guess.why)),
-        tuple(Context(plain(told.text), plain(told.site), told.url) for told in one.contexts),
+def _summarise(context: AppContext, proposal: Proposal) -> NewcomerSummary:
+    guess = proposal.guess
+    return NewcomerSummary(
+        name=sanitize(proposal.name),
+        stories=proposal.stories,
+        about=proposal.about,
+        outlets=tuple(map(sanitize, proposal.outlets)),
+        first=proposal.first,
+        last=proposal.last,
+        people=tuple(PersonRef(slug, sanitize(context.person_name(slug))) for slug in proposal.people),
+        guess=guess and Guess(guess.person, sanitize(guess.why)),
+        contexts=tuple(
+            Context(sanitize(passage.text), sanitize(passage.site), passage.url) for passage in proposal.contexts
+        ),
     )

@@ -1,25 +1,25 @@
-"""What is known of a celebrity, and what the stories say of them."""
+"""Celebrity profiles and statistics for the API and the pages."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
 
 from aggregator.index import Search
-from aggregator.index.queries.nodes import Between
 from aggregator.model import Person
-from aggregator.search.analytics.companions import Company, Trend, company
-from aggregator.search.analytics.terms import Term, Vocabulary, background, terms
-from aggregator.search.analytics.trending import trending
-from aggregator.web.desk import Desk
+from aggregator.query.nodes import Between
+from aggregator.search.analytics.companions import Trend, find_companions
+from aggregator.search.analytics.terms import Term, count_background, find_typical_terms
+from aggregator.search.analytics.trending import find_trending
+from aggregator.service.context import AppContext
 
-TRENDING_S = 60  # seconds for which the celebrities in the news are kept
-BACKGROUND_S = 900  # seconds for which the words of all recent stories are kept
-TERMS_S = 300  # seconds for which the words of one celebrity are kept
-MOST_TRENDING = 20
+TRENDING_TTL_S = 60
+BACKGROUND_TTL_S = 900  # for the word counts of all recent stories
+TERMS_TTL_S = 300
+MAX_TRENDING = 20
 
 
 @dataclass(frozen=True, slots=True)
-class Related:
-    """Somebody who belongs to a person. kind: what they are to the person, such as "spouse", "ex" or "parent"."""
+class RelatedPerson:
+    """kind: their relation to the celebrity, such as "spouse", "ex" or "parent"."""
 
     id: str
     name: str
@@ -27,8 +27,8 @@ class Related:
 
 
 @dataclass(frozen=True, slots=True)
-class Belonging:
-    """A band, a cast, a family or a couple with the person in it. members: the others."""
+class GroupMembership:
+    """A band, cast, family or couple that a celebrity belongs to. members: the names of the others."""
 
     name: str
     kind: str
@@ -36,8 +36,8 @@ class Belonging:
 
 
 @dataclass(frozen=True, slots=True)
-class Profile:
-    """A celebrity. aliases: other spellings. qid: the Wikidata item. stories: how many name them, without copies."""
+class CelebrityProfile:
+    """aliases: other spellings. qid: the Wikidata item. stories: how many name them, without duplicates."""
 
     id: str
     name: str
@@ -46,19 +46,17 @@ class Profile:
     born: int | None
     qid: str | None
     stories: int
-    related: tuple[Related, ...] = ()
-    groups: tuple[Belonging, ...] = ()
+    related: tuple[RelatedPerson, ...] = ()
+    groups: tuple[GroupMembership, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
-class Rising:
+class TrendingCelebrity:
     """A celebrity who is in the news more than usual.
 
-    stories: of the last day.
-    before: of the 28 days before it.
-    expected: how many stories a day these let expect.
+    stories: in the last day. before: in the 28 days before that. expected: the daily number that these predict.
     lift: `stories` divided by `expected`.
-    surprise: how improbable so many stories were, in decimal digits; 3 is one in a thousand.
+    surprise: -log10 of the probability of so many stories; 3 means one in a thousand.
     """
 
     id: str
@@ -71,8 +69,8 @@ class Rising:
 
 
 @dataclass(frozen=True, slots=True)
-class Beside:
-    """Somebody who is in stories with a celebrity. share: the part of the celebrity's stories, 0..1."""
+class CoMention:
+    """Somebody who appears in stories with a celebrity. share: of the celebrity's stories, 0..1."""
 
     id: str
     name: str
@@ -81,65 +79,72 @@ class Beside:
     trend: Trend
 
 
-def profile(desk: Desk, person: Person) -> Profile:
-    """The profile of a person."""
-    stories = desk.index.search(Search(desk.of(person), limit=0)).total
-    return Profile(
-        person.id,
-        person.name,
-        person.aliases,
-        person.occupations,
-        person.born,
-        person.qid,
-        stories,
-        tuple(_related(desk, person)),
-        tuple(_groups(desk, person)),
+def build_profile(context: AppContext, person: Person) -> CelebrityProfile:
+    """The gazetteer's facts about a person, and the number of their stories."""
+    return CelebrityProfile(
+        id=person.id,
+        name=person.name,
+        aliases=person.aliases,
+        occupations=person.occupations,
+        born=person.born,
+        qid=person.qid,
+        stories=context.index.search(Search(context.person_query(person), limit=0)).total,
+        related=tuple(_related_people(context, person)),
+        groups=tuple(_memberships(context, person)),
     )
 
 
-def beside(desk: Desk, person: Person, between: Between, limit: int) -> tuple[Beside, ...]:
-    """Who is in stories with the person, most stories first."""
-    seen: Company = company(desk.index, desk.gazetteer.ids(person.id), desk.now(), between, limit)
-    return tuple(Beside(one.id, desk.name(one.id), one.stories, one.share, one.trend) for one in seen.companions)
+def co_mentions(context: AppContext, person: Person, between: Between, limit: int) -> tuple[CoMention, ...]:
+    """The people who appear in stories with this person, the most frequent first."""
+    result = find_companions(context.index, context.gazetteer.ids(person.id), context.now(), between, limit)
+    return tuple(
+        CoMention(other.id, context.person_name(other.id), other.stories, other.share, other.trend)
+        for other in result.companions
+    )
 
 
-def rising(desk: Desk, limit: int = MOST_TRENDING) -> tuple[Rising, ...]:
-    """The celebrities who are in the news more than usual, the most surprising first."""
+def trending_celebrities(context: AppContext, limit: int = MAX_TRENDING) -> tuple[TrendingCelebrity, ...]:
+    """The most surprising first."""
 
-    def found() -> tuple[Rising, ...]:
-        ones = trending(desk.index, desk.now().now, MOST_TRENDING)
+    def find() -> tuple[TrendingCelebrity, ...]:
         return tuple(
-            Rising(one.id, desk.name(one.id), one.stories, one.before, one.expected, one.lift, one.surprise)
-            for one in ones
+            TrendingCelebrity(
+                row.id, context.person_name(row.id), row.stories, row.before, row.expected, row.lift, row.surprise
+            )
+            for row in find_trending(context.index, context.now().now, MAX_TRENDING)
         )
 
-    return desk.kept.get("trending", TRENDING_S, found, lasts=True)[:limit]
+    return context.cache.get_or_set("trending", TRENDING_TTL_S, find, allow_stale=True)[:limit]
 
 
-def words(desk: Desk, person: Person, limit: int) -> tuple[Term, ...]:
-    """The words that are typical of the person's newest stories."""
-    behind: Vocabulary = desk.kept.get("background", BACKGROUND_S, lambda: background(desk.index), lasts=True)
-    question = ("words", person.id, limit)
-    return desk.kept.get(question, TERMS_S, lambda: terms(desk.index, desk.of(person), behind, limit), lasts=True)
+def typical_terms(context: AppContext, person: Person, limit: int) -> tuple[Term, ...]:
+    """The words that distinguish the person's newest stories from all recent ones."""
+    cache, index = context.cache, context.index
+    vocabulary = cache.get_or_set("background", BACKGROUND_TTL_S, lambda: count_background(index), allow_stale=True)
+
+    def find() -> tuple[Term, ...]:
+        return find_typical_terms(index, context.person_query(person), vocabulary, limit)
+
+    return cache.get_or_set(("terms", person.id, limit), TERMS_TTL_S, find, allow_stale=True)
 
 
-def _related(desk: Desk, person: Person) -> Iterator[Related]:
-    """Family and partners by name, then the bands of the person, or the members of the band."""
-    gazetteer = desk.gazetteer
-    known = ((desk.name(other), other) for other in gazetteer.linked(person.id))
-    for name, other in sorted(known):
-        yield Related(other, name, gazetteer.relation(person.id, other) or "")
+def _related_people(context: AppContext, person: Person) -> Iterator[RelatedPerson]:
+    """Family and partners, then the person's bands or, for a band, its members."""
+    gazetteer = context.gazetteer
+    for other in sorted(gazetteer.linked(person.id), key=lambda id: (context.person_name(id), id)):
+        yield RelatedPerson(other, context.person_name(other), gazetteer.relation(person.id, other) or "")
     for group in gazetteer.groups_of(person.id):
         if group.id in gazetteer.entries:
-            yield Related(group.id, group.name, group.kind)
-    for name, member in sorted((desk.name(member), member) for member in gazetteer.members(person.id)):
-        yield Related(member, name, "member")
+            yield RelatedPerson(group.id, group.name, group.kind)
+    for member in sorted(gazetteer.members(person.id), key=lambda id: (context.person_name(id), id)):
+        yield RelatedPerson(member, context.person_name(member), "member")
 
 
-def _groups(desk: Desk, person: Person) -> Iterator[Belonging]:
-    for group in desk.gazetteer.groups_of(person.id):
-        members = (desk.name(member) for member in group.members if member != person.id)
-        yield Belonging(group.name, group.kind, tuple(members))
-    for couple in desk.gazetteer.couples:
+def _memberships(context: AppContext, person: Person) -> Iterator[GroupMembership]:
+    for group in context.gazetteer.groups_of(person.id):
+        others = (context.person_name(member) for member in group.members if member != person.id)
+        yield GroupMembership(group.name, group.kind, tuple(others))
+    for couple in context.gazetteer.couples:
         if person.id in couple.people:
-            yield Belonging(couple.name, "couple", tuple(desk.name(one) for one in couple.people if one != person.id))
+            partners = (context.person_name(member) for member in couple.people if member != person.id)
+            yield GroupMembership(couple.name, "couple", tuple(partners))

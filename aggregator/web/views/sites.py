@@ -1,28 +1,29 @@
-"""The sites that have stories, and whether they still bring any."""
+"""Reports which sites have stories, and whether they still deliver new ones."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Literal
 
-from aggregator.index.base import TALLY_SIZE, Tally
-from aggregator.index.queries.nodes import Everything
-from aggregator.operations.accounts import accounts
-from aggregator.operations.health.sign import borders, silent_for
-from aggregator.operations.standing import told
-from aggregator.web.desk import Desk
+from aggregator.index.base import MAX_BUCKETS, ValueBucket
+from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.health.findings import period_boundaries, silent_for
+from aggregator.operations.site_status import format_status
+from aggregator.query.nodes import Everything
+from aggregator.service.context import AppContext
 
-KEPT_S = 60
+SITES_TTL_S = 60
 
 Status = Literal["live", "quiet"]
 
 
 @dataclass(frozen=True, slots=True)
-class Site:
-    """A site that has stories. Copies of other sites' texts are not counted.
+class SiteActivity:
+    """A site that has stories. Duplicates of other sites' stories are not counted.
 
-    newest: when its newest story was published; None if none has a date. last_day, last_week: stories published in that
-    time. status: "quiet" if at its usual pace it would have had five stories more.
-    crawled: what the last crawls showed of it, in words; empty if no crawl did.
+    newest: when its newest story was published; null if none has a date.
+    last_day, last_week: the number of stories published in that time.
+    status: "quiet" if at its usual rate it would have published five more stories by now.
+    crawled: the outcome of the last crawls, in words; empty if it has not been crawled.
     """
 
     name: str
@@ -35,8 +36,8 @@ class Site:
 
 
 @dataclass(frozen=True, slots=True)
-class Health:
-    """Whether there is news. newest: when the latest story was published."""
+class OverallHealth:
+    """status: "stale" if no site has had a story for a day. newest: when the latest story was published."""
 
     status: Literal["ok", "stale", "empty"]
     stories: int
@@ -44,32 +45,36 @@ class Health:
     quiet_sites: int
 
 
-def sites(desk: Desk) -> tuple[Site, ...]:
-    """All sites, by name."""
-    return desk.kept.get("sites", KEPT_S, lambda: _sites(desk))
+def site_activity(context: AppContext) -> tuple[SiteActivity, ...]:
+    """All sites, sorted by name."""
+    return context.cache.get_or_set("sites", SITES_TTL_S, lambda: _load_sites(context))
 
 
-def health(desk: Desk) -> Health:
-    """The state of all sites together. It is "stale" if no site has had a story for a day."""
-    known = sites(desk)
-    newest = max((site.newest for site in known if site.newest), default=None)
-    stories = sum(site.stories for site in known)
-    is_fresh = newest is not None and newest >= desk.now().now - timedelta(days=1)
-    status: Literal["ok", "stale", "empty"] = "empty" if not stories else "ok" if is_fresh else "stale"
-    return Health(status, stories, newest, sum(site.status == "quiet" for site in known))
+def overall_health(context: AppContext) -> OverallHealth:
+    """The state of all sites together."""
+    sites = site_activity(context)
+    newest = max((site.newest for site in sites if site.newest), default=None)
+    stories = sum(site.stories for site in sites)
+    quiet_sites = sum(site.status == "quiet" for site in sites)
+    if not stories:
+        return OverallHealth("empty", stories, newest, quiet_sites)
+    is_fresh = newest is not None and newest >= context.now().now - timedelta(days=1)
+    return OverallHealth("ok" if is_fresh else "stale", stories, newest, quiet_sites)
 
 
-def _sites(desk: Desk) -> tuple[Site, ...]:
-    clock = desk.now()
-    found = desk.index.tally(Everything(), "site", TALLY_SIZE, borders(clock.now))
-    crawled = {
-        one.site: told(one.standing, one.since, clock.now, clock.zone) for one in accounts(desk.index) if one.standing
+def _load_sites(context: AppContext) -> tuple[SiteActivity, ...]:
+    clock = context.now()
+    rows = context.index.top_values(Everything(), "site", MAX_BUCKETS, period_boundaries(clock.now))
+    outcomes = {
+        report.site: format_status(report.standing, report.since, clock.now, clock.zone)
+        for report in load_histories(context.index)
+        if report.standing
     }
-    tallies = sorted(found, key=lambda tally: tally.value)
-    return tuple(_site(tally, clock.now, crawled.get(tally.value, "")) for tally in tallies)
+    by_name = sorted(rows, key=lambda row: row.value)
+    return tuple(_describe_site(row, clock.now, outcomes.get(row.value, "")) for row in by_name)
 
 
-def _site(tally: Tally, now: datetime, crawled: str) -> Site:
-    _, week, day = tally.over
-    is_quiet = silent_for(tally, now) is not None
-    return Site(tally.value, tally.stories, tally.last, day, week + day, "quiet" if is_quiet else "live", crawled)
+def _describe_site(row: ValueBucket, now: datetime, crawled: str) -> SiteActivity:
+    _, rest_of_week, last_day = row.over
+    status: Status = "live" if silent_for(row, now) is None else "quiet"
+    return SiteActivity(row.value, row.stories, row.last, last_day, rest_of_week + last_day, status, crawled)

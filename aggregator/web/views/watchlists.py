@@ -1,4 +1,4 @@
-"""Watches for the API: list, add and remove them."""
+"""Lists, adds and removes watches for the API."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -6,25 +6,37 @@ from datetime import datetime
 from aggregator.channels import Sender
 from aggregator.channels.message import NotDelivered
 from aggregator.errors import BadInput, BadSetting, UnknownWatch
-from aggregator.search.lookup import speaker
-from aggregator.watch import Meanings, Pace, Watch, add, feed, named, remove, secret, watches
-from aggregator.watch.meaning import Standing
-from aggregator.watch.rehearsal import last_week
-from aggregator.web.desk import Desk
-from aggregator.web.requests.access import note
+from aggregator.search.lookup import build_describer
+from aggregator.service.context import AppContext
+from aggregator.watch import (
+    Pace,
+    Watch,
+    WatchQueryParser,
+    add_watch,
+    feed,
+    get_secret,
+    get_watch,
+    list_watches,
+    remove_watch,
+)
+from aggregator.watch.backtest import backtest_last_week
+from aggregator.watch.queries import WatchQuery
 from aggregator.web.requests.api_keys import ApiKey
+from aggregator.web.requests.dependencies import log_write
 from aggregator.web.requests.problem import Conflict
 from aggregator.web.views.lookup import NotFound
 
 
 @dataclass(frozen=True, slots=True)
-class Watched:
-    """A saved search. to: its channels; of the URL of a webhook only the host. since: alerts begin with what is new
-    from then on.
+class WatchDetail:
+    """A saved search.
 
-    feed: the secret path of its feed; None if it has none, and in a list. secret: the key that signs its webhooks; it
-    is shown only once, when the watch is added. So are meaning, which says how the query is understood, and last_week,
-    which says what the watch would have told then.
+    to: its channels; for a webhook, only the host. since: alerts cover stories from this time on.
+    feed: the secret path of its feed; null if it has none, and in lists.
+
+    These are returned only when the watch is added:
+    secret: the key that signs its webhooks. meaning: how the query is understood. last_week: what it would have
+    matched in the last week.
     """
 
     name: str
@@ -41,88 +53,82 @@ class Watched:
     last_week: str | None = None
 
 
-def kept(desk: Desk) -> tuple[Watched, ...]:
-    """All watches, by name."""
-    return tuple(map(_shown, watches(desk.index)))
+def all_watches(context: AppContext) -> tuple[WatchDetail, ...]:
+    """Sorted by name."""
+    return tuple(map(_serialize, list_watches(context.index)))
 
 
-def one(desk: Desk, name: str) -> Watched:
-    """The watch with this name. Raises NotFound."""
+def find_watch(context: AppContext, name: str) -> WatchDetail:
+    """The watch with the path of its feed. Raises NotFound."""
     try:
-        watch = named(desk.index, name)
-        has_feed = "feed" in watch.channels
-        return replace(_shown(watch), feed=feed.path(secret(desk.index, name)) if has_feed else None)
+        watch = get_watch(context.index, name)
+        feed_path = feed.feed_path(get_secret(context.index, name)) if "feed" in watch.channels else None
     except UnknownWatch:
-        raise _unknown(name) from None
+        raise _not_found(name) from None
+    return replace(_serialize(watch), feed=feed_path)
 
 
-def keep(desk: Desk, watch: Watch, key: ApiKey) -> tuple[Watched, bool]:
-    """(the watch, whether it is new). If there is the same watch already, it is that one. Raises BadInput, Conflict."""
-    if found := _same(desk, watch):
-        return found, False
-    meant = _check(desk, watch)
+def save_watch(context: AppContext, watch: Watch, key: ApiKey) -> tuple[WatchDetail, bool]:
+    """Add a watch unless an equal one exists. Returns it, and whether it is new. Raises BadInput, Conflict."""
+    if existing := _find_equal(context, watch):
+        return existing, False
+    query = _validate(context, watch)
     try:
-        made = add(desk.index, watch)
+        signing_key = add_watch(context.index, watch)
     except BadInput:
-        if found := _same(desk, watch):  # another process added the same just now
-            return found, False
+        if existing := _find_equal(context, watch):  # another process has just added it
+            return existing, False
         raise
-    note(key, f"watch {watch.name} added")
-    told = speaker(desk.now(), desk.name, desk.index).sentence(meant.parsed, meant.chips)
-    past = str(last_week(desk.index, meant.node, desk.now().now))
-    return replace(one(desk, watch.name), secret=made, meaning=told, last_week=past), True
+    log_write(key, f"watch {watch.name} added")
+    meaning = build_describer(context.now(), context.person_name, context.index).sentence(query.parsed, query.chips)
+    preview = str(backtest_last_week(context.index, query.node, context.now().now))
+    return replace(find_watch(context, watch.name), secret=signing_key, meaning=meaning, last_week=preview), True
 
 
-def drop(desk: Desk, name: str, key: ApiKey) -> None:
+def discard_watch(context: AppContext, name: str, key: ApiKey) -> None:
     """Remove a watch and its alerts. Raises NotFound."""
     try:
-        remove(desk.index, name)
+        remove_watch(context.index, name)
     except UnknownWatch:
-        raise _unknown(name) from None
-    note(key, f"watch {name} removed")
+        raise _not_found(name) from None
+    log_write(key, f"watch {name} removed")
 
 
-def _same(desk: Desk, watch: Watch) -> Watched | None:
-    """The watch with this name.
-
-    None if there is none. Raises Conflict if it differs from the one that is to be added.
-    """
+def _find_equal(context: AppContext, watch: Watch) -> WatchDetail | None:
+    """The stored watch of the same name, if there is one. Raises Conflict if it is different."""
     try:
-        there = named(desk.index, watch.name)
+        stored = get_watch(context.index, watch.name)
     except UnknownWatch:
         return None
-    if replace(there, since=watch.since, is_paused=watch.is_paused) != watch:
+    if replace(stored, since=watch.since, is_paused=watch.is_paused) != watch:
         raise Conflict(f"There is another watch {watch.name!r}; choose another name, or delete that one first")
-    return one(desk, watch.name)
+    return find_watch(context, watch.name)
 
 
-def _check(desk: Desk, watch: Watch) -> Standing:
-    """The meaning of the watch's query.
-
-    Raises BadInput if the query is not taken as it is written, or if a channel may not be used.
-    """
-    if any(place.kind == "file" for place in watch.checked().places):
-        raise BadInput("file: writes on the server itself, so such a watch is made there, by `aggregator watch add`")
-    meant = Meanings.by(lambda: desk.gazetteer, desk.now(), desk.index).read(watch.query)
+def _validate(context: AppContext, watch: Watch) -> WatchQuery:
+    """Return the parsed query. Raises BadInput if it can't be taken as written, or a channel is not allowed."""
+    if any(channel.kind == "file" for channel in watch.validated().parsed_channels):
+        raise BadInput("file: writes on the server itself; add such a watch there, with `aggregator watch add`")
+    query = WatchQueryParser.from_gazetteer(lambda: context.gazetteer, context.now(), context.index).parse(watch.query)
     try:
-        Sender(desk.config).check(watch.places)
+        Sender(context.config).check(watch.parsed_channels)
     except (BadSetting, NotDelivered) as error:
         raise BadInput(str(error)) from None
-    return meant
+    return query
 
 
-def _shown(watch: Watch) -> Watched:
-    return Watched(
-        watch.name,
-        watch.query,
-        tuple(place.shown for place in watch.places),
-        watch.pace,
-        watch.quiet,
-        watch.timezone,
-        watch.since,
-        watch.is_paused,
+def _serialize(watch: Watch) -> WatchDetail:
+    return WatchDetail(
+        name=watch.name,
+        query=watch.query,
+        to=tuple(channel.display_name for channel in watch.parsed_channels),
+        pace=watch.pace,
+        quiet=watch.quiet,
+        timezone=watch.timezone,
+        since=watch.since,
+        paused=watch.is_paused,
     )
 
 
-def _unknown(name: str) -> NotFound:
-    return NotFound(f"There is no watch {name!r}; `GET /api/v1/watchlists` lists those that there are")
+def _not_found(name: str) -> NotFound:
+    return NotFound(f"There is no watch {name!r}; see `GET /api/v1/watchlists`")

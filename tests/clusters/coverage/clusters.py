@@ -32,9 +32,7 @@ class Written:
     def told(self, origin: Origin) -> str:
         """An origin as the file has it."""
         key = self.key(origin.story or origin.earliest)
-        return key or (
-            f"outlet:{origin.outlet}" if origin.outlet else "undecided"
-        )
+        return key or (f"outlet:{origin.outlet}" if origin.outlet else "undecided")
 
     def found(self, coverage: Coverage) -> dict[str, str]:
         """The parts that were found, by key."""

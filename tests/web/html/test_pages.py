@@ -9,10 +9,10 @@ from starlette.testclient import TestClient
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.model import Notice
-from aggregator.web.desk import Desk
-from aggregator.web.html.files import USUAL
-from aggregator.web.requests.envelope import POLICY
-from aggregator.web.views.front import EVENTS
+from aggregator.service.context import AppContext
+from aggregator.web.html.files import WELL_KNOWN_PATHS
+from aggregator.web.requests.headers import POLICY
+from aggregator.web.views.front import EVENTS_PER_PAGE
 from tests.newsroom import NOON, story, told_otherwise
 from tests.web.conftest import HOSTILE, NOW, SECRET, application, client_of, create, fill, headlines, people, seen, text
 
@@ -80,7 +80,7 @@ def test_the_first_page_has_the_events_of_the_last_24_hours_the_best_first(clien
     assert text(page.cssselect("h1")[0]) == "Friday, 20 November"
     assert headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
     assert [link.get("href").split("/")[1] for link in page.cssselect("article h2 a")] == ["clusters", "stories"]
-    first, second = (text(one) for one in page.cssselect("article .by"))
+    first, second = (text(one) for one in page.cssselect("article .byline"))
     assert first == "First at Harbour <Post> +2 outlets: Odalys Merrowick opens a bakery 8 hours ago"
     assert second == "At quaystreet 8 hours ago"
     moment = page.cssselect("article time")[0]
@@ -102,29 +102,35 @@ def test_the_events_of_a_day_can_be_narrowed_to_a_person_an_outlet_and_a_languag
     assert [text(one) for one in chosen] == ["harbourpost"]
     nothing = seen(client, "/?language=he")
     assert headlines(nothing) == []
-    assert "/search?language=he" in [link.get("href") for link in nothing.cssselect(".frame a")]
+    assert "/search?language=he" in [link.get("href") for link in nothing.cssselect(".empty-state a")]
     assert "day: write it as 2026-11-05" in text(seen(client, "/?day=yesterdayish", 422))
 
 
 def test_events_that_do_not_fit_on_the_first_page_are_on_the_next(index: Index) -> None:
     fill(
-        index, [story(f"s{n}", title=f"Event {n}", body=told_otherwise(f"s{n}x"), people=[]) for n in range(EVENTS + 2)]
+        index,
+        [
+            story(f"s{n}", title=f"Event {n}", body=told_otherwise(f"s{n}x"), people=[])
+            for n in range(EVENTS_PER_PAGE + 2)
+        ],
     )
     client = client_of(application(index))
     first = seen(client, "/")
     (more,) = first.cssselect("a[rel=next]")
     assert text(more) == "Next 2"
     second = seen(client, more.get("href"))
-    assert len({*headlines(first), *headlines(second)}) == EVENTS + 2
+    assert len({*headlines(first), *headlines(second)}) == EVENTS_PER_PAGE + 2
     assert not second.cssselect("a[rel=next]")
 
 
 def test_the_first_page_can_be_read_within_two_seconds_on_a_slow_line_without_its_pictures(index: Index) -> None:
     headline = "A headline that has as many words as most of them have, in event"
-    fill(index, [story(f"s{n}", title=f"{headline} {n}", body=told_otherwise(f"s{n}x")) for n in range(EVENTS)])
+    fill(
+        index, [story(f"s{n}", title=f"{headline} {n}", body=told_otherwise(f"s{n}x")) for n in range(EVENTS_PER_PAGE)]
+    )
     client = client_of(application(index))
     page = seen(client, "/")
-    assert len(headlines(page)) == EVENTS
+    assert len(headlines(page)) == EVENTS_PER_PAGE
     paths = ["/", *page.xpath("//link[@rel='stylesheet']/@href | //script/@src")]
     size = sum(int(client.get(path).headers["content-length"]) for path in paths)  # compressed
     trips = 4  # the connection, its encryption, the page, its style
@@ -148,7 +154,7 @@ def test_the_first_page_says_what_yesterdays_digest_tells(index: Index) -> None:
 
 def test_an_outlet_has_the_name_of_its_spec_or_that_on_its_stories(index: Index) -> None:
     fill(index, [replace(story(), publisher="Quay Street News"), story("copy", site="harbourpost")])
-    desk = Desk(Config.load(), index, people(), lambda: NOW, names={"harbourpost": "The Harbour Post"})
+    desk = AppContext(Config.load(), index, people(), lambda: NOW, site_names={"harbourpost": "The Harbour Post"})
     client = client_of(create(desk))
     told = story("copy", site="harbourpost")
     for path in ("/", "/search?q=bakery&copies=true", "/sites", f"/clusters/{story().id}", f"/stories/{told.id}"):
@@ -208,8 +214,8 @@ def test_a_digest_tells_of_each_event_once_with_who_else_has_it(index: Index) ->
     page = seen(client_of(application(index)), "/digests/2026-11-20")
     (event,) = page.cssselect("article")
     assert text(event.cssselect("h2")[0]) == "Odalys Merrowick opens a bakery"
-    assert text(event.cssselect(".by")[0]) == "First at quaystreet +1 outlet"
-    assert text(seen(client_of(application(index)), event.cssselect(".by a")[0].get("href")).cssselect("h1")[0])
+    assert text(event.cssselect(".byline")[0]) == "First at quaystreet +1 outlet"
+    assert text(seen(client_of(application(index)), event.cssselect(".byline a")[0].get("href")).cssselect("h1")[0])
 
 
 def test_a_correction_is_told_with_its_story_and_in_the_digest(index: Index) -> None:
@@ -225,7 +231,7 @@ def test_a_correction_is_told_with_its_story_and_in_the_digest(index: Index) -> 
 
 def test_a_mistake_is_a_page_with_a_sentence(client: TestClient) -> None:
     page = seen(client, "/search?after=nonsense", 400)
-    assert "is no cursor" in text(page.cssselect("[role=alert]")[0])
+    assert "is not a cursor" in text(page.cssselect("[role=alert]")[0])
     assert "nothing at this address" in text(seen(client, "/nowhere", 404))
 
 
@@ -274,7 +280,7 @@ def test_a_page_behind_the_last_event_does_not_say_that_there_are_no_stories(cli
 
 
 def test_what_programs_ask_for_at_its_usual_address_is_there(client: TestClient) -> None:
-    for address in USUAL:
+    for address in WELL_KNOWN_PATHS:
         assert client.get(address, follow_redirects=True).status_code == 200
 
 
@@ -285,4 +291,4 @@ def test_the_day_of_a_digest_may_be_written_in_other_ways(client: TestClient) ->
 
 
 def test_a_month_that_is_none_is_refused_in_words(client: TestClient) -> None:
-    assert "'dec' is no month; write it as 2026-11" in text(seen(client, "/digests?month=dec", 400))
+    assert "'dec' is not a month; write it as 2026-11" in text(seen(client, "/digests?month=dec", 400))

@@ -11,7 +11,7 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Entry
-from aggregator.web.desk import Desk
+from aggregator.service.context import AppContext
 from tests.newsroom import NOON, story, told_otherwise
 from tests.web.conftest import NOW, application, client_of, create, fill, headlines, people, seen, text
 
@@ -69,7 +69,7 @@ def test_a_celebrity_begins_with_what_is_new_since_yesterday_and_offers_alerts(i
     (command,) = seen(client, "/celebrities/odalys-merrowick").cssselect("aside code")
     assert text(command) == "aggregator watch add odalys-merrowick about:odalys-merrowick --to mail:YOU"
     quiet = replace(NOW, now=NOW.now + timedelta(days=2))
-    later = client_of(create(Desk(Config.load(), index, people(), lambda: quiet)))
+    later = client_of(create(AppContext(Config.load(), index, people(), lambda: quiet)))
     assert "New since" not in text(seen(later, "/celebrities/odalys-merrowick"))
 
 
@@ -97,7 +97,7 @@ def test_a_name_leads_to_its_page_or_to_a_choice(client: TestClient) -> None:
 )
 def test_a_search_for_a_name_leads_to_the_celebrity(client: TestClient, query: str, names: list[str]) -> None:
     page = seen(client, f"/search?q={query}")
-    assert [text(link) for link in page.cssselect("main .known a")] == names
+    assert [text(link) for link in page.cssselect("main .matched-people a")] == names
 
 
 def test_a_known_name_without_a_story_is_not_called_misspelt(client: TestClient) -> None:
@@ -115,9 +115,9 @@ def test_no_name_leads_to_those_in_the_news(client: TestClient) -> None:
 
 def test_what_no_story_has_is_not_found_and_the_nearest_stand_apart(client: TestClient) -> None:
     page = seen(client, "/search?q=%22bakery+lighthouse%22")
-    assert "0 stories" in text(page.cssselect(".views")[0])
+    assert "0 stories" in text(page.cssselect(".tabs")[0])
     assert text(page.cssselect(".note")[0]) == "Stories with “bakery lighthouse”."
-    assert text(page.cssselect("h2.section")[0]) == "Close, but not what you asked"
+    assert text(page.cssselect("h2.section")[0]) == "Closest matches"
     assert "Odalys Merrowick opens a bakery" in headlines(page)
 
 
@@ -131,8 +131,8 @@ def test_people_of_one_name_are_told_apart_by_what_they_do(stocked: Index) -> No
         ]
     )
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
-    page = seen(client_of(create(Desk(config, stocked, people, lambda: NOW))), "/search?q=al+fenn")
-    assert [text(one) for one in page.cssselect(".known a")] == ["Al Fenn (actor)", "Al Fenn (singer)"]
+    page = seen(client_of(create(AppContext(config, stocked, people, lambda: NOW))), "/search?q=al+fenn")
+    assert [text(one) for one in page.cssselect(".matched-people a")] == ["Al Fenn (actor)", "Al Fenn (singer)"]
 
 
 def test_a_watch_that_the_page_offers_looks_for_what_the_page_was_narrowed_to(client: TestClient) -> None:
@@ -157,5 +157,5 @@ def test_a_name_in_the_address_leads_to_the_celebrity(client: TestClient) -> Non
 def test_a_passage_that_begins_in_the_place_of_a_report_begins_after_it(index: Index) -> None:
     told = "A keeper of the old lighthouse, who has lit its lamp on each night since she was nineteen and never slept,"
     fill(index, [story(body=f"SANTA BRISA (Harbour Wire) — {told} denied it. {told_otherwise('wave')}", people=[])])
-    (passage,) = seen(client_of(application(index)), "/search?q=keeper+denied").cssselect("article .says")
+    (passage,) = seen(client_of(application(index)), "/search?q=keeper+denied").cssselect("article .excerpt")
     assert text(passage).startswith("A keeper of the old lighthouse")

@@ -8,7 +8,7 @@ from starlette.responses import PlainTextResponse
 from starlette.testclient import TestClient
 from starlette.types import Message, Receive, Scope, Send
 
-from aggregator.web.requests.bounded import LONGEST_BODY, Bounded
+from aggregator.web.requests.body_limit import MAX_BODY_BYTES, BodyLimitMiddleware
 
 
 async def echo(scope: Scope, receive: Receive, send: Send) -> None:
@@ -19,7 +19,7 @@ async def echo(scope: Scope, receive: Receive, send: Send) -> None:
 
 @pytest.fixture
 def client() -> TestClient:
-    return TestClient(Bounded(echo))
+    return TestClient(BodyLimitMiddleware(echo))
 
 
 def pieces(size: int) -> Iterator[bytes]:
@@ -33,10 +33,10 @@ def test_a_body_may_have_so_many_bytes_and_no_more(client: TestClient, is_stream
     def body(size: int) -> Any:
         return pieces(size) if is_streamed else b"x" * size
 
-    assert client.post("/", content=body(LONGEST_BODY)).text == f"{LONGEST_BODY}"
-    answer = client.post("/", content=body(LONGEST_BODY + 1))
+    assert client.post("/", content=body(MAX_BODY_BYTES)).text == f"{MAX_BODY_BYTES}"
+    answer = client.post("/", content=body(MAX_BODY_BYTES + 1))
     assert (answer.status_code, answer.headers["content-type"]) == (413, "application/problem+json")
-    assert answer.json()["detail"] == f"A body may have {LONGEST_BODY} bytes at most; send less."
+    assert answer.json()["detail"] == f"A body may have {MAX_BODY_BYTES} bytes at most; send less."
 
 
 def test_a_request_without_a_body_passes(client: TestClient) -> None:
@@ -55,5 +55,5 @@ def test_a_body_that_does_not_come_is_not_waited_for() -> None:
         sent.append(message)
 
     scope = {"type": "http", "method": "POST", "path": "/", "headers": []}
-    asyncio.run(Bounded(echo, longest_s=0.0)(scope, receive, send))
+    asyncio.run(BodyLimitMiddleware(echo, timeout_s=0.0)(scope, receive, send))
     assert sent[0]["status"] == 408

@@ -1,7 +1,7 @@
 import pytest
 from starlette.testclient import TestClient
 
-from aggregator.web.requests.envelope import HEADERS
+from aggregator.web.requests.headers import SECURITY_HEADERS
 
 PATHS = ("/", "/api/v1/search", "/feeds/search.atom", "/style.css")
 
@@ -9,7 +9,7 @@ PATHS = ("/", "/api/v1/search", "/feeds/search.atom", "/style.css")
 @pytest.mark.parametrize("path", [*PATHS, "/nowhere", "/api/v1/nowhere"])
 def test_every_answer_binds_the_browser(client: TestClient, path: str) -> None:
     headers = client.get(path).headers
-    assert {name: headers.get(name) for name in HEADERS} == HEADERS
+    assert {name: headers.get(name) for name in SECURITY_HEADERS} == SECURITY_HEADERS
 
 
 @pytest.mark.parametrize("path", PATHS)

@@ -4,7 +4,7 @@ from starlette.responses import PlainTextResponse
 from starlette.testclient import TestClient
 from starlette.types import Receive, Scope, Send
 
-from aggregator.web.requests.forwarded import Forwarded
+from aggregator.web.requests.forwarded import ForwardedMiddleware
 
 
 async def echo(scope: Scope, receive: Receive, send: Send) -> None:
@@ -23,7 +23,7 @@ async def echo(scope: Scope, receive: Receive, send: Send) -> None:
     ],
 )
 def test_only_a_trusted_proxy_says_which_host_was_asked(client: str, host: str, address: str) -> None:
-    asked = TestClient(Forwarded(echo), base_url="http://inner", client=(client, 50_000))
+    asked = TestClient(ForwardedMiddleware(echo), base_url="http://inner", client=(client, 50_000))
     headers = {"X-Forwarded-Host": host, "X-Forwarded-Proto": "https"}
     assert asked.get("/feeds", headers=headers).text == address
 
@@ -35,8 +35,8 @@ async def who(scope: Scope, receive: Receive, send: Send) -> None:
 
 def test_readers_behind_a_proxy_are_told_apart(caplog: pytest.LogCaptureFixture) -> None:
     headers = {"X-Forwarded-For": "198.51.100.7, 10.1.2.3"}
-    trusting = TestClient(Forwarded(who, ("10.0.0.0/8",)), client=("10.4.5.6", 50_000))
+    trusting = TestClient(ForwardedMiddleware(who, ("10.0.0.0/8",)), client=("10.4.5.6", 50_000))
     assert trusting.get("/", headers=headers).text == "198.51.100.7"
-    other = TestClient(Forwarded(who), client=("10.4.5.6", 50_000))
+    other = TestClient(ForwardedMiddleware(who), client=("10.4.5.6", 50_000))
     assert [other.get("/", headers=headers).text for _ in range(2)] == ["10.4.5.6"] * 2
     assert caplog.text.count("name it in WEB_PROXIES") == 1

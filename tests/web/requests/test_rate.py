@@ -1,7 +1,7 @@
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from aggregator.web.requests.rate import CLIENTS, Rate
+from aggregator.web.requests.rate import MAX_CLIENTS, TokenBuckets
 from tests.web.conftest import application, client_of
 
 
@@ -16,7 +16,7 @@ class Watch:
 
 def test_a_burst_is_allowed_and_then_the_steady_rate() -> None:
     watch = Watch()
-    rate = Rate(2.0, watch)
+    rate = TokenBuckets(2.0, watch)
     assert [rate.wait_s("a") for _ in range(20)] == [0.0] * 20
     assert rate.wait_s("a") == 0.5
     assert rate.wait_s("b") == 0.0
@@ -27,17 +27,17 @@ def test_a_burst_is_allowed_and_then_the_steady_rate() -> None:
 
 
 def test_a_slow_rate_still_lets_one_through() -> None:
-    rate = Rate(0.01, Watch())
+    rate = TokenBuckets(0.01, Watch())
     assert (rate.wait_s("a"), rate.wait_s("a")) == (0.0, 100.0)
 
 
 def test_no_more_clients_are_remembered_than_fit() -> None:
-    rate = Rate(0.1, Watch())
+    rate = TokenBuckets(0.1, Watch())
     rate.wait_s("first")
-    for number in range(CLIENTS):
+    for number in range(MAX_CLIENTS):
         rate.wait_s(f"{number}")
     assert rate.wait_s("first") == 0.0
-    assert rate.wait_s(f"{CLIENTS - 1}") > 0
+    assert rate.wait_s(f"{MAX_CLIENTS - 1}") > 0
 
 
 def test_who_asks_too_often_is_told_when_to_come_again(stocked: Index) -> None:

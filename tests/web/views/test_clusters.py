@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 from aggregator.clusters import profile
 from aggregator.index import Index
 from aggregator.model import Attribution, Story
-from aggregator.web.views.clusters import MOST_CHANGES, MOST_TOLD
+from aggregator.web.views.cluster_detail import MAX_CHANGES, MAX_TIMELINE_STORIES
 from tests import newsroom
 from tests.conftest import copied
 from tests.index.test_contract_clusters import BAKERY, GUESTS, WEDDING
@@ -95,17 +95,17 @@ def test_a_cluster_tells_what_was_changed_later(wed: TestClient, wedding: Index)
     pieces = [(one["op"], one["text"].strip()) for one in changed["change"]["title"]]
     assert pieces == [("same", "Zora Quill"), ("gone", "marries"), ("new", "wed"), ("same", "Milo Vance")]
     page = seen(wed, f"/clusters/{FIRST.id}")
-    (told,) = page.cssselect(".later li")
+    (told,) = page.cssselect(".edits li")
     assert [text(one) for one in (*told.cssselect("del"), *told.cssselect("ins"))] == ["marries", "wed"]
     assert told.cssselect("a")[0].get("href") == f"/stories/{FIRST.id}#revisions"
-    assert not seen(wed, f"/clusters/{OTHER.id}").cssselect(".later")
+    assert not seen(wed, f"/clusters/{OTHER.id}").cssselect(".edits")
 
 
 def test_of_many_changes_the_latest_are_told(index: Index) -> None:
-    for n in range(MOST_CHANGES + 2):
+    for n in range(MAX_CHANGES + 2):
         fill(index, [replace(FIRST, title=f"Title {n}", fetched=NOON.replace(minute=n), text_hash=f"{n}")])
     changed = got(client_of(application(index)), f"{API}/{FIRST.id}")["changed"]
-    assert [one["change"]["number"] for one in changed] == list(range(MOST_CHANGES + 1, 1, -1))
+    assert [one["change"]["number"] for one in changed] == list(range(MAX_CHANGES + 1, 1, -1))
 
 
 def test_a_celebrity_has_their_clusters(wed: TestClient) -> None:
@@ -125,9 +125,9 @@ def test_a_story_leads_to_the_cluster_that_it_is_in(wed: TestClient) -> None:
 
 def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_its_outlets(wed: TestClient) -> None:
     page = seen(wed, f"/clusters/{FIRST.id}")
-    assert "3 stories at 3 outlets in 4 hours" in text(page.cssselect(".heading .soft")[0])
+    assert "3 stories at 3 outlets in 4 hours" in text(page.cssselect(".heading .muted")[0])
     assert "tattle had it first" in text(page.cssselect(".note")[0])
-    first, second = page.cssselect(".told > li")
+    first, second = page.cssselect(".timeline > li")
     assert (first.get("class"), text(first.cssselect("h3")[0])) == ("first", FIRST.title)
     assert text(second.cssselect("h3")[0]) == SECOND.title
     assert text(second.cssselect("details summary")[0]) == "1 copy: echo"
@@ -168,15 +168,15 @@ def test_a_cluster_whose_origin_is_not_here_says_so(
 
 
 def test_of_a_large_cluster_the_first_stories_are_told(index: Index) -> None:
-    many = [story(f"s{n}", body=told_otherwise(f"s{n}x"), people=[]) for n in range(MOST_TOLD + 1)]
+    many = [story(f"s{n}", body=told_otherwise(f"s{n}x"), people=[]) for n in range(MAX_TIMELINE_STORIES + 1)]
     fill(index, many)
     index.regroup(dict.fromkeys([one.id for one in many], many[0].id))
     index.refresh()
     answer = client_of(application(index)).get(f"/clusters/{many[0].id}")
     page = html.fromstring(answer.text)
-    assert "61 stories at 1 outlet, " in text(page.cssselect(".heading .soft")[0])
+    assert "61 stories at 1 outlet, " in text(page.cssselect(".heading .muted")[0])
     assert "The first 60 stories." in text(page.cssselect("main")[0])
-    assert len(page.cssselect(".told h3")) == MOST_TOLD
+    assert len(page.cssselect(".timeline h3")) == MAX_TIMELINE_STORIES
     assert len(answer.content) < 100_000
 
 
@@ -189,10 +189,10 @@ def test_a_story_links_to_its_cluster_and_says_why_it_is_there(wed: TestClient) 
 
 
 def test_lists_of_stories_say_how_many_others_tell_of_the_same(wed: TestClient) -> None:
-    (told,) = seen(wed, "/search?q=lighthouse").cssselect(".by a")
-    assert told.get("href") == f"/clusters/{FIRST.id}#told"
+    (told,) = seen(wed, "/search?q=lighthouse").cssselect(".byline a")
+    assert told.get("href") == f"/clusters/{FIRST.id}#timeline"
     assert text(told) == f"+2 outlets: {FIRST.title}"
-    every = seen(wed, "/search?q=lighthouse&stories=true").cssselect(".by a")
+    every = seen(wed, "/search?q=lighthouse&stories=true").cssselect(".byline a")
     assert sorted(map(text, every)) == sorted(f"+2 outlets: {one.title}" for one in (FIRST, SECOND))
 
 
@@ -209,5 +209,5 @@ def test_two_sites_of_one_outlet_are_one_outlet(index: Index) -> None:
     index.regroup({one.id: FIRST.id for one in stories})
     index.refresh()
     client = client_of(application(index))
-    assert "2 stories at 1 outlet " in text(seen(client, f"/clusters/{FIRST.id}").cssselect(".heading .soft")[0])
+    assert "2 stories at 1 outlet " in text(seen(client, f"/clusters/{FIRST.id}").cssselect(".heading .muted")[0])
     assert text(seen(client, f"/stories/{FIRST.id}").cssselect(".note")[0]).startswith("2 stories tell of this")

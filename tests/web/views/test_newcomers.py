@@ -18,8 +18,8 @@ from aggregator.model import UnlinkedName
 from aggregator.people import load
 from aggregator.people.gazetteer.changes.operations import Retire
 from aggregator.people.gazetteer.journal import Journal
-from aggregator.web.desk import Desk
-from aggregator.web.requests import api_keys, bounded
+from aggregator.service.context import AppContext
+from aggregator.web.requests import api_keys, body_limit
 from tests import newsroom
 from tests.conftest import copied
 from tests.newsroom import NOON, story
@@ -70,7 +70,7 @@ def named(filled: Path, tmp_path: Path) -> Iterator[Index]:
 
 def application(index: Index, own: Path, **settings: object) -> FastAPI:
     changes = {"web_rate": 100_000.0, "people_file": own, **settings}
-    return create(Desk(Config.load().model_copy(update=changes), index, load(own), lambda: NOW))
+    return create(AppContext(Config.load().model_copy(update=changes), index, load(own), lambda: NOW))
 
 
 @pytest.fixture
@@ -218,7 +218,7 @@ def test_what_is_no_json_is_refused(client: TestClient, key: dict[str, str], own
 
 
 def test_a_body_that_is_too_large_is_refused(client: TestClient, key: dict[str, str]) -> None:
-    assert client.post(REVIEWS, content=b" " * (bounded.LONGEST_BODY + 1), headers=key).status_code == 413
+    assert client.post(REVIEWS, content=b" " * (body_limit.MAX_BODY_BYTES + 1), headers=key).status_code == 413
 
 
 @pytest.mark.parametrize(

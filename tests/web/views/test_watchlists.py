@@ -7,8 +7,8 @@ import pytest
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from aggregator.watch import named, pause, secret, watches
-from aggregator.watch.store import MOST
+from aggregator.watch import get_secret, get_watch, list_watches, pause_watch
+from aggregator.watch.store import MAX_WATCHES
 from aggregator.web.requests import api_keys
 from tests.web.conftest import NOW, application, client_of
 
@@ -40,7 +40,7 @@ def test_a_search_is_kept_as_the_command_line_keeps_it(
 ) -> None:
     with caplog.at_level("INFO"):
         made = added(client, key, 201, **HARBOUR, pace="hourly", quiet="22:00-07:00")
-    watch = named(index, "harbour")
+    watch = get_watch(index, "harbour")
     assert (watch.query, watch.channels, watch.pace, watch.quiet) == (
         "about:odalys-merrowick",
         ("feed",),
@@ -48,7 +48,7 @@ def test_a_search_is_kept_as_the_command_line_keeps_it(
         "22:00-07:00",
     )
     assert (watch.since, watch.timezone) == (NOW.now, "Europe/London")
-    assert made["secret"] == secret(index, "harbour")
+    assert made["secret"] == get_secret(index, "harbour")
     assert "wrote by=desk watch harbour added" in caplog.messages
     assert made["secret"] not in caplog.text
     assert client.get(made["feed"]).status_code == 200
@@ -72,11 +72,11 @@ def test_the_secret_is_told_once_and_a_hook_never_whole(client: TestClient, key:
 
 def test_the_same_again_is_the_one_that_is_there(client: TestClient, key: dict[str, str], index: Index) -> None:
     added(client, key, 201, **HARBOUR)
-    pause(index, "harbour")
+    pause_watch(index, "harbour")
     assert added(client, key, 200, **HARBOUR)["paused"]
     problem = added(client, key, 409, **HARBOUR | {"query": "boats"})
     assert "another watch 'harbour'" in problem["detail"]
-    assert len(watches(index)) == 1
+    assert len(list_watches(index)) == 1
 
 
 def test_the_same_at_once_is_kept_once(client: TestClient, key: dict[str, str]) -> None:
@@ -90,7 +90,7 @@ def test_a_watch_is_forgotten_once(client: TestClient, key: dict[str, str], inde
     added(client, key, 201, **HARBOUR)
     answer = client.delete(f"{PATH}/harbour", headers=key)
     assert (answer.status_code, answer.content) == (204, b"")
-    assert watches(index) == ()
+    assert list_watches(index) == ()
     for method in ("GET", "DELETE"):
         again = client.request(method, f"{PATH}/harbour", headers=key)
         assert (again.status_code, again.json()["detail"][:27]) == (404, "There is no watch 'harbour'")
@@ -122,13 +122,13 @@ def test_a_mistake_is_a_problem_in_a_sentence(
     client: TestClient, key: dict[str, str], index: Index, change: dict[str, Any], status: int, told: str
 ) -> None:
     assert told in added(client, key, status, **HARBOUR | change)["detail"]
-    assert watches(index) == ()
+    assert list_watches(index) == ()
 
 
 def test_there_are_not_too_many(client: TestClient, key: dict[str, str], index: Index) -> None:
-    for number in range(MOST):
-        index.enter("watch", f"w{number}", {}, None)
-    assert f"{MOST} watches, which is the most" in added(client, key, 400, **HARBOUR)["detail"]
+    for number in range(MAX_WATCHES):
+        index.put_entry("watch", f"w{number}", {}, None)
+    assert f"{MAX_WATCHES} watches, which is the most" in added(client, key, 400, **HARBOUR)["detail"]
 
 
 def test_without_a_key_that_may_watch_nothing_is_told_or_written(client: TestClient, index: Index) -> None:
@@ -137,4 +137,4 @@ def test_without_a_key_that_may_watch_nothing_is_told_or_written(client: TestCli
     for headers, status in (({}, 401), (reviewer, 403)):
         answers = [client.request(method, path, json=body, headers=headers) for method, path, body in requests]
         assert [answer.status_code for answer in answers] == [status] * 4
-    assert watches(index) == ()
+    assert list_watches(index) == ()

@@ -1,4 +1,4 @@
-"""Atom feeds with the alerts of watches."""
+"""Serves the alerts of a watch as an Atom feed."""
 
 from typing import Annotated
 
@@ -6,8 +6,8 @@ from fastapi import APIRouter, Path, Request, Response
 
 from aggregator.errors import UnknownWatch
 from aggregator.watch import feed
-from aggregator.web.requests.access import AtDesk
-from aggregator.web.requests.forwarded import outer
+from aggregator.web.requests.dependencies import CurrentContext
+from aggregator.web.requests.forwarded import public_url
 from aggregator.web.views.lookup import NotFound
 
 router = APIRouter(prefix="/feeds/watches", tags=["feeds"])
@@ -16,11 +16,11 @@ Token = Annotated[str, Path(max_length=64, pattern=r"^[\w-]+$")]
 
 
 @router.get("/{token}.atom", include_in_schema=False)
-def of_watch(token: Token, desk: AtDesk, request: Request) -> Response:
-    """The newest alerts of a watch."""
+def get_watch_feed(token: Token, context: CurrentContext, request: Request) -> Response:
+    """The newest alerts of the watch with this secret token."""
+    path = f"/feeds/watches/{token}.atom"
     try:
-        path = f"/feeds/watches/{token}.atom"
-        text = feed.at(desk.index, path, outer(request, desk.config, path), desk.config.web_address)
+        text = feed.get_feed(context.index, path, public_url(request, context.config, path), context.config.web_address)
     except UnknownWatch as error:
         raise NotFound(str(error)) from error
     return Response(text, media_type=ATOM)

@@ -1,0 +1,1 @@
+"""The service layer that the web application and the Python interface share."""

@@ -1,0 +1,154 @@
+"""Everything that a request needs: the settings, the index, the gazetteer, the clock and a cache."""
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from aggregator.attribution import Outlets
+from aggregator.config import Config
+from aggregator.digest.outlets import outlet_name
+from aggregator.errors import IndexUnavailable, UnknownPerson
+from aggregator.index import Index, Search
+from aggregator.model import Person
+from aggregator.people import Gazetteer
+from aggregator.query.nodes import Everything, Exact, Node, Words, any_of
+from aggregator.search import Searcher, SearchRequest, SearchResult, lookup
+from aggregator.search.analytics import hot_clusters
+from aggregator.search.descriptions import QueryDescriber
+from aggregator.search.lookup import NEAREST
+from aggregator.search.sites import load_outlets
+from aggregator.search.suggest import CurrentTopics, Suggester
+from aggregator.service.cache import ResultCache
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+
+if TYPE_CHECKING:
+    from aggregator.fetch.pictures import PictureCache
+
+TOPICS_TTL_S = 60
+SITE_NAME_TTL_S = 900
+SUGGESTED_EVENTS = 100  # reading their stories takes 5 ms
+MAX_ECHOED_CHARS = 100  # of an unknown name in an error message
+
+
+@dataclass(frozen=True)
+class AppContext:
+    """Thread-safe.
+
+    now: returns the current time in the configured time zone. site_names: the outlet names from the specs, by site.
+    """
+
+    config: Config
+    index: Index
+    gazetteer: Gazetteer
+    now: Callable[[], Clock]
+    cache: ResultCache = field(default_factory=ResultCache)
+    site_names: Mapping[str, str] = field(default_factory=dict)
+
+    @cached_property
+    def pictures(self) -> "PictureCache":
+        """Downloads and stores the pictures that outlets offer for sharing."""
+        from aggregator.digest.picture import (
+            open_picture_cache,  # loads the HTTP client, which the Python interface doesn't need
+        )
+
+        return open_picture_cache(self.config)
+
+    @cached_property
+    def suggester(self) -> Suggester:
+        """Completes the names of celebrities, the headlines of current events, and sites."""
+        return Suggester(
+            self.gazetteer, lambda: self.cache.get_or_set("topics", TOPICS_TTL_S, self._load_topics, allow_stale=True)
+        )
+
+    @cached_property
+    def searcher(self) -> Searcher:
+        """Runs the queries that people type."""
+        names = lookup.build_lookup(lambda: self.gazetteer, lambda text: self.now().period(text), self.index)
+        return Searcher(self.index, lambda: self.gazetteer, names)
+
+    @property
+    def outlets(self) -> Outlets:
+        """The table of outlets that ships with the program."""
+        return load_outlets()
+
+    def prepare(self) -> None:
+        """Load all tables now, which takes about a second, so that no request has to wait for them."""
+        self.gazetteer.find("")
+        _ = self.outlets
+        self.suggester.suggest("a")
+        self.searcher.find(SearchRequest("celebrity news", Search(limit=0)))
+
+    def expire_cache(self) -> None:
+        """Invalidate the cache if the index has changed. Called for each request."""
+        with suppress(IndexUnavailable):
+            self.cache.set_index_state(self.index.change_token())
+
+    def describe_query(self, result: SearchResult) -> str:
+        """A sentence that says how a query was understood. Empty if it is just words."""
+        if isinstance(result.parsed, Words | Everything):
+            return ""
+        describer = QueryDescriber(self.now(), self.person_name, self.site_name, self.outlet_name)
+        return describer.sentence(result.parsed, result.understood.chips)
+
+    def person(self, slug: str) -> Person:
+        """The person with this id, or the one that it was merged into. Raises UnknownPerson."""
+        try:
+            return self.gazetteer.person(slug)
+        except UnknownPerson:
+            raise UnknownPerson(f"No celebrity has the id {slug[:MAX_ECHOED_CHARS]!r}; search by name") from None
+
+    def similar_people(self, name: str, limit: int) -> tuple[Person, ...]:
+        """The celebrities whose name starts like this one or, if there are none, is spelt similarly."""
+        suggestions = self.suggester.suggest(name, limit)
+        if ids := [suggestion.value for suggestion in suggestions if suggestion.kind == "celebrity"]:
+            return tuple(map(self.person, ids))
+        matches = map(self.gazetteer.known, self.gazetteer.nearest(name, limit))
+        return tuple(people[0] for people in matches if people)
+
+    def person_name(self, slug: str) -> str:
+        """The name of the person with this id, or the id if they are no longer in the gazetteer."""
+        try:
+            return self.gazetteer.person(slug).name
+        except UnknownPerson:
+            return slug
+
+    def outlet_name(self, id: str) -> str:
+        """The main name of the outlet with this id or name, or the argument if there is no such outlet."""
+        return lookup.outlet_name(id)
+
+    def site_name(self, site: str) -> str:
+        """The name of a site's outlet: from its spec, otherwise from its newest story, otherwise the site itself."""
+        if name := self.site_names.get(site):
+            return name
+        return self.cache.get_or_set(("site", site), SITE_NAME_TTL_S, lambda: self._publisher(site), allow_stale=True)
+
+    def person_query(self, person: Person) -> Node:
+        """A query for the stories that name a person."""
+        return any_of(Exact("celebrity", slug) for slug in self.gazetteer.ids(person.id))
+
+    def name_query(self, name: str) -> Node:
+        """A query for the stories that name whoever is meant by this name. Raises UnknownPerson."""
+        query = lookup.match_name(name, self.gazetteer, self.index)
+        if query is None:
+            raise self.unknown_person(name)
+        return query
+
+    def unknown_person(self, name: str) -> UnknownPerson:
+        """The error for an unknown name. Its message suggests similar names."""
+        similar = self.gazetteer.nearest(name, NEAREST)
+        hint = f"did you mean {' or '.join(similar)}?" if similar else "check the spelling"
+        return UnknownPerson(f"No celebrity called {name[:MAX_ECHOED_CHARS]!r} is known; {hint}")
+
+    def _load_topics(self) -> CurrentTopics:
+        (sites,) = self.index.search(Search(limit=0, deduplicated=False, facets=("site",))).facets
+        headlines = hot_clusters.recent_headlines(self.index, self.now().now, SUGGESTED_EVENTS)
+        return CurrentTopics(
+            [site for site, _ in sites.counts], [(id, sanitize(headline)) for id, headline in headlines]
+        )
+
+    def _publisher(self, site: str) -> str:
+        newest = self.index.search(Search(Exact("site", site), "newest", 1, deduplicated=False)).hits
+        return next((sanitize(outlet_name(hit.story)) for hit in newest), "") or site

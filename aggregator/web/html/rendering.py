@@ -1,0 +1,111 @@
+"""Renders pages from Jinja templates, with autoescaping, and defines the templates' filters."""
+
+import re
+import shlex
+from collections.abc import Sequence
+from datetime import date, datetime
+from functools import cache
+from hashlib import blake2b
+from importlib.resources import files
+from urllib.parse import quote
+
+from jinja2 import Environment, PackageLoader, StrictUndefined
+from markupsafe import Markup
+from starlette.responses import HTMLResponse
+
+from aggregator.digest.render import safe_url
+from aggregator.search.analytics.timeline import Period
+from aggregator.service.context import AppContext
+from aggregator.text.days import Clock
+from aggregator.text.printable import sanitize
+from aggregator.web.html.times import format_exact, format_relative, zone_name
+from aggregator.web.readers import ReaderState
+from aggregator.web.views.quotations import in_quotation_marks
+
+_STATIC = files("aggregator.web") / "static"
+STYLE = (_STATIC / "style.css").read_text(encoding="utf-8")
+ICON = (_STATIC / "icon.svg").read_text(encoding="utf-8")
+SUGGEST_SCRIPT = (_STATIC / "suggest.js").read_text(encoding="utf-8")
+KEYS_SCRIPT = (_STATIC / "keys.js").read_text(encoding="utf-8")
+STATIC_VERSION = blake2b(f"{STYLE}{ICON}{SUGGEST_SCRIPT}{KEYS_SCRIPT}".encode(), digest_size=6).hexdigest()
+
+LANGUAGE_TAG = re.compile(r"[a-z]{2,3}(-[A-Za-z]{2,8})?")  # the part of BCP 47 that pages use
+# Arabic, Dhivehi, Persian, Hebrew, Pashto, Sindhi, Uyghur, Urdu and Yiddish
+RIGHT_TO_LEFT = frozenset({"ar", "dv", "fa", "he", "ps", "sd", "ug", "ur", "yi"})
+CHART_HEIGHT = 100  # in SVG units; the style sheet sets the size
+
+
+def render_page(template: str, context: AppContext, status: int = 200, **values: object) -> HTMLResponse:
+    """template: the file name without ".html.jinja". values: its variables."""
+    defaults = {
+        "clock": context.now(),
+        "version": STATIC_VERSION,
+        "brand": context.config.web_name,
+        "site_name": context.site_name,
+        "reader": ReaderState(),
+        "updates": {},
+    }
+    html = _environment().get_template(f"{template}.html.jinja").render(defaults | values)
+    return HTMLResponse(html, status, {"Vary": "Cookie"})
+
+
+@cache
+def _environment() -> Environment:
+    environment = Environment(
+        loader=PackageLoader("aggregator.web"),
+        autoescape=True,
+        auto_reload=False,  # or each request would check the files for changes
+        trim_blocks=True,
+        lstrip_blocks=True,
+        undefined=StrictUndefined,
+    )
+    environment.filters |= {
+        "printable": sanitize,
+        "safe_url": safe_url,
+        "segment": _path_segment,
+        "local": _local_time,
+        "day": _format_date,
+        "ago": format_relative,
+        "exact": format_exact,
+        "zone": zone_name,
+        "lang_attrs": _language_attributes,
+        "quotation": in_quotation_marks,
+        "shell_quote": shlex.quote,
+    }
+    environment.globals |= {"bar_heights": _bar_heights, "pluralize": _pluralize}
+    return environment
+
+
+def _language_attributes(language: str | None) -> Markup:
+    """The `lang` and `dir` attributes for a text. None are needed for English, the language of the page."""
+    if language == "en":
+        return Markup()
+    if language is None or not LANGUAGE_TAG.fullmatch(language):
+        return Markup(' dir="auto"')
+    if language.partition("-")[0] in RIGHT_TO_LEFT:
+        return Markup(' lang="{}" dir="rtl"').format(language)
+    return Markup(' lang="{}"').format(language)
+
+
+def _path_segment(text: str) -> str:
+    return quote(text, safe="")
+
+
+def _local_time(when: datetime, clock: Clock) -> datetime:
+    return when.astimezone(clock.zone)
+
+
+def _format_date(day: date) -> str:
+    return f"{day.day} {day:%B %Y}"
+
+
+def _pluralize(number: int, singular: str, plural: str) -> str:
+    return f"{number:,} {singular if number == 1 else plural}"
+
+
+def _bar_heights(periods: Sequence[Period]) -> list[tuple[Period, int]]:
+    """Each period with the height of its bar. A period with stories is always visible."""
+    peak = max((period.stories for period in periods), default=0)
+    return [
+        (period, max(2, round(period.stories / peak * CHART_HEIGHT)) if period.stories else 0) for period in periods
+    ]

@@ -1,0 +1,69 @@
+"""Reloads the gazetteer when the project's people file or its journal changes."""
+
+import logging
+import threading
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+
+from aggregator.errors import BadGazetteer, BadInput
+from aggregator.people import Gazetteer, load
+from aggregator.people.gazetteer.changes import record
+from aggregator.service.cache import ResultCache
+from aggregator.service.context import AppContext
+
+log = logging.getLogger(__name__)
+
+_FileStamp = tuple[int, int, int]
+
+
+class ContextReloader:
+    """Holds the current app context. Thread-safe. context: must have been built from the files as they are now."""
+
+    def __init__(self, context: AppContext, load: Callable[[Path], Gazetteer] = load) -> None:
+        self._context = context
+        self._load = load
+        self._lock = threading.Lock()
+        self._loaded_stamps = self._stamps()
+
+    @property
+    def current(self) -> AppContext:
+        """The latest context, without checking the files."""
+        return self._context
+
+    def is_stale(self) -> bool:
+        """Whether the files have changed since they were loaded. Takes microseconds."""
+        return self._loaded_stamps != self._stamps()
+
+    def reload(self) -> AppContext:
+        """An up-to-date context. Takes about half a second if the files have changed.
+
+        If they can't be read, a warning is logged and the previous context is used until they change again.
+        """
+        with self._lock:
+            stamps = self._stamps()
+            if stamps == self._loaded_stamps:
+                return self._context
+            try:
+                gazetteer = self._load(self._context.config.people_file)
+            except (BadGazetteer, BadInput) as error:
+                log.warning("could not reload the gazetteer; using the previous one: %s", error)
+            else:
+                context = replace(self._context, gazetteer=gazetteer, cache=ResultCache())
+                context.prepare()
+                self._context = context
+            self._loaded_stamps = stamps
+            return self._context
+
+    def _stamps(self) -> tuple[_FileStamp | None, ...]:
+        people_file = self._context.config.people_file
+        return _file_stamp(people_file), _file_stamp(record.path_of(people_file))
+
+
+def _file_stamp(path: Path) -> _FileStamp | None:
+    """Values that change whenever the file does. None if it doesn't exist."""
+    try:
+        stat = path.stat()
+    except OSError:
+        return None
+    return stat.st_ino, stat.st_size, stat.st_mtime_ns

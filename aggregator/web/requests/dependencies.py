@@ -1,0 +1,93 @@
+"""FastAPI dependencies that endpoints share: the app context, ids in the path, and API keys."""
+
+import logging
+from typing import Annotated
+
+from fastapi import Depends, HTTPException, Path, Request, Security
+from fastapi.security import HTTPAuthorizationCredentials, HTTPBearer
+
+from aggregator.service.context import AppContext
+from aggregator.web.reloading import ContextReloader
+from aggregator.web.requests import api_keys
+from aggregator.web.requests.api_keys import ApiKey, Scope
+
+log = logging.getLogger(__name__)
+
+KEY_RATE_SHARE = 0.1  # of WEB_RATE that one key may use: validating a change to the gazetteer takes a second
+_BEARER = HTTPBearer(
+    scheme_name="ApiKey",
+    bearerFormat="agg_NAME_SECRET",
+    description="A key created with `aggregator keys add NAME --may SCOPE`.",
+    auto_error=False,
+)
+_CHALLENGE = {"WWW-Authenticate": 'Bearer realm="celebrity news"'}
+_EXAMPLE_ID = "3f2a77c09be1d65b8c4e90aa5d1f0e72"
+
+
+async def _get_reloader(request: Request) -> ContextReloader:
+    reloader: ContextReloader = request.app.state.reloader
+    return reloader
+
+
+CurrentReloader = Annotated[ContextReloader, Depends(_get_reloader)]
+
+
+def _get_context(reloader: CurrentReloader) -> AppContext:
+    context = reloader.reload() if reloader.is_stale() else reloader.current
+    context.expire_cache()
+    return context
+
+
+CurrentContext = Annotated[AppContext, Depends(_get_context)]
+Slug = Annotated[
+    str, Path(max_length=100, pattern=r"^[\w.'-]+$", description="The id of a celebrity.", examples=["kim-kardashian"])
+]
+StoryId = Annotated[
+    str, Path(max_length=64, pattern=r"^[\w-]+$", description="The id of a story.", examples=[_EXAMPLE_ID])
+]
+ClusterId = Annotated[
+    str,
+    Path(
+        max_length=64,
+        pattern=r"^[\w-]+$",
+        description="The id of a cluster, or of one of its stories.",
+        examples=[_EXAMPLE_ID],
+    ),
+]
+
+
+class RequireScope:
+    """A dependency that returns the request's API key, or raises HTTPException 401, 403 or 429."""
+
+    def __init__(self, scope: Scope) -> None:
+        self._scope = scope
+
+    def __call__(
+        self,
+        request: Request,
+        context: CurrentContext,
+        credentials: Annotated[HTTPAuthorizationCredentials | None, Security(_BEARER)],
+    ) -> ApiKey:
+        """Each call counts against the key's rate limit."""
+        hint = f"create one on the server with `aggregator keys add NAME --may {self._scope}`"
+        if credentials is None:
+            raise HTTPException(401, f"This needs an API key, as `Authorization: Bearer KEY`; {hint}", _CHALLENGE)
+        key = api_keys.authenticate(context.index, credentials.credentials, context.now().now.date())
+        if key is None:
+            raise HTTPException(401, f"This API key is unknown or was revoked; {hint}", _CHALLENGE)
+        if self._scope not in key.may:
+            problem = f"The API key {key.name} may {' and '.join(key.may)}, not {self._scope}"
+            raise HTTPException(403, f"{problem}. This needs another key; {hint}")
+        if wait_s := request.app.state.key_rate.wait_s(key.name):
+            seconds = int(wait_s) + 1
+            raise HTTPException(429, f"Try again in {seconds} s", {"Retry-After": f"{seconds}"})
+        return key
+
+
+ReviewKey = Annotated[ApiKey, Depends(RequireScope("review"))]
+WatchKey = Annotated[ApiKey, Depends(RequireScope("watch"))]
+
+
+def log_write(key: ApiKey, what: str) -> None:
+    """Record in the log which key changed what."""
+    log.info("wrote by=%s %s", key.name, what)

@@ -1,0 +1,217 @@
+"""Validates the query parameters of searches, and runs the search that they describe."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Annotated, Literal
+from urllib.parse import urlencode
+
+from pydantic import BaseModel, ConfigDict, Field, field_validator
+
+from aggregator.index import Search
+from aggregator.index.base import FacetField
+from aggregator.query.nodes import Between, Exact, ExactField, Node, all_of, any_of
+from aggregator.query.parser import MAX_QUERY_CHARS
+from aggregator.search import SearchRequest, SearchResult, lookup
+from aggregator.search.analytics.hot_clusters import count_coverage
+from aggregator.service.context import AppContext
+from aggregator.text.days import Clock
+
+MAX_CURSOR_CHARS = 4_000  # with Elasticsearch, about a thousand are the point in time
+MAX_VALUES = 10  # per filter
+MAX_PAGE_SIZE = 100
+FILTER_FIELDS: tuple[ExactField, ...] = ("site", "author", "cites", "language", "kind")
+_OR = re.compile(r"\bor\b", re.IGNORECASE)
+_BARE_VALUE = re.compile(r"[\w-]+")  # needs no quotation marks in a query
+_LOST_PLUS = re.compile(r"(?<=:[0-9]{2}) (?=[0-9]{2}:?[0-9]{2}$)")  # the space in 2026-11-05T10:00:00 01:00
+
+ClaimFilter = Literal["rumour", "confirmed", "denied", "opinion", "on-record", "allegation"]
+Text = Annotated[str, Field(max_length=200)]
+DateText = Annotated[
+    str | None, Field(max_length=100, description="A date as people write it", examples=["2026-11-05", "2 weeks ago"])
+]
+Limit = Annotated[int, Field(ge=1, le=MAX_PAGE_SIZE, description="Stories per page.")]
+Cursor = Annotated[
+    str | None,
+    Field(max_length=MAX_CURSOR_CHARS, description="`next` from the previous page. Keep all other parameters."),
+]
+
+
+class TimeRangeParams(BaseModel):
+    """A time range. Either end may be open."""
+
+    model_config = ConfigDict(frozen=True)
+
+    since: DateText = Field(default=None, description="Published at or after this time.")
+    until: DateText = Field(default=None, description="Published before this time. A day includes all of that day.")
+
+    @field_validator("since", "until")
+    @classmethod
+    def _restore_plus(cls, text: str | None) -> str | None:
+        """An unescaped plus sign in a URL arrives as a space."""
+        return text and _LOST_PLUS.sub("+", text)
+
+    def between(self, clock: Clock) -> Between:
+        """The range as a query. Raises BadInput if either end is not a date, or `since` is not before `until`."""
+        return lookup.parse_time_range(self.since, self.until, clock)
+
+
+class FilterParams(TimeRangeParams):
+    """Filters for stories. A story must match one value of each filter, but name all of the celebrities."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    celebrity: tuple[Text, ...] = Field(
+        default=(), max_length=MAX_VALUES, description="A name, alias or id. The story must name all of them."
+    )
+    site: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description="Where it was published.")
+    author: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description="Who wrote it.")
+    cites: tuple[Text, ...] = Field(
+        default=(), max_length=MAX_VALUES, description="An outlet that it credits, by name or id."
+    )
+    language: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description='Its language, such as "en".')
+    kind: tuple[Text, ...] = Field(default=(), max_length=MAX_VALUES, description="`story`, `live`, `gallery` ...")
+    claim: tuple[ClaimFilter, ...] = Field(
+        default=(), max_length=MAX_VALUES, description="How its main claim is sourced, like `is:` in a query."
+    )
+
+    @field_validator("claim", mode="before")
+    @classmethod
+    def _drop_empty(cls, values: object) -> object:
+        """A form sends an empty string if nothing is selected."""
+        return [value for value in values if value] if isinstance(values, list | tuple) else values
+
+    def url(self, path: str, **changes: object) -> str:
+        """A URL with these parameters, after applying the changes. Empty parameters and the cursor are left out."""
+        fields = {**self.model_dump(exclude={"after"}), **changes}
+        return f"{path}?{urlencode(sorted(_query_pairs(fields)))}".removesuffix("?")
+
+
+class SearchParams(FilterParams):
+    """A query with filters and a sort order."""
+
+    model_config = ConfigDict(frozen=True, extra="ignore")
+
+    q: str = Field(
+        default="",
+        max_length=MAX_QUERY_CHARS,
+        description='Words, "phrases", AND OR NOT, prefix*, fuzzy~, field:value.',
+        examples=['divorce AND "los angeles"'],
+    )
+    sort: Literal["relevance", "newest"] | None = Field(
+        default=None, description="The default is `relevance`, or `newest` if `q` is empty."
+    )
+    stories: bool = Field(default=False, description="Return every story instead of one for each event.")
+    copies: bool = Field(default=False, description="Return every story, including duplicates.")
+    off: tuple[Text, ...] = Field(
+        default=(), max_length=MAX_VALUES, description="Names in `q` that should be searched as ordinary words."
+    )
+    literal: bool = Field(default=False, description="Don't recognise names, topics or instructions in `q`.")
+
+    @property
+    def order(self) -> Literal["relevance", "newest"]:
+        """The sort order, with the default applied."""
+        return self.sort or ("relevance" if self.q.strip() else "newest")
+
+    @property
+    def granularity(self) -> Literal["event", "story", "copy"]:
+        """Whether the results have one story per event, every story, or duplicates too."""
+        if self.copies:
+            return "copy"
+        return "story" if self.stories else "event"
+
+    @property
+    def query(self) -> str:
+        """The query and the filters as one query string for a watch. A watch needs no time range."""
+        filters = [f"celebrity:{_quote_value(name)}" for name in self.celebrity]
+        for field in FILTER_FIELDS:
+            values = getattr(self, field)
+            if any(values):
+                filters.append(f"{field}:{_alternatives(values)}")
+        if self.claim:
+            filters.append(f"is:{_alternatives(self.claim)}")
+        words = f"({self.q})" if filters and _OR.search(self.q) else self.q.strip()
+        return " ".join(filter(None, (words, *filters)))
+
+    def with_value(self, field: str, value: str) -> dict[str, tuple[str, ...]]:
+        """The change for `url` that adds a value to a filter."""
+        return {field: (*getattr(self, field), value)}
+
+    def without(self, field: str, value: str) -> dict[str, tuple[str, ...]]:
+        """The change for `url` that removes a value from a filter."""
+        return {field: tuple(existing for existing in getattr(self, field) if existing != value)}
+
+
+class PagedSearchParams(SearchParams):
+    """One page of a search."""
+
+    after: Cursor = None
+
+
+class ApiSearchParams(PagedSearchParams, extra="forbid"):
+    """One page of a search in the API."""
+
+    limit: Limit = 10
+    facets: bool = Field(default=False, description="Count the stories by celebrity, site, author ...")
+    explain: bool = Field(default=False, description="Add `why` to each story: the components of its score.")
+
+
+def filter_query(params: FilterParams, context: AppContext) -> Node:
+    """The filters as a query. Raises BadInput, UnknownPerson."""
+    nodes = [context.name_query(name) for name in params.celebrity if name.strip()]
+    values = {field: tuple(filter(None, getattr(params, field))) for field in FILTER_FIELDS}
+    nodes += lookup.build_filters(values, context.index)
+    if params.claim:
+        nodes.append(any_of(Exact("is", value) for value in params.claim))
+    if params.since or params.until:
+        nodes.append(params.between(context.now()))
+    return all_of(*nodes)
+
+
+def run_search(
+    params: SearchParams,
+    context: AppContext,
+    *,
+    limit: int,
+    after: str | None = None,
+    facets: tuple[FacetField, ...] = (),
+    highlighted: bool = True,
+    is_by_event: bool = True,
+) -> SearchResult:
+    """is_by_event: return one story per event, unless the parameters ask for all. Raises BadInput, UnknownPerson."""
+    search = Search(
+        query=filter_query(params, context),
+        sort=params.order,
+        limit=limit,
+        after=after or None,
+        deduplicated=not params.copies,
+        facets=facets,
+        highlighted=highlighted,
+    )
+    one_per_event = is_by_event and params.granularity == "event"
+    result = context.searcher.find(
+        SearchRequest(
+            params.q, search, params.off, params.literal, one_per_event, offers_near=highlighted and not after
+        )
+    )
+    events = result.events or count_coverage(context.index, (hit.story for hit in result.answer.hits))
+    return replace(result, events=events)
+
+
+def _alternatives(values: tuple[str, ...]) -> str:
+    quoted = [_quote_value(value) for value in values if value]
+    return quoted[0] if len(quoted) == 1 else f"({' OR '.join(quoted)})"
+
+
+def _quote_value(value: str) -> str:
+    return value if _BARE_VALUE.fullmatch(value) else '"{}"'.format(value.replace('"', " "))
+
+
+def _query_pairs(fields: dict[str, object]) -> Iterator[tuple[str, str]]:
+    for name, value in fields.items():
+        if isinstance(value, tuple):
+            yield from ((name, str(item)) for item in value if item)
+        elif value is True:
+            yield name, "true"
+        elif value:
+            yield name, str(value)

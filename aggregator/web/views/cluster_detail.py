@@ -1,0 +1,187 @@
+"""Builds the full view of one cluster: its stories, their coverage, the quoted evidence and later edits."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from functools import partial
+
+from aggregator.clusters.citations import group_citations
+from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.digest.render import safe_url
+from aggregator.index import Hit
+from aggregator.model import EVIDENCE_HEADINGS, ClaimStatus, Story
+from aggregator.service.context import AppContext
+from aggregator.text.printable import sanitize
+from aggregator.web.views.changes import TextChange, text_changes
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories, cluster_summary
+from aggregator.web.views.lookup import NotFound
+from aggregator.web.views.quotations import QuotedEvidence, quote_citation
+from aggregator.web.views.schemas import StorySummary
+from aggregator.web.views.serializers import serialize_hit
+
+MAX_TIMELINE_STORIES = 60  # the earliest; this makes a page of about 100 KB
+MAX_EVIDENCE_GROUPS = 30  # the earliest; later denials are always included
+MAX_REPEATS = 10  # per group
+MAX_CHANGES = 10
+
+
+@dataclass(frozen=True, slots=True)
+class StoryChange:
+    """An edit of a story in a cluster. story: its id."""
+
+    story: str
+    change: TextChange
+
+
+@dataclass(frozen=True, slots=True)
+class EvidenceGroup:
+    """The earliest report of a statement, and up to ten later ones that repeat it or rely on the same source."""
+
+    citation: QuotedEvidence
+    repeats: tuple[QuotedEvidence, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class TurnLabel:
+    """word: the label for readers. more: the speaker, or empty."""
+
+    word: str
+    more: str
+    status: ClaimStatus | str
+
+
+@dataclass(frozen=True, slots=True)
+class TurnQuote:
+    """One of a cluster's `turns` with its label, sentence and outlet. story: the id of the story."""
+
+    line: TurnLabel
+    at: datetime
+    story: str
+    outlet: str
+    sentence: str
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterDetail:
+    """One cluster with its first sixty stories.
+
+    coverage: where the news came from, and the role of each story.
+    stories: in the order of the timeline.
+    changed: the last ten edits, latest first.
+    words: the cluster's `turns` as text. Prefer `evidence`.
+    statuses: the status of each story that has one, by id. Its sentence is in `stories`.
+    evidence: what each outlet wrote, oldest first, with repeats of one source folded.
+    """
+
+    cluster: ClusterSummary
+    coverage: Coverage
+    stories: tuple[StorySummary, ...]
+    changed: tuple[StoryChange, ...]
+    words: tuple[TurnQuote, ...] = ()
+    statuses: Mapping[str, ClaimStatus] = field(default_factory=dict)
+    evidence: tuple[EvidenceGroup, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class TimelineRow:
+    """A story in the timeline of a cluster, with its duplicates."""
+
+    entry: TimelineEntry
+    story: StorySummary
+    copies: tuple["TimelineRow", ...] = ()
+
+
+def load_cluster_detail(context: AppContext, key: str) -> ClusterDetail:
+    """key: the id of the cluster, of one that was merged into it, or of one of its stories. Raises NotFound."""
+    (story,) = context.index.get([key])
+    for id in filter(None, (key, story.cluster if story else None)):
+        if detail := context.cache.get_or_set(("detail", id), CLUSTER_TTL_S, partial(_build_detail, context, id)):
+            return detail
+    raise NotFound(f"There is no event {key!r}; its stories may have been taken down")
+
+
+def timeline_rows(detail: ClusterDetail) -> tuple[TimelineRow, ...]:
+    """The timeline, with each duplicate nested under its original."""
+    stories = {story.id: story for story in detail.stories}
+    originals = []
+    duplicates: dict[str, list[TimelineRow]] = defaultdict(list)
+    for entry in detail.coverage.timeline:
+        if entry.copy_of in stories:
+            duplicates[entry.copy_of].append(TimelineRow(entry, stories[entry.story]))
+        else:
+            originals.append(entry)
+    return tuple(TimelineRow(entry, stories[entry.story], tuple(duplicates[entry.story])) for entry in originals)
+
+
+def _build_detail(context: AppContext, id: str) -> ClusterDetail | None:
+    cluster, all_stories = cluster_summary(context, id), cluster_stories(context, id)
+    if cluster is None or not all_stories:
+        return None
+    stories = all_stories[:MAX_TIMELINE_STORIES]
+    # An outlet that is not in the table of outlets is named after its site.
+    with_names = [replace(story, site=context.site_name(story.site)) for story in stories]
+    coverage = _clean_coverage(analyse_coverage(id, with_names, context.outlets, context.now().zone))
+    summaries = {story.id: serialize_hit(Hit(story, 0.0)) for story in stories}
+    return ClusterDetail(
+        cluster=cluster,
+        coverage=coverage,
+        stories=tuple(summaries[entry.story] for entry in coverage.timeline),
+        changed=_latest_changes(stories),
+        words=_quote_turns(context, cluster),
+        statuses={story.id: story.claim.status for story in summaries.values() if story.claim and story.claim.status},
+        evidence=_group_evidence(context, all_stories),
+    )
+
+
+def _group_evidence(context: AppContext, stories: Iterable[Story]) -> tuple[EvidenceGroup, ...]:
+    groups = group_citations(stories)
+    late_denials = [group for group in groups[MAX_EVIDENCE_GROUPS:] if group.citation.evidence.label == "denial"]
+    quote = partial(quote_citation, context)
+    return tuple(
+        EvidenceGroup(quote(group.citation), tuple(map(quote, group.repeats[:MAX_REPEATS])))
+        for group in (*groups[:MAX_EVIDENCE_GROUPS], *late_denials[-MAX_EVIDENCE_GROUPS:])
+    )
+
+
+def _quote_turns(context: AppContext, cluster: ClusterSummary) -> tuple[TurnQuote, ...]:
+    return tuple(
+        TurnQuote(
+            line=TurnLabel(EVIDENCE_HEADINGS[turn.label], turn.speaker, turn.status),
+            at=turn.at,
+            story=turn.story,
+            outlet=context.site_name(turn.site),
+            sentence=turn.sentence,
+        )
+        for turn in cluster.turns
+        if turn.label
+    )
+
+
+def _latest_changes(stories: Iterable[Story]) -> tuple[StoryChange, ...]:
+    edits = [StoryChange(story.id, change) for story in stories for change in text_changes(story, with_texts=False)]
+    edits.sort(key=lambda edit: edit.change.fetched, reverse=True)
+    return tuple(edits[:MAX_CHANGES])
+
+
+def _clean_coverage(coverage: Coverage) -> Coverage:
+    """Remove control characters from the text that came from pages."""
+    origin = coverage.origin
+    return replace(
+        coverage,
+        origin=replace(origin, reason=sanitize(origin.reason), name=sanitize(origin.name) if origin.name else None),
+        timeline=tuple(map(_clean_entry, coverage.timeline)),
+        nodes=tuple(replace(node, name=sanitize(node.name)) for node in coverage.nodes),
+    )
+
+
+def _clean_entry(entry: TimelineEntry) -> TimelineEntry:
+    return replace(
+        entry,
+        title=sanitize(entry.title),
+        url=safe_url(entry.url),
+        name=sanitize(entry.name),
+        reason=sanitize(entry.reason),
+        credits=tuple(replace(credit, name=sanitize(credit.name)) for credit in entry.credits),
+        news=tuple(map(sanitize, entry.news)),
+    )

@@ -1,0 +1,108 @@
+"""Prepares evidence for display. A label is shown only together with its sentence, credited to the outlet."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from datetime import datetime
+
+from aggregator.clusters.citations import cite, is_quotable, latest_denial
+from aggregator.digest.render import safe_url
+from aggregator.index import Search
+from aggregator.model import EVIDENCE_HEADINGS, Citation, EvidenceLabel
+from aggregator.query.nodes import Exact, all_of, any_of
+from aggregator.service.context import AppContext
+from aggregator.text.printable import sanitize
+from aggregator.web.requests.parameters import ClaimFilter
+from aggregator.web.views.schemas import StorySummary
+from aggregator.web.views.serializers import clean_sentence
+
+MAX_DENIALS = 100  # the newest that are read for one page of events
+FILTER_OF_LABEL: Mapping[EvidenceLabel, ClaimFilter] = {
+    "denial": "denied",
+    "allegation": "allegation",
+    "on_record": "on-record",
+    "unnamed_source": "rumour",
+    "reportedly": "rumour",
+}
+CLAIM_FILTER_NAMES: Mapping[ClaimFilter, str] = {  # the filters that the pages offer
+    "denied": EVIDENCE_HEADINGS["denial"],
+    "allegation": EVIDENCE_HEADINGS["allegation"],
+    "on-record": EVIDENCE_HEADINGS["on_record"],
+    "rumour": "Unnamed source or reportedly",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class QuotedEvidence:
+    """A label with the sentence that justifies it, and the outlet that wrote the sentence.
+
+    heading: the label for readers. speaker: who is quoted or denies; null if the sentence names nobody.
+    story, url, at: the id, the URL and the publication time of the story. outlet: the name of its publisher.
+    """
+
+    label: EvidenceLabel
+    heading: str
+    sentence: str
+    speaker: str | None
+    story: str
+    site: str
+    outlet: str
+    url: str
+    at: datetime
+
+
+def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:
+    """The citation with cleaned text and the outlet's name."""
+    evidence = citation.evidence
+    return QuotedEvidence(
+        label=evidence.label,
+        heading=evidence.heading,
+        sentence=clean_sentence(evidence.sentence),
+        speaker=sanitize(evidence.speaker) or None,
+        story=citation.story,
+        site=citation.site,
+        outlet=sanitize(context.site_name(citation.site)),
+        url=safe_url(citation.url),
+        at=citation.at,
+    )
+
+
+def quote_story(context: AppContext, story: StorySummary) -> QuotedEvidence | None:
+    """The story's own evidence. None if it has none, or if its outlet has removed or retracted it."""
+    if story.label is None or story.sentence is None or {"removed", "retracted"}.intersection(story.marks):
+        return None
+    return QuotedEvidence(
+        label=story.label,
+        heading=EVIDENCE_HEADINGS[story.label],
+        sentence=story.sentence,
+        speaker=story.speaker,
+        story=story.id,
+        site=story.site,
+        outlet=sanitize(context.site_name(story.site)),
+        url=story.url,
+        at=story.published or story.first_seen,
+    )
+
+
+def latest_denials(context: AppContext, clusters: Collection[str]) -> dict[str, QuotedEvidence]:
+    """The latest denial of each of these clusters that has one, by cluster id."""
+    if not clusters:
+        return {}
+    query = all_of(any_of(Exact("cluster", cluster) for cluster in clusters), Exact("is", "denied"))
+    hits = context.index.search(Search(query, "newest", MAX_DENIALS, deduplicated=False)).hits
+    stories = [hit.story for hit in hits if is_quotable(hit.story)]
+    denials = {}
+    for cluster in clusters:
+        if denial := latest_denial(cite(story) for story in stories if story.cluster == cluster):
+            denials[cluster] = quote_citation(context, denial)
+    return denials
+
+
+def canonical_filter(value: ClaimFilter) -> ClaimFilter:
+    """Both "confirmed" and "on-record" select the label "On the record"."""
+    return "on-record" if value == "confirmed" else value
+
+
+def in_quotation_marks(sentence: str) -> str:
+    """The sentence as a quotation. Quotations within it get single marks, so it stays clear who says what."""
+    inner = sentence.replace("“", "‘").replace("”", "’").replace('"', "'")
+    return f"“{inner}”"

@@ -1,0 +1,210 @@
+"""Converts stored stories and search results to the schemas of the API and the pages."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+from textwrap import shorten
+from types import MappingProxyType
+
+from aggregator.digest.excerpt import MAX_SHARE, excerpt, strip_dateline
+from aggregator.digest.render import safe_url
+from aggregator.index import Hit
+from aggregator.index.base import ClusterBucket
+from aggregator.index.highlight import END, START
+from aggregator.model import Notice, Story
+from aggregator.revisions.marks import story_marks
+from aggregator.search import SearchResult
+from aggregator.search.searcher import Reasons
+from aggregator.text.printable import sanitize
+from aggregator.web.views.changes import text_changes
+from aggregator.web.views.schemas import (
+    ClaimSummary,
+    EventSize,
+    FacetCount,
+    HighlightedText,
+    PersonRef,
+    PersonTag,
+    RecognisedName,
+    StoryCredit,
+    StoryDetail,
+    StoryPage,
+    StorySummary,
+)
+
+MAX_NAMESAKES = 10  # people listed for one recognised name
+MAX_NOTICE_CHARS = 300
+_DATELINE_TAIL = re.compile(r"^… [^.)]{0,40}\)\s*[—–-]{1,2}\s+")  # "… Wire) — ", if a passage starts in a dateline
+
+
+def serialize_hit(hit: Hit, events: Mapping[str, ClusterBucket] = MappingProxyType({})) -> StorySummary:
+    """events: the sizes of events by cluster id, as far as they were looked up."""
+    story, evidence = hit.story, hit.story.evidence
+    size = events.get(story.cluster or "")
+    title = _parse_highlights(hit.title or story.title)
+    return StorySummary(
+        id=story.id,
+        url=safe_url(story.url),
+        site=story.site,
+        title=title if title.text else HighlightedText(sanitize(story.url)),
+        excerpts=_excerpts(hit),
+        authors=tuple(map(sanitize, story.authors)),
+        published=story.published,
+        published_precision=story.published_precision,
+        updated=story.updated,
+        first_seen=story.first_seen,
+        language=story.language,
+        kind=story.kind,
+        people=_people(story),
+        credits=_credits(story),
+        revision=story.revision,
+        cluster=story.cluster,
+        duplicate_of=story.duplicate_of,
+        duplicate_kind=story.duplicate_kind,
+        marks=tuple(story_marks(story)),
+        score=hit.score,
+        event=EventSize(size.stories, size.sites) if size else None,
+        claim=_claim(story),
+        label=evidence.label if evidence else None,
+        sentence=clean_sentence(evidence.sentence) if evidence else None,
+        speaker=sanitize(evidence.speaker) if evidence and evidence.speaker else None,
+    )
+
+
+def serialize_results(
+    result: SearchResult,
+    facets: dict[str, tuple[FacetCount, ...]] | None = None,
+    reasons: Mapping[str, Reasons] = MappingProxyType({}),
+    meaning: str = "",
+) -> StoryPage:
+    """reasons: the components of each story's score, by id. meaning: how the query was understood."""
+    stories = []
+    for hit in result.answer.hits:
+        story = serialize_hit(hit, result.events)
+        stories.append(replace(story, why=dict(reasons[story.id])) if story.id in reasons else story)
+    closest = result.near
+    return StoryPage(
+        total=result.answer.total,
+        stories=tuple(stories),
+        next=result.answer.next,
+        notes=result.notes,
+        facets=facets,
+        people=_recognised_names(result),
+        meaning=meaning,
+        partial=result.is_partial,
+        near=tuple(map(serialize_hit, closest.answer.hits)) if closest else (),
+        lacks=closest.note if closest else "",
+    )
+
+
+def serialize_story(story: Story, copies: tuple[StorySummary, ...], *, with_texts: bool) -> StoryDetail:
+    """with_texts: include the full body and those of earlier revisions."""
+    notices = (
+        Notice(notice.kind, shorten(sanitize(notice.text), MAX_NOTICE_CHARS, placeholder=" …"))
+        for notice in story.notices
+    )
+    return StoryDetail(
+        story=serialize_hit(Hit(story, 0.0)),
+        joined=sanitize(story.joined),
+        canonical_url=story.canonical_url,
+        fetched=story.fetched,
+        published_source=story.published_source,
+        removed=story.removed,
+        notices=tuple(notices),
+        section=sanitize(story.section) if story.section else None,
+        publisher=sanitize(story.publisher) if story.publisher else None,
+        is_free=story.is_free,
+        author_urls={sanitize(name): url for name, url in story.author_urls.items()},
+        media=tuple(
+            replace(media, caption=sanitize(media.caption), credit=sanitize(media.credit)) for media in story.media
+        ),
+        body=story.body if with_texts else None,
+        revisions=text_changes(story, with_texts=with_texts),
+        copies=copies,
+    )
+
+
+def clean_sentence(sentence: str) -> str:
+    """An evidence sentence on one line, without a dateline. It is never cut, as that could change its meaning."""
+    return strip_dateline(sanitize(sentence))
+
+
+def _claim(story: Story) -> ClaimSummary | None:
+    claim = story.main_claim
+    if claim is None:
+        return None
+    if story.evidence is None:  # a stored status without a sentence is never passed on
+        return ClaimSummary(None, "none", None)
+    return ClaimSummary(claim.status, claim.basis, claim.denied)
+
+
+def _recognised_names(result: SearchResult) -> tuple[RecognisedName, ...]:
+    return tuple(
+        RecognisedName(
+            text=chip.text,
+            people=tuple(PersonRef(*person) for person in chip.people[:MAX_NAMESAKES]),
+            meant=chip.meant or None,
+            used=chip.is_used,
+        )
+        for chip in result.understood.chips
+    )
+
+
+def _excerpts(hit: Hit) -> tuple[HighlightedText, ...]:
+    """The matching passages, unless they would reveal too much of the text. Otherwise the opening.
+
+    Embedded posts and captions are shown only if the search matched there, or the story has no other text.
+    """
+    story = hit.story
+    has_matches = any(START in passage for passage in hit.excerpts)
+    max_chars = (len(story.body) + len(story.extra_text)) * MAX_SHARE
+    if has_matches and sum(map(len, hit.excerpts)) <= max_chars:
+        passages = (_DATELINE_TAIL.sub("", strip_dateline(passage), count=1) for passage in hit.excerpts)
+        return tuple(map(_parse_highlights, passages))
+    opening = sanitize(excerpt(story.body or story.extra_text))
+    return (HighlightedText(opening),) if opening else ()
+
+
+def _parse_highlights(text: str) -> HighlightedText:
+    """Turn the index's START and END markers into offsets."""
+    cleaned, offsets = "", []
+    for piece in text.split(START):
+        match, end_marker, rest = piece.partition(END)
+        cleaned_match = _clean_piece(match, cleaned)
+        if end_marker and cleaned_match.strip():
+            offsets.append((len(cleaned), len(cleaned) + len(cleaned_match)))
+        cleaned += cleaned_match
+        cleaned += _clean_piece(rest, cleaned)
+    return HighlightedText(cleaned.rstrip(), tuple(offsets))
+
+
+def _clean_piece(piece: str, preceding: str) -> str:
+    """Remove control characters, but keep a single space at either end where it separates two pieces."""
+    cleaned = sanitize(piece)
+    needs_space = piece[:1].isspace() and preceding and not preceding.endswith(" ")
+    leading = " " if needs_space else ""
+    trailing = " " if cleaned and piece[-1].isspace() else ""
+    return f"{leading}{cleaned}{trailing}"
+
+
+def _people(story: Story) -> tuple[PersonTag, ...]:
+    tagged = (PersonTag(person.id, person.name, person.role, person.salience) for person in story.people)
+    unlinked = (PersonTag(None, sanitize(person.name), person.role, person.salience) for person in story.names)
+    return (*tagged, *unlinked)
+
+
+def _credits(story: Story) -> tuple[StoryCredit, ...]:
+    """One credit for each combination of outlet and kind of source."""
+    credits: dict[tuple[str, str], StoryCredit] = {}
+    for credit in story.attributions:
+        credits.setdefault(
+            (credit.outlet, credit.kind),
+            StoryCredit(
+                sanitize(credit.outlet),
+                credit.outlet_id,
+                credit.kind,
+                sanitize(credit.cue),
+                credit.self_credit,
+                credit.stance,
+            ),
+        )
+    return tuple(credits.values())

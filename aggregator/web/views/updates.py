@@ -1,0 +1,69 @@
+"""Finds what is new in events: since a reader read them, or since yesterday."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from itertools import islice
+from textwrap import shorten
+
+from aggregator.index.base import MAX_BUCKETS
+from aggregator.query.nodes import Between, Exact, all_of, any_of
+from aggregator.service.context import AppContext
+from aggregator.text.printable import sanitize
+from aggregator.watch.detection import news_since
+from aggregator.watch.events import EventLoader
+from aggregator.web.readers import ReaderState
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_summaries, load_cluster
+from aggregator.web.views.schemas import StorySummary
+
+MAX_CHECKED_EVENTS = 40  # the most recently read; checking one takes 10 ms
+MAX_NOTE_CHARS = 100
+MAX_RECENT_EVENTS = 5  # on a celebrity's page
+
+
+@dataclass(frozen=True, slots=True)
+class RecentEvent:
+    """An event with the time of its latest development: a denial, or else its start."""
+
+    event: ClusterSummary
+    at: datetime
+
+
+def recent_events(context: AppContext, stories: Iterable[StorySummary]) -> tuple[RecentEvent, ...]:
+    """The events that started or were denied in the last day, latest first. stories: one per event, newest first."""
+    yesterday = context.now().now - timedelta(days=1)
+    ids = (story.cluster or story.id for story in stories if story.published and story.published >= yesterday)
+    recent = []
+    for event in cluster_summaries(context, islice(ids, MAX_RECENT_EVENTS)):
+        at = event.citation.at if event.citation and event.citation.label == "denial" else event.first_seen
+        if at >= yesterday:
+            recent.append(RecentEvent(event, at))
+    return tuple(sorted(recent, key=lambda item: item.at, reverse=True))
+
+
+def updates_since_read(context: AppContext, reader: ReaderState, events: Iterable[str]) -> Mapping[str, str]:
+    """A short note for each of the events that the reader has read and that has changed since, by event id."""
+    ids = set(events)
+    read_at = {id: at for id in reader.read[-MAX_CHECKED_EVENTS:] if id in ids and (at := reader.read_at(id))}
+    if not read_at:
+        return {}
+    fetched_since = all_of(
+        any_of(Exact("cluster", id) for id in read_at), Between(min(read_at.values()), None, "fetched")
+    )
+    rows = context.index.top_values(fetched_since, "cluster", MAX_BUCKETS, deduplicated=False)
+    notes = {row.value: _update_note(context, row.value, read_at[row.value]) for row in rows if row.value in read_at}
+    return {id: note for id, note in notes.items() if note}
+
+
+def _update_note(context: AppContext, event: str, read_at: datetime) -> str:
+    """Empty if nothing is new."""
+
+    def find() -> str:
+        cluster = load_cluster(context, event)
+        citation = cluster.citation if cluster else None
+        if citation and citation.evidence.label == "denial" and citation.at > read_at:
+            return f"{context.site_name(citation.site)} reports a denial"  # the card quotes it below the note
+        facts = news_since(EventLoader(context.index, context.now().zone), event, read_at)
+        return shorten(sanitize(facts[0]), MAX_NOTE_CHARS, placeholder=" …") if facts else ""
+
+    return context.cache.get_or_set(("update", event, read_at), CLUSTER_TTL_S, find)
