@@ -1,4 +1,4 @@
-"""Breaks a piece of work in a process of its own, for `benchmarks.faults`."""
+"""Injects a fault into a workload that runs in a child process, for `benchmarks.faults`."""
 
 import multiprocessing
 import os
@@ -20,11 +20,11 @@ from benchmarks.works import Case
 from tests.index.full_disk import fill
 from tests.index.middleman import Middleman
 
-LONGEST_S = 60.0  # of a piece of work
+TIMEOUT_S = 60.0  # for one workload
 SLOW_S = 0.15  # that another process keeps the disk busy
 KILLED_S = 0.05  # within which a process is killed, after the step at which it is to happen
-SPOILT = ("busy", "overloaded", "reset", "unanswered")
-STEPS = 4  # of a piece of work, before one of which it breaks
+NETWORK_FAULTS = ("busy", "overloaded", "reset", "unanswered")
+STEPS = 4  # the fault strikes at one of the first steps of a workload
 
 
 class Breaking:
@@ -46,18 +46,18 @@ class Breaking:
             self._middleman.__exit__(kind, error, at)
 
     def done(self, work: Callable[[str, Callable[[str], None]], None]) -> list[str]:
-        """Do the work in another process, and break it. work: is given the INDEX, and says what is acknowledged."""
+        """Run the work in a child process with the fault. work: gets the INDEX, and reports each acknowledged write."""
         address = self._case.address
         if self._middleman:
             address = self._middleman.address
-            self._middleman.spoilt = self._chance.choices(SPOILT, k=self._chance.randint(1, 3))
+            self._middleman.spoilt = self._chance.choices(NETWORK_FAULTS, k=self._chance.randint(1, 3))
         ready, other = os.pipe()
         process = multiprocessing.get_context("fork").Process(target=self._child, args=(work, address, other, ready))
         process.start()
         os.close(other)
-        with os.fdopen(ready, "rb") as said:
-            acknowledged = said.read().decode().split()
-        process.join(LONGEST_S)
+        with os.fdopen(ready, "rb") as pipe:
+            acknowledged = pipe.read().decode().split()
+        process.join(TIMEOUT_S)
         process.kill()
         self._filler.unlink(missing_ok=True)
         return acknowledged
@@ -66,7 +66,7 @@ class Breaking:
         os.close(unused)
         steps = 0
 
-        def say(acknowledged: str) -> None:
+        def report(acknowledged: str) -> None:
             nonlocal steps
             if acknowledged:
                 os.write(out, f"{acknowledged}\n".encode())
@@ -75,9 +75,9 @@ class Breaking:
             steps += 1
 
         try:
-            work(address, say)
+            work(address, report)
         except (AggregatorError, OSError):
-            pass  # it says why; what was acknowledged must be there all the same
+            pass  # failing is allowed, as long as acknowledged writes survive
         finally:
             os._exit(0)
 
@@ -97,13 +97,13 @@ class Breaking:
                 self._damage()
 
     def _hold(self) -> None:
-        """Write to the record for so long that all others wait."""
+        """Hold the database's write lock, so that all other writers wait."""
         with sqlite3.connect(Path(self._case.address.removeprefix("embedded:")) / "record.sqlite") as record:
             record.execute("BEGIN IMMEDIATE")
             time.sleep(SLOW_S)
 
     def _damage(self) -> None:
-        """Spoil the inverted index, from which nothing can be lost for good."""
+        """Corrupt the full-text index, which can always be rebuilt."""
         for folder in Path(self._case.address.removeprefix("embedded:")).glob("fulltext-*"):
             files = sorted(path for path in folder.iterdir() if path.is_file())
             if not files or self._chance.random() < 0.3:

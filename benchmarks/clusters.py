@@ -1,10 +1,11 @@
 """Clusters on labelled events: `python -m benchmarks.clusters [--no-peers]`.
 
-First the events of the labelled days of a stream of headlines with summaries, after the two weeks before each day:
-precision, recall and F1 of pairs of stories, at the threshold in use and at those beside it. Then events in whole
-texts, with their siblings (another fire in the same state, another fight of the same boxer) and without: B-cubed F1,
-the mean of ten orders of the stream, beside a single pass over TF-IDF with scikit-learn, at the threshold that suits it
-best. Exits 1 if a floor fell.
+1. Headlines with summaries, on each labelled day after two weeks of history: pairwise precision, recall and F1, at the
+   threshold in use and at neighbouring ones.
+2. Full texts, with and without similar events (another fire in the same state): B-cubed F1, averaged over ten orders.
+   The baseline is single-pass TF-IDF clustering with scikit-learn, at its best threshold.
+
+Exits with 1 if a score is below its floor.
 """
 
 import argparse
@@ -32,7 +33,7 @@ from benchmarks.results import Results
 
 ORDERS = 10
 HISTORY = timedelta(days=14)
-BESIDE = (-0.04, -0.02, 0.02, 0.04)  # of the threshold
+THRESHOLD_STEPS = (-0.04, -0.02, 0.02, 0.04)  # of the threshold
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 PEER = "scikit-learn==1.9.1"
 SCRIPT = Path(__file__).parent / "peers" / "centroids.py"
@@ -42,57 +43,55 @@ Streams = Mapping[str, Sequence[Sequence[Row]]]
 
 
 def days(results: Results, root: Path) -> None:
-    """The labelled days of the stream."""
+    """Score the labelled days of the headline stream."""
     with gzip.open(root / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if row["published"] and row["country"] != "in"]
     labels = [json.loads(line) for line in (root / "clusters.jsonl").read_text("utf-8").splitlines()]
     people = {row["id"]: tagger().tag(row["title"], row["text"]).people for row in rows}
-    for day in [one["day"] for one in labels if "stories" in one]:
+    for day in [label["day"] for label in labels if "stories" in label]:
         since = str(date.fromisoformat(day) - HISTORY)
-        began = time.process_time()
-        told = [_told(row, people[row["id"]]) for row in rows if since <= row["published"][:10] <= day]
-        found = assign_events(told)
-        cost_ms = 1000 * (time.process_time() - began) / len(told)
-        events_of_day = [one for one in labels if one["day"] == day and "event" in one]
-        stories = next(one["stories"] for one in labels if one["day"] == day and "stories" in one)
-        precision, recall, f1 = pairs(stories, events_of_day, found)
+        started = time.process_time()
+        inputs = [_to_input(row, people[row["id"]]) for row in rows if since <= row["published"][:10] <= day]
+        assigned = assign_events(inputs)
+        cost_ms = 1000 * (time.process_time() - started) / len(inputs)
+        events_of_day = [label for label in labels if label["day"] == day and "event" in label]
+        stories = next(label["stories"] for label in labels if label["day"] == day and "stories" in label)
+        precision, recall, f1 = pairs(stories, events_of_day, assigned)
         results.tell(
             f"{day}: P {precision:.3f} R {recall:.3f} F1 {f1:.3f}, {cost_ms:.2f} ms a story",
             day_precision=precision,
             day_f1=f1,
         )
-        usual = events.SAME_EVENT
-        for step in BESIDE:
-            events.SAME_EVENT = usual + step
-            results.tell(f"  at {usual + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(told))[2]:.3f}")
-        events.SAME_EVENT = usual
+        default = events.SAME_EVENT
+        for step in THRESHOLD_STEPS:
+            events.SAME_EVENT = default + step
+            results.tell(f"  at {default + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(inputs))[2]:.3f}")
+        events.SAME_EVENT = default
 
 
-def pairs(stories: Sequence[str], labels: Sequence[Row], found: Mapping[str, str]) -> tuple[float, float, float]:
-    """Precision, recall and F1 of pairs of stories in one event; pairs that the labels leave open do not count."""
-    event = {story: one["event"] for one in labels for story in one["same"]}
-    open_pairs = {frozenset(pair) for one in labels for pair in combinations((*one["same"], *one["open"]), 2)}
+def pairs(stories: Sequence[str], labels: Sequence[Row], assigned: Mapping[str, str]) -> tuple[float, float, float]:
+    """Precision, recall and F1 of pairs of stories in one event; ambiguous pairs are skipped."""
+    event = {story: label["event"] for label in labels for story in label["same"]}
+    open_pairs = {frozenset(pair) for label in labels for pair in combinations((*label["same"], *label["open"]), 2)}
     right = wrong = missed = 0
     for pair in combinations(stories, 2):
-        one, other = pair
-        is_same, is_joined = one in event and event[one] == event.get(other), found[one] == found[other]
+        first, second = pair
+        is_same, is_joined = first in event and event[first] == event.get(second), assigned[first] == assigned[second]
         if is_same or frozenset(pair) not in open_pairs:
-            right, wrong, missed = (
-                right + (is_same and is_joined),
-                wrong + (is_joined and not is_same),
-                missed + (is_same and not is_joined),
-            )
+            right += is_same and is_joined
+            wrong += is_joined and not is_same
+            missed += is_same and not is_joined
     precision, recall = right / ((right + wrong) or 1), right / ((right + missed) or 1)
     return precision, recall, 2 * precision * recall / ((precision + recall) or 1)
 
 
-def _told(row: Row, people: Sequence[TaggedPerson]) -> ClusterInput:
+def _to_input(row: Row, people: Sequence[TaggedPerson]) -> ClusterInput:
     at = datetime.fromisoformat(row["published"])
     return ClusterInput(row["id"], profile(row["title"], row["text"], people), at, at)
 
 
 def streams(rows: Sequence[Row]) -> Streams:
-    """The orders in which the stories come, with siblings and without."""
+    """Random orders of the stories, with and without the similar events."""
     alone = [row for row in rows if not row["cluster"].endswith(SIBLING)]
     return {
         name: [random.Random(seed).sample(part, len(part)) for seed in range(ORDERS)]
@@ -101,46 +100,48 @@ def streams(rows: Sequence[Row]) -> Streams:
 
 
 def ours(results: Results, rows: Sequence[Row], orders: Streams, root: Path, folder: Path) -> None:
-    """The events of whole texts; they have no dates, so that each is told a minute after the one before."""
-    began = time.process_time()
+    """Score our clustering of full texts. They have no dates, so they are spaced a minute apart."""
+    started = time.process_time()
     profiles = {row["id"]: profile(row["title"], row["text"]) for row in rows}
-    cost_ms = 1000 * (time.process_time() - began) / len(rows)
+    cost_ms = 1000 * (time.process_time() - started) / len(rows)
     slowest_ms = 0.0
     for name, streams in orders.items():
-        began = time.process_time()
-        found = []
+        started = time.process_time()
+        assigned = []
         for stream in streams:
             at = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
-            found.append(assign_events([ClusterInput(id, profiles[id], moment, moment) for id, moment in at.items()]))
-        join_ms = 1000 * (time.process_time() - began) / sum(map(len, streams))
-        scores = [_scored(root, folder, clusters, stream) for clusters, stream in zip(found, streams, strict=True)]
-        results.tell(f"ours, {name}: {_shown(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})
+            assigned.append(
+                assign_events([ClusterInput(id, profiles[id], published, published) for id, published in at.items()])
+            )
+        join_ms = 1000 * (time.process_time() - started) / sum(map(len, streams))
+        scores = [_score(root, folder, clusters, stream) for clusters, stream in zip(assigned, streams, strict=True)]
+        results.tell(f"ours, {name}: {_format_scores(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})
         slowest_ms = max(cost_ms + join_ms, slowest_ms)
     results.tell(f"a profile takes {cost_ms:.2f} ms")
     results.took(story=slowest_ms / 1000)
 
 
 def peer(results: Results, orders: Streams, root: Path, folder: Path) -> None:
-    """The other on the same orders, each at its best threshold over all of them."""
+    """Score the baseline on the same orders, at the threshold that is best over all of them."""
     python, out = python_with(PEER), folder / "peer.jsonl"
     for name, streams in orders.items():
         by_threshold: dict[float, list[Row]] = defaultdict(list)
         for stream in streams:
             subprocess.run([python, SCRIPT, labelled.write_lines(folder / "stories.jsonl", stream), out], check=True)
-            found: dict[float, dict[str, str]] = defaultdict(dict)
+            assigned: dict[float, dict[str, str]] = defaultdict(dict)
             for row in map(json.loads, out.read_text().splitlines()):
-                found[row["threshold"]][row["id"]] = row["cluster"]
-            for threshold, clusters in found.items():
-                by_threshold[threshold].append(_scored(root, folder, clusters, stream))
+                assigned[row["threshold"]][row["id"]] = row["cluster"]
+            for threshold, clusters in assigned.items():
+                by_threshold[threshold].append(_score(root, folder, clusters, stream))
         best = max(by_threshold, key=lambda threshold: _f1(by_threshold[threshold]))
         over = results.figures[name] - _f1(by_threshold[best])
-        results.tell(f"TF-IDF, {name}: {_shown(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": over})
+        results.tell(f"TF-IDF, {name}: {_format_scores(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": over})
 
 
-def _scored(root: Path, folder: Path, clusters: Mapping[str, str], stream: Sequence[Row]) -> Row:
+def _score(root: Path, folder: Path, clusters: Mapping[str, str], stream: Sequence[Row]) -> Row:
     gold = labelled.write_lines(folder / "gold.jsonl", stream)
-    given = ({"id": id, "cluster": cluster} for id, cluster in clusters.items())
-    answers = labelled.write_lines(folder / "answers.jsonl", given)
+    predictions = ({"id": id, "cluster": cluster} for id, cluster in clusters.items())
+    answers = labelled.write_lines(folder / "answers.jsonl", predictions)
     scored: Row = json.loads(labelled.scored(root / "evaluate.py", "clusters", gold, answers))["bcubed"]
     return scored
 
@@ -149,7 +150,7 @@ def _f1(scores: Iterable[Row]) -> float:
     return mean(float(score["F1"]) for score in scores)
 
 
-def _shown(scores: Sequence[Row]) -> str:
+def _format_scores(scores: Sequence[Row]) -> str:
     return " ".join(f"{name} {mean(score[name] for score in scores):.3f}" for name in ("P", "R", "F1"))
 
 

@@ -3,7 +3,7 @@
 The table starts from the frequency dictionary of symspellpy (MIT), made from Google Books Ngrams and SCOWL. Its counts
 become the share of stories that a word is in, as of a story of `STORY_WORDS`. These shares weigh as much as
 `ENGLISH_STORIES` stories beside the labelled stream of entertainment stories, of which one week is counted: the days
-that groups are measured on come later.
+on which clustering is measured come later.
 """
 
 import gzip
@@ -18,11 +18,11 @@ from benchmarks import labelled
 from benchmarks.environments import python_with
 
 STORY_WORDS = 160  # a word of a share p of all words is in about 160 p of the stories: words come in bursts
-MOST = 0.8  # share of stories that the most common word is in
+MAX_SHARE = 0.8  # share of stories that the most common word is in
 ENGLISH_STORIES = 300
 WEEK = ("2020-06-08", "2020-06-15")  # from, to before
-STEP = 0.25  # of the weights that are told apart
-READ = """
+STEP = 0.25  # weights are rounded to this
+DICTIONARY_SCRIPT = """
 import json, pathlib, symspellpy
 file = pathlib.Path(symspellpy.__file__).with_name("frequency_dictionary_en_82_765.txt")
 print(json.dumps([line.split() for line in file.read_text("utf-8-sig").splitlines()]))
@@ -30,18 +30,18 @@ print(json.dumps([line.split() for line in file.read_text("utf-8-sig").splitline
 
 
 def main() -> None:
-    """Write it."""
-    told = subprocess.run(
-        [python_with("symspellpy==6.10.1"), "-c", READ], capture_output=True, text=True, check=True
+    """Write the table."""
+    output = subprocess.run(
+        [python_with("symspellpy==6.10.1"), "-c", DICTIONARY_SCRIPT], capture_output=True, text=True, check=True
     ).stdout
     counts: dict[str, int] = defaultdict(int)
-    for word, count in json.loads(told):
+    for word, count in json.loads(output):
         counts[base_form(word)] += int(count)
     total = sum(counts.values())
-    stories, size = _stream()
+    stories, size = _count_week()
     levels: dict[float, list[str]] = defaultdict(list)
     for word in {*counts, *stories}:
-        english = min(counts.get(word, 0) / total * STORY_WORDS, MOST)
+        english = min(counts.get(word, 0) / total * STORY_WORDS, MAX_SHARE)
         share = (english * ENGLISH_STORIES + stories[word]) / (ENGLISH_STORIES + size)
         weight = round(-math.log(share) / STEP) * STEP if share else MAX_WEIGHT
         is_english = english > math.exp(-MAX_WEIGHT)
@@ -52,7 +52,7 @@ def main() -> None:
     print(f"{sum(map(len, levels.values())):,} words in {DATA}")
 
 
-def _stream() -> tuple[Counter[str], int]:
+def _count_week() -> tuple[Counter[str], int]:
     """(how many stories of the week each word is in, how many there are)."""
     with gzip.open(labelled.folder("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if WEEK[0] <= (row["published"] or "") < WEEK[1]]

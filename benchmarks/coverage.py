@@ -1,4 +1,4 @@
-"""How many of a written list of celebrities the gazetteer knows, and by how many of their names."""
+"""Measures how many celebrities from a fixed list are in the gazetteer, and how many of their other names."""
 
 import csv
 from collections import Counter
@@ -14,7 +14,7 @@ LIST = Path(__file__).with_name("celebrities.csv")
 
 @dataclass(frozen=True, slots=True)
 class Celebrity:
-    """One of the list. standing: household, known (in the field), newcomer. others: further names in the press."""
+    """standing: household, known (in their field) or newcomer. others: other names that the press uses."""
 
     name: str
     field: str
@@ -35,29 +35,29 @@ def coverage(results: Results, gazetteer: Gazetteer) -> None:
     """Print the shares that are known, by field and by standing."""
     people = listed()
     for group in ("field", "standing"):
-        for name in dict.fromkeys(getattr(one, group) for one in people):
-            chosen = [one for one in people if getattr(one, group) == name]
-            print(f"coverage {name:12s} {_told(_known(chosen, gazetteer))}")
-    known = _known(people, gazetteer)
+        for name in dict.fromkeys(getattr(person, group) for person in people):
+            members = [person for person in people if getattr(person, group) == name]
+            print(f"coverage {name:12s} {_format_counts(_count_matches(members, gazetteer))}")
+    known = _count_matches(people, gazetteer)
     figures = {f"coverage_{part}": known[part] / known[f"all {part}"] for part in ("people", "names")}
-    results.tell(f"coverage of all: {_told(known)}", **figures)
+    results.tell(f"coverage of all: {_format_counts(known)}", **figures)
 
 
-def _known(people: Iterable[Celebrity], gazetteer: Gazetteer) -> Counter[str]:
-    """Of people and of their other names, how many there are and how many are known.
+def _count_matches(people: Iterable[Celebrity], gazetteer: Gazetteer) -> Counter[str]:
+    """Count the people and their other names, and how many of each the gazetteer has.
 
-    Another name is known if it can mean somebody whom the name means too.
+    Another name counts if it resolves to the same person as the main name.
     """
     count: Counter[str] = Counter()
-    for one in people:
-        meant = set(gazetteer.find(one.name))
-        count["people"] += bool(meant)
+    for person in people:
+        matches = set(gazetteer.find(person.name))
+        count["people"] += bool(matches)
         count["all people"] += 1
-        count["names"] += sum(bool(meant & set(gazetteer.find(other))) for other in one.others)
-        count["all names"] += len(one.others)
+        count["names"] += sum(bool(matches & set(gazetteer.find(other))) for other in person.others)
+        count["all names"] += len(person.others)
     return count
 
 
-def _told(count: Counter[str]) -> str:
+def _format_counts(count: Counter[str]) -> str:
     parts = (f"{count[part]} of {count[f'all {part}']} {part}" for part in ("people", "names"))
     return ", ".join(parts)

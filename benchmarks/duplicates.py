@@ -1,9 +1,10 @@
 """Near-duplicates on labelled pairs: `python -m benchmarks.duplicates [--no-peers]`.
 
-Precision, recall and F1 by category of the pairs, at the threshold of the desk, with the share of copies that it finds
-by their telling words and what a story costs; beside MinHash (rensa, datasketch) and SimHash, each at the threshold
-that suits it best. Then pairs of headlines with summaries, planted copies among a thousand documents, and pairs of
-addresses. Exits 1 if a floor fell.
+Reports precision, recall and F1 by category at the threshold in use, the recall of candidate selection, and the CPU
+time per story. The baselines are MinHash (rensa, datasketch) and SimHash, each at its best threshold. It also scores
+pairs of headlines with summaries, planted duplicates among a thousand documents, and pairs of URLs.
+
+Exits with 1 if a score is below its floor.
 """
 
 import argparse
@@ -31,8 +32,8 @@ SCRIPT = Path(__file__).parent / "peers" / "sketches.py"
 Rows = list[dict[str, Any]]
 
 
-class Shelf:
-    """Documents as a desk remembers them."""
+class DocumentSet:
+    """Documents prepared for comparison, as deduplication holds them."""
 
     def __init__(self, docs: Iterable[Mapping[str, Any]]) -> None:
         self.window = StoryWindow()
@@ -40,54 +41,57 @@ class Shelf:
         for doc in docs:
             self.window.put(ClusterInput(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
-    def resemblance(self, one: str, other: str) -> float:
-        """Of two documents, by id."""
-        return cosine_similarity(self.window.stories[one], self.window.stories[other])
+    def resemblance(self, first: str, other: str) -> float:
+        """The cosine similarity of two documents, by id."""
+        return cosine_similarity(self.window.stories[first], self.window.stories[other])
 
-    def likeness(self, one: str, other: str) -> float:
-        """How probable it is that the one was made from the other; 0 if the desk would not compare them."""
-        alike = self.resemblance(one, other)
+    def likeness(self, first: str, other: str) -> float:
+        """The probability that they are duplicates; 0 if deduplication would not compare them."""
+        similar = self.resemblance(first, other)
         return (
-            duplicate_probability(self._texts[one], self._texts[other], alike)
-            if alike >= MIN_PROFILE_SIMILARITY
+            duplicate_probability(self._texts[first], self._texts[other], similar)
+            if similar >= MIN_PROFILE_SIMILARITY
             else 0.0
         )
 
 
 def pairs(results: Results, root: Path, folder: Path) -> None:
-    """Ours on the labelled pairs: all that the desk does with two stories."""
-    docs, wanted = _rows(root / "docs.jsonl"), _rows(root / "pairs.jsonl")
-    began = time.process_time()
-    shelf = Shelf(docs)
-    rate = len(docs) / (time.process_time() - began)
-    copies = [pair for pair in wanted if pair["label"]]
-    recall = sum(shelf.resemblance(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in copies) / len(copies)
+    """Score our deduplication on the labelled pairs."""
+    docs, labelled_pairs = _rows(root / "docs.jsonl"), _rows(root / "pairs.jsonl")
+    started = time.process_time()
+    documents = DocumentSet(docs)
+    rate = len(docs) / (time.process_time() - started)
+    copies = [pair for pair in labelled_pairs if pair["label"]]
+    recall = sum(documents.resemblance(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in copies) / len(copies)
     results.tell(
         f"{recall:.4f} of the copies are compared, {rate:,.0f} stories per CPU second",
         candidate_recall=recall,
         per_cpu_s=rate,
     )
-    began = time.process_time()
-    scores = [{"a": pair["a"], "b": pair["b"], "score": shelf.likeness(pair["a"], pair["b"])} for pair in wanted]
-    print(f"likeness: {len(scores) / (time.process_time() - began):,.0f} pairs per CPU second")
-    scored = _scored(root, labelled.write_lines(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
+    started = time.process_time()
+    scores = [
+        {"a": pair["a"], "b": pair["b"], "score": documents.likeness(pair["a"], pair["b"])} for pair in labelled_pairs
+    ]
+    print(f"likeness: {len(scores) / (time.process_time() - started):,.0f} pairs per CPU second")
+    scored = _score(root, labelled.write_lines(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
     by_category = {f"accuracy_{name}": value for name, value in scored["acc_by_category"].items()}
-    results.tell(_told("ours", scored), pairs_f1=scored["F1"], pairs_precision=scored["P"], **by_category)
+    results.tell(_format_scores("ours", scored), pairs_f1=scored["F1"], pairs_precision=scored["P"], **by_category)
     for name, value in by_category.items():
         print(f"  {name.removeprefix('accuracy_'):32s} {value:.3f}")
 
 
 def peers(results: Results, root: Path, folder: Path) -> None:
-    """The others on the same pairs."""
+    """Score the baselines on the same pairs."""
     for name, release in PEERS.items():
         python = python_with(release)
         out = folder / f"{name}.jsonl"
         subprocess.run([python, SCRIPT, name, root / "docs.jsonl", root / "pairs.jsonl", out], check=True)
         *scores, cost = _rows(out)
-        scored = _scored(root, labelled.write_lines(out, scores))
-        ratio = results.figures["per_cpu_s"] / (cost["docs"] / cost["cpu_s"])
+        scored = _score(root, labelled.write_lines(out, scores))
+        rate = cost["docs"] / cost["cpu_s"]
+        ratio = results.figures["per_cpu_s"] / rate
         results.tell(
-            f"{_told(name, scored)}; {cost['docs'] / cost['cpu_s']:,.0f} stories per CPU second (ours {ratio:.2f} x)",
+            f"{_format_scores(name, scored)}; {rate:,.0f} stories per CPU second (ours {ratio:.2f} x)",
             **{f"pairs_f1_over_{name}": results.figures["pairs_f1"] / scored["F1"]},
         )
 
@@ -96,41 +100,47 @@ def headlines(results: Results, root: Path) -> None:
     """Pairs of headlines with summaries that share wording: copies, other reports, and what an outlet repeats."""
     with gzip.open(root / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         docs = {row["id"]: row for row in map(json.loads, file)}
-    wanted = [pair for pair in _rows(root / "duplicates.jsonl") if pair["same"] is not None]
-    shelf = Shelf([docs[id] for id in sorted({pair[side] for pair in wanted for side in "ab"})])
-    said = [shelf.likeness(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in wanted]
-    right = sum(pair["same"] and is_copy for pair, is_copy in zip(wanted, said, strict=True))
-    f1 = 2 * right / (sum(said) + sum(pair["same"] for pair in wanted))
-    results.tell(f"headlines: {right} of {sum(said)} found are copies, F1 {f1:.3f}", headlines_f1=f1)
+    labelled_pairs = [pair for pair in _rows(root / "duplicates.jsonl") if pair["same"] is not None]
+    documents = DocumentSet([docs[id] for id in sorted({pair[side] for pair in labelled_pairs for side in "ab"})])
+    predicted = [documents.likeness(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in labelled_pairs]
+    right = sum(pair["same"] and is_copy for pair, is_copy in zip(labelled_pairs, predicted, strict=True))
+    f1 = 2 * right / (sum(predicted) + sum(pair["same"] for pair in labelled_pairs))
+    results.tell(f"headlines: {right} of {sum(predicted)} found are copies, F1 {f1:.3f}", headlines_f1=f1)
 
 
 def planted(results: Results, root: Path) -> None:
     """Copies among a thousand documents, found as in an index."""
-    shelf = Shelf(_rows(root / "mccormick_docs.jsonl"))
-    alike = ((one, other.id) for one, known in shelf.window.stories.items() for other in shelf.window.neighbours(known))
-    said = {(min(pair), max(pair)) for pair in alike if shelf.likeness(*pair) >= NEAR_DUPLICATE}
+    documents = DocumentSet(_rows(root / "mccormick_docs.jsonl"))
+    similar = (
+        (first, other.id)
+        for first, story in documents.window.stories.items()
+        for other in documents.window.neighbours(story)
+    )
+    predicted = {(min(pair), max(pair)) for pair in similar if documents.likeness(*pair) >= NEAR_DUPLICATE}
     truth = {(min(pair["a"], pair["b"]), max(pair["a"], pair["b"])) for pair in _rows(root / "mccormick_pairs.jsonl")}
-    f1 = 2 * len(said & truth) / (len(said) + len(truth))
-    results.tell(f"planted: {len(said & truth)} of {len(truth)} copies, {len(said - truth)} others", planted_f1=f1)
+    f1 = 2 * len(predicted & truth) / (len(predicted) + len(truth))
+    results.tell(
+        f"planted: {len(predicted & truth)} of {len(truth)} copies, {len(predicted - truth)} others", planted_f1=f1
+    )
 
 
 def addresses(results: Results, root: Path) -> None:
-    """Pairs of URLs, of the same page or not."""
-    given = json.loads((root / "url_pairs.json").read_text())
-    right = sum((canonical(pair["a"]) == canonical(pair["b"])) == bool(pair["same"]) for pair in given)
-    results.tell(f"addresses: {right} of {len(given)} pairs", url_pairs=right)
+    """Score URL canonicalisation on labelled pairs."""
+    url_pairs = json.loads((root / "url_pairs.json").read_text())
+    right = sum((canonical(pair["a"]) == canonical(pair["b"])) == bool(pair["same"]) for pair in url_pairs)
+    results.tell(f"addresses: {right} of {len(url_pairs)} pairs", url_pairs=right)
 
 
 def _rows(path: Path) -> Rows:
     return [json.loads(line) for line in path.read_text().splitlines()]
 
 
-def _scored(root: Path, scores: Path, *more: str) -> Mapping[str, Any]:
+def _score(root: Path, scores: Path, *more: str) -> Mapping[str, Any]:
     scored: Mapping[str, Any] = json.loads(labelled.scored(root / "evaluate.py", "pairs", root, scores, *more))
     return scored
 
 
-def _told(name: str, scored: Mapping[str, Any]) -> str:
+def _format_scores(name: str, scored: Mapping[str, Any]) -> str:
     return f"{name}: P {scored['P']:.4f} R {scored['R']:.4f} F1 {scored['F1']:.4f} at {scored['threshold']:.2f}"
 
 

@@ -1,12 +1,13 @@
-"""What pages and feeds cost, and many readers of one server: `python -m benchmarks.web [--index DIR]`.
+"""The CPU time of pages and feeds, and a load test: `python -m benchmarks.web [--index DIR]`.
 
-Invented stories (`benchmarks/corpus.py`) in an embedded index. First each page and feed is asked for alone. A story
-arrives before each request, as in a crawl, so that few answers are reused. Prints the CPU time of the slowest ones.
+Both parts use invented stories (`benchmarks/corpus.py`) in an embedded index.
 
-Then one process serves some of the stories to many connections. Each asks for pages, feeds and the API in turn, one
-after the other, without a pause. Prints how many answers there were a second, how long they took by kind, and every
-kind of error. Exits 1 if there was an error, or if a page takes too long. --index: keep the first index there, and use
-it again.
+1. Each page and feed is requested alone. A story is added before each request, as during a crawl, so that the cache
+   rarely helps. Prints the CPU time of the slowest. --index keeps this index for the next run.
+2. One process serves many connections, each of which requests pages, feeds and the API without a pause. Prints the
+   responses per second, the latency by kind, and the errors.
+
+Exits with 1 if there was an error or a page is too slow.
 """
 
 import argparse
@@ -43,7 +44,7 @@ from benchmarks.sizes import fill
 
 START_S = 300.0  # that filling the index may take
 COUNTED, TRIES = 20_000, 5  # stories in the index, and requests for each page whose CPU time is measured
-TOLD = 5  # slowest pages that are printed
+SLOWEST_SHOWN = 5  # slowest pages that are printed
 KINDS = ("page", "feed", "API", "static")
 
 
@@ -53,11 +54,11 @@ def serve(folder: Path, stories: int, ready: Connection) -> None:
     index.load([*corpus.stories(stories)])
     index.refresh()
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
-    desk = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
-    desk.prepare()
+    app_context = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
+    app_context.prepare()
     with listen("127.0.0.1", 0) as requests:
         ready.send(requests.getsockname()[1])
-        create_server(create_app(desk)).run([requests])
+        create_server(create_app(app_context)).run([requests])
 
 
 def cost(results: Results, folder: Path) -> None:
@@ -67,21 +68,21 @@ def cost(results: Results, folder: Path) -> None:
     clock = Clock(ZoneInfo("UTC"), START + timedelta(days=COUNTED / A_DAY))
     first = next(corpus.stories(1))
     arriving = (
-        replace(first, id=one, canonical_url=one, cluster=one, published=clock.now - timedelta(hours=1))
-        for one in map("new{}".format, itertools.count())
+        replace(first, id=item, canonical_url=item, cluster=item, published=clock.now - timedelta(hours=1))
+        for item in map("new{}".format, itertools.count())
     )
     with closing(open_index(f"embedded:{folder}")) as index:
-        desk = AppContext(config, index, corpus.gazetteer(), lambda: clock)
-        desk.prepare()
-        client, took = TestClient(create_app(desk)), dict[str, float]()
+        app_context = AppContext(config, index, corpus.gazetteer(), lambda: clock)
+        app_context.prepare()
+        client, took = TestClient(create_app(app_context)), dict[str, float]()
         for kind, path in addresses(corpus, clock.now.date() - timedelta(days=1)):
             for _ in range(TRIES if kind in ("page", "feed") else 0):
                 index.load([next(arriving)])
                 index.refresh()
-                began = time.process_time()
+                started = time.process_time()
                 client.get(path).raise_for_status()
-                took[path] = min(took.get(path, START_S), time.process_time() - began)
-    slowest = sorted(took, key=took.__getitem__, reverse=True)[:TOLD]
+                took[path] = min(took.get(path, START_S), time.process_time() - started)
+    slowest = sorted(took, key=took.__getitem__, reverse=True)[:SLOWEST_SHOWN]
     for path in slowest:
         print(f"  {1000 * took[path]:5.0f} ms of CPU {path}")
     results.took(page=took[slowest[0]])
@@ -89,9 +90,9 @@ def cost(results: Results, folder: Path) -> None:
 
 
 def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
-    """What readers and their programs ask for: the kind, and the path. day: that of the digest."""
+    """The kind and path of each request. day: that of the digest."""
     people = [name.lower().replace(" ", "-") for name in corpus.names[:20]]
-    asked = [quote_plus(one.text) for one in corpus.queries(40)]
+    queries = [quote_plus(item.text) for item in corpus.queries(40)]
     return [
         ("page", "/"),
         ("page", "/?page=2"),
@@ -99,12 +100,12 @@ def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
         ("page", f"/digests/{day}"),
         ("page", f"/clusters/{0:016x}"),
         ("page", f"/stories/{0:016x}"),
-        *(("page", f"/celebrities/{one}") for one in people),
-        *(("page", f"/search?q={one}") for one in asked[:20]),
-        *(("feed", f"/feeds/celebrities/{one}.atom") for one in people[:10]),
-        *(("feed", f"/feeds/search.json?q={one}") for one in asked[:10]),
-        *(("API", f"/api/v1/search?q={one}") for one in asked[20:]),
-        *(("API", f"/api/v1/celebrities/{one}") for one in people[10:]),
+        *(("page", f"/celebrities/{item}") for item in people),
+        *(("page", f"/search?q={item}") for item in queries[:20]),
+        *(("feed", f"/feeds/celebrities/{item}.atom") for item in people[:10]),
+        *(("feed", f"/feeds/search.json?q={item}") for item in queries[:10]),
+        *(("API", f"/api/v1/search?q={item}") for item in queries[20:]),
+        *(("API", f"/api/v1/celebrities/{item}") for item in people[10:]),
         ("API", "/api/v1/clusters"),
         ("API", "/api/v1/celebrities/trending"),
         ("static", "/style.css"),
@@ -112,31 +113,31 @@ def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
     ]
 
 
-def read(port: int, number: int, seconds: float, asked: Sequence[tuple[str, str]]) -> list[tuple[str, float, str]]:
+def read(port: int, number: int, seconds: float, paths: Sequence[tuple[str, str]]) -> list[tuple[str, float, str]]:
     """One reader on one connection: the kind of each request, its milliseconds, and what went wrong."""
-    connection, told = HTTPConnection("127.0.0.1", port, timeout=60), []
+    connection, samples = HTTPConnection("127.0.0.1", port, timeout=60), []
     end = time.monotonic() + seconds
     turn = number * 7
     while time.monotonic() < end:
-        kind, path = asked[turn % len(asked)]
+        kind, path = paths[turn % len(paths)]
         turn += 1
-        began, fault = time.perf_counter(), ""
+        started, fault = time.perf_counter(), ""
         try:
             connection.request("GET", path, headers={"X-Forwarded-For": f"198.51.100.{number}"})
-            answer = connection.getresponse()
-            answer.read()
-            if answer.status >= 400:
-                fault = f"{answer.status} {path}"
+            response = connection.getresponse()
+            response.read()
+            if response.status >= 400:
+                fault = f"{response.status} {path}"
         except (OSError, HTTPException) as error:
             fault = f"{type(error).__name__} {path}"
             connection.close()
-        told.append((kind, 1000 * (time.perf_counter() - began), fault))
+        samples.append((kind, 1000 * (time.perf_counter() - started), fault))
     connection.close()
-    return told
+    return samples
 
 
 def run(results: Results, stories: int, connections: int, seconds: float) -> None:
-    """Serve, ask, and tell."""
+    """Run the load test and print its results."""
     context = multiprocessing.get_context("spawn")
     ready, other = context.Pipe()
     with tempfile.TemporaryDirectory() as folder:
@@ -144,24 +145,24 @@ def run(results: Results, stories: int, connections: int, seconds: float) -> Non
         serving.start()
         if not ready.poll(START_S):
             sys.exit("the server did not start")
-        port, asked = ready.recv(), addresses(Corpus(), START.date())
+        port, paths = ready.recv(), addresses(Corpus(), START.date())
         with ThreadPoolExecutor(connections) as pool:
-            readers = [pool.submit(read, port, number, seconds, asked) for number in range(connections)]
-            told = [one for reader in readers for one in reader.result()]
+            readers = [pool.submit(read, port, number, seconds, paths) for number in range(connections)]
+            samples = [item for reader in readers for item in reader.result()]
         serving.terminate()
         serving.join()
     times: defaultdict[str, list[float]] = defaultdict(list)
-    for kind, took, _ in told:
+    for kind, took, _ in samples:
         times[kind].append(took)
     for kind in filter(times.__contains__, KINDS):
         p95 = quantiles(times[kind], n=20)[-1] if len(times[kind]) > 1 else times[kind][0]
         results.tell(f"  {kind:6s} {len(times[kind]):6d} answers, p50 {median(times[kind]):7.1f} ms, p95 {p95:7.1f} ms")
-    faults = Counter(fault for *_, fault in told if fault)
+    faults = Counter(fault for *_, fault in samples if fault)
     for fault, count in faults.most_common(10):
         print(f"  error {count} x {fault}")
     results.tell(
-        f"{connections} connections: {len(told) / seconds:,.0f} answers a second, {faults.total()} errors",
-        answers=len(told),
+        f"{connections} connections: {len(samples) / seconds:,.0f} answers a second, {faults.total()} errors",
+        answers=len(samples),
         errors=faults.total(),
     )
 

@@ -45,7 +45,7 @@ def story(
     authors: Sequence[str] = ("Perpetua Lindgarth",),
     names: Sequence[UnlinkedName] = (),
 ) -> Story:
-    """A story as the line would give it."""
+    """A story as the pipeline would produce it."""
     url = f"https://www.{site}.example/celebrity/{slug}"
     address = canonical(url)
     return Story(
@@ -80,7 +80,7 @@ def tagged(name: str, role: Role = "about", salience: float = 0.5) -> TaggedPers
 
 
 def fill(folder: Path, stories: Sequence[Story]) -> None:
-    """Put stories into the embedded index of a folder; of copies the first fetched is the original."""
+    """Put stories into the embedded index of a folder; among duplicates, the first fetched is the original."""
     index = open_index(f"embedded:{folder}")
     index.put(stories)
     index.refresh()

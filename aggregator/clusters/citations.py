@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 
 from aggregator.model import Citation, Story
 from aggregator.people.spelling.fold import key
@@ -19,16 +20,22 @@ class CitationGroup:
     repeats: tuple[Citation, ...] = ()
 
 
+def publication_time(story: Story) -> datetime:
+    """When a story was published, or first seen if its date is missing or later than that."""
+    return min(story.published or story.first_seen, story.first_seen)
+
+
 def cite(story: Story) -> Citation | None:
     """The evidence of a story with its outlet and time. None if it has none."""
     if story.evidence is None:
         return None
-    return Citation(story.evidence, story.id, story.site, story.url, story.published or story.first_seen)
+    return Citation(story.evidence, story.id, story.site, story.url, publication_time(story))
 
 
 def is_quotable(story: Story) -> bool:
     """False if the outlet has taken the story down or retracted it."""
-    return story.removed is None and not any(notice.kind == "retraction" for notice in story.notices)
+    notices = [*story.notices, *(notice for fetch in story.fetches for notice in fetch.notices)]
+    return story.removed is None and not any(notice.kind == "retraction" for notice in notices)
 
 
 def latest_denial(citations: Iterable[Citation | None]) -> Citation | None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Self
 
-from aggregator.clusters.citations import cite, is_quotable, latest_denial
+from aggregator.clusters.citations import cite, is_quotable, latest_denial, publication_time
 from aggregator.clusters.turns import find_turns
 from aggregator.model import Attribution, Citation, Claim, Cluster, Profile, Story, TaggedPerson
 
@@ -43,7 +43,7 @@ class Member:
             id=story.id,
             title=story.title,
             outlet=story.site,
-            at=story.published or story.first_seen,
+            at=publication_time(story),
             profile=story.profile or Profile({}, (), (), ()),
             people=story.people,
             language=story.language,

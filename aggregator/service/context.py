@@ -50,9 +50,7 @@ class AppContext:
     @cached_property
     def pictures(self) -> "PictureCache":
         """Downloads and stores the pictures that outlets offer for sharing."""
-        from aggregator.digest.picture import (
-            open_picture_cache,  # loads the HTTP client, which the Python interface doesn't need
-        )
+        from aggregator.digest.picture import open_picture_cache  # imports Scrapy
 
         return open_picture_cache(self.config)
 

@@ -46,7 +46,7 @@ def test_a_page_is_read_from_its_address(demo: Path, monkeypatch: pytest.MonkeyP
         monkeypatch.setenv("AGGREGATOR_ALLOWED_PRIVATE_HOSTS", outlets.addresses["glimmer"])
         path = next(one.path for one in outlets.resources("glimmer") if "odessa-quill" in one.path)
         assert "Odessa Quill" in aggregator.read(outlets.url("glimmer", path)).title
-        with pytest.raises(BadInput, match="was not fetched: http 404"):
+        with pytest.raises(BadInput, match="could not be fetched: http 404"):
             aggregator.read(outlets.url("glimmer", "/nowhere/"))
 
 
@@ -105,3 +105,14 @@ def test_without_pandas_it_is_said_what_to_install(monkeypatch: pytest.MonkeyPat
     monkeypatch.setitem(__import__("sys").modules, "pandas", None)
     with pytest.raises(BadInput, match="pip install pandas"):
         aggregator.frame([])
+
+
+def test_stories_and_events_have_a_label_only_with_its_sentence(demo: Path) -> None:
+    with aggregator.open() as index:
+        stories = index.search(limit=None)
+        assert all((story.label is None) is (story.sentence is None) for story in stories)
+        denial = next(story for story in stories if story.label == "denial")
+        assert denial.sentence in f"{denial.title} {denial.body}"
+        event = index.event(denial.id)
+        assert event.citation.evidence.label == "denial"
+        assert "denial" in {group.citation.evidence.label for group in event.evidence}

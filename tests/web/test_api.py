@@ -102,7 +102,7 @@ def test_pages_stay_whole_while_stories_arrive(index: Index, asked: dict[str, An
 def test_a_cursor_of_another_search_is_refused(client: TestClient) -> None:
     cursor = got(client, "/search", limit=1)["next"]
     assert "another search" in got(client, "/search", 400, q="race", after=cursor)["detail"]
-    assert "no cursor" in got(client, "/search", 400, after="x")["detail"]
+    assert "not a cursor" in got(client, "/search", 400, after="x")["detail"]
 
 
 def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(client: TestClient) -> None:
@@ -152,9 +152,9 @@ def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
     digest = got(client, "/digests/2026-11-20")
     assert (digest["stories"], digest["duplicates"]) == (3, 1)
     assert digest["sections"][0]["name"] == "Odalys Merrowick"
-    assert got(client, "/digests/2026-13-01", 422)["title"] == "Not understood"
-    assert "web's time" in got(client, "/digests/0001-01-01", 400)["detail"]
-    assert "web's time" in got(client, "/digests/9999-12-31", 400)["detail"]
+    assert got(client, "/digests/2026-13-01", 422)["title"] == "Invalid request"
+    assert "out of range" in got(client, "/digests/0001-01-01", 400)["detail"]
+    assert "out of range" in got(client, "/digests/9999-12-31", 400)["detail"]
 
 
 def test_names_are_completed(client: TestClient) -> None:
@@ -203,7 +203,7 @@ def test_a_mistake_is_a_problem_in_a_sentence(
 @pytest.mark.parametrize("path", ["/search", "/search/timeline", "/clusters", "/celebrities/tavian-brightwater/with"])
 def test_a_parameter_that_does_not_exist_is_refused_not_ignored(client: TestClient, path: str) -> None:
     detail = got(client, path, 422, query="bakery")["detail"]
-    assert detail == "query: there is no such parameter; /api/v1/openapi.json has them all"
+    assert detail == "query: there is no such parameter; see /api/v1/openapi.json"
 
 
 def test_a_plus_before_a_time_zone_need_not_be_escaped(client: TestClient) -> None:

@@ -27,8 +27,8 @@ def test_a_celebrity_has_a_timeline_in_any_zone(client: TestClient) -> None:
         ("2026-11-09T00:00:00+09:00", 7),
         ("2026-11-16T00:00:00+09:00", 5),
     ]
-    assert "no time zone" in got(client, path, 400, timezone="Mars/Olympus")["detail"]
-    assert "no time zone" in got(client, path, 400, timezone="../../etc/passwd")["detail"]
+    assert "not a time zone" in got(client, path, 400, timezone="Mars/Olympus")["detail"]
+    assert "not a time zone" in got(client, path, 400, timezone="../../etc/passwd")["detail"]
 
 
 def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
@@ -40,7 +40,7 @@ def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
         "Odalys Merrowick opens a bakery",
         "Day 1 of the boat race",
     ]
-    assert "look the name up" in got(client, "/celebrities/nobody", 404)["detail"]
+    assert "search by name" in got(client, "/celebrities/nobody", 404)["detail"]
 
 
 def test_who_trends_is_told(index: Index) -> None:

@@ -174,7 +174,7 @@ def test_a_list_keeps_its_latest_values_and_old_readers_are_forgotten(client: Te
     assert entry.value["read"][-1].endswith(f"{MAX_LENGTHS['read'] + 4:04}")
     today = date.fromisoformat(entry.value["used"])
     assert delete_expired(paper, today) == 0
-    assert delete_expired(paper, today + readers.UNUSED + timedelta(days=1)) == 1
+    assert delete_expired(paper, today + readers.EXPIRY + timedelta(days=1)) == 1
 
 
 def test_an_event_in_which_something_is_new_since_it_was_read_is_unread_again(index: Index) -> None:
@@ -196,20 +196,20 @@ def test_an_event_in_which_something_is_new_since_it_was_read_is_unread_again(in
 
 
 def test_a_search_that_is_followed_is_on_the_first_page_with_what_it_found_lately(client: TestClient) -> None:
-    press(client, "/search?q=bakery+or+boat&language=en", "On the first page")
+    press(client, "/search?q=bakery+or+boat&language=en", "Follow on the front page")
     (search,) = seen(client, "/").cssselect('section[aria-labelledby="searches"] li')
-    assert text(search) == "bakery or boat, English 1 story in a day"
+    assert text(search) == "bakery or boat, English 1 story in the last day"
     assert "q=bakery+or+boat" in search.cssselect("a")[0].get("href")
-    press(client, "/search?q=bakery+or+boat&language=en", "No longer on the first page")
+    press(client, "/search?q=bakery+or+boat&language=en", "Stop following")
     assert not seen(client, "/").cssselect('section[aria-labelledby="searches"]')
 
 
 def test_an_event_is_followed_by_its_headline_and_found_by_a_feed_of_its_name(client: TestClient) -> None:
-    press(client, f"/clusters/{BAKERY.id}", "On the first page")
+    press(client, f"/clusters/{BAKERY.id}", "Follow on the front page")
     (event,) = seen(client, "/").cssselect('section[aria-labelledby="searches"] li')
-    assert text(event) == f"{BAKERY.title} 1 story in a day"
+    assert text(event) == f"{BAKERY.title} 1 story in the last day"
     assert event.cssselect("a")[0].get("href") == f"/clusters/{BAKERY.id}"
-    (feed,) = seen(client, f"/clusters/{BAKERY.id}").xpath("//a[text()='By a feed']/@href")
+    (feed,) = seen(client, f"/clusters/{BAKERY.id}").xpath("//a[text()='Subscribe to the feed']/@href")
     assert f"<title>{BAKERY.title} · celebrity news</title>" in client.get(feed).text
 
 

@@ -15,7 +15,7 @@ def test_small_packets_are_sent_at_once() -> None:
 
 
 def test_an_address_that_cannot_be_had_is_one_sentence() -> None:
-    with listen("127.0.0.1", 0) as requests, pytest.raises(BadInput, match="cannot be listened on"):
+    with listen("127.0.0.1", 0) as requests, pytest.raises(BadInput, match="cannot listen on"):
         listen("127.0.0.1", requests.getsockname()[1])
     with pytest.raises(BadInput, match="choose another one"):
         listen("nowhere.invalid", 80)

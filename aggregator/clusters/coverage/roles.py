@@ -34,9 +34,12 @@ def assign_role(
     if novelty.sources:
         own = f"has {join_names(novelty.sources)} of its own"
         return "reports", own if report.credits else f"{own}, and credits no other outlet"
+    original = reports.get(origin.story or origin.earliest or "")
+    is_later = original is not None and original.time.latest < report.time.latest
+    reason = "came later, without a source of its own" if is_later else "has no source of its own"
     if novelty.share < MAX_STATED_SHARE:
-        return "follows", f"came later, without a source of its own; {novelty.share:.0%} of the text is new"
-    return "follows", "came later, without a source of its own"
+        reason += f"; {novelty.share:.0%} of the text is new"
+    return "follows", reason
 
 
 def _duplicate_role(report: OutletReport, novelty: Novelty, original: str) -> tuple[Role, str]:

@@ -45,7 +45,7 @@ class EventCard:
         if not self.story.excerpts:
             return None
         excerpt = self.story.excerpts[0]
-        is_repeated = self.evidence is not None and self.evidence.sentence[:60] in excerpt.text
+        is_repeated = self.evidence is not None and self.evidence.repeats(excerpt.text)
         return None if is_repeated and not excerpt.marks else excerpt
 
 

@@ -15,6 +15,7 @@ from aggregator.web.requests.parameters import ClaimFilter
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import clean_sentence
 
+COMPARED_CHARS = 60
 MAX_DENIALS = 100  # the newest that are read for one page of events
 FILTER_OF_LABEL: Mapping[EvidenceLabel, ClaimFilter] = {
     "denial": "denied",
@@ -48,6 +49,11 @@ class QuotedEvidence:
     outlet: str
     url: str
     at: datetime
+
+    def repeats(self, excerpt: str) -> bool:
+        """Whether an excerpt, which may be cut short, starts like the sentence."""
+        start = excerpt.removesuffix(" …")[:COMPARED_CHARS]
+        return self.sentence.startswith(start) or excerpt.startswith(self.sentence)
 
 
 def quote_citation(context: AppContext, citation: Citation) -> QuotedEvidence:

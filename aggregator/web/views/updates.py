@@ -7,6 +7,7 @@ from itertools import islice
 from textwrap import shorten
 
 from aggregator.index.base import MAX_BUCKETS
+from aggregator.model import EVIDENCE_HEADINGS
 from aggregator.query.nodes import Between, Exact, all_of, any_of
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
@@ -64,6 +65,10 @@ def _update_note(context: AppContext, event: str, read_at: datetime) -> str:
         if citation and citation.evidence.label == "denial" and citation.at > read_at:
             return f"{context.site_name(citation.site)} reports a denial"  # the card quotes it below the note
         facts = news_since(EventLoader(context.index, context.now().zone), event, read_at)
-        return shorten(sanitize(facts[0]), MAX_NOTE_CHARS, placeholder=" …") if facts else ""
+        if not facts:
+            return ""
+        if any(f"{heading}: " in facts[0] for heading in EVIDENCE_HEADINGS.values()):
+            return "a new statement was reported"  # a quotation must not be cut short; the event's page has it
+        return shorten(sanitize(facts[0]), MAX_NOTE_CHARS, placeholder=" …")
 
     return context.cache.get_or_set(("update", event, read_at), CLUSTER_TTL_S, find)

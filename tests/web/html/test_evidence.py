@@ -93,9 +93,9 @@ def test_a_story_shows_its_own_evidence_and_a_denial_from_its_event(denied: Test
 def test_no_page_or_feed_gives_a_verdict(index: Index) -> None:
     together(index, ON_RECORD, FIRST)
     client = client_of(application(index))
-    pages = "/", "/search?q=bakery", "/search?claim=confirmed", "/search?q=is:confirmed", "/words", DIGEST
+    pages = "/", "/search?q=bakery", "/search?claim=confirmed", "/words", DIGEST
     for path in (*pages, f"/clusters/{ON_RECORD.id}", f"/stories/{ON_RECORD.id}", "/celebrities/odalys-merrowick"):
-        assert not VERDICTS.search(text(seen(client, path)).replace("is:confirmed", "")), path
+        assert not VERDICTS.search(text(seen(client, path))), path
     assert not VERDICTS.search(client.get("/feeds/search.atom").text)
 
 

@@ -81,8 +81,10 @@ def test_the_first_page_has_the_events_of_the_last_24_hours_the_best_first(clien
     assert headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
     assert [link.get("href").split("/")[1] for link in page.cssselect("article h2 a")] == ["clusters", "stories"]
     first, second = (text(one) for one in page.cssselect("article .byline"))
-    assert first == "First at Harbour <Post> +2 outlets: Odalys Merrowick opens a bakery 8 hours ago"
-    assert second == "At quaystreet 8 hours ago"
+    assert (
+        first == "quaystreet, first reported by Harbour <Post> +1 outlet: Odalys Merrowick opens a bakery 8 hours ago"
+    )
+    assert second == "quaystreet 8 hours ago"
     moment = page.cssselect("article time")[0]
     assert moment.get("title") == "Friday, 20 November 2026, 12:00 UTC"
 
@@ -181,7 +183,7 @@ def test_a_story_has_its_people_credits_copies_and_earlier_texts(client: TestCli
     (link,) = seen(client, "/search?q=bakery").cssselect("article.event h2 a")
     page = seen(client, link.get("href"))
     whole = text(page.cssselect("main")[0])
-    for told in ("Harbour <Post> insider: “told”", "the story is about them", "harbourpost"):
+    for told in ("Harbour <Post> “told”", "main subject", "harbourpost"):
         assert told in whole
     assert [text(one) for one in page.cssselect("del")] == ["to open", "An earlier text."]
     assert "Merrowick opens" in [text(one) for one in page.cssselect("ins")]
@@ -190,7 +192,7 @@ def test_a_story_has_its_people_credits_copies_and_earlier_texts(client: TestCli
 
 def test_a_copy_leads_to_what_was_seen_first(client: TestClient) -> None:
     (link,) = seen(client, "/search?q=bakery&site=harbourpost&copies=true").cssselect("article.event h2 a")
-    assert "seen first at quaystreet" in text(seen(client, link.get("href")))
+    assert "A duplicate of a story at quaystreet" in text(seen(client, link.get("href")))
 
 
 def test_digests_lead_from_month_to_day_to_celebrity(client: TestClient) -> None:
@@ -214,7 +216,7 @@ def test_a_digest_tells_of_each_event_once_with_who_else_has_it(index: Index) ->
     page = seen(client_of(application(index)), "/digests/2026-11-20")
     (event,) = page.cssselect("article")
     assert text(event.cssselect("h2")[0]) == "Odalys Merrowick opens a bakery"
-    assert text(event.cssselect(".byline")[0]) == "First at quaystreet +1 outlet"
+    assert text(event.cssselect(".byline")[0]) == "quaystreet +1 outlet"
     assert text(seen(client_of(application(index)), event.cssselect(".byline a")[0].get("href")).cssselect("h1")[0])
 
 
@@ -276,7 +278,7 @@ def test_the_digest_of_yesterday_has_an_address_that_can_be_kept(client: TestCli
 
 
 def test_a_page_behind_the_last_event_does_not_say_that_there_are_no_stories(client: TestClient) -> None:
-    assert "No further events" in text(seen(client, "/?page=50"))
+    assert "No more events" in text(seen(client, "/?page=50"))
 
 
 def test_what_programs_ask_for_at_its_usual_address_is_there(client: TestClient) -> None:
@@ -287,7 +289,7 @@ def test_what_programs_ask_for_at_its_usual_address_is_there(client: TestClient)
 def test_the_day_of_a_digest_may_be_written_in_other_ways(client: TestClient) -> None:
     for written, address in (("2026-1-5", "/digests/2026-01-05"), ("2026-01", "/digests?month=2026-01")):
         assert client.get(f"/digests/{written}").headers["location"] == address
-    assert "This day has not begun." in text(seen(client, "/digests/2030-01-05"))
+    assert "This day has not started yet." in text(seen(client, "/digests/2030-01-05"))
 
 
 def test_a_month_that_is_none_is_refused_in_words(client: TestClient) -> None:

@@ -28,7 +28,7 @@ def test_a_search_marks_what_it_found_and_can_be_narrowed_and_widened(client: Te
 def test_a_name_in_the_words_is_a_chip_that_can_be_switched_off(client: TestClient) -> None:
     page = seen(client, "/search?q=the+merrow+bakery")
     (chip,) = page.cssselect(".chips a")
-    assert text(chip) == "the merrow: Odalys Merrowick × (take it as words)"
+    assert text(chip) == "the merrow: Odalys Merrowick × (search as ordinary words)"
     off = seen(client, chip.get("href"))
     assert not off.cssselect(".chips a")
     assert len(headlines(off)) < len(headlines(page))
@@ -102,7 +102,7 @@ def test_a_search_for_a_name_leads_to_the_celebrity(client: TestClient, query: s
 
 def test_a_known_name_without_a_story_is_not_called_misspelt(client: TestClient) -> None:
     (told,) = seen(client, "/search?q=odalys merrowick&until=2001").cssselect("main .empty")
-    assert text(told) == "That name is known, but in no such story."
+    assert text(told) == "We know that name, but no story matches this search."
 
 
 def test_no_name_leads_to_those_in_the_news(client: TestClient) -> None:

@@ -68,13 +68,13 @@ def test_a_name_is_taken_once(index: Index) -> None:
 
 @pytest.mark.parametrize("name", ["", "Upper", "a_b", "-a", "a" * 41, "a b", "é"])
 def test_a_name_that_is_none_is_refused(index: Index, name: str) -> None:
-    with pytest.raises(BadInput, match="cannot name a key"):
+    with pytest.raises(BadInput, match="is not a valid key name"):
         api_keys.add(index, name, ["review"], MADE)
 
 
 @pytest.mark.parametrize("may", [[], ["everything"], ["review", "x"]])
 def test_a_key_is_for_what_there_is(index: Index, may: list[str]) -> None:
-    with pytest.raises(BadInput, match="say what it may, of review, watch"):
+    with pytest.raises(BadInput, match="use one or more of review, watch"):
         api_keys.add(index, "newsdesk", may, MADE)
     assert api_keys.list_keys(index) == ()
 

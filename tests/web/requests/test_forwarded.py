@@ -39,4 +39,4 @@ def test_readers_behind_a_proxy_are_told_apart(caplog: pytest.LogCaptureFixture)
     assert trusting.get("/", headers=headers).text == "198.51.100.7"
     other = TestClient(ForwardedMiddleware(who), client=("10.4.5.6", 50_000))
     assert [other.get("/", headers=headers).text for _ in range(2)] == ["10.4.5.6"] * 2
-    assert caplog.text.count("name it in WEB_PROXIES") == 1
+    assert caplog.text.count("add it to WEB_PROXIES") == 1

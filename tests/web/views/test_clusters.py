@@ -120,7 +120,7 @@ def test_a_story_leads_to_the_cluster_that_it_is_in(wed: TestClient) -> None:
     assert got(wed, f"{API}/{COPY.id}")["cluster"]["id"] == FIRST.id
     answer = wed.get(f"/clusters/{SECOND.id}")
     assert (answer.status_code, answer.headers["location"]) == (307, f"/clusters/{FIRST.id}")
-    assert "no cluster" in text(seen(wed, "/clusters/nothing", 404))
+    assert "no event" in text(seen(wed, "/clusters/nothing", 404))
 
 
 def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_its_outlets(wed: TestClient) -> None:
@@ -130,10 +130,10 @@ def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_it
     first, second = page.cssselect(".timeline > li")
     assert (first.get("class"), text(first.cssselect("h3")[0])) == ("first", FIRST.title)
     assert text(second.cssselect("h3")[0]) == SECOND.title
-    assert text(second.cssselect("details summary")[0]) == "1 copy: echo"
-    assert "has the text of gab" in text(second.cssselect("details li")[0])
+    assert text(second.cssselect("details summary")[0]) == "1 duplicate: echo"
+    assert "has the same text as gab" in text(second.cssselect("details li")[0])
     (tree,) = page.cssselect(".tree")
-    assert text(tree) == "Unnamed insiders tattle gab echo"
+    assert text(tree) == "tattle gab echo"
     assert text(tree.cssselect("ul ul ul")[-1]) == "echo"
     assert text(tree.cssselect("b")[0]) == "tattle"  # who had it first
     rows = [one.get("href").removeprefix("#") for one in tree.cssselect("a")]
@@ -154,7 +154,7 @@ def test_of_forty_outlets_on_one_branch_some_are_shown_at_once_and_all_can_be(in
     ("hour", "credited", "sentence"),
     [
         (12, ("Velvet",), "Velvet had it first; tattle and gab credit it."),
-        (10, (), "Who had it first is open: gab and tattle told it in the same minute."),
+        (10, (), "It is not clear who had it first: gab and tattle published in the same minute."),
     ],
 )
 def test_a_cluster_whose_origin_is_not_here_says_so(
@@ -183,7 +183,7 @@ def test_of_a_large_cluster_the_first_stories_are_told(index: Index) -> None:
 def test_a_story_links_to_its_cluster_and_says_why_it_is_there(wed: TestClient) -> None:
     (note,) = seen(wed, f"/stories/{SECOND.id}").cssselect(".note")
     assert note.cssselect("a")[0].get("href") == f"/clusters/{FIRST.id}"
-    assert text(note).startswith("3 outlets tell of this")
+    assert text(note).startswith("3 outlets cover this")
     assert "lighthouse" in text(note)
     assert not seen(wed, f"/stories/{OTHER.id}").cssselect(".note")
 
@@ -210,4 +210,4 @@ def test_two_sites_of_one_outlet_are_one_outlet(index: Index) -> None:
     index.refresh()
     client = client_of(application(index))
     assert "2 stories at 1 outlet " in text(seen(client, f"/clusters/{FIRST.id}").cssselect(".heading .muted")[0])
-    assert text(seen(client, f"/stories/{FIRST.id}").cssselect(".note")[0]).startswith("2 stories tell of this")
+    assert text(seen(client, f"/stories/{FIRST.id}").cssselect(".note")[0]).startswith("2 stories cover this")

@@ -159,7 +159,7 @@ def test_the_same_decision_at_once_is_made_once(client: TestClient, key: dict[st
 def test_a_decision_against_another_is_a_conflict(client: TestClient, key: dict[str, str], own: Path) -> None:
     reviewed(client, key, 201, **IDA)
     problem = reviewed(client, key, 409, name="Ida Umber", verdict="nobody")
-    assert (problem["title"], "a name of ida-umber" in problem["detail"]) == ("Contradicted", True)
+    assert (problem["title"], "a name of ida-umber" in problem["detail"]) == ("Conflict", True)
     Journal(own).write(Retire("ida-umber"))
     assert "is taken" in reviewed(client, key, 409, **IDA)["detail"]
     assert len(Journal(own).read().done) == 2

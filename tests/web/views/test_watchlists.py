@@ -100,20 +100,20 @@ def test_a_watch_is_forgotten_once(client: TestClient, key: dict[str, str], inde
     ("change", "status", "told"),
     [
         ({"to": ["file:/tmp/x"]}, 400, "writes on the server itself"),
-        ({"to": ["https://127.0.0.1/hook"]}, 400, "leads where none may be"),
+        ({"to": ["https://127.0.0.1/hook"]}, 400, "is not allowed"),
         ({"to": ["http://hooks.example/x"]}, 400, "without TLS"),
         ({"to": ["mail:ada@example.org"]}, 400, "MAIL_SERVER and MAIL_FROM are not set"),
-        ({"to": ["pigeon:ada"]}, 400, "is no channel"),
+        ({"to": ["pigeon:ada"]}, 400, "invalid channel"),
         ({"to": []}, 422, "to"),
         ({"to": ["feed"] * 11}, 422, "to"),
-        ({"query": "title:(("}, 400, "is not kept as it is"),
+        ({"query": "title:(("}, 400, "can't be saved as it is"),
         ({"query": "   "}, 400, "query"),
         ({"query": "x" * 1001}, 422, "query"),
-        ({"quiet": "25:00-07:00"}, 400, "no quiet hours"),
-        ({"timezone": "../../etc/passwd"}, 400, "no time zone"),
+        ({"quiet": "25:00-07:00"}, 400, "invalid quiet hours"),
+        ({"timezone": "../../etc/passwd"}, 400, "unknown time zone"),
         ({"name": "Upper"}, 422, "name"),
         ({"name": "a" * 41}, 422, "name"),
-        ({"name": "digest"}, 400, "no name of a watch"),
+        ({"name": "digest"}, 400, "invalid watch name"),
         ({"pace": "always"}, 422, "pace"),
         ({"more": 1}, 422, "more"),
     ],
@@ -128,7 +128,7 @@ def test_a_mistake_is_a_problem_in_a_sentence(
 def test_there_are_not_too_many(client: TestClient, key: dict[str, str], index: Index) -> None:
     for number in range(MAX_WATCHES):
         index.put_entry("watch", f"w{number}", {}, None)
-    assert f"{MAX_WATCHES} watches, which is the most" in added(client, key, 400, **HARBOUR)["detail"]
+    assert f"{MAX_WATCHES} watches is reached" in added(client, key, 400, **HARBOUR)["detail"]
 
 
 def test_without_a_key_that_may_watch_nothing_is_told_or_written(client: TestClient, index: Index) -> None:

@@ -51,7 +51,7 @@ def test_a_story_is_put_into_the_cluster_of_another_story(
 
 
 def test_what_cannot_be_moved_is_said(wed: TestClient, key: dict[str, str]) -> None:
-    assert "is a copy, and goes where" in asked(wed, key, "PUT", OTHER.id, COPY.id, 409)["detail"]
+    assert "is a duplicate of" in asked(wed, key, "PUT", OTHER.id, COPY.id, 409)["detail"]
     assert "has its id from the story" in asked(wed, key, "DELETE", FIRST.id, FIRST.id, 409)["detail"]
     assert "There is no story 'nobody'" in asked(wed, key, "PUT", FIRST.id, "nobody", 404)["detail"]
     assert "There is no cluster 'nothing'" in asked(wed, key, "PUT", "nothing", SECOND.id, 404)["detail"]
@@ -61,6 +61,6 @@ def test_what_cannot_be_moved_is_said(wed: TestClient, key: dict[str, str]) -> N
 @pytest.mark.parametrize("method", ["PUT", "DELETE"])
 def test_only_who_may_review_moves_a_story(wed: TestClient, index: Index, method: str) -> None:
     watcher = {"Authorization": f"Bearer {api_keys.add(index, 'watcher', ['watch'], NOW.now.date())}"}
-    assert asked(wed, {}, method, FIRST.id, SECOND.id, 401)["title"] == "No API key"
+    assert asked(wed, {}, method, FIRST.id, SECOND.id, 401)["title"] == "API key required"
     assert asked(wed, watcher, method, FIRST.id, SECOND.id, 403)["title"] == "Not allowed"
     assert members(wed, FIRST.id) == {FIRST.id, SECOND.id, COPY.id}
