@@ -57,7 +57,7 @@ class ContextReloader:
 
     def _stamps(self) -> tuple[_FileStamp | None, ...]:
         people_file = self._context.config.people_file
-        return _file_stamp(people_file), _file_stamp(record.path_of(people_file))
+        return _file_stamp(people_file), _file_stamp(record.journal_path(people_file))
 
 
 def _file_stamp(path: Path) -> _FileStamp | None:

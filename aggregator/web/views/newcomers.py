@@ -6,9 +6,9 @@ from datetime import datetime
 from itertools import islice
 
 from aggregator.errors import BadGazetteer, BadInput
-from aggregator.people.gazetteer.changes.record import Done
+from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
-from aggregator.people.gazetteer.journal import Journal, Refused
+from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.people.unknown.likeness import Guess
 from aggregator.search.analytics.newcomers import Context, Proposal, Proposals, reason
 from aggregator.service.context import MAX_ECHOED_CHARS, AppContext
@@ -74,7 +74,7 @@ def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: 
     """
     try:
         entry, is_new = _write_journal(reloader.reload(), review, key, note)
-    except Refused as error:
+    except ChangeRefused as error:
         raise Conflict(str(error)) from None
     except (BadGazetteer, BadInput) as error:
         log.error("the journal cannot be written: %s", error)
@@ -87,7 +87,7 @@ def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: 
     return ReviewResult(entry.number, at, description, sanitize(entry.reason)), is_new
 
 
-def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) -> tuple[Done, bool]:
+def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) -> tuple[JournalEntry, bool]:
     journal = Journal(context.config.people_file)
     if existing := review.decided(journal.read()):
         return existing, False
@@ -97,7 +97,7 @@ def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) 
     operation = Review(proposal.name, review.verdict, review.of).operation
     try:
         return journal.write(operation, "; ".join(filter(None, (f"by {key.name}", note, reason(proposal))))), True
-    except Refused:
+    except ChangeRefused:
         if existing := review.decided(journal.read()):  # another process has just written the same decision
             return existing, False
         raise
