@@ -18,6 +18,7 @@ def main() -> None:
     """
     if os.name == "nt":  # checked before a command imports fcntl
         sys.exit("aggregator: Windows is not supported; use Linux, for example in WSL or a container")
+    os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "true")  # none are used, and the search for them is slow
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", errors="replace")

@@ -13,8 +13,9 @@ from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
 from aggregator.errors import BadInput
+from aggregator.sites.catalogue import specs
 
-if TYPE_CHECKING:
+if TYPE_CHECKING:  # imports Scrapy
     from aggregator.spiders.base import NewsSpider
 
 
@@ -61,8 +62,6 @@ def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple
 
 
 def _builtin_spiders() -> "Mapping[str, type[NewsSpider]]":
-    from aggregator.sites.catalogue import specs  # imports Scrapy
-
     return specs(project.SITES)
 
 

@@ -13,6 +13,7 @@ from aggregator.cli.arguments.options import Verbose
 from aggregator.cli.terminal import log, progress
 from aggregator.config import Config
 from aggregator.errors import BadInput
+from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.reprocess.retag import retag_index
 
 
@@ -54,8 +55,6 @@ def replay_archive(
     if not paths:
         console.print("nothing to replay")
         return
-    from aggregator.pipeline.reprocess.replay import replay  # imports Scrapy
-
     progress.print_report(console, replay(config, paths))
 
 

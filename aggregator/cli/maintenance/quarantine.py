@@ -13,6 +13,7 @@ from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
 from aggregator.config import Config
+from aggregator.pipeline.reprocess.replay import replay as replay_files
 from aggregator.reading import charset
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -86,8 +87,6 @@ def replay_pages(
 
         aggregator quarantine replay 3fa9 77c0
     """
-    from aggregator.pipeline.reprocess.replay import replay as replay_files  # imports Scrapy
-
     config = Config.load()
     console = Console(stderr=True)
     log.start(console, "INFO" if verbose else config.log_level)

@@ -114,7 +114,7 @@ def test_a_new_site_is_looked_at_written_checked_crawled_and_read(project: Path,
 
     checked = aggregator(project, "sites", "check", "glimmer", **settings)
     assert checked.returncode == 0, checked.stdout + checked.stderr
-    assert "1 of 1 sites are live" in checked.stderr
+    assert "1 of 1 sites passed" in checked.stderr
     listed = aggregator(project, "sites", "list", **settings).stdout
     assert "unverified" not in next(line for line in listed.splitlines() if line.startswith("glimmer "))
 

@@ -22,9 +22,9 @@ def test_all_that_is_known_of_a_person_is_shown(run: Command) -> None:
     output = run("people", "find", "wren").out
     for fact in (
         "Wrenna Foxglove needs music",
-        "Wren needs film or music (journal 2 of 20",
+        "Wren needs film or music (journal entry 2 of 20",
         "Tavian Brightwater (partner 2023-)",
-        "defined in  journal 1 of 20",
+        "defined in  journal entry 1 of 20",
     ):
         assert fact in output
     assert "Wrenna Foxglove (partner 2023-)" in run("people", "find", "tavi b").out
@@ -144,8 +144,8 @@ def test_people_of_another_catalogue_are_taken_shown_and_undone(run: Command, ho
         "line 5 person 'nobody' is no item of Wikidata",
     ):
         assert message in ended.err
-    assert "T. J. Brightwater (rows.csv row 1, journal 1 of 20" in run("people", "find", "tavi b").out
-    assert "defined in  rows.csv row 2, journal 1 of 20" in run("people", "find", "anneka bellwether").out
+    assert "T. J. Brightwater (rows.csv row 1, journal entry 1 of 20" in run("people", "find", "tavi b").out
+    assert "defined in  rows.csv row 2, journal entry 1 of 20" in run("people", "find", "anneka bellwether").out
     assert run("people", "import", str(home / "rows.csv")).out == ""
     assert run("people", "undo").status == 0
     assert run("people", "find", "anneka bellwether").status == 1

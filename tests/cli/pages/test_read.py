@@ -107,7 +107,7 @@ def test_a_bad_line_in_the_middle_reports_its_error_and_the_rest_goes_on(run: Co
     assert "Is a directory" in errors["d"]
     assert "'soon' is not a timestamp" in errors["e"]
     assert "headers must be an object" in errors["f"]
-    assert "url: 7 is not text" in errors["g"] or "no path" in errors["g"]
+    assert "url: 7 is not text" in errors["g"] or "not a valid path" in errors["g"]
     assert "more than" in errors["h"]
     assert errors["i"]
     assert "line 11 is not a JSON object" in ended.records[10]["error"]
