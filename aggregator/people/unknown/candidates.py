@@ -63,7 +63,9 @@ def find_candidates(
         for index, tokens in enumerate(segments):
             if passage.style == "sentence":
                 # The position matters only if a name remains without the first word.
-                starts_sentence = index == 0 and len(tokens) > 2 and passage.starts_sentence(passage.text.place(start))
+                starts_sentence = (
+                    index == 0 and len(tokens) > 2 and passage.starts_sentence(passage.text.folded_offset(start))
+                )
                 spans = _find_in_sentence(tokens, vocabulary, starts_sentence)
             else:
                 spans = _find_in_headline(tokens, vocabulary, passage.rules)

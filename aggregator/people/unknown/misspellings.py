@@ -22,7 +22,7 @@ class MisspellingFinder:
     def __init__(self, meanings: Meanings) -> None:
         self._meanings = meanings
         self._people_by_word: defaultdict[str, list[tuple[str, str]]] = defaultdict(list)  # values: (name, id)
-        for name, slug in meanings.known.items():
+        for name, slug in meanings.well_known_names.items():
             for word in _first_and_last_word(name):
                 self._people_by_word[word].append((name, slug))
 
@@ -36,13 +36,13 @@ class MisspellingFinder:
             return None
         in_story = (
             slug
-            for slug in sorted(story.anchored)
-            for alias in story.used[slug]
+            for slug in sorted(story.identified_ids)
+            for alias in story.used_aliases[slug]
             if " " in alias and differs_by_one_edit(name, alias)
         )
         if slug := _single_id(in_story):
             return slug
-        is_entertainment = story.anchored or story.rules.SHOWBIZ_WORDS & story.words
+        is_entertainment = story.identified_ids or story.rules.SHOWBIZ_WORDS & story.words
         return _single_id(self._find_well_known(name)) if is_entertainment else None
 
     def _find_well_known(self, name: str) -> Iterator[str]:
@@ -50,7 +50,7 @@ class MisspellingFinder:
         people: list[tuple[str, str]] = []
         if last not in self._meanings.surnames:
             people += self._people_by_word.get(first, ())
-        if first not in self._meanings.given:
+        if first not in self._meanings.first_names:
             people += self._people_by_word.get(last, ())
         return (slug for known_name, slug in people if differs_by_one_edit(name, known_name))
 

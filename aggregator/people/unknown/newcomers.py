@@ -62,8 +62,8 @@ class NewcomerFinder:
     def __init__(self, meanings: Meanings, ignored_names: frozenset[str] = frozenset()) -> None:
         """ignored_names: folded names that are never reported."""
         self._meanings = meanings
-        self._vocabulary = load_vocabulary(meanings.given)
-        self._ignored_names = self._vocabulary.nobody | ignored_names
+        self._vocabulary = load_vocabulary(meanings.first_names)
+        self._ignored_names = self._vocabulary.non_person_names | ignored_names
 
     def find(self, story: StoryState, authors: Collection[str] = ()) -> tuple[Mention, ...]:
         """All mentions of unknown people, grouped by name, full names first. `Mention.person` is the folded name.
@@ -81,7 +81,7 @@ class NewcomerFinder:
         return tuple(mention for name in unknown for mention in _build_mentions(name, story))
 
     def _collect_names(self, story: StoryState) -> Collection[_ScoredName]:
-        resolved = story.taken_for_good()
+        resolved = story.resolved_offsets()
         names: dict[tuple[str, str], _ScoredName] = {}
         for passage in reversed(story.passages):
             has_useful_capitals = passage.style == "sentence" or (passage.style == "title" and story.is_headline)
@@ -96,7 +96,7 @@ class NewcomerFinder:
         self, passage: StoryPassage, candidate: Candidate, names: dict[tuple[str, str], _ScoredName]
     ) -> None:
         """Record an occurrence under its first name and surname, unless it is known, ignored or excluded."""
-        hit = passage.hit(candidate.start, candidate.end)
+        hit = passage.hit_from_original(candidate.start, candidate.end)
         if hit.name in self._ignored_names or self._meanings.of(hit.name) or find_exclusion_reason(passage, hit):
             return
         name = _ScoredName(candidate.words)
@@ -157,7 +157,7 @@ class NewcomerFinder:
         }
         for passage in story.passages:
             for hit in find_occurrences(passage, name.surname):
-                if (passage.field, hit.start) in in_full_name or not story.is_free(passage, hit):
+                if (passage.field, hit.start) in in_full_name or not story.is_available(passage, hit):
                     continue
                 if is_capitalised(passage, hit) and not check_short_name(passage, hit, "surname", self._meanings):
                     yield passage, hit
@@ -168,7 +168,7 @@ class NewcomerFinder:
         if slug is None:
             return False
         for passage, hit in name.full_hits:
-            story.accept(passage, hit, (slug,), "misspelt name", 0.6)
+            story.add_mention(passage, hit, (slug,), "misspelt name", 0.6)
         return True
 
     @cached_property
@@ -184,7 +184,7 @@ def _build_mentions(name: _ScoredName, story: StoryState) -> Iterator[Mention]:
         (passage, hit)
         for passage in story.passages
         for hit in find_occurrences(passage, full_name)
-        if (passage.field, hit.start) not in seen and story.is_free(passage, hit)
+        if (passage.field, hit.start) not in seen and story.is_available(passage, hit)
     ]
     rule = ", ".join(name.clues)
     confidence = round(min(1.0, name.score / CERTAIN_SCORE), 2)
