@@ -90,7 +90,7 @@ class DigestService:
                 day,
                 clock,
                 per_person=self.config.digest_stories,
-                is_known=lambda name: gazetteer.is_settled(name),
+                is_known=lambda name: gazetteer.is_known_or_ignored(name),
                 reader=ReaderProfile.from_gazetteer(gazetteer, followed, include_rumours=self.config.digest_rumours),
                 query=self._parser.parse(watch.query).node if watch else EVERYTHING,
             )

@@ -162,7 +162,7 @@ def _files_to_back_up(config: Config) -> Iterator[tuple[str, Path]]:
     for part in PROJECT_PARTS:
         yield from _walk(f"project/{part}", project_dir / part)
     people_file = config.people_file
-    for path in (people_file, record.path_of(people_file), imported.folder_of(people_file)):
+    for path in (people_file, record.journal_path(people_file), imported.imports_directory(people_file)):
         yield from _walk(f"people/{path.name}", path)
     yield from _walk("digests", config.digest_dir)
     for part in (INCOMING, QUARANTINE, DONE):  # the order in which a file moves, so that none is missed
