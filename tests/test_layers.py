@@ -20,6 +20,7 @@ IMPORTERS = {
         "aggregator/spiders/",
         "aggregator/fetch/",
         "aggregator/demo/spiders/",
+        "aggregator/pipeline/specs.py",
         "aggregator/pipeline/stage.py",
         "aggregator/pipeline/run.py",
         "aggregator/pipeline/crawl.py",

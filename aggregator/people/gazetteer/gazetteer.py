@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import Any
 
 from rapidfuzz import fuzz, process
 from rapidfuzz.distance import OSA
@@ -16,10 +16,6 @@ from aggregator.people.gazetteer.contradictions import contradictions, find_dupl
 from aggregator.people.gazetteer.entry import KINDS, Couple, Entry, Group, Link
 from aggregator.people.gazetteer.rows import Outline, iter_links, iter_outlines
 from aggregator.people.spelling.fold import fold_names, key, single_spaced
-
-if TYPE_CHECKING:
-    from aggregator.people.matching.meanings import Meanings
-    from aggregator.people.matching.spellings import Spellings
 
 MIN_SIMILARITY = 70.0  # 0..100, for suggesting a name
 MIN_TYPO_WORD_CHARS = 4  # shorter words are not searched with a typo
@@ -32,8 +28,8 @@ class DerivedTables:
 
     bearers: Mapping[str, tuple[str, ...]] | None = None  # see `Gazetteer.ids_by_name`
     ties: Mapping[str, Mapping[str, str]] | None = None  # see `Gazetteer.link_index`
-    spellings: "Spellings | None" = None
-    meanings: "Meanings | None" = None
+    spellings: Any = None  # belongs to `matching.spellings`, which imports this module
+    meanings: Any = None  # belongs to `matching.meanings`
     cache_file: Path | None = None
 
 

@@ -122,7 +122,8 @@ def get_meanings(gazetteer: Gazetteer) -> Meanings:
     """Return the gazetteer's `Meanings`, building them on first use."""
     if gazetteer.derived.meanings is None:
         gazetteer.derived.meanings = Meanings(gazetteer)
-    return gazetteer.derived.meanings
+    meanings: Meanings = gazetteer.derived.meanings
+    return meanings
 
 
 def _build_meaning(entry: Entry, alias: Alias) -> Meaning:

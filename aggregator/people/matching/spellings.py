@@ -57,7 +57,8 @@ def get_spellings(gazetteer: Gazetteer) -> Spellings:
     """Return the tables for the gazetteer's people, couples and non-person phrases, building them on first use."""
     if gazetteer.derived.spellings is None:
         gazetteer.derived.spellings = _build_spellings(gazetteer)
-    return gazetteer.derived.spellings
+    spellings: Spellings = gazetteer.derived.spellings
+    return spellings
 
 
 def preload_tables(gazetteer: Gazetteer) -> None:
