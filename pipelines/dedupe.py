@@ -8,7 +8,7 @@ original may come from another crawl or another machine. See "Deduplication" in 
 from dataclasses import replace
 
 from aggregator.clusters import profile
-from aggregator.clusters.copies import keys
+from aggregator.clusters.duplicates import text_keys
 from aggregator.model import Story
 from aggregator.reading import Reading
 from aggregator.stage import ReadStage
@@ -24,6 +24,6 @@ class Dedupe(ReadStage):
         is_long_enough = len(story.body.split(None, min_words)) >= min_words
         return replace(
             story,
-            keys=keys(story.body) if is_long_enough else (),
+            keys=text_keys(story.body) if is_long_enough else (),
             profile=profile(story.title, story.body, story.people),
         )

@@ -12,8 +12,8 @@ from datetime import UTC, datetime, timedelta
 from itertools import groupby, islice
 from typing import Protocol
 
-from aggregator.clusters.events import Events
-from aggregator.clusters.window import SPAN, Told
+from aggregator.clusters.events import EventGrouper
+from aggregator.clusters.window import MAX_SPAN, ClusterInput
 from aggregator.dedupe.assignments import Assignment, AssignmentStore, assignment_of, fallback_profile, story_time
 from aggregator.dedupe.duplicates import CHUNK_SIZE, DuplicateFinder, read_in_chunks
 from aggregator.model import Story
@@ -110,7 +110,7 @@ class _WeekCache:
         self._duplicates = DuplicateFinder(index.get)
         week_start = _EPOCH + week * WEEK
         self._loaded_weeks = _weeks_around([week_start])
-        self._events = Events(self._read_weeks(self._loaded_weeks), week_start.date())
+        self._events = EventGrouper(self._read_weeks(self._loaded_weeks), week_start.date())
         self._max_size = len(self._events.window.stories) + MAX_ADDED_STORIES
 
     @property
@@ -163,7 +163,7 @@ class _WeekCache:
         self._loaded_weeks |= missing_weeks
         self._events.know(self._read_weeks(missing_weeks))
 
-    def _read_weeks(self, weeks: Iterable[int]) -> Iterator[Told]:
+    def _read_weeks(self, weeks: Iterable[int]) -> Iterator[ClusterInput]:
         for first_week, last_week in _consecutive_runs(weeks):
             stories = self._assignments.clustered_between(_EPOCH + first_week * WEEK, _EPOCH + (last_week + 1) * WEEK)
             for assignment, profile, at, first_seen in islice(stories, MAX_LOADED_STORIES):
@@ -171,7 +171,7 @@ class _WeekCache:
                     self._duplicates.add(assignment)
                 has_event = not assignment.duplicate_of and bool(profile.lookup)
                 event = assignment.cluster if has_event else ""
-                yield Told(assignment.id, profile, at, first_seen, event, has_event and assignment.is_manual)
+                yield ClusterInput(assignment.id, profile, at, first_seen, event, has_event and assignment.is_manual)
 
 
 def _week_number(timestamp: datetime) -> int:
@@ -180,7 +180,7 @@ def _week_number(timestamp: datetime) -> int:
 
 def _weeks_around(timestamps: Iterable[datetime]) -> set[int]:
     """Return the weeks whose stories can share an event with stories of these times."""
-    return {week for at in timestamps for week in range(_week_number(at - SPAN), _week_number(at + SPAN) + 1)}
+    return {week for at in timestamps for week in range(_week_number(at - MAX_SPAN), _week_number(at + MAX_SPAN) + 1)}
 
 
 def _consecutive_runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
@@ -194,8 +194,8 @@ def _consecutive_runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
     return runs
 
 
-def _window_entry(story: Story) -> Told:
+def _window_entry(story: Story) -> ClusterInput:
     assignment = assignment_of(story)
     event = assignment.cluster if assignment.is_manual else ""
     profile = story.profile or fallback_profile(story.title, story.body)
-    return Told(story.id, profile, story_time(story), story.first_seen, event, assignment.is_manual)
+    return ClusterInput(story.id, profile, story_time(story), story.first_seen, event, assignment.is_manual)

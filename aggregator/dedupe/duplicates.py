@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
 
-from aggregator.clusters.copies import NEAR_DUPLICATE, Text, copy_kind, likeness
-from aggregator.clusters.window import Window
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_kind, duplicate_probability
+from aggregator.clusters.window import StoryWindow
 from aggregator.dedupe.assignments import Assignment
 from aggregator.model import Story
 
@@ -39,7 +39,7 @@ class DuplicateFinder:
         self._assignments: dict[str, Assignment] = {}  # by the id of the duplicate
         self._duplicates: dict[str, set[str]] = defaultdict(set)  # by the id of the original
         self._stories: dict[str, _ComparedStory] = {}
-        self._prepare_text = lru_cache(CACHED_TEXTS)(Text.of)
+        self._prepare_text = lru_cache(CACHED_TEXTS)(ShingledText.of)
         self._pair_results: dict[frozenset[str], bool] = {}  # valid for one call of `deduplicate`
 
     def __getitem__(self, duplicate_id: str) -> Assignment:
@@ -68,7 +68,7 @@ class DuplicateFinder:
         """Return the ids of all duplicates of these stories."""
         return {duplicate for original in original_ids for duplicate in self._duplicates.get(original, ())}
 
-    def deduplicate(self, stories: Collection[Story], window: Window) -> set[str]:
+    def deduplicate(self, stories: Collection[Story], window: StoryWindow) -> set[str]:
         """Compare new stories with the others in *window*, which must already contain them.
 
         Returns the ids of all stories that became duplicates. These include stored ones, if a new story takes
@@ -108,7 +108,7 @@ class DuplicateFinder:
         original = self._stories[original_id]
         for later_id in linked_ids:
             later = self._stories[later_id]
-            kind = copy_kind(original.body, later.body, is_same_site=original.site == later.site)
+            kind = duplicate_kind(original.body, later.body, is_same_site=original.site == later.site)
             self.add(Assignment(later.id, original.cluster, f"{kind} of {original.id}", original.id, kind))
         return linked_ids
 
@@ -127,7 +127,7 @@ class DuplicateFinder:
                 bool(story.original_url),
             )
 
-    def _text(self, story_id: str) -> Text:
+    def _text(self, story_id: str) -> ShingledText:
         return self._prepare_text(self._stories[story_id].body)
 
     def _precedence(self, story_id: str) -> tuple[bool, datetime, str]:
@@ -140,7 +140,7 @@ class DuplicateFinder:
             return False
         pair = frozenset((story_id, other_id))
         if pair not in self._pair_results:
-            text_similarity = likeness(self._text(story_id), self._text(other_id), profile_similarity)
+            text_similarity = duplicate_probability(self._text(story_id), self._text(other_id), profile_similarity)
             self._pair_results[pair] = text_similarity >= NEAR_DUPLICATE
         return self._pair_results[pair]
 
@@ -153,7 +153,7 @@ def read_in_chunks(
         yield from filter(None, get_stories(ids[start : start + CHUNK_SIZE]))
 
 
-def _find_candidates(story_id: str, window: Window) -> dict[str, float]:
+def _find_candidates(story_id: str, window: StoryWindow) -> dict[str, float]:
     """Map the ids of possible duplicates to the similarity of their profile."""
     similarities = window.alike(window.stories[story_id])
     best = sorted(similarities.items(), key=lambda pair: pair[1], reverse=True)[:MAX_CANDIDATES]

@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING
 from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index.copying import CopyCounts, IndexCopier
-from aggregator.index.embedded.upkeep import EmbeddedUpkeep
+from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.open import open_configured_index
 from aggregator.index.problem import IndexProblem
 
 if TYPE_CHECKING:
-    from aggregator.index.elastic.migration import Migrated, Migration
-    from aggregator.index.elastic.server import Server
+    from aggregator.index.elastic.migration import Migration, MigrationResult
+    from aggregator.index.elastic.server import ElasticServer
 
 MIN_TIMEOUT_S = 60.0  # blocking an index during a migration waits for all writes in flight
 _EMBEDDED = "embedded:"
@@ -39,7 +39,7 @@ def open_migration(config: Config, on_progress: Callable[[str], None]) -> Iterat
         yield Migration(server, name, on_progress)
 
 
-def migrate_index(config: Config, on_progress: Callable[[str], None]) -> "Migrated":
+def migrate_index(config: Config, on_progress: Callable[[str], None]) -> "MigrationResult":
     """Replace the Elasticsearch index with a new one that has INDEX_SHARDS and INDEX_REPLICAS."""
     with open_migration(config, on_progress) as migration:
         return migration.run(config.index_shards, config.index_replicas)
@@ -54,22 +54,22 @@ def drop_old(config: Config) -> tuple[str, ...]:
 def check_index(config: Config, on_progress: Callable[[str], None] = _ignore_progress) -> Iterator[IndexProblem]:
     """Yield the problems of the configured index. Raises BadInput if it does not exist, and IndexUnavailable."""
     if config.index.startswith(_EMBEDDED):
-        yield from embedded_maintenance(config).check(on_progress)
+        yield from embedded_maintenance(config).find_problems(on_progress)
         return
-    from aggregator.index.elastic.check import Check
+    from aggregator.index.elastic.check import ElasticChecker
 
     with _connect(config) as (server, name):
-        yield from Check(server, name).run()
+        yield from ElasticChecker(server, name).run()
 
 
-def embedded_maintenance(config: Config) -> EmbeddedUpkeep:
+def embedded_maintenance(config: Config) -> EmbeddedMaintenance:
     """Raises BadInput if the configured index is on Elasticsearch or does not exist."""
     if not config.index.startswith(_EMBEDDED):
         raise BadInput(
             f"INDEX: {_without_credentials(config.index)!r} is Elasticsearch, which compacts itself; "
             "use `aggregator index migrate` to rebuild it"
         )
-    return EmbeddedUpkeep(Path(config.index.removeprefix(_EMBEDDED)))
+    return EmbeddedMaintenance(Path(config.index.removeprefix(_EMBEDDED)))
 
 
 def copy_index(
@@ -79,7 +79,7 @@ def copy_index(
     if source == target:
         raise BadInput(f"{source!r} is both the source and the target; give two different indexes")
     if source.startswith(_EMBEDDED):
-        EmbeddedUpkeep(Path(source.removeprefix(_EMBEDDED)))  # raises if it is missing; opening would create it
+        EmbeddedMaintenance(Path(source.removeprefix(_EMBEDDED)))  # raises if it is missing; opening would create it
     with (
         closing(open_configured_index(config, source)) as source_index,
         closing(open_configured_index(config, target)) as target_index,
@@ -89,12 +89,12 @@ def copy_index(
 
 
 @contextmanager
-def _connect(config: Config) -> Iterator[tuple["Server", str]]:
+def _connect(config: Config) -> Iterator[tuple["ElasticServer", str]]:
     """Yield the Elasticsearch server and the name of the index."""
-    from aggregator.index.elastic.server import Address, Server
+    from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 
-    address = Address.parse(config.index)
-    server = Server(
+    address = ElasticAddress.parse(config.index)
+    server = ElasticServer(
         address,
         api_key=config.index_api_key,
         ca_certs=config.index_ca_certs,

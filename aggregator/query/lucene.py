@@ -7,7 +7,7 @@ setting for this, so other defaults are supplied for the duration of the import.
 
 from functools import partial
 
-from ply import yacc
+from ply import yacc  # type: ignore[import-untyped]
 
 _default_yacc = yacc.yacc
 yacc.yacc = partial(_default_yacc, write_tables=False, debug=False, errorlog=yacc.NullLogger())

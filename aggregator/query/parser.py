@@ -269,7 +269,9 @@ def _unquote(term: tree.Term) -> str:
 def _join_and(parts: Sequence[Node | None]) -> Node | None:
     """Require all parts. Adjacent words in the same field become one `Words` node."""
     merged: list[Node] = []
-    for part in filter(None, parts):
+    for part in parts:
+        if part is None:
+            continue
         previous = merged[-1] if merged else None
         if isinstance(previous, Words) and isinstance(part, Words) and previous.field == part.field:
             merged[-1] = Words(f"{previous.text} {part.text}", part.field)
@@ -295,7 +297,7 @@ def _group_alternatives(parts: Sequence[Node]) -> Iterator[Node]:
 
 
 def _join_or(parts: Sequence[Node | None]) -> Node | None:
-    searchable = list(filter(None, map(_unless_stop_words, parts)))
+    searchable = [part for part in parts if part and _unless_stop_words(part)]
     return any_of(searchable) if searchable else None
 
 

@@ -12,10 +12,10 @@ import pytest
 from aggregator.dedupe import clusterer, duplicates
 from aggregator.dedupe.assignments import Assignment, ClusteredStory
 from aggregator.index import open_index
-from aggregator.index.embedded import record
+from aggregator.index.embedded import storage
+from aggregator.index.embedded.assignments import SqliteAssignments
 from aggregator.index.embedded.database import Database
-from aggregator.index.embedded.record import Record
-from aggregator.index.embedded.record_places import RecordPlaces
+from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.model import Story
 from tests.index.stories import held, report, wire
 from tests.invented import events
@@ -70,9 +70,9 @@ def undisturbed(tmp_path: Path, news: list[list[Story]]) -> Groups:
 
 def _dying(moment: int, *, is_written: bool) -> Callable[..., None]:
     """`RecordPlaces.save`, which ends the process at the call of this number, before or after it has written."""
-    move, calls = RecordPlaces.save, iter(range(1_000))
+    move, calls = SqliteAssignments.save, iter(range(1_000))
 
-    def dying(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
+    def dying(self: SqliteAssignments, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         is_last = next(calls) == moment
         if not is_last or is_written:
             move(self, places, taken)
@@ -99,7 +99,7 @@ def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed
     index.cluster_pending()
     index.put(stories[:CRAWLERS])  # they are earlier, so that others move with them
     with monkeypatch.context() as patched:
-        patched.setattr(RecordPlaces, "save", _dying(moment, is_written=is_written))
+        patched.setattr(SqliteAssignments, "save", _dying(moment, is_written=is_written))
         with pytest.raises(Killed):
             index.cluster_pending()
     index.cluster_pending()  # a desk that failed forgets what it has not written
@@ -130,13 +130,13 @@ def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories
 ) -> None:
     monkeypatch.setattr(clusterer, "MAX_LOADED_STORIES", 1)
     index = open_index(f"embedded:{tmp_path / 'index'}")
-    told, read = RecordPlaces.clustered_between, list[str]()
+    told, read = SqliteAssignments.clustered_between, list[str]()
 
-    def noted(self: RecordPlaces, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
+    def noted(self: SqliteAssignments, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         read.append("anew")
         return told(self, since, until)
 
-    monkeypatch.setattr(RecordPlaces, "clustered_between", noted)
+    monkeypatch.setattr(SqliteAssignments, "clustered_between", noted)
     for one in news[0]:
         index.put([one])
         index.cluster_pending()
@@ -146,7 +146,7 @@ def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories
     assert len(read) == known
     index.put([replace(news[0][0], id="still more")])
     with monkeypatch.context() as patched:
-        patched.setattr(RecordPlaces, "save", _dying(0, is_written=False))
+        patched.setattr(SqliteAssignments, "save", _dying(0, is_written=False))
         with pytest.raises(Killed):
             index.cluster_pending()
     index.cluster_pending()
@@ -156,13 +156,13 @@ def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories
 
 def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path: Path) -> None:
     database = Database(tmp_path / "record.sqlite")
-    record, steps = Record(tmp_path / "record.sqlite"), [0]
+    record, steps = SqliteStorage(tmp_path / "record.sqlite"), [0]
 
     def step() -> None:
         steps[-1] += 1
 
     record.put([report("new", "A title", "A text")])
-    places = RecordPlaces(database)
+    places = SqliteAssignments(database)
     for size in (0, 1_000):
         record.load([report(f"{number}", "", "", cluster=f"{number}") for number in range(size)])
         with database.reading() as db:
@@ -175,18 +175,18 @@ def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path:
 def test_a_desk_holds_few_whole_stories_however_many_wait_and_are_copies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for module, name, most in ((clusterer, "CHUNK_SIZE", 5), (duplicates, "CHUNK_SIZE", 5), (record, "PAGE", 0)):
+    for module, name, most in ((clusterer, "CHUNK_SIZE", 5), (duplicates, "CHUNK_SIZE", 5), (storage, "PAGE", 0)):
         monkeypatch.setattr(module, name, most)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
     assert held("waiting") == 0
-    move, most = RecordPlaces.save, list[int]()
+    move, most = SqliteAssignments.save, list[int]()
 
-    def counted(self: RecordPlaces, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
+    def counted(self: SqliteAssignments, places: Collection[Assignment], taken: Mapping[str, object]) -> None:
         most.append(held("waiting"))
         move(self, places, taken)
 
-    monkeypatch.setattr(RecordPlaces, "save", counted)
+    monkeypatch.setattr(SqliteAssignments, "save", counted)
     index.cluster_pending()
     assert index.counts().duplicates == 40
     assert 0 < max(most) <= 10

@@ -1,6 +1,6 @@
 """Copies among stories, as a desk finds them."""
 
-from aggregator.clusters.copies import Text
+from aggregator.clusters.duplicates import ShingledText
 from aggregator.dedupe import duplicates
 from aggregator.dedupe.duplicates import DuplicateFinder
 from tests.index.stories import story
@@ -14,7 +14,7 @@ def test_no_more_texts_are_kept_than_are_compared_with_the_next_ones() -> None:
     texts = [finder._text(f"s{number}") for number in range(duplicates.CACHED_TEXTS + 9)]
     assert finder._prepare_text.cache_info().currsize == duplicates.CACHED_TEXTS
     assert finder._text(f"s{duplicates.CACHED_TEXTS}") is texts[duplicates.CACHED_TEXTS]
-    assert finder._text("s0") == Text.of("Story 0 of the harbour.")
+    assert finder._text("s0") == ShingledText.of("Story 0 of the harbour.")
 
 
 def test_a_text_that_has_changed_is_compared_as_it_is_now() -> None:

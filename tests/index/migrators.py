@@ -6,24 +6,24 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from aggregator.index.elastic.copy import Copying
 from aggregator.index.elastic.migration import Migration
-from aggregator.index.elastic.server import Address, Server
+from aggregator.index.elastic.reindex import Reindexer
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 
 WHERE: dict[str, tuple[type[Any], str]] = {
-    "making": (Migration, "_body"),
-    "filling": (Copying, "_note"),
-    "catching up": (Copying, "forget_deleted"),
-    "last copy": (Copying, "finish"),
-    "before the switch": (Migration, "_named"),
-    "after the switch": (Migration, "_ended"),
+    "making": (Migration, "_create_index"),
+    "filling": (Reindexer, "_save_checkpoint"),
+    "catching up": (Reindexer, "propagate_deletes"),
+    "last copy": (Reindexer, "finish"),
+    "before the switch": (Migration, "_alias_actions"),
+    "after the switch": (Migration, "_finish"),
 }
 
 
 def migration(address: str) -> Migration:
     """Of the index at the address."""
-    where = Address.parse(address)
-    return Migration(Server(where, timeout_s=30), where.name, lambda said: None)
+    where = ElasticAddress.parse(address)
+    return Migration(ElasticServer(where, timeout_s=30), where.name, lambda said: None)
 
 
 def main(address: str, place: str) -> None:

@@ -1,13 +1,13 @@
 """The invented stories that the tests of searching share."""
 
-from aggregator.clusters.copies import keys
+from aggregator.clusters.duplicates import text_keys
 from aggregator.model import Attribution
 from tests.index.stories import mention, person, story
 
 ZORA, MILO = person("zora-quill"), person("milo-vance", "mention")
 GAB = Attribution("The Gab", "outlet_itself", 0, 3, "Gab", outlet_id="gab")
 BODY = "The actress Zora Quill filed for divorce in the town of Ober. She's the queen of the screen."
-COPIED = keys(BODY)
+COPIED = text_keys(BODY)
 STORIES = (
     story("divorce", "Zora Quill’s divorce", BODY, at=1, keys=COPIED, people=(ZORA, MILO), authors=("Ann Ódé",),
           section="News", mentions=(mention("zora-quill", "Zora Quill", BODY),)),

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from aggregator.clusters import profile
-from aggregator.clusters.copies import keys
+from aggregator.clusters.duplicates import text_keys
 from aggregator.index import Index
 from aggregator.model import Mention, PageRecord, Role, Story, TaggedPerson
 
@@ -30,13 +30,13 @@ def story(key: str, title: str = "", body: str = "", *, at: float | None = 0.0, 
 def wire(key: str, text: str, *, at: float = 0.0, **fields: Any) -> Story:
     """A story whose body is the same as that of every other with this text, and nothing like any other's."""
     body = " ".join(f"{text}{n}" for n in range(60))
-    found_by = {"keys": keys(body), "profile": profile("", body)}
+    found_by = {"keys": text_keys(body), "profile": profile("", body)}
     return story(key, body=body, at=at, **{**found_by, "text_hash": text, **fields})
 
 
 def report(key: str, title: str, body: str, **fields: Any) -> Story:
     """A story as the line gives it to the index, with what its copies and its event are found by."""
-    return story(key, title, body, **{"keys": keys(body), "profile": profile(title, body), **fields})
+    return story(key, title, body, **{"keys": text_keys(body), "profile": profile(title, body), **fields})
 
 
 def grouped(index: Index, stories: Sequence[Story]) -> tuple[Story, ...]:

@@ -13,8 +13,8 @@ import pytest
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.index.elastic import claim_migration
-from aggregator.index.elastic.stories import Stories
-from aggregator.index.embedded import follower
+from aggregator.index.elastic.stories import ElasticStories
+from aggregator.index.embedded import indexer
 from aggregator.model import Claim, Evidence, Story, to_dict
 from aggregator.query.nodes import Everything
 from aggregator.query.parser import parse
@@ -174,10 +174,10 @@ def test_an_unfinished_migration_shows_no_old_verdict_and_is_resumed(address: st
         raise IndexUnavailable("this API key may not write")
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(Stories, "rewrite", refuse)
-        patch.setattr(follower.Follower, "check", lambda self: None)
-        patch.setattr(follower.Follower, "wake_if_behind", lambda self: None)
-        patch.setattr(follower.Follower, "close", lambda self: None)
+        patch.setattr(ElasticStories, "rewrite", refuse)
+        patch.setattr(indexer.FulltextIndexer, "check", lambda self: None)
+        patch.setattr(indexer.FulltextIndexer, "wake_if_behind", lambda self: None)
+        patch.setattr(indexer.FulltextIndexer, "close", lambda self: None)
         with closing(open_index(address)) as index:
             assert index.get(["s0"]) == (expected[0],)
             assert stored_statuses(address) == {"confirmed"}

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from aggregator.index import Index, Search
 from aggregator.model import Absence, Notice, Story
-from aggregator.pipeline.removals import FEW, Departures
+from aggregator.pipeline.removals import ALWAYS_PLAUSIBLE, RemovalTracker
 from aggregator.query.nodes import Exact
 from aggregator.text.urls import canonical, story_id
 from tests.index.stories import day, page, story
@@ -26,7 +26,7 @@ def published(name: str, title: str = "Zora", *, at: float = 0.0, notices: tuple
 
 def found_gone(index: Index, *stories: Story, at: float = 1.0, reason: str = "http 410") -> dict[str, int]:
     """What a run does that finds stories gone."""
-    departures = Departures()
+    departures = RemovalTracker()
     for one in stories:
         departures.asked(one.site)
         departures.gone(page(one.canonical_url, story=one.id), Absence(day(at), reason))
@@ -92,9 +92,9 @@ def test_an_absence_that_leaves_it_open_has_the_page_asked_once_more(index: Inde
 
 
 def test_of_many_stories_gone_at_once_none_is_believed(index: Index) -> None:
-    stories = [published(str(number), str(number)) for number in range(FEW + 1)]
+    stories = [published(str(number), str(number)) for number in range(ALWAYS_PLAUSIBLE + 1)]
     index.put(stories)
-    assert found_gone(index, *stories) == {"tattle": FEW + 1}
+    assert found_gone(index, *stories) == {"tattle": ALWAYS_PLAUSIBLE + 1}
     assert marked(index, "removed") == set()
     assert index.get_pages([stories[0].canonical_url]) == (None,)
     assert found_gone(index, *stories[1:]) == {}

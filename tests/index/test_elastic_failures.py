@@ -21,10 +21,10 @@ from elasticsearch import AuthorizationException
 from aggregator.errors import BadSetting, IndexUnavailable
 from aggregator.index import Search
 from aggregator.index.elastic import ElasticIndex
-from aggregator.index.elastic.check import Check
+from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.migration import Migration
-from aggregator.index.elastic.server import Address, Server
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Words
 from tests.conftest import refuse_without_server
 from tests.elasticsearch_server import Missing, Node, start
@@ -59,9 +59,9 @@ class Guarded:
         """An index there."""
         return ElasticIndex(f"{self.node.url}/{name}", **{"ca_certs": self.secured.ca, "timeout_s": 30, **options})
 
-    def server(self, **options: Any) -> Server:
+    def server(self, **options: Any) -> ElasticServer:
         """A connection to it."""
-        return Server(Address.parse(self.node.url), ca_certs=self.secured.ca, timeout_s=30, **options)
+        return ElasticServer(ElasticAddress.parse(self.node.url), ca_certs=self.secured.ca, timeout_s=30, **options)
 
 
 @pytest.fixture(scope="module")
@@ -118,7 +118,7 @@ def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded:
         assert len(index.due_pages("tattle", day(3), 5)) == 1
         assert index.counts().duplicates == 1
         assert index.delete(["c"]) == 1
-        with index._server.reached() as client:
+        with index._server.client() as client:
             refused: tuple[Callable[[], object], ...] = (
                 lambda: client.indices.delete(index=f"{name}-v{SCHEMA}"),
                 lambda: client.indices.create(index=f"{name}-v99"),
@@ -156,7 +156,7 @@ def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded
             ):
                 assert _refused(write)
         with closing(guarded.server(api_key=guarded.key(name, "read"))) as server:
-            assert [*Check(server, name).run()] == []
+            assert [*ElasticChecker(server, name).run()] == []
         assert index.counts().stories == 2
 
 

@@ -17,10 +17,12 @@ from elasticsearch import Elasticsearch
 from aggregator.errors import BadInput, IndexUnavailable, IndexVersionError
 from aggregator.index import Search
 from aggregator.index.elastic import ElasticIndex
-from aggregator.index.elastic.lease import Lease
 from aggregator.index.elastic.mapping import SCHEMA
-from aggregator.index.elastic.server import Address, Server
+from aggregator.index.elastic.migration_lock import MigrationLock
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Exact, Words
+from aggregator.store.holder import LeaseHolder
+from aggregator.store.lease import Lease
 from tests.index.elastic_place import ask, index, place
 from tests.index.middleman import Middleman
 from tests.index.migrators import WHERE, migration
@@ -34,7 +36,7 @@ STAYING = 120  # stories that are there all the time
 
 
 def used(place: str) -> set[str]:
-    """The indices that the name stands for."""
+    """The indices that the name points to."""
     return set(ask(f"{place}/_alias"))
 
 
@@ -205,8 +207,8 @@ def test_a_write_waits_while_the_index_is_blocked(index: ElasticIndex, place: st
 def test_a_write_waits_no_longer_than_that(index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch) -> None:
     (old,) = used(place)
     ask(f"{place.rpartition('/')[0]}/{old}/_block/write", "PUT")
-    monkeypatch.setattr("aggregator.index.elastic.writes.BLOCKED_S", 0.1)
-    with pytest.raises(IndexUnavailable, match="`aggregator index migrate` again ends it"):
+    monkeypatch.setattr("aggregator.index.elastic.writes.BLOCK_TIMEOUT_S", 0.1)
+    with pytest.raises(IndexUnavailable, match="`aggregator index migrate` again to finish it"):
         index.put([story("a")])
 
 
@@ -236,16 +238,27 @@ def test_a_migration_that_was_killed_is_ended_by_the_next(index: ElasticIndex, p
 def test_only_one_migrates_at_a_time_and_a_dead_one_is_taken_over(
     index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    where = Address.parse(place)
+    where = ElasticAddress.parse(place)
     with monkeypatch.context() as patch:
-        patch.setattr("aggregator.index.elastic.lease._me", lambda: "process 7 on another-machine")
-        first = Lease(Server(where), where.name)
+        patch.setattr(LeaseHolder, "current", lambda: LeaseHolder("process 7 on another-machine"))
+        first = MigrationLock(ElasticServer(where), where.name)
     with pytest.raises(BadInput, match="process 7 on another-machine"):
         migration(place).run(1, 0)
-    monkeypatch.setattr("aggregator.index.elastic.lease.STALE_S", 0)
+    monkeypatch.setattr(Lease, "is_free", lambda self, now: True)
     migration(place).run(1, 0)
     with pytest.raises(IndexUnavailable, match="another migration has taken over"):
         first.save()
+
+
+def test_the_progress_that_an_earlier_version_stored_is_kept(index: ElasticIndex, place: str) -> None:
+    server, _, name = place.rpartition("/")
+    mappings = {"dynamic": "strict", "properties": {"state": {"type": "object", "enabled": False}}}
+    ask(f"{place}-migration", "PUT", {"mappings": mappings, "aliases": {f"{name}-migration-write": {}}})
+    ask(f"{place}-v1", "PUT")
+    state = {"by": "", "beat": 0.0, "progress": {"left": [f"{name}-v1"]}}
+    ask(f"{place}-migration/_doc/migration", "PUT", {"state": state})
+    assert migration(place).drop_old() == (f"{name}-v1",)
+    assert f"{name}-v1" not in ask(f"{server}/{name}*")
 
 
 def test_shards_can_be_changed_and_changed_again(index: ElasticIndex, place: str) -> None:
@@ -305,12 +318,12 @@ def test_an_index_of_which_a_part_is_missing_is_not_copied_without_it(
     before = used(place)
     with monkeypatch.context() as patch:
         patch.setattr(Elasticsearch, "perform_request", without)
-        with pytest.raises(IndexUnavailable, match="are on no machine that runs"):
+        with pytest.raises(IndexUnavailable, match="are unavailable"):
             migration(place).run(1, 0)
     assert used(place) == before
     assert index.put([story("b")])
 
 
 def test_there_must_be_something_to_migrate(elasticsearch: str) -> None:
-    with pytest.raises(BadInput, match="stands for 0 indices"):
+    with pytest.raises(BadInput, match="points to 0 indices"):
         migration(f"{elasticsearch}/nothing-{uuid4().hex[:8]}").run(1, 0)

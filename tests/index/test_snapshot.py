@@ -8,9 +8,9 @@ import pytest
 
 from aggregator.index import Search
 from aggregator.index.elastic import ElasticIndex
-from aggregator.index.elastic.check import Check
+from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS
-from aggregator.index.elastic.server import Address, Server
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Words
 from tests.conftest import refuse_without_server
 from tests.index.conftest import emptied
@@ -45,6 +45,6 @@ def test_a_snapshot_brings_back_stories_pages_register_and_names(elasticsearch: 
         assert index.counts().pages == 1
         assert [one.value for one in index.list_entries("watch")] == [{"pace": 1}]
         index.put([story("later")])
-        with closing(Server(Address.parse(place))) as server:
-            assert [*Check(server, name).run()] == []
+        with closing(ElasticServer(ElasticAddress.parse(place))) as server:
+            assert [*ElasticChecker(server, name).run()] == []
     ask(repository, "DELETE")

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from aggregator.drops import Drop, Gone, Listing, LoginWall, NotFound, SoftError, TakenDown
 from aggregator.model import Absence, Page
-from aggregator.pipeline.removals import absence
+from aggregator.pipeline.removals import detect_absence
 from aggregator.revisions.removal import CONFIRMATION_DELAY, REASONS, merge_absences, removal_time
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)
@@ -63,7 +63,7 @@ def test_absences_before_it_was_last_seen_count_no_more() -> None:
     ],
 )
 def test_what_a_dropped_page_tells_of_its_story(read: Page, drop: Drop, expected: str | None) -> None:
-    told = absence(read, drop)
+    told = detect_absence(read, drop)
     assert (told and told.reason) == expected
     assert told is None or told.at == NOON
 

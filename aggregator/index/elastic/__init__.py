@@ -1,4 +1,4 @@
-"""The index on Elasticsearch."""
+"""The Elasticsearch backend."""
 
 from typing import TYPE_CHECKING
 

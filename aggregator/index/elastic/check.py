@@ -1,103 +1,116 @@
-"""What may be wrong with an index on Elasticsearch."""
+"""`aggregator index check` for Elasticsearch."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from elasticsearch import NotFoundError
 
-from aggregator.index.elastic.documents import read
-from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, mapping
-from aggregator.index.elastic.server import Server
+from aggregator.index.elastic.claim_migration import HAS_OLD_VERDICT
+from aggregator.index.elastic.documents import read_documents
+from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, mapping
+from aggregator.index.elastic.server import ElasticServer
 from aggregator.index.problem import IndexProblem
 
-KEPT_S = 120
-NAMED = 5
+KEEP_ALIVE_S = 120
+MAX_EXAMPLES = 5
 
-_PLACE = ("duplicate_of", "cluster")
-
-_MIGRATE = "`aggregator index migrate` makes it anew"
-_OPEN = "`aggregator stats` brings it up to date, as every command does that opens the index"
-_ALIASES = "give the name to one index only, by the aliases API"
+_LINK_FIELDS = ("duplicate_of", "cluster")
+_MIGRATE_ADVICE = "run `aggregator index migrate` to rebuild it"
+_UPGRADE_ADVICE = "any command that opens the index upgrades it, for example `aggregator stats`"
 
 
-class Check:
-    """Of one index with all its sections; it only reads."""
+class ElasticChecker:
+    """Checks the stories, the page log and the key-value store of one index, without changing them."""
 
-    def __init__(self, server: Server, name: str) -> None:
-        self._server, self._name = server, name
+    def __init__(self, server: ElasticServer, name: str) -> None:
+        self._server = server
+        self._name = name
 
     def run(self) -> Iterator[IndexProblem]:
-        """What is wrong, as it is found."""
-        is_whole = True
+        """Yield problems as they are found. Documents are checked only if aliases and mappings are in order."""
+        has_problems = False
         for section, suffix in SECTIONS.items():
-            for fault in self._section(section, f"{self._name}{suffix}"):
-                is_whole = False
-                yield fault
-        if is_whole:
-            yield from self._copies()
+            for problem in self._check_section(section, f"{self._name}{suffix}"):
+                has_problems = True
+                yield problem
+        if not has_problems:
+            self._server.refresh(self._name)
+            yield from self._check_duplicates()
+            yield from self._check_claims()
 
-    def _section(self, section: str, name: str) -> Iterator[IndexProblem]:
-        found = [self._behind(one) for one in (name, f"{name}-write")]
-        if found[0] != found[1] or len(found[0]) != 1:
-            told = " and ".join(", ".join(one) or "nothing" for one in found)
-            yield IndexProblem(f"{name!r} and {name + '-write'!r} stand for {told}, not for one index", _ALIASES)
-            return
-        (index,) = found[0]
-        with self._server.reached() as client:
-            is_whole = not client.count(index=index)["_shards"]["failed"]
-            body = client.indices.get(index=index)[index]
-        if not is_whole:
+    def _check_section(self, section: str, alias: str) -> Iterator[IndexProblem]:
+        write_alias = f"{alias}-write"
+        read_targets, write_targets = self._resolve_alias(alias), self._resolve_alias(write_alias)
+        if read_targets != write_targets or len(read_targets) != 1:
+            targets = " and ".join(", ".join(names) or "nothing" for names in (read_targets, write_targets))
             yield IndexProblem(
-                f"{index!r} has parts that no machine has", "start the machines that are missing, or restore"
+                f"{alias!r} and {write_alias!r} point to {targets}, not to one index",
+                "point both at the same index with the aliases API",
             )
-        if body["settings"]["index"].get("blocks", {}).get("write") == "true":
-            yield IndexProblem(f"{index!r} is closed for writing", "if no migration runs, one was killed: run it again")
-        yield from _mapped(index, body["mappings"], mapping(section))
+            return
+        (index,) = read_targets
+        with self._server.client() as client:
+            failed_shards = client.count(index=index)["_shards"]["failed"]
+            definition = client.indices.get(index=index)[index]
+        if failed_shards:
+            yield IndexProblem(f"{index!r} has unavailable shards", "start the missing nodes, or restore a snapshot")
+        if definition["settings"]["index"].get("blocks", {}).get("write") == "true":
+            yield IndexProblem(
+                f"{index!r} is blocked for writing", "if no migration is running, one was killed: run it again"
+            )
+        yield from _check_mapping(index, definition["mappings"], mapping(section))
 
-    def _behind(self, name: str) -> tuple[str, ...]:
-        with self._server.reached() as client:
+    def _resolve_alias(self, alias: str) -> tuple[str, ...]:
+        with self._server.client() as client:
             try:
-                return tuple(sorted(client.indices.get_alias(name=name)))
+                return tuple(sorted(client.indices.get_alias(name=alias)))
             except NotFoundError:
                 return ()
 
-    def _copies(self) -> Iterator[IndexProblem]:
-        """Whether the first of each copy is there, and in the same cluster."""
-        self._server.refresh(self._name)
-        body = {"query": {"exists": {"field": "duplicate_of"}}, "sort": ["_shard_doc"], "_source": _PLACE}
-        lost: list[str] = []
-        apart: list[str] = []
-        for hits in self._server.kept(body, self._name, KEPT_S):
-            copies = [(hit["_id"], hit["_source"]) for hit in hits]
-            firsts = read(self._server, [(self._name, place["duplicate_of"]) for _, place in copies], fields=_PLACE)
-            for (copy, place), first in zip(copies, firsts, strict=True):
-                if first.fields is None:
-                    lost.append(copy)
-                elif first.fields.get("cluster") != place.get("cluster"):
-                    apart.append(copy)
-        for what, found in (("whose first is not there", lost), ("in another cluster than their first", apart)):
-            if found:
-                yield IndexProblem(
-                    f"{len(found)} copies {what}: {', '.join(found[:NAMED])}", "put them again: replay their run"
-                )
+    def _check_duplicates(self) -> Iterator[IndexProblem]:
+        body = {"query": {"exists": {"field": "duplicate_of"}}, "sort": ["_shard_doc"], "_source": _LINK_FIELDS}
+        orphaned: list[str] = []
+        separated: list[str] = []
+        for hits in self._server.scan_point_in_time(body, self._name, KEEP_ALIVE_S):
+            keys = [(self._name, hit["_source"]["duplicate_of"]) for hit in hits]
+            for hit, original in zip(hits, read_documents(self._server, keys, fields=_LINK_FIELDS), strict=True):
+                if original.fields is None:
+                    orphaned.append(hit["_id"])
+                elif original.fields.get("cluster") != hit["_source"].get("cluster"):
+                    separated.append(hit["_id"])
+        for ids, problem in (
+            (orphaned, "whose original is missing"),
+            (separated, "in another cluster than their original"),
+        ):
+            if ids:
+                examples = ", ".join(ids[:MAX_EXAMPLES])
+                yield IndexProblem(f"{len(ids)} duplicates {problem}: {examples}", "replay their crawl")
+
+    def _check_claims(self) -> Iterator[IndexProblem]:
+        body = {"query": HAS_OLD_VERDICT, "size": 0, "track_total_hits": True}
+        if count := self._server.search(body, self._name)["hits"]["total"]["value"]:
+            yield IndexProblem(
+                f"{count} stories have not been relabelled yet, so claim filters such as is:rumour miss them",
+                "this continues while a process with write access runs; `aggregator index migrate` finishes it",
+            )
 
 
-def _mapped(index: str, found: Mapping[str, Any], ours: Mapping[str, Any]) -> Iterator[IndexProblem]:
-    schema, fields = found.get("_meta", {}).get("schema"), found.get("properties", {})
-    is_earlier = schema in WITH_FEWER_FIELDS
+def _check_mapping(index: str, actual: Mapping[str, Any], expected: Mapping[str, Any]) -> Iterator[IndexProblem]:
+    schema = actual.get("_meta", {}).get("schema")
+    fields = actual.get("properties", {})
+    is_upgradable = schema in UPGRADABLE_SCHEMAS
     if schema != SCHEMA:
-        advice = _OPEN if is_earlier else _MIGRATE
+        advice = _UPGRADE_ADVICE if is_upgradable else _MIGRATE_ADVICE
         yield IndexProblem(f"{index!r} has schema {schema}, this program writes {SCHEMA}", advice)
-    if is_earlier:
-        fields = {**ours["properties"], **fields}  # it gets those that it lacks when it is opened
-    differing = [
+    if is_upgradable:
+        fields = {**expected["properties"], **fields}  # missing fields are added when the index is opened
+    wrong_fields = [
         name
-        for name, told in ours["properties"].items()
-        if name not in fields or fields[name].get("type", "object") != told["type"]
+        for name, definition in expected["properties"].items()
+        if name not in fields or fields[name].get("type", "object") != definition["type"]
     ]
-    if differing:
-        yield IndexProblem(
-            f"{index!r} has no field, or another kind of it, for {', '.join(differing[:NAMED])}", _MIGRATE
-        )
-    if found.get("dynamic") != "strict":
-        yield IndexProblem(f"{index!r} takes fields that nobody knows (dynamic is not strict)", _MIGRATE)
+    if wrong_fields:
+        examples = ", ".join(wrong_fields[:MAX_EXAMPLES])
+        yield IndexProblem(f"{index!r} has missing or wrongly typed fields: {examples}", _MIGRATE_ADVICE)
+    if actual.get("dynamic") != "strict":
+        yield IndexProblem(f"{index!r} accepts unknown fields (dynamic is not strict)", _MIGRATE_ADVICE)

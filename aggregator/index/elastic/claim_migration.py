@@ -11,8 +11,8 @@ from threading import Event, Thread
 from typing import get_args
 
 from aggregator.errors import AggregatorError
-from aggregator.index.elastic.server import Server
-from aggregator.index.elastic.stories import Stories
+from aggregator.index.elastic.server import ElasticServer
+from aggregator.index.elastic.stories import ElasticStories
 from aggregator.model import ClaimStatus
 
 log = logging.getLogger(__name__)
@@ -27,7 +27,7 @@ HAS_OLD_VERDICT = {
 class ClaimMigration:
     """Migrates the stories behind the alias *index*, most recently fetched first."""
 
-    def __init__(self, server: Server, index: str, stories: Stories) -> None:
+    def __init__(self, server: ElasticServer, index: str, stories: ElasticStories) -> None:
         self._server = server
         self._index = index
         self._stories = stories
@@ -49,7 +49,7 @@ class ClaimMigration:
 
     def _find_batches(self) -> Iterator[list[str]]:
         body = {"query": HAS_OLD_VERDICT, "sort": [{"fetched_us": "desc"}, "id"], "_source": False}
-        ids = (hit["_id"] for hit in self._server.walk(body, self._index))
+        ids = (hit["_id"] for hit in self._server.iter_hits(body, self._index))
         while not self._stopping.is_set() and (batch := list(islice(ids, BATCH_SIZE))):
             yield batch
 

@@ -1,63 +1,66 @@
-"""Reads of many documents at once, and attempts to write over what was read."""
+"""Reads documents by id, with the versions that optimistic concurrency control needs."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
-from typing import Any
 
 from aggregator.errors import IndexUnavailable
-from aggregator.index.elastic.server import Server
-from aggregator.index.elastic.writes import BATCH, NONE, Version, pause
+from aggregator.index.elastic.server import ElasticServer, JsonObject
+from aggregator.index.elastic.writes import MAX_REQUEST_DOCUMENTS, MISSING, DocumentVersion, back_off
 from aggregator.query.analysis import replace_surrogates
 
-LONGEST_KEY = 512  # bytes, says the server
-ATTEMPTS = 30  # of a write over a version, in about 10 s; each fails only if another writer has won
-CONFLICT_PAUSE_S = 0.01  # at first; another writer's batch takes 0.1 s
-LONGEST_CONFLICT_PAUSE_S = 0.5
+MAX_ID_BYTES = 512  # Elasticsearch's limit
+MAX_CONFLICT_ATTEMPTS = 30  # about 10 s in all
+FIRST_CONFLICT_DELAY_S = 0.01  # another writer's batch takes 0.1 s
+MAX_CONFLICT_DELAY_S = 0.5
 
 
 @dataclass(frozen=True, slots=True)
-class Document:
-    """A document as it was read; `fields` is None if there is none."""
+class StoredDocument:
+    """fields: None if the document does not exist."""
 
-    version: Version
-    fields: Mapping[str, Any] | None = None
-
-
-def read(server: Server, places: Sequence[tuple[str, str]], *, fields: bool | Sequence[str] = True) -> list[Document]:
-    """The documents at (index, key), as they are now. fields: those that are wanted; True for all."""
-    found: dict[tuple[str, str], Document] = {}
-    possible = [place for place in dict.fromkeys(places) if is_key(place[1])]
-    for start in range(0, len(possible), 2 * BATCH):
-        batch = possible[start : start + 2 * BATCH]
-        with server.reached() as client:
-            answer = client.mget(docs=[{"_index": index, "_id": key} for index, key in batch], source=fields)
-        found |= {place: _document(server, item) for place, item in zip(batch, answer["docs"], strict=True)}
-    return [found.get(place, Document(NONE)) for place in places]
+    version: DocumentVersion
+    fields: JsonObject | None = None
 
 
-def hashed(key: str) -> str:
-    """The id of a document for a key that may be longer than an id."""
+def read_documents(
+    server: ElasticServer, keys: Sequence[tuple[str, str]], *, fields: bool | Sequence[str] = True
+) -> list[StoredDocument]:
+    """Get documents by (index, id) in real time, in the order of *keys*. fields: which to return; True for all."""
+    documents: dict[tuple[str, str], StoredDocument] = {}
+    valid_keys = [key for key in dict.fromkeys(keys) if is_valid_id(key[1])]
+    for start in range(0, len(valid_keys), MAX_REQUEST_DOCUMENTS):
+        batch = valid_keys[start : start + MAX_REQUEST_DOCUMENTS]
+        with server.client() as client:
+            response = client.mget(docs=[{"_index": index, "_id": id} for index, id in batch], source=fields)
+        documents |= {key: _parse_item(server, item) for key, item in zip(batch, response["docs"], strict=True)}
+    return [documents.get(key, StoredDocument(MISSING)) for key in keys]
+
+
+def hash_id(key: str) -> str:
+    """Derive a document id from a key that may exceed MAX_ID_BYTES."""
     return sha256(key.encode(errors="replace")).hexdigest()
 
 
-def is_key(text: str) -> bool:
-    """Whether the server can have a document under it."""
-    return 0 < len(text.encode(errors="replace")) <= LONGEST_KEY and replace_surrogates(text) == text
+def is_valid_id(text: str) -> bool:
+    """Whether Elasticsearch accepts the text as a document id."""
+    return 0 < len(text.encode(errors="replace")) <= MAX_ID_BYTES and replace_surrogates(text) == text
 
 
-def _document(server: Server, item: Mapping[str, Any]) -> Document:
+def conflict_retries() -> Iterator[int]:
+    """Drive a read-modify-write loop, with a delay before each retry. Raises IndexUnavailable if it is exhausted."""
+    for attempt in range(MAX_CONFLICT_ATTEMPTS):
+        if attempt:
+            back_off(attempt, first_s=FIRST_CONFLICT_DELAY_S, max_s=MAX_CONFLICT_DELAY_S)
+        yield attempt
+    raise IndexUnavailable(
+        f"other writers changed the same documents {MAX_CONFLICT_ATTEMPTS} times in a row; try again later"
+    )
+
+
+def _parse_item(server: ElasticServer, item: JsonObject) -> StoredDocument:
     if "error" in item:
         raise IndexUnavailable(f"Elasticsearch at {server.url}: {item['error'].get('reason')}; try again later")
     if not item["found"]:
-        return Document(NONE)
-    return Document(Version(item["_seq_no"], item["_primary_term"], item["_index"]), item.get("_source", {}))
-
-
-def attempts() -> Iterator[int]:
-    """Numbers of attempts of a write over a version, with a pause before each but the first."""
-    for attempt in range(ATTEMPTS):
-        if attempt:
-            pause(attempt, first_s=CONFLICT_PAUSE_S, longest_s=LONGEST_CONFLICT_PAUSE_S)
-        yield attempt
-    raise IndexUnavailable(f"other writers changed the same documents {ATTEMPTS} times in a row; try again later")
+        return StoredDocument(MISSING)
+    return StoredDocument(DocumentVersion.from_response(item), item.get("_source", {}))

@@ -1,4 +1,4 @@
-"""The three Elasticsearch indices: how text is analysed, which fields there are, and a story as a document."""
+"""The settings and mappings of the three Elasticsearch indices, and the conversion to and from their documents."""
 
 import json
 import unicodedata
@@ -14,15 +14,15 @@ from aggregator.query.states import claim_states, credited_outlets, salience_ter
 
 T = TypeVar("T", Story, PageRecord)
 
-SCHEMA = 9  # raised by every change of the fields or of their analysis; part of the names of indices that are made
-WITH_FEWER_FIELDS = range(1, 9)  # schemas that only lack fields of this one, and get them when they are opened
-SECTIONS = {"stories": "", "pages": "-pages", "register": "-register"}  # what follows the index's name
+SCHEMA = 9  # increase it whenever a field or the analysis changes; it is part of the name of a new index
+UPGRADABLE_SCHEMAS = range(1, 9)  # these only lack fields, which are added when the index is opened
+SECTIONS = {"stories": "", "pages": "-pages", "register": "-register"}  # the suffix of each index's name
 
-_LONGEST_VALUE = 1024  # characters of a keyword that is still searched; Lucene refuses a whole document at 32 kB
+_MAX_KEYWORD_CHARS = 1024  # longer values are not indexed; Lucene rejects a document that has a term of 32 kB
 
-# Every word of a query is looked up in each segment. With these settings 100,000 stories had 10 segments; with those of
-# the server itself 200,000 had 23.
-_MERGING = {"policy": {"segments_per_tier": 5, "floor_segment": "16mb"}}
+# Each query term is looked up in every segment. With this policy 100,000 stories had 10 segments; with the default
+# one, 200,000 had 23.
+_MERGE_SETTINGS = {"policy": {"segments_per_tier": 5, "floor_segment": "16mb"}}
 _ANALYSIS = {
     "tokenizer": {"unicode": {"type": "standard", "max_token_length": MAX_TERM_BYTES}},
     "filter": {
@@ -43,109 +43,110 @@ _ANALYSIS = {
         },
     },
 }
-_KEYWORD = {"type": "keyword", "ignore_above": _LONGEST_VALUE}
-_SEARCHED = {**_KEYWORD, "doc_values": False}  # never sorted or counted by
-_COUNTED = {**_KEYWORD, "index": False}  # never searched
-_KEPT = {"type": "keyword", "index": False, "doc_values": False}  # given back, never searched
-_SHARED = {"type": "keyword", "doc_values": False, "similarity": "boolean"}  # scores 1 for each that two have in common
-_OPAQUE = {"type": "object", "enabled": False}  # the same, for what has fields of its own
-_MOMENT = {"type": "date", "index": False}  # for histograms and by hand; what is searched by is below
+_KEYWORD = {"type": "keyword", "ignore_above": _MAX_KEYWORD_CHARS}
+_FILTER_ONLY = {**_KEYWORD, "doc_values": False}  # no sorting or aggregations
+_AGGREGATE_ONLY = {**_KEYWORD, "index": False}
+_STORED_ONLY = {"type": "keyword", "index": False, "doc_values": False}
+_BOOLEAN_TERMS = {"type": "keyword", "doc_values": False, "similarity": "boolean"}
+_STORED_OBJECT = {"type": "object", "enabled": False}
+_DATE = {"type": "date", "index": False}  # for Kibana and the like; this program queries the `_us` fields
 _TEXT = {
     "type": "text",
     "analyzer": "stems",
     "fields": {"words": {"type": "text", "analyzer": "words", "norms": False, "index_options": "docs"}},
 }
-_STORIES = {
-    "id": {"type": "keyword", "index": False},  # to sort by; looked up as the document's own id
-    "url": _KEPT,
-    "canonical_url": _KEPT,
+_STORY_FIELDS = {
+    "id": {"type": "keyword", "index": False},  # for sorting; lookups use `_id`
+    "url": _STORED_ONLY,
+    "canonical_url": _STORED_ONLY,
     "site": _KEYWORD,
-    "fetched": _MOMENT,
-    "first_seen": _MOMENT,
+    "fetched": _DATE,
+    "first_seen": _DATE,
     "title": _TEXT,
-    "authors": _COUNTED,
-    "byline": _KEPT,
-    "published": _MOMENT,
-    "published_source": _KEPT,
+    "authors": _AGGREGATE_ONLY,
+    "byline": _STORED_ONLY,
+    "published": _DATE,
+    "published_source": _STORED_ONLY,
     "published_confidence": {"type": "float", "index": False, "doc_values": False},
-    "published_precision": _KEPT,
+    "published_precision": _STORED_ONLY,
     "published_offset": {"type": "short", "index": False, "doc_values": False},
-    "updated": _MOMENT,
+    "updated": _DATE,
     "body": _TEXT,
     "language": _KEYWORD,
-    "section": _SEARCHED,
-    "image": _KEPT,
+    "section": _FILTER_ONLY,
+    "image": _STORED_ONLY,
     "kind": _KEYWORD,
-    "people": _OPAQUE,
-    "mentions": _OPAQUE,
-    "attributions": _OPAQUE,
-    "names": _OPAQUE,
-    "text_hash": _SEARCHED,
-    "keys": _SHARED,
+    "people": _STORED_OBJECT,
+    "mentions": _STORED_OBJECT,
+    "attributions": _STORED_OBJECT,
+    "names": _STORED_OBJECT,
+    "text_hash": _FILTER_ONLY,
+    "keys": _BOOLEAN_TERMS,
     "duplicate_of": _KEYWORD,
     "duplicate_kind": _KEYWORD,
     "cluster": _KEYWORD,
-    "joined": _KEPT,
-    "profile": _OPAQUE,
+    "joined": _STORED_ONLY,
+    "profile": _STORED_OBJECT,
     "revision": {"type": "integer", "index": False},
-    "revised": _MOMENT,
-    "revisions": _OPAQUE,
-    "fetches": _OPAQUE,
-    "notices": _OPAQUE,
-    "edits": _OPAQUE,
-    "absences": _OPAQUE,
-    "removed": _MOMENT,
-    "media": _OPAQUE,
-    "author_urls": _OPAQUE,
-    "publisher": _KEPT,
+    "revised": _DATE,
+    "revisions": _STORED_OBJECT,
+    "fetches": _STORED_OBJECT,
+    "notices": _STORED_OBJECT,
+    "edits": _STORED_OBJECT,
+    "absences": _STORED_OBJECT,
+    "removed": _DATE,
+    "media": _STORED_OBJECT,
+    "author_urls": _STORED_OBJECT,
+    "publisher": _STORED_ONLY,
     "is_free": {"type": "boolean", "index": False, "doc_values": False},
-    "main_claim": _OPAQUE,
-    "evidence": _OPAQUE,
+    "main_claim": _STORED_OBJECT,
+    "evidence": _STORED_OBJECT,
+    # Indexed as a second value of `body`: it shares that field's statistics, and no phrase spans both.
     "extra_text": {"type": "text", "index": False, "copy_to": "body"},
-    "body_doubt": _KEPT,
-    "original_url": _KEPT,
-    # What follows is derived from the story, to be searched by. The datetimes are here as microseconds of the
-    # epoch, because a date field has milliseconds, too coarse to put stories in the same order as another backend.
+    "body_doubt": _STORED_ONLY,
+    "original_url": _STORED_ONLY,
+    # The remaining fields are derived for searching. Times are microseconds since 1970, because the milliseconds of a
+    # date field are too coarse to sort stories exactly like the embedded index.
     "celebrity": _KEYWORD,
-    "about": _SEARCHED,
-    "salience": _SEARCHED,
+    "about": _FILTER_ONLY,
+    "salience": _FILTER_ONLY,
     "cites": _KEYWORD,
-    "is": _SEARCHED,
-    "claim": _KEYWORD,
+    "is": _FILTER_ONLY,
+    "claim": _KEYWORD,  # the claim values of `is`; missing in documents that still have an old verdict
     "name": _KEYWORD,
-    "author_folded": _SEARCHED,
+    "author_folded": _FILTER_ONLY,
     "published_us": {"type": "long"},
     "fetched_us": {"type": "long"},
     "first_seen_us": {"type": "long", "index": False},
-    "told_us": {"type": "long"},
-    "lookup": _SHARED,  # of earlier schemas
-    "waits": {"type": "boolean"},  # for a desk that finds out where the story belongs
-    "raw": _OPAQUE,  # title and body where they were sent in another form, because the tokenizer would read them wrong
+    "told_us": {"type": "long"},  # `story_time`
+    "lookup": _BOOLEAN_TERMS,  # only in documents of older schemas
+    "waits": {"type": "boolean"},  # the story has not been deduplicated and clustered yet
+    "raw": _STORED_OBJECT,  # the original texts, if they had to be changed for the tokenizer
 }
-_PAGES = {
-    "url": {"type": "keyword", "ignore_above": 8191},  # 32 kB at four bytes a character; the order of `due`
+_PAGE_FIELDS = {
+    "url": {"type": "keyword", "ignore_above": 8191},  # for sorting; 32 kB at four bytes a character
     "site": _KEYWORD,
-    "next_due_us": {"type": "long"},  # none if it is dead
-    "record": _OPAQUE,
+    "next_due_us": {"type": "long"},  # missing if the page is dead
+    "record": _STORED_OBJECT,
 }
-_REGISTER = {  # the kind and the key are missing where an entry was struck
+_ENTRY_FIELDS = {  # a deleted entry keeps only version and writer
     "kind": _KEYWORD,
-    "key": {"type": "keyword", "index": False},  # to sort by; looked up by the document's id
-    "value": _KEPT,  # as JSON
+    "key": {"type": "keyword", "index": False},  # for sorting; lookups use `_id`
+    "value": _STORED_ONLY,  # as JSON
     "version": {"type": "long", "index": False, "doc_values": False},
-    "writer": _KEPT,  # whose write it was
+    "writer": _STORED_ONLY,  # a random id of the last write
 }
-_FIELDS = {"stories": _STORIES, "pages": _PAGES, "register": _REGISTER}
+_FIELDS = {"stories": _STORY_FIELDS, "pages": _PAGE_FIELDS, "register": _ENTRY_FIELDS}
 
 
 def settings(shards: int, replicas: int | None) -> dict[str, Any]:
-    """The settings of each of the indices. replicas: None for one if there is a machine for it."""
-    copies = {"auto_expand_replicas": "0-1"} if replicas is None else {"number_of_replicas": replicas}
-    return {"number_of_shards": shards, "analysis": _ANALYSIS, "merge": _MERGING, **copies}
+    """Return the settings of an index. replicas: None for one replica if the cluster has a second node."""
+    replication = {"auto_expand_replicas": "0-1"} if replicas is None else {"number_of_replicas": replicas}
+    return {"number_of_shards": shards, "analysis": _ANALYSIS, "merge": _MERGE_SETTINGS, **replication}
 
 
 def index_body(section: str, shards: int, replicas: int | None) -> dict[str, Any]:
-    """What an index is made of; the register has one shard, however many the others have."""
+    """Return the body of a create-index request. The key-value store always has one shard."""
     return {
         "settings": settings(1 if section == "register" else shards, replicas),
         "mappings": mapping(section),
@@ -153,21 +154,21 @@ def index_body(section: str, shards: int, replicas: int | None) -> dict[str, Any
 
 
 def mapping(section: str) -> dict[str, Any]:
-    """The fields of "stories", "pages" or "register"; a field that is not there is refused."""
+    """Return the strict mapping of "stories", "pages" or "register" (the key-value store)."""
     return {"dynamic": "strict", "_meta": {"schema": SCHEMA}, "properties": _FIELDS[section]}
 
 
-def document(story: Story, *, waits: bool) -> dict[str, Any]:
-    """The story as it is sent. waits: for a desk."""
+def story_document(story: Story, *, pending: bool) -> dict[str, Any]:
+    """Serialise a story with its derived fields. pending: it still has to be deduplicated and clustered."""
     fields = to_dict(story)
     fields["cluster"] = story.cluster or story.id
-    fields["waits"] = waits
+    fields["waits"] = pending
     fields["celebrity"] = [person.id for person in story.people]
     fields["about"] = [person.id for person in story.people if person.role == "about"]
-    fields["salience"] = [*salience_terms(story)]
-    fields["cites"] = [*dict.fromkeys(credited_outlets(story))]
-    fields["is"] = [*story_states(story)]
-    fields["claim"] = [*claim_states(story)]
+    fields["salience"] = list(salience_terms(story))
+    fields["cites"] = list(dict.fromkeys(credited_outlets(story)))
+    fields["is"] = list(story_states(story))
+    fields["claim"] = list(claim_states(story))
     fields["name"] = [normalize_name(person.name) for person in story.names]
     fields["author_folded"] = [normalize_name(author) for author in story.authors]
     fields["published_us"] = None if story.published is None else to_microseconds(story.published)
@@ -175,36 +176,41 @@ def document(story: Story, *, waits: bool) -> dict[str, Any]:
     fields["first_seen_us"] = to_microseconds(story.first_seen)
     fields["told_us"] = to_microseconds(story_time(story))
     texts = {"title": story.title, "body": story.body, "extra_text": story.extra_text}
-    plain = {name: _plain(text) for name, text in texts.items()}
-    return fields if plain == texts else {**fields, **plain, "raw": texts}
+    prepared_texts = {name: _prepare_for_tokenizer(text) for name, text in texts.items()}
+    if prepared_texts != texts:
+        fields |= {**prepared_texts, "raw": texts}
+    return fields
 
 
-def story(document: Mapping[str, Any]) -> Story:
-    """The story that `document` made."""
+def parse_story(document: Mapping[str, Any]) -> Story:
+    """The inverse of `story_document`. An old verdict is replaced."""
     return without_old_verdict(from_stored(Story, {**document, **document.get("raw", {})}))
 
 
-def waits(document: Mapping[str, Any]) -> bool:
-    """Whether the story waits for a desk; one of an earlier schema does not."""
+def is_pending(document: Mapping[str, Any]) -> bool:
+    """Whether the story still has to be clustered. Documents of older schemas lack the field and are not pending."""
     return bool(document.get("waits"))
 
 
-def _plain(text: str) -> str:
-    """The text with accents on their letters, and without underscores, which would join words."""
-    return text if text.isascii() and "_" not in text else unicodedata.normalize("NFC", text).replace("_", " ")
+def _prepare_for_tokenizer(text: str) -> str:
+    """Compose accents with their letters, and replace underscores, which the tokenizer treats as part of a word."""
+    if text.isascii() and "_" not in text:
+        return text
+    return unicodedata.normalize("NFC", text).replace("_", " ")
 
 
 def page_document(record: PageRecord) -> dict[str, Any]:
-    """The note on a page as it is sent."""
-    due = None if record.next_due is None or record.dead is not None else to_microseconds(record.next_due)
-    return {"url": record.url, "site": record.site, "next_due_us": due, "record": to_dict(record)}
+    """Serialise a record of the page log."""
+    due_us = None if record.next_due is None or record.dead is not None else to_microseconds(record.next_due)
+    return {"url": record.url, "site": record.site, "next_due_us": due_us, "record": to_dict(record)}
 
 
 def page_record(document: Mapping[str, Any]) -> PageRecord:
-    """The note that `page_document` made."""
+    """The inverse of `page_document`."""
     return from_dict(PageRecord, document["record"])
 
 
-def clean(thing: T) -> T:
-    """The story or note with each lone surrogate as a question mark."""
-    return from_dict(type(thing), json.loads(replace_surrogates(json.dumps(to_dict(thing), ensure_ascii=False))))
+def without_surrogates(item: T) -> T:
+    """Return a story or page record with each lone surrogate replaced by a question mark."""
+    text = replace_surrogates(json.dumps(to_dict(item), ensure_ascii=False))
+    return from_dict(type(item), json.loads(text))

@@ -1,4 +1,4 @@
-"""A new Elasticsearch index in the place of one that is in use, while others go on reading and writing."""
+"""`aggregator index migrate`: replaces an Elasticsearch index while other processes keep reading and writing."""
 
 import re
 from collections.abc import Callable, Collection, Mapping
@@ -9,189 +9,191 @@ from typing import Any
 from elasticsearch import NotFoundError
 
 from aggregator.errors import BadInput, IndexUnavailable, IndexVersionError
-from aggregator.index.elastic import mapping
-from aggregator.index.elastic.copy import Copying
-from aggregator.index.elastic.lease import Lease
-from aggregator.index.elastic.mapping import SCHEMA, SECTIONS
-from aggregator.index.elastic.server import Server
+from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, index_body
+from aggregator.index.elastic.migration_lock import MigrationLock
+from aggregator.index.elastic.reindex import Reindexer
+from aggregator.index.elastic.server import ElasticServer
 
-ROUNDS = 20  # of catching up at most: writers that are faster than the copying are stopped at last
-FEW = 500  # changes that are left for the time when writers have to wait; they take about 0.2 s
+MAX_CATCH_UP_ROUNDS = 20  # after that, writers that outpace the copy are blocked anyway
+MAX_FINAL_CHANGES = 500  # so many are copied while writers are blocked, in about 0.2 s
 
 
 @dataclass(frozen=True, slots=True)
-class Migrated:
-    """What a migration has come to: the indices in use now, and the old ones, which are kept."""
+class MigrationResult:
+    """new: the indices now in use. left: the replaced ones, which remain until `--drop-old`."""
 
     new: tuple[str, ...]
     left: tuple[str, ...]
 
 
 class Migration:
-    """Of one index, with all its sections.
+    """Migrates the stories, the page log and the key-value store of one index.
 
-    Every document is copied by the number of its last change, and what is changed meanwhile is copied again, until
-    little is left. Then the old indices are closed for writing, the rest is copied, and the names are given to the new
-    ones, all at once. Writers wait for that; what they then write over an old document is refused, and they read anew.
-    The old indices stay as they are, and closed. told: is given a sentence now and then.
+    All documents are copied, then the ones that changed meanwhile, until few remain. Then writes to the old indices are
+    blocked, the rest is copied, and all aliases are switched atomically. Writers wait during that step. A write that is
+    based on a read of an old index fails as a conflict and is retried. The old indices stay, blocked.
     """
 
-    def __init__(self, server: Server, name: str, told: Callable[[str], None]) -> None:
-        self._server, self._name, self._told = server, name, told
+    def __init__(self, server: ElasticServer, name: str, on_progress: Callable[[str], None]) -> None:
+        self._server = server
+        self._name = name
+        self._on_progress = on_progress
 
-    def run(self, shards: int, replicas: int | None) -> Migrated:
-        """Do it, or end the one that was killed. Raises BadInput if another one runs, IndexUnavailable."""
-        old = self._in_use()
-        lease = Lease(self._server, self._name)
+    def run(self, shards: int, replicas: int | None) -> MigrationResult:
+        """Migrate, or resume a migration that was killed. Raises IndexUnavailable, and BadInput if one is running."""
+        old = self._current_indices()
+        lock = MigrationLock(self._server, self._name)
         try:
-            self._reopen(lease)
-            asked = f"schema {SCHEMA}, {shards} shards, {'automatic' if replicas is None else replicas} replicas"
-            if not self._is_switched(lease):
-                self._begin(lease, old, asked, shards, replicas)
-                self._fill(lease)
-                self._switch(lease)
-            return self._ended(lease)
+            self._unblock_writes(lock)
+            if not self._is_switched(lock):
+                self._create_indices(lock, old, shards, replicas)
+                self._copy_most(lock)
+                self._switch(lock)
+            return self._finish(lock)
         finally:
             with suppress(IndexUnavailable):
-                self._reopen(lease)
-                lease.release()
+                self._unblock_writes(lock)
+                lock.release()
 
     def drop_old(self) -> tuple[str, ...]:
-        """Delete the indices that earlier migrations have left; their names."""
-        lease = Lease(self._server, self._name)
+        """Delete the indices that earlier migrations replaced. Returns their names."""
+        lock = MigrationLock(self._server, self._name)
         try:
-            used = set(self._in_use().values())
-            dropped = tuple(one for one in lease.progress.left if one not in used)
-            for one in dropped:
-                with self._server.reached() as client:
-                    client.options(ignore_status=404).indices.delete(index=one)
-            lease.save(left=())
+            in_use = set(self._current_indices().values())
+            dropped = tuple(index for index in lock.progress.left if index not in in_use)
+            for index in dropped:
+                with self._server.client() as client:
+                    client.options(ignore_status=404).indices.delete(index=index)
+            lock.save(left=())
         finally:
-            lease.release()
+            lock.release()
         return dropped
 
-    def _in_use(self) -> dict[str, str]:
-        """Section → the index that its name stands for. Raises BadInput if there is nothing to migrate."""
-        found = {}
+    def _current_indices(self) -> dict[str, str]:
+        """Map each section to the index behind its alias. Raises BadInput if there is not exactly one."""
+        indices = {}
         for section, suffix in SECTIONS.items():
-            name = f"{self._name}{suffix}-write"
-            with self._server.reached() as client:
+            alias = f"{self._name}{suffix}-write"
+            with self._server.client() as client:
                 try:
-                    names = [*client.indices.get_alias(name=name)]
+                    targets = list(client.indices.get_alias(name=alias))
                 except NotFoundError:
-                    names = []
-            if len(names) != 1:
+                    targets = []
+            if len(targets) != 1:
                 raise BadInput(
-                    f"INDEX: {name!r} at {self._server.url} stands for {len(names)} indices, not for one; "
-                    "a program that opens the index makes what is missing"
+                    f"INDEX: {alias!r} at {self._server.url} points to {len(targets)} indices instead of one; "
+                    "any command that opens the index creates missing ones"
                 )
-            (found[section],) = names
-        return found
+            indices[section] = targets[0]
+        return indices
 
-    def _reopen(self, lease: Lease) -> None:
-        """Open for writing what is in use and was closed by a migration."""
-        if not lease.progress.blocked:
+    def _unblock_writes(self, lock: MigrationLock) -> None:
+        """Remove the write blocks that a migration has set on the indices in use."""
+        if not lock.progress.blocked:
             return
-        lease.save()  # so that it is ours for sure
-        for one in self._in_use().values():
-            if one in lease.progress.blocked:
-                with self._server.reached() as client:
-                    client.indices.put_settings(index=one, settings={"index.blocks.write": None})
-        lease.save(blocked=())
+        lock.save()  # raises if another process has taken over, and now relies on the blocks
+        for index in self._current_indices().values():
+            if index in lock.progress.blocked:
+                with self._server.client() as client:
+                    client.indices.put_settings(index=index, settings={"index.blocks.write": None})
+        lock.save(blocked=())
 
-    def _is_switched(self, lease: Lease) -> bool:
-        new = lease.progress.new
-        return bool(new) and set(new.values()) == set(self._in_use().values())
+    def _is_switched(self, lock: MigrationLock) -> bool:
+        new = lock.progress.new
+        return bool(new) and set(new.values()) == set(self._current_indices().values())
 
-    def _begin(self, lease: Lease, old: Mapping[str, str], asked: str, shards: int, replicas: int | None) -> None:
-        """Make the new indices, unless a migration to the same was killed."""
-        given_up = self._there(lease.progress.new.values())
-        if lease.progress.asked == asked and set(lease.progress.new) == set(old.values()) and len(given_up) == len(old):
-            self._told(f"going on with {', '.join(given_up)}")
+    def _create_indices(self, lock: MigrationLock, old: Mapping[str, str], shards: int, replicas: int | None) -> None:
+        """Reuses the indices of an interrupted migration if it had the same source and settings."""
+        layout = f"schema {SCHEMA}, {shards} shards, {'automatic' if replicas is None else replicas} replicas"
+        progress = lock.progress
+        unfinished = self._existing(progress.new.values())
+        if progress.asked == layout and set(progress.new) == set(old.values()) and len(unfinished) == len(old):
+            self._on_progress(f"resuming with {', '.join(unfinished)}")
             return
-        self._refuse_newer(old.values())
-        number = self._number()
-        new = {one: f"{self._name}{SECTIONS[section]}-v{SCHEMA}-{number}" for section, one in old.items()}
-        lease.save(new=new, asked=asked, copied={}, left=(*lease.progress.left, *given_up))
-        for section, one in old.items():
-            with self._server.reached() as client:
-                client.indices.create(index=new[one], **self._body(section, shards, replicas))
-        self._told(f"filling {', '.join(new.values())}")
+        self._reject_newer_schema(old.values())
+        generation = self._next_generation()
+        new = {index: f"{self._name}{SECTIONS[section]}-v{SCHEMA}-{generation}" for section, index in old.items()}
+        lock.save(new=new, asked=layout, copied={}, left=(*progress.left, *unfinished))
+        for section, index in old.items():
+            self._create_index(new[index], section, shards, replicas)
+        self._on_progress(f"filling {', '.join(new.values())}")
 
-    def _body(self, section: str, shards: int, replicas: int | None) -> dict[str, Any]:
-        """Of a new index; it is not shown to search before it is filled."""
-        body = mapping.index_body(section, shards, replicas)
-        body["settings"]["refresh_interval"] = "-1"
-        return body
+    def _create_index(self, index: str, section: str, shards: int, replicas: int | None) -> None:
+        body = index_body(section, shards, replicas)
+        body["settings"]["refresh_interval"] = "-1"  # until it is filled
+        with self._server.client() as client:
+            client.indices.create(index=index, **body)
 
-    def _refuse_newer(self, indices: Collection[str]) -> None:
-        """What a later version of the program has written may have what this one does not know."""
-        with self._server.reached() as client:
-            found = client.indices.get_mapping(index=[*indices])
-        for index, body in found.items():
-            schema = body["mappings"].get("_meta", {}).get("schema", 0)
+    def _reject_newer_schema(self, indices: Collection[str]) -> None:
+        """Copying would drop the fields that this version does not know."""
+        with self._server.client() as client:
+            definitions = client.indices.get_mapping(index=list(indices))
+        for index, definition in definitions.items():
+            schema = definition["mappings"].get("_meta", {}).get("schema", 0)
             if schema > SCHEMA:
                 raise IndexVersionError(
                     f"INDEX: {index!r} at {self._server.url} has schema {schema}, this program writes {SCHEMA}; "
-                    "migrate with the program that wrote it, or a later one"
+                    "migrate with the version that wrote it, or a later one"
                 )
 
-    def _there(self, indices: Collection[str]) -> tuple[str, ...]:
-        """Those of the indices that there are."""
-        with self._server.reached() as client:
-            return tuple(one for one in indices if client.indices.exists(index=one))
+    def _existing(self, indices: Collection[str]) -> tuple[str, ...]:
+        with self._server.client() as client:
+            return tuple(index for index in indices if client.indices.exists(index=index))
 
-    def _number(self) -> int:
-        """One that no index of the name has had."""
-        with self._server.reached() as client:
-            there = client.indices.get(index=f"{self._name}*-v*", features="aliases")
-        ours = re.compile(rf"{re.escape(self._name)}({'|'.join(SECTIONS.values())})-v\d+-(\d+)")
-        return 1 + max((int(match[2]) for one in there if (match := ours.fullmatch(one))), default=1)
+    def _next_generation(self) -> int:
+        """Return an unused suffix for index names, starting at 2."""
+        with self._server.client() as client:
+            indices = client.indices.get(index=f"{self._name}*-v*", features="aliases")
+        pattern = re.compile(rf"{re.escape(self._name)}({'|'.join(SECTIONS.values())})-v\d+-(?P<generation>\d+)")
+        generations = [int(match["generation"]) for index in indices if (match := pattern.fullmatch(index))]
+        return max(generations, default=1) + 1
 
-    def _copies(self, lease: Lease) -> list[Copying]:
+    def _reindexers(self, lock: MigrationLock) -> list[Reindexer]:
         return [
-            Copying(self._server, lease, section, one, lease.progress.new[one], self._told)
-            for section, one in self._in_use().items()
+            Reindexer(self._server, lock, section, index, lock.progress.new[index], self._on_progress)
+            for section, index in self._current_indices().items()
         ]
 
-    def _fill(self, lease: Lease) -> None:
-        """Copy until little is left."""
-        for copying in self._copies(lease):
-            for _ in range(ROUNDS):
-                if copying.catch_up() <= FEW:
+    def _copy_most(self, lock: MigrationLock) -> None:
+        for reindexer in self._reindexers(lock):
+            for _ in range(MAX_CATCH_UP_ROUNDS):
+                if reindexer.catch_up() <= MAX_FINAL_CHANGES:
                     break
-            copying.forget_deleted()
-            copying.show()
+            reindexer.propagate_deletes()
+            reindexer.enable_refresh()
 
-    def _switch(self, lease: Lease) -> None:
-        """Give the names to the new indices. Nobody can write from before the last copy until all know them."""
-        used, copies = self._in_use(), self._copies(lease)
-        self._block(lease, used.values())
-        for copying in copies:
-            copying.finish()
-        self._block(lease, lease.progress.new.values())
-        actions = [action for section, old in used.items() for action in self._named(section, old, lease)]
-        with self._server.reached() as client:
+    def _switch(self, lock: MigrationLock) -> None:
+        """The new indices are blocked too, so that nothing is written until every node knows the new aliases."""
+        old = self._current_indices()
+        reindexers = self._reindexers(lock)
+        self._block_writes(lock, old.values())
+        for reindexer in reindexers:
+            reindexer.finish()
+        self._block_writes(lock, lock.progress.new.values())
+        actions = []
+        for section, index in old.items():
+            actions += self._alias_actions(section, index, lock.progress.new[index])
+        with self._server.client() as client:
             client.indices.update_aliases(actions=actions)
 
-    def _named(self, section: str, old: str, lease: Lease) -> list[dict[str, Any]]:
-        """What gives the names of a section from the old index to the new one."""
-        name, new = f"{self._name}{SECTIONS[section]}", lease.progress.new[old]
+    def _alias_actions(self, section: str, old: str, new: str) -> list[dict[str, Any]]:
+        alias = f"{self._name}{SECTIONS[section]}"
         return [
-            *({"remove": {"index": old, "alias": one, "must_exist": True}} for one in (name, f"{name}-write")),
-            {"add": {"index": new, "alias": name}},
-            {"add": {"index": new, "alias": f"{name}-write", "is_write_index": True}},
+            {"remove": {"index": old, "alias": alias, "must_exist": True}},
+            {"remove": {"index": old, "alias": f"{alias}-write", "must_exist": True}},
+            {"add": {"index": new, "alias": alias}},
+            {"add": {"index": new, "alias": f"{alias}-write", "is_write_index": True}},
         ]
 
-    def _block(self, lease: Lease, indices: Collection[str]) -> None:
-        lease.save(blocked=(*lease.progress.blocked, *indices))
-        for one in indices:
-            with self._server.reached() as client:
-                client.indices.add_block(index=one, block="write")
+    def _block_writes(self, lock: MigrationLock, indices: Collection[str]) -> None:
+        lock.save(blocked=(*lock.progress.blocked, *indices))
+        for index in indices:
+            with self._server.client() as client:
+                client.indices.add_block(index=index, block="write")
 
-    def _ended(self, lease: Lease) -> Migrated:
-        self._reopen(lease)
-        new = lease.progress.new
-        left = (*lease.progress.left, *new)
-        lease.save(new={}, asked="", copied={}, left=left)
-        return Migrated(tuple(new.values()), left)
+    def _finish(self, lock: MigrationLock) -> MigrationResult:
+        self._unblock_writes(lock)
+        new_by_old = lock.progress.new
+        replaced = (*lock.progress.left, *new_by_old)
+        lock.save(new={}, asked="", copied={}, left=replaced)
+        return MigrationResult(tuple(new_by_old.values()), replaced)

@@ -1,82 +1,87 @@
-"""The page log on Elasticsearch."""
+"""The page log on Elasticsearch. `Index` documents the methods."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import reduce
 
-from aggregator.index.elastic.documents import attempts, hashed, read
-from aggregator.index.elastic.mapping import clean, page_document, page_record
-from aggregator.index.elastic.server import Server
-from aggregator.index.elastic.writes import BATCH, Write, write
+from aggregator.index.elastic.documents import StoredDocument, conflict_retries, hash_id, read_documents
+from aggregator.index.elastic.mapping import page_document, page_record, without_surrogates
+from aggregator.index.elastic.server import ElasticServer
+from aggregator.index.elastic.writes import BATCH_SIZE, BulkAction, bulk_write
 from aggregator.index.epoch import to_microseconds
 from aggregator.index.pagelog import merge_page_record
 from aggregator.model import PageRecord
 from aggregator.query.analysis import replace_surrogates
 
 
-class Pages:
-    """index: the name to read from; with "-write" after it the one to write to."""
+class ElasticPageLog:
+    """index: the read alias. Writes go to the same name with "-write"."""
 
-    def __init__(self, server: Server, index: str) -> None:
+    def __init__(self, server: ElasticServer, index: str) -> None:
         self._server = server
         self._index = index
+        self._write_alias = f"{index}-write"
 
     def get_pages(self, urls: Sequence[str]) -> tuple[PageRecord | None, ...]:
-        """As in the protocol."""
-        documents = read(self._server, [(self._index, hashed(url)) for url in urls])
-        return tuple(None if one.fields is None else page_record(one.fields) for one in documents)
+        """Reads in real time."""
+        return tuple(map(_parse_record, self._read(urls)))
 
     def put_pages(self, records: Collection[PageRecord]) -> None:
-        """As in the protocol; a batch is one read and one write if nobody else writes the same."""
+        """Without conflicts, each batch takes one read and one write."""
         try:
-            self._record(records)
-        except UnicodeEncodeError:  # rare, so it is looked for only now
-            self._record([clean(one) for one in records])
-
-    def _record(self, records: Collection[PageRecord]) -> None:
-        new: dict[str, list[PageRecord]] = {}
-        for one in records:
-            new.setdefault(one.url, []).append(one)
-        urls = list(new)
-        for start in range(0, len(urls), BATCH):
-            left = urls[start : start + BATCH]
-            for _ in attempts():
-                left = self._lost({url: new[url] for url in left})
-                if not left:
-                    break
-
-    def _lost(self, new: Mapping[str, Sequence[PageRecord]]) -> list[str]:
-        """The URLs of those where another writer was faster, after one attempt."""
-        documents = read(self._server, [(self._index, hashed(url)) for url in new])
-        writes, urls = [], []
-        for (url, records), document in zip(new.items(), documents, strict=True):
-            stored = None if document.fields is None else page_record(document.fields)
-            merged = reduce(merge_page_record, records[1:], merge_page_record(stored, records[0]))
-            if merged != stored:
-                urls.append(url)
-                writes.append(Write(f"{self._index}-write", hashed(url), page_document(merged), document.version))
-        versions = write(self._server, writes)
-        return [url for url, version in zip(urls, versions, strict=True) if version is None]
+            self._put(records)
+        except UnicodeEncodeError:  # a lone surrogate is too rare to check for in advance
+            self._put([without_surrogates(record) for record in records])
 
     def due_pages(self, site: str, now: datetime, limit: int) -> tuple[PageRecord, ...]:
-        """As in the protocol; also what was noted a moment ago."""
+        """Refreshes first, to see recent writes."""
         self._server.refresh(self._index)
-        wanted = [
+        filters = [
             {"term": {"site": replace_surrogates(site)}},
             {"range": {"next_due_us": {"lte": to_microseconds(now)}}},
         ]
-        body = {"query": {"bool": {"filter": wanted}}, "sort": ["next_due_us", "url"]}
-        return tuple(page_record(hit["_source"]) for hit in self._server.walk(body, self._index, limit))
+        body = {"query": {"bool": {"filter": filters}}, "sort": ["next_due_us", "url"]}
+        return tuple(page_record(hit["_source"]) for hit in self._server.iter_hits(body, self._index, limit))
 
     def scan_pages(self, site: str | None) -> Iterator[PageRecord]:
-        """As in the protocol; also what was noted a moment ago."""
+        """Refreshes first, to see recent writes."""
         self._server.refresh(self._index)
-        wanted = [] if site is None else [{"term": {"site": replace_surrogates(site)}}]
-        body = {"query": {"bool": {"filter": wanted}}, "sort": ["url"]}
-        return (page_record(hit["_source"]) for hit in self._server.walk(body, self._index))
+        filters = [] if site is None else [{"term": {"site": replace_surrogates(site)}}]
+        body = {"query": {"bool": {"filter": filters}}, "sort": ["url"]}
+        return (page_record(hit["_source"]) for hit in self._server.iter_hits(body, self._index))
 
     def delete_pages(self, urls: Collection[str]) -> int:
-        """As in the protocol."""
-        gone = sorted({hashed(url) for url in urls})
-        deleted = write(self._server, [Write(f"{self._index}-write", key, None) for key in gone])
-        return sum(version is not None for version in deleted)
+        """Return how many existed."""
+        ids = sorted({hash_id(url) for url in urls})
+        versions = bulk_write(self._server, [BulkAction(self._write_alias, id, None) for id in ids])
+        return sum(version is not None for version in versions)
+
+    def _read(self, urls: Collection[str]) -> list[StoredDocument]:
+        return read_documents(self._server, [(self._index, hash_id(url)) for url in urls])
+
+    def _put(self, records: Collection[PageRecord]) -> None:
+        by_url: dict[str, list[PageRecord]] = {}
+        for record in records:
+            by_url.setdefault(record.url, []).append(record)
+        urls = list(by_url)
+        for start in range(0, len(urls), BATCH_SIZE):
+            remaining = urls[start : start + BATCH_SIZE]
+            for _ in conflict_retries():
+                remaining = self._try_merge({url: by_url[url] for url in remaining})
+                if not remaining:
+                    break
+
+    def _try_merge(self, by_url: Mapping[str, Sequence[PageRecord]]) -> list[str]:
+        """Read, merge and write once. Returns the URLs that had a version conflict."""
+        actions = {}
+        for (url, records), document in zip(by_url.items(), self._read(by_url), strict=True):
+            stored = _parse_record(document)
+            merged = reduce(merge_page_record, records[1:], merge_page_record(stored, records[0]))
+            if merged != stored:
+                actions[url] = BulkAction(self._write_alias, hash_id(url), page_document(merged), document.version)
+        versions = bulk_write(self._server, list(actions.values()))
+        return [url for url, version in zip(actions, versions, strict=True) if version is None]
+
+
+def _parse_record(document: StoredDocument) -> PageRecord | None:
+    return None if document.fields is None else page_record(document.fields)

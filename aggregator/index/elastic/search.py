@@ -1,4 +1,4 @@
-"""Searching and scanning on Elasticsearch: order, pages, facets."""
+"""Searches, aggregations and scans on Elasticsearch. `Index` documents the methods."""
 
 import logging
 from collections.abc import Iterator, Mapping, Sequence
@@ -13,7 +13,6 @@ from aggregator.index.base import (
     AggregationField,
     ClusterBucket,
     Facet,
-    FacetField,
     Hit,
     IndexResponse,
     Search,
@@ -21,10 +20,10 @@ from aggregator.index.base import (
     rank_clusters,
 )
 from aggregator.index.cursor import decode_cursor, encode_cursor
-from aggregator.index.elastic import mapping
-from aggregator.index.elastic.query import NO_COPY, Query, compiled, without_copies
-from aggregator.index.elastic.server import SLICE, Found, Server, StateGone
-from aggregator.index.elastic.states import KEPT_S, States
+from aggregator.index.elastic.mapping import parse_story
+from aggregator.index.elastic.point_in_time import KEEP_ALIVE_S, PointInTimePool
+from aggregator.index.elastic.query import NOT_DUPLICATE, Query, compile_query, without_duplicates
+from aggregator.index.elastic.server import PAGE_SIZE, ElasticServer, JsonObject, PointInTimeExpired
 from aggregator.index.epoch import optional_datetime, to_microseconds
 from aggregator.index.highlight import highlight_hit
 from aggregator.index.old_verdicts import CLAIM_FIELDS, select_fields
@@ -33,60 +32,52 @@ from aggregator.query.nodes import Node, has_scores
 
 log = logging.getLogger(__name__)
 
-SHARD_VALUES = 1000  # of a facet that each shard reports, so that the sum over several shards is right
+EXTRA_SHARD_BUCKETS = 1000  # each shard reports this many more values, so that counts summed over shards are right
 
-_FACETS: Mapping[FacetField, str] = {
-    "celebrity": "celebrity",
-    "site": "site",
-    "author": "authors",
-    "cites": "cites",
-    "language": "language",
-    "kind": "kind",
-}
-_EXACT = 1000  # sites of a cluster up to which they are counted exactly
-_ROUNDED = """
+_EXACT_SITE_COUNT = 1000  # up to this many sites in a cluster are counted exactly
+# Rounds to 4 significant digits. Further digits differ between backends, and would hide the order by time.
+_ROUND_SCORE = """
     double score = _score;
     if (score <= 0) { return 0; }
     double unit = score >= 1 && score < 10 ? 0.001
         : score >= 10 && score < 100 ? 0.01
         : Math.pow(10, Math.floor(Math.log10(score)) - 3);
     return Math.rint(score / unit) * unit;
-"""  # to 4 significant digits: more is noise that differs between engines, and would hide the order by time
-_ORDER: Mapping[str, list[Any]] = {
-    "relevance": [
-        {"_script": {"type": "number", "order": "desc", "script": {"source": _ROUNDED}}},
-        {"published_us": {"order": "desc", "missing": "_last"}},
-        {"id": "asc"},
-        "_score",  # parts none, but without it the server computes no scores, or each of the page's a second time
-    ],
-    "newest": [{"published_us": {"order": "desc", "missing": "_last"}}, {"id": "asc"}],
-    "oldest": [{"published_us": {"order": "asc", "missing": "_last"}}, {"id": "asc"}],
-}
-_TYPES = {"relevance": (float, int, str), "newest": (int, str)}  # of the values that a page begins after
+"""
+_NEWEST_FIRST = [{"published_us": {"order": "desc", "missing": "_last"}}, {"id": "asc"}]
+_OLDEST_FIRST = [{"published_us": {"order": "asc", "missing": "_last"}}, {"id": "asc"}]
+_BEST_FIRST = [
+    {"_script": {"type": "number", "order": "desc", "script": {"source": _ROUND_SCORE}}},
+    *_NEWEST_FIRST,
+    "_score",  # never breaks a tie, but without it the server computes scores twice or not at all
+]
+# The types in a cursor: (score,) publication time, story id, id of the point in time.
+_CURSOR_TYPES = {"relevance": (float, int, str, str), "newest": (int, str, str)}
 
 
-class Searches:
-    """Of the stories in one index, which is the name to read from."""
+class ElasticSearcher:
+    """index: the read alias of the stories."""
 
-    def __init__(self, server: Server, index: str) -> None:
+    def __init__(self, server: ElasticServer, index: str) -> None:
         self._server = server
         self._index = index
-        self._states = States(server, index)
+        self._points_in_time = PointInTimePool(server, index)
 
     def search(self, search: Search) -> IndexResponse:
-        """As in the protocol. The pages of a search by score look at the state that the first one saw. If they come too
-        late for that, they look at the present one."""
-        body = _body(search)
-        after, state = _position(search)
-        if after and search.limit > 0:
-            body["search_after"] = after
-        elif _is_by_score(search) and search.limit > 0:
-            state = self._states.begin()
-        found = self._found(body, state)
-        if state and _from_here(search, found) <= search.limit - search.lookahead:
-            self._states.end(state)
-            return _answer(search, found, "")
-        return _answer(search, found, found.get("pit_id", ""))  # the server may give the same state another id
+        """All pages of a ranked search use the point in time of the first, or the live index once that has expired."""
+        body = _request_body(search)
+        search_after, pit_id = _parse_cursor(search)
+        if search.limit > 0:
+            if search_after:
+                body["search_after"] = search_after
+            elif _is_ranked(search):
+                pit_id = self._points_in_time.acquire()
+        response = self._execute(body, pit_id)
+        is_last_page = _remaining_hits(search, response) <= search.limit - search.lookahead
+        if pit_id and is_last_page:
+            self._points_in_time.release(pit_id)
+            return _parse_response(search, response, "")
+        return _parse_response(search, response, response.get("pit_id", ""))  # the id can change with each response
 
     def top_values(
         self,
@@ -97,165 +88,177 @@ class Searches:
         *,
         deduplicated: bool = True,
     ) -> tuple[ValueBucket, ...]:
-        """As in the protocol."""
+        """A terms aggregation, with the time range and a histogram for each value."""
         size = min(limit, MAX_BUCKETS)
         if size <= 0:
             return ()
-        each: dict[str, Query] = {
+        per_value = {
             "first": {"min": {"field": "published_us"}},
             "last": {"max": {"field": "published_us"}},
-            **_over(periods),
+            **_period_aggregation(periods),
         }
-        asked = {"tally": _facet("authors" if field == "author" else field, size) | {"aggs": each}}
-        counted = without_copies(compiled(query)) if deduplicated else compiled(query)
-        found = self._server.search({"query": counted, "size": 0, "aggs": asked}, self._index)
-        return tuple(map(_tally, found["aggregations"]["tally"]["buckets"]))
+        compiled = compile_query(query)
+        if deduplicated:
+            compiled = without_duplicates(compiled)
+        results = self._aggregate(compiled, {"values": _terms_aggregation(field, size) | {"aggs": per_value}})
+        return tuple(map(_parse_bucket, results["values"]["buckets"]))
 
     def top_clusters(self, query: Node, limit: int) -> tuple[ClusterBucket, ...]:
-        """As in the protocol."""
-        sites = {"cardinality": {"field": "site", "precision_threshold": _EXACT}}
-        asked = {"clusters": _facet("cluster", MAX_BUCKETS) | {"aggs": {"sites": sites}}}
-        found = self._server.search({"query": compiled(query), "size": 0, "aggs": asked}, self._index)
-        buckets = found["aggregations"]["clusters"]["buckets"]
-        spreads = (ClusterBucket(str(one["key"]), one["doc_count"], one["sites"]["value"]) for one in buckets)
-        return tuple(rank_clusters(spreads))[: max(0, limit)]
+        """A terms aggregation on the cluster, with the number of distinct sites for each."""
+        sites = {"cardinality": {"field": "site", "precision_threshold": _EXACT_SITE_COUNT}}
+        aggregation = _terms_aggregation("cluster", MAX_BUCKETS) | {"aggs": {"sites": sites}}
+        results = self._aggregate(compile_query(query), {"clusters": aggregation})
+        clusters = rank_clusters(
+            ClusterBucket(str(bucket["key"]), bucket["doc_count"], bucket["sites"]["value"])
+            for bucket in results["clusters"]["buckets"]
+        )
+        return tuple(clusters[: max(0, limit)])
 
     def timeline(self, query: Node, periods: Sequence[datetime]) -> tuple[int, ...]:
-        """As in the protocol."""
-        asked = _over(periods)
-        if not asked:
+        """A range aggregation on the publication time."""
+        aggregations = _period_aggregation(periods)
+        if not aggregations:
             return ()
-        found = self._server.search({"query": without_copies(compiled(query)), "size": 0, "aggs": asked}, self._index)
-        return _counts(found["aggregations"])
+        return _period_counts(self._aggregate(without_duplicates(compile_query(query)), aggregations))
 
     def scan(self, query: Node) -> Iterator[Story]:
-        """As in the protocol."""
-        body = {"query": compiled(query), "sort": _ORDER["oldest"], "size": SLICE, "track_total_hits": False}
-        return map(mapping.story, self._sources(body))
+        """Pages through a point in time."""
+        return map(parse_story, self._scan_sources({"query": compile_query(query)}))
 
     def scan_fields(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
-        """As in the protocol."""
+        """Like `scan`, with source filtering."""
         if CLAIM_FIELDS.intersection(fields):
             return select_fields(self.scan(query), fields)
-        body = {"query": compiled(query), "sort": _ORDER["oldest"], "size": SLICE, "track_total_hits": False}
-        return self._sources(body | {"_source": [*fields]})
+        return self._scan_sources({"query": compile_query(query), "_source": list(fields)})
 
-    def _sources(self, body: dict[str, Any]) -> Iterator[Mapping[str, Any]]:
-        slices = self._slices(body, self._states.begin())
-        first = next(slices)  # begun, so that it lets the state go even if nobody asks for a story
-        return chain(first, chain.from_iterable(slices))
+    def _aggregate(self, query: Query, aggregations: Mapping[str, Query]) -> JsonObject:
+        response = self._server.search({"query": query, "size": 0, "aggs": aggregations}, self._index)
+        results: JsonObject = response["aggregations"]
+        return results
 
-    def _slices(self, body: dict[str, Any], state: str) -> Iterator[list[Mapping[str, Any]]]:
-        latest = state
+    def _scan_sources(self, body: dict[str, Any]) -> Iterator[JsonObject]:
+        body = body | {"sort": _OLDEST_FIRST, "size": PAGE_SIZE, "track_total_hits": False}
+        pages = self._scan_pages(body, self._points_in_time.acquire())
+        first_page = next(pages)  # start the generator, so that its `finally` runs even if the caller never iterates
+        return chain(first_page, chain.from_iterable(pages))
+
+    def _scan_pages(self, body: dict[str, Any], pit_id: str) -> Iterator[list[JsonObject]]:
+        latest_id = pit_id
         try:
             while True:
-                found = self._server.search(body | {"pit": {"id": latest, "keep_alive": f"{KEPT_S}s"}})
-                latest, hits = found.get("pit_id", latest), found["hits"]["hits"]
+                response = self._server.search(_in_point_in_time(body, latest_id))
+                latest_id = response.get("pit_id", latest_id)
+                hits = response["hits"]["hits"]
                 yield [hit["_source"] for hit in hits]
-                if len(hits) < SLICE:
+                if len(hits) < PAGE_SIZE:
                     return
                 body = body | {"search_after": hits[-1]["sort"]}
         finally:
-            self._states.end(state)
+            self._points_in_time.release(pit_id)
 
-    def _found(self, body: dict[str, Any], state: str) -> Found:
-        if state:
+    def _execute(self, body: dict[str, Any], pit_id: str) -> JsonObject:
+        if pit_id:
             try:
-                return self._server.search(body | {"pit": {"id": state, "keep_alive": f"{KEPT_S}s"}}, is_usual=True)
-            except StateGone:
-                log.debug("a search goes on in the present state of the index")
+                return self._server.search(_in_point_in_time(body, pit_id), is_usual=True)
+            except PointInTimeExpired:
+                log.debug("the point in time has expired; continuing on the live index")
         return self._server.search(body, self._index, is_usual=True)
 
 
-def _body(search: Search) -> dict[str, Any]:
-    query = compiled(search.query)
-    counted = {
-        "query": without_copies(query) if search.deduplicated else query,
+def _in_point_in_time(body: dict[str, Any], pit_id: str) -> dict[str, Any]:
+    return body | {"pit": {"id": pit_id, "keep_alive": f"{KEEP_ALIVE_S}s"}}
+
+
+def _request_body(search: Search) -> dict[str, Any]:
+    query = compile_query(search.query)
+    body: dict[str, Any] = {
+        "query": without_duplicates(query) if search.deduplicated else query,
         "size": 0,
         "track_total_hits": True,
-        "aggs": {field: _facet(_FACETS[field]) for field in search.facets},
+        "aggs": {field: _terms_aggregation(field, FACET_SIZE) for field in search.facets},
     }
-    if search.limit <= 0:  # ordering the stories takes most of the time
-        return counted
-    ordered = counted | {
-        "sort": _ORDER["relevance" if _is_by_score(search) else "newest"],
-        "size": search.limit + (search.after is not None),  # one more tells whether there is another page
-    }
-    if search.deduplicated and not search.facets:  # of which a later filter would count the copies, too
-        return ordered | {"query": query, "post_filter": NO_COPY}  # takes a third less time if thousands match
-    return ordered
+    if search.limit <= 0:  # sorting takes most of the time
+        return body
+    body["sort"] = _BEST_FIRST if _is_ranked(search) else _NEWEST_FIRST
+    body["size"] = search.limit if search.after is None else search.limit + 1  # the extra hit reveals a next page
+    if search.deduplicated and not search.facets:
+        # A post filter is a third faster when thousands of stories match, but facets would count the duplicates.
+        body |= {"query": query, "post_filter": NOT_DUPLICATE}
+    return body
 
 
-def _from_here(search: Search, found: Found) -> int:
-    """How many stories there are from the beginning of the page on; of a later page at most one more than it shows."""
-    return int(found["hits"]["total"]["value"]) if search.after is None else len(found["hits"]["hits"])
+def _remaining_hits(search: Search, response: JsonObject) -> int:
+    """Count the hits from the start of this page. After the first page, the count stops at the limit plus one."""
+    if search.after is None:
+        return int(response["hits"]["total"]["value"])
+    return len(response["hits"]["hits"])
 
 
-def _is_by_score(search: Search) -> bool:
+def _is_ranked(search: Search) -> bool:
     return search.sort == "relevance" and has_scores(search.query)
 
 
-def _facet(field: str, size: int = FACET_SIZE) -> Query:
+def _terms_aggregation(field: str, size: int) -> Query:
+    stored_field = "authors" if field == "author" else field
     order = [{"_count": "desc"}, {"_key": "asc"}]
-    return {"terms": {"field": field, "size": size, "shard_size": size + SHARD_VALUES, "order": order}}
+    return {"terms": {"field": stored_field, "size": size, "shard_size": size + EXTRA_SHARD_BUCKETS, "order": order}}
 
 
-def _over(periods: Sequence[datetime]) -> dict[str, Query]:
-    """What asks for the stories in each period; nothing for none, which the server would refuse."""
+def _period_aggregation(periods: Sequence[datetime]) -> dict[str, Query]:
+    """Empty if there is no period, because Elasticsearch rejects a range aggregation without ranges."""
     ranges = [
         {"key": str(number), "from": to_microseconds(start), "to": to_microseconds(end)}
         for number, (start, end) in enumerate(pairwise(periods))
     ]
-    return {"over": {"range": {"field": "published_us", "ranges": ranges}}} if ranges else {}
+    return {"periods": {"range": {"field": "published_us", "ranges": ranges}}} if ranges else {}
 
 
-def _counts(found: Found) -> tuple[int, ...]:
-    over = {one["key"]: one["doc_count"] for one in found.get("over", {"buckets": ()})["buckets"]}
-    return tuple(over[str(number)] for number in range(len(over)))
+def _period_counts(results: JsonObject) -> tuple[int, ...]:
+    if "periods" not in results:
+        return ()
+    counts = {bucket["key"]: bucket["doc_count"] for bucket in results["periods"]["buckets"]}
+    return tuple(counts[str(number)] for number in range(len(counts)))
 
 
-def _tally(bucket: Found) -> ValueBucket:
-    first, last = (optional_datetime(bucket[name]["value"]) for name in ("first", "last"))
-    return ValueBucket(str(bucket["key"]), bucket["doc_count"], first, last, _counts(bucket))
+def _parse_bucket(bucket: JsonObject) -> ValueBucket:
+    first = optional_datetime(bucket["first"]["value"])
+    last = optional_datetime(bucket["last"]["value"])
+    return ValueBucket(str(bucket["key"]), bucket["doc_count"], first, last, _period_counts(bucket))
 
 
-def _position(search: Search) -> tuple[list[Any], str]:
-    """The sort values that the page begins after, none for the first; the state that it looks at, empty for none."""
-    given = decode_cursor(search)
-    if given is None:
+def _parse_cursor(search: Search) -> tuple[list[Any], str]:
+    """Return `search_after` and the id of the point in time. Both are empty on the first page."""
+    sort_key = decode_cursor(search)
+    if sort_key is None:
         return [], ""
-    expected = (*_TYPES[search.sort], str)
-    is_by_score = _is_by_score(search)
-    has_score = search.sort == "relevance"
-    if (
-        len(given) != len(expected)
-        or not all(map(isinstance, given, expected))
-        or (has_score and not is_by_score and given[0])
-    ):
-        raise BadInput("the cursor is not of this index; ask for the first page again")
-    *after, state = given
-    if is_by_score:
-        return [*after, 0], str(state)  # 0 for `_score`, which is never compared, as no two stories have the same id
-    return after[1:] if has_score else after, str(state)
+    types = _CURSOR_TYPES[search.sort]
+    is_ranked = _is_ranked(search)
+    has_dummy_score = search.sort == "relevance" and not is_ranked  # always 0, and not part of the sort
+    is_well_formed = len(sort_key) == len(types) and all(map(isinstance, sort_key, types))
+    if not is_well_formed or (has_dummy_score and sort_key[0]):
+        raise BadInput("the cursor is not from this index; start again at the first page")
+    *values, pit_id = sort_key
+    if is_ranked:
+        return [*values, 0], str(pit_id)  # 0 stands for `_score`, which is never compared because ids are unique
+    return values[1:] if has_dummy_score else values, str(pit_id)
 
 
-def _answer(search: Search, found: Found, state: str) -> IndexResponse:
-    hits = found["hits"]["hits"]
-    shown = hits[: search.limit]
-    facets = tuple(
-        Facet(field, tuple((str(one["key"]), one["doc_count"]) for one in found["aggregations"][field]["buckets"]))
-        for field in search.facets
+def _parse_response(search: Search, response: JsonObject, pit_id: str) -> IndexResponse:
+    is_ranked = _is_ranked(search)
+    hits = tuple(
+        _parse_hit(search, hit, pit_id, is_ranked=is_ranked) for hit in response["hits"]["hits"][: search.limit]
     )
-    is_by_score = _is_by_score(search)
-    given = tuple(_hit(search, hit, state, is_by_score=is_by_score) for hit in shown)
-    following = (
-        encode_cursor(search, given[-1].sort_key) if given and _from_here(search, found) > search.limit else None
-    )
-    return IndexResponse(found["hits"]["total"]["value"], given, facets, following)
+    facets = []
+    for field in search.facets:
+        buckets = response["aggregations"][field]["buckets"]
+        facets.append(Facet(field, tuple((str(bucket["key"]), bucket["doc_count"]) for bucket in buckets)))
+    has_next_page = bool(hits) and _remaining_hits(search, response) > search.limit
+    next_cursor = encode_cursor(search, hits[-1].sort_key) if has_next_page else None
+    return IndexResponse(response["hits"]["total"]["value"], hits, tuple(facets), next_cursor)
 
 
-def _hit(search: Search, hit: Found, state: str, *, is_by_score: bool) -> Hit:
-    score, *values = hit["sort"][:3] if is_by_score else (0.0, *hit["sort"][:2])
-    place = (score, *values, state) if search.sort == "relevance" else (*values, state)
-    found = Hit(mapping.story(hit["_source"]), score, sort_key=place)
-    return highlight_hit(found, search.query) if search.highlighted else found
+def _parse_hit(search: Search, raw_hit: JsonObject, pit_id: str, *, is_ranked: bool) -> Hit:
+    score, *values = raw_hit["sort"][:3] if is_ranked else (0.0, *raw_hit["sort"][:2])
+    sort_key = (score, *values, pit_id) if search.sort == "relevance" else (*values, pit_id)
+    hit = Hit(parse_story(raw_hit["_source"]), score, sort_key=sort_key)
+    return highlight_hit(hit, search.query) if search.highlighted else hit

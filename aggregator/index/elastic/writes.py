@@ -1,212 +1,239 @@
-"""Writes of many documents at once, each accounted for."""
+"""Bulk writes with retries, and a result for every action."""
 
 import json
 import logging
 import random
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any
+from itertools import islice
+from typing import Any, Self
 
 from aggregator.errors import BadInput, IndexUnavailable
-from aggregator.index.elastic.server import BUSY, LONGEST_PAUSE_S, PAUSE_S, RETRIES, Server, is_full
+from aggregator.index.elastic.server import (
+    FIRST_RETRY_DELAY_S,
+    MAX_RETRIES,
+    MAX_RETRY_DELAY_S,
+    RETRY_STATUSES,
+    ElasticServer,
+    JsonObject,
+    is_disk_full,
+)
 
 log = logging.getLogger(__name__)
 
-BATCH = 500  # documents a request
-BATCH_BYTES = 8 << 20  # of a bulk request; the server takes 100 MB, but holds them in memory
-BLOCKED_S = 120.0  # the last step of a migration is waited for so long; it takes a second or two
-BLOCKED_PAUSE_S = 0.05  # at first
-LONGEST_BLOCKED_PAUSE_S = 0.5
+BATCH_SIZE = 500  # stories or pages that are read, merged and written together
+MAX_REQUEST_DOCUMENTS = 1000
+MAX_REQUEST_BYTES = 8 << 20  # the server accepts 100 MB, but holds a request in memory
+BLOCK_TIMEOUT_S = 120.0  # how long to wait for a write block; the last step of a migration takes a second or two
+FIRST_BLOCK_DELAY_S = 0.05
+MAX_BLOCK_DELAY_S = 0.5
+_MAX_EXAMPLES = 5
 
-_CONFLICT = 409
-_TOLD = 5  # refused documents that are named in an error
 
-
-class Refused(BadInput):
-    """Documents that the server will never take; the others of their batch are written."""
+class DocumentsRejected(BadInput):
+    """The server will never accept some documents. The others in their batch were written."""
 
 
 @dataclass(frozen=True, slots=True)
-class Version:
-    """Which state of a document was read or written, and in which index, as the numbers of two cannot be compared.
-
-    seq_no: -1 if there is no document.
-    """
+class DocumentVersion:
+    """index: the physical index, because sequence numbers from different indices cannot be compared."""
 
     seq_no: int = -1
     primary_term: int = 0
     index: str = ""
 
+    @classmethod
+    def from_response(cls, item: JsonObject) -> Self:
+        """Read the version from a hit, or from an item of an mget or bulk response."""
+        return cls(item["_seq_no"], item["_primary_term"], item["_index"])
 
-NONE = Version()
-ANY = Version(-2)  # whatever is there
+    @property
+    def exists(self) -> bool:
+        """False for MISSING and ANY_VERSION."""
+        return self.seq_no >= 0
+
+
+MISSING = DocumentVersion()
+ANY_VERSION = DocumentVersion(-2)
 
 
 @dataclass(frozen=True, slots=True)
-class Write:
-    """Put `fields` under `key` if the document there is still of version `over`; None for `fields` deletes it.
+class BulkAction:
+    """Write `fields` to the document with the id `key`, or delete it if `fields` is None.
 
-    index: an alias; what was read is written to the very index where it was read, even if the alias has moved.
-    is_partial: the document's other fields stay. copied: instead of `over`, how late a copy from another index is; put
-    into the index itself if what is there is earlier.
+    index: an alias. A conditional write goes to the physical index in `if_version`, even if the alias has moved.
+    if_version: the document's expected version. With MISSING, a write creates it, and a delete is unconditional.
+    is_partial: keep the document's other fields.
+    external_version: for reindexing. Write to `index` directly, if the stored version is lower than this.
     """
 
     index: str
     key: str
-    fields: Mapping[str, Any] | None
-    over: Version = NONE
+    fields: JsonObject | None
+    if_version: DocumentVersion = MISSING
     is_partial: bool = False
-    copied: int | None = None
+    external_version: int | None = None
 
 
-def write(server: Server, writes: Sequence[Write]) -> list[Version | None]:
-    """Do them all; for each its new version, or None if the document was no longer the one that was read.
+def bulk_write(server: ElasticServer, actions: Sequence[BulkAction]) -> list[DocumentVersion | None]:
+    """Return the new version for each action, or None if it had a conflict or its document was missing.
 
-    What the server is too busy for is tried again; what a migration blocks is waited for. Raises IndexUnavailable if
-    that does not help, Refused if documents are refused for ever; all others are then written.
+    Retries while the server is overloaded, and waits for a write block to end. Raises IndexUnavailable if that does not
+    help, and DocumentsRejected after all other actions were written.
     """
-    sending = _Sending(server, writes)
-    sending.send()
-    for attempt in range(1, RETRIES + 1):
-        if not sending.left:
+    writer = _BulkWriter(server, actions)
+    writer.send()
+    for attempt in range(1, MAX_RETRIES + 1):
+        if not writer.unfinished:
             break
-        pause(attempt)
-        sending.send()
-    if sending.left:
+        back_off(attempt)
+        writer.send()
+    if writer.unfinished:
         raise IndexUnavailable(
-            f"Elasticsearch at {server.url} is too busy: {len(sending.left)} of {len(writes)} writes were refused "
-            f"{RETRIES + 1} times; try again later"
+            f"Elasticsearch at {server.url} is too busy: {len(writer.unfinished)} of {len(actions)} writes were "
+            f"refused {MAX_RETRIES + 1} times; try again later"
         )
-    if sending.refused:
-        raise sending.told()
-    return [sending.done[number] for number in range(len(writes))]
+    if writer.rejections:
+        raise writer.rejection_error()
+    return [writer.results[position] for position in range(len(actions))]
 
 
-class _Sending:
-    """The state of a `write`: what came of each so far, by number."""
+def conflicting_ids(actions: Sequence[BulkAction], results: Sequence[DocumentVersion | None]) -> list[str]:
+    """Return the ids of the actions that `bulk_write` did not apply."""
+    return [action.key for action, version in zip(actions, results, strict=True) if version is None]
 
-    def __init__(self, server: Server, writes: Sequence[Write]) -> None:
-        self._server, self._writes = server, writes
-        self._lines = [_lines(write) for write in writes]
-        self.done: dict[int, Version | None] = {}
-        self.refused: dict[int, str] = {}
+
+def back_off(attempt: int, *, first_s: float = 0.0, max_s: float = MAX_RETRY_DELAY_S) -> None:
+    """Sleep with exponential backoff and jitter. attempt: from 1. first_s: 0 for FIRST_RETRY_DELAY_S."""
+    delay_s = (first_s or FIRST_RETRY_DELAY_S) * 2.0 ** min(attempt - 1, 30)
+    time.sleep(random.uniform(0.2, 1) * min(max_s, delay_s))
+
+
+class _BulkWriter:
+    """Tracks the outcome of each action of one `bulk_write`, by its position."""
+
+    def __init__(self, server: ElasticServer, actions: Sequence[BulkAction]) -> None:
+        self._server = server
+        self._actions = actions
+        self._payloads = [_serialize(action) for action in actions]
         self._blocked: list[int] = []
+        self.results: dict[int, DocumentVersion | None] = {}
+        self.rejections: dict[int, str] = {}
 
     @property
-    def left(self) -> list[int]:
-        """Those that the server was too busy for."""
-        return [number for number in range(len(self._writes)) if number not in self.done and number not in self.refused]
+    def unfinished(self) -> list[int]:
+        positions = range(len(self._actions))
+        return [position for position in positions if position not in self.results and position not in self.rejections]
 
     def send(self) -> None:
-        """Send what is left, as often as it was blocked."""
-        began, turn = time.monotonic(), 0
+        """Send the unfinished actions, and repeat that for as long as some of them hit a write block."""
+        deadline = time.monotonic() + BLOCK_TIMEOUT_S
+        attempt = 0
         while True:
             self._blocked = []
-            for batch in _batches(self.left, lambda number: len(self._lines[number])):
-                self._send(batch)
+            for batch in self._batches():
+                self._send_batch(batch)
             if not self._blocked:
                 return
-            if time.monotonic() - began > BLOCKED_S:
-                name = self._writes[self._blocked[0]].index
+            if time.monotonic() > deadline:
+                alias = self._actions[self._blocked[0]].index
                 raise IndexUnavailable(
-                    f"Elasticsearch at {self._server.url}: {name!r} is blocked for writing since {BLOCKED_S:.0f} s; "
-                    "if no migration runs, one was killed: `aggregator index migrate` again ends it"
+                    f"Elasticsearch at {self._server.url}: {alias!r} has been blocked for writing for "
+                    f"{BLOCK_TIMEOUT_S:.0f} s; if no migration is running, one was killed: "
+                    "run `aggregator index migrate` again to finish it"
                 )
-            turn += 1
-            self._let_go()
-            pause(turn, first_s=BLOCKED_PAUSE_S, longest_s=LONGEST_BLOCKED_PAUSE_S)
+            attempt += 1
+            self._fail_if_alias_moved()
+            back_off(attempt, first_s=FIRST_BLOCK_DELAY_S, max_s=MAX_BLOCK_DELAY_S)
 
-    def _send(self, batch: Sequence[int]) -> None:
-        with self._server.reached() as client:
-            operations: list[Any] = [self._lines[number] for number in batch]  # bytes pass through as they are
-            answer = client.bulk(operations=operations)
-        for number, item in zip(batch, answer["items"], strict=True):
-            ((_, result),) = item.items()
-            self._account(number, result)
-
-    def _account(self, number: int, result: Mapping[str, Any]) -> None:
-        write, status = self._writes[number], result["status"]
-        kind = (result.get("error") or {}).get("type")
-        is_over = write.over.seq_no >= 0
-        if status in (200, 201):
-            self.done[number] = Version(result["_seq_no"], result["_primary_term"], result["_index"])
-        elif status == _CONFLICT or (
-            status == 404 and (kind is None or is_over)
-        ):  # 404: nothing to delete or to change
-            self.done[number] = None
-        elif kind == "cluster_block_exception" and is_full(result["error"].get("reason", "")):
-            raise self._server.full()
-        elif kind == "cluster_block_exception":
-            self._blocked.append(number)
-        elif status == 400:
-            self.refused[number] = f"{kind}: {result['error'].get('reason')}"
-        elif status not in BUSY:
-            raise _failed(self._server, write, result)
-        else:
-            log.debug("too busy for a write index=%s key=%s status=%d", write.index, write.key, status)
-
-    def _let_go(self) -> None:
-        """Of the blocked, those whose name by now stands for another index than the one that they were read in."""
-        names = {self._writes[number].index for number in self._blocked}
-        with self._server.reached() as client:
-            now = {name: client.indices.get_alias(index=name).keys() for name in names}
-        for number in self._blocked:
-            write = self._writes[number]
-            if write.over.seq_no >= 0 and write.over.index not in now[write.index]:
-                self.done[number] = None
-
-    def told(self) -> Refused:
-        """The account of what was refused."""
-        named = [f"{self._writes[one].key[:80]!r} ({why[:200]})" for one, why in [*self.refused.items()][:_TOLD]]
-        more = f" and {len(self.refused) - _TOLD} more" if len(self.refused) > _TOLD else ""
-        return Refused(
-            f"Elasticsearch at {self._server.url} refuses {len(self.refused)} of {len(self._writes)} for ever: "
-            f"{', '.join(named)}{more}; leave them out"
+    def rejection_error(self) -> DocumentsRejected:
+        examples = ", ".join(
+            f"{self._actions[position].key[:80]!r} ({reason[:200]})"
+            for position, reason in islice(self.rejections.items(), _MAX_EXAMPLES)
+        )
+        if len(self.rejections) > _MAX_EXAMPLES:
+            examples += f" and {len(self.rejections) - _MAX_EXAMPLES} more"
+        return DocumentsRejected(
+            f"Elasticsearch at {self._server.url} permanently rejects {len(self.rejections)} of {len(self._actions)} "
+            f"documents: {examples}; leave them out"
         )
 
-
-def _failed(server: Server, write: Write, result: Mapping[str, Any]) -> IndexUnavailable:
-    error = result.get("error") or {}
-    reason = f"{error.get('type')}: {error.get('reason')}"
-    if result["status"] in (401, 403):
-        return IndexUnavailable(f"Elasticsearch at {server.url} refuses writes: {reason}; check the API key")
-    return IndexUnavailable(f"Elasticsearch at {server.url} could not write {write.key!r}: {reason}; try again later")
-
-
-def pause(attempt: int, *, first_s: float = 0.0, longest_s: float = LONGEST_PAUSE_S) -> None:
-    """Wait before another attempt, at random so that two that collided do not collide again. attempt: from 1."""
-    time.sleep(random.uniform(0.2, 1) * min(longest_s, (first_s or PAUSE_S) * 2.0 ** min(attempt - 1, 30)))
-
-
-def _lines(write: Write) -> bytes:
-    """The lines of a bulk request. Raises UnicodeEncodeError for a lone surrogate, which no JSON parser takes."""
-    is_over = write.over.seq_no >= 0
-    place: dict[str, Any] = {"_index": write.over.index if is_over else write.index, "_id": write.key}
-    if write.copied is not None:
-        place |= {"version": write.copied, "version_type": "external"}
-    elif is_over:
-        place |= {"if_seq_no": write.over.seq_no, "if_primary_term": write.over.primary_term}
-    else:
-        place |= {"require_alias": True}
-    if write.fields is None:
-        return json.dumps({"delete": place}).encode()
-    is_new = write.over == NONE and write.copied is None
-    action = "update" if write.is_partial else "create" if is_new else "index"
-    sent = {"doc": write.fields} if write.is_partial else write.fields
-    fields = json.dumps(sent, ensure_ascii=False, separators=(",", ":"))
-    return f"{json.dumps({action: place})}\n{fields}".encode()
-
-
-def _batches(numbers: Sequence[int], size: Callable[[int], int]) -> Iterator[list[int]]:
-    """In order, each of at most 2 * BATCH actions and about BATCH_BYTES."""
-    batch: list[int] = []
-    total = 0
-    for number in numbers:
-        if batch and (len(batch) == 2 * BATCH or total + size(number) > BATCH_BYTES):
+    def _batches(self) -> Iterator[list[int]]:
+        batch: list[int] = []
+        batch_bytes = 0
+        for position in self.unfinished:
+            size_bytes = len(self._payloads[position])
+            if batch and (len(batch) == MAX_REQUEST_DOCUMENTS or batch_bytes + size_bytes > MAX_REQUEST_BYTES):
+                yield batch
+                batch, batch_bytes = [], 0
+            batch.append(position)
+            batch_bytes += size_bytes
+        if batch:
             yield batch
-            batch, total = [], 0
-        batch.append(number)
-        total += size(number)
-    if batch:
-        yield batch
+
+    def _send_batch(self, batch: Sequence[int]) -> None:
+        operations: list[Any] = [self._payloads[position] for position in batch]  # the client passes bytes through
+        with self._server.client() as client:
+            response = client.bulk(operations=operations)
+        for position, item in zip(batch, response["items"], strict=True):
+            (result,) = item.values()
+            self._record_result(position, result)
+
+    def _record_result(self, position: int, result: JsonObject) -> None:
+        action, status = self._actions[position], result["status"]
+        error = result.get("error") or {}
+        reason = f"{error.get('type')}: {error.get('reason')}"
+        is_document_missing = status == 404 and (error.get("type") is None or action.if_version.exists)
+        if status in (200, 201):
+            self.results[position] = DocumentVersion.from_response(result)
+        elif status == 409 or is_document_missing:
+            self.results[position] = None
+        elif error.get("type") == "cluster_block_exception":
+            if is_disk_full(reason):
+                raise self._server.disk_full_error()
+            self._blocked.append(position)
+        elif status == 400:
+            self.rejections[position] = reason
+        elif status in RETRY_STATUSES:
+            log.debug("too busy for a write index=%s key=%s status=%d", action.index, action.key, status)
+        elif status in (401, 403):
+            raise IndexUnavailable(f"Elasticsearch at {self._server.url} refuses writes: {reason}; check the API key")
+        else:
+            raise IndexUnavailable(
+                f"Elasticsearch at {self._server.url} could not write {action.key!r}: {reason}; try again later"
+            )
+
+    def _fail_if_alias_moved(self) -> None:
+        """An index that a migration has replaced stays blocked. Report a conflict, so that the caller reads again."""
+        aliases = {self._actions[position].index for position in self._blocked}
+        with self._server.client() as client:
+            targets = {alias: client.indices.get_alias(index=alias).keys() for alias in aliases}
+        for position in self._blocked:
+            action = self._actions[position]
+            if action.if_version.exists and action.if_version.index not in targets[action.index]:
+                self.results[position] = None
+
+
+def _serialize(action: BulkAction) -> bytes:
+    """Return the action's lines of a bulk request. Raises UnicodeEncodeError for a lone surrogate."""
+    version = action.if_version
+    header: dict[str, Any] = {"_index": version.index if version.exists else action.index, "_id": action.key}
+    if action.external_version is not None:
+        header |= {"version": action.external_version, "version_type": "external"}
+    elif version.exists:
+        header |= {"if_seq_no": version.seq_no, "if_primary_term": version.primary_term}
+    else:
+        header |= {"require_alias": True}
+    if action.fields is None:
+        return json.dumps({"delete": header}).encode()
+    source = action.fields
+    if action.is_partial:
+        operation, source = "update", {"doc": action.fields}
+    elif version == MISSING and action.external_version is None:
+        operation = "create"
+    else:
+        operation = "index"
+    return (
+        f"{json.dumps({operation: header})}\n{json.dumps(source, ensure_ascii=False, separators=(',', ':'))}".encode()
+    )

@@ -1,4 +1,4 @@
-"""The index that needs no server: a record in SQLite, and tantivy's inverted index."""
+"""The backend that needs no server: SQLite holds the data, and tantivy provides the full-text index."""
 
 from typing import TYPE_CHECKING
 

@@ -1,4 +1,4 @@
-"""The SQLite file of the embedded index: its tables, connections and transactions."""
+"""The SQLite file of the embedded index: schema, connections, transactions and decoding."""
 
 import errno
 import os
@@ -16,23 +16,26 @@ from aggregator.model import Story, from_json
 
 T = TypeVar("T")
 
-SCHEMA = 5  # raised by every change of the tables, or of the meaning of stored values
-BUSY_S = 60  # a write waits so long for another process's; a batch of 500 takes 0.1 s
+SCHEMA = 5  # increase it whenever a table or the meaning of a stored value changes
+DATABASE_FILE = "record.sqlite"
+BUSY_TIMEOUT_S = 60  # how long a write waits for another process; a batch of 500 stories takes 0.1 s
+DISK_FULL_CODES = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE)  # even readers need space for the -shm file
+JSON_LIST = "(SELECT value FROM json_each(?))"  # for `IN`: any number of values, passed as one JSON array
 
-REPLAY = "name a new folder and fill it with `aggregator replay --all`"
-NO_ROOM = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE)  # who only reads needs a little room beside the file
-_OF_THE_COPY = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_WRITE)  # a backup only reads the original
+_REPLAY_ADVICE = "choose a new folder and fill it with `aggregator replay --all`"
+_BACKUP_WRITE_CODES = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_WRITE)  # a backup writes only to its destination
 
-LISTED = "(SELECT value FROM json_each(?))"  # any number of values as one parameter
-_REGISTER = """
+# register: the key-value store. waiting: the stories that have not been clustered yet.
+# changes: the rows that the full-text index has not seen yet. fulltext: the folder of the full-text index in use.
+_KEY_VALUE_TABLE = """
 CREATE TABLE register (version INTEGER PRIMARY KEY AUTOINCREMENT, kind TEXT NOT NULL, key TEXT NOT NULL,
     value TEXT NOT NULL, UNIQUE (kind, key));
 """
-_PLACES = """
+_CLUSTERING_TABLES = """
 CREATE TABLE IF NOT EXISTS waiting (seq INTEGER PRIMARY KEY AUTOINCREMENT, row INTEGER NOT NULL UNIQUE);
 CREATE INDEX IF NOT EXISTS stories_by_at ON stories (at);
 """
-_TABLES = f"""
+_ALL_TABLES = f"""
 CREATE TABLE stories (row INTEGER PRIMARY KEY AUTOINCREMENT, id TEXT NOT NULL UNIQUE, site TEXT NOT NULL,
     published INTEGER, at INTEGER NOT NULL, first_seen INTEGER NOT NULL, duplicate_of TEXT, duplicate_kind TEXT,
     cluster TEXT NOT NULL, joined TEXT NOT NULL, story TEXT NOT NULL);
@@ -45,59 +48,61 @@ CREATE TABLE pages (url TEXT PRIMARY KEY, site TEXT NOT NULL, next_due INTEGER, 
 CREATE INDEX pages_due ON pages (site, next_due) WHERE next_due IS NOT NULL;
 CREATE TABLE changes (seq INTEGER PRIMARY KEY AUTOINCREMENT, row INTEGER NOT NULL);
 CREATE TABLE fulltext (name TEXT NOT NULL, commits INTEGER NOT NULL);
-{_REGISTER}
-{_PLACES}
+INSERT INTO fulltext VALUES ('', 0);
+{_KEY_VALUE_TABLE}
+{_CLUSTERING_TABLES}
 """
-_RENEWED = f"{_PLACES} DROP TABLE IF EXISTS keys; DROP TABLE IF EXISTS terms;"
-_LACKING = {2: _REGISTER + _RENEWED, 3: _RENEWED, 4: ""}  # earlier schema → SQL that upgrades it
+_FROM_SCHEMA_3 = f"{_CLUSTERING_TABLES} DROP TABLE IF EXISTS keys; DROP TABLE IF EXISTS terms;"
+# Schema of the file → SQL that brings it up to date. Schema 5 has the tables of 4, but no old verdicts: those are
+# replaced as the new full-text index reads each story.
+_UPGRADES = {0: _ALL_TABLES, 2: _KEY_VALUE_TABLE + _FROM_SCHEMA_3, 3: _FROM_SCHEMA_3, 4: ""}
 
 
 class Database:
-    """Connections to the file, for any number of threads; what fails in it is an IndexUnavailable that names it."""
+    """A thread-safe pool of connections. SQLite's errors are raised as IndexUnavailable, with the file name."""
 
     def __init__(self, file: Path) -> None:
         self.file = file
         self._idle: list[sqlite3.Connection] = []
-        with self.reading() as db:
-            version = db.execute("PRAGMA user_version").fetchone()[0]
-        if version == 0 or version in _LACKING:
-            self._set_up()
+        with self.connection() as db:
+            version = _schema_version(db)
+        if version in _UPGRADES:
+            self._upgrade()
         elif version != SCHEMA:
-            advice = "install the newer version" if version > SCHEMA else REPLAY
+            advice = "install the newer version" if version > SCHEMA else _REPLAY_ADVICE
             raise IndexVersionError(
                 f"INDEX: {file.parent} has schema {version}, this version of the program needs {SCHEMA}; {advice}"
             )
 
-    def _set_up(self) -> None:
-        with self.writing() as db:
-            version = db.execute("PRAGMA user_version").fetchone()[0]
-            if version != SCHEMA:  # another process may have been first
-                for statement in filter(str.strip, _LACKING.get(version, _TABLES).split(";")):
-                    db.execute(statement)
-                if version == 0:
-                    db.execute("INSERT INTO fulltext VALUES (?, 0)", ("",))
-                db.execute(f"PRAGMA user_version = {SCHEMA}")
+    def _upgrade(self) -> None:
+        with self.transaction() as db:
+            version = _schema_version(db)
+            if version not in _UPGRADES:  # another process was first
+                return
+            for statement in filter(str.strip, _UPGRADES[version].split(";")):
+                db.execute(statement)
+            db.execute(f"PRAGMA user_version = {SCHEMA}")
 
     def close(self) -> None:
-        """Close the idle connections."""
+        """Close the idle connections. New ones are opened when needed."""
         with suppress(IndexError):
             while True:
                 self._idle.pop().close()
 
     def _connect(self) -> sqlite3.Connection:
-        db = sqlite3.connect(self.file, timeout=BUSY_S, isolation_level=None, check_same_thread=False)
+        db = sqlite3.connect(self.file, timeout=BUSY_TIMEOUT_S, isolation_level=None, check_same_thread=False)
         try:
             if db.execute("PRAGMA journal_mode = WAL").fetchone()[0] != "wal":
-                raise sqlite3.OperationalError("its disk has no memory that processes share; put it on another one")
-            db.execute("PRAGMA synchronous = FULL")  # acknowledged is on the disk
+                raise sqlite3.OperationalError("its file system does not support WAL mode; move it to a local disk")
+            db.execute("PRAGMA synchronous = FULL")  # a committed write survives a power failure
         except sqlite3.Error:
             db.close()
             raise
         return db
 
     @contextmanager
-    def reading(self) -> Iterator[sqlite3.Connection]:
-        """A connection of one's own; it goes back to the idle ones unless it failed."""
+    def connection(self) -> Iterator[sqlite3.Connection]:
+        """Borrow a connection in autocommit mode. After an exception it is closed, which rolls back."""
         try:
             try:
                 db = self._idle.pop()
@@ -109,72 +114,77 @@ class Database:
                 db.close()
                 raise
         except sqlite3.Error as error:
-            if getattr(error, "sqlite_errorcode", None) in NO_ROOM:
-                raise IndexUnavailable(f"INDEX: {self.file}: the disk is full; make room, nothing was lost") from error
+            if getattr(error, "sqlite_errorcode", None) in DISK_FULL_CODES:
+                raise IndexUnavailable(
+                    f"INDEX: {self.file}: the disk is full; free some space, nothing was lost"
+                ) from error
             raise IndexUnavailable(
-                f"INDEX: {self.file}: {error}; see that it is a file of this program, "
-                "that its folder can be written to, also by who only searches, and that the disk has room"
+                f"INDEX: {self.file}: {error}; check that this program created the file, that its folder is writable "
+                "(even for searching), and that the disk has free space"
             ) from error
         self._idle.append(db)
 
-    def copy_to(self, file: Path) -> None:
-        """Write a copy to a new file, as of one moment: in one step, which no writer can make begin again."""
-        with self.reading() as db, closing(sqlite3.connect(file)) as copy:
-            try:
-                db.backup(copy)
-                copy.execute("PRAGMA journal_mode = DELETE")  # one file, with nothing beside it
-            except sqlite3.Error as error:
-                if error.sqlite_errorcode in _OF_THE_COPY:
-                    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(file)) from error
-                raise
-
     @contextmanager
-    def writing(self) -> Iterator[sqlite3.Connection]:
-        """The same within a transaction, the only one of all processes."""
-        with self.reading() as db:
+    def transaction(self) -> Iterator[sqlite3.Connection]:
+        """Borrow a connection inside a write transaction, which excludes all other writers."""
+        with self.connection() as db:
             db.execute("BEGIN IMMEDIATE")
             yield db
             db.execute("COMMIT")
 
+    def copy_to(self, file: Path) -> None:
+        """Write a consistent backup. It is done in one step, so that concurrent writes cannot restart it."""
+        with self.connection() as db, closing(sqlite3.connect(file)) as backup:
+            try:
+                db.backup(backup)
+                backup.execute("PRAGMA journal_mode = DELETE")  # a single file, without -wal and -shm
+            except sqlite3.Error as error:
+                if error.sqlite_errorcode in _BACKUP_WRITE_CODES:
+                    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(file)) from error
+                raise
 
-def read(kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
-    """The dataclasses that are stored as these JSON objects. Raises IndexVersionError."""
+
+def _schema_version(db: sqlite3.Connection) -> int:
+    return int(db.execute("PRAGMA user_version").fetchone()[0])
+
+
+def decode_objects(kind: type[T], objects: Iterable[str | bytes]) -> list[T]:
+    """Decode stored JSON objects into dataclasses. Raises IndexVersionError."""
     try:
         return from_json(kind, objects)
     except ValueError as error:
         raise IndexVersionError(
-            f"INDEX: a stored {kind.__name__} does not fit this version of the program ({error}); {REPLAY}"
+            f"INDEX: a stored {kind.__name__} does not fit this version of the program ({error}); {_REPLAY_ADVICE}"
         ) from error
 
 
 def decode_stories(objects: Iterable[str | bytes]) -> list[Story]:
     """Decode stored stories, replacing old verdicts. Raises IndexVersionError."""
-    return [without_old_verdict(story) for story in read(Story, objects)]
+    return [without_old_verdict(story) for story in decode_objects(Story, objects)]
 
 
-class Stories:
-    """The stories that were last asked for, by the JSON objects that they are stored as: readers ask for them again.
+class DecodedStoryCache:
+    """Recently decoded stories, keyed by their JSON, so an entry can never be stale. Thread-safe."""
 
-    Safe for several threads.
-    """
-
-    def __init__(self, most: int = 500) -> None:
-        """most: stories that are kept; 500 take 6 MB, long ones 30 MB."""
-        self._most = most
+    def __init__(self, max_size: int = 500) -> None:
+        """500 stories take 6 MB, long ones 30 MB."""
+        self._max_size = max_size
         self._lock = Lock()
-        self._kept: dict[bytes, Story] = {}
+        self._stories: dict[bytes, Story] = {}
 
-    def read(self, objects: Iterable[bytes]) -> list[Story]:
-        """The stories of these JSON objects. Raises IndexVersionError."""
-        texts = [*objects]
-        known = {text: story for text in texts if (story := self._kept.get(text))}
-        if lacking := [text for text in dict.fromkeys(texts) if text not in known]:
-            known.update(zip(lacking, decode_stories(lacking), strict=True))
+    def decode(self, objects: Iterable[bytes]) -> list[Story]:
+        """Like `decode_stories`."""
+        texts = list(objects)
+        stories = {text: story for text in texts if (story := self._stories.get(text))}
+        if missing := [text for text in dict.fromkeys(texts) if text not in stories]:
+            decoded = dict(zip(missing, decode_stories(missing), strict=True))
+            stories |= decoded
             with self._lock:
-                self._kept.update((text, known[text]) for text in lacking)
-                for text in [*islice(self._kept, max(0, len(self._kept) - self._most))]:
-                    del self._kept[text]
-        return [known[text] for text in texts]
+                self._stories |= decoded
+                excess = max(0, len(self._stories) - self._max_size)
+                for oldest in list(islice(self._stories, excess)):
+                    del self._stories[oldest]
+        return [stories[text] for text in texts]
 
 
-STORIES = Stories()
+STORY_CACHE = DecodedStoryCache()

@@ -1,4 +1,4 @@
-"""The embedded index's inverted index: a tantivy folder, derived from the record and always rebuildable."""
+"""The full-text index: a tantivy folder that can always be rebuilt from SQLite. Its key is the SQLite row."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -26,131 +26,132 @@ from aggregator.query.analysis import (
 )
 from aggregator.query.states import credited_outlets, salience_terms, story_states
 
-SCHEMA = 7  # raised by every change of the fields or of the analysis; part of the folder's name
-HEAP_BYTES = 48_000_000  # of the writer; 2,000 stories of 3 KB fit
-FACETS: Mapping[str, str] = {
-    "celebrity": "celebrity",
-    "site": "site",
-    "author": "author_name",
-    "cites": "cites",
-    "language": "language",
-    "kind": "kind",
-}
-LOOKED_AT = 400  # characters at either end of a text
-MOST_ALIKE = 1_000  # misspelt words whose like ones are kept
-_VALUES = 10_000  # of a facet that are brought in order
-_FEW_STORIES = 2_000  # whose values are counted and timed at once
-_KEYWORDS = (
+SCHEMA = 7  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
+FOLDER_PREFIX = f"fulltext-v{SCHEMA}-"
+WRITER_HEAP_BYTES = 48_000_000  # enough for 2,000 stories of 3 KB
+
+_KEYWORD_FIELDS = (
     "id", "site", "celebrity", "about", "salience", "name", "author", "author_name", "language", "kind", "section",
     "duplicate_of", "cites", "cluster", "is",
 )  # fmt: skip
+_AGGREGATED_FIELDS = ("celebrity", "site", "author_name", "cites", "language", "kind", "cluster", "name")
 _POSITION_GAP = " a " * 100  # stop words take positions but are not indexed, so no phrase spans body and extra text
-_COUNTED = (*FACETS.values(), "cluster", "name")
-
-# A story's place among the newest as one integer to sort by: microseconds, then 10 bits of its id, so that few share a
-# place even among those without a datetime. The greater place comes first.
+_MAX_TERMS_BUCKETS = 10_000
+_MAX_SINGLE_PASS_STORIES = 2_000  # with more matches, it is faster to find the top values before their dates
+_MAX_CACHED_EXPANSIONS = 1_000
+_CHECKED_CHARS = 400  # at each end of a text
 _ID_BITS = 10
-_EARLIEST = -(2**52)  # the year 1827; what is before it, or after 2112, has the place of the edge
+_EARLIEST_US = -(2**52)  # the year 1827; times before that or after 2112 are clamped
+
+_DateStats = tuple[int | None, int | None, tuple[int, ...]]  # earliest, latest, stories per period
 
 
 @contextmanager
-def sound() -> Iterator[None]:
-    """Turns a panic into a ValueError. A damaged file can make tantivy panic, which is no `Exception` in Python."""
+def catch_panics() -> Iterator[None]:
+    """Raise ValueError if tantivy panics on a damaged file. A panic is not a subclass of `Exception`."""
     try:
         yield
     except BaseException as error:
         if type(error).__name__ != "PanicException":
             raise
-        raise ValueError(f"a file of the inverted index is damaged ({error})") from None
+        raise ValueError(f"a file of the full-text index is damaged ({error})") from None
 
 
-class Busy(Exception):
+class WriterBusy(Exception):
     """Another thread or process is writing to the folder."""
 
 
-class Found(NamedTuple):  # a search makes 64 of them; a frozen dataclass takes three times as long
-    """A story's row in the record, its score and its place among the newest."""
+class FulltextMatch(NamedTuple):  # three times as fast to create as a frozen dataclass
+    """recency: the story's `recency_key`."""
 
     row: int
     score: float
-    place: int
+    recency: int
 
 
-def place(published: datetime | None, key: str) -> int:
-    """Where the story comes among "newest first, None last, then by id"; those that share a place differ by id."""
-    beginning = int.from_bytes(replace_surrogates(key).encode()[:2].ljust(2, b"\0"), "big") >> (16 - _ID_BITS)
-    moment = 0 if published is None else min(max(to_microseconds(published) - _EARLIEST, 1), 2**53 - 1)
-    return (moment << _ID_BITS) + ((1 << _ID_BITS) - 1 - beginning)
+def recency_key(published: datetime | None, story_id: str) -> int:
+    """Encode "newest first, undated last, then by id" as one integer, where the greatest comes first.
+
+    Only the first _ID_BITS of the id fit, so callers must break the remaining ties by id.
+    """
+    id_prefix = int.from_bytes(replace_surrogates(story_id).encode()[:2].ljust(2, b"\0"), "big") >> (16 - _ID_BITS)
+    time_part = 0 if published is None else min(max(to_microseconds(published) - _EARLIEST_US, 1), 2**53 - 1)
+    return (time_part << _ID_BITS) + ((1 << _ID_BITS) - 1 - id_prefix)
 
 
-def _schema() -> tantivy.Schema:
+def new_folder_name() -> str:
+    """Return a unique name that includes the schema version."""
+    return f"{FOLDER_PREFIX}{uuid4().hex[:8]}"
+
+
+def _build_schema() -> tantivy.Schema:
     builder = tantivy.SchemaBuilder()
     for name in ("title", "body"):
         builder.add_text_field(name, tokenizer_name="stems", index_option="position")
         builder.add_text_field(f"{name}_words", tokenizer_name="words", index_option="basic")
-    for name in _KEYWORDS:
-        builder.add_text_field(name, tokenizer_name="raw", index_option="basic", fast=name in _COUNTED)
-    for name in ("row", "place", "published", "fetched", "is_duplicate"):
+    for name in _KEYWORD_FIELDS:
+        builder.add_text_field(name, tokenizer_name="raw", index_option="basic", fast=name in _AGGREGATED_FIELDS)
+    for name in ("row", "recency", "published", "fetched", "is_duplicate"):
         builder.add_integer_field(name, indexed=True, fast=True)
     return builder.build()
 
 
-SCHEMA_FIELDS = _schema()
+TANTIVY_SCHEMA = _build_schema()
 
 
-class Fulltext:
-    """The folder; opened if it is there, made if not. Raises ValueError if it cannot be read."""
+class FulltextIndex:
+    """Opens or creates the folder. Raises ValueError if it cannot be read."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         folder.mkdir(parents=True, exist_ok=True)
-        with sound():
-            self._index = tantivy.Index(SCHEMA_FIELDS, str(folder))
+        with catch_panics():
+            self._index = tantivy.Index(TANTIVY_SCHEMA, str(folder))
             self._index.register_tokenizer("stems", stem_analyzer())
             self._index.register_tokenizer("words", word_analyzer())
             self._index.config_reader("manual", 0)
             self.reload()
 
     def reload(self) -> None:
-        """See what was committed since."""
+        """Pick up new commits."""
         self._index.reload()
 
-    def snapshot(self) -> "Snapshot":
-        """What was committed when `reload` was last called."""
-        return Snapshot(self._index.searcher())
+    def snapshot(self) -> "FulltextSnapshot":
+        """Return the index as of the last `reload`."""
+        return FulltextSnapshot(self._index.searcher())
 
     @contextmanager
-    def writer(self) -> Iterator["Writer"]:
-        """The only writer to the folder; the kernel frees it if the process is killed. Raises Busy."""
+    def writer(self) -> Iterator["FulltextWriter"]:
+        """Take the folder's writer lock, which the kernel releases if the process dies. Raises WriterBusy."""
         try:
-            writer = self._index.writer(HEAP_BYTES, 1)
+            writer = self._index.writer(WRITER_HEAP_BYTES, 1)
         except ValueError as error:
             if "LockBusy" in str(error):
-                raise Busy from error
+                raise WriterBusy from error
             raise
         try:
-            yield Writer(writer)
+            yield FulltextWriter(writer)
         finally:
             writer.wait_merging_threads()
 
 
-class Writer:
-    """What the inverted index follows the record with."""
+class FulltextWriter:
+    """Obtained from `FulltextIndex.writer`."""
 
     def __init__(self, writer: tantivy.IndexWriter) -> None:
         self._writer = writer
 
-    def follow(self, parts: Iterable[Mapping[int, Story | None]]) -> None:
-        """Have the rows hold these stories, and commit; a story that is None is forgotten."""
-        for part in parts:
-            for row, story in part.items():
+    def index_rows(self, chunks: Iterable[Mapping[int, Story | None]]) -> None:
+        """Replace the documents of these rows, and commit once. None deletes a row."""
+        for chunk in chunks:
+            for row, story in chunk.items():
                 self._writer.delete_documents_by_term("row", row)
                 if story is not None:
-                    self._writer.add_document(_document(row, story))
+                    self._writer.add_document(_build_document(row, story))
         self._writer.commit()
 
 
-def _document(row: int, story: Story) -> tantivy.Document:
+def _build_document(row: int, story: Story) -> tantivy.Document:
     title, body, extra = prepare_text(story.title), prepare_text(story.body), prepare_text(story.extra_text)
     keywords = {
         "id": [story.id],
@@ -169,169 +170,177 @@ def _document(row: int, story: Story) -> tantivy.Document:
         "cluster": [story.cluster],
         "is": story_states(story),
     }
-    moments = {"published": story.published, "fetched": story.fetched}
+    times = {"published": story.published, "fetched": story.fetched}
     return tantivy.Document(
         title=title,
         title_words=title,
         body=f"{body}{_POSITION_GAP}{extra}" if extra else body,
         body_words=f"{body} {extra}" if extra else body,
         row=row,
-        place=place(story.published, story.id),
+        recency=recency_key(story.published, story.id),
         is_duplicate=int(story.duplicate_of is not None),
-        **{name: [*dict.fromkeys(filter(None, values))] for name, values in keywords.items()},
-        **{name: to_microseconds(moment) for name, moment in moments.items() if moment is not None},
+        **{name: list(dict.fromkeys(filter(None, values))) for name, values in keywords.items()},
+        **{name: to_microseconds(timestamp) for name, timestamp in times.items() if timestamp is not None},
     )
 
 
-class Snapshot:
-    """The stories as of one commit. id: another for each."""
+class FulltextSnapshot:
+    """An immutable view of one commit. All times are microseconds since 1970."""
 
     def __init__(self, searcher: tantivy.Searcher) -> None:
         self.id = uuid4().hex
         self._searcher = searcher
-        self._alike: dict[tuple[str, str, int], tuple[str, ...]] = {}  # what `alike` has answered
+        self._fuzzy_expansions: dict[tuple[str, str, int], tuple[str, ...]] = {}
 
     @property
     def size(self) -> int:
-        """How many stories there are."""
+        """The number of stories."""
         return int(self._searcher.num_docs)
 
-    def total(self, query: tantivy.Query) -> int:
-        """How many match."""
-        return _total(self._searcher.search(query, limit=1, order_by_field="place"))  # which computes no scores
+    def total(self, query: Query) -> int:
+        """Count the matches. Ordering by a field keeps tantivy from computing scores."""
+        return _match_count(self._searcher.search(query, limit=1, order_by_field="recency"))
 
-    def best(self, query: tantivy.Query, limit: int, enough: int | None = None) -> tuple[int, list[Found]]:
-        """(how many match, those that score most). enough: of more than so many only those that score as the last."""
-        found = self._searcher.search(query, limit=max(1, limit))
-        hits = _first(found.hits, enough or limit, rounded)
+    def best(self, query: Query, limit: int, enough: int | None = None) -> tuple[int, list[FulltextMatch]]:
+        """Return the number of matches, and those that score highest. enough: beyond so many, return only ties."""
+        result = self._searcher.search(query, limit=max(1, limit))
+        hits = _first_with_ties(result.hits, enough or limit, round_score)
         addresses = [address for _, address in hits]
-        rows, places = self._values("row", addresses), self._values("place", addresses)
-        return _total(found), [Found(row, hit[0], at) for row, hit, at in zip(rows, hits, places, strict=True)]
+        scores = [score for score, _ in hits]
+        columns = zip(self._values("row", addresses), scores, self._values("recency", addresses), strict=True)
+        return _match_count(result), [FulltextMatch(*values) for values in columns]
 
-    def newest(self, query: tantivy.Query, limit: int, enough: int | None = None) -> tuple[int, list[Found]]:
-        """(how many match, those with the greatest places); no scores. enough: as in `best`, of places."""
-        found = self._searcher.search(query, limit=max(1, limit), order_by_field="place")
-        hits = _first(found.hits, enough or limit, int)
+    def newest(self, query: Query, limit: int, enough: int | None = None) -> tuple[int, list[FulltextMatch]]:
+        """Like `best`, but ordered by recency, with all scores 0."""
+        result = self._searcher.search(query, limit=max(1, limit), order_by_field="recency")
+        hits = _first_with_ties(result.hits, enough or limit, int)
         rows = self._values("row", [address for _, address in hits])
-        return _total(found), [Found(row, 0.0, hit[0]) for row, hit in zip(rows, hits, strict=True)]
+        return _match_count(result), [FulltextMatch(row, 0.0, hit[0]) for row, hit in zip(rows, hits, strict=True)]
 
-    def rows(self, query: tantivy.Query) -> list[int]:
-        """The rows of all stories that match."""
-        return [found.row for found in self.newest(query, self.size)[1]]
+    def rows(self, query: Query) -> list[int]:
+        """Return the rows of all matches."""
+        _, matches = self.newest(query, self.size)
+        return [match.row for match in matches]
 
-    def fetched(self) -> list[tuple[int, int]]:
-        """The row of every story, and when it was last fetched."""
-        hits = self._searcher.search(Query.all_query(), limit=max(1, self.size), order_by_field="place").hits
+    def fetch_times(self) -> list[tuple[int, int]]:
+        """Return (row, time of the last fetch) for every document."""
+        hits = self._searcher.search(Query.all_query(), limit=max(1, self.size), order_by_field="recency").hits
         addresses = [address for _, address in hits]
-        return [*zip(self._values("row", addresses), self._values("fetched", addresses), strict=True)]
+        return list(zip(self._values("row", addresses), self._values("fetched", addresses), strict=True))
 
     def has(self, row: int, story: Story) -> bool:
-        """Whether the row is there once, with the first and the last words of the story."""
-        asked = [(Occur.Must, Query.term_query(SCHEMA_FIELDS, "row", row))]
+        """Whether the row is indexed exactly once, with the first and last words of the story."""
+        clauses = [(Occur.Must, Query.term_query(TANTIVY_SCHEMA, "row", row))]
         for field, text in (("title", story.title), ("body", story.body)):
-            found = {escape_joiners(one.text) for one in stems(_ends(text))}
-            asked += [(Occur.Must, Query.term_query(SCHEMA_FIELDS, field, one)) for one in found]
-        return self.total(Query.boolean_query(asked)) == 1
+            terms = {escape_joiners(term.text) for term in stems(_head_and_tail(text))}
+            clauses += [(Occur.Must, Query.term_query(TANTIVY_SCHEMA, field, term)) for term in terms]
+        return self.total(Query.boolean_query(clauses)) == 1
+
+    def counts(self, query: Query, field: FacetField | AggregationField) -> list[tuple[str, int]]:
+        """Return (value, number of matches) for a field, largest first, ties by value."""
+        return self.facets(query, [field])[0]
+
+    def facets(
+        self, query: Query, fields: Sequence[FacetField | AggregationField]
+    ) -> tuple[list[tuple[str, int]], ...]:
+        """Compute `counts` for several fields in one pass."""
+        if not fields:
+            return ()
+        results = self._searcher.aggregate(query, {field: _terms_aggregation(field) for field in fields})
+        return tuple(
+            [(bucket["key"], bucket["doc_count"]) for bucket in _sorted_buckets(results[field])] for field in fields
+        )
+
+    def top_clusters(self, query: Query, limit: int) -> list[tuple[str, int, int]]:
+        """Return (cluster, stories, sites) for the clusters with the most matches."""
+        aggregation = _terms_aggregation("cluster", size=limit) | {"aggs": {"sites": _terms_aggregation("site")}}
+        buckets = self._searcher.aggregate(query, {"clusters": aggregation})["clusters"]["buckets"]
+        return [(bucket["key"], bucket["doc_count"], len(bucket["sites"]["buckets"])) for bucket in buckets]
+
+    def top_values(
+        self, query: Query, field: FacetField | AggregationField, limit: int, boundaries: Sequence[int]
+    ) -> list[tuple[str, int, int | None, int | None, tuple[int, ...]]]:
+        """Return the first *limit* pairs of `counts`, each followed by the `date_stats` of its stories."""
+        limit = max(0, limit)
+        aggregation = _terms_aggregation(field)
+        if self.total(query) > _MAX_SINGLE_PASS_STORIES:
+            values = [value for value, _ in self.counts(query, field)[:limit]]
+            aggregation = _terms_aggregation(field, size=max(1, len(values)), include=values)
+        results = self._searcher.aggregate(query, {"values": aggregation | {"aggs": _date_aggregations(boundaries)}})
+        return [
+            (bucket["key"], bucket["doc_count"], *_parse_date_stats(bucket, boundaries))
+            for bucket in _sorted_buckets(results["values"])[:limit]
+        ]
+
+    def date_stats(self, query: Query, boundaries: Sequence[int]) -> _DateStats:
+        """Return the earliest and latest publication time, and the number of matches between each two boundaries."""
+        return _parse_date_stats(self._searcher.aggregate(query, _date_aggregations(boundaries)), boundaries)
+
+    def expand_fuzzy(self, field: str, word: str, edits: int) -> Collection[str]:
+        """Return the indexed words within *edits* of this one. Cached, because the scan takes milliseconds."""
+        key = field, word, edits
+        expansion = self._fuzzy_expansions.get(key)
+        if expansion is None:
+            vocabulary = (term for term, _ in self._searcher.terms_with_prefix(field, word[0]))
+            expansion = tuple(fuzzy_matches(word, vocabulary, edits))
+            if len(self._fuzzy_expansions) < _MAX_CACHED_EXPANSIONS:
+                self._fuzzy_expansions[key] = expansion
+        return expansion
 
     def _values(self, field: str, addresses: list[tantivy.DocAddress]) -> list[int]:
         return [int(value or 0) for value in self._searcher.fast_field_values(field, addresses)]
 
-    def counts(self, query: tantivy.Query, field: FacetField | AggregationField) -> list[tuple[str, int]]:
-        """The values of a field and how many matching stories have each, most first, ties by value."""
-        return self.facets(query, [field])[0]
 
-    def facets(
-        self, query: tantivy.Query, fields: Sequence[FacetField | AggregationField]
-    ) -> tuple[list[tuple[str, int]], ...]:
-        """The same of several fields, for which the stories are looked up once."""
-        asked = {
-            field: {"terms": {"field": FACETS.get(field, field), "size": _VALUES, "segment_size": _VALUES}}
-            for field in fields
-        }
-        found = self._searcher.aggregate(query, asked) if asked else {}
-        return tuple(
-            sorted(
-                ((one["key"], one["doc_count"]) for one in found[field]["buckets"]), key=lambda one: (-one[1], one[0])
-            )
-            for field in fields
-        )
-
-    def spread(self, query: tantivy.Query, limit: int) -> list[tuple[str, int, int]]:
-        """The clusters that most matching stories are in, with how many stories and sites have each."""
-        sites = {"terms": {"field": "site", "size": _VALUES, "segment_size": _VALUES}}
-        asked = {"terms": {"field": "cluster", "size": limit, "segment_size": _VALUES}, "aggs": {"s": sites}}
-        buckets: list[dict[str, Any]] = self._searcher.aggregate(query, {"f": asked})["f"]["buckets"]
-        return [(one["key"], one["doc_count"], len(one["s"]["buckets"])) for one in buckets]
-
-    def tallies(
-        self, query: tantivy.Query, field: FacetField | AggregationField, limit: int, borders: Sequence[int]
-    ) -> list[tuple[str, int, int | None, int | None, tuple[int, ...]]]:
-        """As `counts`, at most *limit*, and of the stories of each value what `published` tells."""
-        terms: dict[str, Any] = {"field": FACETS.get(field, field), "size": _VALUES, "segment_size": _VALUES}
-        if self.total(query) > _FEW_STORIES:  # the times of all their values would take longer than a second look
-            values = [value for value, _ in self.counts(query, field)[: max(0, limit)]]
-            terms |= {"size": max(1, len(values)), "include": values}
-        asked = {"f": {"terms": terms, "aggs": _times(borders)}}
-        buckets: list[dict[str, Any]] = self._searcher.aggregate(query, asked)["f"]["buckets"]
-        buckets.sort(key=_by_count)
-        return [(one["key"], one["doc_count"], *_told_times(one, len(borders))) for one in buckets[: max(0, limit)]]
-
-    def published(self, query: tantivy.Query, borders: Sequence[int]) -> tuple[int | None, int | None, tuple[int, ...]]:
-        """(the earliest, the latest, how many between each two borders) of the matching stories; microseconds."""
-        return _told_times(self._searcher.aggregate(query, _times(borders)), len(borders))
-
-    def alike(self, field: str, word: str, edits: int) -> Collection[str]:
-        """The words of a field that are near this one, as `near` says. Reading the vocabulary takes milliseconds."""
-        asked = field, word, edits
-        found = self._alike.get(asked)
-        if found is None:
-            vocabulary = (one for one, _ in self._searcher.terms_with_prefix(field, word[0]))
-            found = tuple(fuzzy_matches(word, vocabulary, edits))
-            if len(self._alike) < MOST_ALIKE:
-                self._alike[asked] = found
-        return found
-
-
-def _times(borders: Sequence[int]) -> dict[str, Any]:
-    """What tantivy is asked for: the earliest and the latest, and how many are between each two borders."""
-    asked: dict[str, Any] = {"first": {"min": {"field": "published"}}, "last": {"max": {"field": "published"}}}
-    ranges = [{"key": str(number), "from": start, "to": end} for number, (start, end) in enumerate(pairwise(borders))]
-    return asked | ({"over": {"range": {"field": "published", "ranges": ranges}}} if ranges else {})
-
-
-def _by_count(bucket: dict[str, Any]) -> tuple[int, str]:
-    return -bucket["doc_count"], bucket["key"]
-
-
-def _told_times(found: dict[str, Any], borders: int) -> tuple[int | None, int | None, tuple[int, ...]]:
-    first, last = found["first"]["value"], found["last"]["value"]
-    over: tuple[int, ...] = ()
-    if borders > 1:
-        counts = {bucket["key"]: int(bucket["doc_count"]) for bucket in found["over"]["buckets"]}
-        over = tuple(counts.get(str(number), 0) for number in range(borders - 1))
-    return None if first is None else int(first), None if last is None else int(last), over
-
-
-def rounded(score: float) -> float:
-    """To 4 significant digits, by which stories are ordered."""
+def round_score(score: float) -> float:
+    """Round to the 4 significant digits by which both backends order hits."""
     return float(f"{score:.4g}")
 
 
-def _first(hits: list[Any], enough: int, value: Callable[[Any], float]) -> list[Any]:
-    """The first hits (score or place, address), and those after them that have the value of the last."""
-    if len(hits) <= enough:
+def _terms_aggregation(field: str, **options: Any) -> dict[str, Any]:
+    stored_field = "author_name" if field == "author" else field
+    return {"terms": {"field": stored_field, "size": _MAX_TERMS_BUCKETS, "segment_size": _MAX_TERMS_BUCKETS, **options}}
+
+
+def _sorted_buckets(result: dict[str, Any]) -> list[dict[str, Any]]:
+    return sorted(result["buckets"], key=lambda bucket: (-bucket["doc_count"], bucket["key"]))
+
+
+def _date_aggregations(boundaries: Sequence[int]) -> dict[str, Any]:
+    aggregations: dict[str, Any] = {"first": {"min": {"field": "published"}}, "last": {"max": {"field": "published"}}}
+    ranges = [
+        {"key": str(number), "from": start, "to": end} for number, (start, end) in enumerate(pairwise(boundaries))
+    ]
+    if ranges:
+        aggregations["periods"] = {"range": {"field": "published", "ranges": ranges}}
+    return aggregations
+
+
+def _parse_date_stats(results: dict[str, Any], boundaries: Sequence[int]) -> _DateStats:
+    per_period: tuple[int, ...] = ()
+    if len(boundaries) > 1:
+        counts = {bucket["key"]: int(bucket["doc_count"]) for bucket in results["periods"]["buckets"]}
+        per_period = tuple(counts.get(str(number), 0) for number in range(len(boundaries) - 1))
+    first, last = results["first"]["value"], results["last"]["value"]
+    if first is None or last is None:
+        return None, None, per_period
+    return int(first), int(last), per_period
+
+
+def _first_with_ties(hits: list[Any], count: int, sort_value: Callable[[Any], float]) -> list[Any]:
+    """Return the first *count* hits, which are (score or recency, address), and those that tie with the last."""
+    if len(hits) <= count:
         return hits
-    last = value(hits[enough - 1][0])
-    return [*hits[:enough], *takewhile(lambda hit: value(hit[0]) == last, hits[enough:])]
+    last_value = sort_value(hits[count - 1][0])
+    return [*hits[:count], *takewhile(lambda hit: sort_value(hit[0]) == last_value, hits[count:])]
 
 
-def _ends(text: str) -> str:
-    """Whole words from both ends of a text."""
-    if len(text) <= 2 * LOOKED_AT:
+def _head_and_tail(text: str) -> str:
+    """Return complete words from both ends of a text."""
+    if len(text) <= 2 * _CHECKED_CHARS:
         return text
-    return f"{text[:LOOKED_AT].rpartition(' ')[0]} {text[-LOOKED_AT:].partition(' ')[2]}"
+    return f"{text[:_CHECKED_CHARS].rpartition(' ')[0]} {text[-_CHECKED_CHARS:].partition(' ')[2]}"
 
 
-def _total(found: tantivy.SearchResult) -> int:
-    total: int = found.count  # type: ignore[attr-defined]  # forgotten in tantivy's stubs
-    return total
+def _match_count(result: tantivy.SearchResult) -> int:
+    count: int = result.count  # type: ignore[attr-defined]  # missing from tantivy's stubs
+    return count

@@ -1,4 +1,4 @@
-"""The tree of a query as tantivy's own, so that it finds and ranks as every other backend does."""
+"""Compiles a query tree into tantivy queries, matching and scoring like Elasticsearch."""
 
 from collections.abc import Sequence
 from datetime import datetime
@@ -6,7 +6,7 @@ from datetime import datetime
 from tantivy import FieldType, Occur, Query
 
 from aggregator.errors import BadInput
-from aggregator.index.embedded.fulltext import SCHEMA_FIELDS, Snapshot
+from aggregator.index.embedded.fulltext import TANTIVY_SCHEMA, FulltextSnapshot
 from aggregator.index.epoch import to_microseconds
 from aggregator.query import states
 from aggregator.query.analysis import Term, escape_joiners, normalize_name, replace_surrogates, stems, words
@@ -30,176 +30,195 @@ from aggregator.query.nodes import (
     Words,
 )
 
-_FIELDS = ("title", "body")
-_FEW = 16  # words that are looked up one by one; a set of words costs a walk through the whole vocabulary
-_ALWAYS = 2**62  # microseconds; later than every datetime, and negative before every one
+_TEXT_FIELDS = ("title", "body")
+_MAX_SEPARATE_TERMS = 16  # above this a term set query is faster, although it scans the whole vocabulary
+_UNBOUNDED_US = 2**62  # beyond every datetime
 
 
-def compiled(node: Node, snapshot: Snapshot) -> Query:
-    """The query. Exact values and times add nothing to the score, a prefix or misspelt word 1 a field.
-
-    snapshot: where the words like a misspelt one are looked up. Raises BadInput if tantivy has no such query.
-    """
+def compile_query(node: Node, snapshot: FulltextSnapshot) -> Query:
+    """Keywords and dates do not score. snapshot: supplies the vocabulary for fuzzy words. Raises BadInput."""
     try:
-        return _compiled(node, snapshot)
+        return _compile(node, snapshot)
     except (ValueError, OverflowError) as error:
         raise BadInput(f"the search cannot be answered: {error}; make it simpler") from error
 
 
-def _compiled(node: Node, snapshot: Snapshot) -> Query:
+def without_duplicates(query: Query) -> Query:
+    """Exclude stories that duplicate another."""
+    return _all_of([query], excluded=[_is_duplicate()])
+
+
+def not_newer_than(query: Query, recency: int) -> Query:
+    """Restrict a query to stories whose `recency_key` is at most *recency*."""
+    bound = Query.range_query(TANTIVY_SCHEMA, "recency", FieldType.Integer, None, recency)
+    return _all_of([query, _filter(bound)])
+
+
+def newer_than(query: Query, recency: int) -> Query:
+    """Restrict a query to stories whose `recency_key` is greater than *recency*."""
+    bound = Query.range_query(TANTIVY_SCHEMA, "recency", FieldType.Integer, recency, None, False, True)
+    return _all_of([query, _filter(bound)])
+
+
+def _compile(node: Node, snapshot: FulltextSnapshot) -> Query:
     match node:
         case Everything():
             return _filter(Query.all_query())
         case And(parts):
-            wanted = [_compiled(part, snapshot) for part in parts if not isinstance(part, Not)]
-            return _all_of(wanted, [_compiled(part.part, snapshot) for part in parts if isinstance(part, Not)])
+            required = [_compile(part, snapshot) for part in parts if not isinstance(part, Not)]
+            excluded = [_compile(part.part, snapshot) for part in parts if isinstance(part, Not)]
+            return _all_of(required, excluded)
         case Or(parts):
-            return _any_of([_compiled(part, snapshot) for part in parts])
+            return _any_of([_compile(part, snapshot) for part in parts])
         case Not(part):
-            return _all_of([], [_compiled(part, snapshot)])
+            return _all_of([], excluded=[_compile(part, snapshot)])
         case Exact() | Between():
-            return _filter(_known(node))
+            return _filter(_condition(node))
         case Best() | Weighted() | Constant() | Preferring() | Salient():
-            return _scored(node, snapshot)
+            return _compile_scoring(node, snapshot)
         case _:
-            return _all_of(_text(node, snapshot))
+            return _all_of(_required_clauses(node, snapshot))
 
 
-def _scored(node: Scored, snapshot: Snapshot) -> Query:
+def _compile_scoring(node: Scored, snapshot: FulltextSnapshot) -> Query:
     match node:
         case Best(parts):
-            queries = [_compiled(part, snapshot) for part in parts]
+            queries = [_compile(part, snapshot) for part in parts]
             return Query.disjunction_max_query(queries) if queries else Query.empty_query()
         case Weighted(part, factor):
-            return Query.boost_query(_compiled(part, snapshot), factor)
+            return Query.boost_query(_compile(part, snapshot), factor)
         case Constant(part, score):
-            return Query.const_score_query(_unscored(part, snapshot), score)
-        case Salient(people, most):
+            return Query.const_score_query(_compile_unscored(part, snapshot), score)
+        case Salient(people, max_score):
             levels = [
-                (share, [_term("salience", one) for one in values]) for share, values in states.salience_levels(people)
+                Query.const_score_query(_any_of([_term("salience", term) for term in terms]), max_score * salience)
+                for salience, terms in states.salience_levels(people)
             ]
-            return _any_of([Query.const_score_query(_any_of(terms), most * share) for share, terms in levels])
-        case Preferring(part, better):
-            times = [one for one in better if isinstance(one, Constant) and isinstance(one.part, Between)]
-            others = [one for one in better if one not in times]
-            wanted = _preferring(_compiled(part, snapshot), [_compiled(one, snapshot) for one in others])
-            for one in times:  # together they would be looked up for all stories, each alone only for those that match
-                wanted = _preferring(wanted, [_compiled(one, snapshot)])
-            return wanted
+            return _any_of(levels)
+        case Preferring():
+            return _compile_preferring(node, snapshot)
 
 
-def _unscored(node: Node, snapshot: Snapshot) -> Query:
-    """The query of a node whose own score does not count. One constant score in another takes longer."""
+def _compile_preferring(node: Preferring, snapshot: FulltextSnapshot) -> Query:
+    """Each date boost is nested separately. In one union, tantivy would evaluate them for all stories."""
+    date_boosts = [boost for boost in node.better if isinstance(boost, Constant) and isinstance(boost.part, Between)]
+    other_boosts = [boost for boost in node.better if boost not in date_boosts]
+    query = _with_optional(_compile(node.part, snapshot), [_compile(boost, snapshot) for boost in other_boosts])
+    for boost in date_boosts:
+        query = _with_optional(query, [_compile(boost, snapshot)])
+    return query
+
+
+def _compile_unscored(node: Node, snapshot: FulltextSnapshot) -> Query:
+    """For a node whose score is discarded. It avoids nested constant scores, which are slower."""
     match node:
         case Exact() | Between():
-            return _known(node)
+            return _condition(node)
         case Or(parts):
-            return _any_of([_unscored(part, snapshot) for part in parts])
-    return _compiled(node, snapshot)
+            return _any_of([_compile_unscored(part, snapshot) for part in parts])
+    return _compile(node, snapshot)
 
 
-def _known(node: Exact | Between) -> Query:
+def _condition(node: Exact | Between) -> Query:
     match node:
         case Exact("is", states.COPY):
-            return _is_duplicate(True)
+            return _is_duplicate()
         case Exact("author" | "name" as field, value):
             return _term(field, normalize_name(value))
         case Exact(field, value):
             return _term(field, replace_surrogates(value))
         case Between(start, end, field):
-            return _range(field, start, end)
+            return _time_range(field, start, end)
 
 
-def _preferring(query: Query, better: list[Query]) -> Query:
-    if not better:
-        return query
-    return Query.boolean_query([(Occur.Must, query), *((Occur.Should, one) for one in better)])
-
-
-def unfolded(query: Query) -> Query:
-    """The query without the stories that are a duplicate of another."""
-    return _all_of([query], [_is_duplicate(True)])
-
-
-def up_to(query: Query, place: int) -> Query:
-    """The query without the stories of a greater place."""
-    bound = Query.range_query(SCHEMA_FIELDS, "place", FieldType.Integer, None, place)
-    return Query.boolean_query([(Occur.Must, query), (Occur.Must, _filter(bound))])
-
-
-def newer(query: Query, place: int) -> Query:
-    """The query with only the stories of a greater place."""
-    bound = Query.range_query(SCHEMA_FIELDS, "place", FieldType.Integer, place, None, False, True)
-    return Query.boolean_query([(Occur.Must, query), (Occur.Must, _filter(bound))])
-
-
-def _text(node: Words | Phrase | Prefix | Fuzzy, snapshot: Snapshot) -> list[Query]:
-    """What must be found, each anywhere in the fields."""
-    fields = _FIELDS if node.field is None else (node.field,)
+def _required_clauses(node: Words | Phrase | Prefix | Fuzzy, snapshot: FulltextSnapshot) -> list[Query]:
+    """Return the clauses that must all match. Each may match in any of the node's fields."""
+    fields = _TEXT_FIELDS if node.field is None else (node.field,)
     match node:
         case Words(text):
-            return _each(stems(text), fields)
+            return _stem_clauses(stems(text), fields)
         case Phrase(text, slop):
-            terms = stems(text)
-            if len(terms) < 2:
-                return _each(terms, fields)
-            order: list[str | tuple[int, str]] = [
-                (term.position - terms[0].position, escape_joiners(term.text)) for term in terms
-            ]
-            found = _any_of([Query.phrase_query(SCHEMA_FIELDS, field, order, slop) for field in fields])
-            return [*_each(terms, fields), _filter(found)] if slop else [found]
+            return _phrase_clauses(stems(text), slop, fields)
         case Prefix(text):
-            *whole, last = words(text) or (None,)
-            wanted = [_any_of([_one(_term(f"{field}_words", term.text)) for field in fields]) for term in whole if term]
-            return [*wanted, _any_of([_beginning(f"{field}_words", last) for field in fields])] if last else []
+            return _prefix_clauses(words(text), fields)
         case Fuzzy(text, edits):
-            terms = words(text)
-            return [_any_of([_alike(f"{f}_words", term, edits, snapshot) for f in fields]) for term in terms]
+            return [
+                _any_of([_fuzzy(f"{field}_words", term, edits, snapshot) for field in fields]) for term in words(text)
+            ]
 
 
-def _each(terms: tuple[Term, ...], fields: tuple[str, ...]) -> list[Query]:
-    return [_any_of([_term(field, term.text, "freq") for field in fields]) for term in terms]
+def _stem_clauses(terms: Sequence[Term], fields: Sequence[str]) -> list[Query]:
+    return [
+        _any_of([Query.term_query(TANTIVY_SCHEMA, field, escape_joiners(term.text), "freq") for field in fields])
+        for term in terms
+    ]
 
 
-def _beginning(field: str, term: Term) -> Query:
-    return _one(Query.fuzzy_term_query(SCHEMA_FIELDS, field, escape_joiners(term.text), 0, True, True))
+def _phrase_clauses(terms: Sequence[Term], slop: int, fields: Sequence[str]) -> list[Query]:
+    if len(terms) < 2:
+        return _stem_clauses(terms, fields)
+    positioned: list[str | tuple[int, str]] = [
+        (term.position - terms[0].position, escape_joiners(term.text)) for term in terms
+    ]
+    phrase = _any_of([Query.phrase_query(TANTIVY_SCHEMA, field, positioned, slop) for field in fields])
+    return [*_stem_clauses(terms, fields), _filter(phrase)] if slop else [phrase]
 
 
-def _alike(field: str, term: Term, edits: int, snapshot: Snapshot) -> Query:
-    """Those words of the index's own that are near; tantivy's fuzzy query cannot hold the first letter fast."""
-    found = snapshot.alike(field, escape_joiners(term.text), edits)
-    if len(found) <= _FEW:
-        return _one(_any_of([_term(field, one) for one in found]))
-    return _one(Query.term_set_query(SCHEMA_FIELDS, field, [*found]))
+def _prefix_clauses(terms: Sequence[Term], fields: Sequence[str]) -> list[Query]:
+    if not terms:
+        return []
+    *full_words, last = terms
+    clauses = [_any_of([_score_one(_term(f"{field}_words", term.text)) for field in fields]) for term in full_words]
+    return [*clauses, _any_of([_prefix(f"{field}_words", last) for field in fields])]
 
 
-def _term(field: str, text: str, option: str = "basic") -> Query:
-    return Query.term_query(SCHEMA_FIELDS, field, escape_joiners(text) if option == "freq" else text, option)
+def _prefix(field: str, term: Term) -> Query:
+    """tantivy expresses a prefix as a fuzzy prefix query with a distance of 0."""
+    return _score_one(Query.fuzzy_term_query(TANTIVY_SCHEMA, field, escape_joiners(term.text), 0, True, True))
 
 
-def _range(field: str, start: datetime | None, end: datetime | None) -> Query:
-    bounds = (-_ALWAYS if start is None else to_microseconds(start)), (_ALWAYS if end is None else to_microseconds(end))
-    return Query.range_query(SCHEMA_FIELDS, field, FieldType.Integer, *bounds, True, False)
+def _fuzzy(field: str, term: Term, edits: int, snapshot: FulltextSnapshot) -> Query:
+    """Expands the word itself, because tantivy's fuzzy query cannot keep the first letter fixed."""
+    expansion = snapshot.expand_fuzzy(field, escape_joiners(term.text), edits)
+    if len(expansion) <= _MAX_SEPARATE_TERMS:
+        return _score_one(_any_of([_term(field, word) for word in expansion]))
+    return _score_one(Query.term_set_query(TANTIVY_SCHEMA, field, list(expansion)))
 
 
-def _is_duplicate(is_duplicate: bool) -> Query:
-    return Query.term_query(SCHEMA_FIELDS, "is_duplicate", int(is_duplicate))
+def _term(field: str, text: str) -> Query:
+    return Query.term_query(TANTIVY_SCHEMA, field, text, "basic")
+
+
+def _time_range(field: str, start: datetime | None, end: datetime | None) -> Query:
+    low = -_UNBOUNDED_US if start is None else to_microseconds(start)
+    high = _UNBOUNDED_US if end is None else to_microseconds(end)
+    return Query.range_query(TANTIVY_SCHEMA, field, FieldType.Integer, low, high, True, False)
+
+
+def _is_duplicate() -> Query:
+    return Query.term_query(TANTIVY_SCHEMA, "is_duplicate", 1)
 
 
 def _filter(query: Query) -> Query:
     return Query.const_score_query(query, 0.0)
 
 
-def _one(query: Query) -> Query:
+def _score_one(query: Query) -> Query:
     return Query.const_score_query(query, 1.0)
 
 
-def _all_of(queries: list[Query], but: Sequence[Query] = ()) -> Query:
-    """A query for the stories that match all of *queries* and none of *but*."""
-    queries = queries or [_filter(Query.all_query())]
-    if len(queries) == 1 and not but:
-        return queries[0]
-    return Query.boolean_query([*((Occur.Must, one) for one in queries), *((Occur.MustNot, one) for one in but)])
+def _with_optional(query: Query, optional: list[Query]) -> Query:
+    if not optional:
+        return query
+    return Query.boolean_query([(Occur.Must, query), *((Occur.Should, clause) for clause in optional)])
+
+
+def _all_of(required: list[Query], excluded: Sequence[Query] = ()) -> Query:
+    required = required or [_filter(Query.all_query())]
+    if len(required) == 1 and not excluded:
+        return required[0]
+    clauses = [(Occur.Must, query) for query in required] + [(Occur.MustNot, query) for query in excluded]
+    return Query.boolean_query(clauses)
 
 
 def _any_of(queries: list[Query]) -> Query:

@@ -1,40 +1,42 @@
-"""The states of the inverted index that somebody is leafing through."""
+"""Holds snapshots of the full-text index for paging through search results."""
 
 import time
 from collections import OrderedDict
 from collections.abc import Callable
 from threading import Lock
 
-from aggregator.index.embedded.fulltext import Snapshot
+from aggregator.index.embedded.fulltext import FulltextSnapshot
 
-KEPT_S = 120.0  # how long a state is kept after a page of it, as on Elasticsearch
-MOST = (
-    20  # states; a crawl commits every eight seconds, and what a merge has thrown away stays on the disk with its state
-)
+KEEP_ALIVE_S = 120.0  # after each page, like a point in time on Elasticsearch
+MAX_SNAPSHOTS = 20  # each one keeps its segments on disk, even after they were merged
 
 
-class Snapshots:
-    """Some states, by their ids. Safe for several threads."""
+class SnapshotCache:
+    """Snapshots by id, with expiry. Thread-safe. clock: returns seconds."""
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock
         self._lock = Lock()
-        self._kept: OrderedDict[str, tuple[float, Snapshot]] = OrderedDict()  # until when; the first to go comes first
+        self._entries: OrderedDict[str, tuple[float, FulltextSnapshot]] = OrderedDict()  # in order of expiry
 
-    def keep(self, snapshot: Snapshot) -> None:
-        """Have the state for the next page."""
+    def keep(self, snapshot: FulltextSnapshot) -> None:
+        """Hold the snapshot for another KEEP_ALIVE_S."""
         with self._lock:
-            self._kept[snapshot.id] = self._clock() + KEPT_S, snapshot
-            self._kept.move_to_end(snapshot.id)
-            self._prune()
+            self._entries[snapshot.id] = self._clock() + KEEP_ALIVE_S, snapshot
+            self._entries.move_to_end(snapshot.id)
+            self._evict()
 
-    def get(self, id: str) -> Snapshot | None:
-        """The state of that id; None if it is not kept any more."""
+    def get(self, id: str) -> FulltextSnapshot | None:
+        """Returns None if the snapshot has expired or was evicted."""
         with self._lock:
-            self._prune()
-            return self._kept.get(id, (0.0, None))[1]
+            self._evict()
+            entry = self._entries.get(id)
+        return entry[1] if entry else None
 
-    def _prune(self) -> None:
-        now = self._clock()
-        while self._kept and (len(self._kept) > MOST or next(iter(self._kept.values()))[0] <= now):
-            self._kept.popitem(last=False)
+    def _evict(self) -> None:
+        now_s = self._clock()
+        while self._entries:
+            expires_s, _ = next(iter(self._entries.values()))
+            if expires_s > now_s and len(self._entries) <= MAX_SNAPSHOTS:
+                return
+            self._entries.popitem(last=False)

@@ -7,9 +7,9 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index.elastic import ElasticIndex
-from aggregator.index.elastic.check import Check
+from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA
-from aggregator.index.elastic.server import Address, Server
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from tests.index.conftest import emptied
 from tests.index.elastic_place import ask
 from tests.index.stories import story, wire
@@ -28,9 +28,9 @@ def place(elasticsearch: str) -> Iterator[str]:
 
 
 def told(place: str) -> list[str]:
-    where = Address.parse(place)
-    with closing(Server(where, timeout_s=30)) as server:
-        return [fault.said.replace(where.name, "NAME") for fault in Check(server, where.name).run()]
+    where = ElasticAddress.parse(place)
+    with closing(ElasticServer(where, timeout_s=30)) as server:
+        return [fault.description.replace(where.name, "NAME") for fault in ElasticChecker(server, where.name).run()]
 
 
 def test_all_is_well_in_an_index_that_was_only_used(place: str) -> None:
@@ -42,9 +42,9 @@ def test_names_that_stand_for_nothing_or_for_two_are_told(place: str) -> None:
     ask(f"{server}/{name}-v{SCHEMA}/_alias/{name}", "DELETE")
     ask(f"{server}/{name}-register-v{SCHEMA}/_alias/{name}-pages", "PUT")
     assert told(place) == [
-        f"'NAME' and 'NAME-write' stand for nothing and NAME-v{SCHEMA}, not for one index",
-        f"'NAME-pages' and 'NAME-pages-write' stand for NAME-pages-v{SCHEMA}, NAME-register-v{SCHEMA} and "
-        f"NAME-pages-v{SCHEMA}, not for one index",
+        f"'NAME' and 'NAME-write' point to nothing and NAME-v{SCHEMA}, not to one index",
+        f"'NAME-pages' and 'NAME-pages-write' point to NAME-pages-v{SCHEMA}, NAME-register-v{SCHEMA} and "
+        f"NAME-pages-v{SCHEMA}, not to one index",
     ]
 
 
@@ -53,9 +53,9 @@ def test_a_block_another_schema_and_lacking_fields_are_told(place: str) -> None:
     ask(f"{server}/{name}-v{SCHEMA}/_block/write", "PUT")
     ask(f"{server}/{name}-pages-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 2}, "dynamic": "true"})
     assert told(place) == [
-        f"'NAME-v{SCHEMA}' is closed for writing",
+        f"'NAME-v{SCHEMA}' is blocked for writing",
         f"'NAME-pages-v{SCHEMA}' has schema 2, this program writes {SCHEMA}",
-        f"'NAME-pages-v{SCHEMA}' takes fields that nobody knows (dynamic is not strict)",
+        f"'NAME-pages-v{SCHEMA}' accepts unknown fields (dynamic is not strict)",
     ]
 
 

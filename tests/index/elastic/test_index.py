@@ -15,8 +15,8 @@ from aggregator.index import Search
 from aggregator.index.cursor import decode_cursor as cursor_place
 from aggregator.index.cursor import encode_cursor
 from aggregator.index.elastic import ElasticIndex
-from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, WITH_FEWER_FIELDS, document, mapping, settings
-from aggregator.index.elastic.writes import Refused, Write, write
+from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, mapping, settings, story_document
+from aggregator.index.elastic.writes import BulkAction, DocumentsRejected, bulk_write
 from aggregator.model import UnlinkedName
 from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words
 from tests.index.elastic_place import ask, index, place
@@ -68,7 +68,7 @@ def test_an_index_of_another_schema_is_refused_and_left_alone(place: str) -> Non
     assert ask(f"{server}/{name}-v{SCHEMA}/_mapping")[f"{name}-v{SCHEMA}"]["mappings"]["_meta"] == {"schema": 99}
 
 
-@pytest.mark.parametrize("schema", WITH_FEWER_FIELDS)
+@pytest.mark.parametrize("schema", UPGRADABLE_SCHEMAS)
 def test_an_index_that_only_lacks_fields_gets_them_and_keeps_its_stories(place: str, schema: int) -> None:
     server, _, name = place.rpartition("/")
     older = mapping("stories") | {"_meta": {"schema": schema}}
@@ -77,7 +77,7 @@ def test_an_index_that_only_lacks_fields_gets_them_and_keeps_its_stories(place: 
     older["properties"] = {field: told for field, told in older["properties"].items() if field not in lacking}
     aliases: dict[str, Any] = {name: {}, f"{name}-write": {"is_write_index": True}}
     ask(f"{server}/{name}-v{schema}", "PUT", {"aliases": aliases, "mappings": older, "settings": settings(1, 0)})
-    kept = document(wire("a", "told", title="Kept"), waits=True)
+    kept = story_document(wire("a", "told", title="Kept"), pending=True)
     ask(f"{server}/{name}-write/_doc/a", "PUT", {field: kept[field] for field in kept if field not in lacking})
     index = ElasticIndex(place)
     index.put([story("b", "New", names=(UnlinkedName("Ida Umber", "about", 1.0),))])
@@ -119,10 +119,12 @@ def test_documents_that_are_refused_are_all_named_and_the_others_of_their_batch_
     index: ElasticIndex, place: str
 ) -> None:
     alias = f"{place.rpartition('/')[2]}-write"
-    fields = document(story("a"), waits=False)
-    writes = [Write(alias, f"{n}", fields | {"unknown": n} if n % 3 == 1 else fields) for n in range(30)]
-    with pytest.raises(Refused, match=r"refuses 10 of 30 for ever: '1' .*strict.*'13'.* and 5 more; leave them out"):
-        write(index._server, writes)
+    fields = story_document(story("a"), pending=False)
+    writes = [BulkAction(alias, f"{n}", fields | {"unknown": n} if n % 3 == 1 else fields) for n in range(30)]
+    with pytest.raises(
+        DocumentsRejected, match=r"refuses 10 of 30 for ever: '1' .*strict.*'13'.* and 5 more; leave them out"
+    ):
+        bulk_write(index._server, writes)
     assert [one is not None for one in index.get([f"{n}" for n in range(30)])] == [n % 3 != 1 for n in range(30)]
 
 
@@ -226,8 +228,8 @@ def test_what_fails_once_is_done_in_the_end(place: str, spoilt: str) -> None:
 
 @pytest.mark.parametrize("spoilt", ["busy", "overloaded", "forbidden"])
 def test_what_fails_for_good_is_index_unavailable(place: str, spoilt: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("aggregator.index.elastic.writes.PAUSE_S", 0.001)
-    monkeypatch.setattr("aggregator.index.elastic.server.PAUSE_S", 0.001)
+    monkeypatch.setattr("aggregator.index.elastic.writes.FIRST_RETRY_DELAY_S", 0.001)
+    monkeypatch.setattr("aggregator.index.elastic.server.FIRST_RETRY_DELAY_S", 0.001)
     with Middleman(place) as between:
         index = ElasticIndex(between.address, timeout_s=5)
         between.spoilt = [spoilt] * 200

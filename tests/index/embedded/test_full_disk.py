@@ -17,6 +17,6 @@ def test_a_full_disk_is_named_and_costs_nothing(tmp_path: Path) -> None:
     assert ended.returncode == 0, ended.stderr[-2000:]
     told = json.loads(ended.stdout)
     assert "the disk is full" in told["put"]
-    assert "the disk is full; the stories are safe" in told["follow"]
+    assert "the disk is full; the stories are safe" in told["index_rows"]
     assert told["copy"].startswith("OSError: [Errno 28] No space left on device")
     assert (told["lost"], told["remade"]) == (0, False)

@@ -16,8 +16,8 @@ import pytest
 from aggregator.errors import BadInput, IndexUnavailable, IndexVersionError
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex, database
-from aggregator.index.embedded.database import Stories
-from aggregator.index.embedded.fulltext import Fulltext, Snapshot, Writer, place
+from aggregator.index.embedded.database import DecodedStoryCache
+from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, FulltextWriter, recency_key
 from aggregator.model import to_json
 from aggregator.query.nodes import Between, Everything, Fuzzy, Prefix, Words
 from tests.index.stories import day, person, story
@@ -62,7 +62,7 @@ def test_a_kill_loses_nothing_acknowledged_and_leaves_no_lock(tmp_path: Path) ->
 
 def test_what_a_killed_process_left_behind_is_found_at_the_next_opening(tmp_path: Path) -> None:
     _filled(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as record:  # as if it had not come to the inverted index
+    with sqlite3.connect(tmp_path / "record.sqlite") as record:  # as if it had not come to the full-text index
         record.execute("INSERT INTO changes (row) SELECT row FROM stories")
     record.close()
     shutil.rmtree(_folders(tmp_path)[0])
@@ -78,7 +78,7 @@ def test_a_damaged_inverted_index_is_rebuilt_at_opening(tmp_path: Path, damage: 
             shutil.rmtree(folder)
         case "emptied":
             shutil.rmtree(folder)
-            Fulltext(folder)
+            FulltextIndex(folder)
         case "cut":
             (folder / "meta.json").write_bytes((folder / "meta.json").read_bytes()[:40])
         case _:
@@ -132,7 +132,7 @@ def test_two_openers_agree_on_the_rebuilt_folder(tmp_path: Path) -> None:
 def test_only_reading_makes_no_writer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     _filled(tmp_path)
     writer = Mock(side_effect=AssertionError("a writer was made"))
-    monkeypatch.setattr(Fulltext, "writer", writer)
+    monkeypatch.setattr(FulltextIndex, "writer", writer)
     assert _found(tmp_path) == ["a", "b"]
     index = EmbeddedIndex(tmp_path)
     index.refresh()
@@ -143,13 +143,13 @@ def test_only_reading_makes_no_writer(tmp_path: Path, monkeypatch: pytest.Monkey
 
 def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     _filled(tmp_path)
-    busy = Fulltext(_folders(tmp_path)[0])
+    busy = FulltextIndex(_folders(tmp_path)[0])
     index = EmbeddedIndex(tmp_path)
     with busy.writer():
         index.put([story("d", "Zora")])
         assert index.get(["d"]) != (None,)
         assert index.search(Search(Words("zora"))).total == 2
-        monkeypatch.setattr("aggregator.index.embedded.follower.PATIENCE_S", 0.0)
+        monkeypatch.setattr("aggregator.index.embedded.indexer.LOCK_TIMEOUT_S", 0.0)
         with pytest.raises(IndexUnavailable, match="another process"):
             index.refresh()
         monkeypatch.undo()
@@ -161,7 +161,7 @@ def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch
 def test_an_index_closed_while_another_process_writes_is_brought_up_later(tmp_path: Path) -> None:
     _filled(tmp_path)
     index = EmbeddedIndex(tmp_path)
-    with Fulltext(_folders(tmp_path)[0]).writer():
+    with FulltextIndex(_folders(tmp_path)[0]).writer():
         index.put([story("d", "Zora")])
         index.close()
     assert _found(tmp_path) == ["a", "b", "d"]
@@ -247,7 +247,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
     index = EmbeddedIndex(tmp_path)
     before = _folders(tmp_path)
     full = ValueError("An IO error occurred: No space left on device (os error 28)")
-    monkeypatch.setattr(Writer, "follow", Mock(side_effect=full))
+    monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=full))
     index.put([story("d", "Zora")])
     with pytest.raises(IndexUnavailable, match="disk has room"):
         index.refresh()
@@ -261,7 +261,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
 
 def test_an_inverted_index_that_can_never_be_written_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
-    monkeypatch.setattr(Writer, "follow", Mock(side_effect=ValueError("out of sorts")))
+    monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("out of sorts")))
     index.put([story("a", "Zora")])
     with pytest.raises(IndexUnavailable, match="out of sorts"):
         index.refresh()
@@ -277,7 +277,7 @@ def test_an_inverted_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, mon
     before = _folders(tmp_path)
     found = index.search(Search(Words("zora")))
     once = Mock(side_effect=[ValueError("a segment is corrupt"), (2, [])])
-    monkeypatch.setattr(Snapshot, "best", once)
+    monkeypatch.setattr(FulltextSnapshot, "best", once)
     assert index.search(Search(Words("zora"))).total == found.total == 2
     assert _folders(tmp_path) != before
     index.close()
@@ -298,8 +298,8 @@ def test_a_writer_that_fails_in_the_background_is_tried_again(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     index = EmbeddedIndex(tmp_path)
-    monkeypatch.setattr(Writer, "follow", Mock(side_effect=ValueError("os error 28")))
-    monkeypatch.setattr("aggregator.index.embedded.follower.GATHER_S", 0.0)
+    monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("os error 28")))
+    monkeypatch.setattr("aggregator.index.embedded.indexer.COMMIT_DELAY_S", 0.0)
     index.put([story("a", "Zora")])
     for thread in threading.enumerate():
         if thread.name == "fulltext":
@@ -313,10 +313,12 @@ def test_a_writer_that_fails_in_the_background_is_tried_again(
 
 def test_places_are_in_the_order_of_newest() -> None:
     order = [(day(5), "b"), (day(1), "a"), (day(1), "b"), (day(-100_000), "a"), (None, "a"), (None, "b")]
-    places = [place(published, key) for published, key in order]
+    places = [recency_key(published, key) for published, key in order]
     assert places == sorted(places, reverse=True)
     assert len(set(places)) == len(places)
-    assert all(0 <= one < 2**63 for one in (*places, place(day(2_000_000), "\ud800"), place(day(-700_000), "")))
+    assert all(
+        0 <= one < 2**63 for one in (*places, recency_key(day(2_000_000), "\ud800"), recency_key(day(-700_000), ""))
+    )
 
 
 def test_many_words_that_begin_alike_are_all_found(tmp_path: Path) -> None:
@@ -354,14 +356,14 @@ def test_of_many_stories_that_score_the_same_the_newest_come_first(
 
 
 def test_a_closed_index_keeps_no_inverted_index_open(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    opened: WeakSet[Fulltext] = WeakSet()
-    make = Fulltext.__init__
+    opened: WeakSet[FulltextIndex] = WeakSet()
+    make = FulltextIndex.__init__
 
-    def noted(self: Fulltext, folder: Path) -> None:
+    def noted(self: FulltextIndex, folder: Path) -> None:
         opened.add(self)
         make(self, folder)
 
-    monkeypatch.setattr(Fulltext, "__init__", noted)
+    monkeypatch.setattr(FulltextIndex, "__init__", noted)
     index = EmbeddedIndex(tmp_path)
     index.put([story("a"), story("b")])
     index.refresh()
@@ -386,7 +388,7 @@ def test_a_tally_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pyt
     index.refresh()
     periods = [day(1), day(3), day(9)]
     few = [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)]
-    monkeypatch.setattr("aggregator.index.embedded.fulltext._FEW_STORIES", 0)
+    monkeypatch.setattr("aggregator.index.embedded.fulltext._MAX_SINGLE_PASS_STORIES", 0)
     assert [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)] == few
     assert [(one.value, one.stories, sum(one.over)) for one in few[2]] == [("s0", 7, 7), ("s1", 7, 7), ("s2", 6, 6)]
     assert index.top_values(Words("nobody"), "site", 9) == ()
@@ -395,13 +397,13 @@ def test_a_tally_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pyt
 
 def test_stories_are_decoded_once_while_they_are_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
     texts = [to_json(story(str(number), "Zora")) for number in range(4)]
-    stories = Stories(most=3)
-    first = stories.read([*texts[:2], texts[0]])
+    stories = DecodedStoryCache(max_size=3)
+    first = stories.decode([*texts[:2], texts[0]])
     assert [one.id for one in first] == ["0", "1", "0"]
-    reading = Mock(side_effect=database.read)
-    monkeypatch.setattr(database, "read", reading)
-    assert stories.read(texts) == [*first[:2], story("2", "Zora"), story("3", "Zora")]
-    stories.read(texts[:1])
+    reading = Mock(side_effect=database.decode_objects)
+    monkeypatch.setattr(database, "decode_objects", reading)
+    assert stories.decode(texts) == [*first[:2], story("2", "Zora"), story("3", "Zora")]
+    stories.decode(texts[:1])
     assert [call.args[1] for call in reading.call_args_list] == [texts[2:], texts[:1]]
     with pytest.raises(IndexVersionError):
-        stories.read(['{"id": 1}'])
+        stories.decode(['{"id": 1}'])

@@ -15,12 +15,12 @@ from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.database import Database
-from aggregator.index.embedded.follower import Follower
-from aggregator.index.embedded.fulltext import SCHEMA, Fulltext
-from aggregator.index.embedded.rebuilding import Rebuilding
-from aggregator.index.embedded.record import Record
-from aggregator.index.embedded.record_upkeep import RecordUpkeep
-from aggregator.index.embedded.upkeep import EmbeddedUpkeep
+from aggregator.index.embedded.fulltext import SCHEMA, FulltextIndex
+from aggregator.index.embedded.indexer import FulltextIndexer
+from aggregator.index.embedded.maintenance import EmbeddedMaintenance
+from aggregator.index.embedded.rebuild import FulltextRebuilder
+from aggregator.index.embedded.storage import SqliteStorage
+from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.query.nodes import Everything, Words
 from tests.index.stories import day, story, wire
 
@@ -55,7 +55,7 @@ def changed(folder: Path) -> Iterator[sqlite3.Connection]:
 
 
 def told(folder: Path) -> list[str]:
-    return [fault.said for fault in EmbeddedUpkeep(folder).check(silent)]
+    return [fault.description for fault in EmbeddedMaintenance(folder).find_problems(silent)]
 
 
 def silent(said: str) -> None:
@@ -68,7 +68,7 @@ def test_all_is_well_in_an_index_that_was_only_used(folder: Path) -> None:
 
 def test_where_there_is_no_index_none_is_made(tmp_path: Path) -> None:
     with pytest.raises(BadInput, match="there is no index in"):
-        EmbeddedUpkeep(tmp_path)
+        EmbeddedMaintenance(tmp_path)
     assert not [*tmp_path.iterdir()]
 
 
@@ -100,32 +100,32 @@ def test_a_damaged_record_is_named_and_nothing_else_looked_at(folder: Path) -> N
 
 
 def _written_behind_its_back(folder: Path, rows: dict[int, str | None]) -> None:
-    with closing(Record(folder / "record.sqlite")) as record:
+    with closing(SqliteStorage(folder / "record.sqlite")) as record:
         name, _ = record.fulltext()
-        with Fulltext(folder / name).writer() as writer:
-            writer.follow([{row: None if text is None else story("x", text) for row, text in rows.items()}])
+        with FulltextIndex(folder / name).writer() as writer:
+            writer.index_rows([{row: None if text is None else story("x", text) for row, text in rows.items()}])
         record.followed(0, name)
 
 
 def test_a_story_that_is_not_in_the_inverted_index_is_counted_and_a_rebuild_brings_it_back(folder: Path) -> None:
     _written_behind_its_back(folder, {1: None, 2: None, 3: "Else", 99: "Surplus"})
     assert told(folder) == [
-        "2 stories are not in the inverted index",
-        "1 story is in the inverted index twice, or though deleted",
-        "1 story is in the inverted index with another text",
+        "2 stories are not in the full-text index",
+        "1 story is in the full-text index twice, or though deleted",
+        "1 story is in the full-text index with another text",
     ]
-    assert EmbeddedUpkeep(folder).rebuild(silent) == 32
+    assert EmbeddedMaintenance(folder).rebuild_fulltext(silent) == 32
     assert told(folder) == []
 
 
 def test_another_text_is_told_by_the_time_of_its_fetch_or_by_its_words(folder: Path) -> None:
-    with closing(Record(folder / "record.sqlite")) as record:
+    with closing(SqliteStorage(folder / "record.sqlite")) as record:
         name, _ = record.fulltext()
         (one, other) = record.stories([1, 2]).values()
-        with Fulltext(folder / name).writer() as writer:
-            writer.follow([{1: replace(one, fetched=day(99)), 2: replace(other, body="Else.")}])
+        with FulltextIndex(folder / name).writer() as writer:
+            writer.index_rows([{1: replace(one, fetched=day(99)), 2: replace(other, body="Else.")}])
         record.followed(0, name)
-    assert told(folder) == ["2 stories are in the inverted index with another text"]
+    assert told(folder) == ["2 stories are in the full-text index with another text"]
 
 
 def test_searches_and_writes_go_on_while_the_inverted_index_is_made_anew(folder: Path) -> None:
@@ -155,8 +155,8 @@ def test_searches_and_writes_go_on_while_the_inverted_index_is_made_anew(folder:
     with ThreadPoolExecutor(2) as pool:
         reading, writing = pool.submit(read), pool.submit(write)
         for _ in range(3):
-            EmbeddedUpkeep(folder).rebuild(silent)
-        EmbeddedUpkeep(folder).compact(silent)
+            EmbeddedMaintenance(folder).rebuild_fulltext(silent)
+        EmbeddedMaintenance(folder).compact_files(silent)
         done.set()
         written = writing.result(timeout=60)
         assert reading.result(timeout=60)
@@ -169,14 +169,17 @@ def test_searches_and_writes_go_on_while_the_inverted_index_is_made_anew(folder:
 
 
 def test_what_a_killed_rebuild_has_left_is_gone_after_the_next_compacting(folder: Path) -> None:
-    with closing(Record(folder / "record.sqlite")) as record, closing(Database(folder / "record.sqlite")) as database:
-        RecordUpkeep(database).begin()
-        Fulltext(folder / f"fulltext-v{SCHEMA}-half")
+    with (
+        closing(SqliteStorage(folder / "record.sqlite")) as record,
+        closing(Database(folder / "record.sqlite")) as database,
+    ):
+        StorageMaintenance(database).begin()
+        FulltextIndex(folder / f"fulltext-v{SCHEMA}-half")
         used, _ = record.fulltext()
     with closing(EmbeddedIndex(folder)) as index:
         index.put([story("late", "Zora")])
     assert told(folder) == []
-    EmbeddedUpkeep(folder).compact(silent)
+    EmbeddedMaintenance(folder).compact_files(silent)
     assert [one.name for one in folder.glob("fulltext-*")] not in ([used], [])
     assert len([*folder.glob("fulltext-*")]) == 1
     with changed(folder) as db:
@@ -186,9 +189,9 @@ def test_what_a_killed_rebuild_has_left_is_gone_after_the_next_compacting(folder
 def test_a_rebuild_that_fails_leaves_the_old_one_in_use(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     before = [*folder.glob("fulltext-*")]
     with monkeypatch.context() as patch:
-        patch.setattr(Rebuilding, "_switch", lambda *given: (_ for _ in ()).throw(ValueError("No space left")))
+        patch.setattr(FulltextRebuilder, "_switch", lambda *given: (_ for _ in ()).throw(ValueError("No space left")))
         with pytest.raises(IndexUnavailable, match="No space left; the stories are safe"):
-            EmbeddedUpkeep(folder).rebuild(silent)
+            EmbeddedMaintenance(folder).rebuild_fulltext(silent)
     assert [*folder.glob("fulltext-*")] == before
     with changed(folder) as db:
         assert not db.execute("SELECT name FROM sqlite_master WHERE name LIKE 'rebuil%'").fetchall()
@@ -198,20 +201,20 @@ def test_a_rebuild_that_fails_leaves_the_old_one_in_use(folder: Path, monkeypatc
 def test_only_one_rebuilds_at_a_time(folder: Path) -> None:
     def again(said: str) -> None:
         with pytest.raises(BadInput, match="is being rebuilt by another process"):
-            EmbeddedUpkeep(folder).rebuild(silent)
+            EmbeddedMaintenance(folder).rebuild_fulltext(silent)
         refused.append(said)
 
     refused: list[str] = []
-    assert EmbeddedUpkeep(folder).rebuild(again) == 32
+    assert EmbeddedMaintenance(folder).rebuild_fulltext(again) == 32
     assert refused
 
 
 def test_who_still_follows_the_old_inverted_index_goes_over_to_the_new_one(folder: Path) -> None:
-    with closing(EmbeddedIndex(folder)) as index, closing(Record(folder / "record.sqlite")) as record:
-        late = Follower(folder, record)
+    with closing(EmbeddedIndex(folder)) as index, closing(SqliteStorage(folder / "record.sqlite")) as record:
+        late = FulltextIndexer(folder, record)
         late.snapshot()
         old, _ = record.fulltext()
-        EmbeddedUpkeep(folder).rebuild(silent)
+        EmbeddedMaintenance(folder).rebuild_fulltext(silent)
         new, _ = record.fulltext()
         index.put([story("late", "Zora")])
         (folder / old).mkdir(exist_ok=True)
@@ -229,7 +232,7 @@ def test_compacting_gives_back_what_is_free(folder: Path) -> None:
         index.delete([f"big{n}" for n in range(40)])
         index.refresh()
     (folder / "fulltext-v1-left").mkdir()
-    before, after, is_done = EmbeddedUpkeep(folder).compact(silent)
+    before, after, is_done = EmbeddedMaintenance(folder).compact_files(silent)
     assert is_done
     assert after.record < before.record / 3
     assert after.fulltext <= before.fulltext
@@ -243,7 +246,7 @@ def test_a_record_that_takes_too_long_is_left_as_it_is(folder: Path, monkeypatch
     with closing(EmbeddedIndex(folder)) as index:
         index.put([story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(60)])
         index.delete([f"big{n}" for n in range(40)])
-    monkeypatch.setattr("aggregator.index.embedded.record_upkeep.RecordUpkeep.vacuum.__defaults__", (-1.0,))
-    _, _, is_done = EmbeddedUpkeep(folder).compact(silent)
+    monkeypatch.setattr("aggregator.index.embedded.storage_maintenance.StorageMaintenance.vacuum.__defaults__", (-1.0,))
+    _, _, is_done = EmbeddedMaintenance(folder).compact_files(silent)
     assert not is_done
     assert told(folder) == []

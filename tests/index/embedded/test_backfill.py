@@ -1,4 +1,4 @@
-"""While a new inverted index takes the stories over, an answer is whole, or there is none and it says why."""
+"""While a new full-text index takes the stories over, an answer is whole, or there is none and it says why."""
 
 import shutil
 import threading
@@ -10,9 +10,9 @@ import pytest
 
 from aggregator.errors import IndexBehind
 from aggregator.index import Search
-from aggregator.index.embedded import EmbeddedIndex, follower, whole
-from aggregator.index.embedded.follower import Follower
-from aggregator.index.embedded.upkeep import EmbeddedUpkeep
+from aggregator.index.embedded import EmbeddedIndex, backfill_reader, indexer
+from aggregator.index.embedded.indexer import FulltextIndexer
+from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.query.nodes import And, Between, Constant, Everything, Exact, Node, Not, Or, Phrase, Words
 from tests.index.stories import day, person, story
 
@@ -36,7 +36,7 @@ EXACT: tuple[Node, ...] = (
 
 @pytest.fixture
 def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIndex]:
-    """An index whose inverted index was lost, of which three stories are taken over at once; nobody does the rest."""
+    """An index whose full-text index was lost, of which three stories are taken over at once; nobody does the rest."""
     with closing(EmbeddedIndex(tmp_path)) as index:
         index.put(
             [
@@ -53,10 +53,10 @@ def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIn
         )
         index.refresh()
     shutil.rmtree(next(tmp_path.glob("fulltext-*")))
-    monkeypatch.setattr(follower, "SOON", 3)
-    monkeypatch.setattr(whole, "SOON", 3)
+    monkeypatch.setattr(indexer, "MAX_FOREGROUND_BACKFILL", 3)
+    monkeypatch.setattr(backfill_reader, "MAX_FOREGROUND_BACKFILL", 3)
     with monkeypatch.context() as patch:
-        patch.setattr(Follower, "wake_if_behind", lambda self: None)
+        patch.setattr(FulltextIndexer, "wake_if_behind", lambda self: None)
         with closing(EmbeddedIndex(tmp_path)) as index:
             yield index
 
@@ -80,7 +80,7 @@ def test_the_last_days_are_found_at_once(left: EmbeddedIndex) -> None:
 def test_the_record_alone_gives_the_same_stories(left: EmbeddedIndex, tmp_path: Path) -> None:
     found = {repr(query): [one.id for one in left.scan(query)] for query in EXACT}
     left.close()
-    EmbeddedUpkeep(tmp_path).rebuild(lambda said: None)
+    EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda said: None)
     assert {repr(query): [one.id for one in left.scan(query)] for query in EXACT} == found
     assert left.search(Search(Words("zora"), limit=0)).total == STORIES
 
@@ -96,9 +96,9 @@ def test_the_rest_is_taken_over_in_the_background(
 ) -> None:
     left.close()
     monkeypatch.undo()
-    monkeypatch.setattr(follower, "SOON", 3)
-    monkeypatch.setattr(follower, "PART", 7)
-    monkeypatch.setattr(follower, "GAP_S", 0.0)
+    monkeypatch.setattr(indexer, "MAX_FOREGROUND_BACKFILL", 3)
+    monkeypatch.setattr(indexer, "BACKFILL_BATCH_SIZE", 7)
+    monkeypatch.setattr(indexer, "BACKFILL_PAUSE_S", 0.0)
     with closing(EmbeddedIndex(tmp_path)) as index:
         for thread in threading.enumerate():
             if thread.name == "fulltext":

@@ -1,4 +1,4 @@
-"""When the inverted index commits what a crawl writes."""
+"""When the full-text index commits what a crawl writes."""
 
 import threading
 from pathlib import Path
@@ -8,20 +8,20 @@ import pytest
 
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
-from aggregator.index.embedded.fulltext import Writer
+from aggregator.index.embedded.fulltext import FulltextWriter
 from tests.index.stories import story
 
 
 def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for name, value in (("GATHER_S", 0.01), ("GATHER_MAX_S", 3600.0), ("CROWD", 1), ("FULL", 3)):
-        monkeypatch.setattr(f"aggregator.index.embedded.follower.{name}", value)
-    index, commits, follow = EmbeddedIndex(tmp_path), threading.Semaphore(0), Writer.follow
+    for name, value in (("COMMIT_DELAY_S", 0.01), ("CRAWL_COMMIT_DELAY_S", 3600.0), ("CROWD", 1), ("EARLY_COMMIT_SIZE", 3)):
+        monkeypatch.setattr(f"aggregator.index.embedded.indexer.{name}", value)
+    index, commits, follow = EmbeddedIndex(tmp_path), threading.Semaphore(0), FulltextWriter.index_rows
 
-    def followed(writer: Writer, parts: Any) -> None:
+    def followed(writer: FulltextWriter, parts: Any) -> None:
         follow(writer, parts)
         commits.release()
 
-    monkeypatch.setattr(Writer, "follow", followed)
+    monkeypatch.setattr(FulltextWriter, "index_rows", followed)
     try:
         for batch in range(3):  # after the first commit, the pause is that of a crawl
             index.put([story(f"{batch}-{number}", "Zora") for number in range(3)])
@@ -34,14 +34,14 @@ def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatc
 
 
 def test_what_comes_during_a_commit_waits_for_the_next_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("aggregator.index.embedded.follower.GATHER_S", 3600.0)
-    index, follow, later = EmbeddedIndex(tmp_path), Writer.follow, [story("b", "Zora")]
+    monkeypatch.setattr("aggregator.index.embedded.indexer.COMMIT_DELAY_S", 3600.0)
+    index, follow, later = EmbeddedIndex(tmp_path), FulltextWriter.index_rows, [story("b", "Zora")]
 
-    def followed(writer: Writer, parts: Any) -> None:
+    def followed(writer: FulltextWriter, parts: Any) -> None:
         follow(writer, parts)
         index.put([later.pop()] if later else [])
 
-    monkeypatch.setattr(Writer, "follow", followed)
+    monkeypatch.setattr(FulltextWriter, "index_rows", followed)
     try:
         index.put([story("a", "Zora")])
         for total in (1, 2):

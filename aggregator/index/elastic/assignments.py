@@ -1,0 +1,140 @@
+"""Reads and writes the clusters and duplicate links of stories on Elasticsearch."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
+from datetime import datetime
+from typing import Any
+
+from aggregator.dedupe.assignments import Assignment, ClusteredStory, fallback_profile, profile_from_dict, reassign
+from aggregator.index.elastic.documents import StoredDocument, conflict_retries, read_documents
+from aggregator.index.elastic.server import ElasticServer, JsonObject
+from aggregator.index.elastic.writes import BulkAction, DocumentVersion, bulk_write, conflicting_ids
+from aggregator.index.epoch import from_microseconds, to_microseconds
+from aggregator.model import Profile
+
+_ASSIGNMENT_FIELDS = ("duplicate_of", "duplicate_kind", "cluster", "joined")
+_PENDING = "waits"  # the stored field that says whether a story still has to be clustered
+
+
+class ElasticAssignments:
+    """Implements `AssignmentStore`. index: the write alias, which is also used for reading."""
+
+    def __init__(self, server: ElasticServer, index: str) -> None:
+        self._server = server
+        self._index = index
+
+    def pending(self, limit: int) -> dict[str, DocumentVersion]:
+        """See `AssignmentStore.pending`."""
+        self._server.refresh(self._index)
+        body = {
+            "query": {"term": {_PENDING: True}},
+            "sort": ["first_seen_us", "id"],
+            "size": limit,
+            "_source": False,
+            "seq_no_primary_term": True,
+            "track_total_hits": False,
+        }
+        hits = self._server.search(body, self._index)["hits"]["hits"]
+        return {hit["_id"]: DocumentVersion.from_response(hit) for hit in hits}
+
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
+        """See `AssignmentStore.clustered_between`."""
+        self._server.refresh(self._index)  # otherwise a story that was just assigned still looks pending
+        period = {"gte": to_microseconds(since), "lt": to_microseconds(until)}
+        body = {
+            "query": {"bool": {"filter": {"range": {"told_us": period}}, "must_not": {"term": {_PENDING: True}}}},
+            "sort": [{"told_us": "desc"}, "id"],
+            "_source": [*_ASSIGNMENT_FIELDS, "profile", "first_seen", "told_us"],
+        }
+        for hit in self._server.iter_hits(body, self._index):
+            fields = hit["_source"]
+            stored_profile = fields.get("profile")
+            profile = profile_from_dict(stored_profile) if stored_profile else self._compute_profile(hit["_id"])
+            first_seen = datetime.fromisoformat(fields["first_seen"])
+            yield _parse_assignment(hit["_id"], fields), profile, from_microseconds(fields["told_us"]), first_seen
+
+    def save(self, assignments: Collection[Assignment], processed: Mapping[str, object]) -> None:
+        """See `AssignmentStore.save`."""
+        by_id = {assignment.id: assignment for assignment in assignments}
+
+        def changes(story_id: str, document: StoredDocument) -> dict[str, Any]:
+            fields = {}
+            if by_id[story_id].replaces(_parse_assignment(story_id, document.fields or {})):
+                fields = _assignment_fields(by_id[story_id])
+            if processed.get(story_id) == document.version:
+                fields[_PENDING] = False
+            return fields
+
+        self._update(by_id, changes)
+
+    def regroup(self, clusters: Mapping[str, str], by: str) -> int:
+        """See `Index.regroup`."""
+
+        def changes(story_id: str, document: StoredDocument) -> dict[str, Any]:
+            moved = reassign([_parse_assignment(story_id, document.fields or {})], clusters, by)
+            if not moved:
+                return {}
+            fields = _assignment_fields(moved[0])
+            if not clusters[story_id]:
+                fields[_PENDING] = True
+            return fields
+
+        moved_ids = self._update(clusters, changes)
+        duplicates = []
+        for duplicate in self._find_duplicates(moved_ids):
+            original_id = duplicate.duplicate_of or ""
+            duplicates.append(replace(duplicate, cluster=clusters[original_id] or original_id))
+        self.save(duplicates, {})
+        return len(moved_ids) + len(duplicates)
+
+    def detach_duplicates(self, deleted_ids: Collection[str]) -> None:
+        """Put the duplicates of deleted stories into clusters of their own, and mark them as pending."""
+        ids = [duplicate.id for duplicate in self._find_duplicates(deleted_ids)]
+        self._update(ids, lambda story_id, _: _assignment_fields(Assignment(story_id, story_id)) | {_PENDING: True})
+
+    def _update(self, ids: Iterable[str], changes: Callable[[str, StoredDocument], dict[str, Any]]) -> set[str]:
+        """Apply partial updates, retrying on conflicts. Returns the ids of the stories that changed."""
+        remaining = sorted(set(ids))
+        changed_ids: set[str] = set()
+        for _ in conflict_retries():
+            keys = [(self._index, story_id) for story_id in remaining]
+            documents = read_documents(self._server, keys, fields=_ASSIGNMENT_FIELDS)
+            actions = [
+                BulkAction(self._index, story_id, fields, document.version, is_partial=True)
+                for story_id, document in zip(remaining, documents, strict=True)
+                if document.fields is not None and (fields := changes(story_id, document))
+            ]
+            remaining = conflicting_ids(actions, bulk_write(self._server, actions))
+            changed_ids |= {action.key for action in actions}.difference(remaining)
+            if not remaining:
+                break
+        return changed_ids
+
+    def _compute_profile(self, story_id: str) -> Profile:
+        """For a story that was stored without a profile."""
+        (document,) = read_documents(self._server, [(self._index, story_id)], fields=("title", "body", "raw"))
+        fields = document.fields or {}
+        texts = fields.get("raw", fields)
+        return fallback_profile(texts.get("title", ""), texts.get("body", ""))
+
+    def _find_duplicates(self, original_ids: Collection[str]) -> list[Assignment]:
+        if not original_ids:
+            return []
+        self._server.refresh(self._index)
+        body = {
+            "query": {"terms": {"duplicate_of": sorted(original_ids)}},
+            "sort": "id",
+            "_source": [*_ASSIGNMENT_FIELDS],
+        }
+        return [_parse_assignment(hit["_id"], hit["_source"]) for hit in self._server.iter_hits(body, self._index)]
+
+
+def _parse_assignment(story_id: str, fields: JsonObject) -> Assignment:
+    """Documents of older schemas may lack any of the fields."""
+    cluster = fields.get("cluster") or story_id
+    joined = fields.get("joined") or ""
+    return Assignment(story_id, cluster, joined, fields.get("duplicate_of"), fields.get("duplicate_kind"))
+
+
+def _assignment_fields(assignment: Assignment) -> dict[str, Any]:
+    return {name: getattr(assignment, name) for name in _ASSIGNMENT_FIELDS}

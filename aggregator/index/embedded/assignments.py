@@ -1,0 +1,89 @@
+"""The clusters and duplicate links of stories in SQLite. The functions run inside the caller's transaction."""
+
+import json
+import sqlite3
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
+from datetime import datetime
+
+from aggregator.dedupe.assignments import Assignment, ClusteredStory, profile_from_dict, reassign
+from aggregator.index.embedded.database import JSON_LIST, Database
+from aggregator.index.epoch import from_microseconds, to_microseconds
+
+_ASSIGNMENT_COLUMNS = "id, cluster, joined, duplicate_of, duplicate_kind"
+# The table `waiting` lists the pending stories. CROSS JOIN makes SQLite start there instead of scanning all stories.
+_SELECT_PENDING = "SELECT id, seq FROM waiting CROSS JOIN stories USING (row) ORDER BY first_seen, id LIMIT ?"
+_SELECT_CLUSTERED = f"""
+SELECT at, first_seen, profile, {_ASSIGNMENT_COLUMNS} FROM stories JOIN profiles USING (row)
+WHERE at >= ? AND at < ? AND stories.row NOT IN (SELECT row FROM waiting) ORDER BY at DESC
+"""
+_UPDATE = "UPDATE stories SET cluster = ?, joined = ?, duplicate_of = ?, duplicate_kind = ? WHERE id = ?"
+
+
+class SqliteAssignments:
+    """Implements `AssignmentStore`. A story's version token is the sequence number of its row in `waiting`."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def pending(self, limit: int) -> dict[str, int]:
+        """See `AssignmentStore.pending`."""
+        with self._database.connection() as db:
+            return dict(db.execute(_SELECT_PENDING, (limit,)))
+
+    def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
+        """See `AssignmentStore.clustered_between`."""
+        with self._database.connection() as db:
+            rows = db.execute(_SELECT_CLUSTERED, (to_microseconds(since), to_microseconds(until)))
+            for at_us, first_seen_us, profile_json, *columns in rows:
+                profile = profile_from_dict(json.loads(profile_json))
+                yield Assignment(*columns), profile, from_microseconds(at_us), from_microseconds(first_seen_us)
+
+    def save(self, assignments: Collection[Assignment], processed: Mapping[str, object]) -> None:
+        """See `AssignmentStore.save`."""
+        with self._database.transaction() as db:
+            stored = {old.id: old for old in _select(db, "id", [new.id for new in assignments])}
+            _update(db, [new for new in assignments if new.id in stored and new.replaces(stored[new.id])])
+            db.executemany("DELETE FROM waiting WHERE seq = ?", ((seq,) for seq in processed.values()))
+
+
+def regroup(db: sqlite3.Connection, clusters: Mapping[str, str], by: str) -> int:
+    """See `Index.regroup`."""
+    moved = {assignment.id: assignment for assignment in reassign(_select(db, "id", clusters), clusters, by)}
+    duplicates = [
+        replace(duplicate, cluster=moved[duplicate.duplicate_of or ""].cluster)
+        for duplicate in _select(db, "duplicate_of", moved)
+    ]
+    _update(db, [*moved.values(), *duplicates])
+    mark_pending(db, [story_id for story_id in moved if not clusters[story_id]])
+    return len(moved) + len(duplicates)
+
+
+def detach_duplicates(db: sqlite3.Connection, deleted_ids: Collection[str]) -> None:
+    """Put the duplicates of deleted stories into clusters of their own, and mark them as pending."""
+    ids = [duplicate.id for duplicate in _select(db, "duplicate_of", deleted_ids)]
+    _update(db, [Assignment(story_id, cluster=story_id) for story_id in ids])
+    mark_pending(db, ids)
+
+
+def mark_pending(db: sqlite3.Connection, ids: Iterable[str]) -> None:
+    """Queue stories for deduplication and clustering."""
+    insert = f"INSERT OR REPLACE INTO waiting (row) SELECT row FROM stories WHERE id IN {JSON_LIST}"
+    db.execute(insert, (json.dumps(list(ids)),))
+
+
+def log_changes(db: sqlite3.Connection, ids: Iterable[str]) -> None:
+    """Queue stories for the full-text indexer."""
+    db.execute(f"INSERT INTO changes (row) SELECT row FROM stories WHERE id IN {JSON_LIST}", (json.dumps(list(ids)),))
+
+
+def _select(db: sqlite3.Connection, column: str, values: Iterable[str]) -> list[Assignment]:
+    select = f"SELECT {_ASSIGNMENT_COLUMNS} FROM stories WHERE {column} IN {JSON_LIST}"
+    return [Assignment(*row) for row in db.execute(select, (json.dumps(list(values)),))]
+
+
+def _update(db: sqlite3.Connection, assignments: Collection[Assignment]) -> None:
+    db.executemany(
+        _UPDATE, ((new.cluster, new.joined, new.duplicate_of, new.duplicate_kind, new.id) for new in assignments)
+    )
+    log_changes(db, [new.id for new in assignments])

@@ -1,0 +1,65 @@
+"""The key-value store in SQLite, in the table `register`."""
+
+import json
+import sqlite3
+from collections.abc import Mapping
+from typing import Any
+
+from aggregator.index.embedded.database import Database
+from aggregator.store.entries import StoreEntry, is_valid_key, serialize_value
+
+_SELECT_KIND = "SELECT key, value, version FROM register WHERE kind = ?"
+
+
+class SqliteKeyValueStore:
+    """An entry's version is its AUTOINCREMENT row id. Every write inserts a new row, so versions only increase."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def entry_kinds(self) -> tuple[str, ...]:
+        """See `KeyValueStore.entry_kinds`."""
+        with self._database.connection() as db:
+            return tuple(kind for (kind,) in db.execute("SELECT DISTINCT kind FROM register ORDER BY kind"))
+
+    def list_entries(self, kind: str) -> tuple[StoreEntry, ...]:
+        """See `KeyValueStore.list_entries`."""
+        with self._database.connection() as db:
+            return tuple(map(_parse_entry, db.execute(f"{_SELECT_KIND} ORDER BY key", (kind,))))
+
+    def get_entry(self, kind: str, key: str) -> StoreEntry | None:
+        """See `KeyValueStore.get_entry`."""
+        if not is_valid_key(key):
+            return None
+        with self._database.connection() as db:
+            return _select_entry(db, kind, key)
+
+    def put_entry(self, kind: str, key: str, value: Mapping[str, Any], version: int | None) -> StoreEntry | None:
+        """See `KeyValueStore.put_entry`."""
+        text = serialize_value(kind, key, value)
+        with self._database.transaction() as db:
+            stored = _select_entry(db, kind, key)
+            stored_version = stored.version if stored else None
+            if stored_version != version:
+                return None
+            db.execute("DELETE FROM register WHERE kind = ? AND key = ?", (kind, key))
+            cursor = db.execute("INSERT INTO register (kind, key, value) VALUES (?, ?, ?)", (kind, key, text))
+        return _parse_entry((key, text, cursor.lastrowid))
+
+    def delete_entry(self, kind: str, key: str, version: int) -> bool:
+        """See `KeyValueStore.delete_entry`."""
+        if not is_valid_key(key):
+            return False
+        delete = "DELETE FROM register WHERE kind = ? AND key = ? AND version = ?"
+        with self._database.transaction() as db:
+            return db.execute(delete, (kind, key, version)).rowcount == 1
+
+
+def _select_entry(db: sqlite3.Connection, kind: str, key: str) -> StoreEntry | None:
+    row = db.execute(f"{_SELECT_KIND} AND key = ?", (kind, key)).fetchone()
+    return None if row is None else _parse_entry(row)
+
+
+def _parse_entry(row: tuple[Any, ...]) -> StoreEntry:
+    key, value, version = row
+    return StoreEntry(key, json.loads(value), version)

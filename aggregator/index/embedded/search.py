@@ -1,0 +1,155 @@
+"""Produces one page of search results from the embedded index.
+
+Hits are ordered by rounded score, then recency, then id. tantivy can sort by only one value, so this module requests
+more matches than the page needs, and more again while the cut-off falls among ties.
+"""
+
+from itertools import takewhile
+from typing import NamedTuple
+
+from tantivy import Query
+
+from aggregator.errors import BadInput
+from aggregator.index.base import FACET_SIZE, Facet, Hit, IndexResponse, Search
+from aggregator.index.cursor import decode_cursor, encode_cursor
+from aggregator.index.embedded.database import decode_stories
+from aggregator.index.embedded.fulltext import FulltextMatch, FulltextSnapshot, round_score
+from aggregator.index.embedded.fulltext_query import compile_query, newer_than, not_newer_than, without_duplicates
+from aggregator.index.embedded.snapshots import SnapshotCache
+from aggregator.index.embedded.storage import SqliteStorage
+from aggregator.index.highlight import highlight_hit
+from aggregator.query.nodes import has_scores
+
+_MIN_REQUEST_SIZE = 32
+_GROWTH_FACTOR = 16
+_TIE_SAMPLE_SIZES = (64, 512)  # how many of the newest matches are searched for those with a tied score
+
+_Order = tuple[float, int, str]  # (-score, -recency, id): the smallest comes first
+_Candidate = tuple[tuple[float, int], FulltextMatch]  # with (-score, -recency); the id is not known yet
+
+
+class _RankedStory(NamedTuple):
+    order: _Order
+    score: float
+    json: bytes
+
+
+class EmbeddedSearcher:
+    """Searches a snapshot of the full-text index, and reads the matching stories from SQLite."""
+
+    def __init__(self, storage: SqliteStorage) -> None:
+        self._storage = storage
+        self._snapshots = SnapshotCache()
+
+    def search(self, search: Search, current: FulltextSnapshot) -> IndexResponse:
+        """New stories change all scores, so later pages of a ranked search try to use the first page's snapshot."""
+        after, snapshot_id = _parse_cursor(search)
+        snapshot = self._snapshots.get(snapshot_id) or current
+        query = compile_query(search.query, snapshot)
+        if search.deduplicated:
+            query = without_duplicates(query)
+        if search.limit <= 0 and not search.facets:
+            return IndexResponse(snapshot.total(query), ())
+
+        total, ranked = self._find_page(search, query, snapshot, after)
+        page = ranked[: max(0, search.limit)]
+        facet_counts = zip(search.facets, snapshot.facets(query, search.facets), strict=True)
+        facets = tuple(Facet(field, tuple(counts[:FACET_SIZE])) for field, counts in facet_counts)
+        snapshot_id = snapshot.id if _is_ranked(search) else ""
+        if snapshot_id and page:
+            self._snapshots.keep(snapshot)
+        hits = _build_hits(search, page, snapshot_id)
+        has_next_page = bool(page) and len(ranked) > len(page)
+        return IndexResponse(total, hits, facets, encode_cursor(search, hits[-1].sort_key) if has_next_page else None)
+
+    def close(self) -> None:
+        """Release the snapshots that are held for later pages."""
+        self._snapshots = SnapshotCache()
+
+    def _find_page(
+        self, search: Search, query: Query, snapshot: FulltextSnapshot, after: _Order | None
+    ) -> tuple[int, list[_RankedStory]]:
+        """Return the number of matches, and the page's stories plus one more, which reveals a next page."""
+        is_ranked = _is_ranked(search)
+        find_matches = snapshot.best if is_ranked else snapshot.newest
+        page_query = not_newer_than(query, -after[1]) if after and not is_ranked else query
+        size = max(0, search.limit) + 1
+        limit = max(_MIN_REQUEST_SIZE, size)
+        enough = size if after is None else limit
+        while True:
+            match_count, matches = find_matches(page_query, limit, enough)
+            candidates = _sort_matches(matches)
+            if match_count > limit == len(matches):
+                # Matches beyond the limit may tie with the last one, so all that tie with it are dropped.
+                last_key = candidates[-1][0]
+                cutoff = last_key[:1] if is_ranked else last_key
+                candidates = [candidate for candidate in candidates if candidate[0][: len(cutoff)] < cutoff]
+                if is_ranked and after is None and len(candidates) < size and match_count > _TIE_SAMPLE_SIZES[-1]:
+                    candidates += _newest_with_score(last_key[0], size, query, snapshot)
+            ranked = self._rank(candidates, size, after)
+            if match_count <= enough or len(ranked) >= size:
+                total = match_count if page_query is query else snapshot.total(query)
+                return total, ranked[:size]
+            enough = limit = _GROWTH_FACTOR * limit
+
+    def _rank(self, candidates: list[_Candidate], size: int, after: _Order | None) -> list[_RankedStory]:
+        """Read enough stories to return *size* of them after the cursor, and break the remaining ties by id."""
+        if after:
+            candidates = [candidate for candidate in candidates if candidate[0] >= after[:2]]
+            size += sum(key == after[:2] for key, _ in candidates)  # these may turn out to be before the cursor
+        if not candidates:
+            return []
+        needed = candidates[:size]
+        last_key = needed[-1][0]
+        needed += takewhile(lambda candidate: candidate[0] == last_key, candidates[size:])
+        stored = self._storage.read_json([match.row for _, match in needed])
+        ranked = []
+        for key, match in needed:
+            if match.row in stored:  # otherwise it was deleted after the snapshot was taken
+                story_id, story_json = stored[match.row]
+                ranked.append(_RankedStory((*key, story_id), match.score, story_json))
+        return sorted(story for story in ranked if after is None or story.order > after)
+
+
+def _sort_matches(matches: list[FulltextMatch]) -> list[_Candidate]:
+    return sorted(((-round_score(match.score), -match.recency), match) for match in matches)
+
+
+def _newest_with_score(negated_score: float, count: int, query: Query, snapshot: FulltextSnapshot) -> list[_Candidate]:
+    """Try to find the *count* newest matches with one score. The result may be shorter, but it has no gaps.
+
+    A prefix or a fuzzy word gives thousands of stories the same score, and reading them all would be slow.
+    """
+    ties: list[_Candidate] = []
+    for sample_size in _TIE_SAMPLE_SIZES:
+        _, newest = snapshot.newest(query, sample_size)
+        _, scored = snapshot.best(newer_than(query, newest[-1].recency), sample_size)
+        ties = [(key, match) for key, match in _sort_matches(scored) if key[0] == negated_score]
+        if len(ties) >= count:
+            break
+    return ties
+
+
+def _build_hits(search: Search, page: list[_RankedStory], snapshot_id: str) -> tuple[Hit, ...]:
+    stories = decode_stories([ranked.json for ranked in page])
+    hits = [
+        Hit(story, ranked.score, sort_key=(*ranked.order, snapshot_id))
+        for story, ranked in zip(stories, page, strict=True)
+    ]
+    if search.highlighted:
+        return tuple(highlight_hit(hit, search.query) for hit in hits)
+    return tuple(hits)
+
+
+def _is_ranked(search: Search) -> bool:
+    return search.sort == "relevance" and has_scores(search.query)
+
+
+def _parse_cursor(search: Search) -> tuple[_Order | None, str]:
+    """Return the position after which the page starts, and the id of its snapshot, which is empty for the latest."""
+    match decode_cursor(search):
+        case None:
+            return None, ""
+        case (float() as score, int() as recency, str() as story_id, str() as snapshot_id) if -(2**63) < recency <= 0:
+            return (score, recency, story_id), snapshot_id
+    raise BadInput("the cursor is not from this index; start again at the first page")
