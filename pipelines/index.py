@@ -9,5 +9,5 @@ class Index(Stage):
     """Store the story, and count it as new, changed or unchanged."""
 
     async def process(self, item: Item) -> Item:
-        stored = await self.run.stored(item)
+        stored = await self.run.index_item(item)
         return replace(item, story=stored)

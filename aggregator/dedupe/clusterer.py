@@ -123,15 +123,15 @@ class _WeekCache:
         self._load_weeks([story_time(story) for story in stories])
         for story in stories:
             self._duplicates.discard(story.id)
-            self._events.add(_window_entry(story))
+            self._events.put(_window_entry(story))
 
         duplicate_ids = self._duplicates.deduplicate(stories, self._events.window)
         for duplicate_id in duplicate_ids:
-            self._events.let_go(duplicate_id)
+            self._events.detach(duplicate_id)
 
         originals = {story.id: assignment_of(story) for story in stories if story.id not in duplicate_ids}
         entries = self._events.window.stories
-        moves = self._events.judge(entries[story.id] for story in stories if story.profile and story.id in originals)
+        moves = self._events.assign(entries[story.id] for story in stories if story.profile and story.id in originals)
         assignments = [  # stories without terms stay in their cluster
             replace(assignment, duplicate_of=None, duplicate_kind=None)
             for story_id, assignment in originals.items()
@@ -154,14 +154,14 @@ class _WeekCache:
     def _follow_original(self, duplicate_id: str) -> Assignment:
         """Put a duplicate into the cluster of its original."""
         assignment = self._duplicates[duplicate_id]
-        cluster = self._events.id(self._duplicates.original_of(duplicate_id))
+        cluster = self._events.event_id(self._duplicates.original_of(duplicate_id))
         return replace(assignment, cluster=cluster or assignment.cluster)
 
     def _load_weeks(self, timestamps: Iterable[datetime]) -> None:
         """Load the stories published near these timestamps."""
         missing_weeks = _weeks_around(timestamps) - self._loaded_weeks
         self._loaded_weeks |= missing_weeks
-        self._events.know(self._read_weeks(missing_weeks))
+        self._events.load(self._read_weeks(missing_weeks))
 
     def _read_weeks(self, weeks: Iterable[int]) -> Iterator[ClusterInput]:
         for first_week, last_week in _consecutive_runs(weeks):

@@ -155,6 +155,6 @@ def read_in_chunks(
 
 def _find_candidates(story_id: str, window: StoryWindow) -> dict[str, float]:
     """Map the ids of possible duplicates to the similarity of their profile."""
-    similarities = window.alike(window.stories[story_id])
+    similarities = window.neighbours(window.stories[story_id])
     best = sorted(similarities.items(), key=lambda pair: pair[1], reverse=True)[:MAX_CANDIDATES]
     return {other.id: similarity for other, similarity in best if similarity >= MIN_PROFILE_SIMILARITY}

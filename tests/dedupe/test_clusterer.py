@@ -1,4 +1,4 @@
-"""The desk finds the same groups whatever happens to it, and however many crawlers write."""
+"""The clusterer computes the same clusters after failures, and with any number of writers."""
 
 import random
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -84,7 +84,7 @@ def _dying(moment: int, *, is_written: bool) -> Callable[..., None]:
 
 @pytest.mark.parametrize("is_written", [False, True])
 @pytest.mark.parametrize("moment", range(3))
-def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed_one(
+def test_a_clusterer_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed_one(
     tmp_path: Path,
     news: list[list[Story]],
     undisturbed: Groups,
@@ -102,7 +102,7 @@ def test_a_desk_that_is_killed_at_any_moment_leaves_the_groups_of_an_undisturbed
         patched.setattr(SqliteAssignments, "save", _dying(moment, is_written=is_written))
         with pytest.raises(Killed):
             index.cluster_pending()
-    index.cluster_pending()  # a desk that failed forgets what it has not written
+    index.cluster_pending()  # a clusterer that failed forgets what it has not written
     index.close()
     assert groups(address, stories) == undisturbed
 
@@ -125,7 +125,7 @@ def test_ten_crawlers_at_once_give_the_groups_of_one(
     assert groups(address, [one for site in news for one in site]) == undisturbed
 
 
-def test_only_a_desk_that_failed_reads_anew_what_is_written_however_many_stories_there_are(
+def test_only_a_clusterer_that_failed_reads_again_what_is_written_however_many_stories_there_are(
     tmp_path: Path, news: list[list[Story]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(clusterer, "MAX_LOADED_STORIES", 1)
@@ -165,18 +165,22 @@ def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path:
     places = SqliteAssignments(database)
     for size in (0, 1_000):
         record.load([report(f"{number}", "", "", cluster=f"{number}") for number in range(size)])
-        with database.reading() as db:
+        with database.connection() as db:
             db.set_progress_handler(step, 1)
-        assert [*places.waiting(10)] == ["new"]
+        assert [*places.pending(10)] == ["new"]
         steps.append(0)
     assert steps[0] == steps[1] > 0
 
 
-def test_a_desk_holds_few_whole_stories_however_many_wait_and_are_copies(
+def test_a_clusterer_holds_few_whole_stories_however_many_wait_and_are_copies(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for module, name, most in ((clusterer, "CHUNK_SIZE", 5), (duplicates, "CHUNK_SIZE", 5), (storage, "PAGE", 0)):
-        monkeypatch.setattr(module, name, most)
+    for module, name, limit in (
+        (clusterer, "CHUNK_SIZE", 5),
+        (duplicates, "CHUNK_SIZE", 5),
+        (storage, "MAX_CACHED_GET", 0),
+    ):
+        monkeypatch.setattr(module, name, limit)
     index = open_index(f"embedded:{tmp_path / 'index'}")
     index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
     assert held("waiting") == 0

@@ -1,4 +1,4 @@
-"""Copies among stories, as a desk finds them."""
+"""The text cache of the duplicate finder."""
 
 from aggregator.clusters.duplicates import ShingledText
 from aggregator.dedupe import duplicates

@@ -54,7 +54,7 @@ def main(folder: Path) -> None:
         kept += [one.id for one in index.put([story(f"u{n}", "Zora", f"lamp{n} " * 900) for n in range(20)])]
         fill(folder / "filler")
         steps: dict[str, Callable[[], object]] = {
-            "index_rows": index._indexer.refresh,  # without the desk, which writes to the record
+            "index_rows": index._indexer.refresh,  # without the clusterer, which writes to the record
             "put": lambda: kept.extend(one.id for one in index.put([story(f"t{n}", "Zora") for n in range(900)])),
             "copy": lambda: index.copy_to(folder / "copy.sqlite"),
         }

@@ -1,4 +1,4 @@
-"""A server between the index and Elasticsearch, which passes everything on but what a test wants spoilt."""
+"""A proxy in front of Elasticsearch that injects the failures that a test asks for."""
 
 import json
 import threading

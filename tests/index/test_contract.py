@@ -1,4 +1,4 @@
-"""What every backend does with stories, claims and the page log."""
+"""Storing stories and page records on every backend."""
 
 from dataclasses import replace
 from itertools import count

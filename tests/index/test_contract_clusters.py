@@ -59,7 +59,7 @@ def test_a_copy_is_in_the_cluster_of_what_it_copies(index: Index) -> None:
     assert set(_clusters(index, "a", "b", "c", "d")) == {"a"}
 
 
-def test_a_copy_goes_where_its_first_goes_when_both_founded_a_cluster(index: Index) -> None:
+def test_a_copy_goes_where_its_original_goes_when_both_founded_a_cluster(index: Index) -> None:
     grouped(index, [report("own", "Milo Vance and Zora Quill wed", GUESTS, at=0, site="gab")])
     grouped(index, [report("late", "Wedding in Ober", WEDDING, at=0.3, site="echo")])
     index.regroup({"own": "own", "late": "late"})

@@ -1,4 +1,4 @@
-"""In which order every backend gives what it finds, page by page, and how it shows it."""
+"""Result order, paging and highlighting on every backend."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -12,7 +12,7 @@ from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, 
 from tests.index.conftest import BACKENDS, addressed
 from tests.index.stories import person, story
 
-SOON = 0.001  # days: a desk reads all stories again for each week in which some were first seen
+SOON = 0.001  # days: a clusterer reads all stories again for each week in which some were first seen
 
 
 @pytest.fixture(params=BACKENDS)

@@ -28,9 +28,9 @@ def found_gone(index: Index, *stories: Story, at: float = 1.0, reason: str = "ht
     """What a run does that finds stories gone."""
     departures = RemovalTracker()
     for one in stories:
-        departures.asked(one.site)
-        departures.gone(page(one.canonical_url, story=one.id), Absence(day(at), reason))
-    return dict(departures.settle(index))
+        departures.count_page(one.site)
+        departures.add_absence(page(one.canonical_url, story=one.id), Absence(day(at), reason))
+    return dict(departures.flush(index))
 
 
 def marked(index: Index, mark: str) -> set[str]:

@@ -82,7 +82,7 @@ def test_a_copy_grows_as_its_source_does(stocked: Index, target: Index) -> None:
     new = [wire("late", "wire3of", at=50), story("told", "Third", "Zora sings.", at=60)]
     assert target.put(new) == stocked.put(new)
     assert target.delete(["w3"]) == stocked.delete(["w3"]) == 1
-    stocked.refresh()  # until then the copies of what was deleted wait for a desk
+    stocked.refresh()  # until then the copies of what was deleted wait for a clusterer
     target.refresh()
     assert [*target.scan(Words("milo"))] == [*stocked.scan(Words("milo"))]
     assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
@@ -101,19 +101,19 @@ def test_a_copy_that_was_broken_off_is_ended_by_the_next(
     stocked.refresh()
     copied(stocked, target)
     assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
-    with pytest.raises(BadInput, match="stories and 1200 pages already"):
+    with pytest.raises(BadInput, match="stories and 1200 pages"):
         copied(stocked, target)
 
 
 def test_a_target_with_stories_of_its_own_is_left_alone(stocked: Index, target: Index) -> None:
     target.put([story("own")])
     target.refresh()
-    with pytest.raises(BadInput, match="1 stories and 0 pages already; name an empty one, or add --into-existing"):
+    with pytest.raises(BadInput, match="already has 1 stories and 0 pages; choose an empty index, or add --into-existing"):
         copied(stocked, target)
     assert target.counts().stories == 1
 
 
-def test_a_source_that_is_written_to_meanwhile_is_told(stocked: Index, target: Index) -> None:
+def test_a_source_that_is_written_to_meanwhile_is_reported(stocked: Index, target: Index) -> None:
     def write(said: str) -> None:
         stocked.put([story("meanwhile")])
 
@@ -121,7 +121,7 @@ def test_a_source_that_is_written_to_meanwhile_is_told(stocked: Index, target: I
         IndexCopier(stocked, target, "the source", write).fill()
 
 
-def test_into_an_existing_index_stories_are_merged_and_grouped_anew(stocked: Index, target: Index) -> None:
+def test_into_an_existing_index_stories_are_merged_and_grouped_again(stocked: Index, target: Index) -> None:
     target.put([wire("earliest", "wire2of", at=-1), story("told", "Zeroth", at=0), story("own", people=(person("z"),))])
     target.put_entry("watch", "zora", {"pace": 9}, None)
     IndexCopier(stocked, target, "the source", lambda said: None).merge()

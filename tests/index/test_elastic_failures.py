@@ -104,7 +104,7 @@ def _refused(do: Callable[[], object]) -> bool:
 
 
 def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded: Guarded, name: str) -> None:
-    with pytest.raises(IndexUnavailable, match="open the index once with a key that may make it"):
+    with pytest.raises(IndexUnavailable, match="open the index once with a key that can create it"):
         guarded.index(name, api_key=guarded.key(name, "crawl"))
     guarded.index(name, api_key=guarded.key(name)).close()
     with closing(guarded.index(name, api_key=guarded.key(name, "crawl"))) as index:

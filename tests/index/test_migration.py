@@ -1,4 +1,4 @@
-"""A new index in the place of one that is written and searched all the time."""
+"""Migrating an Elasticsearch index while it is written to and searched."""
 
 import subprocess
 import sys

@@ -1,4 +1,4 @@
-"""Two notes on one URL."""
+"""Merging two page log records of one URL."""
 
 from aggregator.index.pagelog import merge_page_record
 from aggregator.model import Absence

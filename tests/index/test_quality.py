@@ -73,7 +73,7 @@ def test_a_site_without_stories_where_there_were_many_is_a_drift_if_there_was_a_
     assert told(index).drifts == ()
     index.put([replace(one, site="other") for one in recent()])
     index.refresh()
-    assert told(index).drifts == ("no story, where the past has 9 in such a time",)
+    assert told(index).drifts == ("no stories, 9 expected",)
 
 
 def test_pages_that_are_dropped_are_counted_by_reason_and_too_many_are_a_drift(index: Index) -> None:

@@ -20,7 +20,7 @@ from tests.index.stories import page, story, wire
 pytestmark = pytest.mark.elasticsearch
 
 
-def test_a_snapshot_brings_back_stories_pages_register_and_names(elasticsearch: str) -> None:
+def test_a_snapshot_brings_back_stories_pages_key_value_store_and_names(elasticsearch: str) -> None:
     name, repository = f"test-{uuid4().hex[:12]}", f"{elasticsearch}/_snapshot/test-{uuid4().hex[:12]}"
     try:
         ask(repository, "PUT", {"type": "fs", "settings": {"location": name}})
@@ -29,7 +29,7 @@ def test_a_snapshot_brings_back_stories_pages_register_and_names(elasticsearch: 
     wanted = {"indices": f"{name}-*", "include_global_state": False}
     with emptied(elasticsearch, name) as place, closing(ElasticIndex(place)) as index:
         index.put([wire("first", "told", at=0, title="Zora"), wire("copy", "told", at=1), story("else")])
-        index.refresh()  # a desk finds the copy
+        index.refresh()  # a clusterer finds the copy
         index.put_pages([page("https://news.example/1", checked=1)])
         index.put_entry("watch", "zora", {"pace": 1}, None)
         taken = ask(f"{repository}/one?wait_for_completion=true", "PUT", wanted)

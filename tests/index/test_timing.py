@@ -10,7 +10,7 @@ from aggregator.index.timing import with_timing
 from tests.index.stories import story
 
 
-def test_each_call_is_told_and_answers_as_before(tmp_path: Path) -> None:
+def test_each_call_is_reported_and_answers_as_before(tmp_path: Path) -> None:
     told: list[tuple[str, bool]] = []
     index = with_timing(open_index(f"embedded:{tmp_path}"), lambda name, seconds, refused: told.append((name, refused)))
     index.put([story("a", "Zora")])

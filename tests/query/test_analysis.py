@@ -76,7 +76,7 @@ def test_any_text_can_be_analysed(text: str) -> None:
         assert 0 <= term.start < term.end <= len(text)
 
 
-def test_authors_are_compared_folded() -> None:
+def test_authors_are_compared_without_case_and_accents() -> None:
     assert normalize_name("  José\u00a0 NÚÑEZ ") == normalize_name("jose nunez") == "jose nunez"
 
 

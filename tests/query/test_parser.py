@@ -196,7 +196,7 @@ def test_operators_are_told_from_plain_words(text: str, node: Node) -> None:
         ('site:""', Everything(), "all stories are shown"),
     ],
 )
-def test_what_is_taken_otherwise_than_written_is_said(text: str, node: Node, note: str) -> None:
+def test_what_is_taken_otherwise_than_written_is_reported(text: str, node: Node, note: str) -> None:
     parsed = _parsed(text)
     assert parsed.node == node
     assert note in " ".join(parsed.notes)

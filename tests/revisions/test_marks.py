@@ -1,4 +1,4 @@
-"""What a reader should know of a story."""
+"""The marks of a story."""
 
 from dataclasses import replace
 from datetime import timedelta

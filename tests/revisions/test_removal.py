@@ -1,4 +1,4 @@
-"""When a story is believed to be gone."""
+"""When a story counts as removed."""
 
 from datetime import UTC, datetime, timedelta
 

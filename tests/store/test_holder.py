@@ -1,4 +1,4 @@
-"""Processes that hold something."""
+"""Identifying the process that holds a lease."""
 
 import subprocess
 import sys
@@ -21,7 +21,7 @@ def test_a_process_that_has_ended_is_known_to_have(tmp_path: object) -> None:
     import json
 
     told = subprocess.run([sys.executable, "-c", TELL], capture_output=True, text=True, check=True)
-    assert LeaseHolder.of(json.loads(told.stdout)).has_ended
+    assert LeaseHolder.from_dict(json.loads(told.stdout)).has_ended
 
 
 def test_a_process_that_is_dead_but_not_buried_has_ended() -> None:
@@ -29,11 +29,11 @@ def test_a_process_that_is_dead_but_not_buried_has_ended() -> None:
 
     with subprocess.Popen([sys.executable, "-c", TELL], stdout=subprocess.PIPE, text=True) as child:
         assert child.stdout
-        holder = LeaseHolder.of(json.loads(child.stdout.read()))
+        holder = LeaseHolder.from_dict(json.loads(child.stdout.read()))
         assert holder.pid == child.pid
         while not holder.has_ended:  # its output ended just before it
             Event().wait(0.02)
 
 
-def test_of_a_holder_without_a_place_nothing_is_known() -> None:
+def test_of_a_holder_without_a_namespace_nothing_is_known() -> None:
     assert not LeaseHolder("somebody").has_ended

@@ -1,4 +1,4 @@
-"""Who may do what."""
+"""Acquiring, renewing and releasing leases."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -103,7 +103,7 @@ def test_a_process_that_was_killed_holds_nothing_on_its_own_machine(index: Index
 
 
 def test_a_process_of_another_machine_holds_it_whoever_has_its_number_here(index: Index, clock: Hand) -> None:
-    elsewhere = replace(LeaseHolder.current(), name="elsewhere", place="another boot", started="long ago")
+    elsewhere = replace(LeaseHolder.current(), name="elsewhere", namespace="another boot", started="long ago")
     LeaseManager(index, elsewhere, clock).acquire("a")
     with pytest.raises(LeaseHeld, match="elsewhere"):
         leases(index, clock, "second").acquire("a")

@@ -1,4 +1,4 @@
-"""What is no address of an index on Elasticsearch is refused before anything is asked of a server."""
+"""An invalid Elasticsearch address is rejected before any request is made."""
 
 import pytest
 
@@ -15,5 +15,5 @@ def test_an_impossible_address_is_a_bad_setting(address: str) -> None:
 
 
 def test_a_missing_file_of_certificates_is_a_bad_setting() -> None:
-    with pytest.raises(BadSetting, match="no file of certificates"):
+    with pytest.raises(BadSetting, match="certificate file .* does not exist"):
         ElasticIndex("https://127.0.0.1:9200", ca_certs="/nonexistent/ca.pem")

@@ -1,4 +1,4 @@
-"""What is found to be wrong with an index on Elasticsearch."""
+"""`aggregator index check` on Elasticsearch."""
 
 from collections.abc import Iterator
 from contextlib import closing
@@ -23,7 +23,7 @@ def place(elasticsearch: str) -> Iterator[str]:
     with emptied(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
         with closing(ElasticIndex(address)) as index:
             index.put([wire("first", "told", at=0), wire("copy", "told", at=1), story("else")])
-            index.refresh()  # a desk finds the copy
+            index.refresh()  # a clusterer finds the copy
         yield address
 
 
@@ -37,7 +37,7 @@ def test_all_is_well_in_an_index_that_was_only_used(place: str) -> None:
     assert told(place) == []
 
 
-def test_names_that_stand_for_nothing_or_for_two_are_told(place: str) -> None:
+def test_names_that_stand_for_nothing_or_for_two_are_reported(place: str) -> None:
     server, _, name = place.rpartition("/")
     ask(f"{server}/{name}-v{SCHEMA}/_alias/{name}", "DELETE")
     ask(f"{server}/{name}-register-v{SCHEMA}/_alias/{name}-pages", "PUT")
@@ -48,7 +48,7 @@ def test_names_that_stand_for_nothing_or_for_two_are_told(place: str) -> None:
     ]
 
 
-def test_a_block_another_schema_and_lacking_fields_are_told(place: str) -> None:
+def test_a_block_another_schema_and_lacking_fields_are_reported(place: str) -> None:
     server, _, name = place.rpartition("/")
     ask(f"{server}/{name}-v{SCHEMA}/_block/write", "PUT")
     ask(f"{server}/{name}-pages-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 2}, "dynamic": "true"})
@@ -59,8 +59,8 @@ def test_a_block_another_schema_and_lacking_fields_are_told(place: str) -> None:
     ]
 
 
-def test_copies_that_point_nowhere_or_are_apart_are_told(place: str) -> None:
+def test_duplicates_that_point_nowhere_or_are_apart_are_reported(place: str) -> None:
     ask(f"{place}/_update/copy", "POST", {"doc": {"cluster": "else"}})
-    assert told(place) == ["1 copies in another cluster than their first: copy"]
+    assert told(place) == ["1 duplicates in another cluster than their original: copy"]
     ask(f"{place}/_doc/first", "DELETE")
-    assert told(place) == ["1 copies whose first is not there: copy"]
+    assert told(place) == ["1 duplicates whose original is missing: copy"]

@@ -95,7 +95,7 @@ def test_an_index_that_only_lacks_fields_gets_them_and_keeps_its_stories(place: 
 def test_a_foreign_index_of_that_name_is_refused(place: str) -> None:
     server, _, name = place.rpartition("/")
     ask(f"{server}/{name}", "PUT")
-    with pytest.raises(IndexVersionError, match="something else has its names"):
+    with pytest.raises(IndexVersionError, match="its names are already in use"):
         ElasticIndex(place)
     ask(f"{server}/{name}", "DELETE")
 
@@ -122,7 +122,7 @@ def test_documents_that_are_refused_are_all_named_and_the_others_of_their_batch_
     fields = story_document(story("a"), pending=False)
     writes = [BulkAction(alias, f"{n}", fields | {"unknown": n} if n % 3 == 1 else fields) for n in range(30)]
     with pytest.raises(
-        DocumentsRejected, match=r"refuses 10 of 30 for ever: '1' .*strict.*'13'.* and 5 more; leave them out"
+        DocumentsRejected, match=r"permanently rejects 10 of 30 documents: '1' .*strict.*'13'.* and 5 more; leave them out"
     ):
         bulk_write(index._server, writes)
     assert [one is not None for one in index.get([f"{n}" for n in range(30)])] == [n % 3 != 1 for n in range(30)]
@@ -170,7 +170,7 @@ def test_a_forged_cursor_is_refused_in_a_sentence(index: ElasticIndex, values: t
         index.search(Search(after=encode_cursor(Search(), values)))
 
 
-def test_pages_go_on_when_the_kept_state_is_gone(index: ElasticIndex, place: str) -> None:
+def test_pages_go_on_when_the_point_in_time_is_gone(index: ElasticIndex, place: str) -> None:
     index.put([story(f"s{n}", "Zora", at=n) for n in range(5)])
     index.refresh()
     search = Search(Words("zora"), limit=2)
@@ -240,7 +240,7 @@ def test_what_fails_for_good_is_index_unavailable(place: str, spoilt: str, monke
         index.close()
 
 
-def test_an_index_from_before_there_was_a_register_gets_one(place: str) -> None:
+def test_an_index_from_before_there_was_a_key_value_store_gets_one(place: str) -> None:
     server, _, name = place.rpartition("/")
     first = ElasticIndex(place)
     first.put([story("a", "Kept")])
@@ -310,7 +310,7 @@ def test_an_answer_in_part_is_no_answer(place: str) -> None:
     with Middleman(place) as between:
         index = ElasticIndex(between.address, timeout_s=5)
         between.spoilt = ["partial"]
-        with pytest.raises(IndexUnavailable, match="only in part"):
+        with pytest.raises(IndexUnavailable, match="returned partial results"):
             index.search(Search(sort="newest"))
         index.close()
 

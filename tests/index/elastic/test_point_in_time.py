@@ -1,4 +1,4 @@
-"""The states that searches share, without a server."""
+"""Sharing points in time between searches, with a fake server."""
 
 from typing import cast
 
@@ -65,7 +65,7 @@ def test_a_search_sees_what_this_process_refreshed_before_it(states: PointInTime
 
 
 def test_the_state_of_another_process_is_not_taken_from_its_readers(states: PointInTimePool, server: _Server) -> None:
-    server.keep("other", KEEP_ALIVE_S)
+    server.open_point_in_time("other", KEEP_ALIVE_S)
     states.release("other1")
     assert server.kept == {"other1"}
 

@@ -1,4 +1,4 @@
-"""What is said to Elasticsearch, without one."""
+"""Addresses and paging of the Elasticsearch connection, without a server."""
 
 from typing import Any
 

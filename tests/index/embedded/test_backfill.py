@@ -1,4 +1,4 @@
-"""While a new full-text index takes the stories over, an answer is whole, or there is none and it says why."""
+"""During a backfill of the full-text index, a query gets a complete result or an error that explains why not."""
 
 import shutil
 import threading
@@ -62,7 +62,7 @@ def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIn
 
 
 def test_words_are_refused_with_how_far_it_is(left: EmbeddedIndex) -> None:
-    with pytest.raises(IndexBehind, match="has 0 of 40 stories, the latest first"):
+    with pytest.raises(IndexBehind, match="has 0 of 40 stories, newest first"):
         left.search(Search(Words("zora")))
     with pytest.raises(IndexBehind):
         left.top_values(Everything(), "site", 10)
@@ -72,12 +72,12 @@ def test_the_last_days_are_found_at_once(left: EmbeddedIndex) -> None:
     answer = left.search(Search(And((Words("zora"), Between(day(37.5)))), facets=("site",)))
     assert [hit.story.id for hit in answer.hits] == ["s39", "s38"]
     with pytest.raises(
-        IndexBehind, match=r"has 2 of 40 stories, the latest first\. Stories published since 2026-12-09"
+        IndexBehind, match=r"has 2 of 40 stories, newest first\. Stories published since 2026-12-09"
     ):
         left.search(Search(Phrase("zora 7")))
 
 
-def test_the_record_alone_gives_the_same_stories(left: EmbeddedIndex, tmp_path: Path) -> None:
+def test_the_database_alone_gives_the_same_stories(left: EmbeddedIndex, tmp_path: Path) -> None:
     found = {repr(query): [one.id for one in left.scan(query)] for query in EXACT}
     left.close()
     EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda said: None)
@@ -106,7 +106,7 @@ def test_the_rest_is_taken_over_in_the_background(
         assert index.search(Search(Words("zora"), limit=0)).total == STORIES
 
 
-def test_an_inverted_index_that_vanishes_under_a_question_gives_no_empty_answer(tmp_path: Path) -> None:
+def test_an_fulltext_index_that_vanishes_under_a_question_gives_no_empty_answer(tmp_path: Path) -> None:
     with closing(EmbeddedIndex(tmp_path)) as index:
         index.put([story("a", "Zora")])
         index.refresh()

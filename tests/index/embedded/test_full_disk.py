@@ -1,4 +1,4 @@
-"""On a disk that is really full nothing is lost, nothing is made anew, and the message says what is the matter."""
+"""A disk that is really full loses nothing, causes no rebuild, and gives a clear error."""
 
 import json
 import subprocess

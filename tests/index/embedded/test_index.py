@@ -70,7 +70,7 @@ def test_what_a_killed_process_left_behind_is_found_at_the_next_opening(tmp_path
 
 
 @pytest.mark.parametrize("damage", ["missing", "emptied", "cut", "of another schema"])
-def test_a_damaged_inverted_index_is_rebuilt_at_opening(tmp_path: Path, damage: str) -> None:
+def test_a_damaged_fulltext_index_is_rebuilt_at_opening(tmp_path: Path, damage: str) -> None:
     _filled(tmp_path)
     (folder,) = _folders(tmp_path)
     match damage:
@@ -91,7 +91,7 @@ def test_a_damaged_inverted_index_is_rebuilt_at_opening(tmp_path: Path, damage: 
 
 
 @pytest.mark.parametrize("size", [0, 3, 17, 39])
-def test_any_file_of_it_that_is_cut_off_is_made_anew(tmp_path: Path, size: int) -> None:
+def test_any_file_of_it_that_is_cut_off_is_rebuilt(tmp_path: Path, size: int) -> None:
     """Some of them make tantivy panic."""
     _filled(tmp_path)
     for number in range(len([*_folders(tmp_path)[0].iterdir()])):
@@ -102,7 +102,7 @@ def test_any_file_of_it_that_is_cut_off_is_made_anew(tmp_path: Path, size: int) 
         assert _found(tmp_path) == ["a", "b"], file.name
 
 
-def test_an_inverted_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -> None:
+def test_an_fulltext_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put([story("a", "Zora")])
     index.refresh()
@@ -186,7 +186,7 @@ def _older(folder: Path) -> None:
     record.close()
 
 
-def test_a_record_without_a_register_gets_one_and_keeps_its_stories(tmp_path: Path) -> None:
+def test_a_database_without_a_key_value_store_gets_one_and_keeps_its_stories(tmp_path: Path) -> None:
     _older(tmp_path)
     for _ in range(2):
         index = EmbeddedIndex(tmp_path)
@@ -197,7 +197,7 @@ def test_a_record_without_a_register_gets_one_and_keeps_its_stories(tmp_path: Pa
     assert _found(tmp_path) == ["a", "b"]
 
 
-def test_many_that_open_an_older_record_at_once_give_it_one_register(tmp_path: Path) -> None:
+def test_many_that_open_an_older_database_at_once_give_it_one_key_value_store(tmp_path: Path) -> None:
     _older(tmp_path)
 
     def enter(number: int) -> None:
@@ -218,7 +218,7 @@ def test_a_file_that_is_no_record_is_named(tmp_path: Path) -> None:
         EmbeddedIndex(tmp_path)
 
 
-def test_a_record_that_breaks_while_open_is_named(tmp_path: Path) -> None:
+def test_a_database_that_breaks_while_open_is_named(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path / "index")
     with sqlite3.connect(tmp_path / "index" / "record.sqlite") as record:
         record.execute("DROP TABLE stories")
@@ -229,7 +229,7 @@ def test_a_record_that_breaks_while_open_is_named(tmp_path: Path) -> None:
         index.put([story("a")])
 
 
-def test_a_stored_story_that_does_not_fit_the_program_is_said(tmp_path: Path) -> None:
+def test_a_stored_story_that_does_not_fit_the_program_is_reported(tmp_path: Path) -> None:
     _filled(tmp_path)
     with sqlite3.connect(tmp_path / "record.sqlite") as record:
         record.execute("UPDATE stories SET story = '{}' WHERE id = 'a'")
@@ -249,7 +249,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
     full = ValueError("An IO error occurred: No space left on device (os error 28)")
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=full))
     index.put([story("d", "Zora")])
-    with pytest.raises(IndexUnavailable, match="disk has room"):
+    with pytest.raises(IndexUnavailable, match="free disk space"):
         index.refresh()
     assert _folders(tmp_path) == before
     assert index.search(Search(Words("zora"))).total == 2
@@ -259,7 +259,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
     index.close()
 
 
-def test_an_inverted_index_that_can_never_be_written_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_fulltext_index_that_can_never_be_written_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("out of sorts")))
     index.put([story("a", "Zora")])
@@ -271,7 +271,7 @@ def test_an_inverted_index_that_can_never_be_written_is_named(tmp_path: Path, mo
     assert _found(tmp_path) == ["a"]
 
 
-def test_an_inverted_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_fulltext_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     _filled(tmp_path)
     index = EmbeddedIndex(tmp_path)
     before = _folders(tmp_path)
@@ -283,7 +283,7 @@ def test_an_inverted_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, mon
     index.close()
 
 
-def test_a_query_that_tantivy_refuses_leaves_the_inverted_index_as_it_is(tmp_path: Path) -> None:
+def test_a_query_that_tantivy_refuses_leaves_the_fulltext_index_as_it_is(tmp_path: Path) -> None:
     _filled(tmp_path)
     index = EmbeddedIndex(tmp_path)
     before = _folders(tmp_path)
@@ -304,14 +304,14 @@ def test_a_writer_that_fails_in_the_background_is_tried_again(
     for thread in threading.enumerate():
         if thread.name == "fulltext":
             thread.join(timeout=30)
-    assert "does not follow" in caplog.text
+    assert "could not update the full-text index" in caplog.text
     monkeypatch.undo()
     index.refresh()
     assert index.search(Search(Words("zora"))).total == 1
     index.close()
 
 
-def test_places_are_in_the_order_of_newest() -> None:
+def test_recency_keys_are_in_the_order_of_newest() -> None:
     order = [(day(5), "b"), (day(1), "a"), (day(1), "b"), (day(-100_000), "a"), (None, "a"), (None, "b")]
     places = [recency_key(published, key) for published, key in order]
     assert places == sorted(places, reverse=True)
@@ -355,7 +355,7 @@ def test_of_many_stories_that_score_the_same_the_newest_come_first(
     assert [int(hit.story.id) for hit in (*first.hits, *second.hits)] == newest[:50]
 
 
-def test_a_closed_index_keeps_no_inverted_index_open(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_closed_index_keeps_no_fulltext_index_open(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     opened: WeakSet[FulltextIndex] = WeakSet()
     make = FulltextIndex.__init__
 
@@ -380,7 +380,7 @@ def test_opening_the_module_is_quick_and_takes_nothing_else_along() -> None:
     assert done.stdout.strip() == "[]"
 
 
-def test_a_tally_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_aggregation_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put(
         [story(str(number), "Zora", published=day(1 + number % 5), site=f"s{number % 3}") for number in range(20)]

@@ -13,7 +13,12 @@ from tests.index.stories import story
 
 
 def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for name, value in (("COMMIT_DELAY_S", 0.01), ("CRAWL_COMMIT_DELAY_S", 3600.0), ("CROWD", 1), ("EARLY_COMMIT_SIZE", 3)):
+    for name, value in (
+        ("COMMIT_DELAY_S", 0.01),
+        ("CRAWL_COMMIT_DELAY_S", 3600.0),
+        ("CRAWL_THRESHOLD", 1),
+        ("EARLY_COMMIT_SIZE", 3),
+    ):
         monkeypatch.setattr(f"aggregator.index.embedded.indexer.{name}", value)
     index, commits, follow = EmbeddedIndex(tmp_path), threading.Semaphore(0), FulltextWriter.index_rows
 

@@ -75,43 +75,46 @@ def test_where_there_is_no_index_none_is_made(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("spoilt", "said"),
     [
-        ("UPDATE stories SET duplicate_of = 'nobody' WHERE id = 's1'", "copies whose first is not there: s1"),
-        ("UPDATE stories SET cluster = 's2' WHERE id = 'copy'", "copies in another cluster than their first: copy"),
+        ("UPDATE stories SET duplicate_of = 'nobody' WHERE id = 's1'", "duplicates whose original is missing: s1"),
+        (
+            "UPDATE stories SET cluster = 's2' WHERE id = 'copy'",
+            "duplicates in another cluster than their original: copy",
+        ),
         ("UPDATE stories SET cluster = '' WHERE id = 's2'", "stories in no cluster: s2"),
-        ("UPDATE stories SET id = 's7x' WHERE id = 's7'", "stories whose id is not that of their text: s7x"),
+        ("UPDATE stories SET id = 's7x' WHERE id = 's7'", "stories stored under the wrong id: s7x"),
     ],
 )
-def test_what_does_not_fit_together_in_the_record_is_named(folder: Path, spoilt: str, said: str) -> None:
+def test_what_does_not_fit_together_in_the_database_is_named(folder: Path, spoilt: str, said: str) -> None:
     with changed(folder) as db:
         db.execute(spoilt)
     assert told(folder)[0] == said
 
 
-def test_a_damaged_record_is_named_and_nothing_else_looked_at(folder: Path) -> None:
+def test_a_damaged_database_is_named_and_nothing_else_looked_at(folder: Path) -> None:
     with changed(folder) as db:
         db.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     file = folder / "record.sqlite"
     whole = bytearray(file.read_bytes())
     whole[4096 * 3 : 4096 * 40] = b"\x07" * 4096 * 37
     file.write_bytes(whole)
-    assert "record" in told(folder)[0]
+    assert "database" in told(folder)[0]
     file.write_bytes(b"no database at all" * 999)
     assert ["is not a database" in one for one in told(folder)] == [True]
 
 
 def _written_behind_its_back(folder: Path, rows: dict[int, str | None]) -> None:
     with closing(SqliteStorage(folder / "record.sqlite")) as record:
-        name, _ = record.fulltext()
+        name, _ = record.fulltext_version()
         with FulltextIndex(folder / name).writer() as writer:
             writer.index_rows([{row: None if text is None else story("x", text) for row, text in rows.items()}])
-        record.followed(0, name)
+        record.mark_indexed(0, name)
 
 
-def test_a_story_that_is_not_in_the_inverted_index_is_counted_and_a_rebuild_brings_it_back(folder: Path) -> None:
+def test_a_story_that_is_not_in_the_fulltext_index_is_counted_and_a_rebuild_brings_it_back(folder: Path) -> None:
     _written_behind_its_back(folder, {1: None, 2: None, 3: "Else", 99: "Surplus"})
     assert told(folder) == [
         "2 stories are not in the full-text index",
-        "1 story is in the full-text index twice, or though deleted",
+        "1 story is in the full-text index twice, or despite being deleted",
         "1 story is in the full-text index with another text",
     ]
     assert EmbeddedMaintenance(folder).rebuild_fulltext(silent) == 32
@@ -120,15 +123,15 @@ def test_a_story_that_is_not_in_the_inverted_index_is_counted_and_a_rebuild_brin
 
 def test_another_text_is_told_by_the_time_of_its_fetch_or_by_its_words(folder: Path) -> None:
     with closing(SqliteStorage(folder / "record.sqlite")) as record:
-        name, _ = record.fulltext()
-        (one, other) = record.stories([1, 2]).values()
+        name, _ = record.fulltext_version()
+        (one, other) = record.read_stories([1, 2]).values()
         with FulltextIndex(folder / name).writer() as writer:
             writer.index_rows([{1: replace(one, fetched=day(99)), 2: replace(other, body="Else.")}])
-        record.followed(0, name)
+        record.mark_indexed(0, name)
     assert told(folder) == ["2 stories are in the full-text index with another text"]
 
 
-def test_searches_and_writes_go_on_while_the_inverted_index_is_made_anew(folder: Path) -> None:
+def test_searches_and_writes_go_on_while_the_fulltext_index_is_rebuilt(folder: Path) -> None:
     done = Event()
 
     def read() -> int:
@@ -173,9 +176,9 @@ def test_what_a_killed_rebuild_has_left_is_gone_after_the_next_compacting(folder
         closing(SqliteStorage(folder / "record.sqlite")) as record,
         closing(Database(folder / "record.sqlite")) as database,
     ):
-        StorageMaintenance(database).begin()
+        StorageMaintenance(database).start_tracking()
         FulltextIndex(folder / f"fulltext-v{SCHEMA}-half")
-        used, _ = record.fulltext()
+        used, _ = record.fulltext_version()
     with closing(EmbeddedIndex(folder)) as index:
         index.put([story("late", "Zora")])
     assert told(folder) == []
@@ -209,18 +212,18 @@ def test_only_one_rebuilds_at_a_time(folder: Path) -> None:
     assert refused
 
 
-def test_who_still_follows_the_old_inverted_index_goes_over_to_the_new_one(folder: Path) -> None:
+def test_a_process_that_uses_the_old_fulltext_index_goes_over_to_the_new_one(folder: Path) -> None:
     with closing(EmbeddedIndex(folder)) as index, closing(SqliteStorage(folder / "record.sqlite")) as record:
         late = FulltextIndexer(folder, record)
         late.snapshot()
-        old, _ = record.fulltext()
+        old, _ = record.fulltext_version()
         EmbeddedMaintenance(folder).rebuild_fulltext(silent)
-        new, _ = record.fulltext()
+        new, _ = record.fulltext_version()
         index.put([story("late", "Zora")])
         (folder / old).mkdir(exist_ok=True)
         late.start_over()  # as it does when the old one cannot be read any more
         late.refresh()
-        assert record.fulltext()[0] == new != old
+        assert record.fulltext_version()[0] == new != old
         assert late.snapshot().size == 33
         late.close()
 
@@ -242,7 +245,7 @@ def test_compacting_gives_back_what_is_free(folder: Path) -> None:
         assert len([*index.scan(Everything())]) == 32
 
 
-def test_a_record_that_takes_too_long_is_left_as_it_is(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_database_that_takes_too_long_is_left_as_it_is(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with closing(EmbeddedIndex(folder)) as index:
         index.put([story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(60)])
         index.delete([f"big{n}" for n in range(40)])

@@ -1,4 +1,4 @@
-"""What every backend tells of unlinked names and of who is in how many stories."""
+"""Aggregations on every backend: top values, timelines and top clusters."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -51,7 +51,7 @@ def test_names_come_back_as_they_were_put(filled: Index) -> None:
     assert second.names == (replace(IDA, name="IDA UMBER-ÓDÉ"), OLE)
 
 
-def test_a_tally_counts_stories_without_their_copies_and_by_period(filled: Index) -> None:
+def test_an_aggregation_counts_stories_without_their_copies_and_by_period(filled: Index) -> None:
     periods = (day(0), day(3), day(8), day(9))
     assert filled.top_values(Everything(), "celebrity", 10, periods) == (
         ValueBucket("milo-vance", 3, day(1.5), day(8), (1, 0, 1)),
@@ -71,11 +71,11 @@ def test_a_tally_counts_stories_without_their_copies_and_by_period(filled: Index
         (Exact("celebrity", "nobody"), []),
     ],
 )
-def test_a_tally_is_of_the_stories_that_match(filled: Index, query: Node, values: list[tuple[str, int]]) -> None:
+def test_an_aggregation_is_of_the_stories_that_match(filled: Index, query: Node, values: list[tuple[str, int]]) -> None:
     assert [(tally.value, tally.stories) for tally in filled.top_values(query, "celebrity", 10)] == values
 
 
-def test_a_tally_has_as_many_values_as_asked_for(filled: Index) -> None:
+def test_an_aggregation_has_as_many_values_as_asked_for(filled: Index) -> None:
     assert [tally.value for tally in filled.top_values(Everything(), "celebrity", 1)] == ["milo-vance"]
     assert filled.top_values(Everything(), "celebrity", 0) == ()
 
@@ -107,7 +107,7 @@ def _corpus() -> list[Story]:
         story(
             f"{n:03}",
             at=None if n % 17 == 0 else n * 7 % 40 + n / 1000,
-            first_seen=day(40),  # a desk reads all stories again for each week in which some were first seen
+            first_seen=day(40),  # a clusterer reads all stories again for each week in which some were first seen
             people=tuple(person(f"p{k}") for k in sorted({n % 7, n % 11, n % 13})),
             names=tuple(UnlinkedName(f"Una Ämber{k}", "mention", 0.1) for k in {n % 5, n % 9}),
         )

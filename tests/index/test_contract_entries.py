@@ -1,4 +1,4 @@
-"""What every backend does with the register."""
+"""The key-value store on every backend."""
 
 import subprocess
 import sys
@@ -16,7 +16,7 @@ from tests.index.writers import ROUNDS, win
 _NAMES = ("ann", "bo", "cy")
 
 
-def test_what_was_entered_is_found_under_its_key_and_kind_alone(index: Index) -> None:
+def test_what_was_put_is_found_under_its_key_and_kind_alone(index: Index) -> None:
     value = {"who": "Ann Ödé 東京", "n": 1, "share": 0.5, "deep": {"list": [None, True, []]}, "": ""}
     made = index.put_entry("watch", "a", value, None)
     assert made == index.get_entry("watch", "a")
@@ -69,7 +69,7 @@ def test_only_who_knows_the_version_may_write(index: Index) -> None:
     assert (index.get_entry("lease", "site"), index.list_entries("lease")) == (None, ())
 
 
-def test_the_version_grows_over_writes_strikes_and_openings(index: Index, address: str) -> None:
+def test_the_version_grows_over_writes_deletes_and_openings(index: Index, address: str) -> None:
     versions: list[int] = []
     for _ in range(3):
         reopened = open_index(address)
@@ -97,7 +97,7 @@ def test_entries_are_bounded(index: Index) -> None:
             index.put_entry("watch", "a", odd, None)
 
 
-def test_the_register_is_not_part_of_what_is_searched_or_counted(index: Index) -> None:
+def test_the_key_value_store_is_not_part_of_what_is_searched_or_counted(index: Index) -> None:
     index.put_entry("watch", "a", {"title": "Zora"}, None)
     counts = index.counts()
     assert (counts.stories, counts.pages) == (0, 0)
@@ -115,9 +115,7 @@ def _in_processes(address: str) -> list[int]:
 
 
 @pytest.mark.parametrize("run", [_in_threads, _in_processes])
-def test_of_those_who_enter_at_once_exactly_one_wins(
-    index: Index, address: str, run: Callable[[str], list[int]]
-) -> None:
+def test_of_those_who_put_at_once_exactly_one_wins(index: Index, address: str, run: Callable[[str], list[int]]) -> None:
     assert sum(run(address)) == ROUNDS
     entries = index.list_entries("race")
     assert [entry.value["round"] for entry in entries] == list(range(ROUNDS))
@@ -161,7 +159,7 @@ def test_what_is_to_stay_as_it_is_is_not_written(index: Index) -> None:
     assert update_entry(index, "line", "all", lambda entry: None) == before == index.get_entry("line", "all")
 
 
-def test_who_is_never_quick_enough_is_told(index: Index) -> None:
+def test_who_is_never_quick_enough_is_reported(index: Index) -> None:
     def edit(entry: StoreEntry | None) -> dict[str, int]:
         index.put_entry("line", "all", {"n": 0}, entry.version if entry else None)  # somebody else, at that moment
         return {"n": 1}

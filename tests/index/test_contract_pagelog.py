@@ -1,4 +1,4 @@
-"""The notes of the page log on a site, and how they are taken out."""
+"""Scanning and deleting page log records on every backend."""
 
 from aggregator.index import Index
 from tests.index.stories import day, page
