@@ -12,7 +12,6 @@ from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import Authors, Celebrities, IndexAddress, Languages, Since, Sites, Until
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
 from aggregator.cli.arguments.selection import Selection, make_query_lookup, parse_date_range
-from aggregator.cli.stories.batch import run_queries
 from aggregator.cli.stories.over_time import print_histogram
 from aggregator.cli.stories.results import format_facets, format_near_matches, format_total, print_results
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
@@ -165,6 +164,8 @@ def search_stories(
 
 
 def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, request: Search) -> None:
+    from aggregator.cli.stories.batch import run_queries  # loads the tagger, which would slow down every search
+
     if queries_file is None:
         raise BadInput("--from-jsonl requires --queries FILE")
     hide_duplicates = request.deduplicated and stories_file is None

@@ -71,18 +71,18 @@ def test_the_log_tells_what_was_done_and_undone(run: Command) -> None:
         (3, "undo", False),
     ]
     assert run("people", "undo", "1").status == 0
-    assert run("people", "undo").err == "aggregator: there is nothing to undo; see `aggregator people log`\n"
+    assert run("people", "undo").err == "aggregator: There is nothing to undo. See `aggregator people log`\n"
 
 
 @pytest.mark.parametrize(
     ("command", "message"),
     [
-        (["add", "Tavian Brightwater"], "id 'tavian-brightwater' of 'Tavian Brightwater' is taken"),
-        (["add", "Odalys Quay", "--alias", "the merrow"], "'the merrow' is a name of Odalys Merrowick"),
+        (["add", "Tavian Brightwater"], "id 'tavian-brightwater' of 'Tavian Brightwater' is already in use"),
+        (["add", "Odalys Quay", "--alias", "the merrow"], "'the merrow' is already a name of Odalys Merrowick"),
         (["alias", "Nobody Atall Qqq", "X"], "unknown celebrity 'Nobody Atall Qqq'"),
         (["alias", "Kimye", "Kimmye"], "'Kimye' matches 2 people; use one of the ids"),
-        (["merge", "tavi b", "tavi b"], "are one person already"),
-        (["undo", "7"], "operation 7 is not in the journal"),
+        (["merge", "tavi b", "tavi b"], "are already the same person"),
+        (["undo", "7"], "Journal entry 7 does not exist"),
     ],
 )
 def test_what_cannot_be_done_is_one_sentence_and_nothing_is_written(
@@ -101,9 +101,9 @@ def test_a_torn_line_is_reported_by_check_and_doctor_and_stops_nothing(run: Comm
         file.write('{"number": 2, "at"')
     checked = run("people", "check")
     assert checked.status == 1
-    assert "people.jsonl: line 2 is no operation" in checked.out
+    assert "people.jsonl: line 2 is not a valid operation" in checked.out
     assert "1 changes left out" in run("doctor").out
-    assert "line 2 is no operation" in run("people", "log").err
+    assert "line 2 is not a valid operation" in run("people", "log").err
     assert run("people", "find", "tavi b").status == 0
 
 
@@ -141,7 +141,7 @@ def test_people_of_another_catalogue_are_taken_shown_and_undone(run: Command, ho
         "4 rows: 1 people added, 1 enriched, 0 unchanged; 1 aliases added",
         "1 aliases skipped",
         "1 people skipped: too few",
-        "line 5 person 'nobody' is no item of Wikidata",
+        "line 5 has an invalid Wikidata item 'nobody'",
     ):
         assert message in ended.err
     assert "T. J. Brightwater (rows.csv row 1, journal entry 1 of 20" in run("people", "find", "tavi b").out

@@ -65,7 +65,7 @@ def test_a_fault_in_the_users_people_is_reported_also_after_a_check_that_found_n
     )
     ended = run("people", "check")
     assert ended.status == 1
-    assert "Wrenna Foxglove: born 3019 is impossible" in ended.out
+    assert "Wrenna Foxglove: birth year 3019 is not between" in ended.out
 
 
 def test_an_alias_given_twice_names_both_people(run: Command, home: Path) -> None:
@@ -96,7 +96,7 @@ def test_all_contradictions_are_reported_at_once(run: Command, home: Path) -> No
         "'The Fox'",
         "spouse:nobody-known",
         "id 'bram-osterley'",
-        "'Wrebram' names 'nobody'",
+        "'Wrebram' includes 'nobody'",
     ):
         assert told in ended.out
     assert ended.err == "aggregator: 5 contradictions make the gazetteer unusable; fix them\n"
