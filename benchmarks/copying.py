@@ -19,8 +19,8 @@ from pathlib import Path
 
 from aggregator.index import Index, open_index
 from aggregator.index.copying import IndexCopier
-from aggregator.index.elastic.server import Address, Server
-from aggregator.index.embedded.upkeep import EmbeddedUpkeep
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
+from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.model import PageRecord, Story
 from benchmarks.growth import stories as base_stories
 from benchmarks.results import Results
@@ -109,10 +109,10 @@ def _compacted_size(address: str) -> int:
     """Compact the index and return its size in bytes."""
     scheme, _, path = address.partition(":")
     if scheme == "embedded":
-        _, after, _ = EmbeddedUpkeep(Path(path)).compact(lambda message: None)
+        _, after, _ = EmbeddedMaintenance(Path(path)).compact_files(lambda message: None)
         return after.record + after.fulltext
-    parsed_address = Address.parse(address)
-    with closing(Server(parsed_address, timeout_s=300)) as server, server.reached() as client:
+    parsed_address = ElasticAddress.parse(address)
+    with closing(ElasticServer(parsed_address, timeout_s=300)) as server, server.client() as client:
         client.indices.forcemerge(index=f"{parsed_address.name}*", max_num_segments=1)
         sizes = client.indices.stats(index=f"{parsed_address.name}*", metric="store")
     return int(sizes["_all"]["primaries"]["store"]["size_in_bytes"])

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from aggregator.people import Tagger
-from aggregator.people.wire import tag_lines
+from aggregator.people.jsonl import tag_lines
 from benchmarks import labelled
 from benchmarks.results import Results
 

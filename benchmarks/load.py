@@ -25,10 +25,10 @@ from aggregator.config import Config
 from aggregator.index import Index, Search, open_index
 from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
+from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.web.app import create
-from aggregator.web.desk import Desk
-from aggregator.web.server import listening, server
+from aggregator.web.app import create_app
+from aggregator.web.server import create_server, listen
 from benchmarks.corpus import Asked, Corpus
 from benchmarks.peers.fts5 import Fts5
 from benchmarks.results import Results
@@ -132,7 +132,7 @@ def _client(
 def measure_api_overhead(index: Index, corpus: Corpus) -> float:
     """The overhead of the API over a direct search, in ms at p50."""
     config = Config.load().model_copy(update={"web_rate": 1e9})
-    service = Desk(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
+    service = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
     queries = [query for query in corpus.queries(QUERIES // 2) if not query.is_news]
     direct = time_queries(
         queries, lambda query: service.searcher.find(SearchRequest(query.text, Search(limit=10, highlighted=True)))
@@ -143,9 +143,9 @@ def measure_api_overhead(index: Index, corpus: Corpus) -> float:
 
 
 @contextmanager
-def _serve_api(service: Desk) -> Iterator[HTTPConnection]:
-    listener = listening("127.0.0.1", 0)
-    serving = server(create(service))
+def _serve_api(service: AppContext) -> Iterator[HTTPConnection]:
+    listener = listen("127.0.0.1", 0)
+    serving = create_server(create_app(service))
     thread = threading.Thread(target=serving.run, args=([listener],))
     thread.start()
     connection = HTTPConnection(*listener.getsockname()[:2])

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from aggregator.attribution.english.names import REQUIRED_WORDS
 from aggregator.model import Field, Span
-from aggregator.people.spelling.fold import Folded, fold_once
+from aggregator.people.spelling.fold import Folded, fold_story_text
 from aggregator.text.sentences import sentence_starts
 
 MAX_SENTENCE_CHARS = 1_000  # on either side of a name, for text without full stops
@@ -26,7 +26,7 @@ class Passage:
     @cached_property
     def folded(self) -> Folded:
         """The text without case and accents, for matching names."""
-        return fold_once(self.original)
+        return fold_story_text(self.original)
 
     def matches(self, pattern: re.Pattern[str]) -> Iterator[re.Match[str]]:
         """The matches of a pattern in REQUIRED_WORDS. The search is skipped if the text has none of its words."""

@@ -8,7 +8,7 @@ from itertools import chain, islice
 from aggregator.attribution.english import names, non_credits, posts
 from aggregator.attribution.outlets import Name, Need, Outlet, Outlets
 from aggregator.attribution.passage import Passage
-from aggregator.people.matching.matcher import Hit, Matcher
+from aggregator.people.matching.matcher import Matcher, NameHit
 
 MAX_SIGHTINGS = 500  # in one text; a live blog has some dozens, and each takes up to a millisecond
 MAX_LABEL_CHARS = 63  # of one label of a domain name
@@ -60,7 +60,7 @@ class OutletFinder:
         distinct = _drop_overlaps((*unambiguous, *unlisted, *ambiguous))
         return tuple(sorted(distinct, key=lambda sighting: sighting.start)[:MAX_SIGHTINGS])
 
-    def _from_hit(self, passage: Passage, hit: Hit) -> Sighting | None:
+    def _from_hit(self, passage: Passage, hit: NameHit) -> Sighting | None:
         start, end = passage.folded.span(hit.start, hit.end)
         outlet, spellings = self._names[hit.name]
         before_exclamation_mark = passage.original[end : end + 1] == "!"

@@ -7,7 +7,7 @@ from typing import Literal
 from aggregator.claims.cues import compile_cues, cue_pattern
 from aggregator.claims.quotable import Sentence
 from aggregator.people.spelling.fold import key
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 
 SubjectKind = Literal["name", "pronoun", "representative", "lawyer", "relative", "capitalised", "other"]
 
@@ -15,7 +15,9 @@ MAX_SUBJECT_WORDS = 10
 
 _CLAUSE_START = re.compile(r"""[:;|?!] | [-–—] |\.\.\. ?|… ?|, |^"~*",? """)
 _APPOSITION = re.compile(r", (?:\d\d?|who [^,]{1,120}),? $")
-_AUXILIARIES = re.compile(rf"(?:(?:{cue_pattern('grammar', 'auxiliaries')}|\b(?!family)\w{{4,}}ly\b|\bon \w+day\b) ){{1,3}}$")
+_AUXILIARIES = re.compile(
+    rf"(?:(?:{cue_pattern('grammar', 'auxiliaries')}|\b(?!family)\w{{4,}}ly\b|\bon \w+day\b) ){{1,3}}$"
+)
 _NEGATED = re.compile(rf"(?:{cue_pattern('grammar', 'negations')}|n't|\b(?:was|were|been|be|being|gets?))$")
 _REPRESENTATIVE = re.compile(rf"{cue_pattern('speakers', 'representatives')}(?!\.)")
 _LAWYER = re.compile(rf"{cue_pattern('speakers', 'lawyers')}(?! general)")
@@ -136,8 +138,8 @@ def _is_only_a_name(text: str) -> bool:
 
 
 def _is_ordinary(word: str) -> bool:
-    return vocabulary().is_ordinary(key(word))
+    return load_vocabulary().is_ordinary(key(word))
 
 
 def _is_given_name(word: str) -> bool:
-    return vocabulary().may_be_given(key(word))
+    return load_vocabulary().may_be_given(key(word))

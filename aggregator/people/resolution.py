@@ -31,7 +31,7 @@ from aggregator.people.resolving.state import NAMESAKE, PART_OF_LONGER_NAME, STR
 from aggregator.people.spelling.fold import fold, key
 from aggregator.people.spelling.language import SAMPLE_CHARS, guess_language, rules_of
 from aggregator.people.spelling.vocabulary import load_vocabulary
-from aggregator.people.unknown.newcomers import Newcomers
+from aggregator.people.unknown.newcomers import NewcomerFinder
 
 
 class _MatchedName(NamedTuple):
@@ -51,7 +51,7 @@ class NameResolver:
         self._meanings = Meanings(gazetteer)
         self._matcher = Matcher(forms=self._meanings.forms, has_possessives=True)
         self._vocabulary = load_vocabulary(self._meanings.first_names)
-        self._unknown_names = Newcomers(self._meanings, gazetteer.ignored_names)
+        self._unknown_names = NewcomerFinder(self._meanings, gazetteer.ignored_names)
 
     def resolve(
         self, title: str, body: str, language: str | None = None, authors: Collection[str] = (), is_extra: bool = False

@@ -20,7 +20,7 @@ from aggregator.operations.disks import network_filesystem
 from aggregator.operations.health.notifications import health_channel
 from aggregator.operations.health.quality import measure_quality
 from aggregator.people import load
-from aggregator.people.gazetteer.version import told
+from aggregator.people.gazetteer.version import describe_version
 from aggregator.pipeline.crawl import build_plan, site_names
 from aggregator.watch import list_watches
 from aggregator.watch.digests import digest_channels
@@ -132,7 +132,7 @@ def _check_disk(config: Config) -> CheckResult:
 
 def _check_people(config: Config) -> CheckResult:
     gazetteer = load(config.people_file)
-    message = told(gazetteer)
+    message = describe_version(gazetteer)
     if not config.people_file.exists():
         message += f"; no file of your own at {str(config.people_file)!r}"
     if gazetteer.faults:

@@ -161,7 +161,7 @@ class NewsIndex:
 
         Raises UnknownPerson, and BadInput if the name means several people.
         """
-        people = self._context.gazetteer.known(name)
+        people = self._context.gazetteer.lookup(name)
         if not people:
             raise self._context.unknown_person(name)
         if len(people) > 1:
@@ -206,7 +206,7 @@ class NewsIndex:
         )
         build = partial(
             compose_day, index, shelf, parsed_day, clock,
-            per_person=self._config.digest_stories, is_known=context.gazetteer.is_settled, reader=reader,
+            per_person=self._config.digest_stories, is_known=context.gazetteer.is_known_or_ignored, reader=reader,
         )  # fmt: skip
         digest, _ = load_or_compose(shelf, parsed_day, clock.now, build, save=False)
         return render(digest.edition, form, web=self._config.web_address, name=self._config.web_name)

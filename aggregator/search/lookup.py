@@ -32,7 +32,7 @@ def build_lookup(
     index: lets its sites be found by the names of their outlets.
     """
     return Lookup(
-        lambda name: gazetteer().meant(name),
+        lambda name: gazetteer().lookup_ids(name),
         lambda name: gazetteer().nearest(name, NEAREST),
         lambda name: load_outlets().find_id(name),
         when,
@@ -64,14 +64,14 @@ def resolve_names(name: str, gazetteer: Gazetteer) -> tuple[tuple[str, ...], ...
 
     "Quill, Odessa" is one name.
     """
-    if ids := gazetteer.meant(name) or gazetteer.meant(_POSSESSIVE.sub("", name)):
+    if ids := gazetteer.lookup_ids(name) or gazetteer.lookup_ids(_POSSESSIVE.sub("", name)):
         return (ids,)
     names = [part.strip() for part in re.split("[;,]", name) if part.strip()]
     if len(names) < 2:
         return ()
-    if len(names) == 2 and (ids := gazetteer.meant(f"{names[1]} {names[0]}")):
+    if len(names) == 2 and (ids := gazetteer.lookup_ids(f"{names[1]} {names[0]}")):
         return (ids,)
-    id_groups = tuple(map(gazetteer.meant, names))
+    id_groups = tuple(map(gazetteer.lookup_ids, names))
     return id_groups if all(id_groups) else ()
 
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from rapidfuzz import fuzz, process
 
 from aggregator.people import english
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.search.topics import find_topic
 
 # Similarities are from 0 to 100.
@@ -88,13 +88,13 @@ def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
 
 def is_ordinary(name: str) -> bool:
     """Whether every word of a normalised name also has another meaning."""
-    words = vocabulary()
+    words = load_vocabulary()
     return all(word in english.COMMON_WORDS or words.is_ordinary(word) or _is_topic_word(word) for word in name.split())
 
 
 def is_given_name(word: str) -> bool:
     """Whether a normalised word is a first name."""
-    return word in vocabulary().given
+    return word in load_vocabulary().given
 
 
 def stands_apart(forms: Sequence[str], at: int) -> bool:

@@ -7,7 +7,8 @@ from typing import Literal
 
 from aggregator.people import Gazetteer, english
 from aggregator.people.gazetteer.entry import IN_TITLE, Alias
-from aggregator.people.matching.meanings import HOUSEHOLD, Meanings, meanings
+from aggregator.people.matching.meanings import Meanings, get_meanings
+from aggregator.people.matching.spellings import HOUSEHOLD_FAME
 from aggregator.people.spelling.fold import key
 from aggregator.search.name_words import MisspellingIndex, candidate_ranges, is_given_name, is_ordinary, stands_apart
 
@@ -85,7 +86,7 @@ class NameRecogniser:
 
     @cached_property
     def _meanings(self) -> Meanings:
-        return meanings(self._gazetteer)
+        return get_meanings(self._gazetteer)
 
     def _longest_match(self, words: Sequence[str], forms: Sequence[str], position: int) -> tuple[int, NameMatch | None]:
         for end in range(min(position + MAX_NAME_WORDS, len(words)), position, -1):
@@ -124,12 +125,12 @@ class NameRecogniser:
             return NameMatch(start, end, text, pair, "couple")
         if family := self._meanings.families.get(name.removeprefix("the ")):
             return NameMatch(start, end, text, family, "group")
-        famous = self._meanings.famous(name)
+        famous = self._meanings.find_by_headline_name(name)
         return NameMatch(start, end, text, (famous,), is_sure=False) if famous else None
 
     def _best_known(self, name: str, is_word: bool) -> tuple[str, ...]:
         """The best known people with this name. For a single word, only well-known people."""
-        fame = {slug: self._gazetteer.entries[slug].fame for slug in self._meanings.bearers(name)}
+        fame = {slug: self._gazetteer.entries[slug].fame for slug in self._meanings.find_ids(name)}
         if is_word:
             best = max(fame.values(), default=0)
             return tuple(slug for slug in fame if fame[slug] == best >= MIN_FAME)[:MAX_NAMESAKES]
@@ -138,7 +139,7 @@ class NameRecogniser:
     def _is_sure(self, name: str, namesakes: Sequence[str]) -> bool:
         if " " in name:
             fame = max(self._gazetteer.entries[slug].fame for slug in namesakes)
-            return fame >= HOUSEHOLD or name.split()[0] not in english.FUNCTION_WORDS or not is_ordinary(name)
+            return fame >= HOUSEHOLD_FAME or name.split()[0] not in english.FUNCTION_WORDS or not is_ordinary(name)
         return not is_ordinary(name) and any(not alias.needs for alias in self._aliases(name, namesakes))
 
     def _aliases(self, name: str, namesakes: Sequence[str]) -> Iterator[Alias]:
@@ -166,7 +167,9 @@ class NameRecogniser:
         """Whether a first name or a surname stands for a well-known person, as in a headline ("selena divorce")."""
         name = forms[match.start]
         is_name = match.kind == "person" and match.end - match.start == 1 and not is_ordinary(name)
-        is_star = is_given_name(name) or max(self._gazetteer.entries[slug].fame for slug in match.people) >= HOUSEHOLD
+        is_star = (
+            is_given_name(name) or max(self._gazetteer.entries[slug].fame for slug in match.people) >= HOUSEHOLD_FAME
+        )
         return is_name and (not needs or IN_TITLE in needs or is_star) and stands_apart(forms, match.start)
 
     def _required_topics(self, match: NameMatch, forms: Sequence[str]) -> set[str]:
@@ -179,7 +182,7 @@ class NameRecogniser:
         typed, text = " ".join(filter(None, map(_normalise, words[start:end]))), _join_words(words[start:end])
         if not typed:
             return None
-        if slug := self._meanings.joined(typed):  # "zoraquill"
+        if slug := self._meanings.find_by_unspaced_name(typed):  # "zoraquill"
             return NameMatch(start, end, text, (slug,), meant=self.name(slug))
         for spelling in self._misspellings[end - start > 1].find(typed):
             if exact := self._look_up(spelling, start, end, text):
@@ -190,8 +193,8 @@ class NameRecogniser:
     @cached_property
     def _misspellings(self) -> tuple[MisspellingIndex, MisspellingIndex]:
         """One index for names of one word, and one for longer names."""
-        return MisspellingIndex(self._meanings.single.decode().splitlines()), MisspellingIndex(
-            self._meanings.several.decode().splitlines()
+        return MisspellingIndex(self._meanings.one_word_names.decode().splitlines()), MisspellingIndex(
+            self._meanings.multi_word_names.decode().splitlines()
         )
 
     @cached_property

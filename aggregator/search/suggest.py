@@ -10,7 +10,7 @@ from typing import Literal
 from rapidfuzz.distance import OSA
 
 from aggregator.people import Gazetteer
-from aggregator.people.spelling.fold import folds, key, single_spaced
+from aggregator.people.spelling.fold import fold_names, key, single_spaced
 
 LIMIT = 8  # suggestions, which fit on the screen of a phone
 MIN_TYPO_CHARS = 4  # a shorter text must have no typo
@@ -123,7 +123,7 @@ class Suggester:
 
     def _spellings(self) -> Iterator[_Spelling]:
         outlines = list(self._gazetteer.outlines.values())
-        forms = iter(folds([name for outline in outlines for name in outline.names]))
+        forms = iter(fold_names([name for outline in outlines for name in outline.names]))
         for outline in outlines:
             name = outline.names[0]
             for alias in outline.names:

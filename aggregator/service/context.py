@@ -103,7 +103,7 @@ class AppContext:
         suggestions = self.suggester.suggest(name, limit)
         if ids := [suggestion.value for suggestion in suggestions if suggestion.kind == "celebrity"]:
             return tuple(map(self.person, ids))
-        matches = map(self.gazetteer.known, self.gazetteer.nearest(name, limit))
+        matches = map(self.gazetteer.lookup, self.gazetteer.nearest(name, limit))
         return tuple(people[0] for people in matches if people)
 
     def person_name(self, slug: str) -> str:

@@ -60,10 +60,10 @@ class Clock:
             return period
         if ambiguity := describe_ambiguity(text, self.now):
             raise BadInput(ambiguity)
-        from aggregator.text.date_parsing import moment_of  # dateparser is slow to import
+        from aggregator.text.date_parsing import parse_date  # dateparser is slow to import
 
         local_now = self.now.astimezone(self.zone).replace(tzinfo=UTC)  # so that relative dates use this zone
-        parsed = moment_of(text, local_now)
+        parsed = parse_date(text, local_now)
         if parsed is None:
             raise BadInput(f'{text!r} is not a date; write for example 2026-11-05, yesterday or "2 weeks ago"')
         try:

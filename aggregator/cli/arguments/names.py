@@ -7,7 +7,7 @@ from aggregator.errors import BadInput, UnknownPerson
 from aggregator.model import Person
 from aggregator.people import load
 from aggregator.people.gazetteer import Gazetteer
-from aggregator.people.spelling.fold import folds, key
+from aggregator.people.spelling.fold import fold_names, key
 from aggregator.search.lookup import resolve_names
 
 MAX_NAME_CHARS = 100  # of a name that is repeated in an error message
@@ -74,7 +74,7 @@ class PersonLookup:
             return ()
         outlines = list(self.gazetteer.outlines.values())
         owners = [outline for outline in outlines for _ in outline.names]
-        aliases = folds([alias for outline in outlines for alias in outline.names])  # normalised in one batch
+        aliases = fold_names([alias for outline in outlines for alias in outline.names])  # normalised in one batch
         matches = {owner.slug: owner for owner, alias in zip(owners, aliases, strict=True) if words <= {*alias.split()}}
         ranked = sorted(matches.values(), key=lambda outline: (-outline.fame, outline.names[0]))
         return tuple(self.gazetteer.person(outline.slug) for outline in ranked[:MAX_PARTIAL_MATCHES])

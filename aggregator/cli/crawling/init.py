@@ -13,7 +13,7 @@ from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import project
 from aggregator.errors import BadInput
-from aggregator.sites.catalogue import specs
+from aggregator.sites.catalogue import load_news_spiders
 
 if TYPE_CHECKING:  # imports Scrapy
     from aggregator.spiders.base import NewsSpider
@@ -62,7 +62,7 @@ def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple
 
 
 def _builtin_spiders() -> "Mapping[str, type[NewsSpider]]":
-    return specs(project.SITES)
+    return load_news_spiders(project.SITES)
 
 
 def _reject_unknown(kind: str, names: Collection[str], valid_names: Collection[str], hint: str) -> None:

@@ -21,14 +21,14 @@ from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.site_status import format_status
 from aggregator.pipeline.crawl import select_sites
 from aggregator.sites import spec
-from aggregator.sites.catalogue import SiteInfo, catalogue, specs
-from aggregator.sites.check import NEEDED, Check, look
-from aggregator.sites.check import check as check_spiders
-from aggregator.sites.found import Found
-from aggregator.sites.listed import read_list
-from aggregator.sites.opml import by_site, is_opml, key_of, read_opml, write_opml
-from aggregator.sites.pasted import page_of
-from aggregator.sites.verified import mark, verified
+from aggregator.sites.catalogue import SiteInfo, list_sites, load_news_spiders
+from aggregator.sites.check import REQUIRED_FIELDS, SiteCheck, inspect_site
+from aggregator.sites.check import check_sites as check_spiders
+from aggregator.sites.feed_list import read_feed_list
+from aggregator.sites.opml import feed_key, group_by_site, is_opml, read_opml, write_opml
+from aggregator.sites.url_input import extract_url
+from aggregator.sites.verified import load_verified_dates, save_verified_dates
+from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.text import jsonlines
 from aggregator.text.files import readable_file, save
 from aggregator.text.printable import sanitize
@@ -48,7 +48,7 @@ def list_all_sites(output_format: ListFormat = "table") -> None:
         aggregator sites list
     """
     config = Config.load()
-    sites = catalogue(config.spider_modules, verified(project.home()))
+    sites = list_sites(config.spider_modules, load_verified_dates(project.home()))
     statuses = _crawl_statuses(config)
     if output_format != "table":
         for site in sites:
@@ -77,13 +77,13 @@ def verify_sites(sites: SiteNames = None) -> None:
     """
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
-    spiders = specs(config.spider_modules)
+    spiders = load_news_spiders(config.spider_modules)
     results = check_spiders(config, [spiders[name] for name in select_sites(config, sites or ()) if name in spiders])
     for result in results:
         _print_check(result)
     passed = [result.site for result in results if result.is_good]
     if passed:
-        mark(project.home(), dict.fromkeys(passed, datetime.now(UTC).date().isoformat()))
+        save_verified_dates(project.home(), dict.fromkeys(passed, datetime.now(UTC).date().isoformat()))
     print_message(f"{len(passed)} of {len(results)} sites passed")
     if len(passed) < len(results):
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
@@ -109,18 +109,20 @@ def add(
     """
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
-    url = page_of(url)
-    name = name or spec.name_of(url)
-    if name in specs(config.spider_modules):
+    url = extract_url(url)
+    name = name or spec.site_name_from_url(url)
+    if name in load_news_spiders(config.spider_modules):
         raise BadInput(f"site {name!r} already exists; choose another name with --name, or edit its spider")
-    spec.refuse_malformed(name, language or spec.LANGUAGE, country)
-    discovery = look(config, url)
+    spec.validate_site(name, language or spec.DEFAULT_LANGUAGE, country)
+    discovery = inspect_site(config, url)
     _print_check(discovery.check)
     for finding in discovery.check.findings:
         if finding.field == f"page {url}" and finding.problem:
             raise BadInput(f"could not add {url}: {finding.problem}; check the URL, or try another page of the site")
     sample_language = discovery.check.story.language if discovery.check.story else None
-    source = spec.spec_source(name, discovery.found, language or sample_language or spec.LANGUAGE, country)
+    source = spec.generate_spider(
+        name, discovery.sources, language or sample_language or spec.DEFAULT_LANGUAGE, country
+    )
     if dry_run:
         write_stdout(["\n", source])
         return
@@ -147,21 +149,23 @@ def import_feeds(
     config = Config.load()
     with readable_file(file) as path:
         content = path.read_bytes()
-        subscriptions = read_opml(content) if is_opml(content) else read_list(path, print_message)
-    spiders = specs(config.spider_modules)
+        subscriptions = read_opml(content) if is_opml(content) else read_feed_list(path, print_message)
+    spiders = load_news_spiders(config.spider_modules)
     used_names = set(spiders)
-    existing_feeds = {key_of(feed) for spider in spiders.values() for feed in spider.feeds}
-    for site_subscriptions in by_site(subscriptions):
+    existing_feeds = {feed_key(feed) for spider in spiders.values() for feed in spider.feeds}
+    for site_subscriptions in group_by_site(subscriptions):
         new_feeds = []
         for subscription in site_subscriptions:
-            if key_of(subscription.feed) in existing_feeds:
+            if feed_key(subscription.feed) in existing_feeds:
                 print_message(f"already exists: {subscription.feed}")
             else:
                 new_feeds.append(subscription.feed)
         for start in range(0, len(new_feeds), spec.MAX_SOURCES):
             feeds = tuple(new_feeds[start : start + spec.MAX_SOURCES])
-            name = _unused_name(spec.name_of(feeds[0]), used_names)
-            _write_spider(name, spec.spec_source(name, Found(feeds=feeds, title=site_subscriptions[0].title)))
+            name = _unused_name(spec.site_name_from_url(feeds[0]), used_names)
+            _write_spider(
+                name, spec.generate_spider(name, SourceCandidates(feeds=feeds, title=site_subscriptions[0].title))
+            )
             used_names.add(name)
 
 
@@ -177,7 +181,7 @@ def export_feeds(
 
         aggregator sites export --out sites.opml
     """
-    opml = write_opml(catalogue(Config.load().spider_modules, {})).decode()
+    opml = write_opml(list_sites(Config.load().spider_modules, {})).decode()
     if out is None or str(out) == "-":
         write_stdout([opml])
         return
@@ -207,24 +211,24 @@ def _format_site(site: SiteInfo, name_width: int, status: str | None) -> str:
     return f"{line} · {status}" if status else line
 
 
-def _print_check(result: Check) -> None:
+def _print_check(result: SiteCheck) -> None:
     lines = [sanitize(result.site)]
     for finding in result.findings:
         is_source = " " in finding.field  # such as "feed URL"
         if not finding.problem:
             status = "ok"
-        elif is_source or finding.field in (*NEEDED, "story"):
+        elif is_source or finding.field in (*REQUIRED_FIELDS, "story"):
             status = "bad"
         else:
             status = "none"
-        lines.append(f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.said)}")
+        lines.append(f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.detail)}")
     if result.story:
         lines.append(f"  excerpt: {sanitize(excerpt(result.story.body))}")
     print_lines(lines)
 
 
 def _write_spider(name: str, source: str) -> None:
-    path = spec.write_spec(spec.folder_of_specs(project.home()), name, source)
+    path = spec.write_spider(spec.spiders_directory(project.home()), name, source)
     print_lines([f"wrote {path}"])
 
 

@@ -24,7 +24,7 @@ from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.entry import Alias, Link
 from aggregator.people.gazetteer.loading import load_for_check
 from aggregator.people.gazetteer.version import describe_version, has_passed_check, record_passed_check
-from aggregator.people.wire import tag_lines
+from aggregator.people.jsonl import tag_lines
 from aggregator.text import jsonlines
 from aggregator.text.printable import sanitize
 

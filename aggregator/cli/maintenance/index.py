@@ -108,7 +108,7 @@ def rebuild() -> None:
         aggregator index rebuild
     """
     with spinner("rebuilding") as progress:
-        count = maintenance.embedded_maintenance(Config.load()).rebuild(progress)
+        count = maintenance.embedded_maintenance(Config.load()).rebuild_fulltext(progress)
     print_lines([f"rebuilt the full-text index with {count} stories"])
 
 
@@ -124,7 +124,7 @@ def compact() -> None:
         aggregator index compact
     """
     with spinner("compacting") as progress:
-        before, after, is_complete = maintenance.embedded_maintenance(Config.load()).compact(progress)
+        before, after, is_complete = maintenance.embedded_maintenance(Config.load()).compact_files(progress)
     print_lines([f"database {format_size(before.record)}, now {format_size(after.record)}"])
     print_lines([f"full-text index {format_size(before.fulltext)}, now {format_size(after.fulltext)}"])
     if not is_complete:

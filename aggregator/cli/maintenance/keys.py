@@ -50,7 +50,7 @@ def list_api_keys(output_format: ListFormat = "table") -> None:
         aggregator keys list
     """
     with open_project_index(Config.load()) as index:
-        keys = api_keys.listed(index)
+        keys = api_keys.list_keys(index)
     if output_format != "table":
         print_lines(jsonlines.dump(to_dict(key)) for key in keys)
         return

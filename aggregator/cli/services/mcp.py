@@ -2,7 +2,7 @@
 
 from aggregator.cli.arguments.options import IndexAddress
 from aggregator.config import Config
-from aggregator.programs.assistants import server
+from aggregator.programs.assistants import create_mcp_server
 from aggregator.programs.news import NewsIndex
 
 
@@ -21,4 +21,4 @@ def serve_mcp(index_address: IndexAddress = None) -> None:
     if index_address:
         config = config.model_copy(update={"index": index_address})
     with NewsIndex(config) as index:
-        server(index).run()
+        create_mcp_server(index).run()

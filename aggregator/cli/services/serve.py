@@ -13,11 +13,11 @@ from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import load
+from aggregator.service.context import AppContext
 from aggregator.sites.catalogue import outlet_names
 from aggregator.text.days import Clock
-from aggregator.web.app import create
-from aggregator.web.desk import Desk
-from aggregator.web.server import listening, server
+from aggregator.web.app import create_app
+from aggregator.web.server import create_server, listen
 
 
 def serve_web(
@@ -36,12 +36,12 @@ def serve_web(
     """
     config = Config.load()
     log.start_dated(config.log_level)
-    with listening(host, port) as listener, open_project_index(config) as index, suppress(KeyboardInterrupt):
+    with listen(host, port) as listener, open_project_index(config) as index, suppress(KeyboardInterrupt):
         metrics = MetricsExporter(index, config.archive_dir, partial(measure_lags, config))
         outlets = outlet_names(config.spider_modules)
         make_clock = partial(Clock.of, config.timezone)
-        service = Desk(config, metrics.index, load(config.people_file), make_clock, names=outlets)
+        service = AppContext(config, metrics.index, load(config.people_file), make_clock, site_names=outlets)
         service.prepare()
         url_host = f"[{host}]" if ":" in host else host
         print_message(f"serving http://{url_host}:{port}/ (press Ctrl-C to stop)")
-        server(create(service, metrics)).run([listener])
+        create_server(create_app(service, metrics)).run([listener])

@@ -4,7 +4,7 @@ import re
 from functools import cache, lru_cache
 
 from aggregator.people.spelling import fold
-from aggregator.people.spelling.vocabulary import vocabulary
+from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.reading.data import word_set
 from aggregator.text.printable import comparison_key
 
@@ -20,7 +20,7 @@ DOMAIN = re.compile(r"\.(?:com|org|net|de|co|io|tv|ch|at)\b", re.IGNORECASE)
 CJK_LETTER = re.compile("[\u3040-\u30ff\u3400-\u9fff\uac00-\ud7af]")
 WORD = re.compile(r"[^\W_]+")
 
-shipped_vocabulary = cache(vocabulary)
+shipped_vocabulary = cache(load_vocabulary)
 
 
 def is_organisation(name: str) -> bool:

@@ -12,8 +12,8 @@ from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.model import Story
 from aggregator.people.gazetteer import Gazetteer
 from aggregator.people.unknown.guess import Guess
-from aggregator.people.unknown.introduction import Introduction, introduction
-from aggregator.people.unknown.likeness import Likeness
+from aggregator.people.unknown.introduction import Introduction, find_introduction
+from aggregator.people.unknown.similar_names import SimilarNames
 from aggregator.query.analysis import normalize_name
 from aggregator.query.nodes import Everything, Exact
 
@@ -76,9 +76,9 @@ class Proposals:
         self._gazetteer = gazetteer
 
     @cached_property
-    def _likeness(self) -> Likeness:
+    def _likeness(self) -> SimilarNames:
         """Built on first use, because it reads all people."""
-        return Likeness(self._gazetteer)
+        return SimilarNames(self._gazetteer)
 
     def __iter__(self) -> Iterator[Proposal]:
         """Names with enough stories and outlets, the best supported first.
@@ -89,7 +89,7 @@ class Proposals:
         frequent = (
             tally for tally in self._index.top_values(Everything(), "name", MAX_BUCKETS) if tally.stories >= MIN_STORIES
         )
-        undecided = (tally for tally in frequent if not self._gazetteer.is_settled(tally.value))
+        undecided = (tally for tally in frequent if not self._gazetteer.is_known_or_ignored(tally.value))
         while batch := list(islice(undecided, BATCH_SIZE)):
             for candidate in sorted(map(self._build_proposal, batch), key=lambda proposal: -proposal.worth):
                 if len(candidate.outlets) >= MIN_OUTLETS and candidate.worth >= MIN_SCORE:
@@ -111,7 +111,7 @@ class Proposals:
         stories = [hit.story for hit in answer.hits]
         printed = [name for story in stories for name in story.names if normalize_name(name.name) == tally.value]
         name = _most_common([item.name for item in printed]) or tally.value
-        introductions = [introduction(name, story) for story in stories]
+        introductions = [find_introduction(name, story) for story in stories]
         is_about = [
             any(item.role == "about" for item in story.names if normalize_name(item.name) == tally.value)
             for story in stories
@@ -136,7 +136,7 @@ def _most_common(spellings: Sequence[str]) -> str:
 
 
 def _score(story_introduction: Introduction, is_about: bool) -> float:
-    return story_introduction.sureness * (1 if is_about else MENTION_WEIGHT)
+    return story_introduction.confidence * (1 if is_about else MENTION_WEIGHT)
 
 
 def _choose_contexts(stories: Sequence[Story], introductions: Sequence[Introduction]) -> tuple[Context, ...]:
@@ -144,7 +144,7 @@ def _choose_contexts(stories: Sequence[Story], introductions: Sequence[Introduct
     seen: Counter[str] = Counter()
     ranked: list[tuple[int, Context]] = []
     for story, story_introduction in sorted(
-        zip(stories, introductions, strict=True), key=lambda pair: -pair[1].sureness
+        zip(stories, introductions, strict=True), key=lambda pair: -pair[1].confidence
     ):
         ranked.append((seen[story.site], Context(story_introduction.sentence, story.site, story.url)))
         seen[story.site] += 1

@@ -59,7 +59,7 @@ def find_celebrities(
     context: CurrentContext,
 ) -> tuple[CelebrityProfile, ...]:
     """Everybody with this name, the best known first. A couple's name returns both. A 404 suggests similar names."""
-    people = context.gazetteer.known(name)[:MAX_NAMESAKES]
+    people = context.gazetteer.lookup(name)[:MAX_NAMESAKES]
     if not people:
         raise context.unknown_person(name)
     return tuple(build_profile(context, person) for person in people)

@@ -64,7 +64,7 @@ def full_digest(context: AppContext, day: date) -> Edition:
             context.index,
             gather(context.index, day, context.now()),
             per_person=context.config.digest_stories,
-            is_known=context.gazetteer.is_settled,
+            is_known=context.gazetteer.is_known_or_ignored,
             reader=reader,
         )
 
@@ -83,7 +83,7 @@ def events_digest(context: AppContext, day: date, followed: Collection[str] = ()
         index, clock = context.index, context.now()
         reader = ReaderProfile.from_gazetteer(context.gazetteer, follows, include_rumours=context.config.digest_rumours)
         stories = gather(index, day, clock, leading=find_top_events(index, day, clock, reader))
-        return compose(index, stories, per_person=0, is_known=context.gazetteer.is_settled, reader=reader)
+        return compose(index, stories, per_person=0, is_known=context.gazetteer.is_known_or_ignored, reader=reader)
 
     return context.cache.get_or_set(("digest page", day, follows), DIGEST_TTL_S, build)
 

@@ -112,7 +112,7 @@ def name_lookup_page(context: CurrentContext, name: Annotated[str, Query(max_len
     """Redirects to the person with this name, or lists the candidates. Without a name, goes to who is trending."""
     if not name.strip():
         return RedirectResponse("/#trending")
-    people = context.gazetteer.known(name)[:RESULTS_PER_PAGE]
+    people = context.gazetteer.lookup(name)[:RESULTS_PER_PAGE]
     if len(people) == 1:
         return RedirectResponse(_celebrity_path(people[0].id))
     similar = () if people else context.similar_people(name, RESULTS_PER_PAGE)

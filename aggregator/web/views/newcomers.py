@@ -9,7 +9,7 @@ from aggregator.errors import BadGazetteer, BadInput
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.changes.review import Review
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
-from aggregator.people.unknown.likeness import Guess
+from aggregator.people.unknown.similar_names import Guess
 from aggregator.search.analytics.newcomers import Context, Proposal, Proposals, reason
 from aggregator.service.context import MAX_ECHOED_CHARS, AppContext
 from aggregator.text.printable import sanitize
@@ -79,7 +79,7 @@ def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: 
     except (BadGazetteer, BadInput) as error:
         log.error("the journal cannot be written: %s", error)
         raise WriteFailed("The journal cannot be written; see the server's log") from None
-    description = sanitize(entry.operation.told())
+    description = sanitize(entry.operation.describe())
     if is_new:
         log_write(key, f"journal {entry.number}: {description}")
         reloader.reload()
@@ -89,7 +89,7 @@ def record_review(reloader: ContextReloader, review: Review, key: ApiKey, note: 
 
 def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) -> tuple[JournalEntry, bool]:
     journal = Journal(context.config.people_file)
-    if existing := review.decided(journal.read()):
+    if existing := review.find_in_journal(journal.read()):
         return existing, False
     proposal = Proposals(context.index, context.gazetteer).of(review.name)
     if proposal is None:
@@ -98,7 +98,7 @@ def _write_journal(context: AppContext, review: Review, key: ApiKey, note: str) 
     try:
         return journal.write(operation, "; ".join(filter(None, (f"by {key.name}", note, reason(proposal))))), True
     except ChangeRefused:
-        if existing := review.decided(journal.read()):  # another process has just written the same decision
+        if existing := review.find_in_journal(journal.read()):  # another process has just written the same decision
             return existing, False
         raise
 
