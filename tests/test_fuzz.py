@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from aggregator.drops import Drop
 from aggregator.reading.body import region
-from aggregator.reading.page import parsed
+from aggregator.reading.page import parse_html
 from tests.pages import PARAGRAPHS, TITLE, read
 
 TAGS = st.sampled_from(
@@ -50,10 +50,12 @@ def test_any_markup_is_a_story_or_a_drop(markup: str) -> None:
 @given(MARKUP)
 def test_every_word_of_a_text_is_the_page_s(markup: str) -> None:
     try:
-        tree = parsed(markup, "https://glitterpost.example/a")
+        tree = parse_html(markup, "https://glitterpost.example/a")
     except Drop:
         return
     words = "".join("".join(tree.itertext()).split())
     assert all(
-        cell in words for line in region.read(tree)[0] for cell in "".join(line.split()).removeprefix("-").split("|")
+        cell in words
+        for line in region.extract_region(tree)[0]
+        for cell in "".join(line.split()).removeprefix("-").split("|")
     )

@@ -9,15 +9,15 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.errors import AggregatorError, BadInput
-from aggregator.index.queries import query
-from aggregator.index.queries.fields import FIELDS
 from aggregator.people.gazetteer.imports import foreign
-from aggregator.people.gazetteer.imports.foreign import Found, Unread
+from aggregator.people.gazetteer.imports.foreign import InvalidRow, PersonRow
+from aggregator.query import parser
+from aggregator.query.fields import FIELDS
 from aggregator.reading import page_data
 from aggregator.sites.opml import Subscription, read_opml
 from aggregator.spiders.discovery import feeds, sitemaps
 from aggregator.text import jsonlines, tables
-from aggregator.text.saved import decoded
+from aggregator.text.encodings import decode_text
 from tests.fuzz import tried
 
 TRIED = tried()
@@ -54,21 +54,21 @@ JSON = st.recursive(
 @TRIED
 @given(TEXT)
 def test_a_query_is_always_understood_as_something(text: str) -> None:
-    found = query.parse(text)
+    found = parser.parse(text)
     assert all(note.strip() for note in found.notes)
 
 
 @TRIED
 @given(st.sampled_from(["published:", "fetched:"]), TEXT)
 def test_a_day_in_a_query_is_a_time_or_is_told(field: str, text: str) -> None:
-    assert query.parse(f"{field}[{text} TO *]").node
-    assert query.parse(f"{field}{text}").node
+    assert parser.parse(f"{field}[{text} TO *]").node
+    assert parser.parse(f"{field}{text}").node
 
 
 @TRIED
 @given(st.one_of(MARKUP, TEXT), st.sampled_from(["", "application/json", "text/xml"]))
 def test_a_feed_has_links_or_is_refused(text: str, content_type: str) -> None:
-    for read in (feeds.links, lambda body, url, _: sitemaps.read(body, url, 1 << 20).links):
+    for read in (feeds.parse_feed, lambda body, url, _: sitemaps.parse_sitemap(body, url, 1 << 20).links):
         try:
             links = read(text.encode("utf-8", "replace"), URL, content_type)  # type: ignore[operator]
         except AggregatorError:
@@ -90,7 +90,10 @@ def test_a_list_of_feeds_has_some_or_is_refused(text: str) -> None:
 @TRIED
 @given(JSON, TEXT)
 def test_data_in_a_script_is_found_whatever_stands_around_it(value: object, around: str) -> None:
-    assert all(page_data.text(one) is not None for one in page_data.values(f"{around} = {json.dumps(value)};{around}"))
+    assert all(
+        page_data.longest_text(one) is not None
+        for one in page_data.json_values(f"{around} = {json.dumps(value)};{around}")
+    )
 
 
 @TRIED
@@ -114,10 +117,10 @@ def test_a_table_of_people_has_rows_or_is_refused(body: bytes, header: str) -> N
         path = Path(folder) / "people.csv"
         path.write_bytes(header.encode() + body)
         try:
-            found = list(foreign.read(path))
+            found = list(foreign.read_rows(path))
         except BadInput:
             return
-    assert all(one.name if isinstance(one, Found) else isinstance(one, Unread) and one.why for one in found)
+    assert all(one.name if isinstance(one, PersonRow) else isinstance(one, InvalidRow) and one.why for one in found)
 
 
 @TRIED
@@ -128,10 +131,10 @@ def test_a_saved_text_is_read_as_it_was_written(text: str, charset: str) -> None
         body = plain.encode(charset)
     except UnicodeEncodeError:  # a lone surrogate, which no file has
         return
-    assert decoded(body) == plain
+    assert decode_text(body) == plain
 
 
 @TRIED
 @given(st.integers(0, 10**9), st.sampled_from([",", ".", " ", "\u202f", "’"]))
 def test_a_number_is_read_with_any_mark_between_its_thousands(number: int, mark: str) -> None:
-    assert tables.whole(f"{number:,}".replace(",", mark)) == number
+    assert tables.parse_integer(f"{number:,}".replace(",", mark)) == number

@@ -14,7 +14,7 @@ from aggregator.demo import project
 from aggregator.demo.outlets import Outlets
 from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
 from aggregator.index import open_index
-from aggregator.index.queries.nodes import Everything
+from aggregator.query.nodes import Everything
 from tests import forked
 from tests.ports import free_ports
 

@@ -10,7 +10,7 @@ import yaml  # type: ignore[import-untyped]
 from prometheus_client.parser import text_string_to_metric_families
 
 from aggregator.index import Search
-from aggregator.operations.metrics import Stored
+from aggregator.operations.metrics import IndexCollector
 from aggregator.operations.metrics.lag import Lag
 from tests.operations.metrics.conftest import counted, exposition
 
@@ -39,8 +39,8 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> dict[str, set[str]]:
     with counted(folder) as index:
         exposed = exposition(index, folder)
         registry = exposed.registry
-        registry.unregister(next(one for one in registry._collector_to_names if isinstance(one, Stored)))
-        registry.register(Stored(index, folder / "archive", lambda *_: [Lag("crawl tattle", 1.0)]))
+        registry.unregister(next(one for one in registry._collector_to_names if isinstance(one, IndexCollector)))
+        registry.register(IndexCollector(index, folder / "archive", lambda *_: [Lag("crawl tattle", 1.0)]))
         exposed.index.search(Search())
         exposed.process.index("put", 0.1, True)
         exposed.process.request("/", 200, 0.1)

@@ -8,7 +8,7 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.model import Role, Story, UnlinkedName
 from aggregator.people import Gazetteer
-from aggregator.people.unknown.likeness import Guess
+from aggregator.people.unknown.similar_names import Guess
 from aggregator.search.analytics.newcomers import Context, Proposals
 from tests.index.stories import day, person, story
 

@@ -9,7 +9,7 @@ import pytest
 from aggregator.config import Config
 from aggregator.drops import Listing, NotHtml, Refused
 from aggregator.model import Headline, Page, Story
-from aggregator.pipeline import Line
+from aggregator.pipeline.read_stages import ReadPipeline
 from tests.newsroom import NOON
 
 SUMMARY = "Odalys Merrowick sold her first loaf on Friday. <b>Tavian Brightwater</b> ate it.<script>x()</script>"
@@ -29,7 +29,7 @@ REFUSED = Page(
 
 @pytest.fixture(scope="module")
 def read() -> Callable[[Page], Story]:
-    line = Line.of(Config.load())
+    line = ReadPipeline.of(Config.load())
     return lambda page: line.read(page).story
 
 

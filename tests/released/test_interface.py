@@ -7,13 +7,12 @@ from importlib import import_module
 from typing import Any
 
 import settings
-from aggregator.cli.commands import Commands
+from aggregator.cli.commands import LazyCommands
 from aggregator.index import Index
 from aggregator.moved import REMOVED_NAMES
-from aggregator.pipeline.exports import STORED
-from aggregator.web import feeds, monitor
+from aggregator.pipeline.exports import EXPORT_FIELDS
+from aggregator.web import feeds, monitor, watch_feeds
 from aggregator.web.html import files, pages
-from aggregator.web.views import watched
 from tests.released.conftest import DATA
 from tests.released.openapi import routes
 from tests.web.conftest import API, application, client_of
@@ -27,7 +26,7 @@ def walk_commands(command: Any, path: str) -> Iterator[tuple[str, Any]]:
 
 
 def test_every_command_has_the_options_it_had(interface: dict[str, Any]) -> None:
-    now = {path: command for name, top in Commands().items() for path, command in walk_commands(top, name)}
+    now = {path: command for name, top in LazyCommands().items() for path, command in walk_commands(top, name)}
     assert interface["commands"].keys() <= now.keys()
     for path, before in interface["commands"].items():
         options = {name for option in now[path].params for name in (*option.opts, *option.secondary_opts)}
@@ -47,11 +46,11 @@ def test_every_module_can_be_imported(interface: dict[str, Any]) -> None:
 
 def test_exports_start_with_the_columns_they_had() -> None:
     released = json.loads((DATA / "cdef249/interface.json").read_text())["export_fields"]
-    assert list(STORED[: len(released)]) == released
+    assert list(EXPORT_FIELDS[: len(released)]) == released
 
 
 def test_every_page_and_feed_has_its_url(interface: dict[str, Any]) -> None:
-    modules = (pages, files, feeds, watched, monitor)
+    modules = (pages, files, feeds, watch_feeds, monitor)
     assert set(interface["pages"]) <= {
         getattr(route, "path", "") for module in modules for route in module.router.routes
     }

@@ -14,10 +14,10 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index, open_index
-from aggregator.index.elastic.check import Check
-from aggregator.index.elastic.server import Address, Server
-from aggregator.index.queries.nodes import Everything
+from aggregator.index.elastic.check import ElasticChecker
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.model import to_dict
+from aggregator.query.nodes import Everything
 from tests.index.conftest import emptied
 
 Stored = dict[str, dict[str, Any]]
@@ -99,10 +99,10 @@ def test_an_index_on_elasticsearch_opens_whole(on_elasticsearch: str, stored: St
 
 @pytest.mark.elasticsearch
 def test_a_check_before_the_first_start_asks_for_no_migration(on_elasticsearch: str) -> None:
-    where = Address.parse(on_elasticsearch)
-    with closing(Server(where, timeout_s=30)) as server:
-        before = [*Check(server, where.name).run()]
+    where = ElasticAddress.parse(on_elasticsearch)
+    with closing(ElasticServer(where, timeout_s=30)) as server:
+        before = [*ElasticChecker(server, where.name).run()]
         assert len(before) == 3  # the schema of each section, and no field that is only missing
         assert not any("migrate" in fault.advice for fault in before)
         open_index(on_elasticsearch).close()
-        assert not [*Check(server, where.name).run()]
+        assert not [*ElasticChecker(server, where.name).run()]

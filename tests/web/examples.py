@@ -18,7 +18,7 @@ from fastapi import FastAPI
 from starlette.testclient import TestClient
 
 from aggregator.config import Config
-from aggregator.demo import PEOPLE, desk, dispatch, glimmer
+from aggregator.demo import PEOPLE, dispatch, glimmer, rendering
 from aggregator.demo.drafts import read_drafts
 from aggregator.drops import Drop
 from aggregator.index import Index, open_index
@@ -34,7 +34,7 @@ from tests.web.conftest import create
 
 CLOCK = Clock(ZoneInfo("Europe/London"), NOW)
 LATER = timedelta(minutes=4)  # from when a story is published until it is fetched
-OUTLETS = {"glimmer": glimmer.resources, "dispatch": dispatch.resources}
+OUTLETS = {"glimmer": glimmer.render_site, "dispatch": dispatch.render_site}
 STRANGER = "Imogen Fairlyle"  # is left out of the known people, so that the stories have a newcomer
 DECIDE = {"name": STRANGER, "verdict": "person", "reason": "sings"}
 WATCH = {"name": "odessa", "query": "about:odessa-quill", "to": ["https://hooks.example/news"], "quiet": "22:00-07:00"}
@@ -47,7 +47,7 @@ def pages() -> Iterator[Page]:
         own = tuple(draft for draft in drafts if draft.outlet == name)
         origin = f"https://{name}.example"
         by_path = {ADDRESS[name](draft): draft for draft in own}
-        for resource in resources(desk.Desk(name, origin, NOW, own)):
+        for resource in resources(rendering.OutletRenderer(name, origin, NOW, own)):
             if draft := by_path.get(resource.path):
                 headers, fetched = {"content-type": resource.content_type}, draft.published + LATER
                 page = Page(f"{origin}{resource.path}", resource.body, name, fetched, 200, headers)
