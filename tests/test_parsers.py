@@ -120,7 +120,7 @@ def test_a_table_of_people_has_rows_or_is_refused(body: bytes, header: str) -> N
             found = list(foreign.read_rows(path))
         except BadInput:
             return
-    assert all(one.name if isinstance(one, PersonRow) else isinstance(one, InvalidRow) and one.why for one in found)
+    assert all(one.name if isinstance(one, PersonRow) else isinstance(one, InvalidRow) and one.reason for one in found)
 
 
 @TRIED

@@ -42,8 +42,8 @@ def told(tmp_path_factory: pytest.TempPathFactory) -> dict[str, set[str]]:
         registry.unregister(next(one for one in registry._collector_to_names if isinstance(one, IndexCollector)))
         registry.register(IndexCollector(index, folder / "archive", lambda *_: [Lag("crawl tattle", 1.0)]))
         exposed.index.search(Search())
-        exposed.process.index("put", 0.1, True)
-        exposed.process.request("/", 200, 0.1)
+        exposed.process.record_index_call("put", 0.1, True)
+        exposed.process.record_request("/", 200, 0.1)
         families = [*text_string_to_metric_families(exposed.text().decode())]
     samples = [sample for family in families for sample in family.samples]
     return {name: {label for one in samples if one.name == name for label in one.labels} for name in

@@ -56,7 +56,7 @@ def test_broken_bytes_and_mended_lines_are_counted() -> None:
     body = (WORDS * 40).encode() + b"\x81" + (WORDS * 40).encode()
     assert decode_page(body, {"content-type": "text/html; charset=utf-8"}).broken == 1
     spoilt = WORDS.encode("utf-8").decode("cp1252")
-    assert repair_mojibake(DecodedText(f"{spoilt}\nwhole\n{spoilt}", "utf-8", "header")).mended == 2
+    assert repair_mojibake(DecodedText(f"{spoilt}\nwhole\n{spoilt}", "utf-8", "header")).repaired_lines == 2
 
 
 def test_a_reading_notes_its_charset() -> None:

@@ -38,12 +38,12 @@ def assert_whole(index: Index, stored: Stored) -> None:
             assert story["evidence"]["sentence"] in story[story["evidence"]["field"]]
     had_claims = any(before.get("main_claim") for before in stored["story"].values())
     assert any(story["evidence"] for story in stories.values()) or not had_claims
-    pages = {record.url: to_dict(record) for record in index.noted(None)}
+    pages = {record.url: to_dict(record) for record in index.scan_pages(None)}
     assert pages.keys() == stored["page"].keys()
     for url, before in stored["page"].items():
         assert {name: pages[url].get(name) for name in before} == before
     for before in stored["entry"].values():
-        entry = index.entry(before["kind"], before["key"])
+        entry = index.get_entry(before["kind"], before["key"])
         assert entry is not None
         assert dict(entry.value) == before["value"]
 

@@ -20,7 +20,7 @@ from tests.index.conftest import emptied
 from tests.index.stories import day, person, story
 from tests.search.conftest import GAZETTEER, KIT, MILO, STORIES, ZORA, found
 
-LOOKUP = Lookup(lambda name: tuple(one.id for one in GAZETTEER.known(name)), GAZETTEER.nearest)
+LOOKUP = Lookup(lambda name: tuple(one.id for one in GAZETTEER.lookup(name)), GAZETTEER.nearest)
 WORDS = ("zora", "quill", "qiull", "milo", "vance", "storm", "divorce", "broke", "ober", "the", "and", "of", "marathn")
 PIECES = st.sampled_from(
     [

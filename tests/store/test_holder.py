@@ -6,7 +6,7 @@ from threading import Event
 
 from aggregator.store.holder import LeaseHolder
 
-TELL = "import json; from aggregator.index.leases.holder import Holder; print(json.dumps(Holder.current().to_dict()))"
+TELL = "import json; from aggregator.store.holder import Holder; print(json.dumps(Holder.current().to_dict()))"
 
 
 def test_this_process_lives() -> None:

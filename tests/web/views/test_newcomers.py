@@ -120,8 +120,8 @@ def test_who_is_accepted_is_known_from_then_on(client: TestClient, key: dict[str
     )
     assert client.get("/api/v1/celebrities/ida-umber").json()["name"] == "Ida Umber"
     assert listed(client, key) == ["Ole Fenn"]
-    (done,) = Journal(own).read().valid
-    assert (done.number, done.operation.told()) == (decision["number"], decision["told"])
+    (done,) = Journal(own).read().active_entries
+    assert (done.number, done.operation.describe()) == (decision["number"], decision["told"])
 
 
 def test_who_is_rejected_is_not_proposed_again(client: TestClient, key: dict[str, str]) -> None:
@@ -142,7 +142,7 @@ def test_the_same_decision_again_is_the_first_one(client: TestClient, key: dict[
     for asked in (IDA, {"name": "Ole Fenn", "verdict": "nobody"}):
         first = reviewed(client, key, 201, **asked, reason="first")
         assert reviewed(client, key, 200, **asked, reason="second") == first
-    assert len(Journal(own).read().done) == 2
+    assert len(Journal(own).read().entries) == 2
 
 
 def test_the_same_decision_at_once_is_made_once(client: TestClient, key: dict[str, str], own: Path) -> None:
@@ -153,7 +153,7 @@ def test_the_same_decision_at_once_is_made_once(client: TestClient, key: dict[st
     with ThreadPoolExecutor(6) as pool:
         answers = list(pool.map(post, range(6)))
     assert sorted(answers) == [(200, 1)] * 5 + [(201, 1)]
-    assert len(Journal(own).read().done) == 1
+    assert len(Journal(own).read().entries) == 1
 
 
 def test_a_decision_against_another_is_a_conflict(client: TestClient, key: dict[str, str], own: Path) -> None:
@@ -162,7 +162,7 @@ def test_a_decision_against_another_is_a_conflict(client: TestClient, key: dict[
     assert (problem["title"], "a name of ida-umber" in problem["detail"]) == ("Conflict", True)
     Journal(own).write(Retire("ida-umber"))
     assert "is taken" in reviewed(client, key, 409, **IDA)["detail"]
-    assert len(Journal(own).read().done) == 2
+    assert len(Journal(own).read().entries) == 2
 
 
 def test_what_the_command_line_decides_is_seen(client: TestClient, key: dict[str, str], own: Path) -> None:
@@ -197,7 +197,7 @@ def test_a_mistake_is_a_problem_in_a_sentence(
     answer = client.post(REVIEWS, json=asked, headers=key)
     assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
     assert len(answer.json()["detail"]) > 5
-    assert Journal(own).read().done == ()
+    assert Journal(own).read().entries == ()
 
 
 @pytest.mark.parametrize(
@@ -214,7 +214,7 @@ def test_what_is_no_json_is_refused(client: TestClient, key: dict[str, str], own
     answer = client.post(REVIEWS, content=body, headers={**key, "Content-Type": kind})
     assert answer.status_code in (400, 422)
     assert answer.headers["content-type"] == "application/problem+json"
-    assert Journal(own).read().done == ()
+    assert Journal(own).read().entries == ()
 
 
 def test_a_body_that_is_too_large_is_refused(client: TestClient, key: dict[str, str]) -> None:
