@@ -73,7 +73,7 @@ def test_an_empty_index_has_nobody_to_decide_about(run: Command) -> None:
     ("decision", "told"),
     [
         (["--accept"], "1 add Ida Umber as ida-umber\n"),
-        (["--alias-of", "the merrow"], "1 add alias Ida Umber of odalys-merrowick\n"),
+        (["--alias-of", "the merrow"], "1 add alias Ida Umber to odalys-merrowick\n"),
         (["--reject"], "1 reject Ida Umber\n"),
     ],
 )
