@@ -102,3 +102,15 @@ def test_without_the_library_it_is_said_what_to_install(demo: Path, monkeypatch:
     monkeypatch.setitem(sys.modules, "mcp.server", None)
     with aggregator.open() as index, pytest.raises(BadInput, match=r"pip install 'celebrity-aggregator\[mcp\]'"):
         create_mcp_server(index)
+
+
+def test_a_label_comes_only_with_its_sentence_and_an_event_lists_its_evidence(demo: Path) -> None:
+    async def work(client: Any) -> None:
+        (story, *_) = (await client.call_tool("search", {"query": "is:denied"})).structured_content["stories"]
+        assert story["quoted"]["label"] == "denial"
+        assert story["quoted"]["sentence"]
+        event = (await client.call_tool("event", {"id": story["event"]})).structured_content
+        assert "denial" in {item["label"] for item in event["quoted"]["evidence"]}
+        assert all(item["sentence"] and item["url"] for item in event["quoted"]["evidence"])
+
+    asked(work)
