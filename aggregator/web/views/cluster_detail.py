@@ -27,7 +27,7 @@ MAX_CHANGES = 10
 
 
 @dataclass(frozen=True, slots=True)
-class StoryChange:
+class ClusterEdit:
     """An edit of a story in a cluster. story: its id."""
 
     story: str
@@ -77,7 +77,7 @@ class ClusterDetail:
     cluster: ClusterSummary
     coverage: Coverage
     stories: tuple[StorySummary, ...]
-    changed: tuple[StoryChange, ...]
+    changed: tuple[ClusterEdit, ...]
     words: tuple[TurnQuote, ...] = ()
     statuses: Mapping[str, ClaimStatus] = field(default_factory=dict)
     evidence: tuple[EvidenceGroup, ...] = ()
@@ -158,8 +158,8 @@ def _quote_turns(context: AppContext, cluster: ClusterSummary) -> tuple[TurnQuot
     )
 
 
-def _latest_changes(stories: Iterable[Story]) -> tuple[StoryChange, ...]:
-    edits = [StoryChange(story.id, change) for story in stories for change in text_changes(story, with_texts=False)]
+def _latest_changes(stories: Iterable[Story]) -> tuple[ClusterEdit, ...]:
+    edits = [ClusterEdit(story.id, change) for story in stories for change in text_changes(story, with_texts=False)]
     edits.sort(key=lambda edit: edit.change.fetched, reverse=True)
     return tuple(edits[:MAX_CHANGES])
 
