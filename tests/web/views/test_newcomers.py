@@ -132,7 +132,7 @@ def test_who_is_rejected_is_not_proposed_again(client: TestClient, key: dict[str
 
 def test_a_newcomer_may_be_one_more_name_of_somebody(client: TestClient, key: dict[str, str]) -> None:
     told = reviewed(client, key, 201, name="Ida Umber", verdict="alias", of="odalys-merrowick")["told"]
-    assert told == "alias Ida Umber of odalys-merrowick"
+    assert told == "add alias Ida Umber to odalys-merrowick"
     (found,) = client.get("/api/v1/celebrities", params={"name": "Ida Umber"}).json()
     assert found["id"] == "odalys-merrowick"
     assert reviewed(client, key, 404, name="Ole Fenn", verdict="alias", of="nobody-known")["status"] == 404
@@ -161,7 +161,7 @@ def test_a_decision_against_another_is_a_conflict(client: TestClient, key: dict[
     problem = reviewed(client, key, 409, name="Ida Umber", verdict="nobody")
     assert (problem["title"], "a name of ida-umber" in problem["detail"]) == ("Conflict", True)
     Journal(own).write(Retire("ida-umber"))
-    assert "is taken" in reviewed(client, key, 409, **IDA)["detail"]
+    assert "already in use" in reviewed(client, key, 409, **IDA)["detail"]
     assert len(Journal(own).read().entries) == 2
 
 
