@@ -9,7 +9,7 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
-from aggregator.model import Evidence, Claim, Span, Story
+from aggregator.model import Claim, Evidence, Span, Story
 from aggregator.query.nodes import (
     And,
     Best,
@@ -289,7 +289,13 @@ def test_both_backends_give_the_same_answers(tmp_path: Path, elasticsearch: str)
 
 def test_a_story_is_found_by_the_status_of_its_claim(index: Index) -> None:
     claim = Claim("denied", "insider", "spokesperson", Span(0, 4), Span(5, 9))
-    index.put([story("judged", evidence=Evidence('denial', 'Her publicist denied it.'), main_claim=claim), story("told", evidence=Evidence('denial', 'Her publicist denied it.'), main_claim=Claim("rumour", "none")), story("before")])
+    index.put(
+        [
+            story("judged", evidence=Evidence("denial", "Her publicist denied it."), main_claim=claim),
+            story("told", evidence=Evidence("reportedly", "She reportedly left."), main_claim=Claim("rumour", "none")),
+            story("before"),
+        ]
+    )
     index.refresh()
     assert [one and one.main_claim for one in index.get(["judged", "before"])] == [claim, None]
     assert _found(index, Exact("is", "denied")) == {"judged"}

@@ -108,7 +108,9 @@ def test_a_copy_that_was_broken_off_is_ended_by_the_next(
 def test_a_target_with_stories_of_its_own_is_left_alone(stocked: Index, target: Index) -> None:
     target.put([story("own")])
     target.refresh()
-    with pytest.raises(BadInput, match="already has 1 stories and 0 pages; choose an empty index, or add --into-existing"):
+    with pytest.raises(
+        BadInput, match="already has 1 stories and 0 pages; choose an empty index, or add --into-existing"
+    ):
         copied(stocked, target)
     assert target.counts().stories == 1
 

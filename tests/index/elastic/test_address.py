@@ -15,5 +15,5 @@ def test_an_impossible_address_is_a_bad_setting(address: str) -> None:
 
 
 def test_a_missing_file_of_certificates_is_a_bad_setting() -> None:
-    with pytest.raises(BadSetting, match="certificate file .* does not exist"):
+    with pytest.raises(BadSetting, match=r"certificate file .* does not exist"):
         ElasticIndex("https://127.0.0.1:9200", ca_certs="/nonexistent/ca.pem")

@@ -122,7 +122,8 @@ def test_documents_that_are_refused_are_all_named_and_the_others_of_their_batch_
     fields = story_document(story("a"), pending=False)
     writes = [BulkAction(alias, f"{n}", fields | {"unknown": n} if n % 3 == 1 else fields) for n in range(30)]
     with pytest.raises(
-        DocumentsRejected, match=r"permanently rejects 10 of 30 documents: '1' .*strict.*'13'.* and 5 more; leave them out"
+        DocumentsRejected,
+        match=r"permanently rejects 10 of 30 documents: '1' .*strict.*'13'.* and 5 more; leave them out",
     ):
         bulk_write(index._server, writes)
     assert [one is not None for one in index.get([f"{n}" for n in range(30)])] == [n % 3 != 1 for n in range(30)]

@@ -71,9 +71,7 @@ def test_words_are_refused_with_how_far_it_is(left: EmbeddedIndex) -> None:
 def test_the_last_days_are_found_at_once(left: EmbeddedIndex) -> None:
     answer = left.search(Search(And((Words("zora"), Between(day(37.5)))), facets=("site",)))
     assert [hit.story.id for hit in answer.hits] == ["s39", "s38"]
-    with pytest.raises(
-        IndexBehind, match=r"has 2 of 40 stories, newest first\. Stories published since 2026-12-09"
-    ):
+    with pytest.raises(IndexBehind, match=r"has 2 of 40 stories, newest first\. Stories published since 2026-12-09"):
         left.search(Search(Phrase("zora 7")))
 
 
