@@ -11,6 +11,15 @@ WORDS_PER_MINUTE = 230  # the reading speed of adults in English
 
 
 @dataclass(frozen=True, slots=True)
+class Verdict:
+    """The shape of the unused field `DigestEvent.word`, which keeps clients generated from the API schema working."""
+
+    word: str
+    more: str
+    status: str
+
+
+@dataclass(frozen=True, slots=True)
 class DigestEntry:
     """A story in a digest.
 
@@ -93,7 +102,7 @@ class DigestEvent:
     more: int
     people: tuple[str, ...]
     by: str = ""
-    word: None = None
+    word: Verdict | None = None
     quote: CreditedQuote | None = None
     earliest: str = ""
 

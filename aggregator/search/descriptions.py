@@ -76,6 +76,8 @@ class QueryDescriber:
                 return self.outlet(value)
             case "language":
                 return english_name(value)
+            case "is" if value == "confirmed":  # the status means only that somebody is quoted
+                return "“on the record”"
         return f"“{value}”"
 
     def _describe_range(self, between: Between) -> str:

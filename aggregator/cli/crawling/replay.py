@@ -13,7 +13,7 @@ from aggregator.cli.arguments.options import Verbose
 from aggregator.cli.terminal import log, progress
 from aggregator.config import Config
 from aggregator.errors import BadInput
-from aggregator.pipeline.reprocess.replay import replay
+from aggregator.pipeline.reprocess.replay import replay as replay_files
 from aggregator.pipeline.reprocess.retag import retag_index
 
 
@@ -55,7 +55,7 @@ def replay_archive(
     if not paths:
         console.print("nothing to replay")
         return
-    progress.print_report(console, replay(config, paths))
+    progress.print_report(console, replay_files(config, paths))
 
 
 def _retag_stories(config: Config, console: Console) -> None:
