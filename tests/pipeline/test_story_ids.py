@@ -152,9 +152,9 @@ def test_a_replay_of_the_archive_finds_the_same_stories(crawled: Crawled) -> Non
 def test_few_copies_are_held_at_once_however_many_there_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for module, name, most in (
         (story_ids, "DUPLICATES_PER_BATCH", 5),
-        (storage, "PART", 5),
-        (storage, "PAGE", 0),
-        (storage, "FEW", 0),
+        (storage, "CHUNK_SIZE", 5),
+        (storage, "MAX_CACHED_GET", 0),
+        (storage, "MAX_CACHED_SCAN", 0),
     ):
         monkeypatch.setattr(module, name, most)
     index = open_index(f"embedded:{tmp_path / 'index'}")
