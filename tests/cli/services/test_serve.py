@@ -31,7 +31,7 @@ def test_a_port_that_is_taken_is_one_sentence(run: Command) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         ended = run("serve", "--port", f"{taken.getsockname()[1]}")
     assert (ended.status, ended.out) == (1, "")
-    assert "cannot be listened on" in ended.err
+    assert "cannot listen on" in ended.err
 
 
 def test_a_port_that_is_no_port_is_rejected(run: Command) -> None:
