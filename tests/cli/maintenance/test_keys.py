@@ -28,6 +28,5 @@ def test_a_key_is_revoked_by_name(run: Command) -> None:
     ended = run("keys", "revoke", "newsdesk")
     assert (ended.status, ended.err) == (
         1,
-        "rebuilding the full-text index: Schema error: 'An index exists but the schema does not match.' folder=/tmp/cli_work/p/cli/fulltext-v7-fda3bfe2
-aggregator: there is no key 'newsdesk'; see `aggregator keys list`\n",
+        "aggregator: there is no key 'newsdesk'; see `aggregator keys list`\n",
     )
