@@ -16,7 +16,7 @@ from tests.installed import Environment
 from tests.ports import free_ports
 
 ROOT = Path(__file__).parent.parent
-STAGES = {"archive", "read", "extract", "date", "people", "attribution", "fingerprint", "index", "__init__"}
+STAGES = {"archive", "read", "extract", "date", "people", "attribution", "dedupe", "index", "__init__"}
 
 
 @pytest.fixture(scope="module")
