@@ -31,10 +31,9 @@ class NameAlias:
 
 
 def _read_table() -> Iterator[list[str]]:
-    for path in sorted(Path(__file__).parent.glob("aliases*.txt")):
-        for line in path.read_text(encoding="utf-8").splitlines():
-            if line.strip() and not line.startswith("#"):
-                yield line.split()
+    for line in Path(__file__).with_name("aliases.txt").read_text(encoding="utf-8").splitlines():
+        if line.strip() and not line.startswith("#"):
+            yield line.split()
 
 
 _TABLE: Final = list(_read_table())

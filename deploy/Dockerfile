@@ -25,10 +25,12 @@ RUN groupadd --gid 10001 aggregator \
     && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin aggregator \
     && install --directory --owner=10001 --group=10001 /project /project/var
 COPY --from=build /opt/aggregator /opt/aggregator
-# Only /project/var and /tmp need to be writable.
+# Only /project/var and /tmp need to be writable. The MALLOC variables lower the peak memory of a crawl.
 ENV PATH=/opt/aggregator/bin:$PATH \
     PYTHONDONTWRITEBYTECODE=1 \
     PYTHONUNBUFFERED=1 \
+    MALLOC_ARENA_MAX=2 \
+    MALLOC_MMAP_THRESHOLD_=262144 \
     XDG_CACHE_HOME=/opt/aggregator/cache \
     AGGREGATOR_LOG_STYLE=json \
     AGGREGATOR_PEOPLE_FILE=var/people/people.toml

@@ -14,7 +14,7 @@ from aggregator.people import Gazetteer
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words, all_of, any_of, conditions
 from aggregator.query.parser import ParsedQuery
-from aggregator.search.analytics.hot_clusters import count_coverage
+from aggregator.search.analytics.coverage_counts import count_coverage
 from aggregator.search.collapsing import EventCollapser
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.meaning import Chip, Interpretation

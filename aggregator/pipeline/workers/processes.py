@@ -17,7 +17,7 @@ from queue import SimpleQueue
 from threading import Lock, Thread
 from typing import Any
 
-MAX_TASKS_PER_WORKER = 150  # then it is replaced, because it keeps the memory that its largest pages needed
+MAX_TASKS_PER_WORKER = 500  # then it is replaced, because it keeps the memory that its largest pages needed
 
 
 class ProcessExpired(Exception):

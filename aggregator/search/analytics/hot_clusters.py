@@ -10,7 +10,7 @@ from aggregator.clusters.coverage.origin import find_origin
 from aggregator.clusters.coverage.reports import build_reports
 from aggregator.index.base import ClusterBucket, Index
 from aggregator.model import Cluster, Story
-from aggregator.query.nodes import Between, Exact, Node, any_of
+from aggregator.query.nodes import Between, Exact, Node
 from aggregator.search.sites import load_outlets
 
 MAX_COMPARED = 60  # the earliest stories of a cluster, among which its origin is looked for
@@ -30,15 +30,6 @@ def find_hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[
 def find_largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
     """The ids of the clusters that most matching stories are in, most first."""
     return tuple(tally.value for tally in index.top_values(query, "cluster", limit, deduplicated=False))
-
-
-def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterBucket]:
-    """How widely the events of these stories are covered, by cluster id."""
-    clusters = {story.cluster for story in stories if story.cluster}
-    if not clusters:
-        return {}
-    coverage = index.top_clusters(any_of(Exact("cluster", item) for item in sorted(clusters)), len(clusters))
-    return {item.cluster: item for item in coverage}
 
 
 def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:

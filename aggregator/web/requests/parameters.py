@@ -13,7 +13,7 @@ from aggregator.index.base import FacetField
 from aggregator.query.nodes import Between, Exact, ExactField, Node, all_of, any_of
 from aggregator.query.parser import MAX_QUERY_CHARS
 from aggregator.search import SearchRequest, SearchResult, lookup
-from aggregator.search.analytics.hot_clusters import count_coverage
+from aggregator.search.analytics.coverage_counts import count_coverage
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 

@@ -1,0 +1,16 @@
+"""Counts the outlets and stories of events, for the "+6 outlets" beside a search result."""
+
+from collections.abc import Iterable
+
+from aggregator.index.base import ClusterBucket, Index
+from aggregator.model import Story
+from aggregator.query.nodes import Exact, any_of
+
+
+def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterBucket]:
+    """How widely the events of these stories are covered, by cluster id."""
+    clusters = {story.cluster for story in stories if story.cluster}
+    if not clusters:
+        return {}
+    buckets = index.top_clusters(any_of(Exact("cluster", cluster) for cluster in sorted(clusters)), len(clusters))
+    return {bucket.cluster: bucket for bucket in buckets}
