@@ -21,7 +21,7 @@ from aggregator.index.highlight import END, START
 from aggregator.model import Story
 from aggregator.revisions.marks import Mark, story_marks
 from aggregator.search import SearchResult
-from aggregator.search.analytics.hot_clusters import describe_other_coverage
+from aggregator.search.analytics.coverage_counts import describe_other_coverage
 from aggregator.search.lookup import outlet_name
 from aggregator.search.nearest import NearMatches
 from aggregator.search.searcher import Reasons

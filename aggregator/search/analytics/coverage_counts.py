@@ -14,3 +14,15 @@ def count_coverage(index: Index, stories: Iterable[Story]) -> dict[str, ClusterB
         return {}
     buckets = index.top_clusters(any_of(Exact("cluster", cluster) for cluster in sorted(clusters)), len(clusters))
     return {bucket.cluster: bucket for bucket in buckets}
+
+
+def describe_other_coverage(coverage: ClusterBucket) -> str:
+    """Who else covers an event besides the story that is shown: "6 more outlets". Empty if nobody does."""
+    if coverage.sites > 1:
+        return _count_more(coverage.sites - 1, "outlet")
+    return _count_more(coverage.stories - 1, "story") if coverage.stories > 1 else ""
+
+
+def _count_more(number: int, noun: str) -> str:
+    plural = noun.removesuffix("y") + "ies" if noun.endswith("y") else f"{noun}s"
+    return f"{number:,} more {noun if number == 1 else plural}"

@@ -8,7 +8,7 @@ from itertools import islice
 from aggregator.clusters import Member, describe
 from aggregator.clusters.coverage.origin import find_origin
 from aggregator.clusters.coverage.reports import build_reports
-from aggregator.index.base import ClusterBucket, Index
+from aggregator.index.base import Index
 from aggregator.model import Cluster, Story
 from aggregator.query.nodes import Between, Exact, Node
 from aggregator.search.sites import load_outlets
@@ -39,18 +39,6 @@ def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str,
     ]
     stories = index.get(ids)
     return [(id, story.title) for id, story in zip(ids, stories, strict=True) if story and story.removed is None]
-
-
-def describe_other_coverage(coverage: ClusterBucket) -> str:
-    """Who else covers an event besides the story that is shown: "6 more outlets". Empty if nobody does."""
-    if coverage.sites > 1:
-        return _count_more(coverage.sites - 1, "outlet")
-    return _count_more(coverage.stories - 1, "story") if coverage.stories > 1 else ""
-
-
-def _count_more(number: int, noun: str) -> str:
-    plural = noun.removesuffix("y") + "ies" if noun.endswith("y") else f"{noun}s"
-    return f"{number:,} more {noun if number == 1 else plural}"
 
 
 def rank_by_heat(clusters: Iterable[Cluster | None], limit: int) -> tuple[Cluster, ...]:
