@@ -64,6 +64,13 @@ def index(address: str) -> Iterator[Index]:
     index.close()
 
 
+@pytest.fixture(params=BACKENDS)
+def unused_index(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
+    """An index that no other test has written to, so that deleted stories don't affect the scores."""
+    with addressed(request, tmp_path) as address, closing(open_index(address)) as index:
+        yield index
+
+
 @contextmanager
 def holding(
     stories: Sequence[Story], request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory

@@ -133,7 +133,8 @@ def test_duplicates_are_shown_when_asked_for(filled: Index) -> None:
     assert {hit.story.id for hit in answer.hits} == {"divorce", "wedding", "copy"}
 
 
-def test_a_story_with_more_of_the_words_comes_first(index: Index) -> None:
+def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None:
+    index = unused_index
     filler = "nothing of note was said or seen in the town that day " * 3
     index.put(
         [

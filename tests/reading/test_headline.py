@@ -56,7 +56,7 @@ def test_the_authors_of_a_headline_are_names(read: Callable[[Page], Story]) -> N
 
 def test_a_refused_page_without_a_headline_is_dropped(read: Callable[[Page], Story]) -> None:
     for headline in (None, Headline(" ")):
-        with pytest.raises(Refused, match="answered 403"):
+        with pytest.raises(Refused, match="HTTP 403"):
             read(replace(REFUSED, headline=headline))
 
 

@@ -18,7 +18,7 @@ from aggregator.people.english.patterns import PHOTO_CREDIT as PHOTO_CREDIT
 from aggregator.people.english.patterns import STATE_AFTER_TOWN as STATE_AFTER_TOWN
 from aggregator.people.english.patterns import TEASER as TEASER
 from aggregator.people.english.patterns import TITLED_COUPLE as TITLED_COUPLE
-from aggregator.people.spelling.word_lists import WordLists
+from aggregator.people.word_lists import WordLists
 
 _LISTS = WordLists("en")
 

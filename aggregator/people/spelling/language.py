@@ -10,7 +10,7 @@ from typing import Any, Protocol, cast
 from aggregator.people import english
 from aggregator.people.spelling.fold import fold, key
 from aggregator.people.spelling.vocabulary import load_vocabulary
-from aggregator.people.spelling.word_lists import WordLists
+from aggregator.people.word_lists import WordLists
 
 SAMPLE_CHARS = 600  # the language is detected from the start of a text
 HINT_WEIGHT = 0.5  # of weaker evidence than a word: an ending, a letter, an ordinary English word

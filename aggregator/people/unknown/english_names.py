@@ -1,7 +1,7 @@
 """Folded English words that show whether an unknown name belongs to a person."""
 
 from aggregator.people import english
-from aggregator.people.spelling.word_lists import WordLists
+from aggregator.people.word_lists import WordLists
 
 _LISTS = WordLists("en_unknown_names")
 

@@ -248,7 +248,7 @@ def test_an_address_that_is_none_of_the_web_is_no_file_either_and_is_not_asked_f
     def asked(config: object, visits: object) -> None:
         raise AssertionError(address)
 
-    monkeypatch.setattr(visit, "make", asked)
+    monkeypatch.setattr(visit, "run_visits", asked)
     ended = run("read", address, "--format", "jsonl")
     assert f"{address!r} is not the URL of a web page" in ended.records[0]["error"]
 

@@ -257,9 +257,9 @@ def test_a_key_is_in_no_log_and_no_answer(
     secret = key["Authorization"].rpartition("_")[2]
     with caplog.at_level(logging.DEBUG):
         told = [reviewed(client, key, 201, **IDA), reviewed(client, key, 422, name="", verdict="person")]
-        monkeypatch.setattr(named, "entry", lambda *_: (_ for _ in ()).throw(ZeroDivisionError("a fault")))
+        monkeypatch.setattr(named, "get_entry", lambda *_: (_ for _ in ()).throw(ZeroDivisionError("a fault")))
         told.append(reviewed(client, key, 500, **IDA))
-        monkeypatch.setattr(named, "entry", lambda *_: (_ for _ in ()).throw(IndexUnavailable("away")))
+        monkeypatch.setattr(named, "get_entry", lambda *_: (_ for _ in ()).throw(IndexUnavailable("away")))
         told.append(reviewed(client, key, 503, **IDA))
     assert "wrote by=newsdesk journal 1: add Ida Umber as ida-umber" in caplog.messages
     assert "ZeroDivisionError" in caplog.text

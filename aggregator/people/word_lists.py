@@ -4,7 +4,7 @@ from pathlib import Path
 
 from aggregator.text.wordlists import read_sections
 
-WORDS_DIR = Path(__file__).parent.parent / "data" / "words"
+WORDS_DIR = Path(__file__).parent / "data" / "words"
 _TOPIC_PREFIX = "topic "
 
 
