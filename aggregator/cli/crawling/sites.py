@@ -21,7 +21,8 @@ from aggregator.operations.crawl_history import load_histories
 from aggregator.operations.site_status import format_status
 from aggregator.pipeline.crawl import select_sites
 from aggregator.sites import spec
-from aggregator.sites.catalogue import SiteInfo, list_sites, load_news_spiders
+from aggregator.sites.catalogue import SiteInfo, load_news_spiders
+from aggregator.sites.catalogue import list_sites as load_site_list
 from aggregator.sites.check import REQUIRED_FIELDS, SiteCheck, inspect_site
 from aggregator.sites.check import check_sites as check_spiders
 from aggregator.sites.feed_list import read_feed_list
@@ -48,7 +49,7 @@ def list_all_sites(output_format: ListFormat = "table") -> None:
         aggregator sites list
     """
     config = Config.load()
-    sites = list_sites(config.spider_modules, load_verified_dates(project.home()))
+    sites = load_site_list(config.spider_modules, load_verified_dates(project.home()))
     statuses = _crawl_statuses(config)
     if output_format != "table":
         for site in sites:
@@ -181,7 +182,7 @@ def export_feeds(
 
         aggregator sites export --out sites.opml
     """
-    opml = write_opml(list_sites(Config.load().spider_modules, {})).decode()
+    opml = write_opml(load_site_list(Config.load().spider_modules, {})).decode()
     if out is None or str(out) == "-":
         write_stdout([opml])
         return
