@@ -81,7 +81,7 @@ def run_demo(
             raise typer.Exit(status)
         _cache_images()
         _run_examples(console, demo_project.yesterday)
-        console.rule("what to try next", align="left")
+        console.rule("what to type next", align="left")
         console.print(next_steps, soft_wrap=True, highlight=False, markup=False)
         if stay:
             from aggregator.cli.services.serve import serve_web  # imports FastAPI

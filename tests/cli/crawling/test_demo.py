@@ -36,7 +36,7 @@ def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) ->
     assert first.returncode == 0, first.stderr
     assert "Odessa Quill" in first.stdout
     assert "# Celebrity digest" in first.stdout
-    assert "what to try next" in first.stdout
+    assert "what to type next" in first.stdout
     assert _total(first.stderr)[0] == _total(first.stderr)[2] > 40  # all discovered are fetched
     again = demo(folder, "--port", port)
     assert again.returncode == 0, again.stderr
@@ -50,7 +50,7 @@ def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) ->
 def assert_works_as_printed(printed: str) -> None:
     """Type the commands that the demo ends with, except those that serve pages or ask real sites."""
     (event, *_) = re.findall(r"aggregator clusters show (\w+)", printed)
-    change, *lines = printed.partition("what to try next")[2].strip("─ \n").splitlines()
+    change, *lines = printed.partition("what to type next")[2].strip("─ \n").splitlines()
     commands = [line for line in lines[: lines.index("")] if " serve " not in line]
     assert len(commands) > 4
     for command in commands:
