@@ -31,7 +31,7 @@ def apply_edits(index: Index, edition: Edition, edits: DigestEdits, clock: Clock
     """An event whose stories were all removed is left out, even if it is pinned."""
     full = {event.id: event for event in edition.events}
     briefs = {brief.event: brief for brief in edition.also}
-    extra = [id for id in edits.kept if id not in full and id not in briefs]
+    extra = [id for id in edits.edited_events if id not in full and id not in briefs]
     sequence = _arrange([*full, *extra, *briefs], edits)
     full_count = max(len(full) + len(extra), len(edits.pinned))
     events, also = list[DigestEvent](), list[BriefEvent]()

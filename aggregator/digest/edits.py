@@ -36,6 +36,10 @@ class DigestEdits:
 
     @property
     def kept(self) -> tuple[str, ...]:
+        return self.edited_events
+
+    @property
+    def edited_events(self) -> tuple[str, ...]:
         """The events that the editor has worked on, which later news must not push out."""
         events = dict.fromkeys((*self.pinned, *self.added, *self.headlines, *self.notes))
         return tuple(event for event in events if event not in self.dropped)
@@ -92,7 +96,7 @@ def update_edits(index: Index, day: date, change: Callable[[DigestEdits], Digest
         if entry is None:
             _delete_before(index, day - RETENTION)
         edits = change(_follow_merges(index, from_dict(DigestEdits, entry.value)) if entry else DigestEdits())
-        if len(edits.kept) > MAX_KEPT_EVENTS:
+        if len(edits.edited_events) > MAX_KEPT_EVENTS:
             raise BadInput(f"a digest can have {MAX_KEPT_EVENTS} pinned, added or edited items; drop one first")
         return to_dict(edits)
 
