@@ -11,15 +11,20 @@ _pattern = partial(section_pattern, "headlines.txt")
 _QUOTES = str.maketrans("‘’“”", "''\"\"")
 # The title of a show or song, in quotes and capitalised: 'Married at First Sight', "Dead to Me".
 _QUOTED_TITLE = re.compile(
-    r"""(?<!\w)['"](?=[A-Z])(?:[A-Z0-9][^\s'"]*(?:'[a-z]+)?|[a-z]{1,3}|[&\s]){1,11}+['"](?!\w)"""
+    r"""(?<!\w)['"](?=[A-Z])(?:[A-Z0-9][^\s'"]*(?:'[a-z]+)?|[a-z]{1,3}\b|[&\s]){1,11}+['"](?!\w)"""
 )
+
+
+def normalise_headline(title: str) -> str:
+    """The headline in lower case, with "_" for each quoted title and figure of speech."""
+    text = title[:MAX_TITLE_CHARS].translate(_QUOTES)
+    text = _QUOTED_TITLE.sub("_", text).lower()
+    return _pattern("figures of speech").sub("_", text)
 
 
 def detect_happenings(title: str) -> tuple[str, ...]:
     """The happenings of a headline, in the order of HAPPENINGS. A narrower kind comes with its broader one."""
-    text = title[:MAX_TITLE_CHARS].translate(_QUOTES)
-    text = _QUOTED_TITLE.sub("_", text).lower()
-    text = _pattern("figures of speech").sub("_", text)
+    text = normalise_headline(title)
     is_fiction = _pattern("fiction").search(text) is not None
     kinds = set()
     for kind, happening in HAPPENINGS.items():

@@ -1,0 +1,81 @@
+"""Tells the happenings that are the news of a headline from those that it mentions in passing, and whose they are."""
+
+import re
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass
+from functools import lru_cache
+
+from aggregator.happenings.grammar import Headline, is_passive
+from aggregator.happenings.kinds import BROADER
+from aggregator.happenings.patterns import section_pattern
+from aggregator.model import Mention, Story
+
+_OF_COUPLES = frozenset({"split", "engaged", "married", "pregnant", "birth", "dating"})
+_OF_OPPONENTS = frozenset({"lawsuit", "feud", "allegation"})
+
+
+@dataclass(frozen=True, slots=True)
+class HappeningMention:
+    """One place where a headline names a happening.
+
+    people: the ids of those to whom it happens. is_passing: it is not the news. is_rumour: it is asked or rumoured.
+    """
+
+    kind: str
+    people: frozenset[str]
+    is_passing: bool = False
+    is_rumour: bool = False
+
+
+def news_happenings(story: Story, people: Collection[str] = ()) -> tuple[str, ...]:
+    """The happenings that are the news of a story's headline. people: only what happens to one of these ids."""
+    news = [mention for mention in happening_mentions(story) if not mention.is_passing]
+    kinds = {mention.kind for mention in news if not people or not mention.people.isdisjoint(people)}
+    kinds |= {BROADER[kind] for kind in kinds & BROADER.keys()}
+    return tuple(kind for kind in story.happenings if kind in kinds)
+
+
+def happening_mentions(story: Story) -> tuple[HappeningMention, ...]:
+    """The places where a headline names the story's happenings."""
+    if not story.happenings:
+        return ()
+    return _read_headline(story.title, title_mentions(story), story.happenings, main_people(story))
+
+
+def title_mentions(story: Story) -> tuple[Mention, ...]:
+    return tuple(mention for mention in story.mentions if mention.field == "title")
+
+
+def main_people(story: Story) -> frozenset[str]:
+    return frozenset(person.id for person in story.people if person.role == "about")
+
+
+def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: frozenset[str]) -> frozenset[str]:
+    """The ids of those to whom a happening happens. about: those of the story, for a headline that names nobody."""
+    if not headline.people:
+        return about
+    if kind not in _OF_OPPONENTS:
+        return frozenset(headline.parties(cue, "partner" if kind in _OF_COUPLES else ""))
+    if is_passive(cue) and not cue[0].startswith("alleg"):
+        return frozenset(headline.parties(cue))
+    # The sides of a dispute can stand anywhere: "NAME's former driver says that she never paid, in new lawsuit".
+    return frozenset(headline.parties(cue) | headline.named_in_news() | about - headline.named())
+
+
+@lru_cache(maxsize=4096)
+def _read_headline(
+    title: str, names: tuple[Mention, ...], kinds: tuple[str, ...], about: frozenset[str]
+) -> tuple[HappeningMention, ...]:
+    headline = Headline.parse(title, names)
+    return tuple(mention for kind in kinds for mention in _find_mentions(headline, kind, kinds, about))
+
+
+def _find_mentions(
+    headline: Headline, kind: str, kinds: Collection[str], about: frozenset[str]
+) -> Iterator[HappeningMention]:
+    cues = list(section_pattern("headlines.txt", kind).finditer(headline.text))
+    for cue in cues:
+        people = find_parties(headline, cue, kind, about)
+        yield HappeningMention(kind, people, headline.is_passing(cue), headline.is_rumour(cue))
+    if not cues and kind not in map(BROADER.get, kinds):  # it was labelled by other patterns than today's
+        yield HappeningMention(kind, about)
