@@ -34,7 +34,7 @@ def change_clips(digests: DigestService, added: Collection[str], removed: Collec
         for id in removed:
             edits = edits.unclip(events.get(id, id))
         for id in added:
-            if id in events and len(edits.kept) < MAX_KEPT_EVENTS:
+            if id in events and len(edits.edited_events) < MAX_KEPT_EVENTS:
                 edits = edits.add(events[id])
         return edits
 
