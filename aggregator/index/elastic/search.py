@@ -1,7 +1,7 @@
 """Searches, aggregations and scans on Elasticsearch. `Index` documents the methods."""
 
 import logging
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from itertools import chain, pairwise
 from typing import Any
@@ -88,6 +88,7 @@ class ElasticSearcher:
         periods: Sequence[datetime] = (),
         *,
         deduplicated: bool = True,
+        among: Collection[str] = (),
     ) -> tuple[ValueBucket, ...]:
         """A terms aggregation, with the time range and a histogram for each value."""
         size = min(limit, MAX_BUCKETS)
@@ -101,7 +102,7 @@ class ElasticSearcher:
         compiled = compile_query(query)
         if deduplicated:
             compiled = without_duplicates(compiled)
-        results = self._aggregate(compiled, {"values": _terms_aggregation(field, size) | {"aggs": per_value}})
+        results = self._aggregate(compiled, {"values": _terms_aggregation(field, size, among) | {"aggs": per_value}})
         return tuple(map(_parse_bucket, results["values"]["buckets"]))
 
     def top_clusters(self, query: Node, limit: int) -> tuple[ClusterBucket, ...]:
@@ -205,10 +206,16 @@ def _is_ranked(search: Search) -> bool:
     return search.sort == "relevance" and has_scores(search.query)
 
 
-def _terms_aggregation(field: str, size: int) -> Query:
-    stored_field = _STORED_FIELDS.get(field, field)
-    order = [{"_count": "desc"}, {"_key": "asc"}]
-    return {"terms": {"field": stored_field, "size": size, "shard_size": size + EXTRA_SHARD_BUCKETS, "order": order}}
+def _terms_aggregation(field: str, size: int, among: Collection[str] = ()) -> Query:
+    terms = {
+        "field": _STORED_FIELDS.get(field, field),
+        "size": size,
+        "shard_size": size + EXTRA_SHARD_BUCKETS,
+        "order": [{"_count": "desc"}, {"_key": "asc"}],
+    }
+    if among:
+        terms["include"] = sorted(among)
+    return {"terms": terms}
 
 
 def _period_aggregation(periods: Sequence[datetime]) -> dict[str, Query]:
