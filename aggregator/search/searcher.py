@@ -8,6 +8,7 @@ from functools import cache, cached_property
 
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.happenings.news import news_happenings
 from aggregator.index import Hit, Index, IndexResponse, Search
 from aggregator.index.base import ClusterBucket
 from aggregator.index.cursor import decode_cursor
@@ -163,7 +164,9 @@ class Searcher:
         if not result.answer.total:
             return ()
         if not meaning.subjects:
-            return reranked_hits(self._index, result.search, asks_who=not meaning.chips)
+            hits = reranked_hits(self._index, result.search, asks_who=not meaning.chips)
+            kinds = {kind for _, kind in meaning.happenings}  # a passing mention of these is no answer
+            return [hit for hit in hits if kinds.issubset(news_happenings(hit.story))]
         query = all_of(meaning.subject_filter, filters)
         return current_hits(self._index, meaning.subjects, hour + timedelta(hours=1), query)
 
