@@ -2,33 +2,39 @@
 
 A story has 150 to 450 words with a Zipf distribution: function words, invented words, the words of its event and topic,
 and the names of two or three people. Popular people appear in many stories, most people in few. Each event has four
-stories on different sites, and one story in six is a duplicate. The same seed gives the same stories and queries, and
-a corpus of 20,000 stories is a prefix of one of 200,000.
+stories on different sites, and one story in six is a duplicate. Half of the events are in the thread of their first
+person for that month. Each event brings two new words, so that the vocabulary keeps growing. The same seed gives the
+same stories and queries, and a corpus of 20,000 stories is a prefix of one of 200,000.
 """
 
 import random
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
-from itertools import accumulate
+from itertools import accumulate, islice
 
 from aggregator.dedupe.thread_writer import PROGRESS
-from aggregator.index import Index
-from aggregator.model import Attribution, Fetch, Profile, Story, TaggedPerson
+from aggregator.index import Index, open_index
+from aggregator.model import Attribution, Fetch, PageRecord, Profile, Story, TaggedPerson
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry
 from aggregator.store.entries import update_entry
+from aggregator.threads.grouper import new_thread_id
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 A_DAY = 1_000
+FILL_BATCH_SIZE, FILL_TIMEOUT_S = 2_000, 300
 PEOPLE, WORDS, SITES, AUTHORS = 2_000, 20_000, 100, 400
 CONCURRENT_EVENTS = A_DAY // 4
 STORIES_PER_EVENT, DUPLICATE_SHARE = 4, 1 / 6
+THREADED_SHARE, THREAD_DAYS = 0.5, 30
 TOPICS = ("divorce", "wedding", "engagement", "album", "tour", "premiere", "baby", "lawsuit", "award", "fashion")
 FUNCTION_WORDS = """
 the of to and a in that was for on with as his her at by it from has he she they had is were who an not but be their
 which after will when said this its about up one out been more than would also into new first two have
 """
+_ID_FACTOR = 0x9E3779B97F4A7C15  # odd, so that ids are distinct; they are scattered like the hashes of real ones
 _ZIPF_OFFSET = 120.0  # Zipf–Mandelbrot: flattens the head of the distribution
 
 
@@ -56,9 +62,9 @@ class Corpus:
 
     def gazetteer(self) -> Gazetteer:
         """All people. The most famous quarter have a nickname, and the first 200 form couples."""
-        people = [Entry.of(_slug(name), name, self._aliases(rank), fame=2) for rank, name in enumerate(self.names)]
+        people = [Entry.of(person_id(name), name, self._aliases(rank), fame=2) for rank, name in enumerate(self.names)]
         couples = [
-            Couple(f"{first[:4]}{second[-4:]}".title(), (_slug(first), _slug(second)))
+            Couple(f"{first[:4]}{second[-4:]}".title(), (person_id(first), person_id(second)))
             for first, second in self._pairs()
         ]
         return Gazetteer.of(people, couples)
@@ -69,17 +75,23 @@ class Corpus:
     def _pairs(self) -> Iterator[tuple[str, str]]:
         return ((self.names[rank], self.names[rank + 1]) for rank in range(0, 200, 2))
 
-    def stories(self, count: int) -> Iterator[Story]:
-        """Stories in date order, already deduplicated and clustered."""
-        rng = random.Random(self._seed + 1)
+    def stories(self, count: int, first: int = 0) -> Iterator[Story]:
+        """Stories in date order, with their duplicates, events and threads. first: how many an index already has."""
+        rng = random.Random(self._seed + 1 + first)
         events: list[_Event] = []
-        for number in range(count):
+        for number in range(first, first + count):
             while len(events) < CONCURRENT_EVENTS:
-                events.append(_Event(self._people(rng), rng.choices(self.words, k=8), rng.choice(TOPICS)))
+                events.append(self._event(number, rng))
             event = rng.choice(events)
             yield self._story(number, event, rng)
             if len(event.stories) == STORIES_PER_EVENT:
                 events.remove(event)
+
+    def _event(self, number: int, rng: random.Random) -> "_Event":
+        people = self._people(rng)
+        words = [*rng.choices(self.words, k=6), _word(rng, 4), _word(rng, 5)]
+        thread = new_thread_id(str(people[0]), str(number // (THREAD_DAYS * A_DAY)))
+        return _Event(people, words, rng.choice(TOPICS), thread if rng.random() < THREADED_SHARE else None)
 
     def _people(self, rng: random.Random) -> list[int]:
         return list(dict.fromkeys(rng.choices(range(PEOPLE), cum_weights=self._fame, k=rng.choice((2, 2, 3)))))
@@ -92,7 +104,7 @@ class Corpus:
         )
         body = original.body if original else self._body(event, rng)
         names = [self.names[rank] for rank in event.people]
-        published, key = START + timedelta(days=number / A_DAY), f"{number:016x}"
+        published, key = time_of(number), f"{number * _ID_FACTOR % 2**64:016x}"
         site = f"site{rng.randrange(SITES)}"
         url = f"https://www.{site}.example/2026/{event.words[0]}-{event.words[1]}-{number}"
         keys = original.keys if original else tuple(rng.getrandbits(63) for _ in range(20))
@@ -107,7 +119,7 @@ class Corpus:
             text_hash=key, keys=keys, profile=self._profile(event, names, rng),
             duplicate_of=original.id if original else None, duplicate_kind="copy" if original else None,
             cluster=earlier[0].id if earlier else key, joined="the same names and words" if earlier else "",
-            revised=published, fetches=(Fetch(published, key),),
+            thread=event.thread, revised=published, fetches=(Fetch(published, key),),
         )  # fmt: skip
         earlier.append(story)
         return story
@@ -129,9 +141,9 @@ class Corpus:
         terms = (*people, *event.words, *self._draw_words(rng, 50))
         return Profile(dict.fromkeys(terms, 0.13), people, people, (*people[:2], *event.words))
 
-    def queries(self, count: int) -> Iterator[Asked]:
-        """Queries that cycle through all kinds."""
-        rng = random.Random(self._seed + 2)
+    def queries(self, count: int, turn: int = 0) -> Iterator[Asked]:
+        """Queries that cycle through all kinds. Each turn has other ones."""
+        rng = random.Random(self._seed + 2 + turn)
         for number in range(count):
             rank = self._people(rng)[0]
             name, word, topic = self.names[rank], *self._draw_words(rng, 1), rng.choice(TOPICS)
@@ -155,11 +167,33 @@ class Corpus:
 
 
 class _Event:
-    """The people, words and topic of an event, and its stories so far."""
+    """The people, words, topic and thread of an event, and its stories so far."""
 
-    def __init__(self, people: list[int], words: list[str], topic: str) -> None:
-        self.people, self.words, self.topic = people, words, topic
+    def __init__(self, people: list[int], words: list[str], topic: str, thread: str | None) -> None:
+        self.people, self.words, self.topic, self.thread = people, words, topic, thread
         self.stories: list[Story] = []
+
+
+def time_of(number: int) -> datetime:
+    """When the story with this number is published."""
+    return START + timedelta(days=number / A_DAY)
+
+
+def fill(address: str, count: int) -> None:
+    """Add stories, and their records in the page log, until the index has *count* of them."""
+    with closing(open_index(address, timeout_s=FILL_TIMEOUT_S)) as index:
+        mark_as_threaded(index)
+        present = index.counts().stories
+        stories = Corpus().stories(count - present, present)
+        while batch := list(islice(stories, FILL_BATCH_SIZE)):
+            index.load(batch)
+            index.put_pages([page_record(story) for story in batch])
+        index.refresh()
+
+
+def page_record(story: Story) -> PageRecord:
+    """What a crawl records about the page of a new story."""
+    return PageRecord(story.url, story.site, story.fetched, story.fetched, story.id, outcome="new")
 
 
 def mark_as_threaded(index: Index) -> None:
@@ -168,10 +202,11 @@ def mark_as_threaded(index: Index) -> None:
 
 
 def _tag(name: str, position: int) -> TaggedPerson:
-    return TaggedPerson(_slug(name), name, "mention" if position == 2 else "about", 0.9 - 0.2 * position)
+    return TaggedPerson(person_id(name), name, "mention" if position == 2 else "about", 0.9 - 0.2 * position)
 
 
-def _slug(name: str) -> str:
+def person_id(name: str) -> str:
+    """The id of an invented person."""
     return name.lower().replace(" ", "-")
 
 

@@ -15,8 +15,7 @@ from aggregator.index import open_index
 from aggregator.query.nodes import Between, Everything
 from aggregator.report import build_report
 from aggregator.text.days import Clock
-from benchmarks.corpus import A_DAY, START, Corpus
-from benchmarks.sizes import fill
+from benchmarks.corpus import Corpus, fill, time_of
 
 PEOPLE = 3
 PERIODS_DAYS = (7, 30, 365)
@@ -24,9 +23,9 @@ PERIODS_DAYS = (7, 30, 365)
 
 def measure(folder: Path, stories: int) -> None:
     """Print the CPU time of a report for each of the periods."""
-    fill(folder, stories)
+    fill(f"embedded:{folder}", stories)
     gazetteer = Corpus().gazetteer()
-    clock = Clock(ZoneInfo("UTC"), START + timedelta(days=stories / A_DAY))
+    clock = Clock(ZoneInfo("UTC"), time_of(stories))
     with closing(open_index(f"embedded:{folder}")) as index:
         people = [bucket.value for bucket in index.top_values(Everything(), "celebrity", PEOPLE)]
         for days in PERIODS_DAYS:

@@ -13,17 +13,14 @@ import tempfile
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import closing
-from datetime import timedelta
-from itertools import islice
 from pathlib import Path
 
 from aggregator.index import open_index
 from aggregator.operations.metrics import MetricsExporter
-from benchmarks.corpus import A_DAY, START, Corpus, mark_as_threaded
+from benchmarks.corpus import fill, time_of
 from benchmarks.results import Results
 
 ROOT = Path(__file__).parent.parent
-BATCH_SIZE = 2_000
 SHORT_COMMANDS = (
     "search wedding",
     "clusters list",
@@ -52,19 +49,9 @@ finally:
 """
 
 
-def fill(folder: Path, count: int) -> None:
-    """Add stories until the index has *count* of them."""
-    with closing(open_index(f"embedded:{folder}")) as index:
-        mark_as_threaded(index)
-        stories = Corpus().stories(count)
-        while index.counts().stories < count and (batch := list(islice(stories, BATCH_SIZE))):
-            index.load(batch)
-        index.refresh()
-
-
 def measure_command(results: Results, command: str, folder: Path, scratch: Path, count: int) -> None:
     """Run a command, and report its CPU time and peak memory."""
-    now = START + timedelta(days=count / A_DAY)
+    now = time_of(count)
     locations = {"INDEX": f"embedded:{folder}", "ARCHIVE_DIR": scratch / "archive", "DIGEST_DIR": scratch / "digests"}
     environment = {**os.environ, **{f"AGGREGATOR_{name}": str(value) for name, value in locations.items()}}
     arguments = [sys.executable, "-c", RUNNER_SCRIPT, now.isoformat(), *command.format(scratch / "backups").split()]
@@ -105,7 +92,7 @@ def main() -> None:
     results = Results()
     with tempfile.TemporaryDirectory() as scratch:
         folder = (options.index or Path(scratch) / "index").absolute()
-        fill(folder, options.stories)
+        fill(f"embedded:{folder}", options.stories)
         print(f"{options.stories:,} stories")
         measure_metrics(results, folder)
         for command in options.commands:

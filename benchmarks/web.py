@@ -38,9 +38,8 @@ from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
-from benchmarks.corpus import A_DAY, START, Corpus, mark_as_threaded
+from benchmarks.corpus import START, Corpus, fill, person_id, time_of
 from benchmarks.results import Results
-from benchmarks.sizes import fill
 
 START_S = 300.0  # that filling the index may take
 COUNTED, TRIES = 20_000, 5  # stories in the index, and requests for each page whose CPU time is measured
@@ -50,10 +49,8 @@ KINDS = ("page", "feed", "API", "static")
 
 def serve(folder: Path, stories: int, ready: Connection) -> None:
     """Fill an index and serve it until the process is ended."""
+    fill(f"embedded:{folder}", stories)
     corpus, index = Corpus(), open_index(f"embedded:{folder}")
-    mark_as_threaded(index)
-    index.load([*corpus.stories(stories)])
-    index.refresh()
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     app_context = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
     app_context.prepare()
@@ -65,8 +62,8 @@ def serve(folder: Path, stories: int, ready: Connection) -> None:
 def cost(results: Results, folder: Path) -> None:
     """Measure and print the CPU time of the slowest pages and feeds."""
     corpus, config = Corpus(), Config.load().model_copy(update={"web_rate": 100_000.0})
-    fill(folder, COUNTED)
-    clock = Clock(ZoneInfo("UTC"), START + timedelta(days=COUNTED / A_DAY))
+    fill(f"embedded:{folder}", COUNTED)
+    clock = Clock(ZoneInfo("UTC"), time_of(COUNTED))
     first = next(corpus.stories(1))
     arriving = (
         replace(first, id=item, canonical_url=item, cluster=item, published=clock.now - timedelta(hours=1))
@@ -92,7 +89,7 @@ def cost(results: Results, folder: Path) -> None:
 
 def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
     """The kind and path of each request. day: that of the digest."""
-    people = [name.lower().replace(" ", "-") for name in corpus.names[:20]]
+    people = [person_id(name) for name in corpus.names[:20]]
     queries = [quote_plus(item.text) for item in corpus.queries(40)]
     return [
         ("page", "/"),

@@ -1,0 +1,1 @@
+"""What a large index costs: `python -m benchmarks.scale`."""

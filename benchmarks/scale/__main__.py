@@ -1,0 +1,174 @@
+"""What a large index costs: `python -m benchmarks.scale [--sizes 100000 1000000] [--backend NAME] [--keep DIR]`.
+
+Fills an index of each size with invented stories (`benchmarks/corpus.py`). Then it times searches, pages, adding
+stories and a backup, and measures disk and memory. Each index has its own process, and these take turns, so that a busy
+machine slows all sizes equally. No request is repeated. Before each, the web app's cache is emptied and a story is
+written, as during a crawl, which also expires the caches of the index.
+
+Filling takes about an hour for each backend. --keep leaves the embedded indexes in DIR, and the others on the server
+of `make elasticsearch`, for the next run. Exits with status 1 if a result misses its floor.
+"""
+
+import argparse
+import sys
+import tempfile
+from collections.abc import Mapping, Sequence
+from contextlib import ExitStack, closing
+from pathlib import Path
+from statistics import mean, median
+from uuid import uuid4
+
+from elasticsearch import Elasticsearch
+
+from aggregator.index import Index, open_index
+from benchmarks.corpus import fill
+from benchmarks.load import BACKENDS, p95
+from benchmarks.results import Results
+from benchmarks.scale.workloads import (
+    BATCH_SIZE,
+    TIMED_BATCHES,
+    BackupWorkload,
+    Cost,
+    ReadingWorkload,
+    Workload,
+    WritingWorkload,
+    in_own_process,
+    rewrite_newest_story,
+)
+from tests.elasticsearch_server.session import server
+from tests.index.conftest import emptied
+
+SIZES = (100_000, 1_000_000)
+PARTS = ("read", "backup", "write")  # writing comes last, because it changes the index
+SNAPSHOT_TIMEOUT_S = 1800
+
+
+class ScaleBenchmark:
+    """Measures the indexes of one backend. addresses: from the smallest index to the largest."""
+
+    def __init__(self, results: Results, backend: str, addresses: Sequence[str]) -> None:
+        self._results = results
+        self._backend = backend
+        self._addresses = addresses
+
+    def read(self) -> None:
+        """Time searches and pages, after a turn of other requests that loads the code and warms up the server."""
+        with ExitStack() as stack:
+            readers = [stack.enter_context(in_own_process(ReadingWorkload, address)) for address in self._addresses]
+            indexes = [stack.enter_context(closing(open_index(address))) for address in self._addresses]
+            _answer_in_turns(readers, indexes, 1)
+            for kind, costs in _answer_in_turns(readers, indexes, 0).items():
+                elapsed = [[cost.elapsed_ms for cost in of_size] for of_size in costs]
+                self.report(f"{kind}, median", "ms", [median(times) for times in elapsed])
+                self.report(f"{kind}, p95", "ms", [p95(times) for times in elapsed])
+                self.report(f"{kind}, CPU", "ms", [median(cost.cpu_ms for cost in of_size) for of_size in costs])
+            self._report_memory("reading", readers)
+
+    def write(self) -> None:
+        """Time adding stories. The CPU time includes that of indexing in the background."""
+        with ExitStack() as stack:
+            writers = [stack.enter_context(in_own_process(WritingWorkload, address)) for address in self._addresses]
+            turns = [[writer.add_batch() for writer in writers] for _ in range(TIMED_BATCHES)]
+            elapsed = [mean(cost.elapsed_ms for cost in costs) / BATCH_SIZE for costs in zip(*turns, strict=True)]
+            self.report("adding a story", "ms", elapsed)
+            self.report("adding a story, CPU", "ms", [writer.finish() for writer in writers])
+            self._report_memory("writing", writers)
+
+    def backup(self) -> None:
+        """Time `aggregator backup`, or a first snapshot on Elasticsearch."""
+        if self._backend == "elasticsearch":
+            self.report("backup", "s", [_take_snapshot(address) for address in self._addresses])
+            return
+        seconds, megabytes = [], []
+        for address in self._addresses:
+            with tempfile.TemporaryDirectory() as folder, in_own_process(BackupWorkload, address) as workload:
+                seconds.append(workload.back_up(Path(folder)).elapsed_ms / 1000)
+                megabytes.append(workload.peak_mb()[0])
+        self.report("backup", "s", seconds)
+        self.report("backup, memory", "MB", megabytes)
+
+    def report(self, label: str, unit: str, values: Sequence[float]) -> None:
+        """Print a figure for each size. The last one and its ratio to the first are compared with the floors."""
+        name = "_".join((self._backend, *label.replace(",", "").lower().split()))
+        growth = values[-1] / values[0]
+        cells = "".join(f"{value:12,.1f}" for value in values)
+        self._results.tell(
+            f"  {label + ', ' + unit:34s}{cells}{growth:8.2f} x", **{name: values[-1], f"{name}_growth": growth}
+        )
+
+    def _report_memory(self, activity: str, workloads: Sequence[Workload]) -> None:
+        own, mapped = zip(*(workload.peak_mb() for workload in workloads), strict=True)
+        self.report(f"{activity}, memory", "MB", own)
+        self.report(f"{activity}, mapped files", "MB", mapped)
+
+
+def _answer_in_turns(
+    readers: Sequence[ReadingWorkload], indexes: Sequence[Index], turn: int
+) -> Mapping[str, list[list[Cost]]]:
+    """For each kind of request, its costs in each index."""
+    requests = [reader.requests(turn) for reader in readers]
+    costs: dict[str, list[list[Cost]]] = {kind: [[] for _ in readers] for kind in requests[0]}
+    for kind, by_index in costs.items():
+        for one_each in zip(*(of_reader[kind] for of_reader in requests), strict=True):
+            for reader, index, request, of_index in zip(readers, indexes, one_each, by_index, strict=True):
+                rewrite_newest_story(index)
+                of_index.append(reader.answer(request))
+    return costs
+
+
+def _take_snapshot(address: str) -> float:
+    """The seconds that a snapshot into an empty repository takes."""
+    url, _, name = address.rpartition("/")
+    with Elasticsearch(url, request_timeout=SNAPSHOT_TIMEOUT_S) as client:
+        client.snapshot.create_repository(name=name, body={"type": "fs", "settings": {"location": name}})
+        try:
+            answer = client.snapshot.create(
+                repository=name, snapshot="first", indices=f"{name}-*", wait_for_completion=True
+            )
+            client.snapshot.delete(repository=name, snapshot="first")
+        finally:
+            client.snapshot.delete_repository(name=name)
+    return float(answer["snapshot"]["duration_in_millis"]) / 1000
+
+
+def measure(results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str]) -> None:
+    """Fill the indexes of one backend, and run the chosen parts."""
+    benchmark = ScaleBenchmark(results, backend, list(addresses.values()))
+    counts = []
+    for size, address in addresses.items():
+        fill(address, size)
+        with closing(open_index(address)) as index:
+            counts.append(index.counts())
+    print(f"{backend + ', stories':36s}{''.join(f'{count.stories:12,}' for count in counts)}", flush=True)
+    benchmark.report("disk", "MB", [count.size_bytes / 1e6 for count in counts])
+    for part, run in zip(PARTS, (benchmark.read, benchmark.backup, benchmark.write), strict=True):
+        if part in parts:
+            run()
+
+
+def main() -> None:
+    """Run the benchmark."""
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("--sizes", type=int, nargs="+", default=SIZES)
+    parser.add_argument("--backend", choices=BACKENDS, action="append")
+    parser.add_argument("--part", choices=PARTS, action="append")
+    parser.add_argument("--keep", type=Path, metavar="DIR")
+    options = parser.parse_args()
+    results = Results()
+    for backend in options.backend or BACKENDS:
+        with ExitStack() as stack:
+            if backend == "embedded":
+                prefix = f"embedded:{options.keep or stack.enter_context(tempfile.TemporaryDirectory())}/"
+            elif options.keep:
+                prefix = f"{stack.enter_context(server(lasting=True))}/scale-"
+            else:
+                prefix = stack.enter_context(emptied(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-"))
+            addresses = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
+            measure(results, backend, addresses, options.part or PARTS)
+    failures = results.fallen("scale")
+    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
+    sys.exit(bool(failures))
+
+
+if __name__ == "__main__":
+    main()

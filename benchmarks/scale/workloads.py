@@ -1,0 +1,183 @@
+"""What readers and crawls do with an index of invented stories. Each workload runs in a process of its own."""
+
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from datetime import timedelta
+from itertools import islice
+from multiprocessing import get_context
+from multiprocessing.managers import BaseManager
+from pathlib import Path
+from typing import TypeVar
+from urllib.parse import urlencode
+from zoneinfo import ZoneInfo
+
+import psutil
+from starlette.testclient import TestClient
+
+from aggregator.config import Config
+from aggregator.index import Index, Search, open_index
+from aggregator.operations.backup import create_backup
+from aggregator.query.nodes import Between
+from aggregator.search import Searcher, SearchRequest, lookup
+from aggregator.service.context import AppContext
+from aggregator.text.days import Clock
+from aggregator.web.app import create_app
+from benchmarks.corpus import SITES, Asked, Corpus, page_record, person_id, time_of
+
+NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed of each kind
+NAME_KINDS = ("name", "nickname", "misspelt name", "news")
+REPORT_PEOPLE = 3
+BATCH_SIZE, TIMED_BATCHES = 10, 500
+
+Request = Asked | str  # a search, or the path of a page
+W = TypeVar("W", bound="Workload")
+
+
+@dataclass(frozen=True, slots=True)
+class Cost:
+    """cpu_ms: of all threads of the process, without a server's."""
+
+    elapsed_ms: float
+    cpu_ms: float
+
+
+class Workload:
+    """Holds an open index, and tracks the memory of its process."""
+
+    def __init__(self, address: str) -> None:
+        self._index = open_index(address)
+        self._size = self._index.counts().stories
+        self._peak_mb = 0.0, 0.0
+
+    def peak_mb(self) -> tuple[float, float]:
+        """The most memory after any step: the process's own, and that of mapped files, which the system can reclaim."""
+        return self._peak_mb
+
+    def close(self) -> None:
+        """Close the index."""
+        self._index.close()
+
+    def _start(self) -> None:
+        self._started_s = time.perf_counter(), time.process_time()
+
+    def _stop(self) -> Cost:
+        elapsed_s, cpu_s = time.perf_counter() - self._started_s[0], time.process_time() - self._started_s[1]
+        memory = psutil.Process().memory_info()
+        own_mb, mapped_mb = (memory.rss - memory.shared) / 1e6, memory.shared / 1e6
+        self._peak_mb = max(self._peak_mb[0], own_mb), max(self._peak_mb[1], mapped_mb)
+        return Cost(1000 * elapsed_s, 1000 * cpu_s)
+
+
+class ReadingWorkload(Workload):
+    """Searches and pages, as the web app answers them at the time of the last story."""
+
+    def __init__(self, address: str) -> None:
+        super().__init__(address)
+        self._corpus = Corpus()
+        self._clock = Clock(ZoneInfo("UTC"), time_of(self._size))
+        gazetteer = self._corpus.gazetteer()
+        config = Config.load().model_copy(update={"web_rate": 1e9})
+        site_names = {f"site{number}": f"Outlet {number}" for number in range(SITES)}
+        self._context = AppContext(config, self._index, gazetteer, lambda: self._clock, site_names=site_names)
+        self._context.prepare()
+        self._client = TestClient(create_app(self._context))
+        names = lookup.build_lookup(lambda: gazetteer, self._clock.period, self._index)
+        self._searcher = Searcher(self._index, lambda: gazetteer, names, self._clock.now)
+
+    def requests(self, turn: int) -> dict[str, list[Request]]:
+        """The requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
+        names = self._corpus.names[turn * NAMES :][:NAMES]
+        people = [person_id(name) for name in self._corpus.names[turn * NAMES :]]
+        queries = dict.fromkeys(self._corpus.queries(2 * OTHER_QUERIES, turn))
+        days = [self._clock.now.date() - timedelta(days=1 + turn * 2 * PAGES + back) for back in range(2 * PAGES)]
+        last_month = Between(self._clock.now - timedelta(days=30), None)
+        threads = self._index.top_values(last_month, "thread", (turn + 1) * PAGES)[-PAGES:]
+        groups = [people[start : start + REPORT_PEOPLE] for start in range(0, REPORT_PEOPLE * PAGES, REPORT_PEOPLE)]
+        report_period = {"since": last_month.start and last_month.start.date()}
+        return {
+            "name search": [Asked("name", name) for name in names],
+            "word search": [query for query in queries if query.kind not in NAME_KINDS][:OTHER_QUERIES],
+            "front page": [f"/?day={day}" for day in days[:PAGES]],
+            "celebrity page": [f"/celebrities/{person}" for person in people[:PAGES]],
+            "thread": [f"/threads/{thread.value}" for thread in threads],
+            "digest": [f"/digests/{day}" for day in days[PAGES:]],
+            "report": [f"/report?{urlencode({'celebrity': group, **report_period}, doseq=True)}" for group in groups],
+        }
+
+    def answer(self, request: Request) -> Cost:
+        """Answer a request with an empty cache."""
+        self._context.cache.clear()
+        self._start()
+        if isinstance(request, str):
+            self._client.get(request).raise_for_status()
+        else:
+            search = Search(sort="newest" if request.is_news else "relevance")
+            self._searcher.find(SearchRequest(request.text, search))
+        return self._stop()
+
+
+class WritingWorkload(Workload):
+    """Stores, deduplicates, groups and indexes further stories, as a crawl does."""
+
+    def __init__(self, address: str) -> None:
+        super().__init__(address)
+        self._stories = Corpus().stories((TIMED_BATCHES + 1) * BATCH_SIZE, self._size)
+        self._inventing_s = 0.0
+        self.add_batch()  # loads the stories of the last weeks for comparison
+        self._index.refresh()
+        self._first_cpu_s = time.process_time() - self._inventing_s
+
+    def add_batch(self) -> Cost:
+        """Add BATCH_SIZE stories. A background thread makes them searchable later."""
+        started_s = time.thread_time()
+        batch = list(islice(self._stories, BATCH_SIZE))
+        self._inventing_s += time.thread_time() - started_s
+        self._start()
+        self._index.get_pages([story.url for story in batch])
+        self._index.put(batch)
+        self._index.put_pages([page_record(story) for story in batch])
+        self._index.cluster_pending()
+        return self._stop()
+
+    def finish(self) -> float:
+        """Make the timed stories searchable, and return the CPU time of all threads for each, in ms."""
+        self._index.refresh()
+        return 1000 * (time.process_time() - self._first_cpu_s - self._inventing_s) / (TIMED_BATCHES * BATCH_SIZE)
+
+
+class BackupWorkload(Workload):
+    """What `aggregator backup` does."""
+
+    def back_up(self, folder: Path) -> Cost:
+        """Add a backup to a folder."""
+        locations = {"archive_dir": folder / "archive", "digest_dir": folder / "digests"}
+        self._start()
+        create_backup(self._index, Config.load().model_copy(update=locations), folder, time_of(self._size))
+        return self._stop()
+
+
+def rewrite_newest_story(index: Index) -> None:
+    """Give readers a new state of the index, without changing its stories."""
+    index.load([hit.story for hit in index.search(Search(sort="newest", limit=1)).hits])
+    index.refresh()
+
+
+class _Processes(BaseManager):
+    """Runs an object in another process."""
+
+
+for _workload in (ReadingWorkload, WritingWorkload, BackupWorkload):
+    _Processes.register(_workload.__name__, _workload)
+
+
+@contextmanager
+def in_own_process(kind: type[W], address: str) -> Iterator[W]:
+    """A proxy for a workload in a new process."""
+    with _Processes(ctx=get_context("spawn")) as process:
+        workload: W = getattr(process, kind.__name__)(address)
+        try:
+            yield workload
+        finally:
+            workload.close()
