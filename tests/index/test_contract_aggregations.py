@@ -80,6 +80,11 @@ def test_an_aggregation_has_as_many_values_as_asked_for(filled: Index) -> None:
     assert filled.top_values(Everything(), "celebrity", 0) == ()
 
 
+def test_an_aggregation_can_be_limited_to_some_values(filled: Index) -> None:
+    buckets = filled.top_values(Everything(), "celebrity", 1, among={"zora-quill", "nobody"})
+    assert buckets == (ValueBucket("zora-quill", 3, day(1.5), day(8)),)
+
+
 def test_sites_are_tallied_too(filled: Index) -> None:
     (tattle,) = filled.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
     assert tattle == ValueBucket("tattle", 4, day(1.5), day(8), (1, 1))

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from contextlib import contextmanager
 from datetime import datetime
 from functools import cached_property
-from itertools import pairwise, takewhile
+from itertools import takewhile
 from pathlib import Path
 from typing import Any, NamedTuple
 from uuid import uuid4
@@ -13,6 +13,13 @@ import tantivy
 from tantivy import Occur, Query
 
 from aggregator.index.base import AggregationField, FacetField
+from aggregator.index.embedded.aggregations import (
+    DateStats,
+    date_aggregations,
+    parse_date_stats,
+    sorted_buckets,
+    terms_aggregation,
+)
 from aggregator.index.epoch import to_microseconds
 from aggregator.model import Story
 from aggregator.query.analysis import (
@@ -40,14 +47,11 @@ _AGGREGATED_FIELDS = (
     "celebrity", "site", "author_name", "cites", "language", "kind", "cluster", "thread", "happening", "name",
 )  # fmt: skip
 _POSITION_GAP = " a " * 100  # stop words take positions but are not indexed, so no phrase spans body and extra text
-_MAX_TERMS_BUCKETS = 10_000
 _MAX_SINGLE_PASS_STORIES = 2_000  # with more matches, it is faster to find the top values before their dates
 _MAX_CACHED_EXPANSIONS = 1_000
 _CHECKED_CHARS = 400  # at each end of a text
 _ID_BITS = 10
 _EARLIEST_US = -(2**52)  # the year 1827; times before that or after 2112 are clamped
-
-_DateStats = tuple[int | None, int | None, tuple[int, ...]]  # earliest, latest, stories per period
 
 
 @contextmanager
@@ -264,35 +268,39 @@ class FulltextSnapshot:
         """Compute `counts` for several fields in one pass."""
         if not fields:
             return ()
-        results = self._searcher.aggregate(query, {field: _terms_aggregation(field) for field in fields})
+        results = self._searcher.aggregate(query, {field: terms_aggregation(field) for field in fields})
         return tuple(
-            [(bucket["key"], bucket["doc_count"]) for bucket in _sorted_buckets(results[field])] for field in fields
+            [(bucket["key"], bucket["doc_count"]) for bucket in sorted_buckets(results[field])] for field in fields
         )
 
     def top_clusters(self, query: Query, limit: int) -> list[tuple[str, int, int]]:
         """Return (cluster, stories, sites) for the clusters with the most matches."""
-        aggregation = _terms_aggregation("cluster", size=limit) | {"aggs": {"sites": _terms_aggregation("site")}}
+        aggregation = terms_aggregation("cluster", size=limit) | {"aggs": {"sites": terms_aggregation("site")}}
         buckets = self._searcher.aggregate(query, {"clusters": aggregation})["clusters"]["buckets"]
         return [(bucket["key"], bucket["doc_count"], len(bucket["sites"]["buckets"])) for bucket in buckets]
 
     def top_values(
-        self, query: Query, field: FacetField | AggregationField, limit: int, boundaries: Sequence[int]
+        self,
+        query: Query,
+        field: FacetField | AggregationField,
+        limit: int,
+        boundaries: Sequence[int],
+        among: Collection[str] = (),
     ) -> list[tuple[str, int, int | None, int | None, tuple[int, ...]]]:
         """Return the first *limit* pairs of `counts`, each followed by the `date_stats` of its stories."""
         limit = max(0, limit)
-        aggregation = _terms_aggregation(field)
-        if self.total(query) > _MAX_SINGLE_PASS_STORIES:
-            values = [value for value, _ in self.counts(query, field)[:limit]]
-            aggregation = _terms_aggregation(field, size=max(1, len(values)), include=values)
-        results = self._searcher.aggregate(query, {"values": aggregation | {"aggs": _date_aggregations(boundaries)}})
+        if not among and self.total(query) > _MAX_SINGLE_PASS_STORIES:
+            among = [value for value, _ in self.counts(query, field)[:limit]]
+        aggregation = terms_aggregation(field, include=list(among)) if among else terms_aggregation(field)
+        results = self._searcher.aggregate(query, {"values": aggregation | {"aggs": date_aggregations(boundaries)}})
         return [
-            (bucket["key"], bucket["doc_count"], *_parse_date_stats(bucket, boundaries))
-            for bucket in _sorted_buckets(results["values"])[:limit]
+            (bucket["key"], bucket["doc_count"], *parse_date_stats(bucket, boundaries))
+            for bucket in sorted_buckets(results["values"])[:limit]
         ]
 
-    def date_stats(self, query: Query, boundaries: Sequence[int]) -> _DateStats:
+    def date_stats(self, query: Query, boundaries: Sequence[int]) -> DateStats:
         """Return the earliest and latest publication time, and the number of matches between each two boundaries."""
-        return _parse_date_stats(self._searcher.aggregate(query, _date_aggregations(boundaries)), boundaries)
+        return parse_date_stats(self._searcher.aggregate(query, date_aggregations(boundaries)), boundaries)
 
     def expand_fuzzy(self, field: str, word: str, edits: int) -> Collection[str]:
         """Return the indexed words within *edits* of this one. Cached, because the scan takes milliseconds."""
@@ -312,36 +320,6 @@ class FulltextSnapshot:
 def round_score(score: float) -> float:
     """Round to the 4 significant digits by which both backends order hits."""
     return float(f"{score:.4g}")
-
-
-def _terms_aggregation(field: str, **options: Any) -> dict[str, Any]:
-    stored_field = "author_name" if field == "author" else field
-    return {"terms": {"field": stored_field, "size": _MAX_TERMS_BUCKETS, "segment_size": _MAX_TERMS_BUCKETS, **options}}
-
-
-def _sorted_buckets(result: dict[str, Any]) -> list[dict[str, Any]]:
-    return sorted(result["buckets"], key=lambda bucket: (-bucket["doc_count"], bucket["key"]))
-
-
-def _date_aggregations(boundaries: Sequence[int]) -> dict[str, Any]:
-    aggregations: dict[str, Any] = {"first": {"min": {"field": "published"}}, "last": {"max": {"field": "published"}}}
-    ranges = [
-        {"key": str(number), "from": start, "to": end} for number, (start, end) in enumerate(pairwise(boundaries))
-    ]
-    if ranges:
-        aggregations["periods"] = {"range": {"field": "published", "ranges": ranges}}
-    return aggregations
-
-
-def _parse_date_stats(results: dict[str, Any], boundaries: Sequence[int]) -> _DateStats:
-    per_period: tuple[int, ...] = ()
-    if len(boundaries) > 1:
-        counts = {bucket["key"]: int(bucket["doc_count"]) for bucket in results["periods"]["buckets"]}
-        per_period = tuple(counts.get(str(number), 0) for number in range(len(boundaries) - 1))
-    first, last = results["first"]["value"], results["last"]["value"]
-    if first is None or last is None:
-        return None, None, per_period
-    return int(first), int(last), per_period
 
 
 def _first_with_ties(hits: list[Any], count: int, sort_value: Callable[[Any], float]) -> list[Any]:

@@ -121,6 +121,7 @@ class EmbeddedIndex:
         periods: Sequence[datetime] = (),
         *,
         deduplicated: bool = True,
+        among: Collection[str] = (),
     ) -> tuple[ValueBucket, ...]:
         """See `Index.top_values`."""
         boundaries = [to_microseconds(boundary) for boundary in periods]
@@ -129,7 +130,7 @@ class EmbeddedIndex:
             compiled = compile_query(query, snapshot)
             if deduplicated:
                 compiled = without_duplicates(compiled)
-            rows = snapshot.top_values(compiled, field, min(limit, MAX_BUCKETS), boundaries)
+            rows = snapshot.top_values(compiled, field, min(limit, MAX_BUCKETS), boundaries, among)
             return tuple(
                 ValueBucket(value, count, optional_datetime(first), optional_datetime(last), per_period)
                 for value, count, first, last, per_period in rows

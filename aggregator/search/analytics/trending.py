@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
-from aggregator.query.nodes import And, Between, Everything, Exact, Node
+from aggregator.query.nodes import And, Between, Everything, Node
 
 DEFAULT_WINDOW = timedelta(days=1)  # whole days, because outlets write more at some hours than at others
 DEFAULT_PAST = timedelta(days=28)  # whole weeks, because they write more on some days
@@ -55,15 +55,18 @@ def find_trending(
     is_listed: whether the person with an id may be returned; see `people.facts.is_listed`.
     """
     borders = (now - window - past, now - window, now)
-    before, recent = index.timeline(query, borders)
+    before, recent = index.timeline(And((query, Between(borders[0], now))), borders)
     if not recent:
         return ()
     tallies = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
-    rated = []
-    for tally in tallies:
-        if tally.stories >= MIN_STORIES and is_listed(tally.value):
-            past_stories, stories = index.timeline(And((query, Exact("celebrity", tally.value))), borders)
-            rated.append(_rate(tally.value, stories, past_stories, windows=before / recent))
+    counts = {
+        tally.value: tally.stories for tally in tallies if tally.stories >= MIN_STORIES and is_listed(tally.value)
+    }
+    if not counts:
+        return ()
+    earlier = index.top_values(And((query, Between(*borders[:2]))), "celebrity", len(counts), among=counts)
+    past_counts = {tally.value: tally.stories for tally in earlier}
+    rated = [_rate(slug, count, past_counts.get(slug, 0), windows=before / recent) for slug, count in counts.items()]
     surprising = (person for person in rated if person.stories > person.expected and person.surprise >= MIN_SURPRISE)
     return tuple(sorted(surprising, key=lambda person: (-person.surprise, -person.stories, person.id))[:limit])
 
