@@ -6,7 +6,7 @@ If it is killed, the unsaved stories are still pending, and the next process get
 """
 
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -64,17 +64,9 @@ class Clusterer:
     def cluster_pending(self) -> None:
         """Return once this or another process has assigned all pending stories. Raises IndexUnavailable, LeaseLost."""
         leases = LeaseManager(self._index)
-        while self._assignments.pending(1) or ThreadWriter(self._index, self._assignments).has_unfinished_work():
-            try:
-                lease = leases.acquire(_LEASE_KEY)
-            except LeaseHeld:
-                time.sleep(LEASE_POLL_S)
-                continue
-            try:
+        with _lease_when_free(leases, self._has_work) as lease:
+            if lease:
                 self._process(leases, lease)
-            finally:
-                leases.release(lease)
-            return
 
     def build_missing_threads(self, max_stories: int) -> None:
         """Start to thread the stories of an older index, unless a process is clustering. `cluster_pending` finishes."""
@@ -101,6 +93,9 @@ class Clusterer:
         marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
         if marker:
             self._index.delete_entry(CACHE_MARKER, CACHE_MARKER, marker.version)
+
+    def _has_work(self) -> bool:
+        return bool(self._assignments.pending(1)) or ThreadWriter(self._index, self._assignments).has_unfinished_work()
 
     def _process(self, leases: LeaseManager, lease: Lease) -> None:
         writer = ThreadWriter(self._index, self._assignments)
@@ -141,17 +136,24 @@ class Clusterer:
 @contextmanager
 def hold_lease(store: KeyValueStore) -> Iterator[None]:
     """Wait until no process is clustering, and keep them from starting. For a short task only."""
-    leases = LeaseManager(store)
-    while True:
+    with _lease_when_free(LeaseManager(store), is_needed=lambda: True):
+        yield
+
+
+@contextmanager
+def _lease_when_free(leases: LeaseManager, is_needed: Callable[[], bool]) -> Iterator[Lease | None]:
+    """Wait for the lease for clustering, and hold it. Yields None if it is no longer needed before it is free."""
+    lease = None
+    while lease is None and is_needed():
         try:
             lease = leases.acquire(_LEASE_KEY)
-            break
         except LeaseHeld:
             time.sleep(LEASE_POLL_S)
     try:
-        yield
+        yield lease
     finally:
-        leases.release(lease)
+        if lease:
+            leases.release(lease)
 
 
 class _WeekCache:
