@@ -26,6 +26,7 @@ DEFAULTS: dict[str, Any] = {
     "CRAWL_DELAY_MAX_S": 30.0,
     "DEFAULT_DROPITEM_LOG_LEVEL": "INFO",
     "DOWNLOAD_DELAY": 1.0,
+    "DOWNLOAD_DELAY_JITTER": 0.0,  # with Scrapy's 0.5, a request may come after half the delay
     "DOWNLOAD_MAXSIZE": 8 * 1024 * 1024,
     "DOWNLOAD_TIMEOUT": 30.0,
     "DOWNLOAD_VERIFY_CERTIFICATES": True,

@@ -51,6 +51,10 @@ def test_autothrottle_begins_with_the_delay_of_the_project() -> None:
     assert updated(DOWNLOAD_DELAY=0.25)["AUTOTHROTTLE_START_DELAY"] == 0.25
 
 
+def test_the_delay_is_not_shortened_at_random() -> None:
+    assert updated().getfloat("DOWNLOAD_DELAY_JITTER") == 0
+
+
 def test_a_contact_with_a_newline_is_a_bad_setting() -> None:
     with pytest.raises(BadSetting, match="CONTACT"):
         updated(CONTACT="a\nb")
