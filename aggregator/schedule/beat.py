@@ -22,7 +22,11 @@ POLL_S = 5.0
 
 
 class Beat:
-    """Queues due jobs while it holds the lease. send: puts a job into the queue, or raises BrokerUnavailable."""
+    """Queues due jobs while it holds the lease.
+
+    send: puts a job into the queue. is_queue_empty: whether the workers have taken all jobs. Both may raise
+    BrokerUnavailable.
+    """
 
     def __init__(
         self,
@@ -30,11 +34,14 @@ class Beat:
         load_plan: Callable[[], Plan],
         send: Callable[[Job], None],
         poll_s: float = POLL_S,
+        is_queue_empty: Callable[[], bool] = lambda: False,
     ) -> None:
         self._open_index = open_index
         self._load_plan = load_plan
         self._send = send
         self._poll_s = poll_s
+        self._is_queue_empty = is_queue_empty
+        self._lost_jobs = queue.LostJobFinder()
         self._holder = LeaseHolder.current()
         self._is_stopping = False
         self._last_logged = ""
@@ -57,6 +64,9 @@ class Beat:
 
     def queue_due_jobs(self, index: Index, now: datetime) -> int:
         """Returns the number of jobs queued."""
+        with suppress(BrokerUnavailable):  # it is logged when a job is sent
+            for name in self._lost_jobs.unmark_lost(index, now, self._is_queue_empty):
+                log.warning("%s: left the queue, but has not started", name)
         count = 0
         for job in self._load_plan().due(index, now):
             if not queue.mark_queued(index, job.name, now):

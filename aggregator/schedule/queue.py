@@ -1,6 +1,6 @@
 """Records in the index which jobs are in the broker's queue, so that none is queued twice."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from datetime import datetime, timedelta
 
 from aggregator.index.base import Index
@@ -8,6 +8,26 @@ from aggregator.store.entries import StoreEntry
 
 KIND = "queue"  # of the entries in the key-value store
 EXPIRY = timedelta(minutes=15)  # a job that has waited longer was dropped by the workers or lost with the broker
+START_LIMIT = timedelta(minutes=1)  # from leaving the queue until a job has its lease; it takes a few seconds
+
+
+class LostJobFinder:
+    """Finds the jobs that have left the broker's queue and never started, so that they need not wait for EXPIRY.
+
+    That happens if a worker dies just after taking a job, or Redis loses its data. A job that was only slow to start
+    is queued twice, and its second run does nothing.
+    """
+
+    def __init__(self) -> None:
+        self._left_at: dict[tuple[str, int], datetime] = {}  # by job and the version of its entry
+
+    def unmark_lost(self, index: Index, now: datetime, is_queue_empty: Callable[[], bool]) -> list[str]:
+        """Call it regularly. Returns the jobs that can now be queued again."""
+        marks = [(entry.key, entry.version) for entry in index.list_entries(KIND)]
+        left_now = dict.fromkeys(marks, now) if marks and is_queue_empty() else {}
+        self._left_at = left_now | {mark: self._left_at[mark] for mark in marks if mark in self._left_at}
+        overdue = [mark for mark, left_at in self._left_at.items() if now - left_at >= START_LIMIT]
+        return [job for job, version in overdue if index.delete_entry(KIND, job, version)]
 
 
 def mark_queued(index: Index, job: str, now: datetime) -> bool:

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 TASK = "aggregator.do"
+QUEUE = "aggregator"
 HIGH_PRIORITY, LOW_PRIORITY = 0, 5  # Redis takes the lower number first
 MAX_RETRIES = 5
 FIRST_RETRY_S = 10.0  # it doubles each time
@@ -44,7 +45,22 @@ class Broker:
                 TASK, (job.name,), priority=priority, expires=EXPIRY.total_seconds(), retry=False, ignore_result=True
             )
         except OperationalError as error:
-            raise BrokerUnavailable(f"BROKER: the queue cannot be reached ({error}); is Redis up?") from error
+            raise _unreachable(error) from error
+
+    def is_empty(self) -> bool:
+        """Whether no job is waiting for a worker. Raises BrokerUnavailable."""
+        from kombu.exceptions import OperationalError
+
+        with self.app.connection_for_write() as connection:
+            try:
+                connection.ensure_connection(max_retries=0)
+                return not connection.channel().queue_declare(QUEUE).message_count
+            except (OperationalError, *connection.connection_errors, *connection.channel_errors) as error:
+                raise _unreachable(error) from error
+
+
+def _unreachable(error: Exception) -> BrokerUnavailable:
+    return BrokerUnavailable(f"BROKER: the queue cannot be reached ({error}); is Redis up?")
 
 
 def create_celery_app(config: Config) -> "Celery":
@@ -71,7 +87,7 @@ def create_celery_app(config: Config) -> "Celery":
             "health_check_interval": 10,
         },
         task_acks_late=True,
-        task_default_queue="aggregator",
+        task_default_queue=QUEUE,
         task_ignore_result=True,
         task_reject_on_worker_lost=True,
         worker_cancel_long_running_tasks_on_connection_loss=False,

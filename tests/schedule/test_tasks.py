@@ -2,6 +2,8 @@
 
 import ssl
 import sys
+from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 
@@ -11,6 +13,7 @@ from aggregator.schedule.job import Job
 from aggregator.schedule.tasks import Broker, BrokerUnavailable, create_celery_app
 from tests.ports import free_ports
 from tests.schedule.conftest import NOON
+from tests.schedule.test_cluster import redis
 
 
 def with_broker(config: Config, broker: str) -> Config:
@@ -34,6 +37,20 @@ def test_a_broker_that_is_away_is_told_without_its_password(config: Config) -> N
     with pytest.raises(BrokerUnavailable, match="is Redis up") as told:
         broker.send(Job("crawl quill", NOON))
     assert "hush" not in str(told.value)
+    with pytest.raises(BrokerUnavailable, match="is Redis up"):
+        broker.is_empty()
+
+
+@pytest.mark.parametrize("is_hot", [False, True])
+def test_the_queue_is_empty_until_a_job_of_either_priority_is_sent(
+    config: Config, tmp_path: Path, is_hot: bool
+) -> None:
+    with ExitStack() as stack:
+        broker = Broker(with_broker(config, redis(stack, tmp_path).url))
+        stack.callback(broker.app.close)
+        assert broker.is_empty()
+        broker.send(Job("crawl quill", NOON, is_hot))
+        assert not broker.is_empty()
 
 
 def test_a_task_is_acknowledged_late_and_outlives_its_job(config: Config) -> None:

@@ -48,7 +48,10 @@ def start_beat() -> None:
     config = Config.load()
     log.start_dated("INFO")
     build_plan(config)  # report invalid settings now, not inside the loop
-    scheduler = Beat(partial(open_project_index, config), partial(build_plan, config), Broker(config).send)
+    broker = Broker(config)
+    scheduler = Beat(
+        partial(open_project_index, config), partial(build_plan, config), broker.send, is_queue_empty=broker.is_empty
+    )
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: scheduler.stop())
     scheduler.run()
