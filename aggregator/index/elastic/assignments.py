@@ -104,7 +104,10 @@ class ElasticAssignments:
                 fields[_PENDING] = False
             return fields
 
-        self._update([*by_id, *threads], changes)
+        # A bulk request is not atomic. While the stories that cause a change are pending, it is made again if it fails.
+        ids = {*by_id, *threads}
+        self._update(ids - processed.keys(), changes)
+        self._update(ids & processed.keys(), changes)
 
     def regroup(self, clusters: Mapping[str, str], by: str) -> int:
         """See `Index.regroup`."""

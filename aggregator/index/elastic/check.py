@@ -7,7 +7,7 @@ from elasticsearch import NotFoundError
 
 from aggregator.index.elastic.documents import read_documents
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, mapping
-from aggregator.index.elastic.server import ElasticServer
+from aggregator.index.elastic.server import ElasticServer, lacks_shards
 from aggregator.index.elastic.story_upgrade import IS_OUTDATED
 from aggregator.index.problem import IndexProblem
 
@@ -50,9 +50,9 @@ class ElasticChecker:
             return
         (index,) = read_targets
         with self._server.client() as client:
-            failed_shards = client.count(index=index)["_shards"]["failed"]
+            is_incomplete = lacks_shards(client.count(index=index).body)
             definition = client.indices.get(index=index)[index]
-        if failed_shards:
+        if is_incomplete:
             yield IndexProblem(f"{index!r} has unavailable shards", "start the missing nodes, or restore a snapshot")
         if definition["settings"]["index"].get("blocks", {}).get("write") == "true":
             yield IndexProblem(

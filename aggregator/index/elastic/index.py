@@ -135,13 +135,11 @@ class ElasticIndex:
                 "newest": {"max": {"field": "published_us"}},
             }
         )
-        with self._server.client() as client:
-            pages = client.count(index=self._aliases["pages"])["count"]
         aggregations = response["aggregations"]
         return IndexCounts(
             stories=response["hits"]["total"]["value"],
             duplicates=aggregations["duplicates"]["doc_count"],
-            pages=pages,
+            pages=self._server.count(self._aliases["pages"]),
             sites=aggregations["sites"]["value"],
             size_bytes=self._server.size_bytes(list(self._aliases.values())),
             newest=optional_datetime(aggregations["newest"]["value"]),

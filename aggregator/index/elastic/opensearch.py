@@ -69,6 +69,7 @@ class OpenSearchClient(Elasticsearch):
     def open_point_in_time(self, **params: Any) -> ObjectApiResponse[Any]:
         """OpenSearch has another path for this, and another name for the id."""
         index = params.pop("index")
+        params["allow_partial_pit_creation"] = False  # searches in a partial one would look complete
         response = self.perform_request("POST", f"/{index}/_search/point_in_time", params=params)
         return ObjectApiResponse(body={"id": response["pit_id"]}, meta=response.meta)
 

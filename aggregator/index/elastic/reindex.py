@@ -86,7 +86,7 @@ class Reindexer:
         self.catch_up(is_last=True)
         self.propagate_deletes()
         self._server.refresh(self._old, self._new)
-        old_count, new_count = self._count(self._old), self._count(self._new)
+        old_count, new_count = self._server.count(self._old), self._server.count(self._new)
         if old_count != new_count:
             raise IndexUnavailable(
                 f"{self._server.label}: {self._old!r} has {old_count} documents, but its copy "
@@ -159,14 +159,10 @@ class Reindexer:
             back_off(attempt, max_s=1.0)
         return numbers
 
-    def _count(self, index: str) -> int:
-        with self._server.client() as client:
-            return int(client.count(index=index)["count"])
-
     def _count_by_site(self, index: str) -> dict[str, int]:
         """Returns one total under _ALL_SITES if the documents have no site, or there are too many sites."""
         if self._section == "register":
-            return {_ALL_SITES: self._count(index)}
+            return {_ALL_SITES: self._server.count(index)}
         aggregations = {"sites": {"terms": {"field": "site", "size": MAX_SITES}}}
         response = self._server.search({"size": 0, "track_total_hits": True, "aggs": aggregations}, index)
         sites = response["aggregations"]["sites"]

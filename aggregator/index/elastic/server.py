@@ -227,13 +227,20 @@ class ElasticServer:
             self._require_complete(response)
         return [dict(response) for response in responses]
 
+    def count(self, index: str) -> int:
+        """The number of documents. Like a search, it fails if a shard is unavailable."""
+        with self.client() as client:
+            response = client.count(index=index).body
+        self._require_complete(response)
+        return int(response["count"])
+
     def _require_complete(self, response: JsonObject) -> None:
-        if response["timed_out"]:
+        if response.get("timed_out"):
             raise IndexUnavailable(
                 f"{self.label} returned partial results: the search timed out after "
                 f"{self._search_timeout}; make it simpler, or raise INDEX_TIMEOUT_S"
             )
-        if response["_shards"]["failed"]:
+        if lacks_shards(response):
             failure: JsonObject = next(iter(response["_shards"].get("failures", ())), {})
             reason = _root_reason(failure.get("reason", "a shard is unavailable"))
             raise IndexUnavailable(f"{self.label} returned partial results: {reason}; check its shards and its log")
@@ -320,6 +327,12 @@ class ElasticServer:
         self._client.close()
 
 
+def lacks_shards(response: JsonObject) -> bool:
+    """Whether a shard is missing from a result. OpenSearch does not count one that no node has as failed."""
+    shards = response["_shards"]
+    return bool(shards["failed"] or shards["successful"] < shards["total"])
+
+
 def is_disk_full(reason: str) -> bool:
     """Whether an error message reports a write block for lack of disk space."""
     return any(message in reason for message in _DISK_FULL_MESSAGES)
@@ -337,5 +350,5 @@ def _root_reason(cause: object) -> str:
     """cause: an error object of the server, or any text."""
     if isinstance(cause, dict):
         root = (cause.get("root_cause") or [cause])[0]
-        cause = root.get("reason") or root.get("type")
+        cause = root.get("reason") or root.get("caused_by", {}).get("reason") or root.get("type")
     return " ".join(str(cause).split())[:300]

@@ -1,0 +1,103 @@
+"""A cluster that has lost a node gives whole results or errors, and takes no write for done that is not."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
+from datetime import UTC, datetime
+
+import pytest
+
+from aggregator.errors import IndexUnavailable
+from aggregator.index import Search
+from aggregator.index.elastic import ElasticIndex, assignments
+from aggregator.index.elastic.check import ElasticChecker
+from aggregator.index.elastic.server import ElasticAddress, ElasticServer
+from aggregator.index.elastic.writes import BulkAction, bulk_write
+from aggregator.query.nodes import Between, Words
+from tests.index.elastic.gateway import Intercept, Received, Reply, gateway
+from tests.index.elastic_place import index, place
+from tests.index.stories import story
+from tests.threads.saga import DIVORCE, headline, threads_of
+
+__all__ = ["index", "place"]
+
+pytestmark = pytest.mark.elasticsearch
+
+# As OpenSearch 3.5 answers if no node has three of four shards.
+UNASSIGNED = {"total": 4, "successful": 1, "skipped": 0, "failed": 0}
+
+
+@contextmanager
+def behind(intercept: Intercept, place: str) -> Iterator[str]:
+    """The INDEX for *place* through a gateway."""
+    server, _, name = place.rpartition("/")
+    with gateway(intercept, server) as url:
+        yield f"{url}/{name}"
+
+
+def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, place: str) -> None:
+    replies: list[Reply] = []
+    with behind(lambda _: replies[0] if replies else None, place) as address, closing(ElasticIndex(address)) as other:
+        replies.append(Reply(200, {"timed_out": False, "_shards": UNASSIGNED, "hits": {"hits": []}}))
+        with pytest.raises(IndexUnavailable, match="partial results: a shard is unavailable"):
+            other.top_values(Words("zora"), "site", 3)
+
+
+def test_a_count_that_misses_a_shard_is_an_error_and_the_check_reports_it(index: ElasticIndex, place: str) -> None:
+    def count_partly(request: Received) -> Reply | None:
+        return Reply(200, {"count": 0, "_shards": UNASSIGNED}) if "_count" in request.path else None
+
+    with behind(count_partly, place) as address, closing(ElasticIndex(address)) as other:
+        with pytest.raises(IndexUnavailable, match="partial results: a shard is unavailable"):
+            other.counts()
+        parsed = ElasticAddress.parse(address)
+        with closing(ElasticServer(parsed)) as server:
+            assert "has unavailable shards" in str(list(ElasticChecker(server, parsed.name).run()))
+
+
+def test_opensearch_is_asked_for_a_point_in_time_of_all_shards() -> None:
+    def answer(request: Received) -> Reply:
+        if request.path == "/":
+            return Reply(200, {"version": {"distribution": "opensearch", "number": "3.5.0"}}, {})
+        if "allow_partial_pit_creation=false" not in request.path:
+            return Reply(200, {"pit_id": "partial", "_shards": UNASSIGNED}, {})
+        cause = {"reason": "Search rejected due to missing shards"}
+        return Reply(500, {"error": {"root_cause": [], "reason": "", "caused_by": cause}}, {})
+
+    with (
+        gateway(answer) as url,
+        closing(ElasticServer(ElasticAddress.parse(url))) as server,
+        pytest.raises(IndexUnavailable, match="missing shards"),
+    ):
+        server.open_point_in_time("stories", 60)
+
+
+@pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
+def test_a_shard_that_is_skipped_because_it_cannot_match_is_not_missing(address: str) -> None:
+    with closing(ElasticIndex(address, shards=3)) as sharded:
+        sharded.put([story("a", "Zora")])
+        sharded.refresh()
+        found = sharded.search(Search(Between(datetime(2000, 1, 1, tzinfo=UTC), None), "newest"))
+    assert [hit.story.id for hit in found.hits] == ["a"]
+
+
+@pytest.mark.parametrize("lost", ["old", "new"])
+def test_a_thread_is_completed_after_only_some_of_its_stories_were_written(
+    index: ElasticIndex, monkeypatch: pytest.MonkeyPatch, lost: str
+) -> None:
+    def write_others(server: ElasticServer, actions: Sequence[BulkAction]) -> object:
+        results = bulk_write(server, [action for action in actions if action.key != lost])
+        if len(results) < len(actions):
+            raise IndexUnavailable("its shard is unavailable")
+        return results
+
+    old, new = headline("old", *DIVORCE[0]), headline("new", *DIVORCE[1])
+    index.put([old])
+    index.cluster_pending()
+    index.put([new])
+    with monkeypatch.context() as patched:
+        patched.setattr(assignments, "bulk_write", write_others)
+        with pytest.raises(IndexUnavailable):
+            index.cluster_pending()
+    index.cluster_pending()
+    threads = threads_of(index, [old, new])
+    assert threads["old"] == threads["new"] is not None
