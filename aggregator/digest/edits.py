@@ -35,10 +35,6 @@ class DigestEdits:
     intro: str = ""
 
     @property
-    def kept(self) -> tuple[str, ...]:
-        return self.edited_events
-
-    @property
     def edited_events(self) -> tuple[str, ...]:
         """The events that the editor has worked on, which later news must not push out."""
         events = dict.fromkeys((*self.pinned, *self.added, *self.headlines, *self.notes))
