@@ -55,10 +55,13 @@ def _drop_outliers(reports: Sequence[OutletReport]) -> list[OutletReport]:
         for term, weight in vector.items():
             total[term] += weight
     similarities = []
+    total_square = sum(weight**2 for weight in total.values())
     for vector in vectors:
-        rest = {term: weight - vector.get(term, 0.0) for term, weight in total.items()}
-        length = math.sqrt(sum(weight**2 for weight in rest.values())) or 1.0
-        similarities.append(sum(weight * rest[term] for term, weight in vector.items()) / length)
+        # The cosine with the sum of the others, which is `total - vector`, without building that sum.
+        square = sum(weight**2 for weight in vector.values())
+        product = sum(weight * (total[term] - weight) for term, weight in vector.items())
+        rest_square = total_square - 2 * product - square
+        similarities.append(product / math.sqrt(rest_square) if product and rest_square > 0 else 0.0)
     threshold = MIN_RELATIVE_SIMILARITY * median(similarities)
     return [report for report, similarity in zip(reports, similarities, strict=True) if similarity >= threshold]
 
