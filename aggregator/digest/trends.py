@@ -21,7 +21,6 @@ MAX_COMEBACKS = 5
 MAX_NEW_NAMES = 5
 MAX_CANDIDATES = 40  # people or names that are looked up in the index
 CHART_DAYS = 14  # including this one, so that two weekends show
-AGGREGATION_SIZE = 200  # covers the candidates and the people who appear with them most often
 MIN_ABSENCE = timedelta(days=28)  # longer than a holiday
 
 
@@ -53,8 +52,10 @@ def find_comebacks(
     ]
     if not candidates:
         return ()
-    query = And((any_of(Exact("celebrity", id) for id, _ in candidates), Between(None, day.start)))
-    last_published = {bucket.value: bucket.last for bucket in index.top_values(query, "celebrity", AGGREGATION_SIZE)}
+    ids = [id for id, _ in candidates]
+    query = And((any_of(Exact("celebrity", id) for id in ids), Between(day.start - MIN_ABSENCE, day.start)))
+    buckets = index.top_values(query, "celebrity", len(ids), among=ids)
+    last_published = {bucket.value: bucket.last for bucket in buckets}
     comebacks = []
     for id, stories in candidates:
         last = last_published[id] if id in last_published else _last_published(index, day, id)
