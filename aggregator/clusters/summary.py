@@ -18,6 +18,7 @@ OPENING_CHARS = 1_500
 MAX_SENTENCES = 3  # at the start of a story
 MIN_CHARS, MAX_CHARS = 40, 320
 MIN_INFORMATIVE_CHARS = 90  # a shorter sentence is often a pun, or only announces the news
+MAX_ANNOUNCEMENT_CHARS = 130  # a longer sentence gets to the facts even if it starts with a pun
 MIN_NEW_WORDS = 2  # a sentence with fewer only repeats the headline
 MIN_SHARED_WORDS = 2  # with the headline, apart from names, for a sentence from another story
 # A sentence scores up to 1 for having the words of the headline.
@@ -26,6 +27,7 @@ SHORT_PENALTY = 0.5
 CACHE_SIZE = 2_048  # stories
 _FULL_STOP = re.compile(r"""(?<![.…\s])[.。؟۔।]["'”’»)\]]*$|(?<![.…])[.!?]["'”’»]$""")
 _ELLIPSIS = re.compile(r"(?:\.\.\.|…)\W*$")
+_TRAILING_OFF = re.compile(r"\w(?:\.\.\.|…) [A-Z]")  # a teaser, and then another sentence
 _QUOTATION = re.compile(r"""“[^”]*”|«[^»]*»|"[^"]*"|(?<!\w)['‘].*?['’](?!\w)""")
 
 
@@ -60,6 +62,8 @@ def _first_relevant_sentence(story: Story, lead: Story) -> str:
     topic = headline - stems(" ".join(person.name for person in lead.people))
     min_shared = 1 if story is lead else MIN_SHARED_WORDS
     for position, sentence in _factual_sentences(story.title, story.body[:OPENING_CHARS]):
+        if story.language == "en" and _is_announcement(sentence):
+            continue
         words = stems(sentence)
         is_long_opening = story is lead and position == 0 and len(sentence) >= MIN_INFORMATIVE_CHARS
         if len(words - headline) >= MIN_NEW_WORDS and (is_long_opening or len(words & topic) >= min_shared):
@@ -102,6 +106,16 @@ def _is_factual(sentence: str) -> bool:
     """Whether it is a complete statement that stands alone, rather than an exclamation, a question or a comment."""
     if not MIN_CHARS <= len(sentence) <= MAX_CHARS or not _FULL_STOP.search(sentence):
         return False
+    if _TRAILING_OFF.search(_QUOTATION.sub("_", sentence)):
+        return False
     if has_wording(sentence.lstrip("“‘\"'«"), "dependent"):
         return False
     return not has_wording(_QUOTATION.sub("_", sentence), "personal")
+
+
+def _is_announcement(sentence: str) -> bool:
+    """Whether an English sentence only sets a mood, as in "NAME is setting the record straight".
+
+    A report says what somebody did or said, or when. Puns and teasers are short and in the present tense.
+    """
+    return len(sentence) <= MAX_ANNOUNCEMENT_CHARS and not has_wording(sentence, "report")

@@ -8,7 +8,7 @@ from typing import Literal
 from aggregator.clusters.words import count_terms
 from aggregator.text.wordlists import read_sections
 
-Wording = Literal["teaser", "reaction", "reversal", "confirmation", "filler", "personal", "dependent"]
+Wording = Literal["teaser", "reaction", "reversal", "confirmation", "filler", "personal", "dependent", "report"]
 
 MAX_CHARS = 400  # no headline or summary is longer
 STEM_CHARS = 5  # enough to match "arrested" with "arrest" in any language

@@ -19,11 +19,12 @@ _DATELINE_PREFIX = re.compile(  # "LOS ANGELES, Dec. 20 (AP) — ", "London (dpa
     rf"(?:{_CAPITAL}{{2}}[A-ZÀ-ÖØ-Þ.,'’/ -]{{2,40}}?(?:, \w{{3,9}}\.? \d{{1,2}})?(?:\s*\([^()]{{2,40}}\))?"
     rf"|{_CAPITAL}[\w.,'’/ -]{{2,40}}\s\([^()]{{2,40}}\))\s*[—–-]{{1,2}}\s+(?=[\"'“‘«]?{_CAPITAL})"
 )
+_NOTE_PREFIX = re.compile(r"\[\w*\s?[Ww]arning\b[^]]{0,80}\]\s+|\d\d?:\d\d [AP]M [A-Z]{2,4} [—–-]{1,2}\s+")
 
 
 def strip_dateline(text: str) -> str:
-    """Remove the place and the agency from the start of a text."""
-    dateline = _DATELINE_PREFIX.match(text)
+    """Remove the place and the agency, the time of an update or a content warning from the start of a text."""
+    dateline = _DATELINE_PREFIX.match(text) or _NOTE_PREFIX.match(text)
     return text[dateline.end() :] if dateline else text
 
 

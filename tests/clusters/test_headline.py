@@ -98,6 +98,8 @@ def test_an_event_has_the_happenings_of_a_third_of_its_stories_and_their_thread(
         "But the singer, 35, is not the only one who is expecting a child in May.",
         "“So she is expecting a child in the month of May,” the friend told a radio show.",
         "Odalys Merrowick is expecting her very first child.",
+        "Odalys Merrowick is feeling blessed about a child on the horizon.",
+        "The singer was expecting something… At least a child is what a source told a radio show.",
     ],
 )
 def test_a_summary_is_a_complete_factual_sentence_from_any_outlet_or_nothing(body: str) -> None:
@@ -129,7 +131,7 @@ def test_a_summary_is_not_taken_from_a_withdrawn_promotional_or_foreign_story(fi
 
 
 def test_an_informative_sentence_of_another_outlet_beats_a_short_one_of_the_headlines_own() -> None:
-    lead, other = event(PLAIN, PLAIN, body="There is happy news about a child for the singer.")
+    lead, other = event(PLAIN, PLAIN, body="There was happy news about a child for the singer.")
     longer = f"{SENTENCE[:-1]}, a month after her tour ends."
     summary = choose_summary([replace(other, body=longer)], lead)
     assert summary is not None
