@@ -1,11 +1,13 @@
 """How important an event is as celebrity news, regardless of its age and of who reads it."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Collection, Sequence
 from statistics import fmean
 
 from aggregator.clusters.headline import clarity
 from aggregator.clusters.wording import has_wording
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.happenings.news import main_people, news_happenings, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 
@@ -17,48 +19,85 @@ PROMOTION_FACTOR = 0.05
 FILLER_FACTOR = 0.2
 POLITICS_FACTOR = 0.15
 NO_SUBJECT_FACTOR = 0.4
+COMMENTARY_FACTOR = 0.5  # a talk-show host on politics
+SIDE_MENTION_FACTOR = 0.5  # "Man robbed at the hotel where NAME once stayed"
+MAX_NAME_OFFSET = 30  # characters before the first name in a headline
 POLITICIAN = "politician"
 # A story about a politician is still politics if it is also about people with these main occupations.
 POLITICAL_OCCUPATIONS = frozenset(
     {POLITICIAN, "activist", "businessperson", "comedian", "economist", "journalist", "judge", "lawyer", "other"}
 )
+COMMENTING_OCCUPATIONS = POLITICAL_OCCUPATIONS | {"presenter"}
 MAJOR_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major)
+_RELATION = re.compile(r"['’]s? (?:[\w-]+,? ){1,2}")
 
 
-def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None) -> float:
-    """About the number of outlets, and up to twice that for a death, an arrest, a wedding and the like.
+def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, people: Collection[str] = ()) -> float:
+    """About the number of outlets, and up to twice that if the news is a death, an arrest, a wedding or the like.
 
-    It is much less for promotions, regular columns, politics without an entertainer and stories about nobody, and
-    halved if every headline teases. Without a gazetteer, politics is not recognised. 0 if there are no stories.
+    It is less for promotions, regular columns, politics, stories about nobody and side mentions, and halved if every
+    headline teases. Without a gazetteer, politics is not recognised. 0 if there are no stories.
+    people: the ids of those for whom it is weighed; by default, whomever each story is about.
     """
     if not stories:
         return 0.0
     coverage = len({story.site for story in stories}) + STORY_WEIGHT * min(len(stories), MAX_COUNTED_STORIES)
-    major_share = fmean(not MAJOR_HAPPENINGS.isdisjoint(story.happenings) for story in stories)
+    major_share = fmean([is_major_news(story, people) for story in stories])
     gravity = 1 + (MAJOR_FACTOR - 1) * major_share
-    relevance = fmean(_relevance(story, gazetteer) for story in stories)
+    relevance = fmean([_relevance(story, gazetteer, people) for story in stories])
     return coverage * gravity * relevance * 2 ** max(clarity(story.title) for story in stories)
 
 
-def _relevance(story: Story, gazetteer: Gazetteer | None) -> float:
+def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
+    """Whether the news of a headline is a major happening of these people; by default, of those whom it is about."""
+    if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
+        return False
+    return not MAJOR_HAPPENINGS.isdisjoint(news_happenings(story, people or main_people(story)))
+
+
+def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:
+    return _main_occupation(gazetteer, person_id) == POLITICIAN
+
+
+def _relevance(story: Story, gazetteer: Gazetteer | None, people: Collection[str]) -> float:
     if story.promotion:
         return PROMOTION_FACTOR
-    if gazetteer is not None and _is_politics(story, gazetteer):
+    if gazetteer is not None and _is_politics(story, gazetteer, POLITICAL_OCCUPATIONS):
         return POLITICS_FACTOR
     if has_wording(story.title, "filler"):
         return FILLER_FACTOR
     if not any(person.role == "about" for person in story.people):
         return NO_SUBJECT_FACTOR
+    if gazetteer is not None and _is_politics(story, gazetteer, COMMENTING_OCCUPATIONS):
+        return COMMENTARY_FACTOR
+    if _is_side_mention(story, people) and not is_major_news(story, people):
+        return SIDE_MENTION_FACTOR
     return 1.0
 
 
-def _is_politics(story: Story, gazetteer: Gazetteer) -> bool:
-    """Whether a story names a politician and is about no entertainer."""
+def _is_side_mention(story: Story, people: Collection[str]) -> bool:
+    """Whether a headline names these people, or anybody, only late or to introduce another: "A's wife B goes out"."""
+    mentions = title_mentions(story)
+    first = next((mention for mention in mentions if not people or mention.person in people), None)
+    if first is None:
+        return False
+    if first.start > MAX_NAME_OFFSET:
+        return True
+    others = (mention for mention in mentions if people and mention.person not in people)
+    return any(_RELATION.fullmatch(story.title, first.end, other.start) for other in others)
+
+
+def _is_politics(story: Story, gazetteer: Gazetteer, occupations: Collection[str]) -> bool:
+    """Whether a story names a politician and is only about people with these main occupations."""
     names_politician = False
     for person in story.people:
-        entry = gazetteer.entries.get(person.id)
-        occupation = entry.person.occupations[0] if entry and entry.person.occupations else "other"
-        if person.role == "about" and occupation not in POLITICAL_OCCUPATIONS:
+        occupation = _main_occupation(gazetteer, person.id)
+        if person.role == "about" and occupation not in occupations:
             return False
         names_politician |= occupation == POLITICIAN
     return names_politician
+
+
+def _main_occupation(gazetteer: Gazetteer, person_id: str) -> str:
+    entry = gazetteer.entries.get(person_id)
+    return entry.person.occupations[0] if entry and entry.person.occupations else "other"

@@ -12,6 +12,7 @@ from aggregator.clusters.citations import is_quotable, publication_time
 from aggregator.clusters.cluster import main_thread
 from aggregator.clusters.headline import clarity
 from aggregator.clusters.wording import stems
+from aggregator.happenings.news import title_mentions
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.model import Story
@@ -26,7 +27,9 @@ MAX_EVENT_STORIES = 8  # read of one event, the newest
 SAME_THREAD_FACTOR = 0.8
 SAME_OUTLET_FACTOR = 0.9
 SAME_PERSON_FACTOR = 0.2  # the same for a person, among the answers to "who ..."
-MAX_OVERLAP = 0.8  # an event loses the share of its headline's words that an earlier result has, up to this
+# The same for each word that its headline shares with an earlier one, because one piece of news is often two events.
+SHARED_WORD_FACTOR = 0.8
+SHORT_LIST_WORD_FACTOR = 0.6
 CURRENT_SCORE = 40.0  # of a current event; more than a name and its age can give
 RERANKED_HITS = 40
 MAX_BONUS = 2.0  # for the most important current event among the best hits of other words
@@ -47,7 +50,7 @@ class WeightedEvent:
     @cached_property
     def words(self) -> frozenset[str]:
         """Those of its best headline, without the names of people."""
-        return stems(self.lead.title) - stems(" ".join(person.name for person in self.lead.people))
+        return stems(self.lead.title) - stems(" ".join(mention.text for mention in title_mentions(self.lead)))
 
     @cached_property
     def thread(self) -> str | None:
@@ -93,20 +96,21 @@ def weigh_events(
         if stories := tuple(story for story in sample if is_quotable(story) and not story.promotion):
             unread_factor = max(1.0, sizes.get(cluster, 0) / len(sample))
             share = fmean(fade(publication_time(story)) * _salience(story, people) for story in stories)
-            events.append(WeightedEvent(stories, news_weight(stories) * unread_factor * share))
+            events.append(WeightedEvent(stories, news_weight(stories, people=people) * unread_factor * share))
     return sorted(events, key=lambda event: (-event.weight, event.stories[0].id))
 
 
 def vary(events: Iterable[WeightedEvent], *, by_wording: bool = False) -> Iterator[WeightedEvent]:
-    """Reorder events that are sorted by weight, so that no thread or outlet fills the list.
+    """Reorder events that are sorted by weight, so that no thread, outlet or piece of news fills the list.
 
     Each is yielded with its reduced weight, and with its lead as its first story.
-    by_wording: also reduce an event whose headline resembles an earlier one. In a short list it may be the same news.
+    by_wording: be stricter about headlines that resemble an earlier one, as a short list must be.
     """
     remaining = list(events)
     threads: Counter[str | None] = Counter()
     sites: Counter[str] = Counter()
     headlines: list[frozenset[str]] = []
+    word_factor = SHORT_LIST_WORD_FACTOR if by_wording else SHARED_WORD_FACTOR
     while remaining:
         best, best_weight = 0, 0.0
         for position, event in enumerate(remaining):
@@ -114,14 +118,13 @@ def vary(events: Iterable[WeightedEvent], *, by_wording: bool = False) -> Iterat
                 break
             repeats = threads[event.thread] if event.thread else 0
             weight = event.weight * SAME_THREAD_FACTOR**repeats * SAME_OUTLET_FACTOR ** sites[event.lead.site]
-            weight *= 1 - max((_overlap(event.words, words) for words in headlines), default=0)
+            weight *= word_factor ** max((len(event.words & words) for words in headlines), default=0)
             if weight > best_weight:
                 best, best_weight = position, weight
         event = remaining.pop(best)
         threads[event.thread] += 1
         sites[event.lead.site] += 1
-        if by_wording:
-            headlines.append(event.words)
+        headlines.append(event.words)
         yield WeightedEvent((event.lead, *(story for story in event.stories if story is not event.lead)), best_weight)
 
 
@@ -185,11 +188,6 @@ def _group_by_event(stories: Iterable[Story]) -> dict[str, list[Story]]:
     for story in stories:
         events.setdefault(story.cluster or story.id, []).append(story)
     return events
-
-
-def _overlap(words: frozenset[str], others: frozenset[str]) -> float:
-    """The share of the shorter headline's words that both have, at most MAX_OVERLAP."""
-    return min(MAX_OVERLAP, len(words & others) / (min(len(words), len(others)) or 1))
 
 
 def _salience(story: Story, people: Collection[str]) -> float:
