@@ -63,13 +63,18 @@ def clarity(title: str) -> float:
     """0 for a plain statement. Negative for teasing, reporting reactions, shouting, and an unusual length."""
     title = title[:MAX_CHARS]
     penalty = SHOUTING_PENALTY * len(_SHOUT.findall(title))
-    if _OPEN_END.search(title) or has_wording(title, "teaser"):
+    if is_teaser(title):
         penalty += TEASER_PENALTY
     if has_wording(title, "reaction"):
         penalty += REACTION_PENALTY
     if not MIN_WORDS <= len(title.split()) <= MAX_WORDS:
         penalty += LENGTH_PENALTY
     return -penalty
+
+
+def is_teaser(title: str) -> bool:
+    """Whether a headline withholds its news."""
+    return _OPEN_END.search(title[:MAX_CHARS]) is not None or has_wording(title, "teaser")
 
 
 def _centralities(titles: Sequence[str]) -> list[float]:

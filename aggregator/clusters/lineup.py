@@ -6,28 +6,39 @@ from dataclasses import dataclass, replace
 from typing import Self
 
 from aggregator.clusters.cluster import main_thread
+from aggregator.clusters.weight import news_weight
 from aggregator.model import Story
+from aggregator.people import Gazetteer
 
 MAX_THREAD_SLOTS = 2
 SECOND_SLOT_FACTOR = 0.5  # on the weight of a thread's second event
 SAME_PERSON_FACTOR = 0.5  # for each slot above that is about the same person
 THREAD_SHARE = 0.25  # of the weight of a thread's other events, which its first one gains; at most its own weight
+MIN_LEADING_OUTLETS = 3  # for politics to lead a thread that has celebrity news too
 
 
 @dataclass(frozen=True, slots=True)
 class WeighedEvent:
-    """id: that of the cluster. subjects: the ids of the people whom at least half of its stories are about."""
+    """id: that of the cluster. subjects: the ids of the people whom at least half of its stories are about.
+
+    discount: the factor by which its weight was reduced as politics, if it is covered widely enough to lead a thread.
+    """
 
     id: str
     weight: float
     thread: str | None = None
     subjects: frozenset[str] = frozenset()
+    discount: float = 1.0
 
     @classmethod
-    def from_stories(cls, id: str, stories: Sequence[Story], weight: float) -> Self:
+    def from_stories(cls, id: str, stories: Sequence[Story], weight: float, gazetteer: Gazetteer | None = None) -> Self:
         counts = Counter(person.id for story in stories for person in story.people if person.role == "about")
         subjects = frozenset(person for person, count in counts.items() if 2 * count >= len(stories))
-        return cls(id, weight, main_thread(story.thread for story in stories), subjects)
+        thread = main_thread(story.thread for story in stories)
+        discount = 1.0
+        if thread and len({story.site for story in stories}) >= MIN_LEADING_OUTLETS:
+            discount = news_weight(stories, gazetteer) / news_weight(stories)
+        return cls(id, weight, thread, subjects, discount)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,8 +66,13 @@ def line_up(events: Iterable[WeighedEvent], top: int) -> list[Slot]:
         return event.weight * factor * SAME_PERSON_FACTOR**repeats
 
     while len(chosen) < top:
-        allowed = (event for event in waiting if not event.thread or threads[event.thread] < MAX_THREAD_SLOTS)
-        best = max(allowed, key=discounted_weight, default=None)
+        best, best_weight = None, -1.0
+        for event in waiting:
+            if event.weight <= best_weight:  # they are sorted by weight, which a discount never raises
+                break
+            is_allowed = not event.thread or threads[event.thread] < MAX_THREAD_SLOTS
+            if is_allowed and (weight := discounted_weight(event)) > best_weight:
+                best, best_weight = event, weight
         if best is None:
             break
         waiting.remove(best)
@@ -67,14 +83,20 @@ def line_up(events: Iterable[WeighedEvent], top: int) -> list[Slot]:
 
 
 def _add_thread_weights(by_weight: Sequence[WeighedEvent]) -> list[WeighedEvent]:
-    """A thread with many small events in a day is more important than any one of them."""
-    totals: dict[str | None, float] = defaultdict(float)
+    """Give the weight of each thread to its main event, which is chosen without the discount for politics.
+
+    So an election's result comes before a singer's joke about it, although the joke earns the thread its place.
+    A thread with many small events in a day is more important than any one of them.
+    """
+    threads: dict[str, list[WeighedEvent]] = defaultdict(list)
     for event in by_weight:
-        totals[event.thread] += event.weight
-    events = []
-    for event in by_weight:
-        others = totals.pop(event.thread, event.weight) - event.weight if event.thread else 0
-        events.append(replace(event, weight=event.weight + min(event.weight, THREAD_SHARE * others)))
+        if event.thread:
+            threads[event.thread].append(event)
+    weights = {}
+    for heaviest, *others in threads.values():
+        main = max((heaviest, *others), key=lambda event: event.weight / event.discount)
+        weights[main.id] = heaviest.weight + min(heaviest.weight, THREAD_SHARE * sum(other.weight for other in others))
+    events = (replace(event, weight=weights[event.id]) if event.id in weights else event for event in by_weight)
     return sorted(events, key=lambda event: -event.weight)
 
 

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters import choose_headline, describe
 from aggregator.clusters.cluster import Member, heat, main_thread
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
+from aggregator.clusters.headline import is_teaser
 from aggregator.clusters.lineup import Slot, WeighedEvent, line_up
 from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
@@ -27,6 +28,7 @@ from aggregator.search.sites import add_publishers, load_outlets, load_site_name
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MAX_BRIEFS = 5  # further events with only a headline
 MAX_CANDIDATES = 200  # events that are checked for being new; one that isn't drops by a few places at most
+MIN_EARLIER_SHARE = 0.5  # of the day's stories; with fewer earlier ones, an event still counts as new
 MAX_RELATED = 3  # links to other events of a thread
 MAX_WATCHED = 8
 MAX_WATCHED_PER_PERSON = 2
@@ -59,17 +61,19 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
         clusters = {id: stories for id, stories in clusters.items() if not _has_only_unnamed_sources(stories)}
     ranks = {id: reader.rank(id, stories, language, is_new=True) for id, stories in clusters.items()}
     ongoing = _started_before(index, day, sorted(ranks, key=ranks.__getitem__)[:MAX_CANDIDATES])
-    ranks |= {id: reader.rank(id, clusters[id], language, is_new=False) for id in ongoing}
+    follow_ups = {id for id, earlier in ongoing.items() if earlier >= MIN_EARLIER_SHARE * len(clusters[id])}
+    ranks |= {id: reader.rank(id, clusters[id], language, is_new=False) for id in follow_ups}
     ranking = sorted(ranks, key=ranks.__getitem__)
-    slots = [Slot(id) for id in ranking] if day.is_filtered else _line_up_by_language(ranking, ranks, clusters)
-    slots = [Slot(slot.id, slot.related[:MAX_RELATED]) for slot in slots[: MAX_EVENTS + MAX_BRIEFS]]
+    slots = [Slot(id) for id in ranking] if day.is_filtered else _line_up(ranks, clusters, follow_ups, reader)
+    slots = [Slot(slot.id, _choose_links(slot, clusters)) for slot in slots[: MAX_EVENTS + MAX_BRIEFS]]
     shown = {id for slot in slots for id in (slot.id, *slot.related)}
     followed = () if day.is_filtered else reader.followed
     watched = _choose_watched([id for id in ranking if id not in shown], clusters, followed)
     denials = _load_denials(index, day, [*shown, *watched])
 
     def related(slot: Slot) -> tuple[StoryLink, ...]:
-        return tuple(_link_event(clusters[id], denials[id], language) for id in slot.related)
+        people = subjects_of(clusters[slot.id])
+        return tuple(_link_event(clusters[id], denials[id], people, language) for id in slot.related)
 
     def brief(slot: Slot) -> BriefEvent:
         return replace(_build_brief(slot.id, clusters[slot.id], denials[slot.id], language), related=related(slot))
@@ -87,15 +91,25 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     )
 
 
-def _line_up_by_language(
-    ranking: Sequence[str], ranks: Mapping[str, Rank], clusters: Mapping[str, Sequence[Story]]
+def _line_up(
+    ranks: Mapping[str, Rank],
+    clusters: Mapping[str, Sequence[Story]],
+    follow_ups: Collection[str],
+    reader: ReaderProfile,
 ) -> list[Slot]:
     """Events without a story in the reader's language get no weight, so they come last, in the order of the ranking."""
     events = []
-    for id in ranking:
-        is_foreign, negative_weight, *_ = ranks[id]
-        events.append(WeighedEvent.from_stories(id, clusters[id], 0 if is_foreign else -negative_weight))
+    for is_foreign, negative_weight, *_, id in sorted(ranks.values()):
+        weight = 0 if is_foreign else -negative_weight
+        gazetteer = None if id in follow_ups else reader.gazetteer  # yesterday's politics doesn't lead a thread
+        events.append(WeighedEvent.from_stories(id, clusters[id], weight, gazetteer))
     return line_up(events, MAX_EVENTS + MAX_BRIEFS)
+
+
+def _choose_links(slot: Slot, clusters: Mapping[str, Sequence[Story]]) -> tuple[str, ...]:
+    """The events to link beneath a slot. A link has no summary, so it is useless if every headline teases."""
+    plain = (id for id in slot.related if not all(is_teaser(story.title) for story in clusters[id]))
+    return tuple(islice(plain, MAX_RELATED))
 
 
 def _choose_watched(
@@ -125,12 +139,13 @@ def _has_only_unnamed_sources(stories: Sequence[Story]) -> bool:
     return bool(labels) and labels <= {"unnamed_source", "reportedly"}
 
 
-def _started_before(index: Index, day: DayStories, clusters: Collection[str]) -> frozenset[str]:
-    """Those of the clusters that have stories from earlier days."""
+def _started_before(index: Index, day: DayStories, clusters: Collection[str]) -> dict[str, int]:
+    """The number of stories from earlier days, for those of the clusters that have any."""
     if not clusters:
-        return frozenset()
+        return {}
     query = And((any_of(Exact("cluster", id) for id in clusters), Between(None, day.start)))
-    return frozenset(bucket.value for bucket in index.top_values(query, "cluster", len(clusters), deduplicated=False))
+    buckets = index.top_values(query, "cluster", len(clusters), deduplicated=False)
+    return {bucket.value: bucket.stories for bucket in buckets}
 
 
 def _load_earlier_stories(index: Index, day: DayStories, cluster: str) -> list[Story]:
@@ -200,9 +215,13 @@ def _build_brief(id: str, stories: Sequence[Story], denials: Sequence[Story], la
     return BriefEvent(id, story.id, display_title(story), story.url, outlet, more, story.language or "", denial, thread)
 
 
-def _link_event(stories: Sequence[Story], denials: Sequence[Story], language: str) -> StoryLink:
-    """A link has no room for a quotation, so a denied event is represented by a story that reports the denial."""
-    story = choose_headline([story for story in denials if not is_withdrawn(story)] or stories, language)
+def _link_event(stories: Sequence[Story], denials: Sequence[Story], people: set[str], language: str) -> StoryLink:
+    """A link has no room for a quotation, so a denied event is represented by a story that reports the denial.
+
+    people: those of the item above it. A story about one of them shows why the link is there.
+    """
+    connected = [story for story in stories if people & subjects_of([story])]
+    story = choose_headline([story for story in denials if not is_withdrawn(story)] or connected or stories, language)
     return StoryLink(story.id, display_title(story), story.url, outlet_name(story))
 
 

@@ -58,7 +58,7 @@ class ReaderProfile:
     def rank(self, id: str, stories: Sequence[Story], language: str, *, is_new: bool) -> Rank:
         """The sort key of a cluster: the reader's language first, then by weight, about a celebrity, and recency.
 
-        stories: those of the day, in order of publication. is_new: the cluster has no story from an earlier day.
+        stories: those of the day, in order of publication. is_new: the cluster has few or no stories from earlier days.
         """
         all_foreign = all(is_foreign(story, language) for story in stories)
         weight = self.weigh(stories, is_new=is_new)

@@ -6,10 +6,12 @@ from collections.abc import Mapping, Sequence
 from aggregator.clusters.citations import is_quotable, publication_time
 from aggregator.clusters.headline import clarity
 from aggregator.clusters.wording import stems
+from aggregator.happenings.news import news_happenings, title_mentions
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Story
 
-# A headline scores up to 1 for its subject and 1 for its happenings, and more for words that the others share.
+# A headline scores up to 1 for its subject, 1 for its happenings and 1 for the outlets of its event, and more for
+# words that the others share.
 CENTRALITY_WEIGHT = 3
 SIDE_MATTER_PENALTY = 0.7  # it names the news only as the background of something else
 LATENESS_PENALTY = 0.5  # for the last story
@@ -19,8 +21,9 @@ MIN_WORDS = 6  # a shorter headline counts as having this many, or a bare name w
 
 
 def choose_title(stories: Sequence[Story]) -> Story:
-    """The story whose headline starts with the main person, states the main happening, and came early.
+    """The story whose headline starts with the main person, says that the main happening is theirs, and came early.
 
+    The headline of an event that many outlets report is preferred.
     stories: those of the thread's largest events; at least one.
     """
     standing = [story for story in stories if is_quotable(story) and not story.duplicate_of] or stories
@@ -29,26 +32,27 @@ def choose_title(stories: Sequence[Story]) -> Story:
     people = _relative(Counter(person.id for story in stories for person in story.people if person.role == "about"))
     happenings = Counter(kind for story in stories for kind in story.happenings)
     words = _relative(Counter(word for story in candidates for word in stems(story.title)))
+    outlets = _relative(Counter(event or "" for event, _ in {(story.cluster, story.site) for story in stories}))
 
     def score(position: int) -> float:
         story = candidates[position]
         title_words = stems(story.title)
         centrality = sum(words[word] for word in title_words) / max(len(title_words), MIN_WORDS)
-        happening_share = max((happenings[kind] for kind in story.happenings), default=0) / len(stories)
+        own_news = news_happenings(story, [mention.person for mention in title_mentions(story)[:1]])
+        happening_share = max((happenings[kind] for kind in own_news), default=0) / len(stories)
         happening = float(happening_share >= HAPPENING_SHARE)
         penalty = LATENESS_PENALTY * position / len(candidates)
-        if section_pattern("headlines.txt", "background").search(story.title.lower()):
+        if section_pattern("grammar.txt", "background").search(story.title.lower()):
             penalty += SIDE_MATTER_PENALTY
         directness = _subject_score(story, people) + happening + clarity(story.title)
-        return directness + CENTRALITY_WEIGHT * centrality - penalty
+        return directness + outlets[story.cluster or ""] + CENTRALITY_WEIGHT * centrality - penalty
 
     return candidates[max(range(len(candidates)), key=score)]
 
 
 def _subject_score(story: Story, people: Mapping[str, float]) -> float:
     """The importance of the person with whom a headline starts, 0..1. Half for "NAME's mother" and the like."""
-    in_title = (mention for mention in story.mentions if mention.field == "title")
-    first = min(in_title, key=lambda mention: mention.start, default=None)
+    first = min(title_mentions(story), key=lambda mention: mention.start, default=None)
     if first is None or first.start > MAX_SUBJECT_OFFSET:
         return 0.0
     is_possessive = story.title[first.end : first.end + 1] in ("'", "’")

@@ -219,7 +219,8 @@ def _rank(context: AppContext, period: Node, reference_time: datetime | None) ->
         age = max(timedelta(), reference_time - row.last) if reference_time and row.last else timedelta()
         loaded = stories.get(row.value, [])
         weight = profile.weigh(loaded, is_new=True) if loaded else estimates[row.value] * NO_SUBJECT_FACTOR
-        weighed[row.value] = WeighedEvent.from_stories(row.value, loaded, weight * math.exp2(-age / HALF_LIFE))
+        weight *= math.exp2(-age / HALF_LIFE)
+        weighed[row.value] = WeighedEvent.from_stories(row.value, loaded, weight, context.gazetteer)
     ranked = sorted(
         rows, key=lambda row: (-weighed[row.value].weight, -row.last.timestamp() if row.last else 0, row.value)
     )
