@@ -20,6 +20,7 @@ RELATIONSHIP_HAPPENINGS = ("split", "married")
 REPORT_AGE = timedelta(days=90)
 REPORTS_TTL_S = 60
 MAX_REPORT_CANDIDATES = 100
+MAX_DEATH_HEADLINES = 5
 _DEATH_PHRASES = (  # the most direct first
     r"(?<! to )(?<! of )(?<! with )(?<! for )\b(?:NAME)(?:,[^,]{1,60},|,)? (?:is |has |found |reportedly )*"
     r"(?:dead|dies|died|passe[sd] away)\b",
@@ -110,7 +111,9 @@ def _find_death_report(context: AppContext, person: Person, recent: Node) -> tup
     for phrase in _DEATH_PHRASES:
         pattern = re.compile(phrase.replace("NAME", names), re.IGNORECASE)
         if matches := [story for story in stories if _is_news(story) and pattern.search(story.title)]:
-            return (_to_report(context, choose_headline(matches), "death", None),)
+            # The report opens the page, and the shortest headlines add the fewest claims to the death itself.
+            shortest = sorted(matches, key=lambda story: len(story.title))[:MAX_DEATH_HEADLINES]
+            return (_to_report(context, choose_headline(shortest), "death", None),)
     return ()
 
 

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from itertools import islice
 
+from aggregator.clusters.weight import is_politician
 from aggregator.index import Hit, Search
 from aggregator.model import Person, Thread
 from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of
@@ -40,25 +41,32 @@ class CoveredPerson:
 
 def main_events(context: AppContext, person: Person) -> tuple[ClusterSummary, ...]:
     """The most important events about a person in the latest month that has any, newest first."""
+    ids = context.gazetteer.ids(person.id)
 
     def find() -> list[str]:
-        ids = context.gazetteer.ids(person.id)
         events = find_current_events(context.index, ids, context.now().now, half_life=MAIN_EVENTS_HALF_LIFE)
         return [event.lead.cluster or event.lead.id for event in islice(vary(events, by_wording=True), MAX_MAIN_EVENTS)]
 
-    ids = context.cache.get_or_set(("main events", person.id), TTL_S, find, allow_stale=True)
-    events = cluster_summaries(context, ids)
+    clusters = context.cache.get_or_set(("main events", person.id), TTL_S, find, allow_stale=True)
+    # The person may be in only a few stories of an event, and not in the one with its headline.
+    events = [
+        event for event in cluster_summaries(context, clusters) if any(tag.id in ids for tag in event.story.people)
+    ]
     return tuple(sorted(events, key=lambda event: event.story.published or event.first_seen, reverse=True))
 
 
 def running_threads(context: AppContext, person: Person) -> tuple[Thread, ...]:
-    """The threads with the most recent stories about a person, if the person is among their main people."""
+    """The threads with the most recent stories about a person, if the person is among their main people.
+
+    One without a story in the last week is returned only if there is no other.
+    """
 
     def find() -> tuple[Thread, ...]:
         ids = context.gazetteer.ids(person.id)
         about = any_of(Exact("about", person_id) for person_id in ids)
         threads = find_threads(context.index, all_of(about, Between(context.now().now - RUNNING, None)), MAX_THREADS)
-        return tuple(thread for thread in threads if any(subject.id in ids for subject in thread.people))
+        own = tuple(thread for thread in threads if any(subject.id in ids for subject in thread.people))
+        return tuple(thread for thread in own if thread.last_seen >= context.now().now - WEEK) or own[:1]
 
     return context.cache.get_or_set(("threads", person.id), TTL_S, find, allow_stale=True)
 
@@ -79,7 +87,7 @@ def recent_companions(context: AppContext, person: Person) -> tuple[CoveredPerso
 
 
 def most_covered_people(context: AppContext) -> tuple[CoveredPerson, ...]:
-    """The people with the most stories in the last week, without those who must not be listed."""
+    """The people with the most stories in the last week, politicians last, without those who must not be listed."""
     # Only ids are cached, so that a story that is taken down disappears at once.
     rows = context.cache.get_or_set("most covered", TTL_S, lambda: _find_most_covered(context), allow_stale=True)
     stories = {story.id: story for story in context.index.get([row[2] for row in rows if row[2]]) if story}
@@ -101,7 +109,7 @@ def _find_most_covered(context: AppContext) -> list[tuple[str, int, str]]:
     buckets = context.index.top_values(week, "celebrity", MAX_COVERED_PEOPLE)
     rows: list[tuple[str, int, str]] = []
     shown: list[Node] = []  # a couple's event is shown only once
-    for bucket in buckets:
+    for bucket in sorted(buckets, key=lambda bucket: is_politician(context.gazetteer, bucket.value)):
         if bucket.value not in context.gazetteer.entries or not context.is_listed(bucket.value):
             continue
         story_id = ""

@@ -19,7 +19,7 @@ from aggregator.web.views.schemas import StorySummary
 
 MAX_CHECKED_EVENTS = 40  # the most recently read; checking one takes 10 ms
 MAX_NOTE_CHARS = 100
-MAX_RECENT_EVENTS = 5  # on a celebrity's page
+MAX_RECENT_EVENTS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +31,10 @@ class RecentEvent:
 
 
 def recent_events(context: AppContext, stories: Iterable[StorySummary]) -> tuple[RecentEvent, ...]:
-    """The events that started or were denied in the last day, latest first. stories: one per event, newest first."""
+    """The events that started or were denied in the last day, latest first. stories: one per event, newest first.
+
+    No page calls it. It stays because it was released.
+    """
     yesterday = context.now().now - timedelta(days=1)
     ids = (story.cluster or story.id for story in stories if story.published and story.published >= yesterday)
     recent = []

@@ -46,6 +46,7 @@ def test_a_running_thread_comes_first_with_its_outlet(index: Index) -> None:
     first = seen(client_of(application(index)), "/celebrities/odalys-merrowick").cssselect(".dated > li")[0]
     assert text(first) == f"since 31 October {SUIT} outlet-0 · 3 stories, the latest 31 October"
     assert first.cssselect("a")[0].get("href") == "/threads/suit-0"
+    assert text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(SUIT) == 0
 
 
 def test_the_latest_stories_go_on_to_the_last_page(client: TestClient) -> None:

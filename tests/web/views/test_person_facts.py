@@ -68,7 +68,8 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(site
     assert not page.cssselect("meta[name=robots]")
     assert "Recent report “Ivo Rell, Star" in text(seen(site, "/celebrities/ivo-rell"))
     assert got(site, "/celebrities/ivo-rell")["died"] is None
-    assert "born 1960, died 2020" in text(seen(site, "/celebrities/otto-vane"))
+    assert "born 1960, died 2020" in text(seen(site, "/celebrities/otto-vane").cssselect("aside")[0])
+    assert "born" not in text(page.cssselect(".profile")[0])
 
 
 def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(site: TestClient) -> None:

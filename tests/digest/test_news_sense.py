@@ -1,0 +1,133 @@
+"""What counts as somebody's news, and which event leads a thread."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from aggregator.clusters import choose_summary, news_weight
+from aggregator.clusters.lineup import Slot, WeighedEvent, line_up
+from aggregator.config import Config
+from aggregator.digest.order import ReaderProfile
+from aggregator.index import Hit, Index
+from aggregator.model import Person, Story
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import Entry
+from aggregator.search.current import WeightedEvent, vary
+from aggregator.search.thread_titles import choose_title
+from aggregator.service.context import AppContext
+from aggregator.web.views.person_news import most_covered_people
+from aggregator.web.views.serializers import serialize_hit
+from aggregator.web.views.updates import recent_events
+from tests.clusters.test_headline import PLAIN, SENTENCE, event
+from tests.digest.conftest import composed
+from tests.happenings.test_news import headline
+from tests.newsroom import NOON, ODALYS, TAVIAN, tagged
+from tests.web.conftest import NOW
+
+SENATOR, HOST = tagged("Corvin Ashgrove"), tagged("Wrenna Foxglove")
+GAZETTEER = Gazetteer(
+    {
+        tag.id: Entry(Person(tag.id, tag.name, (), (occupation,)), ())
+        for tag, occupation in ((SENATOR, "politician"), (HOST, "presenter"), (ODALYS, "singer"))
+    }
+)
+RESULT = "Corvin Ashgrove wins the election in the harbour district"
+JOKE = "Odalys Merrowick bakes a cake to mock the winner"
+
+
+def weight(title: str, *people: str) -> float:
+    """Relative to an everyday headline."""
+    return news_weight([headline(title)], people=people) / news_weight([headline("Odalys buys a boat in the harbour")])
+
+
+def reports(name: str, *titles: str, **fields: object) -> list[Story]:
+    """An event of the thread "t", with an outlet for each title."""
+    stories = event(*titles, cluster=f"{name}0", thread="t", **fields)
+    return [replace(story, id=f"{name}{number}") for number, story in enumerate(stories)]
+
+
+def load(index: Index, *stories: Story) -> None:
+    index.load(stories)
+    index.refresh()
+
+
+@pytest.mark.parametrize(
+    ("title", "factor"),
+    [
+        ("Odalys is pregnant with her first child", 2),
+        ("Pregnant Odalys buys a boat in the harbour", 1),
+        ("Odalys buys a boat in the harbour amid divorce", 1),
+        ("Man dies after a fall at the harbour hotel where Odalys once stayed", 0.5),
+        ("Gardener of twenty years' standing sues Odalys over wages", 2),
+    ],
+)
+def test_only_the_news_of_a_known_person_is_grave(title: str, factor: float) -> None:
+    assert weight(title) == pytest.approx(factor)
+
+
+def test_an_event_weighs_less_for_somebody_who_only_introduces_another() -> None:
+    title = "Odalys's brother Tavian is arrested in the harbour"
+    assert (weight(title, TAVIAN.id), weight(title, ODALYS.id)) == pytest.approx((2, 0.5))
+
+
+def test_a_host_on_politics_weighs_between_politics_and_a_singer() -> None:
+    politics, host, singer = (
+        news_weight(event(RESULT, people=people), GAZETTEER)
+        for people in ((SENATOR,), (SENATOR, HOST), (SENATOR, ODALYS))
+    )
+    assert politics < host < singer
+
+
+def test_widely_reported_politics_leads_its_thread_with_the_rank_of_the_celebrity_news() -> None:
+    events = [WeighedEvent("joke", 2, "t"), WeighedEvent("other", 1.5), WeighedEvent("result", 0.6, "t", discount=0.15)]
+    assert line_up(events, 2) == [Slot("result", ("joke",)), Slot("other")]
+
+
+@pytest.mark.parametrize(("earlier", "lead"), [(0, RESULT), (1, RESULT), (3, JOKE)])
+def test_a_result_leads_its_thread_in_the_digest_unless_it_is_old_news(index: Index, earlier: int, lead: str) -> None:
+    result = reports("result", *[RESULT] * 4, people=(SENATOR,))
+    before = [replace(story, id=f"old{story.id}", published=NOON - timedelta(days=1)) for story in result[:earlier]]
+    load(index, *result, *before, *reports("joke", JOKE, JOKE))
+    assert composed(index, reader=ReaderProfile(gazetteer=GAZETTEER)).events[0].lead.title == lead
+
+
+def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
+    titles = {"a": [PLAIN] * 3, "b": [JOKE] * 2, "c": ["Guess what Odalys Merrowick did next?"], "d": [RESULT]}
+    load(index, *(story for name in titles for story in reports(name, *titles[name])))
+    edition = composed(index)
+    assert [link.title for link in edition.events[0].related] == [RESULT]
+    assert edition.left_out == 1
+
+
+def test_the_title_of_a_thread_is_from_an_event_that_many_outlets_report() -> None:
+    side = reports("side", *["Odalys Merrowick says that she will testify"] * 4, site="tattle")
+    main = reports("main", *["Odalys Merrowick is accused by twelve gardeners"] * 4)
+    assert choose_title([*side, *main]) in main
+
+
+def test_a_second_event_with_the_same_news_yields_to_other_news() -> None:
+    titles = ("Odalys sells her harbour bakery", "Odalys finds buyer for harbour bakery", "Odalys adopts a goat")
+    events = [WeightedEvent((headline(title),), 1 - number / 10) for number, title in enumerate(titles)]
+    assert [event.lead.title for event in vary(events)] == [titles[0], titles[2], titles[1]]
+
+
+@pytest.mark.parametrize("note", ["[Warning: Potentially Upsetting Content]", "11:43 AM PT --"])
+def test_a_summary_starts_after_a_warning_or_the_time_of_an_update(note: str) -> None:
+    summary = choose_summary([], event(PLAIN, body=f"{note} {SENTENCE}")[0])
+    assert summary is not None
+    assert summary.sentence == SENTENCE
+
+
+def test_politicians_come_last_on_the_page_of_people(index: Index) -> None:
+    load(index, *reports("result", RESULT, RESULT, people=(SENATOR,)), *reports("joke", JOKE))
+    people = most_covered_people(AppContext(Config.load(), index, GAZETTEER, lambda: NOW))
+    assert [(person.id, person.stories) for person in people] == [(ODALYS.id, 1), (SENATOR.id, 2)]
+
+
+def test_recent_events_are_those_that_started_in_the_last_day(index: Index) -> None:
+    new, (start, late) = reports("new", PLAIN), reports("old", JOKE, JOKE)
+    load(index, *new, replace(start, published=NOON - timedelta(days=3)), late)
+    context = AppContext(Config.load(), index, GAZETTEER, lambda: NOW)
+    recent = recent_events(context, [serialize_hit(Hit(story, 0)) for story in (late, *new)])
+    assert [item.event.id for item in recent] == ["new0"]
