@@ -7,6 +7,8 @@ from collections.abc import Container, Sequence
 from functools import lru_cache
 
 from aggregator.clusters.wording import CACHE_SIZE, MAX_CHARS, Wording, has_wording, stems
+from aggregator.happenings.news import title_mentions
+from aggregator.model import Story
 
 # A headline scores up to 1 for sharing the words of the others, minus these penalties.
 TEASER_PENALTY = 1.0
@@ -75,6 +77,12 @@ def clarity(title: str) -> float:
 def is_teaser(title: str) -> bool:
     """Whether a headline withholds its news."""
     return _OPEN_END.search(title[:MAX_CHARS]) is not None or has_wording(title, "teaser")
+
+
+def topic_words(story: Story) -> frozenset[str]:
+    """The stems of a story's headline, without the names of people."""
+    names = (*(person.name for person in story.people), *(mention.text for mention in title_mentions(story)))
+    return stems(story.title) - stems(" ".join(names))
 
 
 def _centralities(titles: Sequence[str]) -> list[float]:

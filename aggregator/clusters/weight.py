@@ -7,7 +7,7 @@ from statistics import fmean
 from aggregator.clusters.headline import clarity
 from aggregator.clusters.wording import has_wording
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.happenings.news import main_people, news_happenings, title_mentions
+from aggregator.happenings.news import happening_mentions, main_people, title_mentions
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 
@@ -49,10 +49,15 @@ def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, pe
 
 
 def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
-    """Whether the news of a headline is a major happening of these people; by default, of those whom it is about."""
+    """Whether the news of a headline is a major happening of these people; by default, of those whom it is about.
+
+    A rumour is not.
+    """
     if MAJOR_HAPPENINGS.isdisjoint(story.happenings):
         return False
-    return not MAJOR_HAPPENINGS.isdisjoint(news_happenings(story, people or main_people(story)))
+    ids = people or main_people(story)
+    news = (mention for mention in happening_mentions(story) if not mention.is_passing and not mention.is_rumour)
+    return any(mention.kind in MAJOR_HAPPENINGS and not mention.people.isdisjoint(ids) for mention in news)
 
 
 def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:

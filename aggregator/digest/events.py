@@ -11,13 +11,13 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters import choose_headline, describe
 from aggregator.clusters.cluster import Member, heat, main_thread
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
-from aggregator.clusters.headline import is_teaser
 from aggregator.clusters.lineup import Slot, WeighedEvent, line_up
 from aggregator.dedupe.assignments import story_time
 from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
 from aggregator.digest.order import DEFAULT_READER, Rank, ReaderProfile, main_language, subjects_of
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.quotes import choose_quote, summarise_event
+from aggregator.digest.repeats import drop_repeats
 from aggregator.digest.sections import build_entry, display_title
 from aggregator.digest.selection import DayStories, is_withdrawn
 from aggregator.index.base import Index
@@ -64,8 +64,10 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     follow_ups = {id for id, earlier in ongoing.items() if earlier >= MIN_EARLIER_SHARE * len(clusters[id])}
     ranks |= {id: reader.rank(id, clusters[id], language, is_new=False) for id in follow_ups}
     ranking = sorted(ranks, key=ranks.__getitem__)
-    slots = [Slot(id) for id in ranking] if day.is_filtered else _line_up(ranks, clusters, follow_ups, reader)
-    slots = [Slot(slot.id, _choose_links(slot, clusters)) for slot in slots[: MAX_EVENTS + MAX_BRIEFS]]
+    candidates: Iterator[Slot] = map(Slot, ranking)
+    if not day.is_filtered:
+        candidates = drop_repeats(_line_up(ranks, clusters, follow_ups, reader), clusters, language, MAX_RELATED)
+    slots = list(islice(candidates, MAX_EVENTS + MAX_BRIEFS))
     shown = {id for slot in slots for id in (slot.id, *slot.related)}
     followed = () if day.is_filtered else reader.followed
     watched = _choose_watched([id for id in ranking if id not in shown], clusters, followed)
@@ -104,12 +106,6 @@ def _line_up(
         gazetteer = None if id in follow_ups else reader.gazetteer  # yesterday's politics doesn't lead a thread
         events.append(WeighedEvent.from_stories(id, clusters[id], weight, gazetteer))
     return line_up(events, MAX_EVENTS + MAX_BRIEFS)
-
-
-def _choose_links(slot: Slot, clusters: Mapping[str, Sequence[Story]]) -> tuple[str, ...]:
-    """The events to link beneath a slot. A link has no summary, so it is useless if every headline teases."""
-    plain = (id for id in slot.related if not all(is_teaser(story.title) for story in clusters[id]))
-    return tuple(islice(plain, MAX_RELATED))
 
 
 def _choose_watched(

@@ -10,9 +10,7 @@ from statistics import fmean
 from aggregator.clusters import choose_headline, news_weight
 from aggregator.clusters.citations import is_quotable, publication_time
 from aggregator.clusters.cluster import main_thread
-from aggregator.clusters.headline import clarity
-from aggregator.clusters.wording import stems
-from aggregator.happenings.news import title_mentions
+from aggregator.clusters.headline import clarity, topic_words
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.model import Story
@@ -50,7 +48,7 @@ class WeightedEvent:
     @cached_property
     def words(self) -> frozenset[str]:
         """Those of its best headline, without the names of people."""
-        return stems(self.lead.title) - stems(" ".join(mention.text for mention in title_mentions(self.lead)))
+        return topic_words(self.lead)
 
     @cached_property
     def thread(self) -> str | None:

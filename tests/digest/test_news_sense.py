@@ -58,6 +58,7 @@ def load(index: Index, *stories: Story) -> None:
         ("Odalys is pregnant with her first child", 2),
         ("Pregnant Odalys buys a boat in the harbour", 1),
         ("Odalys buys a boat in the harbour amid divorce", 1),
+        ("Odalys laughs off divorce rumours in the harbour", 1),
         ("Man dies after a fall at the harbour hotel where Odalys once stayed", 0.5),
         ("Gardener of twenty years' standing sues Odalys over wages", 2),
     ],
@@ -98,6 +99,13 @@ def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
     edition = composed(index)
     assert [link.title for link in edition.events[0].related] == [RESULT]
     assert edition.left_out == 1
+
+
+@pytest.mark.parametrize(("verb", "count"), [("reveals", 1), ("denies", 2)])
+def test_a_thread_does_not_tell_the_same_news_twice_but_reports_its_denial(index: Index, verb: str, count: int) -> None:
+    load(index, *reports("a", PLAIN, PLAIN), *reports("b", f"Odalys Merrowick {verb} she is expecting a child"))
+    edition = composed(index)
+    assert (len(edition.events), edition.left_out) == (count, 2 - count)
 
 
 def test_the_title_of_a_thread_is_from_an_event_that_many_outlets_report() -> None:

@@ -58,7 +58,7 @@ def main_events(context: AppContext, person: Person) -> tuple[ClusterSummary, ..
 def running_threads(context: AppContext, person: Person) -> tuple[Thread, ...]:
     """The threads with the most recent stories about a person, if the person is among their main people.
 
-    One without a story in the last week is returned only if there is no other.
+    One without a story in the last week is returned only if there is no other, and it is mainly about them.
     """
 
     def find() -> tuple[Thread, ...]:
@@ -66,7 +66,8 @@ def running_threads(context: AppContext, person: Person) -> tuple[Thread, ...]:
         about = any_of(Exact("about", person_id) for person_id in ids)
         threads = find_threads(context.index, all_of(about, Between(context.now().now - RUNNING, None)), MAX_THREADS)
         own = tuple(thread for thread in threads if any(subject.id in ids for subject in thread.people))
-        return tuple(thread for thread in own if thread.last_seen >= context.now().now - WEEK) or own[:1]
+        active = tuple(thread for thread in own if thread.last_seen >= context.now().now - WEEK)
+        return active or tuple(thread for thread in own if thread.people[0].id in ids)[:1]
 
     return context.cache.get_or_set(("threads", person.id), TTL_S, find, allow_stale=True)
 
