@@ -124,7 +124,7 @@ class ElasticSearcher:
         return _period_counts(self._aggregate(without_duplicates(compile_query(query)), aggregations))
 
     def scan(self, query: Node) -> Iterator[Story]:
-        """Pages through a point in time."""
+        """Pages through a point in time, unless one request returns all stories."""
         return map(parse_story, self._scan_sources({"query": compile_query(query)}))
 
     def scan_fields(self, query: Node, fields: Sequence[str]) -> Iterator[Mapping[str, Any]]:
@@ -141,6 +141,9 @@ class ElasticSearcher:
 
     def _scan_sources(self, body: dict[str, Any]) -> Iterator[JsonObject]:
         body = body | {"sort": _OLDEST_FIRST, "size": PAGE_SIZE, "track_total_hits": False}
+        hits = self._server.search(body, self._index)["hits"]["hits"]
+        if len(hits) < PAGE_SIZE:  # most scans are of one event, and a point in time takes two more requests
+            return (hit["_source"] for hit in hits)
         pages = self._scan_pages(body, self._points_in_time.acquire())
         first_page = next(pages)  # start the generator, so that its `finally` runs even if the caller never iterates
         return chain(first_page, chain.from_iterable(pages))

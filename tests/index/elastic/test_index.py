@@ -182,7 +182,10 @@ def test_pages_go_on_when_the_point_in_time_is_gone(index: ElasticIndex, place: 
     assert [hit.story.id for hit in (*first.hits, *second.hits)] == ["s4", "s3", "s2", "s1"]
 
 
-def test_no_state_is_kept_after_the_last_page_or_an_ended_scan(index: ElasticIndex, place: str) -> None:
+def test_no_state_is_kept_after_the_last_page_or_an_ended_scan(
+    index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("aggregator.index.elastic.search.PAGE_SIZE", 2)
     index.put([story(f"s{n}", "Zora", at=n) for n in range(3)])
     index.refresh()
     stats = f"{place.rpartition('/')[0]}/{place.rpartition('/')[2]}/_stats/search"
@@ -190,7 +193,8 @@ def test_no_state_is_kept_after_the_last_page_or_an_ended_scan(index: ElasticInd
     index.search(replace(search, after=index.search(search).next))
     index.search(Search(Words("zora")))
     assert len(list(index.scan(Everything()))) == 3
-    unread = index.scan(Everything())
+    unread, short = index.scan(Everything()), index.scan(Exact("id", "s1"))
+    assert [found.id for found in short] == ["s1"]
     assert ask(stats)["_all"]["total"]["search"]["open_contexts"] == 1
     del unread
     assert ask(stats)["_all"]["total"]["search"]["open_contexts"] == 0
