@@ -1,13 +1,15 @@
-"""Replays a week of real news past a watch, and counts its messages: python -m benchmarks.alerts [--show]."""
+"""Replays seven weeks of real news past a watch, and counts its messages: python -m benchmarks.alerts [--show]."""
 
 import argparse
 import gzip
 import json
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, date, datetime, time, timedelta
 from pathlib import Path
+from typing import Any
 
 from aggregator.config import Config
 from aggregator.index import open_index
@@ -20,8 +22,12 @@ from benchmarks import labelled
 
 QUERY = 'about:"Ariana Grande" OR about:"Taylor Swift" OR about:"Kanye West"'
 PACES: tuple[Pace, ...] = ("15m", "urgent")
-PAST = timedelta(days=14)  # loaded before the week, for threads and the usual coverage
+FIRST_DAY, END_DAY = date(2024, 9, 28), date(2024, 11, 16)  # the stories' last seven full weeks
+MORNING = time(8)
+DAY, WEEK = timedelta(days=1), timedelta(days=7)
+PAST = timedelta(days=14)  # loaded before the first day, for threads and the usual coverage
 STEP = timedelta(minutes=30)  # between two crawls, each followed by a check
+Message = dict[str, Any]
 
 
 def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Story]:
@@ -35,43 +41,80 @@ def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Sto
                 yield pipeline.analyse(replace(story, publisher=row["source"]))
 
 
-def replay(folder: Path, query: str, start: datetime) -> None:
-    """Write the messages of one watch for each of PACES into the folder."""
+def replay(folder: Path, watches: Sequence[Watch], start: datetime, end: datetime) -> None:
+    """Feed the stories to an index in the folder, and check the watches after each step."""
     config = Config.load().model_copy(update={"timezone": "UTC"})
-    end = start + timedelta(days=7)
     stories = list(read_stories(config, start - PAST, end))
-    index = open_index(f"embedded:{folder / 'index'}")
-    try:
+    with closing(open_index(f"embedded:{folder / 'index'}")) as index:
         index.put([story for story in stories if story.first_seen < start])
-        for pace in PACES:
-            add_watch(index, Watch(pace, query, (f"file:{folder}",), start, pace))
+        for watch in watches:
+            add_watch(index, watch)
         now = start
         while now < end:
             now += STEP
-            index.put([story for story in stories if now - STEP <= story.first_seen < now])
-            check_watches(index, config, now)
-    finally:
-        index.close()
+            arrivals = [story for story in stories if now - STEP <= story.first_seen < now]
+            if arrivals or now.time() == MORNING:
+                index.put(arrivals)
+                check_watches(index, config, now)
+
+
+def read_messages(path: Path) -> list[Message]:
+    return [json.loads(line) for line in path.read_text("utf-8").splitlines()] if path.exists() else []
+
+
+def in_week(messages: Sequence[Message], start: datetime) -> list[Message]:
+    return [message for message in messages if start < datetime.fromisoformat(message["at"]) <= start + WEEK]
+
+
+def is_urgent(message: Message) -> bool:
+    return bool(message["subject"].startswith("[urgent]"))
+
+
+def print_weeks(usual: Sequence[Message], urgent: Sequence[Message], start: datetime, weeks: int) -> None:
+    """usual, urgent: the messages of the two paces."""
+    starts = [start + day * DAY for day in range(7 * (weeks - 1) + 1)]
+    busiest = max(starts, key=lambda start: len(in_week(urgent, start)))
+    print("week from   15m  urgent  of these at once")
+    for first, note in (*((first, "") for first in starts[::7]), (busiest, "the busiest seven days")):
+        messages = in_week(urgent, first)
+        at_once = sum(map(is_urgent, messages))
+        print(f"{first:%Y-%m-%d} {len(in_week(usual, first)):4} {len(messages):7} {at_once:3}  {note}".rstrip())
+
+
+def print_urgent(messages: Sequence[Message]) -> None:
+    for message in messages:
+        for alert in message["alerts"]:
+            if alert["urgency"]:
+                times = f"{message['at'][5:16]} (published {alert['published'][5:16]})"
+                print(f"  {times} {alert['urgency']}: {alert['title']}")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--first-day", type=date.fromisoformat, default="2024-11-09")
-    parser.add_argument("--query", default=QUERY)
-    parser.add_argument("--show", action="store_true", help="print the alerts of each message")
+    parser.add_argument("--first-day", type=date.fromisoformat, default=FIRST_DAY)
+    parser.add_argument("--weeks", type=int, help="default: all full weeks from the first day")
+    parser.add_argument("--query", action="append", help="may be repeated, for several watches")
+    parser.add_argument("--show", action="store_true", help="print the urgent alerts")
     options = parser.parse_args()
     if absence := labelled.absence("newsroom"):
         raise SystemExit(absence)
+    weeks = (END_DAY - options.first_day) // WEEK if options.weeks is None else options.weeks
+    if weeks < 1:
+        parser.error(f"there is no full week to replay; the stories end before {END_DAY}")
+    start, queries = datetime.combine(options.first_day, MORNING, UTC), options.query or [QUERY]
     with tempfile.TemporaryDirectory() as folder:
-        replay(Path(folder), options.query, datetime.combine(options.first_day, time(8), UTC))
-        for pace in PACES:
-            path = Path(folder, f"{pace}.jsonl")
-            messages = [json.loads(line) for line in path.read_text("utf-8").splitlines()] if path.exists() else []
-            print(f"{pace}: {sum(len(message['alerts']) for message in messages)} alerts in {len(messages)} messages")
-            for message in messages if options.show else ():
-                print(f"  {message['at'][:16]} {message['subject'][:60]}")
-                for alert in message["alerts"]:
-                    print("   ", alert["published"][5:16], alert["urgency"].ljust(10), alert["title"], *alert["news"])
+        watches = [
+            Watch(f"{pace}-{number}", query, (f"file:{folder}",), start, pace)
+            for number, query in enumerate(queries)
+            for pace in PACES
+        ]
+        replay(Path(folder), watches, start, start + weeks * WEEK)
+        for number, query in enumerate(queries):
+            usual, urgent = (read_messages(Path(folder, f"{pace}-{number}.jsonl")) for pace in PACES)
+            print(query)
+            print_weeks(usual, urgent, start, weeks)
+            if options.show:
+                print_urgent(urgent)
 
 
 if __name__ == "__main__":

@@ -73,6 +73,11 @@ class Headline:
         start, end = self._clause(cue.start())
         return self.text[end : end + 1] == "?" or _pattern("rumour").search(self.text, start, end) is not None
 
+    def is_ambiguous(self, cue: re.Match[str]) -> bool:
+        """Whether a happening is that of a pronoun after several names: "A texted B on the day he died"."""
+        groups = self._name_groups(0, cue.start())
+        return len(groups) > 1 and _PRONOUN.search(self.text, groups[-1].end(), cue.start()) is not None
+
     def named(self, start: int = 0, end: int | None = None) -> set[str]:
         """The ids of the people who are named in a part of the text."""
         return {person for name in _NAME.findall(self.text[start:end]) for person in self.people.get(name, ())}

@@ -54,6 +54,8 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
     """The ids of those to whom a happening happens. about: those of the story, for a headline that names nobody."""
     if not headline.people:
         return about
+    if kind == "death" and headline.is_ambiguous(cue):
+        return frozenset()
     if kind not in _OF_OPPONENTS:
         return frozenset(headline.parties(cue, "partner" if kind in _OF_COUPLES else ""))
     if is_passive(cue) and not cue[0].startswith("alleg"):

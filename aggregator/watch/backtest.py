@@ -14,8 +14,9 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between, Node, all_of
 from aggregator.text.printable import sanitize
 from aggregator.watch.events import cluster_id
+from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope
-from aggregator.watch.urgency import RatedStory, choose_urgent, find_urgent_story
+from aggregator.watch.urgency import RatedStory, choose_urgent
 from aggregator.watch.watch import Watch
 
 WEEK = timedelta(days=7)
@@ -100,6 +101,10 @@ class _Simulation:
     reported: set[str] = field(default_factory=set)
     sent_urgent: list[RatedStory] = field(default_factory=list)
     has_new_stories: bool = False
+    judge: UrgencyJudge = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.judge = UrgencyJudge(self.scope.people)
 
     def add(self, story: Story) -> None:
         if cluster_id(story) not in self.reported:
@@ -125,7 +130,7 @@ class _Simulation:
     def _urgent_stories(self, now: datetime) -> list[Story]:
         pending = []
         for stories in sorted(self.pending.values(), key=len, reverse=True):
-            story, urgency = find_urgent_story(stories, self.scope.people) or (stories[-1], "")
+            story, urgency = self.judge.choose(stories) or (stories[-1], "")
             if urgency or self.has_new_stories:  # only a new story can start a spike
                 pending.append(RatedStory(story, urgency, now))
         chosen = choose_urgent(self.index, self.scope, pending, self.sent_urgent, now)
@@ -135,6 +140,6 @@ class _Simulation:
     def _send(self, now: datetime, stories: Sequence[Story], *, is_urgent: bool = False) -> None:
         for cluster in map(cluster_id, stories):
             self.reported.add(cluster)
-            del self.pending[cluster]
+            self.judge.add(self.pending.pop(cluster))
         if stories:
             self.messages.append(SimulatedMessage(now.astimezone(self.watch.zone), tuple(stories), is_urgent))

@@ -15,9 +15,9 @@ from aggregator.model import Story
 from aggregator.query.nodes import Between, Node, all_of
 from aggregator.watch.bulletin import Alert, AlertHistory
 from aggregator.watch.events import AnalysedEvent, EventLoader, cluster_id
-from aggregator.watch.facts import Fact, ReaderKnowledge, change_key, keys_to_store
+from aggregator.watch.facts import Fact, ReaderKnowledge, change_key, headline_fact, keys_to_store, short_id
+from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope, is_news
-from aggregator.watch.urgency import find_urgent_story
 from aggregator.watch.watch import Watch
 
 MAX_DELAY = timedelta(days=2)  # a story or statement that was first seen longer ago is not news
@@ -51,15 +51,31 @@ def find_alerts(
     scope = WatchScope.from_query(query)
     matches = _matching_stories(events, watch, scope, now)
     alerts_by_story = history.by_story()
-    recently_reported = {alert.cluster for at, alert in history.alerts if at >= now - UPDATE_PERIOD}
-    clusters = {*matches, *events.clusters(recently_reported)}
+    recent_alerts = [alert for at, alert in history.alerts if at >= now - UPDATE_PERIOD]
+    recent_stories = {story for alert in recent_alerts for story in alert.stories}
+    clusters = {*matches, *events.clusters({alert.cluster for alert in recent_alerts})}
     events.prefetch(clusters)
     current = {cluster: events.fingerprint(cluster) for cluster in sorted(clusters)}
+    judge = None
+    if watch.pace == "urgent":
+        reported = (story for cluster in clusters for story in events.stories(cluster))
+        judge = UrgencyJudge(scope.people, [story for story in reported if short_id(story.id) in recent_stories])
     alerts = []
     for cluster, fingerprint in current.items():
         if fingerprints.get(cluster) == fingerprint:
             continue
-        if alert := _cluster_alert(events, watch, scope, cluster, matches.get(cluster, ()), alerts_by_story, now):
+        stories = [story for story in events.stories(cluster) if scope.allows(story)]
+        if not stories:
+            continue
+        event = events.event(cluster, stories)
+        earlier_alerts = [alert for story in event.short_ids for alert in alerts_by_story.get(story, ())]
+        knowledge = _knowledge_from(earlier_alerts) or _knowledge_at(events, watch.since, cluster, stories)
+        match_ids = {story.id for story in matches.get(cluster, ())}
+        candidates = [story for story in stories if story.id in match_ids]
+        alert = (
+            _update(event, candidates, knowledge, judge, now) if knowledge else _first_alert(event, candidates, judge)
+        )
+        if alert:
             alerts.append(alert)
     alerts.sort(key=lambda alert: (alert.is_update, -news_weight(events.stories(alert.cluster)), alert.cluster))
     return DetectedAlerts(tuple(alerts), current)
@@ -88,39 +104,33 @@ def _matching_stories(
     return matches
 
 
-def _cluster_alert(
-    events: EventLoader,
-    watch: Watch,
-    scope: WatchScope,
-    cluster: str,
+def _first_alert(event: AnalysedEvent, matches: Sequence[Story], judge: UrgencyJudge | None) -> Alert | None:
+    if not matches:
+        return None
+    urgent = judge.choose(matches) if judge else None
+    lead, urgency = urgent or (choose_headline(matches), "")
+    return _build_alert(event, lead, (), urgency)
+
+
+def _update(
+    event: AnalysedEvent,
     matches: Sequence[Story],
-    alerts_by_story: Mapping[str, Sequence[Alert]],
+    knowledge: ReaderKnowledge,
+    judge: UrgencyJudge | None,
     now: datetime,
 ) -> Alert | None:
-    stories = [story for story in events.stories(cluster) if scope.allows(story)]
-    if not stories:
-        return None
-    event = events.event(cluster, stories)
-    earlier_alerts = [alert for story in event.short_ids for alert in alerts_by_story.get(story, ())]
-    knowledge = _knowledge_from(earlier_alerts) or _knowledge_at(events, watch.since, cluster, stories)
-    match_ids = {story.id for story in matches}
-    candidates = [story for story in event.stories.values() if story.id in match_ids]
-    if knowledge is None:
-        if not candidates:
-            return None
-        lead, urgency = _find_urgent(watch, scope, candidates) or (choose_headline(candidates), "")
-        return _build_alert(event, lead, (), urgency)
     new_facts = knowledge.new_facts(event.facts, event.short_ids)
     news = [fact for fact in new_facts if fact.at is None or fact.at >= now - MAX_DELAY]
-    if not news:
-        return None
-    sources = [event.stories[fact.story] for fact in news if fact.quote or fact.is_headline]
-    lead, urgency = _find_urgent(watch, scope, sources) or (event.stories[news[0].story], "")
-    return _build_alert(event, lead, news, urgency)
-
-
-def _find_urgent(watch: Watch, scope: WatchScope, stories: Sequence[Story]) -> tuple[Story, str] | None:
-    return find_urgent_story(stories, scope.people) if watch.pace == "urgent" else None
+    if judge:
+        sources = [event.stories[fact.story] for fact in news if fact.quote or fact.is_headline]
+        if urgent := judge.choose(sources):
+            return _build_alert(event, urgent[0], news, urgent[1])
+        known = [story for story in event.stories.values() if short_id(story.id) in knowledge.stories]
+        if urgent := judge.choose([story for story in matches if story not in known], same_event=known):
+            lead, urgency = urgent  # its grave news is new to the event, although its headline may not show that
+            outlet = next(entry.name for entry in event.coverage.timeline if entry.story == lead.id)
+            return _build_alert(event, lead, [headline_fact(lead, outlet), *news], urgency)
+    return _build_alert(event, event.stories[news[0].story], news, "") if news else None
 
 
 def _knowledge_from(alerts: Iterable[Alert]) -> ReaderKnowledge | None:

@@ -81,6 +81,11 @@ def change_key(story: Story, change: StoryChange) -> str:
     return f"{change.what}:{short_id(story.id)}"
 
 
+def headline_fact(story: Story, outlet: str) -> Fact:
+    """The fact that an outlet has a new headline."""
+    return Fact(f"{REPORT}{short_id(story.id)}", f"“{display_title(story)}” ({outlet})", story.id, at=story.first_seen)
+
+
 def extract_facts(coverage: Coverage, stories: Mapping[str, Story]) -> tuple[Fact, ...]:
     """Denials first, then statements, new headlines, and corrections and removals. stories: by id."""
     facts = sorted(_statements(stories), key=lambda fact: not fact.key.startswith("denial:"))
@@ -139,8 +144,7 @@ def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Stor
         has_own_news = entry.role == "reports" and len(stems(story.title) - known_words) >= MIN_NEW_WORDS
         is_new = has_own_news or entry is reversal or not happenings <= known_happenings
         if position and is_new and clarity(story.title) > TEASER_CLARITY:
-            text = f"“{display_title(story)}” ({entry.name})"
-            yield Fact(f"{REPORT}{short_id(story.id)}", text, story.id, at=story.first_seen)
+            yield headline_fact(story, entry.name)
         known_words |= stems(story.title) | stems(story.body[:OPENING_CHARS])
         known_happenings |= happenings
 

@@ -1,20 +1,16 @@
 """Decides which alerts can't wait for the daily message: grave news about a watched person, and spikes in coverage."""
 
-import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from itertools import pairwise
 
-from aggregator.clusters import choose_headline
-from aggregator.happenings.detect import detect_happenings
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
 from aggregator.watch.bulletin import Alert, AlertHistory
+from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope
 
-URGENT_KINDS = ("death", "arrest", "lawsuit", "split", "denial", "allegation")  # happenings and labels, gravest first
 SPIKE = "spike"
 # A spike is at least this many stories from this many sites within the window, and several times the usual share.
 SPIKE_WINDOW = timedelta(hours=6)
@@ -23,13 +19,11 @@ MIN_SPIKE_SITES = 3
 MIN_SPIKE_FACTOR = 4
 USUAL_PERIOD = timedelta(days=28)
 SPIKE_INTERVAL = timedelta(days=1)  # after an urgent alert about a person, their spike is no news for this long
-THREAD_INTERVAL = timedelta(hours=6)  # between two messages about one thread for the same reason
-_CLAUSE_START = re.compile(r"\b(?:after|amid|following|despite|where|while)\b", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class RatedStory:
-    """urgency: one of URGENT_KINDS, SPIKE, or empty. at: when it was sent, or would be."""
+    """urgency: the kind of its grave news, SPIKE, or empty. at: when it was sent, or would be."""
 
     story: Story
     urgency: str
@@ -37,38 +31,13 @@ class RatedStory:
 
 
 def story_urgency(story: Story, people: Collection[str]) -> str:
-    """One of URGENT_KINDS, or empty. people: the watched ids; if there are any, the story must be about one."""
-    if people and not any(person.id in people and person.role == "about" for person in story.people):
-        return ""
-    kinds = {*story.happenings} - _happenings_of_others(story, people)
-    if story.evidence:
-        kinds.add(story.evidence.label)
-    return next((kind for kind in URGENT_KINDS if kind in kinds), "")
-
-
-def _happenings_of_others(story: Story, people: Collection[str]) -> set[str]:
-    """What the headline says only in clauses that are not about these people: "A meets B after C's divorce".
-
-    A clause without a name is about the people of the clause before it.
-    """
-    mentions = [mention for mention in story.mentions if mention.field == "title"]
-    if not story.happenings or not any(mention.person in people for mention in mentions):
-        return set()
-    borders = [0, *(match.start() for match in _CLAUSE_START.finditer(story.title)), len(story.title)]
-    own, others, subjects = set[str](), set[str](), set[str]()
-    for start, end in pairwise(borders):
-        subjects = {mention.person for mention in mentions if start <= mention.start < end} or subjects
-        (others if subjects.isdisjoint(people) else own).update(detect_happenings(story.title[start:end]))
-    return others - own
+    """The urgency of a story for a reader who knows nothing yet, or empty. people: the watched ids."""
+    return UrgencyJudge(people).urgency(story)
 
 
 def find_urgent_story(stories: Iterable[Story], people: Collection[str]) -> tuple[Story, str] | None:
-    """The gravest urgency among the stories, with the best headline that has it. None if none is urgent."""
-    rated = [(story, story_urgency(story, people)) for story in stories]
-    for kind in URGENT_KINDS:
-        if candidates := [story for story, urgency in rated if urgency == kind]:
-            return choose_headline(candidates), kind
-    return None
+    """`UrgencyJudge.choose` for a reader who knows nothing yet."""
+    return UrgencyJudge(people).choose(stories)
 
 
 def is_spike(index: Index, query: Node, now: datetime) -> bool:
@@ -94,9 +63,7 @@ def choose_urgent(
 
     pending: a story for each event that is waiting. sent: the urgent ones that were sent before.
     """
-    threads = {(old.story.thread, old.urgency) for old in sent if old.story.thread and now - old.at < THREAD_INTERVAL}
-    threads |= {(thread, "allegation") for thread, _ in threads}  # reports of a lawsuit or an arrest repeat it
-    if urgent := [new for new in pending if new.urgency and (new.story.thread, new.urgency) not in threads]:
+    if urgent := [new for new in pending if new.urgency]:
         return urgent
     checked = {query for old in sent if now - old.at < SPIKE_INTERVAL for query in _spike_queries(scope, old.story)}
     for new in pending:

@@ -1,17 +1,18 @@
 """The pace "urgent": grave news and spikes at once, everything else each morning."""
 
-import re
 from dataclasses import replace
 
 import pytest
 
-from aggregator.happenings.labels import label_story
-from aggregator.model import Mention
+from aggregator.model import Evidence, EvidenceLabel
 from aggregator.query.nodes import Words
 from aggregator.watch.urgency import is_spike, story_urgency
 from tests.digest.conftest import labelled
-from tests.newsroom import NOON, ODALYS, TAVIAN
+from tests.happenings.test_news import with_names
+from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
 from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, together, told
+
+pytestmark = pytest.mark.usefixtures("few_shipped")
 
 MORNING = NOON + 20 * HOUR
 LAWSUIT = told("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")
@@ -48,15 +49,49 @@ def test_a_denial_of_a_known_event_is_sent_at_once(subscriber: Subscriber) -> No
     assert subscriber.news() == ["Denial reported: “She denied it.” (port)"]
 
 
-def test_a_thread_is_urgent_once_in_six_hours_for_each_reason(subscriber: Subscriber) -> None:
-    subscriber.watch(pace="urgent")
-    titles = (LAWSUIT.title, "Lawyer tells of the lawsuit against Odalys Merrowick", "Odalys arrested, sister tells us")
+def send_hourly(subscriber: Subscriber, *titles: str) -> list[str]:
+    """Publish headlines as separate events of one thread, an hour apart. Returns those that were sent at once."""
+    subscriber.config.people_file.write_text(PEOPLE, encoding="utf-8")
+    subscriber.watch(pace="urgent", query=f"about:{ODALYS.id}")
     for hours, title in enumerate(titles):
-        story = told(f"site{hours}", NOON + hours * HOUR, title=title)
+        story = with_names(told(f"site{hours}", NOON + hours * HOUR, title=title, body=""))
         subscriber.index.load([replace(story, cluster=story.id, thread="bakery")])
         subscriber.check(NOON + hours * HOUR)
-    assert [subscriber.check(NOON + hours * HOUR).told for hours in (5, 6)] == [0, 1]
-    assert subscriber.titles() == [[titles[0]], [titles[2]], [titles[1]]]
+    subscriber.check(MORNING - MINUTE)
+    return [title for titles in subscriber.titles() for title in titles]
+
+
+def test_a_second_lawsuit_is_sent_at_once_and_a_repeat_in_the_morning(subscriber: Subscriber) -> None:
+    first, second = "Odalys sued by landlord over unpaid bakery rent", "Former driver sues Odalys for back pay"
+    repeats = ("Landlord sues Odalys, wants unpaid rent for bakery", "Odalys goes shopping amid lawsuit")
+    assert send_hourly(subscriber, first, second, *repeats) == [first, second]
+    subscriber.check(MORNING)
+    assert sorted(subscriber.titles()[-1]) == sorted(repeats)
+
+
+def test_a_lawsuit_in_passing_is_urgent_if_it_is_the_first_word_of_it(subscriber: Subscriber) -> None:
+    titles = ("Odalys goes shopping after Tavian divorce", "Odalys hides at home after being sued")
+    assert send_hourly(subscriber, *titles) == [titles[1]]
+
+
+def test_a_split_is_urgent_as_a_rumour_and_again_when_it_is_stated(subscriber: Subscriber) -> None:
+    titles = ("Did Odalys and Tavian split?", "Odalys divorce rumours grow", "Odalys files for divorce")
+    assert send_hourly(subscriber, *titles, "Inside Odalys's divorce") == [titles[0], titles[2]]
+
+
+def test_a_death_is_urgent_once(subscriber: Subscriber) -> None:
+    assert send_hourly(subscriber, "Odalys dies at 70", "Odalys's cause of death revealed") == ["Odalys dies at 70"]
+
+
+def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscriber: Subscriber) -> None:
+    subscriber.watch(pace="urgent")
+    subscriber.index.put([told("quay")])
+    subscriber.check(MORNING)
+    for hours, body in enumerate(("A new lawsuit says that Odalys owes rent.", "Odalys was sued on Monday."), 1):
+        together(subscriber.index, told("quay"), with_names(told(f"port{hours}", MORNING + hours * HOUR, body=body)))
+        subscriber.check(MORNING + hours * HOUR)
+    ((alert,),) = (message["alerts"] for message in subscriber.messages()[1:])
+    assert (alert["title"], alert["urgency"], alert["update"]) == ("port1 tells", "lawsuit", True)
 
 
 @pytest.mark.parametrize(("people", "urgency"), [((), "lawsuit"), ((ODALYS.id,), "lawsuit"), ((TAVIAN.id,), "")])
@@ -65,23 +100,25 @@ def test_grave_news_must_be_about_a_watched_person(people: tuple[str, ...], urge
 
 
 @pytest.mark.parametrize(
-    ("title", "urgency"),
+    ("title", "label", "urgency"),
     [
-        ("Tavian files for divorce from Odalys", "split"),
-        ("Odalys hides at home after being arrested", "arrest"),
-        ("Tavian speaks out after Odalys is arrested", "arrest"),
-        ("Odalys joins friends for dinner after Tavian is arrested", ""),
-        ("Guest dies at the hotel where Odalys once stayed", ""),
+        ("Tavian files for divorce from Odalys", None, "split"),
+        ("Tavian speaks out after Odalys is arrested", None, "arrest"),
+        ("Odalys joins friends for dinner after Tavian is arrested", None, ""),
+        ("Guest dies at the hotel where Odalys once stayed", None, ""),
+        ("Odalys was texting Tavian on the day he died", None, ""),
+        ("Odalys issued a new cookbook", None, ""),
+        ("Odalys denies buying a castle", "denial", "denial"),
+        ("Odalys's rep denies castle deal", "denial", "denial"),
+        ("Tavian denies that Odalys bought a castle", "denial", "denial"),
+        ("Tavian denies mocking Odalys's cookbook", "denial", ""),
+        ("Baker accuses Odalys of theft", "allegation", "allegation"),
+        ("Network accused of plot against Odalys", "allegation", ""),
+        ("Man arrested for allegedly carrying a gun outside Odalys concert", "allegation", ""),
     ],
 )
-def test_a_happening_in_a_clause_about_somebody_else_is_not_urgent(title: str, urgency: str) -> None:
-    names = {"Odalys": ODALYS.id, "Tavian": TAVIAN.id}
-    mentions = tuple(
-        Mention(names[match[0]], "title", *match.span(), match[0], "name", 1)
-        for match in re.finditer("|".join(names), title)
-    )
-    story = label_story(told("quay", title=title, mentions=mentions))
-    assert story.happenings
+def test_what_happens_to_somebody_else_is_not_urgent(title: str, label: EvidenceLabel | None, urgency: str) -> None:
+    story = with_names(told("quay", title=title, evidence=Evidence(label, title, "title") if label else None))
     assert story_urgency(story, [ODALYS.id]) == urgency
 
 

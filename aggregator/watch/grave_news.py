@@ -1,0 +1,164 @@
+"""Finds the deaths, arrests, lawsuits, splits, denials and allegations in a story, and tells new ones from repeats."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import IntEnum
+
+from aggregator.clusters import choose_headline
+from aggregator.clusters.wording import stems
+from aggregator.happenings.grammar import Headline
+from aggregator.happenings.news import (
+    HappeningMention,
+    find_parties,
+    happening_mentions,
+    main_people,
+    news_happenings,
+    title_mentions,
+)
+from aggregator.happenings.patterns import section_pattern
+from aggregator.model import Story
+from aggregator.text.sentences import sentence_spans
+
+URGENT_KINDS = ("death", "arrest", "lawsuit", "split", "denial", "allegation")  # happenings and labels, gravest first
+LEGAL_KINDS = ("arrest", "lawsuit")
+SINGLE_KINDS = ("death", "split")  # a person has one at a time, but may have several lawsuits
+OPENING_CHARS = 300
+# Two reports are of one matter if they share this many words, and this part of the shorter one's words.
+MIN_SHARED_WORDS = 3
+MIN_OVERLAP = 0.3
+
+
+class Firmness(IntEnum):
+    """How directly a story reports something."""
+
+    PASSING = 0
+    RUMOURED = 1
+    STATED = 2
+    ON_RECORD = 3
+
+
+@dataclass(frozen=True, slots=True)
+class GraveNews:
+    """kind: one of URGENT_KINDS. people: the ids of those whom it concerns. words: the stems that describe it."""
+
+    kind: str
+    people: frozenset[str]
+    firmness: Firmness
+    words: frozenset[str]
+
+    def repeats(self, earlier: "GraveNews", *, is_same_event: bool = False) -> bool:
+        """Whether a reader who knows the earlier news can wait for this."""
+        is_part_of_case = self.kind == "allegation" and earlier.kind in LEGAL_KINDS
+        if self.kind != earlier.kind and not is_part_of_case:
+            return False
+        if self.people != earlier.people and self.people.isdisjoint(earlier.people):
+            return False
+        if self.people and self.kind in SINGLE_KINDS:
+            return self.firmness <= earlier.firmness
+        if is_same_event or (self.people and self.firmness == Firmness.PASSING):
+            return True
+        shortest = min(len(self.words), len(earlier.words))
+        return len(self.words & earlier.words) >= max(MIN_SHARED_WORDS, MIN_OVERLAP * shortest)
+
+
+def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
+    """The grave news of a story, gravest first. watched: ids; if there are any, it must concern one of them.
+
+    A passing mention counts only for an arrest or a lawsuit, because one outlet's aside may be the only report of it.
+    """
+    about = main_people(story)
+    if story.promotion or (watched and about.isdisjoint(watched)):
+        return []
+    found = []
+    for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_claims(story)):
+        if mention.kind not in URGENT_KINDS or (mention.is_passing and mention.kind not in LEGAL_KINDS):
+            continue
+        news = GraveNews(mention.kind, mention.people or about, _firmness(mention, story), _words(story))
+        if watched:
+            found += [replace(news, people=frozenset({person})) for person in mention.people & about & set(watched)]
+        else:
+            found.append(news)
+    return sorted(found, key=lambda news: URGENT_KINDS.index(news.kind))
+
+
+class UrgencyJudge:
+    """Decides what is urgent for one reader. watched: ids. reported: the stories that the reader was sent lately."""
+
+    def __init__(self, watched: Collection[str], reported: Iterable[Story] = ()) -> None:
+        self._watched = watched
+        self._unread = list(reported)  # most checks find no grave news, and never need them
+        self._known: list[GraveNews] = []
+
+    def add(self, reported: Iterable[Story]) -> None:
+        """Remember more stories that were sent."""
+        self._unread += reported
+
+    def urgency(self, story: Story, same_event: Sequence[Story] = ()) -> str:
+        """The gravest of URGENT_KINDS that is new in a story, or empty. same_event: known stories of its event."""
+        for news in find_grave_news(story, self._watched):
+            in_event = (earlier for other in same_event for earlier in find_grave_news(other, self._watched))
+            if any(news.repeats(earlier, is_same_event=True) for earlier in in_event):
+                continue
+            if not any(map(news.repeats, self._known_news())):
+                return news.kind
+        return ""
+
+    def choose(self, stories: Iterable[Story], same_event: Sequence[Story] = ()) -> tuple[Story, str] | None:
+        """The gravest urgency among the stories, with the best headline that has it. None if none is urgent."""
+        rated = [(story, self.urgency(story, same_event)) for story in stories]
+        for kind in URGENT_KINDS:
+            if candidates := [story for story, urgency in rated if urgency == kind]:
+                return choose_headline(candidates), kind
+        return None
+
+    def _known_news(self) -> list[GraveNews]:
+        while self._unread:
+            self._known += find_grave_news(self._unread.pop(), self._watched)
+        return self._known
+
+
+def _firmness(mention: HappeningMention, story: Story) -> Firmness:
+    if mention.is_passing:
+        return Firmness.PASSING
+    if mention.is_rumour:
+        return Firmness.RUMOURED
+    is_confirmed = mention.kind == "split" and story.evidence is not None and story.evidence.label == "on_record"
+    return Firmness.ON_RECORD if is_confirmed else Firmness.STATED
+
+
+def _words(story: Story) -> frozenset[str]:
+    """The stems of the headline and the opening, without names and the words that any such story has."""
+    text = f"{story.title} {story.body[:OPENING_CHARS]}".lower()
+    for pattern in (section_pattern("headlines.txt", "lawsuit"), section_pattern("grammar.txt", "accusation")):
+        text = pattern.sub("", text)
+    return stems(text) - stems(" ".join(person.name for person in story.people))
+
+
+def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
+    """A headline often gives only the accusation, and the first sentence says that it comes from a lawsuit."""
+    spans = sentence_spans(story.body[:OPENING_CHARS])
+    if "lawsuit" in story.happenings or not spans:
+        return
+    end = spans[0].end
+    names = (mention for mention in story.mentions if mention.field == "body" and mention.end <= end)
+    opening = Headline.parse(story.body[:end], names)
+    for cue in section_pattern("headlines.txt", "lawsuit").finditer(opening.text):
+        parties = find_parties(opening, cue, "lawsuit", main_people(story))
+        yield HappeningMention("lawsuit", parties, opening.is_passing(cue))
+
+
+def _claims(story: Story) -> Iterator[HappeningMention]:
+    """The allegation or denial with which a story is labelled. The headline says whom it concerns."""
+    if story.evidence is None or story.evidence.label not in URGENT_KINDS:
+        return
+    kind, about = story.evidence.label, main_people(story)
+    if kind == "allegation" and not set(news_happenings(story)).isdisjoint(LEGAL_KINDS):
+        return  # it is the charge of that arrest or lawsuit
+    headline = Headline.parse(story.title, title_mentions(story))
+    cue = section_pattern("grammar.txt", "denial" if kind == "denial" else "accusation").search(headline.text)
+    if cue is None:
+        yield HappeningMention(kind, frozenset(headline.named_in_news()) if headline.people else about)
+    elif kind == "denial" and headline.people:
+        yield HappeningMention(kind, frozenset(headline.parties(cue, "representative")))
+    else:
+        yield HappeningMention(kind, find_parties(headline, cue, kind, about))
