@@ -19,6 +19,7 @@ STORIES = (
     story("divorce", "Zora Quill files for divorce from her husband", at=19, people=(ZORA,)),
     story("earlier", "Milo Vance and his wife split after six years", at=2, people=(MILO,)),
     story("suit", "Zora Quill is sued by her gardener", "He broke up her fence.", at=18, people=(ZORA,)),
+    story("aside", "Milo Vance goes sailing amid rumours that they broke up", at=12, people=(MILO,)),
     story("trial", "Milo Vance goes on trial in Ober", at=17, people=(MILO,)),
 )
 
@@ -70,9 +71,9 @@ def test_a_filter_takes_only_known_happenings() -> None:
         list(build_filters({"happening": ["gossip"]}))
 
 
-def test_a_question_finds_the_happening_before_stories_that_only_have_its_words(newsroom: Index) -> None:
+def test_a_question_finds_the_news_before_passing_mentions_and_mere_words(newsroom: Index) -> None:
     result = asking(newsroom, day(21))("who broke up?")
-    assert found(result) == ["divorce", "earlier", "suit"]
+    assert found(result) == ["divorce", "earlier", "aside", "suit"]
     assert "was taken for the topic “Breakup talk” (happening:split)" in result.notes[0]
 
 
@@ -83,7 +84,7 @@ def test_a_question_finds_the_happening_before_stories_that_only_have_its_words(
         ("zora quill legal trouble", ["suit"]),
         ("is milo vance in legal trouble", ["trial"]),
         ("latest on zora quill's marriage trouble", ["divorce"]),
-        ('"broke up"', ["suit"]),
+        ('"broke up"', ["suit", "aside"]),
     ],
 )
 def test_a_question_takes_a_name_or_a_time(newsroom: Index, query: str, ids: list[str]) -> None:
