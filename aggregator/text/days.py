@@ -10,6 +10,7 @@ from aggregator.errors import BadInput
 from aggregator.text.periods import parse_period
 
 _AMBIGUOUS_DATE = re.compile(r"\s*(0?[1-9]|1[0-2])([/-])(0?[1-9]|1[0-2])(?:\2(?:20)?(\d\d)\b.*)?", re.DOTALL)
+_ISO_TIME = re.compile(r"\dT\d\d:")  # on a page, its midnight means "no time"; a user or a link means that moment
 _ELAPSED_TIME = re.compile(r"(?:\b|\d)(?:min(?:ute)?s?|h(?:ou)?rs?|h)\b", re.IGNORECASE)  # "3 hours ago", "last 24h"
 
 
@@ -68,7 +69,7 @@ class Clock:
             raise BadInput(f'{text!r} is not a date; write for example 2026-11-05, yesterday or "2 weeks ago"')
         try:
             when = parsed.when if parsed.has_zone else parsed.when.replace(tzinfo=self.zone).astimezone(UTC)
-            if parsed.has_time:
+            if parsed.has_time or _ISO_TIME.search(text):
                 return when, when
             return self.span(when.astimezone(self.zone).date())
         except OverflowError:

@@ -1,5 +1,6 @@
 """The page and the workbook of a coverage report."""
 
+import re
 from collections.abc import Sequence
 from typing import Annotated
 from urllib.parse import urlencode
@@ -69,13 +70,19 @@ def _find_ids(values: Sequence[str], context: AppContext) -> list[str]:
     """Raises UnknownPerson, which names the first unknown one of a list."""
     ids = []
     for value in values:
-        names = [value] if resolve_names(value, context.gazetteer) else value.replace(";", ",").split(",")
+        names = [value] if resolve_names(value, context.gazetteer) else re.split("[,;]", value)
+        names = [part for name in names for part in _split_pair(name, context)]
         for name in filter(None, map(str.strip, names)):
             groups = resolve_names(name, context.gazetteer)
             if not groups:
                 raise context.unknown_person(name)
             ids += [person_id for group in groups for person_id in group]
     return ids
+
+
+def _split_pair(text: str, context: AppContext) -> list[str]:
+    """The names on both sides of "and", unless the whole is the name of a couple or a band."""
+    return [text] if resolve_names(text.strip(), context.gazetteer) else re.split(r" (?:and|&|or|OR) ", text)
 
 
 def _form_names(report: CoverageReport, context: AppContext) -> str:

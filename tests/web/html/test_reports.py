@@ -20,6 +20,18 @@ def test_a_report_links_to_the_search_that_has_its_count_and_to_its_workbook(cli
     assert [cell.value for cell in book["Summary"][2]][:3] == ["Tavian Brightwater", 7, 7]
 
 
+def test_the_workbook_and_the_search_end_with_the_last_day_of_the_report(client: TestClient) -> None:
+    page = seen(client, "/report?celebrity=Tavi+B&since=2026-11-12&until=2026-11-18")
+    book = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
+    assert book["Summary"]["I2"].value == "12 to 18 November 2026"
+    (link,) = page.xpath("//a[starts-with(., 'List ')]")
+    assert f"List {text(seen(client, link.get('href')).cssselect('.tabs b')[0])}" == text(link)
+
+
+def test_names_may_be_joined_by_and(client: TestClient) -> None:
+    assert len(seen(client, "/report?celebrity=Tavi+B+and+Odalys+Merrowick").cssselect(".totals tbody tr")) == 2
+
+
 def test_sending_the_form_again_gives_the_same_report(client: TestClient) -> None:
     page = seen(client, REPORT)
     again = client.get("/report", params=dict(page.cssselect(".report form")[0].fields))
