@@ -16,8 +16,9 @@ from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.pipeline.imports import parse_story
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.watch import Pace, Watch, add_watch
+from aggregator.watch import Pace, Watch, WatchQueryParser, add_watch
 from aggregator.watch.checks import check_watches
+from aggregator.watch.scope import WatchScope
 from benchmarks import labelled
 
 QUERY = 'about:"Ariana Grande" OR about:"Taylor Swift" OR about:"Kanye West"'
@@ -41,6 +42,25 @@ def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Sto
                 yield pipeline.analyse(replace(story, publisher=row["source"]))
 
 
+def plan_checks(
+    stories: Sequence[Story], people: set[str], start: datetime, end: datetime
+) -> Iterator[tuple[datetime, list[Story]]]:
+    """The time of each check, with the stories since the last one.
+
+    To save time, a step is left out if no new story names one of the people, unless it is the morning's.
+    """
+    arrivals: list[Story] = []
+    now = start
+    while now < end:
+        now += STEP
+        new = [story for story in stories if now - STEP <= story.first_seen < now]
+        arrivals += new
+        is_named = any(person.id in people for story in new for person in story.people)
+        if is_named or (new and not people) or now.time() == MORNING:
+            yield now, arrivals
+            arrivals = []
+
+
 def replay(folder: Path, watches: Sequence[Watch], start: datetime, end: datetime) -> None:
     """Feed the stories to an index in the folder, and check the watches after each step."""
     config = Config.load().model_copy(update={"timezone": "UTC"})
@@ -49,13 +69,11 @@ def replay(folder: Path, watches: Sequence[Watch], start: datetime, end: datetim
         index.put([story for story in stories if story.first_seen < start])
         for watch in watches:
             add_watch(index, watch)
-        now = start
-        while now < end:
-            now += STEP
-            arrivals = [story for story in stories if now - STEP <= story.first_seen < now]
-            if arrivals or now.time() == MORNING:
-                index.put(arrivals)
-                check_watches(index, config, now)
+        parser = WatchQueryParser.from_config(config, start, index)
+        people = [WatchScope.from_query(parser.parse(watch.query).node).people for watch in watches]
+        for now, arrivals in plan_checks(stories, set().union(*people) if all(people) else set(), start, end):
+            index.put(arrivals)
+            check_watches(index, config, now)
 
 
 def read_messages(path: Path) -> list[Message]:
