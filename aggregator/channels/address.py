@@ -78,7 +78,7 @@ def _parse_mail_address(text: str) -> str:
     except (idna.IDNAError, UnicodeError):
         host = ""
     if not _LOCAL_PART.fullmatch(local_part) or "." not in host or len(local_part) + len(host) >= MAX_MAIL_CHARS:
-        raise BadInput(f"invalid mail address {text!r}; use for example mail:ada@example.org")
+        raise BadInput(f"invalid mail address {text!r}; use for example ada@example.org")
     return f"{local_part}@{host}"
 
 

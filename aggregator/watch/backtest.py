@@ -16,7 +16,7 @@ from aggregator.text.printable import sanitize
 from aggregator.watch.events import cluster_id
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope
-from aggregator.watch.urgency import RatedStory, choose_urgent
+from aggregator.watch.urgency import SPIKE, RatedStory, choose_urgent
 from aggregator.watch.watch import Watch
 
 WEEK = timedelta(days=7)
@@ -54,6 +54,7 @@ class SimulatedMessage:
     at: datetime
     stories: tuple[Story, ...]
     is_urgent: bool = False
+    is_spike: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,13 +122,14 @@ class _Simulation:
             self.last_daily = now
             self._send(now, self._leads())
         elif self.watch.pace == "urgent":
-            self._send(now, self._urgent_stories(now), is_urgent=True)
+            urgent = self._urgent_stories(now)
+            self._send(now, [rated.story for rated in urgent], urgent[0].urgency if urgent else "")
         self.has_new_stories = False
 
     def _leads(self) -> list[Story]:
         return [choose_headline(stories) for stories in sorted(self.pending.values(), key=len, reverse=True)]
 
-    def _urgent_stories(self, now: datetime) -> list[Story]:
+    def _urgent_stories(self, now: datetime) -> list[RatedStory]:
         pending = []
         for stories in sorted(self.pending.values(), key=len, reverse=True):
             story, urgency = self.judge.choose(stories) or (stories[-1], "")
@@ -135,11 +137,12 @@ class _Simulation:
                 pending.append(RatedStory(story, urgency, now))
         chosen = choose_urgent(self.index, self.scope, pending, self.sent_urgent, now)
         self.sent_urgent += chosen
-        return [rated.story for rated in chosen]
+        return chosen
 
-    def _send(self, now: datetime, stories: Sequence[Story], *, is_urgent: bool = False) -> None:
+    def _send(self, now: datetime, stories: Sequence[Story], urgency: str = "") -> None:
         for cluster in map(cluster_id, stories):
             self.reported.add(cluster)
             self.judge.add(self.pending.pop(cluster))
         if stories:
-            self.messages.append(SimulatedMessage(now.astimezone(self.watch.zone), tuple(stories), is_urgent))
+            at = now.astimezone(self.watch.zone)
+            self.messages.append(SimulatedMessage(at, tuple(stories), bool(urgency), urgency == SPIKE))

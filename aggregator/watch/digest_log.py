@@ -64,6 +64,11 @@ class DigestLog:
         attempt = self._attempt(day)
         return attempt is not None and attempt.state != "delivered"
 
+    def is_failing(self) -> bool:
+        """Whether the attempt for the latest day failed."""
+        days = self._load()[0].days
+        return bool(days) and days[max(days)].state == "failed"
+
     def was_sent(self, day: date, now: datetime) -> bool:
         """Whether the digest of a day was delivered, or another process is delivering it."""
         return not self.should_send(day, now, resend=False, ignore_backoff=True)

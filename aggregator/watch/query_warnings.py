@@ -17,11 +17,20 @@ from aggregator.watch.queries import WatchQuery
 
 
 def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
-    """Warnings about ambiguous names, misspelt names, and words and sites that no story has yet."""
+    """Warnings about ambiguous, listed and misspelt names, and words and sites that no story has yet."""
     yield from (chip.namesakes for chip in query.chips if chip.is_used and chip.namesakes)
+    if _is_list_of_names(query):
+        yield "a story must name all of these people; for news about any of them, write OR between the names."
     if index.counts().stories:
         yield from _word_warnings(index, query, gazetteer, now)
         yield from _site_warnings(index, query)
+
+
+def _is_list_of_names(query: WatchQuery) -> bool:
+    """Whether the query has several names with commas between them, which mean AND."""
+    names = [chip for chip in query.chips if chip.is_used]
+    has_comma = any(word.endswith((",", ";")) for word in _required_words(query.parsed))
+    return len(names) > 1 and has_comma and not isinstance(query.parsed, Or)
 
 
 def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:

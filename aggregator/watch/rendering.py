@@ -16,6 +16,7 @@ from aggregator.watch.bulletin import Alert, Bulletin
 
 MAX_FEED_ENTRIES = 50
 MAX_SUBJECT_NEWS_CHARS = 90
+SPIKE_TEXT = "A sudden spike in coverage. This is its main event:"
 TEST_TEXT = "This is a test message. Alerts from this watch will arrive here."
 
 
@@ -32,6 +33,7 @@ def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query:
         "zone": ZoneInfo(zone),
         "subject": title,
         "test": TEST_TEXT,
+        "spike": SPIKE_TEXT,
         "query": query,
     }
     environment = templates("aggregator.watch")

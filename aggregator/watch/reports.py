@@ -74,6 +74,11 @@ def report_message(report: CoverageReport, watch: Watch, config: Config, now: da
     )
 
 
+def delivery_log(index: Index, watch: Watch, channel: str) -> DigestLog:
+    """The deliveries of a watch's weekly reports, or else of its digests, to a channel."""
+    return DigestLog(index, f"{watch.name}:weekly" if watch.pace == "weekly" else watch.name, channel)
+
+
 def send_due_report(
     index: Index, sender: Sender, watch: Watch, now: datetime, compose: Callable[[], Message]
 ) -> Iterator[str]:
@@ -86,7 +91,7 @@ def send_due_report(
         return
     message = None
     for channel in watch.parsed_channels:
-        deliveries = DigestLog(index, f"{watch.name}:weekly", channel.text)
+        deliveries = delivery_log(index, watch, channel.text)
         if channel.kind == "feed" or not deliveries.should_send(monday, now, resend=False, ignore_backoff=False):
             continue
         message = message or compose()

@@ -13,6 +13,7 @@ from tests.newsroom import NOON, story
 PEOPLE = Gazetteer.of(
     [
         Entry.of("odalys-merrowick", "Odalys Merrowick", (), fame=2),
+        Entry.of("tavian-brightwater", "Tavian Brightwater", (), fame=2),
         Entry.of("robin-thackery-actor", "Robin Thackery", (), occupations=("actor",), fame=2),
         Entry.of("robin-thackery-singer", "Robin Thackery", (Alias("Robin Thackery", frozenset({"music"})),), fame=2),
     ]
@@ -32,6 +33,10 @@ def doubted(index: Index, query: str) -> list[str]:
         ("site:quaystret bakery", ["there is no story from the site 'quaystret' yet; did you mean quaystreet?"]),
         ("odalys merrowick bakery site:quaystreet", []),
         ("bakery -flurbish", []),
+        (
+            "Odalys Merrowick, Tavian Brightwater",
+            ["a story must name all of these people; for news about any of them, write OR between the names."],
+        ),
         (
             "robin thackery",
             [

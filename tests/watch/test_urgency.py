@@ -6,6 +6,8 @@ import pytest
 
 from aggregator.model import Evidence, EvidenceLabel
 from aggregator.query.nodes import Words
+from aggregator.watch.rendering import render_bulletin
+from aggregator.watch.state import load_bulletins
 from aggregator.watch.urgency import is_spike, story_urgency
 from tests.digest.conftest import labelled
 from tests.happenings.test_news import with_names
@@ -132,6 +134,9 @@ def test_a_spike_is_sent_at_once_but_only_once(subscriber: Subscriber) -> None:
     subscriber.check(NOON + 2 * HOUR)
     ((alert,),) = (message["alerts"] for message in subscriber.messages())
     assert (alert["title"], alert["urgency"]) == ("quay tells", "spike")
+    message = render_bulletin(load_bulletins(subscriber.index, "harbour")[0].outgoing.bulletin)
+    assert "spike in coverage" in message.text
+    assert "spike in coverage" in message.html
 
 
 def test_the_usual_coverage_is_no_spike(subscriber: Subscriber) -> None:

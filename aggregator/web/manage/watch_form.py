@@ -90,7 +90,7 @@ def build_watch(context: AppContext, form: WatchForm, stored: Watch | None) -> W
     check_weekly(watch, _parse_query(context, watch).node, lambda: context.gazetteer)
     if stored:
         return replace(watch, name=stored.name)
-    name = slugify(form.name) or suggest_name(context, form.query)
+    name = slugify(form.name) or suggest_name(context, form.query, form.pace)
     if any(other.name == name for other in list_watches(context.index)):
         raise BadInput(f"there is a watch named {name!r} already; choose another name")
     return replace(watch, name=name).validated()
@@ -108,7 +108,7 @@ def build_preview(context: AppContext, form: WatchForm) -> WatchPreview:
     return WatchPreview(meaning, notes, simulate_last_week(context.index, watch, query.node, clock.now))
 
 
-def suggest_name(context: AppContext, query: str) -> str:
+def suggest_name(context: AppContext, query: str, pace: str = "") -> str:
     """An unused name: from the people of a query, the headline of its event or thread, or else its words."""
     try:
         node = _parser(context).parse(query).node
@@ -119,7 +119,8 @@ def suggest_name(context: AppContext, query: str) -> str:
         words = next((hit.story.title for hit in context.index.search(Search(node, "newest", 1)).hits), words)
     elif not slugify(words):
         words = " ".join(WatchScope.from_query(node).people)
-    stem = slugify(words, MAX_NAME_CHARS - len("-500")) or "watch"
+    prefix = "weekly " if pace == "weekly" else ""  # its people often have a watch for alerts too
+    stem = slugify(prefix + words, MAX_NAME_CHARS - len("-500")) or "watch"
     taken = {"digest", "new", *(watch.name for watch in list_watches(context.index))}
     candidates = (f"{stem}-{number}" if number > 1 else stem for number in range(1, len(taken) + 2))
     return next(name for name in candidates if name not in taken)

@@ -13,6 +13,7 @@ from aggregator.service.context import AppContext
 from aggregator.watch import Watch, store
 from aggregator.watch.checks import send_test
 from aggregator.watch.feed import feed_path
+from aggregator.watch.reports import delivery_log
 from aggregator.watch.state import last_bulletin_times, load_state
 from aggregator.watch.watch import MAX_NAME_CHARS
 from aggregator.web.manage.layout import render_private_page
@@ -62,7 +63,7 @@ def watches_page(session: WatchSession, context: CurrentContext, done: str = "")
 @router.get("/new")
 def new_watch_page(session: WatchSession, context: CurrentContext, query: str = "", pace: str = "urgent") -> Response:
     """The form for a new watch, with a preview if there is a query."""
-    form = WatchForm(suggest_name(context, query), query, pace=pace, timezone=context.config.timezone)
+    form = WatchForm(suggest_name(context, query, pace), query, pace=pace, timezone=context.config.timezone)
     return _render_form(context, session, form, None)
 
 
@@ -201,6 +202,8 @@ def _channel_statuses(context: AppContext, watch: Watch) -> list[ChannelStatus]:
         elif failure := state.failure_of(channel.text):
             condition = "suspended" if failure.parked else "failing"
             status = replace(status, problem=f"{condition}: {failure.error}", is_suspended=bool(failure.parked))
+        elif watch.pace in ("weekly", "digest") and delivery_log(context.index, watch, channel.text).is_failing():
+            status = replace(status, problem="the last delivery failed; “Send a test” shows why")
         if channel.kind != "feed":
             statuses.append(status)
     return statuses

@@ -9,7 +9,7 @@ from aggregator.watch import Watch, add_watch, get_watch, list_watches
 from aggregator.watch.checks import check_watches
 from aggregator.watch.store import signing_keys
 from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON
+from tests.newsroom import NOON, PEOPLE
 from tests.watch.conftest import DAY, HOUR, told
 from tests.web.conftest import HOSTILE, NOW, client_of, fill, text
 from tests.web.manage.conftest import User, messages
@@ -52,6 +52,20 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox:
     user.press(page, "Delete my-ferry")
     assert (list_watches(user.index), user.index.list_entries("subscription")) == ((), ())
     user.press(page, "Pause", 404)
+
+
+@pytest.mark.usefixtures("few_shipped")
+def test_the_list_shows_that_a_weekly_report_could_not_be_delivered(
+    user: User, mailbox: Mailbox, settings: dict[str, Any]
+) -> None:
+    user.sign_in()
+    user.press(user.open("/watches/new?query=about:odalys-merrowick&pace=weekly"), "Save", to="ada@example.org")
+    assert [watch.name for watch in list_watches(user.index)] == ["weekly-odalys-merrowick"]
+    settings["people_file"].write_text(PEOPLE, encoding="utf-8")
+    for days, refusal in ((7, "550 No such user"), (8, "")):
+        mailbox.refusing = refusal
+        check_watches(user.index, Config.load().model_copy(update=settings), NOW.now + days * DAY)
+        assert ("the last delivery failed" in text(user.open("/watches"))) == bool(refusal)
 
 
 def test_editing_keeps_channels_that_the_form_cannot_show(user: User) -> None:
