@@ -1,7 +1,7 @@
 """`aggregator beat` puts due jobs into the workers' queue. Any number may run, but only one is active at a time."""
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import AbstractContextManager, suppress
 from datetime import UTC, datetime
 from queue import Empty, SimpleQueue
@@ -24,8 +24,8 @@ POLL_S = 5.0
 class Beat:
     """Queues due jobs while it holds the lease.
 
-    send: puts a job into the queue. is_queue_empty: whether the workers have taken all jobs. Both may raise
-    BrokerUnavailable.
+    send: puts a job into the queue. waiting_jobs: returns the names of those that no worker has taken yet; without it,
+    a lost job is noticed later. Both may raise BrokerUnavailable.
     """
 
     def __init__(
@@ -34,13 +34,13 @@ class Beat:
         load_plan: Callable[[], Plan],
         send: Callable[[Job], None],
         poll_s: float = POLL_S,
-        is_queue_empty: Callable[[], bool] = lambda: False,
+        waiting_jobs: Callable[[], Collection[str]] | None = None,
     ) -> None:
         self._open_index = open_index
         self._load_plan = load_plan
         self._send = send
         self._poll_s = poll_s
-        self._is_queue_empty = is_queue_empty
+        self._waiting_jobs = waiting_jobs
         self._lost_jobs = queue.LostJobFinder()
         self._holder = LeaseHolder.current()
         self._is_stopping = False
@@ -64,9 +64,7 @@ class Beat:
 
     def queue_due_jobs(self, index: Index, now: datetime) -> int:
         """Returns the number of jobs queued."""
-        with suppress(BrokerUnavailable):  # it is logged when a job is sent
-            for name in self._lost_jobs.unmark_lost(index, now, self._is_queue_empty):
-                log.warning("%s: left the queue, but has not started", name)
+        self._unmark_lost_jobs(index, now)
         count = 0
         for job in self._load_plan().due(index, now):
             if not queue.mark_queued(index, job.name, now):
@@ -80,6 +78,13 @@ class Beat:
             count += 1
             log.info("%s: queued", job.name)
         return count
+
+    def _unmark_lost_jobs(self, index: Index, now: datetime) -> None:
+        if self._waiting_jobs is None:
+            return
+        with suppress(BrokerUnavailable):  # it is logged when a job is sent
+            for name in self._lost_jobs.unmark_lost(index, now, self._waiting_jobs):
+                log.warning("%s: left the queue, but has not started", name)
 
     def _run_with_lease(self, index: Index) -> None:
         keeper = LeaseKeeper(LeaseManager(index, self._holder), lambda error: self._log_once(str(error)))

@@ -21,11 +21,11 @@ class LostJobFinder:
     def __init__(self) -> None:
         self._left_at: dict[tuple[str, int], datetime] = {}  # by job and the version of its entry
 
-    def unmark_lost(self, index: Index, now: datetime, is_queue_empty: Callable[[], bool]) -> list[str]:
-        """Call it regularly. Returns the jobs that can now be queued again."""
+    def unmark_lost(self, index: Index, now: datetime, waiting_jobs: Callable[[], Collection[str]]) -> list[str]:
+        """Call it regularly. Returns the jobs that can now be queued again. waiting_jobs: those in the broker."""
         marks = [(entry.key, entry.version) for entry in index.list_entries(KIND)]
-        left_now = dict.fromkeys(marks, now) if marks and is_queue_empty() else {}
-        self._left_at = left_now | {mark: self._left_at[mark] for mark in marks if mark in self._left_at}
+        waiting = waiting_jobs() if marks else ()
+        self._left_at = {mark: self._left_at.get(mark, now) for mark in marks if mark[0] not in waiting}
         overdue = [mark for mark, left_at in self._left_at.items() if now - left_at >= START_LIMIT]
         return [job for job, version in overdue if index.delete_entry(KIND, job, version)]
 

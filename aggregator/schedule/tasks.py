@@ -1,5 +1,6 @@
 """Celery: each task is one job, which the worker runs in a child process, as `aggregator run` does."""
 
+import json
 import logging
 import ssl
 from typing import TYPE_CHECKING, Any
@@ -47,16 +48,20 @@ class Broker:
         except OperationalError as error:
             raise _unreachable(error) from error
 
-    def is_empty(self) -> bool:
-        """Whether no job is waiting for a worker. Raises BrokerUnavailable."""
+    def waiting_jobs(self) -> set[str]:
+        """The names of the jobs that no worker has taken yet. Raises BrokerUnavailable."""
         from kombu.exceptions import OperationalError
 
         with self.app.connection_for_write() as connection:
             try:
                 connection.ensure_connection(max_retries=0)
-                return not connection.channel().queue_declare(QUEUE).message_count
+                channel = connection.channel()
+                keys = (QUEUE, f"{QUEUE}{channel.sep}{LOW_PRIORITY}")  # a Redis list for each priority
+                payloads = [json.loads(item) for key in keys for item in channel.client.lrange(key, 0, -1)]
+                tasks = [channel.Message(payload, channel=channel).decode() for payload in payloads]
             except (OperationalError, *connection.connection_errors, *connection.channel_errors) as error:
                 raise _unreachable(error) from error
+        return {job for arguments, *_ in tasks for job in arguments}
 
 
 def _unreachable(error: Exception) -> BrokerUnavailable:

@@ -44,12 +44,15 @@ def test_what_the_broker_does_not_take_is_queued_when_it_does(index: Index, plan
 
 def test_a_job_that_left_the_queue_and_did_not_start_is_queued_again(index: Index, plan: Plan, clock: Hand) -> None:
     waiting: list[Job] = []
-    beat = Beat(lambda: nullcontext(index), lambda: plan, waiting.append, is_queue_empty=lambda: not waiting)
+    beat = Beat(
+        lambda: nullcontext(index), lambda: plan, waiting.append, waiting_jobs=lambda: [job.name for job in waiting]
+    )
     start, limit = clock(), queue.START_LIMIT
     assert beat.queue_due_jobs(index, start) == 2
     assert [beat.queue_due_jobs(index, start + minutes * limit) for minutes in (1, 5)] == [0, 0]  # no worker is free
-    waiting.clear()  # by a worker that dies
-    assert [beat.queue_due_jobs(index, start + minutes * limit) for minutes in (6, 6.5, 7, 9)] == [0, 0, 2, 0]
+    waiting.pop(0)  # by a worker that dies
+    assert [beat.queue_due_jobs(index, start + minutes * limit) for minutes in (6, 6.5, 7, 9)] == [0, 0, 1, 0]
+    assert [job.name for job in waiting] == ["crawl b", "crawl a"]
 
 
 def test_a_second_beat_stands_by_until_the_first_has_ended(

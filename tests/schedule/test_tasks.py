@@ -38,19 +38,17 @@ def test_a_broker_that_is_away_is_told_without_its_password(config: Config) -> N
         broker.send(Job("crawl quill", NOON))
     assert "hush" not in str(told.value)
     with pytest.raises(BrokerUnavailable, match="is Redis up"):
-        broker.is_empty()
+        broker.waiting_jobs()
 
 
-@pytest.mark.parametrize("is_hot", [False, True])
-def test_the_queue_is_empty_until_a_job_of_either_priority_is_sent(
-    config: Config, tmp_path: Path, is_hot: bool
-) -> None:
+def test_the_waiting_jobs_of_both_priorities_are_listed(config: Config, tmp_path: Path) -> None:
     with ExitStack() as stack:
         broker = Broker(with_broker(config, redis(stack, tmp_path).url))
         stack.callback(broker.app.close)
-        assert broker.is_empty()
-        broker.send(Job("crawl quill", NOON, is_hot))
-        assert not broker.is_empty()
+        assert broker.waiting_jobs() == set()
+        broker.send(Job("crawl quill", NOON, is_hot=True))
+        broker.send(Job("alerts", NOON))
+        assert broker.waiting_jobs() == {"crawl quill", "alerts"}
 
 
 def test_a_task_is_acknowledged_late_and_outlives_its_job(config: Config) -> None:

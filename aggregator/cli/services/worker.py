@@ -50,7 +50,7 @@ def start_beat() -> None:
     build_plan(config)  # report invalid settings now, not inside the loop
     broker = Broker(config)
     scheduler = Beat(
-        partial(open_project_index, config), partial(build_plan, config), broker.send, is_queue_empty=broker.is_empty
+        partial(open_project_index, config), partial(build_plan, config), broker.send, waiting_jobs=broker.waiting_jobs
     )
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: scheduler.stop())
