@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import chain, pairwise
 from typing import Any
 
-from aggregator.errors import BadInput
+from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import (
     FACET_SIZE,
     MAX_BUCKETS,
@@ -73,7 +73,12 @@ class ElasticSearcher:
                 body["search_after"] = search_after
             elif _is_ranked(search):
                 pit_id = self._points_in_time.acquire(is_optional=True)
-        response = self._execute(body, pit_id)
+        try:
+            response = self._execute(body, pit_id)
+        except IndexUnavailable as error:
+            if search_after and pit_id:  # a point in time has no replica, so this cursor may never work again
+                raise IndexUnavailable(f"{error}. If a node has failed, start again at the first page") from None
+            raise
         is_last_page = _remaining_hits(search, response) <= search.limit - search.lookahead
         if pit_id and is_last_page:
             self._points_in_time.release(pit_id)

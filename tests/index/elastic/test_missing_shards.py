@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -40,6 +41,20 @@ def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, place: st
         replies.append(Reply(200, {"timed_out": False, "_shards": UNASSIGNED, "hits": {"hits": []}}))
         with pytest.raises(IndexUnavailable, match="partial results: a shard is unavailable"):
             other.top_values(Words("zora"), "site", 3)
+
+
+def test_a_cursor_that_has_lost_a_node_says_to_start_again(index: ElasticIndex, place: str) -> None:
+    index.put([story(f"s{number}", "Zora", at=number) for number in range(2)])
+    index.refresh()
+    search = Search(Words("zora"), limit=1)
+    failures = [{"reason": {"reason": "[node2] Node not connected"}}]
+    lost = Reply(200, {"timed_out": False, "_shards": {"total": 3, "successful": 2, "failed": 1, "failures": failures}})
+    with (
+        behind(lambda request: lost if b'"pit"' in request.body else None, place) as address,
+        closing(ElasticIndex(address)) as other,
+        pytest.raises(IndexUnavailable, match=r"Node not connected.*start again at the first page"),
+    ):
+        other.search(replace(search, after=index.search(search).next))
 
 
 def test_a_count_that_misses_a_shard_is_an_error_and_the_check_reports_it(index: ElasticIndex, place: str) -> None:
