@@ -91,7 +91,7 @@ def event_cards(context: AppContext, events: Iterable[ClusterSummary]) -> tuple[
             when=event.last_seen,
             is_day=event.size == 1 and event.story.published_precision == "day",
             people=event.people,
-            picture=event_picture(context, event),
+            picture=lead.id if lead and _has_picture(context, lead) else event_picture(context, event),
             evidence=event.citation,
             first=event.first,
             summary=find_summary(context, lead, from_event=event.size > 1) if lead else None,
