@@ -48,7 +48,7 @@ class WatchQuery:
     """node: the query to run.
 
     parsed: the query before names were recognised in its words. chips: those names. people: the same as lines to show.
-    notes: sentences on the parts that were ignored.
+    notes: sentences on the parts that were ignored. text: as it was typed, if it has plain words.
     """
 
     node: Node
@@ -56,6 +56,7 @@ class WatchQuery:
     parsed: Node = EVERYTHING
     chips: tuple[Chip, ...] = ()
     notes: tuple[str, ...] = ()
+    text: str = ""
 
 
 @dataclass(frozen=True)
@@ -99,7 +100,7 @@ def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Loo
         return WatchQuery(parsed.node, parsed=parsed.node, notes=notes)
     query = interpret_query(parsed, NameRecogniser(gazetteer()), now)
     people = tuple(_describe_name(chip) for chip in query.chips if chip.is_used)
-    return WatchQuery(query.node, people, parsed.node, query.chips, notes)
+    return WatchQuery(query.node, people, parsed.node, query.chips, notes, text)
 
 
 def _follow_merges(index: Index, node: Node) -> Node:

@@ -29,8 +29,7 @@ def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
 def _is_list_of_names(query: WatchQuery) -> bool:
     """Whether the query has several names with commas between them, which mean AND."""
     names = [chip for chip in query.chips if chip.is_used]
-    has_comma = any(word.endswith((",", ";")) for word in _required_words(query.parsed))
-    return len(names) > 1 and has_comma and not isinstance(query.parsed, Or)
+    return len(names) > 1 and "," in query.text and isinstance(query.parsed, Words)
 
 
 def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
