@@ -8,7 +8,7 @@ from elasticsearch import AuthorizationException, BadRequestError, NotFoundError
 
 from aggregator.dedupe.clusterer import Clusterer
 from aggregator.errors import AggregatorError, IndexUnavailable, IndexVersionError
-from aggregator.index.base import THREADED_AT_UPGRADE, IndexCounts, IndexResponse, Search
+from aggregator.index.base import MAX_BUCKETS, THREADED_AT_UPGRADE, IndexCounts, IndexResponse, Search
 from aggregator.index.elastic.entries import ElasticKeyValueStore
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, index_body
 from aggregator.index.elastic.pages import ElasticPageLog
@@ -144,6 +144,12 @@ class ElasticIndex:
             size_bytes=self._server.size_bytes(list(self._aliases.values())),
             newest=optional_datetime(aggregations["newest"]["value"]),
         )
+
+    def sites(self) -> tuple[str, ...]:
+        """See `Index.sites`. Without a query or nested aggregations, the server needs only its dictionary of terms."""
+        terms = {"field": "site", "size": MAX_BUCKETS, "order": {"_key": "asc"}}
+        buckets = self._aggregate_stories({"sites": {"terms": terms}})["aggregations"]["sites"]["buckets"]
+        return tuple(bucket["key"] for bucket in buckets)
 
     def refresh(self) -> None:
         """See `Index.refresh`."""
