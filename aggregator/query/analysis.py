@@ -12,6 +12,7 @@ from functools import cache, lru_cache
 from itertools import accumulate, compress, count
 from pathlib import Path
 
+from rapidfuzz import process
 from rapidfuzz.distance import OSA
 from tantivy import Filter, TextAnalyzer, TextAnalyzerBuilder, Tokenizer
 
@@ -174,6 +175,6 @@ def fuzzy_matches(pattern: str, vocabulary: Iterable[str], edits: int) -> Iterat
 
     An insertion, a deletion, a substitution and a swap of adjacent letters each count as one edit.
     """
-    for candidate in vocabulary:
-        if candidate[:1] == pattern[:1] and OSA.distance(pattern, candidate, score_cutoff=edits) <= edits:
+    for candidate, _, _ in process.extract_iter(pattern, vocabulary, scorer=OSA.distance, score_cutoff=edits):
+        if candidate[:1] == pattern[:1]:
             yield candidate
