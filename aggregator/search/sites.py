@@ -65,10 +65,10 @@ def find_sites(index: Index, name: str) -> tuple[str, ...]:
     site = name.lower()
     if index.search(Search(Exact("site", site), limit=0, deduplicated=False)).total:
         return (site,)
-    sites = [tally.value for tally in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False)]
     wanted = normalise_name(_to_domain(name))
-    matching = map_names_to_sites(index).get(wanted, ())
-    return tuple(matching) or tuple(other for other in sites if wanted in _names_of_site(index, other)) or (site,)
+    if matching := map_names_to_sites(index).get(wanted):
+        return tuple(matching)
+    return tuple(other for other in index.sites() if wanted in _names_of_site(index, other)) or (site,)
 
 
 def is_site_name(index: Index, text: str) -> bool:
@@ -91,11 +91,11 @@ def map_names_to_sites(index: Index) -> Mapping[str, Sequence[str]]:
     """The sites that have stories, by the normalised form of each name that is known without reading a story."""
     sites: dict[str, list[str]] = defaultdict(list)
     names = load_site_names(index)
-    for tally in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False):
-        outlet = load_outlets().find_by_url(f"https://{tally.value}/") if "." in tally.value else None
-        spellings = (tally.value, names.get(tally.value, ""), *(name.text for name in (outlet.names if outlet else ())))
+    for site in index.sites():
+        outlet = load_outlets().find_by_url(f"https://{site}/") if "." in site else None
+        spellings = (site, names.get(site, ""), *(name.text for name in (outlet.names if outlet else ())))
         for name in dict.fromkeys(map(normalise_name, spellings)):
-            sites[name].append(tally.value)
+            sites[name].append(site)
     return sites
 
 

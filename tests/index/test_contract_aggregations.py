@@ -85,6 +85,14 @@ def test_an_aggregation_can_be_limited_to_some_values(filled: Index) -> None:
     assert buckets == (ValueBucket("zora-quill", 3, day(1.5), day(8)),)
 
 
+def test_sites_are_listed_once_each_while_they_have_stories(index: Index) -> None:
+    assert index.sites() == ()
+    index.put([story("a", site="whisper"), story("b", site="quay"), story("c", site="whisper"), story("d", site="zed")])
+    index.delete(["d"])
+    index.refresh()
+    assert index.sites() == ("quay", "whisper")
+
+
 def test_sites_are_tallied_too(filled: Index) -> None:
     (tattle,) = filled.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
     assert tattle == ValueBucket("tattle", 4, day(1.5), day(8), (1, 1))

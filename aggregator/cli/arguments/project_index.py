@@ -18,7 +18,7 @@ def open_project_index(config: Config) -> Iterator[Index]:
 
 def empty_index_hint(index: Index, config: Config) -> str:
     """Advice for the user if the index has no stories at all; otherwise an empty string."""
-    if index.counts().stories:
+    if index.sites():
         return ""
     hint = f"the index {without_credentials(config.index)!r} is empty; fill it with `aggregator crawl`"
     if not project.is_inside_project(Path.cwd()):

@@ -53,6 +53,7 @@ class EmbeddedIndex:
         self._clusterer = Clusterer(self, self._storage.assignments)
         self.cluster_pending = self._clusterer.cluster_pending
         self.get = self._storage.get
+        self.sites = self._storage.sites
 
         pages = self._storage.pages
         self.get_pages = pages.get_pages

@@ -17,7 +17,7 @@ from msgspec.structs import asdict
 
 from aggregator.dedupe.assignments import clustering_inputs, fallback_profile, story_time
 from aggregator.happenings.labels import label_story
-from aggregator.index.base import IndexCounts
+from aggregator.index.base import MAX_BUCKETS, IndexCounts
 from aggregator.index.embedded.assignments import (
     SqliteAssignments,
     detach_duplicates,
@@ -50,6 +50,14 @@ _COLUMNS = ("id", "site", "published", "at", "first_seen", *_ASSIGNMENT_COLUMNS,
 _UPSERT = f"""
 INSERT INTO stories ({", ".join(_COLUMNS)}) VALUES ({", ".join("?" * len(_COLUMNS))})
 ON CONFLICT (id) DO UPDATE SET {", ".join(f"{name} = excluded.{name}" for name in _COLUMNS[1:])}
+"""
+# Jumps from each site to the next in the index. SELECT DISTINCT would read the entry of every story.
+_SELECT_SITES = """
+WITH RECURSIVE sites (site) AS (
+    SELECT min(site) FROM stories
+    UNION ALL SELECT (SELECT min(site) FROM stories WHERE site > sites.site) FROM sites WHERE site IS NOT NULL
+)
+SELECT site FROM sites WHERE site IS NOT NULL
 """
 
 
@@ -145,10 +153,15 @@ class SqliteStorage:
             stories, duplicates, sites, newest = db.execute(
                 "SELECT (SELECT count(*) FROM stories), "
                 "(SELECT count(*) FROM stories WHERE duplicate_of IS NOT NULL), "
-                "(SELECT count(DISTINCT site) FROM stories), (SELECT max(published) FROM stories)"
+                f"(SELECT count(*) FROM ({_SELECT_SITES})), (SELECT max(published) FROM stories)"
             ).fetchone()
             pages = db.execute("SELECT count(*) FROM pages").fetchone()[0]
         return IndexCounts(stories, duplicates, pages, sites, size_bytes, optional_datetime(newest))
+
+    def sites(self) -> tuple[str, ...]:
+        """See `Index.sites`."""
+        with self._database.connection() as db:
+            return tuple(site for (site,) in db.execute(f"{_SELECT_SITES} LIMIT {MAX_BUCKETS}"))
 
     def read_json(self, rows: Collection[int]) -> dict[int, tuple[str, bytes]]:
         """Map rows to (story id, JSON). Deleted rows are left out."""
