@@ -5,10 +5,9 @@ from datetime import datetime
 from difflib import get_close_matches
 
 from aggregator.index import Index, Search
-from aggregator.index.base import MAX_BUCKETS
 from aggregator.people import Gazetteer
 from aggregator.query.analysis import stems
-from aggregator.query.nodes import And, Everything, Exact, Node, Or, Words
+from aggregator.query.nodes import And, Exact, Node, Or, Words
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.names import NameRecogniser
@@ -21,7 +20,7 @@ def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
     yield from (chip.namesakes for chip in query.chips if chip.is_used and chip.namesakes)
     if _is_list_of_names(query):
         yield "a story must name all of these people; for news about any of them, write OR between the names."
-    if index.counts().stories:
+    if index.sites():
         yield from _word_warnings(index, query, gazetteer, now)
         yield from _site_warnings(index, query)
 
@@ -55,8 +54,7 @@ def _site_warnings(index: Index, query: WatchQuery) -> Iterator[str]:
     for site in _required_sites(query.parsed):
         if _has_matches(index, Exact("site", site)):
             continue
-        sites = [bucket.value for bucket in index.top_values(Everything(), "site", MAX_BUCKETS, deduplicated=False)]
-        suggestions = get_close_matches(site, sites, 1)
+        suggestions = get_close_matches(site, index.sites(), 1)
         ending = f"; did you mean {suggestions[0]}?" if suggestions else "."
         yield f"there is no story from the site {site!r} yet{ending}"
 
