@@ -21,6 +21,7 @@ _APPOSITION = re.compile(r"^, [^,]+,")  # "NAME, father of three, dies"
 _WORD = re.compile(r"\w+(?:-\w+)*")
 _POSSESSIVE = re.compile(r"'s?\s")
 _OWNER = re.compile(r"\b(?!(?:he|she|it)'s)(\w+)'s (?:\w+ )?$")  # in "Doe's sudden death"
+_OWN = re.compile(rf"{_NAME.pattern}(?:'s?(?: \S+){{0,2}}| cause of)? $")  # in "NAME's sudden death"
 _PRONOUN = re.compile(r"\b(?:he|she|they|his|her|their)\b")
 _NEW = re.compile(r"\bnew (?:\S+ )?$")
 _SECOND_IN_LIST = re.compile(r"^ (?:and|&) (?:his |her )?[\w-]+")
@@ -64,19 +65,42 @@ class Headline:
 
     def is_passing(self, cue: re.Match[str]) -> bool:
         """Whether a happening is only background, or only describes somebody. One that is called new never is."""
-        if _NEW.search(self.text, 0, cue.start()):
-            return False
-        return self.is_background(cue.start()) or self._is_attribute(cue)
+        return not self.is_new(cue) and (self.is_background(cue.start()) or self._is_attribute(cue))
 
     def is_rumour(self, cue: re.Match[str]) -> bool:
         """Whether the clause of a happening is a question, or calls it a rumour."""
         start, end = self._clause(cue.start())
         return self.text[end : end + 1] == "?" or _pattern("rumour").search(self.text, start, end) is not None
 
-    def is_ambiguous(self, cue: re.Match[str]) -> bool:
-        """Whether a happening is that of a pronoun after several names: "A texted B on the day he died"."""
-        groups = self._name_groups(0, cue.start())
-        return len(groups) > 1 and _PRONOUN.search(self.text, groups[-1].end(), cue.start()) is not None
+    def is_new(self, cue: re.Match[str]) -> bool:
+        """As in "shock new lawsuit"."""
+        return _NEW.search(self.text, 0, cue.start()) is not None
+
+    def is_definite(self, cue: re.Match[str]) -> bool:
+        """Whether a happening is named as something known: "NAME lawsuit", "his arrest"."""
+        before = self._word_before(cue.start())
+        return not is_verb(cue) and bool(_NAME.match(before) or before in ("his", "her", "their", "the"))
+
+    def has_several_subjects(self, cue: re.Match[str]) -> bool:
+        """Whether people in different roles are named before a happening."""
+        return len(self._name_groups(0, cue.start())) > 1
+
+    def names_beside(self, cue: re.Match[str]) -> set[str]:
+        """The ids of the names right before and right after a happening."""
+        return self._names_right_before(cue, "") | self._names_after(cue, "")
+
+    def victims(self, cue: re.Match[str]) -> set[str]:
+        """Like `parties`, but only if the grammar leaves no doubt: "A says that the way out is death" has none."""
+        if self._is_attribute(cue):
+            return set()
+        before = self._word_before(cue.start())
+        if _PRONOUN.fullmatch(before):
+            return set() if self.has_several_subjects(cue) else self.parties(cue)
+        if not is_verb(cue):
+            is_owned = _OWN.search(self.text, 0, cue.start()) and not _pattern("mourning").fullmatch(cue[0])
+            return self.names_beside(cue) if is_owned else self._names_after(cue, "")
+        is_predicate = before.endswith(",") or _NAME.match(before) or _pattern("auxiliary").fullmatch(before)
+        return self.parties(cue) if is_predicate else self._names_after(cue, "")
 
     def named(self, start: int = 0, end: int | None = None) -> set[str]:
         """The ids of the people who are named in a part of the text."""
@@ -170,6 +194,11 @@ class Headline:
                 return start, border.start()
             start = border.end()
         return start, len(self.text)
+
+
+def is_verb(cue: re.Match[str]) -> bool:
+    """Whether a happening is named by a verb, as with "sues" and "arrested"."""
+    return _pattern("verb").search(cue[0]) is not None
 
 
 def is_passive(cue: re.Match[str]) -> bool:

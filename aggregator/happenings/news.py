@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
-from aggregator.happenings.grammar import Headline, is_passive
+from aggregator.happenings.grammar import Headline, is_passive, is_verb
 from aggregator.happenings.kinds import BROADER
 from aggregator.happenings.patterns import section_pattern
 from aggregator.model import Mention, Story
@@ -19,12 +19,14 @@ class HappeningMention:
     """One place where a headline names a happening.
 
     people: the ids of those to whom it happens. is_passing: it is not the news. is_rumour: it is asked or rumoured.
+    is_reference: it is spoken of as something known, as in "NAME's death" and "the lawsuit", and not reported.
     """
 
     kind: str
     people: frozenset[str]
     is_passing: bool = False
     is_rumour: bool = False
+    is_reference: bool = False
 
 
 def news_happenings(story: Story, people: Collection[str] = ()) -> tuple[str, ...]:
@@ -54,8 +56,10 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
     """The ids of those to whom a happening happens. about: those of the story, for a headline that names nobody."""
     if not headline.people:
         return about
-    if kind == "death" and headline.is_ambiguous(cue):
-        return frozenset()
+    if kind == "death":
+        return frozenset(headline.victims(cue))
+    if headline.is_passing(cue) and headline.has_several_subjects(cue):
+        return frozenset(headline.names_beside(cue))
     if kind not in _OF_OPPONENTS:
         return frozenset(headline.parties(cue, "partner" if kind in _OF_COUPLES else ""))
     if is_passive(cue) and not cue[0].startswith("alleg"):
@@ -78,6 +82,8 @@ def _find_mentions(
     cues = list(section_pattern("headlines.txt", kind).finditer(headline.text))
     for cue in cues:
         people = find_parties(headline, cue, kind, about)
-        yield HappeningMention(kind, people, headline.is_passing(cue), headline.is_rumour(cue))
+        is_noun = not is_verb(cue) if kind in ("death", "arrest") else headline.is_definite(cue)
+        is_reference = is_noun and kind not in _OF_COUPLES and not headline.is_new(cue)
+        yield HappeningMention(kind, people, headline.is_passing(cue), headline.is_rumour(cue), is_reference)
     if not cues and kind not in map(BROADER.get, kinds):  # it was labelled by other patterns than today's
         yield HappeningMention(kind, about)

@@ -2,11 +2,12 @@
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from enum import IntEnum
 
 from aggregator.clusters import choose_headline
 from aggregator.clusters.wording import stems
-from aggregator.happenings.grammar import Headline
+from aggregator.happenings.grammar import Headline, is_verb
 from aggregator.happenings.news import (
     HappeningMention,
     find_parties,
@@ -26,13 +27,14 @@ OPENING_CHARS = 300
 # Two reports are of one matter if they share this many words, and this part of the shorter one's words.
 MIN_SHARED_WORDS = 3
 MIN_OVERLAP = 0.3
+REWRITE_PERIOD = timedelta(days=1)  # a later report of a lawsuit or an arrest in similar words may be of another one
 
 
 class Firmness(IntEnum):
     """How directly a story reports something."""
 
     PASSING = 0
-    RUMOURED = 1
+    INDIRECT = 1  # as a rumour, or as something known
     STATED = 2
     ON_RECORD = 3
 
@@ -45,6 +47,7 @@ class GraveNews:
     people: frozenset[str]
     firmness: Firmness
     words: frozenset[str]
+    at: datetime
 
     def repeats(self, earlier: "GraveNews", *, is_same_event: bool = False) -> bool:
         """Whether a reader who knows the earlier news can wait for this."""
@@ -55,8 +58,10 @@ class GraveNews:
             return False
         if self.people and self.kind in SINGLE_KINDS:
             return self.firmness <= earlier.firmness
-        if is_same_event or (self.people and self.firmness == Firmness.PASSING):
+        if is_same_event or (self.people and self.firmness < Firmness.STATED):
             return True
+        if self.kind in LEGAL_KINDS and abs(self.at - earlier.at) > REWRITE_PERIOD:
+            return False
         shortest = min(len(self.words), len(earlier.words))
         return len(self.words & earlier.words) >= max(MIN_SHARED_WORDS, MIN_OVERLAP * shortest)
 
@@ -73,7 +78,9 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
     for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_claims(story)):
         if mention.kind not in URGENT_KINDS or (mention.is_passing and mention.kind not in LEGAL_KINDS):
             continue
-        news = GraveNews(mention.kind, mention.people or about, _firmness(mention, story), _words(story))
+        news = GraveNews(
+            mention.kind, mention.people or about, _firmness(mention, story), _words(story), story.first_seen
+        )
         if watched:
             found += [replace(news, people=frozenset({person})) for person in mention.people & about & set(watched)]
         else:
@@ -120,8 +127,8 @@ class UrgencyJudge:
 def _firmness(mention: HappeningMention, story: Story) -> Firmness:
     if mention.is_passing:
         return Firmness.PASSING
-    if mention.is_rumour:
-        return Firmness.RUMOURED
+    if mention.is_rumour or mention.is_reference:
+        return Firmness.INDIRECT
     is_confirmed = mention.kind == "split" and story.evidence is not None and story.evidence.label == "on_record"
     return Firmness.ON_RECORD if is_confirmed else Firmness.STATED
 
@@ -135,7 +142,7 @@ def _words(story: Story) -> frozenset[str]:
 
 
 def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
-    """A headline often gives only the accusation, and the first sentence says that it comes from a lawsuit."""
+    """A headline often gives only the accusation, and the first sentence says that it comes from a new lawsuit."""
     spans = sentence_spans(story.body[:OPENING_CHARS])
     if "lawsuit" in story.happenings or not spans:
         return
@@ -143,8 +150,8 @@ def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
     names = (mention for mention in story.mentions if mention.field == "body" and mention.end <= end)
     opening = Headline.parse(story.body[:end], names)
     for cue in section_pattern("headlines.txt", "lawsuit").finditer(opening.text):
-        parties = find_parties(opening, cue, "lawsuit", main_people(story))
-        yield HappeningMention("lawsuit", parties, opening.is_passing(cue))
+        if opening.is_new(cue) or (is_verb(cue) and not opening.is_passing(cue)):
+            yield HappeningMention("lawsuit", find_parties(opening, cue, "lawsuit", main_people(story)))
 
 
 def _claims(story: Story) -> Iterator[HappeningMention]:

@@ -57,6 +57,8 @@ def test_a_happening_in_passing_is_a_topic_but_not_the_news(title: str, news: tu
     ("title", "names"),
     [
         ("Odalys, mother of three, dies at 70", "Odalys"),
+        ("Soap star Odalys tragically dies at 70", "Odalys"),
+        ("Odalys, mother of Tavian's son, calls death a shock", ""),
         ("Singer dies at 70", "Odalys"),
         ("Tavian breaks silence on Odalys's tragic death", "Odalys"),
         ("Tavian shares a post about the death of Odalys", "Odalys"),

@@ -6,6 +6,7 @@ import pytest
 
 from aggregator.model import Evidence, EvidenceLabel
 from aggregator.query.nodes import Words
+from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.state import load_bulletins
 from aggregator.watch.urgency import is_spike, story_urgency
@@ -65,7 +66,7 @@ def send_hourly(subscriber: Subscriber, *titles: str) -> list[str]:
 
 def test_a_second_lawsuit_is_sent_at_once_and_a_repeat_in_the_morning(subscriber: Subscriber) -> None:
     first, second = "Odalys sued by landlord over unpaid bakery rent", "Former driver sues Odalys for back pay"
-    repeats = ("Landlord sues Odalys, wants unpaid rent for bakery", "Odalys goes shopping amid lawsuit")
+    repeats = ("Landlord sues Odalys, wants unpaid rent for bakery", "Why the Odalys lawsuit matters")
     assert send_hourly(subscriber, first, second, *repeats) == [first, second]
     subscriber.check(MORNING)
     assert sorted(subscriber.titles()[-1]) == sorted(repeats)
@@ -83,6 +84,12 @@ def test_a_split_is_urgent_as_a_rumour_and_again_when_it_is_stated(subscriber: S
 
 def test_a_death_is_urgent_once(subscriber: Subscriber) -> None:
     assert send_hourly(subscriber, "Odalys dies at 70", "Odalys's cause of death revealed") == ["Odalys dies at 70"]
+
+
+def test_a_report_in_similar_words_a_few_days_later_may_be_of_another_lawsuit() -> None:
+    first = with_names(told("quay", title="Odalys sued by tenant over unpaid bakery deposit"))
+    judge = UrgencyJudge([ODALYS.id], [first])
+    assert [judge.urgency(replace(first, first_seen=NOON + later)) for later in (HOUR, 3 * DAY)] == ["", "lawsuit"]
 
 
 def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscriber: Subscriber) -> None:
@@ -109,6 +116,10 @@ def test_grave_news_must_be_about_a_watched_person(people: tuple[str, ...], urge
         ("Odalys joins friends for dinner after Tavian is arrested", None, ""),
         ("Guest dies at the hotel where Odalys once stayed", None, ""),
         ("Odalys was texting Tavian on the day he died", None, ""),
+        ("Odalys honours the war dead", None, ""),
+        ("Odalys says that the only way out of prison is death", None, ""),
+        ("Odalys was found dead at home", None, "death"),
+        ("Odalys still prays for Tavian despite arrest", None, ""),
         ("Odalys issued a new cookbook", None, ""),
         ("Odalys denies buying a castle", "denial", "denial"),
         ("Odalys's rep denies castle deal", "denial", "denial"),
