@@ -1,4 +1,4 @@
-"""The CPU time of pages and feeds, and a load test: `python -m benchmarks.web [--index DIR]`.
+"""The CPU time of pages and feeds, and a load test: `python -m benchmarks.web [--size N] [--index DIR]`.
 
 Both parts use invented stories (`benchmarks/corpus.py`) in an embedded index.
 
@@ -42,7 +42,7 @@ from benchmarks.corpus import START, Corpus, fill, person_id, time_of
 from benchmarks.results import Results
 
 START_S = 300.0  # that filling the index may take
-COUNTED, TRIES = 20_000, 5  # stories in the index, and requests for each page whose CPU time is measured
+TRIES = 5  # requests for each page whose CPU time is measured
 SLOWEST_SHOWN = 5  # slowest pages that are printed
 KINDS = ("page", "feed", "API", "static")
 
@@ -59,11 +59,11 @@ def serve(folder: Path, stories: int, ready: Connection) -> None:
         create_server(create_app(app_context)).run([requests])
 
 
-def cost(results: Results, folder: Path) -> None:
+def cost(results: Results, folder: Path, size: int) -> None:
     """Measure and print the CPU time of the slowest pages and feeds."""
     corpus, config = Corpus(), Config.load().model_copy(update={"web_rate": 100_000.0})
-    fill(f"embedded:{folder}", COUNTED)
-    clock = Clock(ZoneInfo("UTC"), time_of(COUNTED))
+    fill(f"embedded:{folder}", size)
+    clock = Clock(ZoneInfo("UTC"), time_of(size))
     first = next(corpus.stories(1))
     arriving = (
         replace(first, id=item, canonical_url=item, cluster=item, published=clock.now - timedelta(hours=1))
@@ -84,7 +84,7 @@ def cost(results: Results, folder: Path) -> None:
     for path in slowest:
         print(f"  {1000 * took[path]:5.0f} ms of CPU {path}")
     results.took(page=took[slowest[0]])
-    results.tell(f"{COUNTED:,} stories: a page takes {results.figures['page_units']:.1f} units at most")
+    results.tell(f"{size:,} stories: a page takes {results.figures['page_units']:.1f} units at most")
 
 
 def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
@@ -172,11 +172,12 @@ def main() -> None:
     parser.add_argument("--stories", type=int, default=2_000)
     parser.add_argument("--connections", type=int, default=64)
     parser.add_argument("--seconds", type=float, default=10.0)
+    parser.add_argument("--size", type=int, default=20_000, help="stories in the index whose pages are timed")
     parser.add_argument("--index", type=Path)
     options = parser.parse_args()
     results = Results()
     with tempfile.TemporaryDirectory() as scratch:
-        cost(results, (options.index or Path(scratch) / "index").absolute())
+        cost(results, (options.index or Path(scratch) / "index").absolute(), options.size)
     run(results, options.stories, options.connections, options.seconds)
     fallen = results.fallen("web")
     print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
