@@ -72,7 +72,8 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
     A passing mention counts only for an arrest or a lawsuit, because one outlet's aside may be the only report of it.
     """
     about = main_people(story)
-    if story.promotion or (watched and about.isdisjoint(watched)):
+    concerned = {*about, *(mention.person for mention in title_mentions(story))}.intersection(watched)
+    if story.promotion or (watched and not concerned):
         return []
     found = []
     for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_claims(story)):
@@ -82,7 +83,7 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
             mention.kind, mention.people or about, _firmness(mention, story), _words(story), story.first_seen
         )
         if watched:
-            found += [replace(news, people=frozenset({person})) for person in mention.people & about & set(watched)]
+            found += [replace(news, people=frozenset({person})) for person in mention.people & concerned]
         else:
             found.append(news)
     return sorted(found, key=lambda news: URGENT_KINDS.index(news.kind))

@@ -92,6 +92,13 @@ def test_a_report_in_similar_words_a_few_days_later_may_be_of_another_lawsuit() 
     assert [judge.urgency(replace(first, first_seen=NOON + later)) for later in (HOUR, 3 * DAY)] == ["", "lawsuit"]
 
 
+def test_a_lawsuit_against_somebody_is_urgent_even_if_the_story_is_about_the_plaintiff() -> None:
+    story = told(
+        "quay", title="Tavian sues Odalys", people=(replace(TAVIAN, role="about"), replace(ODALYS, role="mention"))
+    )
+    assert story_urgency(with_names(story), [ODALYS.id]) == "lawsuit"
+
+
 def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
     subscriber.index.put([told("quay")])
