@@ -1,7 +1,8 @@
 """Tells the happenings that are the news of a headline from those that it mentions in passing, and whose they are."""
 
 import re
-from collections.abc import Collection, Iterator
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
@@ -35,6 +36,17 @@ def news_happenings(story: Story, people: Collection[str] = ()) -> tuple[str, ..
     kinds = {mention.kind for mention in news if not people or not mention.people.isdisjoint(people)}
     kinds |= {BROADER[kind] for kind in kinds & BROADER.keys()}
     return tuple(kind for kind in story.happenings if kind in kinds)
+
+
+def find_old_splits(stories: Sequence[Story]) -> set[str]:
+    """The ids of the stories that mention a split only in passing, if no other one has a split of the same people.
+
+    A divorce is recalled for years. While it is current, several headlines have it.
+    """
+    splits = [story for story in stories if "split" in story.happenings]
+    counts = Counter(person for story in splits for person in main_people(story))
+    lone = (story for story in splits if all(counts[person] == 1 for person in main_people(story)))
+    return {story.id for story in lone if "split" not in news_happenings(story)}
 
 
 def happening_mentions(story: Story) -> tuple[HappeningMention, ...]:

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from aggregator.happenings.labels import label_story
-from aggregator.happenings.news import happening_mentions, news_happenings
+from aggregator.happenings.news import find_old_splits, happening_mentions, news_happenings
 from aggregator.model import Mention, Story
 from tests.newsroom import ODALYS, TAVIAN
 from tests.watch.conftest import told
@@ -89,6 +89,12 @@ def test_whose_happening_it_is(title: str, names: str) -> None:
     story = headline(title)
     assert story.happenings
     assert [name for name, person in IDS.items() if news_happenings(story, [person])] == names.split()
+
+
+def test_a_split_in_passing_is_old_unless_another_headline_has_it() -> None:
+    aside = headline("Odalys goes shopping amid divorce")
+    news = replace(headline("Odalys files for divorce"), id="news")
+    assert [find_old_splits(stories) for stories in ([aside], [news], [aside, news])] == [{aside.id}, set(), set()]
 
 
 def test_any_headline_can_be_read() -> None:

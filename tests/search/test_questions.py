@@ -19,7 +19,7 @@ STORIES = (
     story("divorce", "Zora Quill files for divorce from her husband", at=19, people=(ZORA,)),
     story("earlier", "Milo Vance and his wife split after six years", at=2, people=(MILO,)),
     story("suit", "Zora Quill is sued by her gardener", "He broke up her fence.", at=18, people=(ZORA,)),
-    story("aside", "Milo Vance goes sailing amid rumours that they broke up", at=12, people=(MILO,)),
+    story("aside", "Old sailor goes fishing years after they broke up", at=12, people=()),
     story("trial", "Milo Vance goes on trial in Ober", at=17, people=(MILO,)),
 )
 
