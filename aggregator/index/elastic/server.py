@@ -241,8 +241,7 @@ class ElasticServer:
                 f"{self._search_timeout}; make it simpler, or raise INDEX_TIMEOUT_S"
             )
         if lacks_shards(response):
-            failure: JsonObject = next(iter(response["_shards"].get("failures", ())), {})
-            reason = _root_reason(failure.get("reason", "a shard is unavailable"))
+            reason = _root_reason(_shard_failure(response) or "a shard is unavailable")
             raise IndexUnavailable(f"{self.label} returned partial results: {reason}; check its shards and its log")
 
     def iter_hits(self, body: JsonObject, index: str, limit: int | None = None) -> Iterator[JsonObject]:
@@ -341,9 +340,15 @@ def is_disk_full(reason: str) -> bool:
 def error_reason(error: ApiError | TransportError) -> str:
     """Summarise an error in one line. Headers are left out, because they contain the API key."""
     if isinstance(error, ApiError):
-        cause = error.body.get("error") if isinstance(error.body, dict) else None
-        return _root_reason(cause or error.message)
+        body = error.body if isinstance(error.body, dict) else {}
+        return _root_reason(body.get("error") or _shard_failure(body) or error.message)
     return _root_reason(error)
+
+
+def _shard_failure(response: JsonObject) -> object:
+    """Why the first of the failed shards failed. None if the response does not say."""
+    failures = response.get("_shards", {}).get("failures")
+    return failures[0].get("reason") if failures else None
 
 
 def _root_reason(cause: object) -> str:

@@ -69,6 +69,17 @@ def test_a_count_that_misses_a_shard_is_an_error_and_the_check_reports_it(index:
             assert "has unavailable shards" in str(list(ElasticChecker(server, parsed.name).run()))
 
 
+def test_a_refresh_that_fails_on_a_shard_gives_the_reason_in_words() -> None:
+    failures = [{"shard": 0, "reason": {"type": "node_closed_exception", "reason": "node closed"}}]
+    failed = Reply(500, {"_shards": {"total": 2, "successful": 1, "failed": 1, "failures": failures}})
+    with (
+        gateway(lambda request: Reply(200, {}) if request.path == "/" else failed) as url,
+        closing(ElasticServer(ElasticAddress.parse(url))) as server,
+        pytest.raises(IndexUnavailable, match=r"\d: node closed \(500\)"),
+    ):
+        server.refresh("stories")
+
+
 def test_opensearch_is_asked_for_a_point_in_time_of_all_shards() -> None:
     def answer(request: Received) -> Reply:
         if request.path == "/":
