@@ -104,16 +104,19 @@ def start(
     port: int = 0,
     leashed: bool = False,
     lasting: bool = False,
+    settings: Mapping[str, str] | None = None,
+    limit_s: float = START_LIMIT_S,
 ) -> Node:
     """A server with its data in *folder*. port: 0 takes a free one. leashed: it ends with this process at the latest.
 
     lasting: it is as quick as in a newsroom once it is warm; else it starts quicker, and stays slower.
+    settings: added to those of a single node, or replacing them. limit_s: until it must answer.
     Raises Missing, NotStarted.
     """
     home, java = fetch(distribution), java_home()
     user = _ordinary_user()
     port = port or _free_port()
-    _configure(distribution, home, folder, secured, port)
+    _configure(distribution, home, folder, secured, {"http.port": str(port), **(settings or {})})
     for path in (folder, *folder.rglob("*")):
         if user:
             shutil.chown(path, user, user)
@@ -142,7 +145,7 @@ def start(
             start_new_session=True,  # Ctrl-C in a test run is not for the server
         )
     url = f"{'https' if secured else 'http'}://127.0.0.1:{port}"
-    return _wait(Node(url, 0, folder, launcher), secured, leashed)
+    return _wait(Node(url, 0, folder, launcher), secured, leashed, limit_s)
 
 
 def runs(pid: int) -> bool:
@@ -170,7 +173,7 @@ def answers(url: str, secured: Secured | None = None) -> bool:
         return False
 
 
-def _wait(node: Node, secured: Secured | None, leashed: bool) -> Node:
+def _wait(node: Node, secured: Secured | None, leashed: bool, limit_s: float) -> Node:
     """The node once it answers, with its process's id."""
     launcher = node.leash
     assert launcher is not None
@@ -178,7 +181,7 @@ def _wait(node: Node, secured: Secured | None, leashed: bool) -> Node:
     def is_decided() -> bool:
         return answers(node.url, secured) or launcher.poll() not in (None, 0)
 
-    _until(is_decided, START_LIMIT_S)
+    _until(is_decided, limit_s)
     written = (node.folder / "pid").read_text() if (node.folder / "pid").exists() else ""
     started = Node(node.url, int(written or 0), node.folder, launcher if leashed else None)
     if answers(node.url, secured):
@@ -221,7 +224,9 @@ def _ordinary_user() -> str | None:
     return _USER
 
 
-def _configure(distribution: Distribution, home: Path, folder: Path, secured: Secured | None, port: int) -> None:
+def _configure(
+    distribution: Distribution, home: Path, folder: Path, secured: Secured | None, overrides: Mapping[str, str]
+) -> None:
     for part in ("data", "logs", "tmp", "snapshots"):
         (folder / part).mkdir(parents=True, exist_ok=True)
     shutil.copytree(home / "config", folder / "config", dirs_exist_ok=True)
@@ -234,11 +239,11 @@ def _configure(distribution: Distribution, home: Path, folder: Path, secured: Se
     settings = {
         **_SETTINGS,
         **security,
-        "http.port": str(port),
         "transport.port": str(_free_port()),
         "path.data": str(folder / "data"),
         "path.logs": str(folder / "logs"),
         "path.repo": str(folder / "snapshots"),
+        **overrides,
     }
     lines = [f"{name}: {json.dumps(value)}\n" for name, value in settings.items()]
     (folder / "config" / f"{distribution.name}.yml").write_text("".join(lines))

@@ -1,0 +1,134 @@
+"""A cluster that loses its master node and a worker: `python -m benchmarks.failover [--logs DIR]`.
+
+Starts three Elasticsearch nodes, Redis, a beat and two Celery workers on loopback. They crawl three invented outlets
+while a client searches and a watch sends alerts, first undisturbed and then again into a new index. In the second run
+the master node is killed, then a worker in the middle of a crawl, and then both are restarted. Prints each problem, and
+exits with status 1 if there is any.
+"""
+
+import argparse
+import shutil
+import sys
+import tempfile
+from collections import Counter
+from collections.abc import Sequence
+from contextlib import ExitStack, closing
+from datetime import UTC, datetime
+from itertools import pairwise
+from pathlib import Path
+
+from benchmarks.failover import checks
+from benchmarks.failover.clients import path_of
+from benchmarks.failover.machines import DELAY_S
+from benchmarks.failover.news import Article, invent_articles
+from benchmarks.failover.nodes import ElasticCluster
+from benchmarks.failover.run import Newsroom, Observations
+from benchmarks.results import Results
+
+JITTER_S = DELAY_S / 4  # the times are taken at the outlets, on a busy machine
+
+
+def observe(folder: Path, cluster: ElasticCluster, articles: Sequence[Article], *, with_failures: bool) -> Observations:
+    print("with failures:" if with_failures else "undisturbed:", flush=True)
+    with ExitStack() as stack:
+        return Newsroom(stack, folder, cluster, articles).run(with_failures=with_failures)
+
+
+def events_of(run: Observations) -> checks.Groups:
+    return checks.group((path_of(story.url), story.cluster) for story in run.stories)
+
+
+def threads_of(run: Observations) -> checks.Groups:
+    return checks.group((path_of(story.url), story.thread) for story in run.stories)
+
+
+def find_problems(articles: Sequence[Article], calm: Observations, run: Observations) -> dict[str, list[str]]:
+    """The problems of *run*, by the name of their floor. calm: the undisturbed run."""
+    event_numbers = {article.path: article.event for article in articles}
+    invented_events = checks.group(event_numbers.items())
+    invented_threads = checks.group((article.path, article.couple) for article in articles)
+    return {
+        "timeouts": [*calm.timeouts, *run.timeouts],
+        "not_indexed_once": checks.not_indexed_once(event_numbers, (path_of(story.url) for story in run.stories)),
+        "not_as_invented": [  # two runs would also agree if neither had any thread
+            *checks.different_groups(invented_events, events_of(calm)),
+            *checks.different_groups(invented_threads, threads_of(calm)),
+        ],
+        "different_events": checks.different_groups(events_of(calm), events_of(run)),
+        "different_threads": checks.different_groups(threads_of(calm), threads_of(run)),
+        "early_requests": [
+            f"{outlet}: {problem}"
+            for outlet, arrivals_s in run.arrivals_s.items()
+            for problem in checks.early_requests(arrivals_s, DELAY_S, JITTER_S)
+        ],
+        "repeated_alerts": checks.repeated_alerts(run.alerts, event_numbers),
+        "unreported_threads": checks.unreported_threads(run.alerts, invented_threads),
+        "partial_results": checks.partial_results(
+            run.searches, [article.path for article in articles if article.wave == 0]
+        ),
+    }
+
+
+def describe(results: Results, run: Observations) -> None:
+    """Print how much there was to check."""
+    results.tell(
+        f"{len(run.stories)} stories in {len(events_of(run))} events and {len(threads_of(run))} threads, "
+        f"in {run.took_s:.0f} s"
+    )
+    gaps_s = [later - earlier for times in run.arrivals_s.values() for earlier, later in pairwise(sorted(times))]
+    requests = sum(map(len, run.arrivals_s.values()))
+    results.tell(f"{requests} requests, at least {min(gaps_s, default=0):.2f} s apart; the delay is {DELAY_S} s")
+    results.tell(
+        f"{len(set(run.alerts))} alerts in {len({alert.message for alert in run.alerts})} messages; "
+        f"{len(run.alerts) - len(set(run.alerts))} came again with the same id"
+    )
+    errors = Counter(search.error for search in run.searches if search.error)
+    results.tell(
+        f"{len(run.searches)} searches, {errors.total()} errors; "
+        f"the slowest took {max(search.took_s for search in run.searches):.1f} s",
+        answered_share=1 - errors.total() / len(run.searches),
+    )
+    for error, count in errors.most_common():
+        print(f"  {count} x {error}")
+
+
+def report(articles: Sequence[Article], calm: Observations, run: Observations) -> list[str]:
+    """Print the results. Returns the floors that are missed."""
+    results = Results()
+    for title, observations in (("undisturbed", calm), ("with failures", run)):
+        print(f"\n{title}:")
+        describe(results, observations)
+    print()
+    for name, problems in find_problems(articles, calm, run).items():
+        results.tell("\n  ".join((f"{name.replace('_', ' ')}: {len(problems)}", *problems)), **{name: len(problems)})
+    return results.fallen("failover")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("--logs", type=Path, metavar="DIR", help="copy the logs of all processes there")
+    options = parser.parse_args()
+    articles = invent_articles(datetime.now(UTC))
+    with tempfile.TemporaryDirectory() as name, closing(ElasticCluster(Path(name))) as cluster:
+        folder = Path(name)
+        folder.chmod(0o755)  # under root, the nodes run as another user
+        try:
+            cluster.start()
+            calm = observe(folder / "undisturbed", cluster, articles, with_failures=False)
+            run = observe(folder / "failures", cluster, articles, with_failures=True)
+        finally:
+            if options.logs:
+                copy_logs(folder, options.logs)
+    fallen = report(articles, calm, run)
+    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
+    sys.exit(bool(fallen))
+
+
+def copy_logs(source: Path, target: Path) -> None:
+    target.mkdir(parents=True, exist_ok=True)
+    for log in source.rglob("*.log"):
+        shutil.copyfile(log, target / "-".join(log.relative_to(source).parts))
+
+
+if __name__ == "__main__":
+    main()

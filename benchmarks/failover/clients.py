@@ -1,0 +1,108 @@
+"""What users do while the cluster fails: one keeps searching, and one receives the alerts of a watch."""
+
+import json
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from itertools import cycle
+from threading import Event, Thread
+from urllib.parse import urlsplit
+
+from aggregator.errors import IndexUnavailable
+from aggregator.index import Index, Search, open_index
+from aggregator.model import Story
+from aggregator.query.nodes import Node
+from benchmarks.failover.checks import ReceivedAlert, SearchOutcome
+
+SEARCH_INTERVAL_S = 0.2
+PAGE_SIZE = 12
+
+
+def path_of(url: str) -> str:
+    """What identifies an article in every run; the port does not."""
+    return urlsplit(url).path
+
+
+@contextmanager
+def keep_searching(address: str, query: Node) -> Iterator[list[SearchOutcome]]:
+    """Search in a thread, in three ways by turns. Yields the list that the outcomes are added to."""
+    outcomes: list[SearchOutcome] = []
+    stopping = Event()
+
+    def run(index: Index) -> None:
+        for search in cycle((_ranked, _page_by_page, _export)):
+            started_s = time.monotonic()
+            try:
+                paths, error = tuple(path_of(story.url) for story in search(index, query)), ""
+            except IndexUnavailable as failure:
+                paths, error = (), str(failure)
+            outcomes.append(SearchOutcome(paths, error, time.monotonic() - started_s))
+            if stopping.wait(SEARCH_INTERVAL_S):
+                return
+
+    with closing(open_index(address)) as index, ThreadPoolExecutor(1) as pool:
+        searching = pool.submit(run, index)
+        try:
+            yield outcomes
+        finally:
+            stopping.set()
+            searching.result()  # any other exception is a fault
+
+
+def _ranked(index: Index, query: Node) -> Iterator[Story]:
+    return (hit.story for hit in index.search(Search(query, limit=100, deduplicated=False)).hits)
+
+
+def _page_by_page(index: Index, query: Node) -> Iterator[Story]:
+    search = Search(query, "newest", PAGE_SIZE, deduplicated=False)
+    while True:
+        response = index.search(search)
+        yield from (hit.story for hit in response.hits)
+        if response.next is None:
+            return
+        search = replace(search, after=response.next)
+
+
+def _export(index: Index, query: Node) -> Iterator[Story]:
+    return index.scan(query)
+
+
+class AlertReceiver(ThreadingHTTPServer):
+    """A webhook. before_answer: called once, when the next message has arrived and its sender is still waiting."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), _WebhookHandler)
+        self.address = f"127.0.0.1:{self.server_port}"
+        self.alerts: list[ReceivedAlert] = []
+        self.before_answer: Callable[[], None] | None = None
+
+
+class _WebhookHandler(BaseHTTPRequestHandler):
+    server: AlertReceiver
+
+    def do_POST(self) -> None:
+        message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        for alert in message["alerts"]:
+            received = ReceivedAlert(self.headers["webhook-id"], path_of(alert["url"]), alert["update"])
+            self.server.alerts.append(received)
+        if self.server.before_answer:
+            self.server.before_answer()
+            self.server.before_answer = None
+        self.send_response(204)
+        self.end_headers()
+
+    def log_message(self, format: str, *args: object) -> None:
+        """Log nothing."""
+
+
+@contextmanager
+def receive_alerts() -> Iterator[AlertReceiver]:
+    with AlertReceiver() as receiver:
+        Thread(target=receiver.serve_forever, daemon=True).start()
+        try:
+            yield receiver
+        finally:
+            receiver.shutdown()

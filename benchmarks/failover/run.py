@@ -1,0 +1,148 @@
+"""One run: the outlets publish four waves of articles, and the workers crawl them, with or without failures."""
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import ExitStack, closing, suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+
+from aggregator.errors import IndexUnavailable
+from aggregator.index import Search, open_index
+from aggregator.model import Story
+from aggregator.query.nodes import Between, Everything, Words, all_of
+from aggregator.schedule.timing.history import JobHistory
+from aggregator.watch import Watch, add_watch
+from aggregator.watch.state import load_state
+from benchmarks.failover.checks import ReceivedAlert, SearchOutcome
+from benchmarks.failover.clients import keep_searching, receive_alerts
+from benchmarks.failover.machines import SHARDS, Machines
+from benchmarks.failover.news import OUTLETS, Article, serve_outlet
+from benchmarks.failover.nodes import ElasticCluster
+from tests.redis_server import RedisServer
+
+RUN_LIMIT_S = 1500  # a run takes ten minutes longer if the worker is killed while it has claimed the watch
+WATCH = "lawsuits"
+POLL_S = 1.0
+UNFETCHED_AT_KILL = range(2, 8)  # of the ten articles that an outlet has in a wave
+
+
+@dataclass(frozen=True, slots=True)
+class Observations:
+    """arrivals_s: the times of all requests, by outlet. timeouts: the steps not done within RUN_LIMIT_S."""
+
+    stories: Sequence[Story]
+    arrivals_s: Mapping[str, Sequence[float]]
+    alerts: Sequence[ReceivedAlert]
+    searches: Sequence[SearchOutcome]
+    timeouts: Sequence[str]
+    took_s: float
+
+
+class Newsroom:
+    """Everything but Elasticsearch is new for a run, and ends with *stack*. The index has the name of *folder*."""
+
+    def __init__(self, stack: ExitStack, folder: Path, cluster: ElasticCluster, articles: Sequence[Article]) -> None:
+        folder.mkdir()
+        self._cluster = cluster
+        self._articles = articles
+        self._address = cluster.address(folder.name)
+        self._index = stack.enter_context(closing(open_index(self._address, shards=SHARDS, replicas=1)))
+        self._outlets = [stack.enter_context(serve_outlet(name)) for name in OUTLETS]
+        self._receiver = stack.enter_context(receive_alerts())
+        self._machines = Machines(
+            folder,
+            self._outlets,
+            {name for article in articles for name in article.couple},
+            INDEX=self._address,
+            BROKER=stack.enter_context(RedisServer(folder / "redis")).url,
+            WEBHOOK_PRIVATE_HOSTS=self._receiver.address,
+        )
+        stack.callback(self._machines.close)
+        self._timeouts: list[str] = []
+        self._started_s = time.monotonic()
+
+    def run(self, *, with_failures: bool) -> Observations:
+        """A client searches for the stories of the first wave while the others are crawled."""
+        webhook = f"http://{self._receiver.address}/alerts"
+        add_watch(self._index, Watch(WATCH, "sues", (webhook,), datetime.now(UTC), pace="urgent"))
+        self._publish(0)
+        self._machines.start()
+        self._wait_until_processed()
+        later = min(article.published for article in self._articles if article.wave > 0)
+        with keep_searching(self._address, all_of(Words("sues"), Between(None, later))) as searches:
+            for wave, disturb in enumerate((self._kill_master, self._kill_worker, self._restart), 1):
+                self._publish(wave)
+                if with_failures:
+                    disturb()
+                self._wait_until_indexed()
+            self._wait_until_processed()
+        arrivals_s = {outlet.name: [visit.came_s for visit in outlet.visits] for outlet in self._outlets}
+        stories = list(self._index.scan(Everything()))
+        took_s = time.monotonic() - self._started_s
+        return Observations(stories, arrivals_s, self._receiver.alerts, searches, self._timeouts, took_s)
+
+    def _publish(self, wave: int) -> None:
+        for outlet in self._outlets:
+            outlet.publish([article for article in self._articles if article.wave == wave])
+        self._log(f"wave {wave} is published")
+
+    def _kill_master(self) -> None:
+        """At the worst time: a watch has yet to record that its message has arrived, and a crawl to store stories."""
+        slow_outlet = self._outlets[-1]
+        slow_outlet.serves_articles.clear()
+
+        def kill() -> None:
+            name = self._cluster.kill_master()
+            self._log(f"killed the master {name} during an alert, with {slow_outlet.unfetched()} pages left to fetch")
+            slow_outlet.serves_articles.set()
+
+        self._receiver.before_answer = kill
+        self._wait("an alert", slow_outlet.serves_articles.is_set)
+
+    def _kill_worker(self) -> None:
+        def try_to_kill() -> bool:
+            for outlet in self._outlets:
+                if outlet.unfetched() in UNFETCHED_AT_KILL and (name := self._machines.worker_crawling(outlet.name)):
+                    self._machines.kill(name)
+                    self._log(f"killed {name}, which had {outlet.unfetched()} pages of {outlet.name} left to fetch")
+                    return True
+            return False
+
+        self._wait("the middle of a crawl", try_to_kill)
+
+    def _restart(self) -> None:
+        self._machines.start()
+        self._cluster.start()
+        self._log("the worker and the node are back, and the cluster is green")
+
+    def _wait_until_indexed(self) -> None:
+        offered = sum(len(outlet.stories) for outlet in self._outlets)
+        everything = Search(limit=0, deduplicated=False)
+        if self._wait(f"{offered} stories", lambda: self._index.search(everything).total >= offered):
+            self._log(f"{offered} stories are indexed")
+
+    def _wait_until_processed(self) -> None:
+        """Until a check of the watch has seen all stories. It starts by clustering them and refreshing the index."""
+        self._wait_until_indexed()
+        indexed_at = datetime.now(UTC)
+
+        def is_checked() -> bool:
+            job = JobHistory(self._index).get("alerts")
+            has_run = job is not None and job.began > indexed_at and not job.failures
+            return has_run and not load_state(self._index, WATCH).holder  # or the job has skipped the watch
+
+        self._wait("a check of the watch", is_checked)
+
+    def _wait(self, subject: str, has_come: Callable[[], bool]) -> bool:
+        while time.monotonic() - self._started_s < RUN_LIMIT_S:
+            with suppress(IndexUnavailable):
+                if has_come():
+                    return True
+            time.sleep(POLL_S)
+        self._timeouts.append(f"gave up waiting for {subject}")
+        self._log(self._timeouts[-1])
+        return False
+
+    def _log(self, message: str) -> None:
+        print(f"{time.monotonic() - self._started_s:5.0f} s  {message}", flush=True)
