@@ -8,7 +8,7 @@ from functools import cache, cached_property
 
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.happenings.news import news_happenings
+from aggregator.happenings.news import find_old_splits
 from aggregator.index import Hit, Index, IndexResponse, Search
 from aggregator.index.base import ClusterBucket
 from aggregator.index.cursor import decode_cursor
@@ -165,8 +165,9 @@ class Searcher:
             return ()
         if not meaning.subjects:
             hits = reranked_hits(self._index, result.search, asks_who=not meaning.chips)
-            kinds = {kind for _, kind in meaning.happenings}  # a passing mention of these is no answer
-            return [hit for hit in hits if kinds.issubset(news_happenings(hit.story))]
+            asks_for_splits = any(kind == "split" for _, kind in meaning.happenings)
+            old = find_old_splits([hit.story for hit in hits]) if asks_for_splits else set()
+            return [hit for hit in hits if hit.story.id not in old]
         query = all_of(meaning.subject_filter, filters)
         return current_hits(self._index, meaning.subjects, hour + timedelta(hours=1), query)
 
