@@ -221,6 +221,8 @@ def _terms_aggregation(field: str, size: int, among: Collection[str] = ()) -> Qu
         "shard_size": size + EXTRA_SHARD_BUCKETS,
         "order": [{"_count": "desc"}, {"_key": "asc"}],
     }
+    if field in ("cluster", "thread"):  # by default the server numbers all of them, again after every write
+        terms["execution_hint"] = "map"
     if among:
         terms["include"] = sorted(among)
     return {"terms": terms}
