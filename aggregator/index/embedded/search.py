@@ -20,7 +20,7 @@ from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.highlight import highlight_hit
 from aggregator.query.nodes import has_scores
 
-_MIN_REQUEST_SIZE = 32
+_SPARE_MATCHES = 300  # beyond the page; they cost far less than a second query
 _GROWTH_FACTOR = 16
 _TIE_SAMPLE_SIZES = (64, 512)  # how many of the newest matches are searched for those with a tied score
 
@@ -74,7 +74,7 @@ class EmbeddedSearcher:
         find_matches = snapshot.best if is_ranked else snapshot.newest
         page_query = not_newer_than(query, -after[1]) if after and not is_ranked else query
         size = max(0, search.limit) + 1
-        limit = max(_MIN_REQUEST_SIZE, size)
+        limit = size + _SPARE_MATCHES
         enough = size if after is None else limit
         while True:
             match_count, matches = find_matches(page_query, limit, enough)
