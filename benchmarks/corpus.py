@@ -153,7 +153,7 @@ class Corpus:
                 Asked("name", name),
                 Asked("nickname", self.nicknames[famous]),
                 Asked("name, topic", f"{name} {topic}"),
-                Asked("misspelt name", _misspelt(name, rng)),
+                Asked("misspelt name", misspelt(name, rng)),
                 Asked("words", " ".join(self._draw_words(rng, 3))),
                 Asked("phrase", f'"{name}" {word}'),
                 Asked("boolean", f"({word} OR {topic}) AND -{self._draw_words(rng, 1)[0]}"),
@@ -210,9 +210,9 @@ def person_id(name: str) -> str:
     return name.lower().replace(" ", "-")
 
 
-def _misspelt(name: str, rng: random.Random) -> str:
-    """The name with two adjacent letters of the surname swapped."""
-    index = rng.randrange(name.index(" ") + 2, len(name) - 1)
+def misspelt(name: str, rng: random.Random) -> str:
+    """A name or word with two adjacent letters of its last word swapped."""
+    index = rng.randrange(name.find(" ") + 2, len(name) - 1)
     return f"{name[:index]}{name[index + 1]}{name[index]}{name[index + 2 :]}"
 
 

@@ -1,5 +1,6 @@
 """What readers and crawls do with an index of invented stories. Each workload runs in a process of its own."""
 
+import random
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -24,11 +25,12 @@ from aggregator.search import Searcher, SearchRequest, lookup
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
-from benchmarks.corpus import SITES, Asked, Corpus, page_record, person_id, time_of
+from benchmarks.corpus import SITES, Asked, Corpus, misspelt, page_record, person_id, time_of
 
 NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed of each kind
 NAME_KINDS = ("name", "nickname", "misspelt name", "news")
 REPORT_PEOPLE = 3
+LONG_WORD_CHARS = 8  # a search corrects two mistakes in such a word, which is the slowest kind
 BATCH_SIZE, TIMED_BATCHES = 10, 500
 
 Request = Asked | str  # a search, or the path of a page
@@ -91,6 +93,7 @@ class ReadingWorkload(Workload):
         names = self._corpus.names[turn * NAMES :][:NAMES]
         people = [person_id(name) for name in self._corpus.names[turn * NAMES :]]
         queries = dict.fromkeys(self._corpus.queries(2 * OTHER_QUERIES, turn))
+        long_words, rng = [word for word in self._corpus.words if len(word) >= LONG_WORD_CHARS], random.Random(turn)
         days = [self._clock.now.date() - timedelta(days=1 + turn * 2 * PAGES + back) for back in range(2 * PAGES)]
         last_month = Between(self._clock.now - timedelta(days=30), None)
         threads = self._index.top_values(last_month, "thread", (turn + 1) * PAGES)[-PAGES:]
@@ -99,6 +102,7 @@ class ReadingWorkload(Workload):
         return {
             "name search": [Asked("name", name) for name in names],
             "word search": [query for query in queries if query.kind not in NAME_KINDS][:OTHER_QUERIES],
+            "misspelt word": [Asked("words", misspelt(word, rng)) for word in long_words[turn * PAGES :][:PAGES]],
             "front page": [f"/?day={day}" for day in days[:PAGES]],
             "celebrity page": [f"/celebrities/{person}" for person in people[:PAGES]],
             "thread": [f"/threads/{thread.value}" for thread in threads],
