@@ -42,10 +42,13 @@ class EventCollapser:
         self._repeated: set[str] = set()  # events of earlier pages that were found again
         self._is_full = False
 
-    def first_query(self) -> Search:
-        """The first query for the index. Its answer goes to `page`."""
+    def first_query(self, candidates: int = 0) -> Search:
+        """The first query for the index. Its answer goes to `page`.
+
+        candidates: if `needs_leading`, the number of hits among which the caller wants to choose the leading ones.
+        """
         if self.needs_leading:  # they usually fill the page
-            return replace(self._search, limit=0, after=None)
+            return replace(self._search, limit=candidates, after=None, highlighted=False)
         return self._build_query(self._search.limit)
 
     def page(self, index: Index, answer: IndexResponse, leading: Iterable[Hit] = ()) -> IndexResponse:
@@ -57,7 +60,7 @@ class EventCollapser:
             if not self._add(hit):
                 break
         leading_events = [*self._events]
-        self._collect(answer.hits)
+        self._collect(() if self.needs_leading else answer.hits)
         has_more = answer.total > 0 if self.needs_leading else answer.next is not None
         query_count = 1
         while not self._is_full and has_more and query_count < MAX_QUERIES:

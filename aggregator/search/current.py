@@ -132,12 +132,11 @@ def current_hits(index: Index, people: Collection[str], now: datetime, query: No
         yield Hit(event.stories[0], CURRENT_SCORE + event.weight)
 
 
-def reranked_hits(index: Index, search: Search, *, asks_who: bool = False) -> list[Hit]:
+def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
     """The best hits of a search, with a bonus for those of important and recent events.
 
     asks_who: the search is a question such as "who broke up", so further events of one person get less.
     """
-    hits = index.search(Search(search.query, limit=RERANKED_HITS, deduplicated=search.deduplicated)).hits
     dated = [hit.story for hit in hits if hit.story.published]
     if not dated:
         return []

@@ -18,7 +18,7 @@ from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words,
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.analytics.coverage_counts import count_coverage
 from aggregator.search.collapsing import EventCollapser
-from aggregator.search.current import current_hits, reranked_hits
+from aggregator.search.current import RERANKED_HITS, current_hits, rerank_hits
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.meaning import Chip, Interpretation
 from aggregator.search.names import NameRecogniser
@@ -133,7 +133,8 @@ class Searcher:
             has_leading, collapser = _prefers_current(attempt.meaning, search), None
             if is_by_event or has_leading:
                 collapser = EventCollapser(search, is_by_event=is_by_event, has_leading=has_leading)
-            answer = self._index.search(collapser.first_query() if collapser else search)
+            candidates = 0 if attempt.meaning.subjects else RERANKED_HITS
+            answer = self._index.search(collapser.first_query(candidates) if collapser else search)
             if search.deduplicated:
                 totals[attempt.node] = answer.total
             best_total = best.answer.total if best else 0
@@ -164,7 +165,7 @@ class Searcher:
         if not result.answer.total:
             return ()
         if not meaning.subjects:
-            hits = reranked_hits(self._index, result.search, asks_who=not meaning.chips)
+            hits = rerank_hits(result.answer.hits, asks_who=not meaning.chips)
             asks_for_splits = any(kind == "split" for _, kind in meaning.happenings)
             old = find_old_splits([hit.story for hit in hits]) if asks_for_splits else set()
             return [hit for hit in hits if hit.story.id not in old]
