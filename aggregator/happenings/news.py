@@ -1,7 +1,6 @@
 """Tells the happenings that are the news of a headline from those that it mentions in passing, and whose they are."""
 
 import re
-from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -39,14 +38,16 @@ def news_happenings(story: Story, people: Collection[str] = ()) -> tuple[str, ..
 
 
 def find_old_splits(stories: Sequence[Story]) -> set[str]:
-    """The ids of the stories that mention a split only in passing, if no other one has a split of the same people.
+    """The ids of the stories that only recall a split, as with "before divorce". A divorce is recalled for years.
 
-    A divorce is recalled for years. While it is current, several headlines have it.
+    It is current if the headline says "amid", or if another story has a split of the same people as its news.
     """
     splits = [story for story in stories if "split" in story.happenings]
-    counts = Counter(person for story in splits for person in main_people(story))
-    lone = (story for story in splits if all(counts[person] == 1 for person in main_people(story)))
-    return {story.id for story in lone if "split" not in news_happenings(story)}
+    passing = [story for story in splits if "split" not in news_happenings(story)]
+    current = {person for story in splits if story not in passing for person in main_people(story)}
+    ongoing = section_pattern("grammar.txt", "ongoing")
+    past = (story for story in passing if not ongoing.search(story.title.lower()))
+    return {story.id for story in past if current.isdisjoint(main_people(story))}
 
 
 def happening_mentions(story: Story) -> tuple[HappeningMention, ...]:

@@ -91,10 +91,11 @@ def test_whose_happening_it_is(title: str, names: str) -> None:
     assert [name for name, person in IDS.items() if news_happenings(story, [person])] == names.split()
 
 
-def test_a_split_in_passing_is_old_unless_another_headline_has_it() -> None:
-    aside = headline("Odalys goes shopping amid divorce")
+def test_a_split_in_passing_is_old_unless_it_goes_on_or_is_the_news_of_another_headline() -> None:
+    aside = headline("Odalys was happy before divorce")
     news = replace(headline("Odalys files for divorce"), id="news")
     assert [find_old_splits(stories) for stories in ([aside], [news], [aside, news])] == [{aside.id}, set(), set()]
+    assert not find_old_splits([headline("Odalys goes shopping amid divorce")])
 
 
 def test_any_headline_can_be_read() -> None:
