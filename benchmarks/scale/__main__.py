@@ -14,6 +14,7 @@ import sys
 import tempfile
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
+from itertools import chain
 from pathlib import Path
 from statistics import mean, median
 from uuid import uuid4
@@ -56,8 +57,10 @@ class ScaleBenchmark:
         with ExitStack() as stack:
             readers = [stack.enter_context(in_own_process(ReadingWorkload, address)) for address in self._addresses]
             indexes = [stack.enter_context(closing(open_index(address))) for address in self._addresses]
-            _answer_in_turns(readers, indexes, 1)
-            for kind, costs in _answer_in_turns(readers, indexes, 0).items():
+            for reader in readers:
+                for request in chain(*reader.requests(turn=1).values()):
+                    reader.answer(request)
+            for kind, costs in _answer_in_turns(readers, indexes).items():
                 elapsed = [[cost.elapsed_ms for cost in of_size] for of_size in costs]
                 self.report(f"{kind}, median", "ms", [median(times) for times in elapsed])
                 self.report(f"{kind}, p95", "ms", [p95(times) for times in elapsed])
@@ -102,11 +105,9 @@ class ScaleBenchmark:
         self.report(f"{activity}, mapped files", "MB", mapped)
 
 
-def _answer_in_turns(
-    readers: Sequence[ReadingWorkload], indexes: Sequence[Index], turn: int
-) -> Mapping[str, list[list[Cost]]]:
+def _answer_in_turns(readers: Sequence[ReadingWorkload], indexes: Sequence[Index]) -> Mapping[str, list[list[Cost]]]:
     """For each kind of request, its costs in each index."""
-    requests = [reader.requests(turn) for reader in readers]
+    requests = [reader.requests(turn=0) for reader in readers]
     costs: dict[str, list[list[Cost]]] = {kind: [[] for _ in readers] for kind in requests[0]}
     for kind, by_index in costs.items():
         for one_each in zip(*(of_reader[kind] for of_reader in requests), strict=True):

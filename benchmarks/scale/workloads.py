@@ -2,7 +2,7 @@
 
 import random
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import timedelta
@@ -88,17 +88,16 @@ class ReadingWorkload(Workload):
         names = lookup.build_lookup(lambda: gazetteer, self._clock.period, self._index)
         self._searcher = Searcher(self._index, lambda: gazetteer, names, self._clock.now)
 
-    def requests(self, turn: int) -> dict[str, list[Request]]:
+    def requests(self, turn: int) -> dict[str, Sequence[Request]]:
         """The requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
         names = self._corpus.names[turn * NAMES :][:NAMES]
         people = [person_id(name) for name in self._corpus.names[turn * NAMES :]]
         queries = dict.fromkeys(self._corpus.queries(2 * OTHER_QUERIES, turn))
         long_words, rng = [word for word in self._corpus.words if len(word) >= LONG_WORD_CHARS], random.Random(turn)
         days = [self._clock.now.date() - timedelta(days=1 + turn * 2 * PAGES + back) for back in range(2 * PAGES)]
-        last_month = Between(self._clock.now - timedelta(days=30), None)
-        threads = self._index.top_values(last_month, "thread", (turn + 1) * PAGES)[-PAGES:]
+        month_ago = self._clock.now - timedelta(days=30)
+        threads = self._index.top_values(Between(month_ago, None), "thread", (turn + 1) * PAGES)[-PAGES:]
         groups = [people[start : start + REPORT_PEOPLE] for start in range(0, REPORT_PEOPLE * PAGES, REPORT_PEOPLE)]
-        report_period = {"since": last_month.start and last_month.start.date()}
         return {
             "name search": [Asked("name", name) for name in names],
             "word search": [query for query in queries if query.kind not in NAME_KINDS][:OTHER_QUERIES],
@@ -107,7 +106,9 @@ class ReadingWorkload(Workload):
             "celebrity page": [f"/celebrities/{person}" for person in people[:PAGES]],
             "thread": [f"/threads/{thread.value}" for thread in threads],
             "digest": [f"/digests/{day}" for day in days[PAGES:]],
-            "report": [f"/report?{urlencode({'celebrity': group, **report_period}, doseq=True)}" for group in groups],
+            "report": [
+                f"/report?{urlencode({'celebrity': group, 'since': month_ago.date()}, doseq=True)}" for group in groups
+            ],
         }
 
     def answer(self, request: Request) -> Cost:
