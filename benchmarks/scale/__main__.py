@@ -36,6 +36,7 @@ from benchmarks.scale.workloads import (
     in_own_process,
     rewrite_newest_story,
 )
+from tests.effort import unit_s
 from tests.elasticsearch_server.session import server
 from tests.index.conftest import emptied
 
@@ -145,6 +146,7 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
     for part, run in zip(PARTS, (benchmark.read, benchmark.backup, benchmark.write), strict=True):
         if part in parts:
             run()
+    print(f"  this machine counts to a million in {1000 * median(unit_s() for _ in range(9)):.0f} ms")
 
 
 def main() -> None:

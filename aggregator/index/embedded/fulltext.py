@@ -202,7 +202,7 @@ class FulltextSnapshot:
     def __init__(self, searcher: tantivy.Searcher) -> None:
         self.id = uuid4().hex
         self._searcher = searcher
-        self._fuzzy_expansions: dict[tuple[str, str, int], tuple[str, ...]] = {}
+        self._fuzzy_expansions: dict[tuple[str, str, int, int], tuple[str, ...]] = {}
 
     @property
     def size(self) -> int:
@@ -302,12 +302,12 @@ class FulltextSnapshot:
         """Return the earliest and latest publication time, and the number of matches between each two boundaries."""
         return parse_date_stats(self._searcher.aggregate(query, date_aggregations(boundaries)), boundaries)
 
-    def expand_fuzzy(self, field: str, word: str, edits: int) -> Collection[str]:
-        """Return the indexed words within *edits* of this one. Cached, because the scan takes milliseconds."""
-        key = field, word, edits
+    def expand_fuzzy(self, field: str, word: str, edits: int, prefix_chars: int = 1) -> Collection[str]:
+        """Return the indexed words that start like this one and are within *edits*. Cached, because it is slow."""
+        key = field, word, edits, prefix_chars
         expansion = self._fuzzy_expansions.get(key)
         if expansion is None:
-            vocabulary = (term for term, _ in self._searcher.terms_with_prefix(field, word[0]))
+            vocabulary = (term for term, _ in self._searcher.terms_with_prefix(field, word[:prefix_chars]))
             expansion = tuple(fuzzy_matches(word, vocabulary, edits))
             if len(self._fuzzy_expansions) < _MAX_CACHED_EXPANSIONS:
                 self._fuzzy_expansions[key] = expansion

@@ -7,6 +7,7 @@ from tantivy import FieldType, Occur, Query
 
 from aggregator.errors import BadInput
 from aggregator.index.embedded.fulltext import TANTIVY_SCHEMA, FulltextSnapshot
+from aggregator.index.embedded.fuzzy import fuzzy_queries
 from aggregator.index.epoch import to_microseconds
 from aggregator.query import states
 from aggregator.query.analysis import (
@@ -40,8 +41,6 @@ from aggregator.query.nodes import (
 )
 
 _TEXT_FIELDS = ("title", "body")
-_MAX_SEPARATE_TERMS = 16  # above this a term set query is faster, although it scans the whole vocabulary
-_MAX_PATTERN_CHARS = 10  # tantivy rejects a regular expression of more than 1,000 states
 _UNBOUNDED_US = 2**62  # beyond every datetime
 
 
@@ -199,25 +198,7 @@ def _prefix(field: str, term: TextTerm) -> Query:
 
 
 def _fuzzy(field: str, term: TextTerm, edits: int, snapshot: FulltextSnapshot) -> Query:
-    """tantivy's fuzzy query cannot keep the first letter fixed. Two edits are too much for its regular expressions."""
-    word = escape_joiners(term.text)
-    if edits == 1 and len(word) <= _MAX_PATTERN_CHARS:
-        return _score_one(Query.regex_query(TANTIVY_SCHEMA, field, _one_edit_pattern(word)))
-    expansion = snapshot.expand_fuzzy(field, word, edits)
-    if len(expansion) <= _MAX_SEPARATE_TERMS:
-        return _score_one(_any_of([_term(field, word) for word in expansion]))
-    return _score_one(Query.term_set_query(TANTIVY_SCHEMA, field, list(expansion)))
-
-
-def _one_edit_pattern(word: str) -> str:
-    """Matches the same words as `fuzzy_matches`, without a look at every word that has this first letter."""
-    letters = [rf"\x{{{ord(letter):x}}}" for letter in word]
-    variants = []
-    for position in range(1, len(letters) + 1):
-        head, tail = letters[:position], letters[position:]
-        inserted, replaced_or_deleted, swapped = [".", *tail], [".?", *tail[1:]], [*tail[:2][::-1], *tail[2:]]
-        variants += [head + inserted, head + replaced_or_deleted, head + swapped]
-    return "|".join(map("".join, variants))
+    return _score_one(_any_of(fuzzy_queries(field, escape_joiners(term.text), edits, snapshot)))
 
 
 def _term(field: str, text: str) -> Query:

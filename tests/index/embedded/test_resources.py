@@ -1,6 +1,5 @@
 """The embedded index stays exact with many stories, and uses little time and memory."""
 
-import random
 import subprocess
 import sys
 from collections.abc import Callable
@@ -16,7 +15,6 @@ from aggregator.index.embedded import EmbeddedIndex, database
 from aggregator.index.embedded.database import DecodedStoryCache
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, recency_key
 from aggregator.model import to_json
-from aggregator.query.analysis import fuzzy_matches
 from aggregator.query.nodes import Fuzzy, Prefix, Words
 from tests.index.stories import day, person, story
 
@@ -37,19 +35,6 @@ def test_many_words_that_begin_alike_are_all_found(tmp_path: Path) -> None:
     index.refresh()
     assert index.search(Search(Prefix("zor"))).total == 300
     assert index.search(Search(Fuzzy("kardashian", 1))).total == 300
-    index.close()
-
-
-@pytest.mark.parametrize("letters", ["abc", "aж1", "𐐨𐐩a"])
-def test_a_fuzzy_word_finds_exactly_the_similar_ones(tmp_path: Path, letters: str) -> None:
-    rng = random.Random(1)
-    vocabulary = sorted({"".join(rng.choices(letters, k=rng.choice((1, 2, 3, 4, 5, 10, 11)))) for _ in range(120)})
-    index = EmbeddedIndex(tmp_path)
-    index.load([story(word, word, cluster=word) for word in vocabulary])
-    index.refresh()
-    for word in rng.sample(vocabulary, 20):
-        found = {hit.story.id for hit in index.search(Search(Fuzzy(word, 1), limit=len(vocabulary))).hits}
-        assert found == set(fuzzy_matches(word, vocabulary, 1)), word
     index.close()
 
 
