@@ -22,7 +22,7 @@ from aggregator.query.nodes import has_scores
 
 _SPARE_MATCHES = 300  # beyond the page; they cost far less than a second query
 _GROWTH_FACTOR = 16
-_TIE_SAMPLE_SIZES = (64, 512)  # how many of the newest matches are searched for those with a tied score
+_TIE_SAMPLE_SIZE = 512  # how many of the newest matches are searched for those with a tied score
 
 _Order = tuple[float, int, str]  # (-score, -recency, id): the smallest comes first
 _Candidate = tuple[tuple[float, int], FulltextMatch]  # with (-score, -recency); the id is not known yet
@@ -84,8 +84,8 @@ class EmbeddedSearcher:
                 last_key = candidates[-1][0]
                 cutoff = last_key[:1] if is_ranked else last_key
                 candidates = [candidate for candidate in candidates if candidate[0][: len(cutoff)] < cutoff]
-                if is_ranked and after is None and len(candidates) < size and match_count > _TIE_SAMPLE_SIZES[-1]:
-                    candidates += _newest_with_score(last_key[0], size, query, snapshot)
+                if is_ranked and after is None and len(candidates) < size and match_count > _TIE_SAMPLE_SIZE:
+                    candidates += _newest_with_score(last_key[0], query, snapshot)
             ranked = self._rank(candidates, size, after)
             if match_count <= enough or len(ranked) >= size:
                 total = match_count if page_query is query else snapshot.total(query)
@@ -115,19 +115,14 @@ def _sort_matches(matches: list[FulltextMatch]) -> list[_Candidate]:
     return sorted(((-round_score(match.score), -match.recency), match) for match in matches)
 
 
-def _newest_with_score(negated_score: float, count: int, query: Query, snapshot: FulltextSnapshot) -> list[_Candidate]:
-    """Try to find the *count* newest matches with one score. The result may be shorter, but it has no gaps.
+def _newest_with_score(negated_score: float, query: Query, snapshot: FulltextSnapshot) -> list[_Candidate]:
+    """Find the newest matches with one score. There may be none among those that are read, but there are no gaps.
 
     A prefix or a fuzzy word gives thousands of stories the same score, and reading them all would be slow.
     """
-    ties: list[_Candidate] = []
-    for sample_size in _TIE_SAMPLE_SIZES:
-        _, newest = snapshot.newest(query, sample_size)
-        _, scored = snapshot.best(newer_than(query, newest[-1].recency), sample_size)
-        ties = [(key, match) for key, match in _sort_matches(scored) if key[0] == negated_score]
-        if len(ties) >= count:
-            break
-    return ties
+    _, newest = snapshot.newest(query, _TIE_SAMPLE_SIZE)
+    _, scored = snapshot.best(newer_than(query, newest[-1].recency), _TIE_SAMPLE_SIZE)
+    return [(key, match) for key, match in _sort_matches(scored) if key[0] == negated_score]
 
 
 def _build_hits(search: Search, page: list[_RankedStory], snapshot_id: str) -> tuple[Hit, ...]:
