@@ -1,5 +1,6 @@
 """What readers and crawls do with an index of invented stories. Each workload runs in a process of its own."""
 
+import gc
 import random
 import time
 from collections.abc import Iterator, Sequence
@@ -87,6 +88,7 @@ class ReadingWorkload(Workload):
         self._client = TestClient(create_app(self._context))
         names = lookup.build_lookup(lambda: gazetteer, self._clock.period, self._index)
         self._searcher = Searcher(self._index, lambda: gazetteer, names, self._clock.now)
+        gc.freeze()  # as `aggregator serve` does
 
     def requests(self, turn: int) -> dict[str, Sequence[Request]]:
         """The requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""

@@ -1,5 +1,6 @@
 """`aggregator serve`."""
 
+import gc
 from contextlib import suppress
 from functools import partial
 from typing import Annotated
@@ -44,4 +45,6 @@ def serve_web(
         service.prepare()
         url_host = f"[{host}]" if ":" in host else host
         print_message(f"serving http://{url_host}:{port}/ (press Ctrl-C to stop)")
-        create_server(create_app(service, metrics)).run([listener])
+        app = create_app(service, metrics)
+        gc.freeze()  # otherwise every few pages, a request waits while all modules and tables are checked for garbage
+        create_server(app).run([listener])
