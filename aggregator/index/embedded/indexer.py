@@ -30,6 +30,7 @@ CRAWL_THRESHOLD = 10  # a commit of this many stories indicates a crawl
 EARLY_COMMIT_SIZE = 300  # commit without further delay, so that few stories remain at the end of a fast crawl
 LOCK_POLL_S = 0.02
 LOCK_TIMEOUT_S = 60.0  # another process needs half a second for a batch
+MERGE_TIMEOUT_S_PER_STORY = 0.0005  # it also waits for merges of segments; one of a million stories took 110 s
 BACKFILL_PAUSE_S = 5 * LOCK_POLL_S  # lets other processes take the writer lock
 MIN_FREE_BYTES = 16 << 20  # with less free space, any failure is blamed on a full disk
 
@@ -43,6 +44,12 @@ def is_disk_full(error: Exception) -> bool:
     if getattr(error, "errno", None) in (errno.ENOSPC, errno.EDQUOT):
         return True
     return any(message in str(error) for message in _DISK_FULL_MESSAGES)
+
+
+def lock_timeout_s(storage: SqliteStorage) -> float:
+    """How long another process may hold the writer lock of this index."""
+    story_count, _ = storage.size()
+    return LOCK_TIMEOUT_S + MERGE_TIMEOUT_S_PER_STORY * story_count
 
 
 class FulltextIndexer:
@@ -134,11 +141,14 @@ class FulltextIndexer:
             self._fulltext = self._snapshot = None  # an open index has a thread that watches its folder
 
     def _retry_while_locked(self, attempt: Callable[[], bool]) -> None:
-        deadline = time.monotonic() + LOCK_TIMEOUT_S
+        if attempt():
+            return
+        timeout_s = lock_timeout_s(self._storage)
+        deadline = time.monotonic() + timeout_s
         while not attempt():
             if time.monotonic() > deadline:
                 raise IndexUnavailable(
-                    f"INDEX: {self._folder}: another process has been writing for {LOCK_TIMEOUT_S:.0f} s; "
+                    f"INDEX: {self._folder}: another process has been writing for {timeout_s:.0f} s; "
                     "the stories are safe, try again later"
                 )
             time.sleep(LOCK_POLL_S)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextWriter, WriterBusy, new_folder_name
-from aggregator.index.embedded.indexer import LOCK_POLL_S, LOCK_TIMEOUT_S
+from aggregator.index.embedded.indexer import LOCK_POLL_S, lock_timeout_s
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 
@@ -84,7 +84,7 @@ class FulltextRebuilder:
     def _switch(self, writer: FulltextWriter, new_name: str) -> None:
         """Holds the old index's writer lock, so that no change can be recorded as indexed there and then be lost."""
         old_name, _ = self._storage.fulltext_version()
-        deadline = time.monotonic() + LOCK_TIMEOUT_S
+        deadline = time.monotonic() + lock_timeout_s(self._storage)
         while True:
             try:
                 with FulltextIndex(self._folder / old_name).writer():

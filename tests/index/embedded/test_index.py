@@ -15,6 +15,7 @@ from aggregator.errors import BadInput, IndexUnavailable, IndexVersionError
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, FulltextWriter
+from aggregator.index.embedded.indexer import lock_timeout_s
 from aggregator.query.nodes import Between, Everything, Words
 from tests.index.old_schemas import UNDO_SCHEMA_6
 from tests.index.stories import story
@@ -136,6 +137,14 @@ def test_only_reading_makes_no_writer(tmp_path: Path, monkeypatch: pytest.Monkey
     assert len(list(index.scan(Everything()))) == 3
     index.close()
     writer.assert_not_called()
+
+
+def test_a_larger_index_waits_longer_for_another_writer() -> None:
+    storage = Mock()
+    storage.size.return_value = 1_000_000, True
+    assert lock_timeout_s(storage) > 3 * 110  # the measured time of its largest merge
+    storage.size.return_value = 0, True
+    assert lock_timeout_s(storage) == 60
 
 
 def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
