@@ -53,8 +53,7 @@ class PointInTimePool:
         refresh_count = PointInTimePool.refresh_count
         with self._lock:
             latest = self._latest
-            is_fresh = latest.refresh_count == refresh_count and now_s - latest.opened_s < SHARING_WINDOW_S
-            if latest.users and is_fresh:
+            if self.can_share():
                 latest.users += 1
                 latest.is_optional &= is_optional
                 return latest.id
@@ -66,6 +65,12 @@ class PointInTimePool:
             self._in_use[new.id] = new
         self._close_surplus()
         return new.id
+
+    def can_share(self) -> bool:
+        """Whether `acquire` would now return a point in time that is already open."""
+        latest = self._latest
+        is_recent = self._clock() - latest.opened_s < SHARING_WINDOW_S
+        return latest.users > 0 and is_recent and latest.refresh_count == PointInTimePool.refresh_count
 
     def release(self, pit_id: str) -> None:
         """Close the point in time, unless other searches still use it."""

@@ -146,9 +146,12 @@ class ElasticSearcher:
 
     def _scan_sources(self, body: dict[str, Any]) -> Iterator[JsonObject]:
         body = body | {"sort": _OLDEST_FIRST, "size": PAGE_SIZE, "track_total_hits": False}
-        hits = self._server.search(body, self._index)["hits"]["hits"]
-        if len(hits) < PAGE_SIZE:  # most scans are of one event, and a point in time takes two more requests
-            return (hit["_source"] for hit in hits)
+        # Most scans are of one event, and a new point in time takes two more requests. A shared one must be used, or
+        # the next search could see an older state than this scan.
+        if not self._points_in_time.can_share():
+            hits = self._server.search(body, self._index)["hits"]["hits"]
+            if len(hits) < PAGE_SIZE:
+                return (hit["_source"] for hit in hits)
         pages = self._scan_pages(body, self._points_in_time.acquire())
         first_page = next(pages)  # start the generator, so that its `finally` runs even if the caller never iterates
         return chain(first_page, chain.from_iterable(pages))

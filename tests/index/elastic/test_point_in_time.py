@@ -80,3 +80,14 @@ def test_a_state_that_nobody_ends_is_forgotten_when_the_server_has_let_it_go(
     states.acquire()
     states.release("s1")
     assert server.kept == {"s1", "s2"}
+
+
+def test_a_point_in_time_can_be_shared_while_it_is_recent_and_in_use(states: PointInTimePool, now: list[float]) -> None:
+    assert not states.can_share()
+    first = states.acquire()
+    assert states.can_share()
+    states.release(first)
+    assert not states.can_share()
+    states.acquire()
+    now[0] += 2 * SHARING_WINDOW_S
+    assert not states.can_share()
