@@ -11,6 +11,7 @@ from aggregator.clusters import choose_headline, news_weight
 from aggregator.clusters.citations import is_quotable, publication_time
 from aggregator.clusters.cluster import main_thread
 from aggregator.clusters.headline import clarity, topic_words
+from aggregator.happenings.news import main_people
 from aggregator.index import Hit, Index, Search
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.model import Story
@@ -149,7 +150,7 @@ def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
     if asks_who:
         repeats: Counter[str] = Counter()
         for cluster in sorted(weights, key=lambda cluster: -weights[cluster]):
-            people = {person.id for person in events[cluster][0].people if person.role == "about"}
+            people = main_people(events[cluster][0])
             weights[cluster] *= SAME_PERSON_FACTOR ** max((repeats[person] for person in people), default=0)
             repeats.update(people)
     most = max(weights.values())

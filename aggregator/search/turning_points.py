@@ -11,6 +11,7 @@ from aggregator.clusters import choose_headline, news_weight
 from aggregator.clusters.citations import cite, is_quotable, latest_denial, publication_time
 from aggregator.clusters.headline import clarity
 from aggregator.clusters.wording import stems
+from aggregator.happenings.news import title_mentions
 from aggregator.model import Story, ThreadEvent
 
 MIN_TURNING_POINTS, MAX_TURNING_POINTS = 5, 10
@@ -48,7 +49,7 @@ class RatedEvent:
             denial=latest_denial(cite(story) for story in stories if is_quotable(story)),
         )
         weight = news_weight(standing) * 2 ** clarity(lead.title) if is_quotable(lead) else 0.0
-        if not any(mention.field == "title" and mention.person in people for mention in lead.mentions):
+        if not any(mention.person in people for mention in title_mentions(lead)):
             weight *= OFF_TOPIC_FACTOR
         return cls(event, weight, frozenset(stems(lead.title)))
 

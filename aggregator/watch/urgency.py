@@ -1,6 +1,6 @@
 """Decides which alerts can't wait for the daily message: grave news about a watched person, and spikes in coverage."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
@@ -8,7 +8,6 @@ from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Exact, Node, all_of
 from aggregator.watch.bulletin import Alert, AlertHistory
-from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.scope import WatchScope
 
 SPIKE = "spike"
@@ -28,16 +27,6 @@ class RatedStory:
     story: Story
     urgency: str
     at: datetime
-
-
-def story_urgency(story: Story, people: Collection[str]) -> str:
-    """The urgency of a story for a reader who knows nothing yet, or empty. people: the watched ids."""
-    return UrgencyJudge(people).urgency(story)
-
-
-def find_urgent_story(stories: Iterable[Story], people: Collection[str]) -> tuple[Story, str] | None:
-    """`UrgencyJudge.choose` for a reader who knows nothing yet."""
-    return UrgencyJudge(people).choose(stories)
 
 
 def is_spike(index: Index, query: Node, now: datetime) -> bool:

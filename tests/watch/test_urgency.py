@@ -9,7 +9,7 @@ from aggregator.query.nodes import Words
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.state import load_bulletins
-from aggregator.watch.urgency import is_spike, story_urgency
+from aggregator.watch.urgency import is_spike
 from tests.digest.conftest import labelled
 from tests.happenings.test_news import with_names
 from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
@@ -19,6 +19,11 @@ pytestmark = pytest.mark.usefixtures("few_shipped")
 
 MORNING = NOON + 20 * HOUR
 LAWSUIT = told("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")
+
+
+def story_urgency(story, people):
+    """The urgency for a reader who knows nothing yet."""
+    return UrgencyJudge(people).urgency(story)
 
 
 def test_a_lawsuit_is_sent_at_once_and_the_rest_in_one_message_each_morning(subscriber: Subscriber) -> None:
