@@ -17,7 +17,9 @@ def test_it_ends_alike_and_says_the_same(arguments: list[str], tmp_path: Path) -
     command = [sys.executable, "-m", "aggregator", *arguments]
     new = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True)
     ended = forked.run(arguments, tmp_path, variables)
-    assert (ended.returncode, ended.stdout, ended.stderr) == (new.returncode, new.stdout, new.stderr)
+    assert ended.returncode == new.returncode
+    assert ended.stdout == new.stdout
+    assert ended.stderr == new.stderr
 
 
 def test_it_can_be_killed(tmp_path: Path) -> None:

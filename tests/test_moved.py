@@ -69,7 +69,8 @@ def test_an_old_path_does_not_replace_a_function_with_its_module() -> None:
 
 def test_a_package_that_used_to_be_a_module_forwards_its_names() -> None:
     package, module = import_module("aggregator.archive"), import_module("aggregator.archive.runs")
-    assert (package.Archive, package.leftovers) == (module.Archive, module.leftovers)
+    assert package.Archive == module.Archive
+    assert package.leftovers == module.leftovers
     assert not hasattr(package, "nothing")
 
 
@@ -122,7 +123,9 @@ def test_old_members_and_parameters_reach_the_new_ones() -> None:
     constructor = NameAlias("m:Counted.__init__", "__init__", {"sum": "total"})
     Counted.__init__ = moved._accept_old_keywords(Counted.__init__, constructor)
     counted = replace(Counted(sum=1), sum=2)
-    assert (counted.total, counted.sum, counted.plus(more=3)) == (2, 2, 5)
+    assert counted.total == 2
+    assert counted.sum == 2
+    assert counted.plus(more=3) == 5
     with pytest.warns(DeprecationWarning, match="is now called total"):
         counted.sum = 4
     assert counted.total == 4

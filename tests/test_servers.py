@@ -22,7 +22,8 @@ def server() -> Iterator[HostileServer]:
 
 def test_a_good_page_is_good_under_any_number(server: HostileServer) -> None:
     response, body = ask(server, "/story/17")
-    assert (response.status, body) == (200, WHOLE)
+    assert response.status == 200
+    assert body == WHOLE
 
 
 def test_an_unknown_path_is_not_found(server: HostileServer) -> None:
@@ -32,7 +33,8 @@ def test_an_unknown_path_is_not_found(server: HostileServer) -> None:
 
 def test_head_gets_the_headers_alone(server: HostileServer) -> None:
     response, body = ask(server, "/story", method="HEAD")
-    assert (response.headers["Content-Length"], body) == (str(len(WHOLE)), b"")
+    assert response.headers["Content-Length"] == str(len(WHOLE))
+    assert body == b""
     assert ask(server, "/huge", method="HEAD")[1] == b""
 
 
@@ -41,7 +43,9 @@ def test_requests_are_remembered_with_time_and_headers(server: HostileServer) ->
     ask(server, "/story/1?a=b", {"User-Agent": "Tester"})
     ask(server, "/story/2")
     (seen,) = server.requests("/story/1")
-    assert (seen.method, seen.query, seen.headers["user-agent"]) == ("GET", "a=b", "Tester")
+    assert seen.method == "GET"
+    assert seen.query == "a=b"
+    assert seen.headers["user-agent"] == "Tester"
     assert before_s <= seen.at_s <= time.monotonic()
     assert [seen.path for seen in server.requests()] == ["/story/1", "/story/2"]
     assert server.hits("/story/3") == 0

@@ -17,14 +17,19 @@ def test_the_span_is_the_name_and_the_cue_the_words_that_credit_it(attributor: A
     text = "Mara Quill sings again. An insider exclusively told PEOPLE that she is glad."
     (one,) = attributor.attributions("", text)
     assert text[one.start : one.end] == one.text == "PEOPLE"
-    assert (one.outlet, one.outlet_id, one.field, one.cue) == ("People", "people", "body", "told")
+    assert one.outlet == "People"
+    assert one.outlet_id == "people"
+    assert one.field == "body"
+    assert one.cue == "told"
 
 
 def test_the_title_comes_first_and_has_its_own_offsets(attributor: Attributor) -> None:
     title, text = "Mara Quill moves, TMZ reports", "Per Page Six, the house is blue."
     first, second = attributor.attributions(title, text)
-    assert (first.field, title[first.start : first.end]) == ("title", "TMZ")
-    assert (second.field, text[second.start : second.end]) == ("body", "Page Six")
+    assert first.field == "title"
+    assert title[first.start : first.end] == "TMZ"
+    assert second.field == "body"
+    assert text[second.start : second.end] == "Page Six"
 
 
 def test_a_claim_is_the_quotation_beside_the_cue(attributor: Attributor) -> None:
@@ -54,14 +59,19 @@ def test_a_short_form_means_the_outlet_that_was_named_before(attributor: Attribu
 def test_told_the_magazine_credits_the_last_magazine_once(attributor: Attributor) -> None:
     text = "Vanity Fair met Vane in Hove, not far from the BBC. “I was late,” he told the magazine."
     (one,) = attributor.attributions("", text)
-    assert (one.outlet, text[one.start : one.end], one.cue) == ("Vanity Fair", "Vanity Fair", "told the magazine")
+    assert one.outlet == "Vanity Fair"
+    assert text[one.start : one.end] == "Vanity Fair"
+    assert one.cue == "told the magazine"
     assert claimed(one, text) == "“I was late,”"
 
 
 def test_a_source_that_tells_us_credits_the_publisher_by_its_url(attributor: Attributor) -> None:
     text = "“They are well,” a source tells us."
     (one,) = attributor.attributions("", text, "https://www.tmz.com/2026/11/24/quill/")
-    assert (one.outlet_id, one.kind, one.self_credit, one.text) == ("tmz", "insider", True, "us")
+    assert one.outlet_id == "tmz"
+    assert one.kind == "insider"
+    assert one.self_credit is True
+    assert one.text == "us"
     assert attributor.attributions("", text) == ()
     assert attributor.attributions("", text, "https://nobody.example/") == ()
 
@@ -69,7 +79,10 @@ def test_a_source_that_tells_us_credits_the_publisher_by_its_url(attributor: Att
 def test_our_insider_is_the_insider_of_the_publisher(attributor: Attributor) -> None:
     text = "“They are well,” our insider says. “Very well,” our own neighbour says."
     (one,) = attributor.attributions("", text, "https://www.tmz.com/a")
-    assert (one.outlet_id, one.kind, one.text, one.self_credit) == ("tmz", "insider", "our", True)
+    assert one.outlet_id == "tmz"
+    assert one.kind == "insider"
+    assert one.text == "our"
+    assert one.self_credit is True
 
 
 def test_an_outlet_that_publishes_the_story_credits_itself(attributor: Attributor) -> None:

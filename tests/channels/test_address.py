@@ -21,7 +21,9 @@ from aggregator.errors import BadInput
 )
 def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, kept: str) -> None:
     channel = parse_channel(text)
-    assert (channel.kind, channel.where, channel.text) == (kind, where, kept)
+    assert channel.kind == kind
+    assert channel.where == where
+    assert channel.text == kept
     assert parse_channel(channel.text) == channel
 
 

@@ -219,7 +219,8 @@ def test_other_chats_get_their_own_links_and_call_nobody(url: str, told: str) ->
 def test_telegram_is_told_which_chat_it_is() -> None:
     told = chat_payload("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
     assert told is not None
-    assert (told["chat_id"], told["parse_mode"]) == ("-100", "HTML")
+    assert told["chat_id"] == "-100"
+    assert told["parse_mode"] == "HTML"
 
 
 def test_a_telephone_gets_a_title_a_text_and_the_address() -> None:

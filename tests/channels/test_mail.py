@@ -28,16 +28,20 @@ def config(box: Mailbox, scheme: str = "smtp", **changes: Any) -> Config:
 def test_a_mail_arrives_over_tls_as_it_was_written(mailbox: Mailbox) -> None:
     MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
     (mail,) = mailbox.mails
-    assert (mailbox.recipients, mailbox.secure) == ([["ada@example.org"]], [True])
-    assert (mail["Subject"], mail["To"]) == ("harbour: Été à Paris ☀", "ada@example.org")
+    assert mailbox.recipients == [["ada@example.org"]]
+    assert mailbox.secure == [True]
+    assert mail["Subject"] == "harbour: Été à Paris ☀"
+    assert mail["To"] == "ada@example.org"
     assert mail["From"] == "Celebrity news <news@example.org>"
     assert mail["Message-ID"] == "<1f2e3d@example.org>"
     assert mail["Date"] == "Fri, 20 Nov 2026 12:00:00 +0000"
     assert mail["Auto-Submitted"] == "auto-generated"
     assert mail["List-Unsubscribe"] == "<mailto:news@example.org?subject=unsubscribe%20harbour>"
     text, html = mail.iter_parts()
-    assert (text.get_content_type(), _lines(text)) == ("text/plain", MESSAGE.text)
-    assert (html.get_content_type(), _lines(html)) == ("text/html", MESSAGE.html)
+    assert text.get_content_type() == "text/plain"
+    assert _lines(text) == MESSAGE.text
+    assert html.get_content_type() == "text/html"
+    assert _lines(html) == MESSAGE.html
 
 
 def _lines(part: Any) -> str:
@@ -59,7 +63,8 @@ def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
         MailServer.from_config(config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
             MESSAGE, "ada@example.org"
         )
-        assert (len(box.raw), box.logins) == (1, [(USER, PASSWORD)])
+        assert len(box.raw) == 1
+        assert box.logins == [(USER, PASSWORD)]
 
 
 def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
@@ -83,7 +88,8 @@ def test_a_server_without_tls_gets_no_mail_unless_that_is_said(tmp_path: Path) -
         with pytest.raises(NotDelivered, match="STARTTLS"):
             MailServer.from_config(config(box)).send(MESSAGE, "ada@example.org")
         MailServer.from_config(config(box, "plain")).send(MESSAGE, "ada@example.org")
-        assert (len(box.raw), box.secure) == (1, [False])
+        assert len(box.raw) == 1
+        assert box.secure == [False]
 
 
 def test_what_a_server_refuses_is_not_delivered(mailbox: Mailbox) -> None:

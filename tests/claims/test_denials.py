@@ -62,7 +62,8 @@ def test_a_refusal_a_surname_or_an_unnamed_source_is_no_denial(title: str) -> No
 )
 def test_a_denial_after_an_accusation_is_the_sentence_shown(sentence: str) -> None:
     evidence, _ = label_text(ACCUSATION, f"{sentence} The gardener went to court last week.")
-    assert (evidence.label, evidence.sentence) == ("denial", sentence)
+    assert evidence.label == "denial"
+    assert evidence.sentence == sentence
 
 
 @pytest.mark.parametrize("body", ["His sister denied the claims.", "Vane has denied the allegations, which were..."])

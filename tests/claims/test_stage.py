@@ -16,7 +16,8 @@ def labelled(one: Story) -> Claim | None:
 def test_a_story_in_english_is_labelled() -> None:
     claim = labelled(story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
     assert claim
-    assert (claim.status, claim.basis) == ("rumour", "insider")
+    assert claim.status == "rumour"
+    assert claim.basis == "insider"
 
 
 def test_a_story_in_another_language_is_not_labelled_whatever_its_page_declares() -> None:

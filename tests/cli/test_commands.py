@@ -80,7 +80,8 @@ def test_a_command_may_be_written_in_capitals(run: Command, filled: Path) -> Non
 
 def test_an_option_before_its_command_is_answered_with_its_place(run: Command) -> None:
     ended = run("--limit", "5", "search", "bakery")
-    assert (ended.status, ended.out) == (2, "")
+    assert ended.status == 2
+    assert ended.out == ""
     assert "--limit must come after the command: aggregator search" in " ".join(ended.err.replace("│", " ").split())
     assert "No such option: --limit" in run("--limit").err
 

@@ -68,7 +68,9 @@ def test_json_has_the_label_with_its_sentence_and_speaker(run: Command, home: Pa
         run("attributions", stdin=line).json,
     ]
     for record in records:
-        assert (record["label"], record["sentence"], record["speaker"]) == ("unnamed_source", SENTENCE, None)
+        assert record["label"] == "unnamed_source"
+        assert record["sentence"] == SENTENCE
+        assert record["speaker"] is None
 
 
 def test_a_bare_accusation_has_no_status(run: Command) -> None:

@@ -42,7 +42,8 @@ def test_a_malformed_setting_is_named_in_a_sentence(
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{name}", value)
     ended = run("search", "x")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert message in ended.err
     assert "Traceback" not in ended.err
 
@@ -53,7 +54,8 @@ def test_an_index_folder_that_is_a_file_is_one_sentence(
     (home / "file").write_text("x", encoding="utf-8")
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{home / 'file'}")
     ended = run("stats")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert str(home / "file") in ended.err
 
 
@@ -62,7 +64,8 @@ def test_an_index_of_another_version_says_what_to_do(run: Command, home: Path) -
     with closing(sqlite3.connect(home / "index" / "record.sqlite")) as database:
         database.execute("PRAGMA user_version = 999")
     ended = run("search", "bakery")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "999" in ended.err
     assert "Traceback" not in ended.err
 
@@ -72,7 +75,8 @@ def test_a_setting_that_is_missing_is_named_in_a_sentence(project: Path) -> None
     text = settings.read_text(encoding="utf-8")
     settings.write_text(text.replace("MAX_FAILURES =", "FORGOTTEN ="), encoding="utf-8")
     ended = aggregator(project, "search", "x")
-    assert (ended.returncode, ended.stdout) == (1, "")
+    assert ended.returncode == 1
+    assert ended.stdout == ""
     assert "MAX_FAILURES is not set" in ended.stderr
 
 
@@ -109,7 +113,8 @@ def test_a_file_that_may_not_be_touched_is_named_in_a_sentence(run: Command, mon
     monkeypatch.setattr(search, "Searcher", refused)
     ended = run("search", "x")
     message = "aggregator: '/var/gossip/index': Permission denied; check the path and its permissions\n"
-    assert (ended.status, ended.err) == (1, message)
+    assert ended.status == 1
+    assert ended.err == message
 
 
 def test_an_endless_name_is_not_repeated_whole(run: Command) -> None:
@@ -135,7 +140,8 @@ def test_a_full_disk_is_reported_in_a_sentence(filled: Path, arguments: list[str
             [*COMMAND, *arguments], env=environment, stdout=full, stderr=subprocess.PIPE, text=True, check=False
         )
     message = "aggregator: the output cannot be written (No space left on device); free some disk space\n"
-    assert (ended.returncode, ended.stderr) == (1, message)
+    assert ended.returncode == 1
+    assert ended.stderr == message
 
 
 def test_the_module_runs_as_the_script_does(filled: Path) -> None:

@@ -42,7 +42,8 @@ def test_a_story_that_was_taken_down_or_retracted_is_not_quoted() -> None:
     assert summary(*stories).citation.site == "glimmer"
     assert grouped_sites(*stories) == [["glimmer"]]
     retracted = replace(rumour, notices=(Notice("retraction", "We retract this story."),))
-    assert (summary(retracted).citation, grouped_sites(retracted)) == (None, [])
+    assert summary(retracted).citation is None
+    assert grouped_sites(retracted) == []
 
 
 def test_repeats_of_a_sentence_or_of_a_credited_source_are_folded_into_the_earliest() -> None:
@@ -77,7 +78,8 @@ def test_every_turn_carries_its_sentence_and_a_denial_stays_the_latest() -> None
 
 def test_a_stored_verdict_without_a_sentence_gives_no_turn_and_no_citation() -> None:
     event = summary(replace(story("https://gab.example/"), main_claim=Claim("confirmed", "seen")))
-    assert (event.turns, event.citation) == ((), None)
+    assert event.turns == ()
+    assert event.citation is None
 
 
 def test_an_event_with_an_allegation_is_never_confirmed() -> None:

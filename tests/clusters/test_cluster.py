@@ -20,8 +20,12 @@ def member(seed: int, hours: float, outlet: str = "", people: tuple[TaggedPerson
 def test_a_cluster_says_who_when_and_where() -> None:
     stories = [member(2, 5, "glimmer"), member(1, 0, "quaystreet"), member(3, 8, "quaystreet", (ODALYS, TAVIAN))]
     found = describe("bakery1", stories, NOON)
-    assert (found.id, found.size, found.outlets) == ("bakery1", 3, ("quaystreet", "glimmer"))
-    assert (found.first_seen, found.last_seen, found.span_hours) == (NOON, NOON + timedelta(hours=8), 8)
+    assert found.id == "bakery1"
+    assert found.size == 3
+    assert found.outlets == ("quaystreet", "glimmer")
+    assert found.first_seen == NOON
+    assert found.last_seen == NOON + timedelta(hours=8)
+    assert found.span_hours == 8
     assert [(person.id, person.role) for person in found.people] == [(ODALYS.id, "about"), (TAVIAN.id, "mention")]
     assert found.people[1].salience == pytest.approx(0.2 / 3, abs=0.001)
     assert from_dict(Cluster, to_dict(found)) == found
@@ -46,7 +50,8 @@ def test_many_outlets_at_once_are_hotter_than_one_and_than_many_days() -> None:
 
 def test_heat_halves_with_every_half_life() -> None:
     now, later = (describe("b", [member(1, 0)], NOON + timedelta(hours=hours)).heat for hours in (0, 12))
-    assert (now, later) == (1, 0.5)
+    assert now == 1
+    assert later == 0.5
 
 
 def test_a_story_of_tomorrow_is_no_hotter_than_one_of_now() -> None:

@@ -86,7 +86,8 @@ def test_an_event_has_the_happenings_of_a_third_of_its_stories_and_their_thread(
     for number, happenings in enumerate([("pregnant", "split"), ("pregnant",)]):
         stories[number] = replace(stories[number], happenings=happenings, thread=None)
     cluster = describe("e", map(Member.from_story, stories), NOON)
-    assert (cluster.happenings, cluster.thread) == (("pregnant",), "t1")
+    assert cluster.happenings == ("pregnant",)
+    assert cluster.thread == "t1"
 
 
 @pytest.mark.parametrize(
@@ -109,7 +110,8 @@ def test_a_summary_is_a_complete_factual_sentence_from_any_outlet_or_nothing(bod
     assert choose_summary([other], lead) is None
     summary = choose_summary([replace(other, body=f"Savage! {SENTENCE} More to come.")], lead)
     assert summary is not None
-    assert (summary.sentence, summary.story.id) == (SENTENCE, other.id)
+    assert summary.sentence == SENTENCE
+    assert summary.story.id == other.id
 
 
 @pytest.mark.parametrize(

@@ -55,7 +55,8 @@ def groups(events: dict[str, str | None]) -> list[list[str]]:
 
 def test_a_profile_in_another_language_has_its_content_words_without_elisions() -> None:
     found = profile("L'actrice d'Avignon", "Elle chante avec l’orchestre depuis un an.", language="fr-CA")
-    assert (set(found.terms), found.language) == ({"actrice", "avignon", "chante", "orchestre"}, "fr")
+    assert set(found.terms) == {"actrice", "avignon", "chante", "orchestre"}
+    assert found.language == "fr"
     assert profile(*TEXTS["en1"], language="en-GB") == profile(*TEXTS["en1"])
 
 
@@ -90,7 +91,8 @@ def test_a_story_that_a_reviewer_set_apart_is_not_linked_again() -> None:
 
 def test_a_stored_profile_of_names_only_is_joined_by_new_stories() -> None:
     old = replace(item("fr1"), profile=profile(*TEXTS["fr1"], [ODALYS]), event="fr1")
-    assert (old.profile.language, set(old.profile.terms)) == ("", set(old.profile.names))
+    assert old.profile.language == ""
+    assert set(old.profile.terms) == set(old.profile.names)
     assert EventGrouper([old]).add_and_assign([item("fr2")])["fr2"].event == "fr1"
 
 

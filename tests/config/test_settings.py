@@ -38,7 +38,8 @@ def test_a_tilde_is_the_home_folder(monkeypatch: pytest.MonkeyPatch, tmp_path: P
     monkeypatch.setenv("AGGREGATOR_INDEX", "embedded:~/news")
     monkeypatch.setenv("AGGREGATOR_ARCHIVE_DIR", "~/pages")
     config = Config.load()
-    assert (config.index, config.archive_dir) == (f"embedded:{tmp_path / 'news'}", tmp_path / "pages")
+    assert config.index == f"embedded:{tmp_path / 'news'}"
+    assert config.archive_dir == tmp_path / "pages"
 
 
 def test_a_log_level_may_be_written_in_small_letters(monkeypatch: pytest.MonkeyPatch) -> None:

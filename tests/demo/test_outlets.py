@@ -84,7 +84,8 @@ def test_validators_are_honoured(outlets: DemoOutlets) -> None:
     assert body
     for headers in ({"If-None-Match": etag}, {"If-None-Match": f'"x", W/{etag}'}, {"If-Modified-Since": modified}):
         response, body = fetch(outlets, "glimmer", "/feed/", headers)
-        assert (response.status, body) == (304, b"")
+        assert response.status == 304
+        assert body == b""
         assert response.headers["ETag"] == etag
 
 
@@ -144,7 +145,9 @@ def test_what_does_not_exist_is_not_found(outlets: DemoOutlets) -> None:
 def test_a_short_link_leads_to_the_story(outlets: DemoOutlets) -> None:
     (shortlink, *_) = (page for page in outlets.resources("glimmer") if page.path.startswith("/?p="))
     response, body = fetch(outlets, "glimmer", shortlink.path, {"If-None-Match": shortlink.etag})
-    assert (response.status, response.headers["Location"], body) == (301, shortlink.location, b"")
+    assert response.status == 301
+    assert response.headers["Location"] == shortlink.location
+    assert body == b""
     assert fetch(outlets, "glimmer", shortlink.location.removeprefix(outlets.url("glimmer", "")))[0].status == 200
 
 
@@ -153,7 +156,10 @@ def test_requests_are_logged_by_outlet() -> None:
         fetch(outlets, "scoopster", "/showbiz/?page=2", {"User-Agent": "Tester"})
         fetch(outlets, "farandula", "/nada", method="HEAD")
         (first,) = outlets.requests("scoopster")
-        assert (first.path, first.status, first.method, first.user_agent) == ("/showbiz/?page=2", 200, "GET", "Tester")
+        assert first.path == "/showbiz/?page=2"
+        assert first.status == 200
+        assert first.method == "GET"
+        assert first.user_agent == "Tester"
         assert [(entry.outlet, entry.status, entry.method) for entry in outlets.requests()] == [
             ("scoopster", 200, "GET"),
             ("farandula", 404, "HEAD"),

@@ -31,7 +31,8 @@ def copied() -> list[str]:
 def test_the_linter_has_nothing_to_say() -> None:
     hadolint = Path(sys.executable).with_name("hadolint")
     ended = subprocess.run([hadolint, "--no-color", DOCKERFILE], capture_output=True, text=True, check=False)
-    assert (ended.returncode, ended.stdout) == (0, "")
+    assert ended.returncode == 0
+    assert ended.stdout == ""
 
 
 def test_it_ends_as_a_user_of_no_rights() -> None:

@@ -36,7 +36,9 @@ def test_who_is_only_mentioned_has_no_section_unless_asked_for(index: Index) -> 
 
 def test_a_copy_is_counted_and_left_out(index: Index) -> None:
     edition = composed(index, story(), story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
-    assert (edition.stories, edition.duplicates, edition.sections[0].total) == (1, 1, 1)
+    assert edition.stories == 1
+    assert edition.duplicates == 1
+    assert edition.sections[0].total == 1
     assert edition.sections[0].entries[0].outlet == "quaystreet"
 
 
@@ -131,6 +133,7 @@ def test_a_change_that_a_written_digest_did_not_know_of_is_in_the_next(index: In
     composed(index, corrected, replace(corrected, fetched=NOON, notices=(fixed,)))
     after = DAY + timedelta(days=1)
     (change,) = composed(index, day=after, written={DAY: ()}).changes
-    assert (change.what, change.at) == ("corrected", NOON)
+    assert change.what == "corrected"
+    assert change.at == NOON
     assert composed(index, day=after).changes == ()
     assert composed(index, day=after, written={DAY: (change.key,)}).changes == ()

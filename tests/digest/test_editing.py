@@ -77,10 +77,13 @@ def test_another_headline_brings_its_own_evidence_but_never_hides_a_denial(index
     together(index, rumour, other)
     edits = NONE.with_headline(rumour.id, other.id)
     (event,) = apply_edits(index, composed(index), edits, CLOCK).events
-    assert (event.lead.title, event.quote, [link.outlet for link in event.others]) == ("port tells", None, ["quay"])
+    assert event.lead.title == "port tells"
+    assert event.quote is None
+    assert [link.outlet for link in event.others] == ["quay"]
     together(index, rumour, other, labelled(told("pier", NOON + HOUR), "denial", "She denied it."))
     (event,) = apply_edits(index, composed(index), edits, CLOCK).events
-    assert (event.lead.title, event.quote and event.quote.sentence) == ("port tells", "She denied it.")
+    assert event.lead.title == "port tells"
+    assert (event.quote and event.quote.sentence) == "She denied it."
 
 
 def test_an_event_of_another_day_can_be_added_until_it_is_removed(index: Index, edition: Edition) -> None:
@@ -97,7 +100,8 @@ def test_a_link_under_an_item_can_be_dropped_or_become_an_item(index: Index) -> 
     edition = composed(index)
     first, second, *rest = edition.events[0].related
     edited = apply_edits(index, edition, NONE.add(first.id).drop(second.id), CLOCK)
-    assert (edited.events[0].related, item_ids(edited)[-1]) == (tuple(rest), first.id)
+    assert edited.events[0].related == tuple(rest)
+    assert item_ids(edited)[-1] == first.id
     assert edited.left_out == edition.left_out + 1
 
 

@@ -41,17 +41,21 @@ def outlets(links: Iterable[object]) -> list[str]:
 def test_an_event_is_told_by_who_broke_it_with_the_others_to_be_followed(index: Index) -> None:
     together(index, *(told(site, NOON + hours * HOUR) for hours, site in enumerate(("quay", "port", "pier", "dock"))))
     (event,) = day(index)
-    assert (event.lead.title, event.lead.outlet) == ("quay tells", "quay")
+    assert event.lead.title == "quay tells"
+    assert event.lead.outlet == "quay"
     assert event.broke.startswith("Earliest we saw: quay")
     assert outlets(event.others) == ["port", "pier", "dock"]
-    assert (event.first, event.more, event.people) == (None, 0, ("Odalys Merrowick",))
+    assert event.first is None
+    assert event.more == 0
+    assert event.people == ("Odalys Merrowick",)
 
 
 def test_outlets_beyond_those_that_are_linked_to_are_counted_once_each(index: Index) -> None:
     stories = [told(f"site{n}", NOON + n * timedelta(minutes=20)) for n in range(9)]
     together(index, *stories, told("site8", NOON + 5 * HOUR, slug="again"))
     (event,) = day(index)
-    assert (len(event.others), event.more) == (3, 5)
+    assert len(event.others) == 3
+    assert event.more == 5
 
 
 def test_the_event_of_most_outlets_comes_first_whatever_the_hour(index: Index) -> None:
@@ -79,18 +83,17 @@ def test_an_event_is_told_in_the_readers_language_if_an_outlet_does(index: Index
     together(index, told("muelle", language="es"), told("quay", NOON + HOUR))
     edition = composed(index, told("port"), told("puerto", language="es", people=()), told("pier"))
     assert [event.lead.outlet for event in edition.events] == ["quay", "pier", "port", "puerto"]
-    assert (edition.events[0].earliest, edition.events[0].further) == ("muelle", 1)
+    assert edition.events[0].earliest == "muelle"
+    assert edition.events[0].further == 1
 
 
 def test_an_outlet_is_called_as_its_pages_call_it(index: Index) -> None:
     named = {"publisher": "The Quay Post"}
     together(index, told("quaypost", **named), told("port", NOON + HOUR))
     (event,) = composed(index).events
-    assert (event.lead.outlet, event.earliest, event.credit) == (
-        "The Quay Post",
-        "The Quay Post",
-        "The Quay Post",
-    )
+    assert event.lead.outlet == "The Quay Post"
+    assert event.earliest == "The Quay Post"
+    assert event.credit == "The Quay Post"
 
 
 def test_who_broke_it_on_an_earlier_day_is_named_and_linked_to(index: Index) -> None:
@@ -99,14 +102,18 @@ def test_who_broke_it_on_an_earlier_day_is_named_and_linked_to(index: Index) -> 
     assert event.lead.outlet == "port"
     assert event.broke.startswith("Earliest we saw: quay")
     assert event.first is not None
-    assert (event.first.title, event.first.outlet, event.others, event.more) == ("It began", "quay", (), 0)
+    assert event.first.title == "It began"
+    assert event.first.outlet == "quay"
+    assert event.others == ()
+    assert event.more == 0
 
 
 def test_a_first_story_that_is_gone_is_not_linked_to(index: Index) -> None:
     gone = told("quay", NOON - DAY, absences=(Absence(NOON, "http 410"),))
     together(index, gone, told("port", NOON))
     (event,) = day(index)
-    assert (event.lead.outlet, event.first) == ("port", None)
+    assert event.lead.outlet == "port"
+    assert event.first is None
 
 
 def test_an_outlet_that_is_credited_and_not_crawled_broke_it(index: Index) -> None:
@@ -127,7 +134,9 @@ def test_what_only_one_outlet_has_was_broken_by_nobody(index: Index) -> None:
     index.put([story()])
     index.refresh()
     (event,) = day(index)
-    assert (event.broke, event.others, event.more) == ("", (), 0)
+    assert event.broke == ""
+    assert event.others == ()
+    assert event.more == 0
 
 
 def test_the_first_of_a_text_is_told_and_its_copy_linked_to(index: Index) -> None:
@@ -135,7 +144,8 @@ def test_the_first_of_a_text_is_told_and_its_copy_linked_to(index: Index) -> Non
     index.put([copy, story()])
     index.refresh()
     (event,) = day(index)
-    assert (event.lead.outlet, outlets(event.others)) == ("quaystreet", ["harbourpost"])
+    assert event.lead.outlet == "quaystreet"
+    assert outlets(event.others) == ["harbourpost"]
 
 
 def test_a_day_that_has_only_copies_of_an_event_does_not_tell_of_it_again(index: Index) -> None:
@@ -148,7 +158,8 @@ def test_a_story_is_told_once_though_it_names_several(index: Index) -> None:
     index.put([told("quay", people=(ODALYS, tagged("Wrenna Foxglove")))])
     index.refresh()
     edition = composed(index)
-    assert (len(edition.events), len(edition.sections)) == (1, 2)
+    assert len(edition.events) == 1
+    assert len(edition.sections) == 2
 
 
 def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
@@ -160,7 +171,9 @@ def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
     together(index, *before, *(told(f"new{n}", NOON + n * HOUR) for n in range(4)))
     (event,) = day(index)
     assert event.broke.startswith("Earliest we saw: old0")
-    assert (event.lead.outlet, outlets(event.others), event.more) == ("new0", ["new1"], 2)
+    assert event.lead.outlet == "new0"
+    assert outlets(event.others) == ["new1"]
+    assert event.more == 2
 
 
 def test_the_order_in_which_stories_came_does_not_change_the_events(index: Index) -> None:
@@ -181,4 +194,7 @@ def test_two_sites_of_one_outlet_are_one_outlet(index: Index) -> None:
     ]
     together(index, *stories)
     (event,) = day(index)
-    assert (event.lead.outlet, event.others, event.more, event.by) == ("The Quay", (), 0, "")
+    assert event.lead.outlet == "The Quay"
+    assert event.others == ()
+    assert event.more == 0
+    assert event.by == ""

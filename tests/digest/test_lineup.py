@@ -101,7 +101,8 @@ def test_a_summary_from_another_outlet_is_credited_and_goes_when_its_story_is_ta
     other = told("port", NOON + HOUR, title="Guess who opens a bakery?", body=SENTENCE)
     together(index, told("quay", title=TITLE, body="Savage!"), other)
     edition = composed(index)
-    assert (edition.events[0].lead.title, edition.events[0].lead.excerpt) == (TITLE, "")
+    assert edition.events[0].lead.title == TITLE
+    assert edition.events[0].lead.excerpt == ""
     assert f"{SENTENCE} (port)" in render(edition, "text")
     assert "ribbon" not in render(redact_edition(edition, lambda id, _: id == other.id), "json")
 

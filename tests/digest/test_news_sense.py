@@ -107,7 +107,8 @@ def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
 def test_a_thread_does_not_tell_the_same_news_twice_but_reports_its_denial(index: Index, verb: str, count: int) -> None:
     load(index, *reports("a", PLAIN, PLAIN), *reports("b", f"Odalys Merrowick {verb} she is expecting a child"))
     edition = composed(index)
-    assert (len(edition.events), edition.left_out) == (count, 2 - count)
+    assert len(edition.events) == count
+    assert edition.left_out == 2 - count
 
 
 def test_the_title_of_a_thread_is_from_an_event_that_many_outlets_report() -> None:

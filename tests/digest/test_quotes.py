@@ -42,7 +42,8 @@ def test_a_denial_is_quoted_and_credited_to_its_outlet(denied: Edition, form: Fo
 
 def test_json_and_chat_messages_have_the_quotation(denied: Edition) -> None:
     (event,) = json.loads(render(denied, "json"))["events"]
-    assert (event["word"], event["lead"]["outlet"]) == (None, "quay")
+    assert event["word"] is None
+    assert event["lead"]["outlet"] == "quay"
     assert event["quote"] == {
         "story": DENIAL.id,
         "url": DENIAL.url,
@@ -75,7 +76,8 @@ def test_a_denial_is_shown_even_if_its_story_does_not_match_the_digest(index: In
     together(index, replace(RUMOUR, title=f"Odalys Merrowick: {RUMOUR.title}"), replace(DENIAL, people=()))
     index.refresh()
     (event,) = compose(index, gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]), per_person=5).events
-    assert (event.others, event.quote and event.quote.story) == ((), DENIAL.id)
+    assert event.others == ()
+    assert (event.quote and event.quote.story) == DENIAL.id
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text"])

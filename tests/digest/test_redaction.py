@@ -21,9 +21,10 @@ def test_what_told_of_it_is_a_neutral_sentence_wherever_it_stood() -> None:
     edition = redact_edition(EDITION, is_first)
     (event,) = edition.events
     for entry in (event.lead, *(section.entries[0] for section in edition.sections)):
-        assert (entry.title, entry.excerpt, entry.url, entry.authors) == (
-            "A story that was removed on request", "", "", (),
-        )  # fmt: skip
+        assert entry.title == "A story that was removed on request"
+        assert entry.excerpt == ""
+        assert entry.url == ""
+        assert (entry.authors == ())  # fmt: skip
     assert event.others == EDITION.events[0].others
     assert edition.stories == EDITION.stories
 

@@ -276,7 +276,9 @@ def test_a_feed_is_xml_whatever_a_title_holds() -> None:
 
 def test_json_holds_the_whole_edition() -> None:
     fields = json.loads(render(EDITION, "json"))
-    assert (fields["day"], fields["stories"], fields["duplicates"]) == ("2026-11-20", 12, 1)
+    assert fields["day"] == "2026-11-20"
+    assert fields["stories"] == 12
+    assert fields["duplicates"] == 1
     assert fields["sections"][0]["entries"][0]["published"] == "2026-11-20T23:05:00+00:00"
 
 

@@ -25,7 +25,8 @@ def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index.refresh()
     reader = ReaderProfile(followed={ODALYS.id})
     best = found(index, NOON.date(), CLOCK, reader)
-    assert (len(best.clusters), best.omitted) == (3, 2)
+    assert len(best.clusters) == 3
+    assert best.omitted == 2
     whole = compose(index, gather(index, NOON.date(), CLOCK), per_person=0, reader=reader)
     short = compose(index, gather(index, NOON.date(), CLOCK, leading=best), per_person=0, reader=reader)
     assert short.events == whole.events[:3]

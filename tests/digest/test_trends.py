@@ -32,7 +32,9 @@ def month(name: str) -> list[Story]:
 def test_who_has_more_stories_than_usual_trends_with_a_chart_of_two_weeks(index: Index) -> None:
     now = [of("Odalys Merrowick", number) for number in range(9)] + [of("Tavian Brightwater", 0)]
     (trend,) = composed(index, *month("Odalys Merrowick"), *month("Tavian Brightwater"), *now).trends
-    assert (trend.id, trend.name, trend.stories) == ("odalys-merrowick", "Odalys Merrowick", 9)
+    assert trend.id == "odalys-merrowick"
+    assert trend.name == "Odalys Merrowick"
+    assert trend.stories == 9
     assert trend.days == (*(1,) * 13, 9)
     assert 1 < trend.expected < 9
 
@@ -42,13 +44,16 @@ def test_a_digest_for_one_celebrity_tells_of_no_trends_and_newcomers(index: Inde
     stories = *month("Odalys Merrowick"), *month("Tavian Brightwater"), *now
     assert composed(index, *stories).trends
     edition = composed(index, *stories, people=["odalys-merrowick"])
-    assert (edition.trends, edition.newcomers) == ((), ())
+    assert edition.trends == ()
+    assert edition.newcomers == ()
 
 
 def test_who_is_back_after_weeks_is_told_with_the_day_of_the_last_story(index: Index) -> None:
     before = of("Odalys Merrowick", 0, NOON - 40 * DAY)
     (back,) = composed(index, before, of("Odalys Merrowick", 1), of("Odalys Merrowick", 2)).returns
-    assert (back.name, back.stories, back.last) == ("Odalys Merrowick", 2, date(2026, 10, 11))
+    assert back.name == "Odalys Merrowick"
+    assert back.stories == 2
+    assert back.last == date(2026, 10, 11)
 
 
 def test_who_was_seen_lately_or_never_or_is_only_mentioned_is_not_back(index: Index) -> None:
@@ -62,7 +67,9 @@ def test_who_was_seen_lately_or_never_or_is_only_mentioned_is_not_back(index: In
 def test_a_name_that_enough_stories_and_outlets_print_is_a_newcomer(index: Index) -> None:
     stories = [of("", number, site=f"site{number % 2}", newcomer=IDA) for number in range(3)]
     (one,) = composed(index, *stories).newcomers
-    assert (one.name, one.stories, one.outlets) == (IDA, 3, ("site0", "site1"))
+    assert one.name == IDA
+    assert one.stories == 3
+    assert one.outlets == ("site0", "site1")
     assert composed(index, is_known=lambda name: name == IDA).newcomers == ()
 
 

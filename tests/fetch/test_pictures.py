@@ -19,11 +19,13 @@ def test_a_private_address_is_rejected_before_it_reaches_the_proxy(tmp_path: Pat
     with Paper() as private, Paper() as proxy:
         cache = PictureCache(tmp_path, "", delay_s=0.0, proxy=f"http://{proxy.address}")
         assert asyncio.run(cache.get(private.url("/a.svg"))) is None
-        assert (private.asked, proxy.asked) == ([], [])
+        assert private.asked == []
+        assert proxy.asked == []
 
 
 def test_an_allowed_private_host_is_reached_directly(tmp_path: Path) -> None:
     with Paper() as own, Paper() as proxy:
         cache = PictureCache(tmp_path, "", [own.address], delay_s=0.0, proxy=f"http://{proxy.address}")
         asyncio.run(cache.get(own.url("/a.svg")))
-        assert ([path for path, _ in own.asked], proxy.asked) == (["/robots.txt", "/a.svg"], [])
+        assert [path for path, _ in own.asked] == ["/robots.txt", "/a.svg"]
+        assert proxy.asked == []

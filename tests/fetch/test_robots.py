@@ -39,7 +39,8 @@ def test_a_group_of_several_names_counts_for_us_if_we_are_among_them() -> None:
 
 def test_lines_may_end_in_a_carriage_return_alone() -> None:
     found = rules("User-agent: OtherBot\rDisallow: /open\r\rUser-agent: *\rDisallow: /closed\r")
-    assert (found.allow("http://news.example/open"), found.allow("http://news.example/closed")) == (True, False)
+    assert found.allow("http://news.example/open") is True
+    assert found.allow("http://news.example/closed") is False
 
 
 @pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig", "utf-16"])

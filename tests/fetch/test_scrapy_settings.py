@@ -79,7 +79,8 @@ def test_download_signals_are_sent_and_can_stop_a_download(crawls: Crawls, paper
     crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[paper.address], ROBOTSTXT_OBEY=False, EXTENSIONS={Listener: 1})
     _, head_only, unwanted = (crawl.outcomes[url] for url in urls)
     assert crawl.stats["heard"] == str(len("<html>hello</html>"))
-    assert (head_only.body, head_only.flags) == (b"", ("download_stopped",))
+    assert head_only.body == b""
+    assert head_only.flags == ("download_stopped",)
     assert unwanted.reason == "error StopDownload"
 
 

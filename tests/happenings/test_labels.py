@@ -66,7 +66,8 @@ def test_any_text_gives_known_kinds_in_order_with_their_broader_ones():
 )
 def test_a_promotion_is_recognised_and_has_no_happenings(fields, promotion):
     labelled = label_story(replace(story("a", "Odalys Merrowick sleeps"), **fields))
-    assert (labelled.promotion, labelled.happenings) == (promotion, ())
+    assert labelled.promotion == promotion
+    assert labelled.happenings == ()
     assert label_story(labelled) is labelled
 
 

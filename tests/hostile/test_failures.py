@@ -41,7 +41,8 @@ def test_a_reset_once_is_a_story_the_second_time(server: HostileServer, path: st
 
 def test_a_refusal_says_when_to_come_back_and_keeps_its_word(server: HostileServer) -> None:
     response, _ = ask(server, "/retry-after?after=7")
-    assert (response.status, response.headers["Retry-After"]) == (429, "7")
+    assert response.status == 429
+    assert response.headers["Retry-After"] == "7"
     assert ask(server, "/retry-after?after=7")[1] == WHOLE
 
 

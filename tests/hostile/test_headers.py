@@ -29,10 +29,12 @@ def test_broken_framing_is_sent_as_it_is(server: HostileServer) -> None:
 )
 def test_validators_are_honoured(server: HostileServer, sent: dict[str, str], expected: int) -> None:
     response, body = ask(server, "/etag", sent)
-    assert (response.status, response.headers["ETag"]) == (expected, headers.ETAG)
+    assert response.status == expected
+    assert response.headers["ETag"] == headers.ETAG
     assert body == (WHOLE if expected == 200 else b"")
 
 
 def test_robots_may_be_asked_for_in_a_header(server: HostileServer) -> None:
     response, _ = ask(server, "/noindex")
-    assert (response.headers["X-Robots-Tag"], response.headers["TDM-Reservation"]) == ("noindex, noarchive", "1")
+    assert response.headers["X-Robots-Tag"] == "noindex, noarchive"
+    assert response.headers["TDM-Reservation"] == "1"

@@ -10,7 +10,8 @@ from tests.servers import HostileServer
 @pytest.mark.parametrize("path", sorted(redirects.TARGETS))
 def test_a_redirect_leads_to_where_nobody_may_go(server: HostileServer, path: str) -> None:
     response, _ = ask(server, path)
-    assert (response.status, response.headers["Location"]) == (302, redirects.TARGETS[path])
+    assert response.status == 302
+    assert response.headers["Location"] == redirects.TARGETS[path]
 
 
 def test_redirects_go_round_or_on(server: HostileServer) -> None:

@@ -52,7 +52,8 @@ def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
     index.put([story("a")])
     index.put_pages([page("https://news.example/1")])
     first, none, again = index.get(["a", "nobody", "a"])
-    assert (first, none) == (again, None)
+    assert first == again
+    assert none is None
     assert [note and note.url for note in index.get_pages(["no", "https://news.example/1"])] == [
         None,
         "https://news.example/1",
@@ -68,7 +69,9 @@ def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> 
     a, b = index.get(["a", "b"])
     assert a
     assert b
-    assert (a.title, a.revision, [text.title for text in a.revisions]) == ("Second", 2, ["First"])
+    assert a.title == "Second"
+    assert a.revision == 2
+    assert [text.title for text in a.revisions] == ["First"]
     assert replace(b, id="a", cluster="a") == a
 
 
@@ -117,7 +120,9 @@ def test_the_later_check_of_a_page_wins_and_the_first_sight_is_kept(index: Index
     index.put_pages([page(url, checked=1, etag='"one"', first_seen=day(0)), page("https://news.example/2")])
     (note,) = index.get_pages([url])
     assert note
-    assert (note.etag, note.checked, note.first_seen) == ('"two"', day(2), day(0))
+    assert note.etag == '"two"'
+    assert note.checked == day(2)
+    assert note.first_seen == day(0)
     index.put_pages([page(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
     (note,) = index.get_pages([url])
     assert note == page(url, checked=3, outcome="unchanged")
@@ -143,11 +148,17 @@ def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Inde
 
 def test_counts_say_what_there_is(index: Index) -> None:
     empty = index.counts()
-    assert (empty.stories, empty.duplicates, empty.pages, empty.sites, empty.newest) == (0, 0, 0, 0, None)
+    assert empty.stories == 0
+    assert empty.duplicates == 0
+    assert empty.pages == 0
+    assert empty.sites == 0
+    assert empty.newest is None
     index.put([story("a", at=1, site="x"), story("b", at=3, site="y"), story("c", at=None, site="y")])
     index.refresh()
     full = index.counts()
-    assert (full.stories, full.sites, full.newest) == (3, 2, day(3))
+    assert full.stories == 3
+    assert full.sites == 2
+    assert full.newest == day(3)
     assert full.size_bytes > 0
 
 

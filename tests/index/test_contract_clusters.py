@@ -36,7 +36,8 @@ def test_two_reports_of_one_event_are_in_one_cluster_and_say_why(index: Index) -
     grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
     grouped(index, [report("b", "Ida Umber opens a bakery", BAKERY, at=0.1, site="tattle")])
     (late,) = grouped(index, [report("c", "Milo Vance and Zora Quill wed", GUESTS, at=0.2, site="gab")])
-    assert (late.cluster, late.duplicate_of) == ("a", None)
+    assert late.cluster == "a"
+    assert late.duplicate_of is None
     assert "lighthouse" in late.joined
     assert index.get(["c"]) == (late,)
     assert _clusters(index, "a", "b", "c") == ["a", "b", "a"]
@@ -52,9 +53,12 @@ def test_a_copy_is_in_the_cluster_of_what_it_copies(index: Index) -> None:
     grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
     grouped(index, [report("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab")])
     (copy,) = grouped(index, [report("c", "Wedding in Ober", GUESTS, at=0.2, site="echo")])
-    assert (copy.duplicate_of, copy.cluster, copy.joined) == ("b", "a", "copy of b")
+    assert copy.duplicate_of == "b"
+    assert copy.cluster == "a"
+    assert copy.joined == "copy of b"
     (first,) = grouped(index, [report("d", "Wedding in Ober", GUESTS, at=0.05, site="harbour")])
-    assert (first.duplicate_of, first.cluster) == (None, "a")
+    assert first.duplicate_of is None
+    assert first.cluster == "a"
     assert [one and one.duplicate_of for one in index.get(["b", "c"])] == ["d", "d"]
     assert set(_clusters(index, "a", "b", "c", "d")) == {"a"}
 
@@ -64,7 +68,8 @@ def test_a_copy_goes_where_its_original_goes_when_both_founded_a_cluster(index: 
     grouped(index, [report("late", "Wedding in Ober", WEDDING, at=0.3, site="echo")])
     index.regroup({"own": "own", "late": "late"})
     (first,) = grouped(index, [report("first", "Wedding in Ober", WEDDING, at=0.2, site="tattle")])
-    assert (first.duplicate_of, first.cluster) == (None, "own")
+    assert first.duplicate_of is None
+    assert first.cluster == "own"
     assert [one and (one.duplicate_of, one.cluster) for one in index.get(["late"])] == [("first", "own")]
 
 
@@ -73,7 +78,8 @@ def test_a_story_keeps_its_cluster_when_it_is_put_again_or_edited(index: Index) 
     first = grouped(index, stories)
     assert grouped(index, stories[::-1]) == first[::-1]
     (edited,) = grouped(index, [report("b", "Wedding", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")])
-    assert (edited.cluster, edited.revision) == ("a", 2)
+    assert edited.cluster == "a"
+    assert edited.revision == 2
     index.delete(["a"])
     assert _clusters(index, "b") == ["a"]
 
@@ -92,13 +98,15 @@ def test_what_a_person_takes_out_of_a_cluster_stays_out(index: Index) -> None:
     assert [one and (one.cluster, one.joined) for one in index.get(["b"])] == [("b", "put here by ann")]
     assert index.regroup({"b": "b"}, "bo") == 0
     (edited,) = grouped(index, [report("b", "Wed", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")])
-    assert (edited.cluster, edited.revision) == ("b", 2)
+    assert edited.cluster == "b"
+    assert edited.revision == 2
     assert index.regroup({"b": "a"}) == 0
     index.refresh()
     regroup(index, Everything())
     assert _clusters(index, "a", "b") == ["a", "b"]
     (copy,) = grouped(index, [report("c", "Wed", edited.body, at=0.4, site="echo")])
-    assert (copy.duplicate_of, copy.cluster) == ("b", "b")
+    assert copy.duplicate_of == "b"
+    assert copy.cluster == "b"
 
 
 def test_what_a_person_puts_into_a_cluster_stays_there(index: Index) -> None:
@@ -159,7 +167,9 @@ def test_sites_written_at_once_end_in_one_cluster_an_event(index: Index, address
         found = {one.id: one for one in index.get([f"{event}-{number}" for number in range(3)]) if one}
         first, other, own = (found[f"{event}-{number}"] for number in range(3))
         first, copy = sorted((first, other), key=lambda one: (one.first_seen, one.id))
-        assert (first.duplicate_of, copy.duplicate_of, own.duplicate_of) == (None, first.id, None)
+        assert first.duplicate_of is None
+        assert copy.duplicate_of == first.id
+        assert own.duplicate_of is None
         assert len({one.cluster for one in found.values()}) == 1
 
 
@@ -190,5 +200,7 @@ def test_a_reprint_is_the_duplicate_even_if_it_was_seen_first(index: Index, is_o
     if not is_one_batch:
         grouped(index, [reprint])
     stored_reprint, source = grouped(index, [reprint, wire("source", "text", at=0.1)])
-    assert (stored_reprint.duplicate_of, source.duplicate_of) == ("source", None)
-    assert (stored_reprint.cluster, stored_reprint.original_url) == (source.cluster, reprint.original_url)
+    assert stored_reprint.duplicate_of == "source"
+    assert source.duplicate_of is None
+    assert stored_reprint.cluster == source.cluster
+    assert stored_reprint.original_url == reprint.original_url

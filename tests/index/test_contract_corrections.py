@@ -157,7 +157,8 @@ def test_a_migration_keeps_corrections_and_they_can_still_be_undone(elasticsearc
         corrector.correct("hide", LAWSUIT.id)
         before = stored(index)
         migrate_index(config, lambda _: None)
-        assert (stored(index), matches(index, Everything())) == (before, False)
+        assert stored(index) == before
+        assert matches(index, Everything()) is False
         corrector.undo(change.id)
         assert "lawsuit" in stored(index).happenings
 

@@ -76,7 +76,9 @@ def test_a_text_that_holds_two_others_makes_no_copies_of_them(index: Index) -> N
 
 def test_where_a_story_belongs_is_not_for_the_caller_to_say(index: Index) -> None:
     (stored,) = grouped(index, [story("a", duplicate_of="b", duplicate_kind="copy", cluster="c", joined="so")])
-    assert (stored.duplicate_of, stored.duplicate_kind, stored.joined) == (None, None, "")
+    assert stored.duplicate_of is None
+    assert stored.duplicate_kind is None
+    assert stored.joined == ""
 
 
 def test_a_story_without_keys_is_nobodys_copy(index: Index) -> None:

@@ -21,7 +21,8 @@ def test_what_was_put_is_found_under_its_key_and_kind_alone(index: Index) -> Non
     made = index.put_entry("watch", "a", value, None)
     assert made == index.get_entry("watch", "a")
     assert made
-    assert (made.key, made.value) == ("a", value)
+    assert made.key == "a"
+    assert made.value == value
     assert [index.get_entry("lease", "a"), index.get_entry("watch", "A"), index.get_entry("watch", "")] == [None] * 3
     assert index.list_entries("lease") == ()
 
@@ -66,7 +67,8 @@ def test_only_who_knows_the_version_may_write(index: Index) -> None:
     assert not index.delete_entry("lease", "site", second.version)
     assert not index.delete_entry("lease", "never", 1)
     assert index.put_entry("lease", "site", {"by": "bo"}, second.version) is None
-    assert (index.get_entry("lease", "site"), index.list_entries("lease")) == (None, ())
+    assert index.get_entry("lease", "site") is None
+    assert index.list_entries("lease") == ()
 
 
 def test_the_version_grows_over_writes_deletes_and_openings(index: Index, address: str) -> None:
@@ -100,7 +102,8 @@ def test_entries_are_bounded(index: Index) -> None:
 def test_the_key_value_store_is_not_part_of_what_is_searched_or_counted(index: Index) -> None:
     index.put_entry("watch", "a", {"title": "Zora"}, None)
     counts = index.counts()
-    assert (counts.stories, counts.pages) == (0, 0)
+    assert counts.stories == 0
+    assert counts.pages == 0
 
 
 def _in_threads(address: str) -> list[int]:

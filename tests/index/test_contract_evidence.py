@@ -69,7 +69,9 @@ def test_the_new_fields_belong_to_the_latest_text(index: Index, order: int) -> N
         index.refresh()
     (stored,) = index.get(["gallery"])
     assert stored is not None
-    assert (stored.extra_text, stored.evidence, stored.body_doubt) == ("Golden gloves", second.evidence, "")
+    assert stored.extra_text == "Golden gloves"
+    assert stored.evidence == second.evidence
+    assert stored.body_doubt == ""
     assert find(index, "boots") == find(index, "is:allegation") == []
     assert find(index, "gloves") == find(index, "is:on-record") == ["gallery"]
 
@@ -77,7 +79,9 @@ def test_the_new_fields_belong_to_the_latest_text(index: Index, order: int) -> N
 def test_a_paywalled_fetch_keeps_the_fields_of_the_full_text(index: Index) -> None:
     full = gallery("Silver boots", body="Zora wore velvet. " * 50, evidence=NEW_EVIDENCE, body_doubt="much longer")
     _, stored = index.put([full, gallery("", at=1, body="Zora wore velvet. " * 5)])
-    assert (stored.extra_text, stored.evidence, stored.body_doubt) == ("Silver boots", NEW_EVIDENCE, "much longer")
+    assert stored.extra_text == "Silver boots"
+    assert stored.evidence == NEW_EVIDENCE
+    assert stored.body_doubt == "much longer"
 
 
 def test_a_deleted_story_is_not_found_by_its_extra_text_or_label(index: Index) -> None:

@@ -81,7 +81,8 @@ def test_the_field_names_are_words_in_a_headline() -> None:
 def test_happenings_follow_the_latest_headline(index: Index) -> None:
     (first,) = index.put([story("a", DIVORCE)])
     (second,) = index.put([story("a", "Zora Quill buys a boat", at=1)])
-    assert (first.happenings, second.happenings) == (("split",), ())
+    assert first.happenings == ("split",)
+    assert second.happenings == ()
     index.refresh()
     assert find(index, "happening:split") == []
 

@@ -20,5 +20,6 @@ def test_a_note_that_is_taken_out_is_as_if_the_page_had_never_been_seen(index: I
     index.put_pages([page("u", checked=1)])
     (note,) = index.get_pages(["u"])
     assert note is not None
-    assert (note.checked, note.etag) == (day(1), None)
+    assert note.checked == day(1)
+    assert note.etag is None
     assert index.delete_pages([]) == 0

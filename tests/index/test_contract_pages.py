@@ -43,7 +43,9 @@ def test_pages_give_every_story_once_and_in_order(index: Index, search: Search) 
     )
     index.refresh()
     whole = index.search(_page(search, 200))
-    assert (whole.total, len(whole.hits), whole.next) == (150, 150, None)
+    assert whole.total == 150
+    assert len(whole.hits) == 150
+    assert whole.next is None
     ids, after, pages = [], None, 0
     while pages == 0 or after:
         answer = index.search(_page(search, 40, after))
@@ -100,7 +102,9 @@ def test_a_page_of_nothing_has_no_next(filled: Index) -> None:
     assert filled.search(Search(Words("unheard"))).next is None
     assert filled.search(Search(limit=4)).next is None
     nothing = filled.search(Search(limit=0))
-    assert (nothing.total, nothing.hits, nothing.next) == (4, (), None)
+    assert nothing.total == 4
+    assert nothing.hits == ()
+    assert nothing.next is None
 
 
 @pytest.mark.parametrize("after", ["", "nonsense", "AAAA", "é", "\ud800", "W10=", "[]", "eyJhIjoxfQ==", "W" * 5000])

@@ -45,8 +45,11 @@ def test_edits_and_notices_come_back_and_are_searched_by(index: Index) -> None:
     assert changed
     assert corrected
     assert [(edit.kind, edit.number, edit.at) for edit in changed.edits] == [("silent", 2, day(1))]
-    assert (corrected.notices, corrected.fetches[0].notices) == ((FIXED,), (FIXED,))
-    assert (marked(index, "silent"), marked(index, "corrected"), marked(index, "removed")) == ({a}, {c}, set())
+    assert corrected.notices == (FIXED,)
+    assert corrected.fetches[0].notices == (FIXED,)
+    assert marked(index, "silent") == {a}
+    assert marked(index, "corrected") == {c}
+    assert marked(index, "removed") == set()
 
 
 def test_a_removed_story_is_kept_marked_and_found_and_its_mark_goes_when_it_comes_back(index: Index) -> None:
@@ -57,14 +60,18 @@ def test_a_removed_story_is_kept_marked_and_found_and_its_mark_goes_when_it_come
     (stored,), (record,) = index.get([here.id]), index.get_pages([here.canonical_url])
     assert stored
     assert record
-    assert (stored.removed, stored.body, stored.revision) == (day(1), here.body, 1)
-    assert (record.absences, record.checked) == (stored.absences, day(1))
+    assert stored.removed == day(1)
+    assert stored.body == here.body
+    assert stored.revision == 1
+    assert record.absences == stored.absences
+    assert record.checked == day(1)
     assert marked(index, "removed") == {here.id}
     index.put([published("a", at=2)])
     assert marked(index, "removed") == set()
     (back,) = index.get([here.id])
     assert back
-    assert (back.removed, back.absences) == (None, stored.absences)
+    assert back.removed is None
+    assert back.absences == stored.absences
 
 
 def test_an_absence_that_comes_before_its_story_waits_in_the_page_log(index: Index) -> None:

@@ -281,8 +281,11 @@ def test_both_backends_give_the_same_answers(tmp_path: Path, elasticsearch: str)
         for query in queries:
             for sort in ("relevance", "newest"):
                 here, there = (index.search(Search(query, sort, facets=("celebrity",))) for index in indexes)
-                assert (query, here.total, here.facets) == (query, there.total, there.facets)
-                assert (query, [hit.story.id for hit in here.hits]) == (query, [hit.story.id for hit in there.hits])
+                assert query == query
+                assert here.total == there.total
+                assert here.facets == there.facets
+                assert query == query
+                assert [hit.story.id for hit in here.hits] == [hit.story.id for hit in there.hits]
             assert [one.id for one in indexes[0].scan(query)] == [one.id for one in indexes[1].scan(query)]
         for index in indexes:
             index.close()

@@ -34,7 +34,8 @@ def test_writers_at_once_end_as_writers_in_turn(index: Index, address: str, run:
     index.refresh()
     odd, even = STORIES // 2, STORIES // 2
     counts = index.counts()
-    assert (counts.stories, counts.duplicates) == (odd + even * len(_NAMES), even * (len(_NAMES) - 1))
+    assert counts.stories == odd + even * len(_NAMES)
+    assert counts.duplicates == even * (len(_NAMES) - 1)
     shared = index.get([f"shared-{n}" for n in range(1, STORIES, 2)])
     assert {one and (one.revision, one.byline, one.duplicate_of) for one in shared} == {(1, "cy", None)}
     own = index.get([f"{name}-{n}" for name in _NAMES for n in range(0, STORIES, 2)])

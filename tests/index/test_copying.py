@@ -132,7 +132,8 @@ def test_into_an_existing_index_stories_are_merged_and_grouped_again(stocked: In
     IndexCopier(stocked, target, "the source", lambda said: None).merge()
     found = dict(zip(("told", "w2", "w9", "own"), target.get(["told", "w2", "w9", "own"]), strict=True))
     assert (one := found["told"])
-    assert (one.title, [text.title for text in one.revisions]) == ("Second", ["Zeroth"])
+    assert one.title == "Second"
+    assert [text.title for text in one.revisions] == ["Zeroth"]
     assert [one and one.duplicate_of for one in (found["w2"], found["w9"])] == ["earliest", "earliest"]
     assert found["own"]
     assert [one.value for one in target.list_entries("watch")] == [{"pace": 9}]

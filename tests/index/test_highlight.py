@@ -47,7 +47,8 @@ def test_a_person_is_marked_where_mentioned() -> None:
     body = "Ms Quill left. She was seen."
     named = story("a", "Quill", body, mentions=(mention("zora-quill", "Ms Quill", body), mention("x", "She", body)))
     title, excerpts = highlight(named, Exact("about", "zora-quill"))
-    assert (title, excerpts) == ("Quill", ("\x02Ms Quill\x03 left. She was seen.",))
+    assert title == "Quill"
+    assert excerpts == ("\x02Ms Quill\x03 left. She was seen.",)
 
 
 def test_a_mention_outside_the_text_is_left_alone() -> None:
@@ -107,5 +108,6 @@ def test_marks_are_paired_and_change_nothing_else(text: str, node: Node) -> None
 def test_a_text_of_nothing_but_the_words_looked_for_is_marked_in_no_time() -> None:
     text, query = story("a", "Zora", "zora milo " * 10_000), Phrase("zora milo " * 30)
     title, excerpts = highlight(text, query)
-    assert (title, len(excerpts)) == ("Zora", 3)
+    assert title == "Zora"
+    assert len(excerpts) == 3
     assert effort(lambda: highlight(text, query)) < 25  # measured: 3; it took 100

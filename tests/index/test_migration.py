@@ -173,7 +173,8 @@ def test_what_was_read_before_the_switch_is_not_written_over_what_is_there_after
         late.put([story("a", "Third", at=3)])
     (stored,) = index.get(["a"])
     assert stored
-    assert (stored.title, [text.title for text in stored.revisions]) == ("Third", ["First", "Second"])
+    assert stored.title == "Third"
+    assert [text.title for text in stored.revisions] == ["First", "Second"]
 
 
 def test_a_late_write_into_a_dropped_index_is_made_again_in_the_new_one(index: ElasticIndex, place: str) -> None:

@@ -14,7 +14,8 @@ def test_a_check_wins_over_a_note_without_one_in_either_order() -> None:
     bare, checked = page("u", first_seen=day(0)), page("u", checked=1, first_seen=day(1), etag="x")
     for first, second in ((bare, checked), (checked, bare)):
         merged = merge_page_record(first, second)
-        assert (merged.etag, merged.first_seen) == ("x", day(0))
+        assert merged.etag == "x"
+        assert merged.first_seen == day(0)
 
 
 def test_of_two_checks_at_the_same_moment_the_new_one_wins() -> None:
@@ -26,4 +27,5 @@ def test_the_absences_of_both_are_kept_in_either_order() -> None:
     first, second = (page("u", checked=at, absences=(Absence(day(at), "http 404"),)) for at in (1, 2))
     for one, other in ((first, second), (second, first)):
         merged = merge_page_record(one, other)
-        assert (merged.checked, [absence.at for absence in merged.absences]) == (day(2), [day(1), day(2)])
+        assert merged.checked == day(2)
+        assert [absence.at for absence in merged.absences] == [day(1), day(2)]

@@ -40,8 +40,12 @@ def recent(count: int = 8, body: str = LONG) -> list[Story]:
 def test_a_site_that_reads_as_ever_has_no_drift(index: Index) -> None:
     index.put([*past(), *recent()])
     one = told(index)
-    assert (one.recent.stories, one.past.stories) == (8, 40)
-    assert (one.recent.byline, one.recent.date, one.recent.image, one.recent.words) == (1.0, 1.0, 1.0, 401)
+    assert one.recent.stories == 8
+    assert one.past.stories == 40
+    assert one.recent.byline == 1.0
+    assert one.recent.date == 1.0
+    assert one.recent.image == 1.0
+    assert one.recent.words == 401
     assert one.drifts == ()
 
 
@@ -85,14 +89,16 @@ def test_pages_that_are_dropped_are_counted_by_reason_and_too_many_are_a_drift(i
     ]
     index.put_pages([*records, page("https://news.example/feed", checked=9.5, next_due=day(11))])
     one = told(index)
-    assert (one.pages, one.dropped) == (12, {"listing": 8, "no_text": 2})
+    assert one.pages == 12
+    assert one.dropped == {"listing": 8, "no_text": 2}
     assert one.drifts == ("10 of 12 pages dropped, 8 as listing",)
 
 
 def test_the_periods_can_be_chosen(index: Index) -> None:
     index.put([*past(), *recent()])
     one = told(index, days=10.0, past_days=5.0)
-    assert (one.recent.stories, one.past.stories) == (48, 0)
+    assert one.recent.stories == 48
+    assert one.past.stories == 0
 
 
 def test_an_index_without_stories_has_nothing_to_say(index: Index) -> None:

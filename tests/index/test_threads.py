@@ -89,7 +89,9 @@ def test_corrections_outlast_later_stories(index):
     grouped(index, [headline("again", 24.1, *DIVORCE[3][1:], site="whisper"), *stories[-2:]])
     threads = threads_of(index, stories)
     assert index.get(["again"])[0].cluster == "divorce3"
-    assert (threads["divorce3"], threads["alone0"], threads["divorce2"]) == (None, divorce, own)
+    assert threads["divorce3"] is None
+    assert threads["alone0"] == divorce
+    assert threads["divorce2"] == own
     assert own != divorce == threads["divorce1"]
 
     assert merge_threads(index, own, divorce) == divorce
@@ -105,7 +107,8 @@ def test_a_story_that_a_reviewer_moves_takes_the_thread_of_its_new_event(index):
     grouped(index, stories)
     index.regroup({"whisper": "lawsuit0", "harbourpost": "alone1"}, "desk")
     threads = threads_of(index, stories)
-    assert (threads["whisper"], threads["harbourpost"]) == (threads["lawsuit0"], None)
+    assert threads["whisper"] == threads["lawsuit0"]
+    assert threads["harbourpost"] is None
 
 
 @pytest.mark.parametrize("is_written", [False, True])

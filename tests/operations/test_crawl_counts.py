@@ -12,7 +12,8 @@ def test_what_is_fetched_and_not_ended_is_pending() -> None:
     tally = CrawlCounts(discovered=20, not_due=5, skipped=1, fetched=10, new=3, changed=1, unchanged=2, quarantined=1)
     tally.dropped["listing"] += 2
     tally.failed["timeout"] += 3
-    assert (tally.pending, tally.unasked) == (1, 1)
+    assert tally.pending == 1
+    assert tally.unasked == 1
     assert json.loads(json.dumps(tally.to_dict()))["failed"] == {"timeout": 3}
     assert tally.to_dict()["pending"] == 1
 

@@ -44,7 +44,8 @@ def test_crawls_are_summed_and_the_latest_kept_one_by_one(index: Index) -> None:
         tally = CrawlCounts(discovered=2, new=number, dropped=Counter(listing=1), failed=Counter({"http 404": 1}))
         record_crawl(index, "tattle", tally, AT + timedelta(hours=number))
     account = of(index)
-    assert (account.crawls, account.total.counts["discovered"]) == (RECENT_CRAWLS + 3, 2 * (RECENT_CRAWLS + 3))
+    assert account.crawls == RECENT_CRAWLS + 3
+    assert account.total.counts["discovered"] == 2 * (RECENT_CRAWLS + 3)
     assert account.total.dropped == {"listing": RECENT_CRAWLS + 3}
     assert account.total.at == account.recent[-1].at == AT + timedelta(hours=RECENT_CRAWLS + 2)
     assert [crawl.counts["new"] for crawl in account.recent] == list(range(3, RECENT_CRAWLS + 3))

@@ -91,7 +91,8 @@ def test_a_copy_that_stays_becomes_the_first(config: Config, index: Index) -> No
         index.put([story(name, site=name, body=BODY, published=at, fetched=at)])
     assert apply_retention(index, config, NOW).stories == 1
     stories = {one.site: one for one in index.scan(Everything())}
-    assert (stories["copy"].duplicate_of, stories["later"].duplicate_of) == (None, stories["copy"].id)
+    assert stories["copy"].duplicate_of is None
+    assert stories["later"].duplicate_of == stories["copy"].id
 
 
 def test_more_than_one_batch_goes(config: Config, index: Index, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -60,4 +60,5 @@ def test_an_account_knows_since_when_a_site_gives_what_it_gives(tmp_path: Path) 
         record_crawl(index, "quay", tally, NOON + timedelta(hours=hours))
     (account,) = load_histories(index)
     index.close()
-    assert (account.standing, account.since) == ("headlines", NOON + timedelta(hours=1))
+    assert account.standing == "headlines"
+    assert account.since == NOON + timedelta(hours=1)

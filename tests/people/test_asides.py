@@ -72,7 +72,8 @@ def test_only_the_credit_after_a_paragraph_is_skipped(ids: Ids) -> None:
 
 def test_a_name_in_an_aside_is_rejected_with_its_reason(tagger: Tagger) -> None:
     (rejected,) = tagger.tag("", STORY + "Read more: Zelda Quarrymoor paints" + MORE).rejected
-    assert (rejected.why, rejected.candidates) == ("a teaser", ("zelda-quarrymoor",))
+    assert rejected.why == "a teaser"
+    assert rejected.candidates == ("zelda-quarrymoor",)
 
 
 def test_a_label_in_the_middle_of_a_story_does_not_end_it(ids: Ids) -> None:

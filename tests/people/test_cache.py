@@ -73,7 +73,9 @@ def test_the_cached_gazetteer_equals_the_original(own: Path) -> None:
     assert built is not from_cache
     assert dict(from_cache.entries) == dict(built.entries)
     assert [entry.source for entry in from_cache.entries.values()] == [entry.source for entry in built.entries.values()]
-    assert (from_cache.couples, from_cache.groups, from_cache.phrases) == (built.couples, built.groups, built.phrases)
+    assert from_cache.couples == built.couples
+    assert from_cache.groups == built.groups
+    assert from_cache.phrases == built.phrases
     assert get_spellings(from_cache) == get_spellings(built)
     assert from_cache.link("otto-vanewood", "mara-quillon") == built.link("otto-vanewood", "mara-quillon")
     assert from_cache.find("fire; ice") == built.find("fire; ice") != ()

@@ -81,12 +81,15 @@ def test_a_relationship_of_the_shipped_list_is_never_current(
     own: Path, slug: str, other: str, status: str, description: str
 ) -> None:
     relative = relation(load_cached(own), slug, other)
-    assert (relative.status, relative.description) == (status, description)
+    assert relative.status == status
+    assert relative.description == description
 
 
 def test_facts_name_their_origin(own: Path) -> None:
     facts = get_facts(load_cached(own), "gil-thorne", TODAY)
-    assert (facts.died, facts.qid, facts.origins["died"]) == (2019, "Q901", Provenance("wikidata", "2025-02"))
+    assert facts.died == 2019
+    assert facts.qid == "Q901"
+    assert facts.origins["died"] == Provenance("wikidata", "2025-02")
     assert facts.related[0].origin == FROM_LIST
     assert "Unverified" in facts.notice
     assert "December 2026" in facts.notice
@@ -138,8 +141,12 @@ def test_the_users_file_corrects_shipped_facts(own: Path) -> None:
         """,
     )
     gil = get_facts(gazetteer, "gil-thorne", TODAY)
-    assert (gil.born, gil.died, gil.origins, gil.occupations) == (1946, None, {"born": FROM_USER}, ("actor",))
-    assert (gazetteer.entries["otto-vane"].died, gazetteer.entries["otto-vane"].fame) == (2025, 1)
+    assert gil.born == 1946
+    assert gil.died is None
+    assert gil.origins == {"born": FROM_USER}
+    assert gil.occupations == ("actor",)
+    assert gazetteer.entries["otto-vane"].died == 2025
+    assert gazetteer.entries["otto-vane"].fame == 1
     assert relation(gazetteer, "tia-dole", "rex-dole").description == "spouse, since 2011"
     assert relation(gazetteer, "mara-quill", "ned-oss").until == 2024
     assert is_listed(gazetteer, "ned-oss", TODAY)
@@ -147,7 +154,8 @@ def test_the_users_file_corrects_shipped_facts(own: Path) -> None:
 
 def test_another_item_in_the_users_file_drops_the_facts_of_the_shipped_one(own: Path) -> None:
     facts = get_facts(load_cached(own, '[[person]]\nname = "Gil Thorne"\nqid = "Q5000"'), "gil-thorne", TODAY)
-    assert (facts.qid, facts.died) == ("Q5000", None)
+    assert facts.qid == "Q5000"
+    assert facts.died is None
 
 
 def test_an_old_id_finds_the_stories_of_both_ids(own: Path) -> None:
@@ -168,5 +176,6 @@ def test_the_users_files_may_still_use_an_old_id(own: Path) -> None:
         links = ["parent:otto-vayne"]
         """,
     )
-    assert (gazetteer.faults, gazetteer.person("otto-vane").born) == ((), 1959)
+    assert gazetteer.faults == ()
+    assert gazetteer.person("otto-vane").born == 1959
     assert gazetteer.relation("otto-vane", "wren-foxglove") == "child"

@@ -42,7 +42,9 @@ def test_two_thousand_names_are_two_thousand_mentions(tagger: Tagger) -> None:
 def test_a_text_without_letters_names_nobody(tagger: Tagger, text: str) -> None:
     for title, body in ((text, ""), ("", text), (text * 5_000, text * 5_000)):
         tagging = tagger.tag(title, body)
-        assert (tagging.people, tagging.mentions, tagging.rejected) == ((), (), ())
+        assert tagging.people == ()
+        assert tagging.mentions == ()
+        assert tagging.rejected == ()
 
 
 @pytest.mark.parametrize(

@@ -117,7 +117,8 @@ def test_a_relative_in_a_headline_may_lack_the_surname(invented_tagger: Tagger) 
 )
 def test_words_and_places_with_capitals_are_no_names(invented_tagger: Tagger, headline: str) -> None:
     tagging = invented_tagger.tag(headline, "")
-    assert (tagging.people, tagging.names) == ((), ())
+    assert tagging.people == ()
+    assert tagging.names == ()
 
 
 @pytest.mark.parametrize(

@@ -44,13 +44,14 @@ def test_a_name_of_three_stories_and_two_outlets_is_proposed(index: Index, inven
         story_naming("c", "IDA UMBER", at=3, site="gab", role="mention"),
     )
     (candidate,) = Proposals(index, invented)
-    assert (candidate.name, candidate.stories, candidate.about, candidate.outlets) == (IDA, 3, 2, ("tattle", "gab"))
-    assert (candidate.first, candidate.last, candidate.people, candidate.guess) == (
-        day(1),
-        day(3),
-        ("zelda-quarrymoor", "ib"),
-        None,
-    )
+    assert candidate.name == IDA
+    assert candidate.stories == 3
+    assert candidate.about == 2
+    assert candidate.outlets == ("tattle", "gab")
+    assert candidate.first == day(1)
+    assert candidate.last == day(3)
+    assert candidate.people == ("zelda-quarrymoor", "ib")
+    assert candidate.guess is None
     assert candidate.contexts == (
         Context("IDA UMBER sang of c today.", "gab", "https://news.example/c"),
         Context("Ida Umber sang of b today.", "tattle", "https://news.example/b"),
@@ -94,8 +95,10 @@ def test_proposals_are_ordered_by_story_count_and_suggest_a_likely_person(index:
         story_naming("d", "Zelda Quarymoor"),
     )
     first, second = Proposals(index, invented)
-    assert (first.name, first.guess) == ("Zelda Quarymoor", Guess("zelda-quarrymoor", "like 'zelda quarrymoor'"))
-    assert (second.name, second.guess) == (IDA, None)
+    assert first.name == "Zelda Quarymoor"
+    assert first.guess == Guess("zelda-quarrymoor", "like 'zelda quarrymoor'")
+    assert second.name == IDA
+    assert second.guess is None
 
 
 def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, invented: Gazetteer) -> None:
@@ -103,7 +106,8 @@ def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, in
     body = "Singer Ida Umber saw Marla Moor in the cinema. Marla Moor is two hours long."
     fill(index, *(story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
     (candidate,) = Proposals(index, invented)
-    assert (candidate.name, candidate.worth) == (IDA, 3.0)
+    assert candidate.name == IDA
+    assert candidate.worth == 3.0
 
 
 def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(index: Index, invented: Gazetteer) -> None:
@@ -116,7 +120,8 @@ def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(index: Inde
         ),
     )
     first, second = Proposals(index, invented)
-    assert (first.name, second.name) == (IDA, "Ole Fenn")
+    assert first.name == IDA
+    assert second.name == "Ole Fenn"
     assert first.contexts[0].text == "Actress Ida Umber, 34, saw it."
 
 
@@ -124,5 +129,8 @@ def test_a_single_name_can_be_looked_up_however_few_stories_have_it(index: Index
     fill(index, story_naming("a", IDA, "Ole Fenn", at=None))
     candidate = Proposals(index, invented).of("ida  umber")
     assert candidate
-    assert (candidate.name, candidate.stories, candidate.first, candidate.last) == (IDA, 1, None, None)
+    assert candidate.name == IDA
+    assert candidate.stories == 1
+    assert candidate.first is None
+    assert candidate.last is None
     assert Proposals(index, invented).of("Nobody Here") is None

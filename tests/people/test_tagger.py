@@ -64,7 +64,9 @@ def test_retagging_reads_the_extra_text(tmp_path: Path) -> None:
 
 def test_an_empty_story_has_nobody(tagger: Tagger) -> None:
     tagging = tagger.tag("", "")
-    assert (tagging.people, tagging.mentions, tagging.rejected) == ((), (), ())
+    assert tagging.people == ()
+    assert tagging.mentions == ()
+    assert tagging.rejected == ()
 
 
 def test_a_page_of_names_and_spaces_is_handled(tagger: Tagger) -> None:

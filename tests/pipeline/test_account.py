@@ -15,9 +15,11 @@ def test_a_crawl_leaves_its_account_and_what_it_spent_and_a_replay_does_not(hous
     index = open_index(house.index)
     (account,), line = crawl_history.load_histories(index), crawl_history.load_timings(index)
     index.close()
-    assert (account.site, account.crawls) == ("daily", 1)
+    assert account.site == "daily"
+    assert account.crawls == 1
     assert account.total.counts == {name: told[name] for name in account.total.counts}
-    assert (account.total.counts["fetched"], account.total.counts["new"]) == (2, 1)
+    assert account.total.counts["fetched"] == 2
+    assert account.total.counts["new"] == 1
     assert account.total.dropped == told["dropped"] == {}
     assert account.total.headlines == told["headlines"] == {"no text": 1}  # the feed's title of a page without text
     assert account.total.discovery_failed == {"http 404": 1}

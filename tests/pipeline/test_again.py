@@ -19,13 +19,17 @@ def test_nothing_is_fetched_again_and_a_text_that_changed_is_a_second_revision(
 
     again = house.crawl()
     assert again.status == 0
-    assert (again.account["daily"]["fetched"], again.account["daily"]["failed"]) == (0, {})
+    assert again.account["daily"]["fetched"] == 0
+    assert again.account["daily"]["failed"] == {}
     assert [paper.statuses(path) for path in PATHS] == [[200]] * len(PATHS)
     assert server.hits("/changing") == 1
 
     house.make_due(changing, paper.url("/story/0"))
     account = house.crawl().account["daily"]
-    assert (account["fetched"], account["changed"], account["unchanged"], account["new"]) == (2, 1, 1, 0)
+    assert account["fetched"] == 2
+    assert account["changed"] == 1
+    assert account["unchanged"] == 1
+    assert account["new"] == 0
     assert paper.statuses("/story/0") == [200, 304]
     story = house.stories()[changing]
     assert story.revision == 2

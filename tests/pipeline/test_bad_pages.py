@@ -84,7 +84,9 @@ def test_every_page_is_accounted_for(crawled: Crawled) -> None:
     assert crawled.ended.status == 0, crawled.ended.err
     assert account["discovered"] == len(STORIES) + len(DROPPED) + len(FAILED) + 2
     assert account["fetched"] == account["new"] + sum(account["dropped"].values()) + sum(account["headlines"].values())
-    assert (account["quarantined"], account["pending"], account["unasked"]) == (0, 0, 0)
+    assert account["quarantined"] == 0
+    assert account["pending"] == 0
+    assert account["unasked"] == 0
     assert crawled.house.incoming() == []
 
 
@@ -102,13 +104,15 @@ def test_a_page_that_can_be_had_is_indexed_whole(crawled: Crawled, path: str) ->
 @pytest.mark.parametrize("path", DROPPED)
 def test_a_page_that_is_no_story_is_dropped_by_name(crawled: Crawled, path: str) -> None:
     record = crawled.house.record(crawled.server.url(path))
-    assert (record.outcome, record.story) == (DROPPED[path], None)
+    assert record.outcome == DROPPED[path]
+    assert record.story is None
 
 
 def test_of_a_page_without_words_the_headline_in_the_feed_is_indexed(crawled: Crawled) -> None:
     record = crawled.house.record(crawled.server.url(WORDLESS))
     (story,) = (story for story in crawled.house.stories().values() if story.id == record.story)
-    assert (story.kind, story.title) == ("headline", "A story")
+    assert story.kind == "headline"
+    assert story.title == "A story"
     assert sum(crawled.ended.account["bad"]["headlines"].values()) == 1
 
 

@@ -72,7 +72,8 @@ def test_a_failing_site_is_status_3_and_stops_no_other(crawled: Crawled) -> None
 def test_a_feed_that_cannot_be_read_is_counted_by_its_reason(crawled: Crawled, site: str) -> None:
     account = crawled.account(site)
     assert account["discovery_failed"] == {FAILED[site][1]: 1}
-    assert (account["sources"], account["discovered"]) == (0, 0)
+    assert account["sources"] == 0
+    assert account["discovered"] == 0
 
 
 def test_no_entity_is_fetched_or_expanded_and_a_feed_of_100_mb_costs_no_memory(crawled: Crawled) -> None:

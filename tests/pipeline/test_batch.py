@@ -43,7 +43,8 @@ def test_an_error_reaches_every_caller_of_its_call_and_no_other() -> None:
 def test_an_error_in_the_place_of_a_result_is_that_of_one_caller() -> None:
     batch: Batch[int, int] = Batch(lambda items: [OSError("three") if item == 3 else item for item in items])
     one, other, bad = run_all(batch, [1, 2, 3])
-    assert (one, other) == (1, 2)
+    assert one == 1
+    assert other == 2
     assert isinstance(bad, OSError)
 
 

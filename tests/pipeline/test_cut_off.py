@@ -137,7 +137,8 @@ def test_a_replay_that_is_killed_is_finished_by_the_next_crawl(house: House, und
     until(lambda: bool(house.stories()))
     kill(replaying)
     assert house.crawl().status == 0
-    assert (house.incoming(), house.stories()) == ([], undisturbed.stories())
+    assert house.incoming() == []
+    assert house.stories() == undisturbed.stories()
 
 
 def test_a_run_whose_file_was_cut_off_is_finished_and_the_lost_page_fetched_again(
@@ -146,7 +147,8 @@ def test_a_run_whose_file_was_cut_off_is_finished_and_the_lost_page_fetched_agai
     *_, last = runs.read_pages(left)
     left.write_bytes(left.read_bytes()[:-100])
     ended = house.crawl()
-    assert (ended.status, ended.account["daily"]["new"]) == (0, 1)
+    assert ended.status == 0
+    assert ended.account["daily"]["new"] == 1
     assert house.incoming() == []
     before = undisturbed.stories()
     assert house.stories().keys() == before.keys()
@@ -162,7 +164,9 @@ def test_ctrl_c_ends_cleanly_with_an_account_and_the_next_crawl_does_the_rest(ho
     assert ended.status == 130
     assert 2 <= account["fetched"] == account["new"] < STORIES / 2
     assert account["unasked"] == STORIES - account["fetched"]
-    assert (account["pending"], account["failed"], house.incoming()) == (0, {}, [])
+    assert account["pending"] == 0
+    assert account["failed"] == {}
+    assert house.incoming() == []
 
     assert house.crawl().account["daily"]["new"] == account["unasked"]
     asked_once = sorted(path for path, _ in asked if path.startswith("/story/"))

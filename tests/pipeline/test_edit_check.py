@@ -205,4 +205,5 @@ def test_a_crawl_with_a_new_stage_does_not_accuse_the_outlet(house: House, paper
     counts = house.crawl(READ_STAGES=",".join((*READ_STAGES, "shout.Shout"))).account["daily"]
     stored = house.stories()[url]
     assert stored.title.startswith("BREAKING: ")
-    assert (stored.revision, counts["changed"]) == (1, 0)
+    assert stored.revision == 1
+    assert counts["changed"] == 0

@@ -34,19 +34,26 @@ def test_people_who_are_not_known_come_last_and_without_an_id() -> None:
 def test_what_became_of_a_page_has_the_fields_of_the_contract_in_order() -> None:
     read = records.read_result(7, "https://a.example/1", story())
     assert tuple(read) == records.READ_FIELDS
-    assert (read["id"], read["url"], read["kind"], read["dropped"], read["error"]) == (
-        7, "https://a.example/1", "story", None, None,
-    )  # fmt: skip
+    assert read["id"] == 7
+    assert read["url"] == "https://a.example/1"
+    assert read["kind"] == "story"
+    assert read["dropped"] is None
+    assert (read["error"] is None)  # fmt: skip
 
 
 def test_a_dropped_page_says_what_it_is_and_why() -> None:
     read = records.read_result("a", "", kind="gallery", dropped="gallery")
-    assert (read["kind"], read["dropped"], read["title"], read["people"]) == ("gallery", "gallery", None, [])
+    assert read["kind"] == "gallery"
+    assert read["dropped"] == "gallery"
+    assert read["title"] is None
+    assert read["people"] == []
 
 
 def test_a_page_in_error_has_no_kind() -> None:
     read = records.read_result("a", "", error="line 3 is not JSON")
-    assert (read["kind"], read["dropped"], read["error"]) == (None, None, "line 3 is not JSON")
+    assert read["kind"] is None
+    assert read["dropped"] is None
+    assert read["error"] == "line 3 is not JSON"
 
 
 def test_a_csv_cell_never_begins_like_a_formula() -> None:
@@ -77,9 +84,10 @@ def test_changes_and_notices_are_told_whole_and_in_a_table_by_kind() -> None:
         {"number": 2, "at": "2026-11-20T12:00:00Z", "kind": "silent", "share": 0.25, "is_minor": False}
     ]
     (row,) = csv.DictReader(io.StringIO("".join(records.csv_lines([told])), newline=""))
-    assert (row["notices"], row["edits"], row["removed"], row["marks"]) == (
-        "update", "silent", "2026-11-20T12:00:00Z", "removed; silent",
-    )  # fmt: skip
+    assert row["notices"] == "update"
+    assert row["edits"] == "silent"
+    assert row["removed"] == "2026-11-20T12:00:00Z"
+    assert (row["marks"] == "removed; silent")  # fmt: skip
 
 
 def test_what_was_read_was_published_on_the_day_of_its_publisher() -> None:

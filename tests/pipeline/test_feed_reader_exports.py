@@ -12,4 +12,6 @@ def test_an_item_with_a_list_of_links_and_nested_content_is_a_story() -> None:
         "summary": {"content": "<p>She took the ferry.</p>"},
     }
     story = parse_story(item, "quay", NOON)
-    assert (story.url, story.body, story.published) == ("https://quay.example/nova", "She took the ferry.", NOON)
+    assert story.url == "https://quay.example/nova"
+    assert story.body == "She took the ferry."
+    assert story.published == NOON

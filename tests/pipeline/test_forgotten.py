@@ -13,7 +13,9 @@ def test_a_crawl_does_not_ask_for_what_was_forgotten(house: House, paper: Paper)
     assert house.begin("forget", paper.url("/story/1"), "--yes").end().status == 0
     paper.feed("/feed", "/story/1", "/story/2", "/story/3")
     account = house.crawl().account["daily"]
-    assert (account["fetched"], account["pending"], account["unasked"]) == (1, 0, 0)
+    assert account["fetched"] == 1
+    assert account["pending"] == 0
+    assert account["unasked"] == 0
     assert paper.statuses("/story/1") == [200]
     assert set(house.stories()) == {paper.url("/story/2"), paper.url("/story/3")}
 

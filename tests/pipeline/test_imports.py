@@ -60,14 +60,17 @@ def test_an_imported_export_keeps_its_extra_text_and_loses_its_verdict() -> None
     for fields in (exports.story_to_dict(original), exports.story_to_cells(original)):
         imported = imports.parse_story(fields, "", NOON)
         assert imported.extra_text == original.extra_text
-        assert (imported.main_claim, imported.evidence) == (None, None)
+        assert imported.main_claim is None
+        assert imported.evidence is None
 
 
 def test_an_imported_export_gets_its_labels_anew_and_no_thread(imported: Importer, tmp_path: Path) -> None:
     original = replace(story(), title="Marla files for divorce", happenings=("death",), promotion="plug", thread="1f")
     (tmp_path / "export.csv").write_text("".join(exports.csv_lines([original])), encoding="utf-8", newline="")
     (stored,) = imported(tmp_path / "export.csv")
-    assert (stored.happenings, stored.promotion, stored.thread) == (("split",), None, None)
+    assert stored.happenings == ("split",)
+    assert stored.promotion is None
+    assert stored.thread is None
 
 
 @pytest.mark.parametrize("declared", [b"A1", b"A1:B2"])
@@ -128,7 +131,9 @@ def test_a_spanish_header_is_recognised(imported: Importer, tmp_path: Path) -> N
     text = f"Título;Enlace;Fecha;Autor;Idioma\nNerea se casa;{SITE}/n;23/11/2025;Ana;Español\n"
     (tmp_path / "tabla.csv").write_bytes(text.encode("cp1252"))
     (story,) = imported(tmp_path / "tabla.csv")
-    assert (story.title, story.authors, story.language) == ("Nerea se casa", ("Ana",), "es")
+    assert story.title == "Nerea se casa"
+    assert story.authors == ("Ana",)
+    assert story.language == "es"
     assert story.published
     assert story.published.date() == date(2025, 11, 23)
 
@@ -138,7 +143,8 @@ def test_the_json_of_trafilatura_is_imported(imported: Importer, tmp_path: Path)
     record = trafilatura.extract(page, url=f"{SITE}/marla", output_format="json", with_metadata=True)
     (tmp_path / "page.json").write_text(record or "")
     (story,) = imported(tmp_path / "page.json")
-    assert (story.url, story.title) == (f"{SITE}/marla", "Marla weds")
+    assert story.url == f"{SITE}/marla"
+    assert story.title == "Marla weds"
     assert story.site == imports.parse_story({"title": "A", "url": story.url}, "", NOON).site
 
 

@@ -45,7 +45,8 @@ def sentences(ended: Ended) -> str:
 
 def test_an_index_that_cannot_be_reached_is_one_sentence_and_nothing_is_asked(daily: House, paper: Paper) -> None:
     ended = daily.crawl(INDEX="http://127.0.0.1:1/stories", CONTACT="desk@news.example")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert len(ended.err.splitlines()) == 1
     assert "127.0.0.1:1" in ended.err
     assert paper.asked == []
@@ -58,7 +59,8 @@ def test_an_index_of_another_version_is_one_sentence_and_nothing_is_asked(daily:
     with closing(sqlite3.connect(folder / "record.sqlite")) as database:
         database.execute("PRAGMA user_version = 999")
     ended = daily.crawl(CONTACT="desk@news.example")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert len(ended.err.splitlines()) == 1
     assert "999" in ended.err
     assert paper.asked == []
@@ -78,12 +80,14 @@ def test_an_alias_given_twice_names_both_people_and_stops_the_crawl(daily: House
 def test_a_crawl_that_finds_nothing_new_starts_no_reading_process(daily: House) -> None:
     assert daily.crawl().account["daily"]["new"] == STORIES
     quiet = daily.crawl(READ_STAGES="nowhere.Nothing")  # which no process could be started with
-    assert (quiet.status, quiet.account["daily"]["fetched"]) == (0, 0)
+    assert quiet.status == 0
+    assert quiet.account["daily"]["fetched"] == 0
 
 
 def test_an_unknown_site_is_answered_with_the_nearest_name(daily: House, paper: Paper) -> None:
     ended = daily.crawl("dialy")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "did you mean daily?" in sentences(ended)
     assert paper.asked == []
 

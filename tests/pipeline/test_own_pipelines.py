@@ -132,7 +132,10 @@ def archive(config: Config, *names: str) -> list[Path]:
 def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = configure(tmp_path, "Scripted", 250)
     counts = replay(config, archive(config, "drop", "fail", "forget", "invalid", "edit"))["bbc"]
-    assert (counts.new, dict(counts.dropped), counts.quarantined, counts.pending) == (1, {"by_pipeline": 1}, 3, 0)
+    assert counts.new == 1
+    assert dict(counts.dropped) == {"by_pipeline": 1}
+    assert counts.quarantined == 3
+    assert counts.pending == 0
     assert calls == ["open bbc", "close"]
     assert runs.unfinished_files(config.archive_dir) == ()
     errors = {page.page.url.rpartition("/")[2]: page.error for page in quarantine.list_pages(config.archive_dir)}
@@ -140,7 +143,8 @@ def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, capl
     assert "returned NoneType instead of the item" in errors["forget"]
     assert "'published' an invalid value" in errors["invalid"]
     (story,) = stored(config)
-    assert (story.authors, story.revision) == (("Ada Lind",), 1)
+    assert story.authors == ("Ada Lind",)
+    assert story.revision == 1
     assert story.published == datetime(2026, 11, 20, 10, tzinfo=UTC)
     assert [story.body[credit.start : credit.end] for credit in story.attributions] == ["TMZ"]
     assert "'revision', which is read-only" in caplog.text
@@ -149,7 +153,9 @@ def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, capl
 def test_a_pipeline_after_the_index_is_told_so(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     config = configure(tmp_path, "Scripted", 400)
     counts = replay(config, archive(config, "drop", "edit"))["bbc"]
-    assert (counts.new, counts.dropped.total(), counts.pending) == (2, 0, 0)
+    assert counts.new == 2
+    assert counts.dropped.total() == 0
+    assert counts.pending == 0
     assert "dropped a story that was already indexed" in caplog.text
     assert "edited a story that was already indexed" in caplog.text
 

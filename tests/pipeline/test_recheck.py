@@ -48,7 +48,9 @@ def test_failures_pause_longer_each_time_and_end_in_death_with_the_last_reason()
         pauses.append(record.next_due - NOW)
     assert pauses == [timedelta(minutes=10) * 2**n for n in range(5)]
     record = after_failure(record, NOW, "dns")
-    assert (record.failures, record.dead, record.next_due) == (6, "dns", None)
+    assert record.failures == 6
+    assert record.dead == "dns"
+    assert record.next_due is None
     assert not is_due(record, NOW + timedelta(days=999))
 
 
@@ -77,7 +79,8 @@ def test_an_answer_ends_a_row_of_failures_and_revives_the_dead() -> None:
     dead = after_failure(RECORD, NOW, "timeout", max_failures=1)
     assert dead.dead
     alive = after_success(dead, NOW, AGES)
-    assert (alive.failures, alive.dead) == (0, None)
+    assert alive.failures == 0
+    assert alive.dead is None
 
 
 @pytest.mark.parametrize(

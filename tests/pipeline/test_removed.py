@@ -19,7 +19,10 @@ def test_a_story_that_is_gone_is_marked_and_kept_until_it_comes_back_and_a_repla
     paper.put("/story/2", TAKEN)
     house.make_due(one, two)
     gone = house.crawl().account["daily"]
-    assert (gone["fetched"], gone["dropped"], gone["failed"], gone["pending"]) == (2, {"gone": 1, "soft_404": 1}, {}, 0)
+    assert gone["fetched"] == 2
+    assert gone["dropped"] == {"gone": 1, "soft_404": 1}
+    assert gone["failed"] == {}
+    assert gone["pending"] == 0
     assert house.incoming() == []
     before = house.stories()
     assert [before[url].absences[0].reason for url in (one, two)] == ["http 410", "taken down"]
@@ -33,7 +36,10 @@ def test_a_story_that_is_gone_is_marked_and_kept_until_it_comes_back_and_a_repla
     paper.put("/story/1", STORY)
     house.make_due(one)
     back = house.crawl().account["daily"]
-    assert (back["fetched"], back["dropped"], back["changed"]) == (1, {}, 0)
+    assert back["fetched"] == 1
+    assert back["dropped"] == {}
+    assert back["changed"] == 0
     assert paper.statuses("/story/1") == [200, 410, 200]
     after = house.stories()
-    assert (after[one].removed, after[two].removed) == (None, before[two].removed)
+    assert after[one].removed is None
+    assert after[two].removed == before[two].removed

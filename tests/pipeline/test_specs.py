@@ -51,7 +51,9 @@ def test_computed_attributes_and_plain_spiders_are_listed(tmp_path: Path, monkey
     )
     found = load_specs((*SHIPPED, "ownspecs"))
     assert found["own"].feeds == ("https://own.example/feed",)
-    assert (found["own"].title, found["own"].is_news, found["plain"].is_news) == ("own", True, False)
+    assert found["own"].title == "own"
+    assert found["own"].is_news is True
+    assert found["plain"].is_news is False
 
 
 @pytest.mark.parametrize("source", ["import nowhere_at_all\n", "class (\n", "raise ZeroDivisionError\n", None])

@@ -120,7 +120,9 @@ def test_a_story_that_moves_keeps_its_history_and_is_found_at_both_addresses(
 ) -> None:
     story = crawled.at(new)
     assert crawled.at(old) == story
-    assert (story.canonical_url, story.revision, story.removed) == (crawled.paper.url(new), 2, None)
+    assert story.canonical_url == crawled.paper.url(new)
+    assert story.revision == 2
+    assert story.removed is None
 
 
 def test_a_story_under_two_sections_or_with_two_queries_is_one(crawled: Crawled) -> None:
@@ -138,7 +140,9 @@ def test_a_page_of_a_sold_domain_is_not_written_over_a_story(crawled: Crawled) -
 
 def test_the_account_tells_of_mistaken_statuses_and_of_moved_stories(crawled: Crawled) -> None:
     first, second = (ended.account["quay"] for ended in crawled.ended)
-    assert (first["mistaken"], first["moved"], first["failed"]) == (1, 2, {})
+    assert first["mistaken"] == 1
+    assert first["moved"] == 2
+    assert first["failed"] == {}
     assert second["moved"] == 2
 
 

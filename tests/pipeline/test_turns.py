@@ -38,7 +38,8 @@ def test_a_second_crawl_is_told_who_is_at_it_and_asks_nothing(house: House, pape
     account = second.account["isle"]
     assert second.status == 0
     assert f"held by {past(house, 'crawl isle').by} since" in account["held"]
-    assert (account["discovered"], len(paper.statuses("/feed"))) == (0, 1)
+    assert account["discovered"] == 0
+    assert len(paper.statuses("/feed")) == 1
     first.interrupt()
     paper.printed.set()
     first.end()
@@ -50,7 +51,8 @@ def test_what_came_of_a_crawl_is_noted_and_the_lease_is_released(house: House, p
     ended = house.crawl("isle")
     noted = past(house, "crawl isle")
     assert noted.ended is not None
-    assert (noted.account, noted.failures) == (summarise_output("crawl isle", ended.out), 0)
+    assert noted.account == summarise_output("crawl isle", ended.out)
+    assert noted.failures == 0
     assert "2 fetched" in noted.account
     assert noted.rhythm is not None
     index = open_index(house.index)
@@ -81,7 +83,8 @@ def test_only_what_is_due_is_crawled_if_that_is_asked_for(house: House, paper: P
     ended = house.crawl("--due")
     assert list(ended.account) == ["cove"]
     again = house.crawl("--due")
-    assert (again.status, again.account) == (0, {})
+    assert again.status == 0
+    assert again.account == {}
     assert "nothing is due; the next is bay, at " in again.err
 
 

@@ -48,7 +48,9 @@ def test_every_event_is_one_cluster_and_every_copy_points_to_the_first(tmp_path:
     for path in paths:
         *wires, own = (stories[site, path] for site in SITES)
         first, copy = sorted(wires, key=lambda story: (story.first_seen, story.id))
-        assert (first.duplicate_of, copy.duplicate_of, own.duplicate_of) == (None, first.id, None)
+        assert first.duplicate_of is None
+        assert copy.duplicate_of == first.id
+        assert own.duplicate_of is None
         assert len({first.cluster, copy.cluster, own.cluster}) == 1, first.title
     assert len({story.cluster for story in stories.values()}) == len(told)
 

@@ -21,7 +21,8 @@ class Picky:
 def test_a_rejected_story_does_not_fail_the_rest_of_its_batch() -> None:
     writer = BatchedIndexWriter(Picky())  # type: ignore[arg-type]
     good, bad, after = writer._put_stories([story("good"), story("bad"), story("after")])
-    assert (good, after) == (story("good"), story("after"))
+    assert good == story("good")
+    assert after == story("after")
     assert isinstance(bad, BadInput)
 
 

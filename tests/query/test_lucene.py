@@ -29,5 +29,6 @@ def test_building_the_parser_writes_no_file_and_prints_nothing(tmp_path: Path) -
                 libraries.write(file, f"luqum/{file.name}")
     assert "WARNING" in parse_in_a_new_process(archive, "from luqum.thread import parse as parse_lucene").stderr
     result = parse_in_a_new_process(archive, "from aggregator.query.lucene import parse_lucene")
-    assert (result.stdout, result.stderr) == ("ferry AND boat\n", "")
+    assert result.stdout == "ferry AND boat\n"
+    assert result.stderr == ""
     assert list(tmp_path.iterdir()) == [archive]

@@ -28,7 +28,8 @@ def test_an_author_who_stands_only_in_the_text_is_found(before: str) -> None:
 def test_an_author_and_a_date_right_above_the_headline_are_the_storys_whatever_holds_them() -> None:
     line = "<div><aside>Nov 5, 2026</aside><aside class='post-author'>Ida Falk</aside></div>"
     story = read(f"<article><div>{line}<h1>Sails</h1></div>{BODY}</article>", "https://www.glitterpost.example/sails")
-    assert (story.authors, story.published is None) == (("Ida Falk",), False)
+    assert story.authors == ("Ida Falk",)
+    assert story.published is not None
 
 
 def test_no_author_is_taken_from_comments_or_teasers() -> None:
@@ -39,7 +40,8 @@ def test_no_author_is_taken_from_comments_or_teasers() -> None:
 def test_no_author_is_taken_from_boxes_of_other_stories_whatever_their_markup_calls_them() -> None:
     box = "<div class='item'><a href='/x'>A Duke in a Lift</a><p class='byline'>By Bo Lind</p><i>Nov 22, 2026</i></div>"
     story = read(article(after=f"<div>{box}{box}</div>"), "https://www.glitterpost.example/mira-buys-a-lighthouse")
-    assert (story.authors, story.published) == ((), None)
+    assert story.authors == ()
+    assert story.published is None
     assert read(article(after=f"<div>{box}</div>")).authors == ()
     assert read(article(after=f"<div>{box.replace('A Duke in a Lift', 'Lifts')}</div>")).authors == ("Bo Lind",)
 

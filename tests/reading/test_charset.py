@@ -49,7 +49,9 @@ def test_a_few_broken_bytes_do_not_change_the_declared_charset() -> None:
 )
 def test_it_is_told_who_said_the_charset(body: bytes, headers: dict[str, str], charset: str, source: str) -> None:
     found = decode_page(body, headers)
-    assert (found.charset, found.source, found.broken) == (charset, source, 0)
+    assert found.charset == charset
+    assert found.source == source
+    assert found.broken == 0
 
 
 def test_broken_bytes_and_mended_lines_are_counted() -> None:

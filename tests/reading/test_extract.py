@@ -23,10 +23,15 @@ def test_a_magazine_page_becomes_a_story() -> None:
         "</script>"
     )
     story = read(article(head=head, before="<p class='byline'>By Ida Falk</p>", language="en-GB"))
-    assert (story.title, story.authors, story.body) == (TITLE, ("Ida Falk",), WHOLE)
-    assert (story.section, story.language, story.kind) == ("Music", "en", "story")
+    assert story.title == TITLE
+    assert story.authors == ("Ida Falk",)
+    assert story.body == WHOLE
+    assert story.section == "Music"
+    assert story.language == "en"
+    assert story.kind == "story"
     assert story.image == "https://www.glitterpost.example/boat.jpg"
-    assert (story.publisher, story.is_free) == ("The Glitter Post", None)
+    assert story.publisher == "The Glitter Post"
+    assert story.is_free is None
     assert story.text_hash == text_hash(TITLE, WHOLE)
 
 
@@ -63,12 +68,16 @@ def test_bare_blocks_without_any_class_are_read_by_their_words() -> None:
     for tag in ("p", "div"):
         lines = (TITLE, *PARAGRAPHS, *TAIL)
         story = read("<html><body>" + "".join(f"<{tag}>{line}</{tag}>" for line in lines) + "</body></html>")
-        assert (story.title, story.body, story.authors) == (TITLE, WHOLE, ("NoraWrites",))
+        assert story.title == TITLE
+        assert story.body == WHOLE
+        assert story.authors == ("NoraWrites",)
 
 
 def test_plain_text_is_read_as_bare_blocks_are() -> None:
     story = read("\n\n".join((TITLE, *PARAGRAPHS, *TAIL)))
-    assert (story.title, story.body, story.authors) == (TITLE, WHOLE, ("NoraWrites",))
+    assert story.title == TITLE
+    assert story.body == WHOLE
+    assert story.authors == ("NoraWrites",)
 
 
 def test_a_long_first_paragraph_is_not_taken_for_a_title() -> None:
@@ -81,7 +90,9 @@ def test_lines_under_a_stopgap_title_are_headed_by_the_first_of_them() -> None:
     for stopgap in ("x", "Untitled"):
         lines = "<br>\n".join((TITLE, *PARAGRAPHS, *TAIL))
         story = read(f"<html><head><title>{stopgap}</title></head><body>{lines}</body></html>")
-        assert (story.title, story.body, story.authors) == (TITLE, WHOLE, ("NoraWrites",))
+        assert story.title == TITLE
+        assert story.body == WHOLE
+        assert story.authors == ("NoraWrites",)
 
 
 def test_a_title_of_one_word_is_kept_if_it_is_a_heading_or_nothing_else_is_short() -> None:

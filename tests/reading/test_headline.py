@@ -36,10 +36,15 @@ def read() -> Callable[[Page], Story]:
 @pytest.mark.parametrize("status", [401, 402, 403, 451])
 def test_the_headline_of_a_refused_page_is_a_story_of_its_own_kind(read: Callable[[Page], Story], status: int) -> None:
     story = read(replace(REFUSED, status=status, headline=HEADLINE))
-    assert (story.kind, story.title) == ("headline", "Odalys Merrowick & sons")
+    assert story.kind == "headline"
+    assert story.title == "Odalys Merrowick & sons"
     assert story.body == "Odalys Merrowick sold her first loaf on Friday. Tavian Brightwater ate it."
-    assert (story.published, story.published_source, story.authors) == (NOON, "feed", ("Perpetua Lindgarth",))
-    assert (story.section, story.image, story.language) == ("Food", "https://quay.example/loaf.jpg", "en")
+    assert story.published == NOON
+    assert story.published_source == "feed"
+    assert story.authors == ("Perpetua Lindgarth",)
+    assert story.section == "Food"
+    assert story.image == "https://quay.example/loaf.jpg"
+    assert story.language == "en"
     assert story.canonical_url == REFUSED.url
 
 

@@ -50,7 +50,8 @@ def test_a_page_in_an_english_template_has_the_language_of_its_story() -> None:
 
 def test_a_date_is_still_read_in_the_language_of_the_template() -> None:
     story = read(article(before="<span class='date'>5 augusti 2026</span>", language="sv"))
-    assert (story.language, story.published) == ("en", at(2026, 8, 5))
+    assert story.language == "en"
+    assert story.published == at(2026, 8, 5)
 
 
 def test_a_headline_story_without_a_declaration_has_a_language() -> None:

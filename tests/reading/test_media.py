@@ -50,7 +50,8 @@ def test_a_caption_is_parted_from_its_credit(caption: str, told: str, credit: st
     (found,) = shown(f"<figure><img src='a.jpg'><figcaption>{caption}</figcaption></figure>")
     if credit is None:
         return
-    assert (found.caption, found.credit) == (told, credit)
+    assert found.caption == told
+    assert found.credit == credit
 
 
 @pytest.mark.parametrize(
@@ -83,7 +84,8 @@ def test_addresses_are_found_wherever_a_page_has_them(markup: str, kind: str, ur
 )
 def test_a_picture_with_a_caption_is_shown_whatever_holds_them(markup: str) -> None:
     (found,) = shown(f"<div>{markup}</div>")
-    assert (found.url, found.caption) == (f"{STAND}/a.jpg", "The sail.")
+    assert found.url == f"{STAND}/a.jpg"
+    assert found.caption == "The sail."
 
 
 def test_a_page_that_declares_no_picture_has_the_first_of_its_story() -> None:

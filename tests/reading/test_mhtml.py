@@ -25,7 +25,8 @@ def file(charset: str = "utf-8", where: str = "Snapshot-Content-Location") -> by
 def test_the_page_of_a_single_file_is_found_with_its_address(charset: str, where: str) -> None:
     found = parse_mhtml(file(charset, where))
     assert found is not None
-    assert (found.body, found.url) == (PAGE.encode(charset), URL)
+    assert found.body == PAGE.encode(charset)
+    assert found.url == URL
     assert charset in found.content_type
 
 

@@ -73,7 +73,8 @@ def test_where_no_first_heading_is_the_storys_what_has_its_title_is(logo: str) -
     for tag in ("h3", "span"):
         heading = find_headline(read(head, f"{logo}<h2>Most Read</h2><{tag}>A Lamp Is Sold</{tag}>"))
         assert heading is not None
-        assert (heading.tag, heading.text) == (tag, "A Lamp Is Sold")
+        assert heading.tag == tag
+        assert heading.text == "A Lamp Is Sold"
 
 
 @pytest.mark.parametrize(
@@ -89,7 +90,8 @@ def test_where_no_first_heading_is_the_storys_what_has_its_title_is(logo: str) -
 )
 def test_a_headline_is_read_as_people_see_it(heading: str) -> None:
     story = story_of(article().replace(f"<h1>{TITLE}</h1>", f"<h1>{heading}</h1>"))
-    assert (story.title, story.body.split("\n\n")) == (TITLE, list(PARAGRAPHS))
+    assert story.title == TITLE
+    assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
 def test_a_heading_with_the_name_that_the_address_spells_out_is_the_sites() -> None:

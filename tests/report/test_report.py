@@ -64,10 +64,13 @@ def report(newsroom: Index) -> CoverageReport:
 
 def test_the_counts_are_those_of_a_search(report: CoverageReport, newsroom: Index) -> None:
     zora, milo, kit = report.people
-    assert (zora.totals, zora.previous_totals) == (CoverageTotals(5, 3, 2), CoverageTotals(1, 1, 1))
+    assert zora.totals == CoverageTotals(5, 3, 2)
+    assert zora.previous_totals == CoverageTotals(1, 1, 1)
     assert zora.totals.stories == newsroom.search(Search(all_of(Exact("celebrity", "zora-quill"), WEEK))).total
     assert [period.stories for period in zora.timeline] == [0, 3, 0, 1, 1, 0, 0]
-    assert (zora.share, milo.share, kit.share) == (0.833, 0.167, 0.0)
+    assert zora.share == 0.833
+    assert milo.share == 0.167
+    assert kit.share == 0.0
     assert zora.outlets == (ReportCount("tattle", 3), ReportCount("The Quay", 2))
     assert zora.authors == (ReportCount("Ada Lind", 2),)
 
@@ -76,7 +79,8 @@ def test_threads_events_and_denials_are_an_outlets_words(report: CoverageReport)
     zora = report.people[0]
     assert [(thread.id, thread.headline, thread.stories) for thread in zora.threads] == [("suit", SUIT, 3)]
     assert [(event.id, event.stories) for event in zora.events] == [("hostile", 1), ("suit", 3)]
-    assert (zora.events[-1].headline, zora.events[-1].url) == (SUIT, "https://news.example/suit")
+    assert zora.events[-1].headline == SUIT
+    assert zora.events[-1].url == "https://news.example/suit"
     assert [(item.heading, item.sentence, item.outlet) for item in zora.statements] == [
         ("Denial reported", DENIAL, "The Quay")
     ]
@@ -97,7 +101,8 @@ def test_a_query_narrows_the_report(newsroom: Index) -> None:
 
 def test_a_period_of_years_is_charted_by_week(newsroom: Index) -> None:
     years = build_report(newsroom, GAZETTEER, ["zora-quill"], Between(day(-800), None), CLOCK)
-    assert (years.unit, sum(period.stories for period in years.people[0].timeline)) == ("week", 7)
+    assert years.unit == "week"
+    assert sum(period.stories for period in years.people[0].timeline) == 7
 
 
 def test_the_mail_has_the_report_and_headlines_stay_text(report: CoverageReport) -> None:
@@ -117,14 +122,16 @@ def test_the_workbook_has_numbers_dates_and_no_formula(report: CoverageReport) -
     book = load_workbook(BytesIO(report_workbook(report)))
     assert [cell.value for cell in book["Summary"][2]][:8] == ["Zora Quill", 5, 1, 3, 1, 2, 1, 83.3]
     assert [cell.value for cell in book["By day"][3]] == [datetime.fromisoformat("2026-11-10"), 3, 0, 0]
-    assert (book["Events"]["B2"].value, book["Events"]["B2"].data_type) == (HOSTILE, "s")
+    assert book["Events"]["B2"].value == HOSTILE
+    assert book["Events"]["B2"].data_type == "s"
 
 
 def test_the_workbook_lists_every_story_with_a_link(report: CoverageReport) -> None:
     sheet = load_workbook(BytesIO(report_workbook(report)))["Stories"]
     row = ["Zora Quill", "headline", datetime.fromisoformat("2026-11-12"), "tattle", HOSTILE, "Ada Lind", None, None]
     assert [cell.value for cell in sheet[3]] == row
-    assert (sheet["E3"].data_type, sheet["E3"].hyperlink.target) == ("s", "https://news.example/hostile")
+    assert sheet["E3"].data_type == "s"
+    assert sheet["E3"].hyperlink.target == "https://news.example/hostile"
     assert [cell.value for cell in sheet[4]][-2:] == ["Denial reported", DENIAL]
     assert sheet.auto_filter.ref == "A1:H7"
 
@@ -161,7 +168,8 @@ def test_a_period_in_which_nothing_was_collected_is_not_compared(newsroom: Index
 def test_the_period_before_is_as_long_by_the_calendar(words: dict[str, str], current: str, previous: str) -> None:
     clock = Clock(ZoneInfo("Europe/London"), datetime(2026, 3, 31, 12, tzinfo=UTC))
     period = close_period(parse_report_period(clock, **words), clock)
-    assert (period.name, previous_period(period).name) == (current, previous)
+    assert period.name == current
+    assert previous_period(period).name == previous
     assert previous_period(period).start.hour == 0
 
 

@@ -43,7 +43,9 @@ def test_the_same_text_again_is_no_revision_but_gives_the_fields() -> None:
     again = replace(_version(2, "x"), section="News")
     merged = _merged([_version(1, "x"), again])
     assert _texts(merged) == [(1, "x", day(1))]
-    assert (merged.section, merged.fetched, merged.first_seen) == ("News", day(2), day(1))
+    assert merged.section == "News"
+    assert merged.fetched == day(2)
+    assert merged.first_seen == day(1)
 
 
 def test_a_text_that_comes_back_is_a_revision_of_its_own() -> None:
@@ -92,12 +94,15 @@ def test_the_change_of_a_live_blog_is_never_silent() -> None:
 
 def test_a_change_says_how_much_was_changed() -> None:
     (edit,) = _merged([_version(1, "x"), _version(2, "y")]).edits
-    assert (edit.share, edit.is_minor) == (0.5, False)
+    assert edit.share == 0.5
+    assert edit.is_minor is False
 
 
 def test_a_notice_alone_is_no_revision_and_is_kept() -> None:
     merged = _merged([_version(1, "x"), _version(2, "x", FIXED)])
-    assert (merged.revision, merged.edits, merged.notices) == (1, (), (FIXED,))
+    assert merged.revision == 1
+    assert merged.edits == ()
+    assert merged.notices == (FIXED,)
     assert [fetch.notices for fetch in merged.fetches] == [(), (FIXED,)]
 
 
@@ -105,13 +110,16 @@ def test_a_story_is_removed_when_it_was_found_gone_twice_and_its_text_stays() ->
     merged = _merged([_version(1, "x")])
     assert _missing(merged, 2).removed is None
     gone = _missing(_missing(merged, 2), 3)
-    assert (gone.removed, gone.body, gone.revision) == (day(2), "Body of x", 1)
+    assert gone.removed == day(2)
+    assert gone.body == "Body of x"
+    assert gone.revision == 1
     assert _missing(merged, 2, reason="http 410").removed == day(2)
 
 
 def test_a_story_that_comes_back_is_there_again_and_its_absences_are_remembered() -> None:
     back = merge_story(_missing(_merged([_version(1, "x")]), 2, 3), _version(4, "x"))
-    assert (back.removed, [absence.at for absence in back.absences]) == (None, [day(2), day(3)])
+    assert back.removed is None
+    assert [absence.at for absence in back.absences] == [day(2), day(3)]
 
 
 def test_an_amp_page_keeps_the_absences_of_its_story() -> None:
@@ -156,7 +164,8 @@ def test_a_page_replaces_its_headline_and_never_the_other_way_round() -> None:
     assert _merged([headline, later]).kind == "headline"
     for order in ([headline, page, later], [page, later, headline], [later, headline, page]):
         merged = _merged(order)
-        assert (merged.kind, _texts(merged)) == ("story", [(1, "x", day(2))])
+        assert merged.kind == "story"
+        assert _texts(merged) == [(1, "x", day(2))]
         assert merged.first_seen == day(1)
 
 
@@ -166,13 +175,17 @@ def test_two_stories_under_two_addresses_become_one_with_the_history_of_both() -
         old, replace(new, id="b", url="https://news.example/b", canonical_url="https://news.example/b")
     )
     assert _texts(whole) == [(1, "x", day(1)), (2, "z", day(2)), (3, "y", day(3)), (4, "z", day(4))]
-    assert (whole.id, whole.canonical_url) == ("a", "https://news.example/b")
+    assert whole.id == "a"
+    assert whole.canonical_url == "https://news.example/b"
 
 
 def test_a_headline_adds_no_text_to_the_story_that_it_turns_out_to_be() -> None:
     headline = replace(_merged([_version(1, "x")]), kind="headline")
     whole = combine_stories(headline, replace(_merged([_version(2, "y")]), id="b"))
-    assert (whole.id, whole.title, whole.revision, whole.first_seen) == ("a", "y", 1, day(1))
+    assert whole.id == "a"
+    assert whole.title == "y"
+    assert whole.revision == 1
+    assert whole.first_seen == day(1)
 
 
 def test_the_beginning_that_a_paywall_leaves_is_no_new_text() -> None:
@@ -187,9 +200,13 @@ def test_the_beginning_that_a_paywall_leaves_is_no_new_text() -> None:
     )
     for versions in ([whole, cut], [cut, whole]):
         merged = _merged(versions)
-        assert (merged.body, merged.revision, merged.fetched) == (whole.body, 1, day(2))
+        assert merged.body == whole.body
+        assert merged.revision == 1
+        assert merged.fetched == day(2)
     assert _texts(_merged([whole, cut, longer])) == _texts(_merged([whole, replace(longer, fetched=day(3))]))
     grown = _merged([replace(cut, fetched=day(0)), whole])  # the first lines on an event, and then the story
-    assert (grown.body, grown.revision) == (whole.body, 2)
+    assert grown.body == whole.body
+    assert grown.revision == 2
     retracted = _merged([whole, replace(cut, notices=(FIXED,))])
-    assert (retracted.body, retracted.revision) == (cut.body, 2)
+    assert retracted.body == cut.body
+    assert retracted.revision == 2

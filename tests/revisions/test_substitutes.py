@@ -31,7 +31,9 @@ def merged(*versions: Story) -> Story:
 def test_a_notice_in_place_of_the_text_is_no_revision(notice: str) -> None:
     for versions in permutations((FIRST, story(body=notice, fetched=LATER))):
         result = merged(*versions)
-        assert (result.body, result.revision, [*story_marks(result)]) == (BODY, 1, [])
+        assert result.body == BODY
+        assert result.revision == 1
+        assert [*story_marks(result)] == []
 
 
 @pytest.mark.parametrize(

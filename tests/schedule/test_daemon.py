@@ -79,13 +79,15 @@ def run(
 def test_no_more_is_done_at_once_than_is_allowed_and_nothing_twice_at_once() -> None:
     doing = Doing(2, is_held=True)
     run(doing, "a", "b", "c")
-    assert (doing.most_at_once, sorted(doing.done)) == (2, ["a", "b"])
+    assert doing.most_at_once == 2
+    assert sorted(doing.done) == ["a", "b"]
 
 
 def test_what_ends_makes_room_for_the_next() -> None:
     doing = Doing(6)
     run(doing, "a", "b", "c", at_once=1)
-    assert (doing.most_at_once, set(doing.done)) == (1, {"a"})
+    assert doing.most_at_once == 1
+    assert set(doing.done) == {"a"}
 
 
 def test_a_job_that_fails_is_held_off_and_the_others_go_on() -> None:

@@ -37,7 +37,8 @@ def until_it_runs(folder: Path, doing: Future[JobExit]) -> None:
 def test_what_a_job_says_and_how_it_ended_is_told(program: Path) -> None:
     program.write_text("import sys; print(sys.argv[1:]); sys.exit(3)")
     ended = JobRunner(60).run("crawl quill")
-    assert (ended.status, ended.is_normal) == (3, True)
+    assert ended.status == 3
+    assert ended.is_normal is True
     arguments = [
         "-m",
         "aggregator.schedule.child_process",
@@ -54,7 +55,8 @@ def test_what_a_job_says_and_how_it_ended_is_told(program: Path) -> None:
 def test_a_job_that_crashes_is_no_error_of_ours(program: Path) -> None:
     program.write_text("import os; os.kill(os.getpid(), 9)")
     ended = JobRunner(60).run("digest")
-    assert (ended.status, ended.is_normal) == (-signal.SIGKILL, False)
+    assert ended.status == -signal.SIGKILL
+    assert ended.is_normal is False
 
 
 def test_a_job_that_takes_too_long_is_ended_and_killed_if_it_does_not_listen(program: Path) -> None:
@@ -64,7 +66,8 @@ def test_a_job_that_takes_too_long_is_ended_and_killed_if_it_does_not_listen(pro
         ended = JobRunner(0.1, drain_s=0.1).run("digest")
     finally:
         signal.signal(signal.SIGTERM, before)
-    assert (ended.status, ended.was_stopped) == (-signal.SIGKILL, True)
+    assert ended.status == -signal.SIGKILL
+    assert ended.was_stopped is True
     assert "CRAWL_LIMIT_S" in ended.summary
 
 
@@ -124,4 +127,5 @@ def test_a_child_whose_parent_has_ended_does_nothing() -> None:
         cwd=ROOT,
         check=False,
     )
-    assert (done.returncode, "has already exited" in done.stderr) == (1, True)
+    assert done.returncode == 1
+    assert "has already exited" in done.stderr

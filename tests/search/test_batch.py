@@ -26,7 +26,9 @@ def test_stories_of_a_file_are_tagged_and_found_by_their_ids(folder: Path) -> No
     assert other
     assert [person.id for person in one.people] == ["zora-quill"]
     assert one.published == datetime(2026, 11, 5, tzinfo=UTC)
-    assert (other.body, other.published, other.people) == ("", None, ())
+    assert other.body == ""
+    assert other.published is None
+    assert other.people == ()
     index.close()
 
 

@@ -101,7 +101,8 @@ def test_the_first_to_report_it_represents_stories_that_are_equally_good(reader:
     reader.index.refresh()
     (shown,) = reader.find("zeppelin", Search()).hits
     (newest,) = reader.find("zeppelin", Search(sort="newest")).hits
-    assert (shown.story.id, newest.story.id) == ("first", "last")
+    assert shown.story.id == "first"
+    assert newest.story.id == "last"
 
 
 @pytest.mark.parametrize("sort", ["relevance", "newest"])

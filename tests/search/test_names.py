@@ -28,7 +28,11 @@ def test_people_are_named_by_any_alias_as_a_couple_and_as_a_group(
     names: NameRecogniser, query: str, text: str, people: str, kind: str
 ) -> None:
     (one,) = names.find_names(query.split())
-    assert (one.text, " ".join(one.people), one.kind, one.is_sure, one.meant) == (text, people, kind, True, "")
+    assert one.text == text
+    assert " ".join(one.people) == people
+    assert one.kind == kind
+    assert one.is_sure is True
+    assert one.meant == ""
     assert " ".join(query.split()[one.start : one.end]).startswith(text)
 
 
@@ -101,7 +105,8 @@ def test_a_name_that_is_a_word_too_is_sure_where_nothing_speaks_for_the_word(
 )
 def test_a_misspelt_name_is_guessed(names: NameRecogniser, query: str, people: str, meant: str) -> None:
     (one,) = names.find_misspelt_names(query.split(), lambda word: False)
-    assert (" ".join(one.people), one.meant) == (people, meant)
+    assert " ".join(one.people) == people
+    assert one.meant == meant
 
 
 def test_a_word_that_stories_have_is_not_taken_for_a_name(names: NameRecogniser) -> None:

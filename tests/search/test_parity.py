@@ -135,7 +135,9 @@ def _copied(index: Index, address: str) -> Iterator[Index]:
 @given(QUERIES)
 def test_both_backends_take_any_query_alike(both: tuple[Searcher, ...], text: str) -> None:
     one, other = (searcher.find(SearchRequest(text, Search(facets=("celebrity",), limit=20))) for searcher in both)
-    assert (one.answer.total, one.answer.facets, one.notes) == (other.answer.total, other.answer.facets, other.notes)
+    assert one.answer.total == other.answer.total
+    assert one.answer.facets == other.answer.facets
+    assert one.notes == other.notes
     assert found(one) == found(other)
 
 
@@ -156,8 +158,11 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
 ) -> None:
     search = Search(sort="newest", facets=get_args(FacetField), limit=20)
     one, other = (searcher.find(SearchRequest(text, search, is_by_event=is_by_event)) for searcher in both_crowded)
-    assert (one.answer.total, one.answer.facets, one.notes) == (other.answer.total, other.answer.facets, other.notes)
-    assert (found(one), one.events) == (found(other), other.events)
+    assert one.answer.total == other.answer.total
+    assert one.answer.facets == other.answer.facets
+    assert one.notes == other.notes
+    assert found(one) == found(other)
+    assert one.events == other.events
 
 
 @pytest.mark.elasticsearch
@@ -165,7 +170,8 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
 @given(QUERIES)
 def test_both_backends_count_the_same_by_relevance(both_crowded: tuple[Searcher, ...], text: str) -> None:
     one, other = (searcher.find(SearchRequest(text, Search(limit=5))).answer for searcher in both_crowded)
-    assert (one.total, bool(one.next)) == (other.total, bool(other.next))
+    assert one.total == other.total
+    assert bool(one.next) == bool(other.next)
 
 
 @settings(max_examples=2 * settings.default.max_examples, deadline=None)

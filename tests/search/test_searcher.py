@@ -77,10 +77,13 @@ def test_where_enough_stories_have_everything_no_others_are_shown(find: Find) ->
 
 def test_people_are_reported_and_can_be_switched_off(find: Find) -> None:
     (chip,) = find("zq divorce").understood.chips
-    assert (chip.text, chip.people, chip.is_used) == ("zq", (("zora-quill", "Zora Quill"),), True)
+    assert chip.text == "zq"
+    assert chip.people == (("zora-quill", "Zora Quill"),)
+    assert chip.is_used is True
     for off in ("zq", "ZQ", "zora-quill"):
         finding = find("zq divorce", off=[off])
-        assert (found(finding), finding.understood.chips) == (["other", "split"], ())
+        assert found(finding) == ["other", "split"]
+        assert finding.understood.chips == ()
 
 
 def test_literal_words_are_only_words(find: Find) -> None:

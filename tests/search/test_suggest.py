@@ -58,7 +58,9 @@ def test_the_best_known_come_first_and_a_name_before_a_part_of_one() -> None:
 
 def test_a_person_is_offered_once_with_the_alias_that_was_begun(suggester: Suggester) -> None:
     (one,) = suggester.suggest("milo thorn")
-    assert (one.value, one.text, one.alias) == ("milo-vance", "Milo Vance", "Milo Thorn")
+    assert one.value == "milo-vance"
+    assert one.text == "Milo Vance"
+    assert one.alias == "Milo Thorn"
     assert [one.alias for one in suggester.suggest("milo")] == [""]
 
 

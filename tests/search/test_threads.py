@@ -24,12 +24,19 @@ def stored_thread(index, stories):
 
 def test_the_story_so_far_has_a_real_title_and_dated_turning_points(index):
     thread = get_thread(index, grouped(index, saga())[0].thread)
-    assert (thread.title, thread.main_event.site, thread.main_event.outlets) == (DIVORCE[0][1], "tattle", 3)
-    assert (thread.size, thread.events, thread.outlets) == (8, 6, 3)
-    assert (thread.first_seen, thread.last_seen) == (day(0), day(40))
+    assert thread.title == DIVORCE[0][1]
+    assert thread.main_event.site == "tattle"
+    assert thread.main_event.outlets == 3
+    assert thread.size == 8
+    assert thread.events == 6
+    assert thread.outlets == 3
+    assert thread.first_seen == day(0)
+    assert thread.last_seen == day(40)
     assert {person.id for person in thread.people} == {ODALYS, TAVIAN}
     times = [point.at for point in thread.turning_points]
-    assert (len(times), times[0], times[-1]) == (5, day(40), day(0))
+    assert len(times) == 5
+    assert times[0] == day(40)
+    assert times[-1] == day(0)
     assert times == sorted(times, reverse=True)
     assert get_thread(index, "nowhere") is None
 

@@ -18,7 +18,8 @@ from aggregator.search.topics import DATA, find_topic
 def test_an_expression_of_a_topic_is_known_by_what_else_it_is_called(query: str, at: int, end: int, other: str) -> None:
     found = find_topic(query.split(), at)
     assert found
-    assert (found.start, found.end) == (at, end)
+    assert found.start == at
+    assert found.end == end
     assert other in found.others
 
 

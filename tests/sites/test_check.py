@@ -119,7 +119,9 @@ def test_inspecting_a_home_page_keeps_the_sources_that_answer_and_reads_a_story(
 def test_inspecting_a_site_without_feed_and_sitemap_takes_its_listing(outlets: DemoOutlets) -> None:
     url = outlets.url("scoopster", "/showbiz/")
     result = inspect_in_subprocess(url, outlets.addresses["scoopster"])
-    assert (result.sources.feeds, result.sources.sitemaps, result.sources.listings) == ((), (), (url,))
+    assert result.sources.feeds == ()
+    assert result.sources.sitemaps == ()
+    assert result.sources.listings == (url,)
     assert result.check.story is not None
 
 
@@ -131,7 +133,8 @@ def test_a_site_that_blocks_its_pages_works_with_headlines_unless_it_sends_a_cha
         challenging.put(post.path, "<html><h1>Help us verify you as a real visitor</h1></html>")
         sites: list[dict[str, tuple[str, ...]]] = [{"feeds": (feed,)} for feed in feeds]
         blocked, challenged = check_in_subprocess(sites, blocking.address, challenging.address)
-    assert (blocked.is_good, blocked.has_headlines_only) == (True, True)
+    assert blocked.is_good is True
+    assert blocked.has_headlines_only is True
     assert Finding("story", "headlines only, because its pages are blocked (http 403)") in blocked.findings
     assert not challenged.is_good
     assert "bot challenge" in problems(challenged)["story"]
@@ -144,7 +147,8 @@ def test_a_section_without_a_feed_limits_the_papers_feed_to_its_folder() -> None
         paper.feed("/sport/rss", "/sport/rovers-lose-again")
         page = paper.listing("/showbiz/", *stories, more='<a href="/sport/rss">Sport</a>')
         result = inspect_in_subprocess(page, paper.address)
-    assert (result.sources.feeds, result.sources.sections) == ((feed,), ("stars",))
+    assert result.sources.feeds == (feed,)
+    assert result.sources.sections == ("stars",)
     assert 'sections = ("stars",)' in generate_spider("quay", result.sources)
 
 
@@ -156,7 +160,9 @@ def test_a_section_takes_its_own_feed_and_not_the_papers_sitemap() -> None:
         paper.put("/sitemap.xml", f"<urlset><url><loc>{paper.url(stories[0])}</loc></url></urlset>")
         page = paper.listing("/showbiz/", *stories, more='<a href="/feed/">All</a><a href="/rss/79">Ours</a>')
         sources = inspect_in_subprocess(page, paper.address).sources
-    assert (sources.feeds, sources.sitemaps, sources.sections) == ((own_feed,), (), ())
+    assert sources.feeds == (own_feed,)
+    assert sources.sitemaps == ()
+    assert sources.sections == ()
 
 
 def test_the_home_page_does_not_stand_in_for_a_section() -> None:
@@ -205,7 +211,8 @@ def test_the_spec_of_a_site_whose_feed_is_hosted_elsewhere_has_its_home_page() -
         feed = feed_host.feed("/gazette", paper.url(paper.story("/story/1")))
         paper.put("/", f'<link rel="alternate" type="application/rss+xml" href="{feed}">')
         result = inspect_in_subprocess(paper.url("/"), paper.address, feed_host.address)
-    assert (result.sources.feeds, result.sources.home) == ((feed,), paper.url("/"))
+    assert result.sources.feeds == (feed,)
+    assert result.sources.home == paper.url("/")
     assert f'home = "{paper.url("/")}"' in generate_spider("gazette", result.sources)
 
 

@@ -108,7 +108,8 @@ def test_an_extended_spec_keeps_its_permissions(own_spiders: Path) -> None:
     path.write_text(f'{HEAD}    feeds = ("{FEED}",)\n', encoding="utf-8")
     path.chmod(0o600)
     (change,) = SiteWriter(load_sites([own_spiders.name])).import_feeds([Subscription("", MUSIC)])
-    assert (change.path, stat.S_IMODE(path.stat().st_mode)) == (path, 0o600)
+    assert change.path == path
+    assert stat.S_IMODE(path.stat().st_mode) == 0o600
     assert load_class(path.read_text(encoding="utf-8")).feeds == (FEED, MUSIC)
 
 

@@ -30,8 +30,13 @@ def load_spider(source: str) -> type[NewsSpider]:
 
 def test_the_file_is_the_spec_of_what_was_found() -> None:
     spec = load_spider(generate_spider("example", SOURCES, "de", "AT"))
-    assert (spec.name, spec.feeds, spec.sitemaps, spec.listings) == ("example", SOURCES.feeds, SOURCES.sitemaps, ())
-    assert (spec.language, spec.country, spec.__doc__) == ("de", "AT", "Example News: celebrities.")
+    assert spec.name == "example"
+    assert spec.feeds == SOURCES.feeds
+    assert spec.sitemaps == SOURCES.sitemaps
+    assert spec.listings == ()
+    assert spec.language == "de"
+    assert spec.country == "AT"
+    assert spec.__doc__ == "Example News: celebrities."
 
 
 def test_the_file_has_no_more_than_25_lines() -> None:

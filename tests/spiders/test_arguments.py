@@ -51,7 +51,9 @@ def test_the_command_line_wins_over_the_environment_and_that_over_the_spider_and
     crawler = Crawler(Patient, given)
     crawler.addons.load_settings(crawler.settings)
     config = Config.from_settings(crawler.settings)
-    assert (config.max_failures, config.max_stories_per_crawl, config.listing_depth) == (settings.MAX_FAILURES, 3, 8)
+    assert config.max_failures == settings.MAX_FAILURES
+    assert config.max_stories_per_crawl == 3
+    assert config.listing_depth == 8
     assert config.robotstxt_obey is True
     assert crawler.settings.getint("DEPTH_LIMIT") == 4
 

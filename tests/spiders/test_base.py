@@ -42,9 +42,13 @@ def test_a_story_that_a_feed_links_to_becomes_a_page_of_the_line(crawls: Crawls,
     crawl = crawls.crawl({"feeds": (feed,)}, [paper.address])
     assert sorted(crawl.paths) == ["/story/1", "/story/2"]
     page = next(page for page in crawl.pages if page.url == paper.url("/story/1"))
-    assert (page.site, page.status, page.requested) == ("site", 200, paper.url("/story/1"))
+    assert page.site == "site"
+    assert page.status == 200
+    assert page.requested == paper.url("/story/1")
     assert page.headers["etag"] == paper.sheets["/story/1"].etag
-    assert (crawl.tally.discovered, crawl.tally.fetched, crawl.tally.dropped["empty"]) == (2, 2, 2)
+    assert crawl.tally.discovered == 2
+    assert crawl.tally.fetched == 2
+    assert crawl.tally.dropped["empty"] == 2
     assert not crawl.tally.unasked
 
 
@@ -62,7 +66,8 @@ def test_a_second_crawl_right_after_the_first_asks_for_no_story(crawls: Crawls, 
     crawl = crawls.crawl(site, [paper.address])
     assert [path for path, _ in paper.asked if path.startswith("/story")] == []
     assert paper.statuses("/feed") == [304]
-    assert (crawl.pages, site_status(crawl.tally)) == ([], "works")
+    assert crawl.pages == []
+    assert site_status(crawl.tally) == "works"
 
 
 def test_a_feed_that_changed_leads_to_its_new_story_only(crawls: Crawls, paper: Paper) -> None:
@@ -71,7 +76,9 @@ def test_a_feed_that_changed_leads_to_its_new_story_only(crawls: Crawls, paper: 
     paper.feed("/feed", "/story/3", "/story/1", "/story/2")
     crawl = crawls.crawl(site, [paper.address])
     assert crawl.paths == ["/story/3"]
-    assert (crawl.tally.discovered, crawl.tally.not_due, crawl.tally.fetched) == (3, 2, 1)
+    assert crawl.tally.discovered == 3
+    assert crawl.tally.not_due == 2
+    assert crawl.tally.fetched == 1
 
 
 def test_a_due_story_is_asked_conditionally_and_counted_as_unchanged(crawls: Crawls, paper: Paper) -> None:
@@ -80,7 +87,9 @@ def test_a_due_story_is_asked_conditionally_and_counted_as_unchanged(crawls: Cra
     aged(crawls, paper.url("/story/1"))
     crawl = crawls.crawl(site, [paper.address])
     assert paper.statuses("/story/1") == [200, 304]
-    assert (crawl.tally.fetched, crawl.tally.unchanged, crawl.pages) == (1, 1, [])
+    assert crawl.tally.fetched == 1
+    assert crawl.tally.unchanged == 1
+    assert crawl.pages == []
     record = one(crawls, paper.url("/story/1"))
     assert record.outcome == "unchanged"
     assert record.next_due is None or record.next_due > NOW
@@ -102,7 +111,8 @@ def test_a_due_story_that_left_the_feed_is_asked_again(crawls: Crawls, paper: Pa
     paper.feed("/feed", "/story/2")
     crawl = crawls.crawl(site, [paper.address])
     assert paper.statuses("/story/1") == [200, 304]
-    assert (crawl.tally.discovered, crawl.tally.fetched) == (2, 2)
+    assert crawl.tally.discovered == 2
+    assert crawl.tally.fetched == 2
 
 
 def test_a_story_is_asked_at_the_address_that_was_found_and_known_by_its_canonical_url(
@@ -127,7 +137,8 @@ def test_a_page_that_is_gone_is_dead_after_the_second_time(crawls: Crawls, paper
     paper.feed("/feed", "/story/1", "/story/2")
     third = crawls.crawl(site, [paper.address])
     assert not paper.statuses("/story/1")
-    assert (third.tally.discovered, third.tally.not_due) == (2, 1)
+    assert third.tally.discovered == 2
+    assert third.tally.not_due == 1
 
 
 def test_where_a_story_stood_the_answer_that_it_is_gone_passes_the_line(crawls: Crawls, paper: Paper) -> None:
@@ -138,9 +149,13 @@ def test_where_a_story_stood_the_answer_that_it_is_gone_passes_the_line(crawls: 
     paper.sheets["/story/1"] = Sheet(b"lost", 404)
     crawl = crawls.crawl(site, [paper.address])
     assert [(page.status, page.body) for page in crawl.pages] == [(404, b"lost")]
-    assert (crawl.tally.fetched, crawl.tally.failed, crawl.tally.pending) == (1, {}, 0)
+    assert crawl.tally.fetched == 1
+    assert crawl.tally.failed == {}
+    assert crawl.tally.pending == 0
     record = one(crawls, url)
-    assert (record.outcome, record.failures, record.dead) == ("gone", 1, None)
+    assert record.outcome == "gone"
+    assert record.failures == 1
+    assert record.dead is None
     assert record.next_due is not None
     assert record.next_due > NOW + HOUR * 0.9
 
@@ -178,7 +193,8 @@ def test_the_newest_stories_come_first_and_the_rest_is_left_for_the_next_crawl(c
     slow: dict[str, Any] = {"MAX_STORIES_PER_CRAWL": 2, "CONCURRENT_REQUESTS_PER_DOMAIN": 1}
     first = crawls.crawl(site, [paper.address], **slow)
     assert first.paths == ["/story/1", "/story/2"]
-    assert (first.tally.discovered, first.tally.skipped) == (4, 2)
+    assert first.tally.discovered == 4
+    assert first.tally.skipped == 2
     second = crawls.crawl(site, [paper.address], **slow)
     assert paper.statuses("/map.xml") == [200, 304]
     assert second.paths == ["/story/3", "/story/4"]
@@ -202,7 +218,9 @@ def test_a_story_of_another_site_is_neither_followed_nor_counted(crawls: Crawls,
         other.story("/story/1")
         feed = paper.feed("/feed", other.url("/story/1"), "/story/2")
         crawl = crawls.crawl({"feeds": (feed,)}, [paper.address, other.address])
-        assert (crawl.paths, crawl.tally.discovered, other.asked) == (["/story/2"], 1, [])
+        assert crawl.paths == ["/story/2"]
+        assert crawl.tally.discovered == 1
+        assert other.asked == []
 
 
 def test_a_feed_whose_stories_are_all_of_another_site_is_a_failed_source(crawls: Crawls, paper: Paper) -> None:
@@ -230,7 +248,8 @@ def test_a_redirect_to_another_site_is_a_failure(crawls: Crawls, paper: Paper) -
         other.story("/story/1", " ".join(events(random.Random(1))[0].paragraphs(random.Random(1))))
         paper.sheets["/story/1"] = Sheet(b"", 302, {"Location": other.url("/story/1")})
         crawl = crawls.crawl({"feeds": (paper.feed("/feed", "/story/1"),)}, [paper.address, other.address])
-    assert (crawl.pages, dict(crawl.tally.failed)) == ([], {"off site": 1})
+    assert crawl.pages == []
+    assert dict(crawl.tally.failed) == {"off site": 1}
     assert one(crawls, paper.url("/story/1")).failures == 1
 
 
@@ -240,7 +259,9 @@ def test_a_redirect_to_the_same_story_in_another_edition_gives_its_headline(craw
         edition.story(f"/uk{path}", " ".join(events(random.Random(1))[0].paragraphs(random.Random(1))))
         paper.sheets[path] = Sheet(b"", 302, {"Location": edition.url(f"/uk{path}")})
         (page,) = crawls.crawl({"feeds": (paper.feed("/feed", path),)}, [paper.address, edition.address]).pages
-    assert (page.url, page.body, page.headline and page.headline.title) == (paper.url(path), b"", "A story")
+    assert page.url == paper.url(path)
+    assert page.body == b""
+    assert (page.headline and page.headline.title) == "A story"
 
 
 def test_of_a_page_that_fails_to_the_end_the_headline_is_kept(crawls: Crawls, paper: Paper) -> None:
@@ -249,7 +270,9 @@ def test_of_a_page_that_fails_to_the_end_the_headline_is_kept(crawls: Crawls, pa
     assert crawls.crawl(site, [paper.address], MAX_FAILURES=2).pages == []
     aged(crawls, paper.url("/story/1"))
     (page,) = crawls.crawl(site, [paper.address], MAX_FAILURES=2).pages
-    assert (page.url, page.body, page.headline and page.headline.title) == (paper.url("/story/1"), b"", "A story")
+    assert page.url == paper.url("/story/1")
+    assert page.body == b""
+    assert (page.headline and page.headline.title) == "A story"
 
 
 def test_a_page_that_was_given_up_is_tried_once_a_day_while_a_feed_lists_it(crawls: Crawls, paper: Paper) -> None:
@@ -274,7 +297,8 @@ def test_no_page_is_blamed_when_the_whole_site_is_silent(crawls: Crawls, paper: 
 def test_a_redirect_inside_the_site_keeps_the_url_that_was_asked_for(crawls: Crawls, paper: Paper) -> None:
     paper.sheets["/story/1"] = Sheet(b"", 301, {"Location": paper.story("/story/1-moved")})
     (page,) = crawls.crawl({"feeds": (paper.feed("/feed", "/story/1"),)}, [paper.address]).pages
-    assert (page.url, page.requested) == (paper.url("/story/1-moved"), paper.url("/story/1"))
+    assert page.url == paper.url("/story/1-moved")
+    assert page.requested == paper.url("/story/1")
     assert one(crawls, paper.url("/story/1")).outcome == "empty"
 
 
@@ -334,7 +358,8 @@ def test_the_spec_of_a_demo_outlet_finds_its_stories_and_then_none_again(
     with DemoOutlets() as outlets:
         address = outlets.addresses[spec.name]
         first = crawls.crawl(spec, [address], address)
-        assert (len(first.pages), first.lines) == (stories, [])
+        assert len(first.pages) == stories
+        assert first.lines == []
         asked = len(outlets.requests(spec.name))
         second = crawls.crawl(spec, [address], address)
         again = outlets.requests(spec.name)[asked:]

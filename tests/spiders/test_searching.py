@@ -50,7 +50,8 @@ def test_the_feed_that_the_home_page_declares_takes_the_place_of_one_that_is_gon
     assert not crawl.tally.is_failed
     paper.feed("/new.xml", "/story/2")
     assert crawls.crawl({"feeds": (gone,)}, [paper.address]).paths == ["/story/2"]
-    assert (paper.statuses("/"), paper.statuses("/old.xml")) == ([200], [404])  # remembered, and not looked for again
+    assert paper.statuses("/") == [200]
+    assert paper.statuses("/old.xml") == [404]  # remembered, and not looked for again
     later(crawls, gone)
     paper.sheets["/new.xml"] = Sheet(b"", 410)
     paper.feed("/old.xml", "/story/3")
@@ -101,7 +102,8 @@ def test_what_came_and_went_between_two_looks_at_a_feed_is_taken_from_the_sitema
     paper.feed("/feed", "/story/7", "/story/8")
     crawl = crawls.crawl(site, [paper.address])
     assert sorted(crawl.paths) == [f"/story/{n}" for n in range(3, 9)]
-    assert (first.tally.pause_s, crawl.tally.pause_s is None) == (None, False)
+    assert first.tally.pause_s is None
+    assert crawl.tally.pause_s is not None
     paper.feed("/feed", "/story/8", "/story/9")
     assert crawls.crawl(site, [paper.address]).paths == ["/story/9"]
     assert paper.statuses("/news-map.xml") == [200]
@@ -135,7 +137,8 @@ def test_a_story_that_is_only_accepted_is_asked_for_again(crawls: Crawls, paper:
     site = {"feeds": (paper.feed("/feed", "/story/1"),)}
     paper.sheets["/story/1"] = Sheet(b"<html><body>One moment</body></html>", 202)
     crawl = crawls.crawl(site, [paper.address])
-    assert (crawl.pages, dict(crawl.tally.failed)) == ([], {"http 202": 1})
+    assert crawl.pages == []
+    assert dict(crawl.tally.failed) == {"http 202": 1}
     (record,) = crawls.records(paper.url("/story/1"))
     assert record is not None
     assert record.next_due is not None

@@ -185,7 +185,8 @@ def test_a_server_that_understands_no_conditions_is_asked_without_them(
     with HostileServer() as server:
         for hits in (1, 3):
             crawl = crawls.crawl({"feeds": (server.url("/odd"),)}, [server.address])
-            assert (server.hits("/odd"), dict(crawl.tally.discovery_failed)) == (hits, {})
+            assert server.hits("/odd") == hits
+            assert dict(crawl.tally.discovery_failed) == {}
 
 
 def test_a_listing_without_a_story_is_a_failed_source(crawls: Crawls, paper: Paper) -> None:
@@ -250,5 +251,7 @@ def test_a_source_works_though_one_of_its_further_documents_is_missing(crawls: C
     page = paper.listing("/latest", "/story/some-long-headline-2", more='<a rel="next" href="/latest?page=2">Next</a>')
     site = {"sitemaps": (paper.url("/index.xml"),), "listings": (page,)}
     tally = crawls.crawl(site, [paper.address]).tally
-    assert (tally.sources, tally.unread, tally.fetched) == (2, 0, 2)
+    assert tally.sources == 2
+    assert tally.unread == 0
+    assert tally.fetched == 2
     assert dict(tally.discovery_failed) == {"http 404": 1}

@@ -59,7 +59,9 @@ def test_a_private_feed_of_other_outlets_stories(crawls: Crawls, paper: Paper) -
     }
     assert stories[opaque.title].publisher == "The Lantern"
     assert stories[video.title].body == "She sings.\n\nThen she bows."
-    assert (not_allowed.asked, outlet.statuses(forbidden.path), paper.statuses("/watch?v=1")) == ([], [], [])
+    assert not_allowed.asked == []
+    assert outlet.statuses(forbidden.path) == []
+    assert paper.statuses("/watch?v=1") == []
     assert [record and record.next_due for record in crawls.records(paper.url("/watch?v=1"))] == [None]
 
     assert paper.authorizations["/feed"] == "Basic YWRhOm9wZW4gc2VzYW1l"
@@ -84,7 +86,8 @@ def test_a_quiet_section_takes_only_its_own_stories_from_a_wider_feed(crawls: Cr
     declare_feed(paper, "/all.xml")
     publish(paper, "/all.xml", [sport])
     assert crawls.crawl(site, [paper.address], at=NOW + 3 * DAY).paths == [POSTS[0].path]
-    assert (paper.statuses("/all.xml"), stale_detail(crawls)) == ([200], "")
+    assert paper.statuses("/all.xml") == [200]
+    assert stale_detail(crawls) == ""
     missed = Post(9, NOW + 4 * DAY)
     publish(paper, "/all.xml", [sport, missed])
     assert crawls.crawl(site, [paper.address], at=NOW + 5 * DAY).paths == [missed.path]

@@ -70,7 +70,8 @@ def test_an_index_that_is_away_for_a_moment_is_asked_again(
     keeper.renew_due()
     held = keeper.held("a")
     assert held is not None
-    assert (held.until, lost) == (clock() + LEASE_DURATION, [])
+    assert held.until == clock() + LEASE_DURATION
+    assert lost == []
 
 
 def test_who_cannot_renew_stops_before_another_may_begin(

@@ -57,7 +57,8 @@ def test_a_holder_that_renews_keeps_it(index: Index, clock: Hand) -> None:
         mine = first.renew(mine)
     with pytest.raises(LeaseHeld):
         leases(index, clock, "second").acquire("a")
-    assert (mine.since, mine.until) == (NOON, NOON + timedelta(minutes=5) + LEASE_DURATION)
+    assert mine.since == NOON
+    assert mine.until == NOON + timedelta(minutes=5) + LEASE_DURATION
 
 
 def test_tokens_grow_over_renewals_releases_and_other_holders(index: Index, clock: Hand) -> None:

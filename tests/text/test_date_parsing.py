@@ -88,7 +88,8 @@ def test_a_name_that_means_different_months_is_read_in_the_language_of_the_page(
     polish, croatian = (parse_date("5 listopad 2020", FETCHED, languages=(code,)) for code in ("pl", "hr"))
     assert polish is not None
     assert croatian is not None
-    assert (polish.when, croatian.when) == (at(2020, 11, 5), at(2020, 10, 5))
+    assert polish.when == at(2020, 11, 5)
+    assert croatian.when == at(2020, 10, 5)
 
 
 def test_an_unknown_language_falls_back_to_english() -> None:
@@ -101,7 +102,8 @@ def test_the_order_of_day_and_month_follows_the_country() -> None:
     british, american = (parse_date("05/11/2020", FETCHED, is_day_first=first) for first in (True, None))
     assert british is not None
     assert american is not None
-    assert (british.when, american.when) == (at(2020, 11, 5), at(2020, 5, 11))
+    assert british.when == at(2020, 11, 5)
+    assert american.when == at(2020, 5, 11)
 
 
 def test_a_day_with_points_has_no_time() -> None:
@@ -133,7 +135,8 @@ def test_the_time_is_known_where_it_is_written_in_any_language(text: str, langua
 def test_a_moment_without_a_time_is_midnight_in_utc() -> None:
     moment = parse_date("yesterday", FETCHED)
     assert moment is not None
-    assert (moment.when, moment.has_time) == (at(2026, 11, 22), False)
+    assert moment.when == at(2026, 11, 22)
+    assert moment.has_time is False
 
 
 @pytest.mark.parametrize("text", ["05.11.2020", "5.11.20", "05. 11. 2020"])

@@ -84,7 +84,8 @@ def test_a_clock_of_a_zone_knows_the_hour() -> None:
 )
 def test_a_named_time_is_whole(text: str, first: date, after: date) -> None:
     """It is Sunday there."""
-    assert (CLOCK.since(text), CLOCK.until(text)) == (CLOCK.span(first)[0], CLOCK.span(after)[0])
+    assert CLOCK.since(text) == CLOCK.span(first)[0]
+    assert CLOCK.until(text) == CLOCK.span(after)[0]
 
 
 @pytest.mark.parametrize("text", ["12 hours ago", "last 12 hours", "720 minutes ago"])

@@ -48,7 +48,8 @@ def test_a_file_is_packed_as_its_name_says_and_unpacked(tmp_path: Path) -> None:
     save(tmp_path / "names.csv.gz", ["Zoë"])
     assert gzip.decompress((tmp_path / "names.csv.gz").read_bytes()) == "Zoë".encode()
     with readable_file(tmp_path / "names.csv.gz") as path:
-        assert (path.name, path.read_text(encoding="utf-8")) == ("names.csv", "Zoë")
+        assert path.name == "names.csv"
+        assert path.read_text(encoding="utf-8") == "Zoë"
     assert not path.exists()
 
 

@@ -44,8 +44,10 @@ def test_one_stray_byte_does_not_change_the_other_letters(tmp_path: Path) -> Non
 
 def test_a_row_with_more_cells_than_the_header_is_reported_with_its_line(tmp_path: Path) -> None:
     good, bad = rows(saved(tmp_path, "A title\n\nwho,born\nAda,1990\nAda,Marsh,1990\n"))
-    assert (good.line, good.error) == (4, "")
-    assert (bad.line, bad.error) == (5, "has 3 columns, not 2; quote any text that contains the separator")
+    assert good.line == 4
+    assert good.error == ""
+    assert bad.line == 5
+    assert bad.error == "has 3 columns, not 2; quote any text that contains the separator"
 
 
 def test_a_workbook_is_read_from_the_sheet_that_has_the_table(tmp_path: Path) -> None:

@@ -32,7 +32,8 @@ from benchmarks.results import FLOORS
 )
 def test_a_story_is_accepted_whatever_words_its_folders_have(path: str) -> None:
     url = f"https://news.example.com{path}"
-    assert (is_story_like(url), is_listing_like(url)) == (True, False)
+    assert is_story_like(url) is True
+    assert is_listing_like(url) is False
 
 
 @pytest.mark.parametrize(
@@ -55,7 +56,8 @@ def test_a_story_is_accepted_whatever_words_its_folders_have(path: str) -> None:
 )
 def test_what_surely_is_no_story_is_a_listing_wherever_it_is_linked(path: str) -> None:
     url = f"https://news.example.com{path}"
-    assert (is_story_like(url), is_listing_like(url)) == (False, True)
+    assert is_story_like(url) is False
+    assert is_listing_like(url) is True
 
 
 @pytest.mark.parametrize("path", ["/show/the-white-lighthouse/", "/celebrity/nova-vale", "/tv/soaps/harbourenders/"])
@@ -65,7 +67,8 @@ def test_the_page_of_a_person_or_a_show_is_no_story_where_a_listing_links_to_it(
 
 def test_a_shop_has_no_stories_on_any_path() -> None:
     url = "https://shop.example.com/nova-vale-leaves-the-island-12345"
-    assert (is_story_like(url), is_listing_like(url)) == (False, True)
+    assert is_story_like(url) is False
+    assert is_listing_like(url) is True
 
 
 def test_most_listings_tags_galleries_and_shops_are_refused() -> None:

@@ -37,7 +37,8 @@ def test_the_larger_of_two_merging_threads_keeps_its_id():
         add(grouper, f"s{number}", number, DIVORCE[number], thread)
     grouper.link("s3")
     changes = grouper.collect_changes()
-    assert (changes.threads, changes.merges) == ({"s3": "large"}, {"small": "large"})
+    assert changes.threads == {"s3": "large"}
+    assert changes.merges == {"small": "large"}
 
 
 def test_an_event_that_an_editor_placed_stays_where_it_is():
@@ -45,7 +46,8 @@ def test_an_event_that_an_editor_placed_stays_where_it_is():
     add(grouper, "a", 0, DIVORCE[0], "main")
     assert linked(grouper, "out", 1, DIVORCE[1]).threads == {}
     changes = linked(grouper, "apart", 2, DIVORCE[2])
-    assert (changes.threads, changes.merges) == ({"apart": "own"}, {})
+    assert changes.threads == {"apart": "own"}
+    assert changes.merges == {}
 
 
 def test_a_story_that_moves_takes_the_thread_of_its_new_event():

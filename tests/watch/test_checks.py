@@ -20,7 +20,10 @@ def test_the_first_round_of_a_new_watch_does_not_send_the_past(subscriber: Subsc
     subscriber.watch()
     account = subscriber.check()
     assert subscriber.titles() == [["port tells"]]
-    assert (account.watches, account.told, account.delivered, account.failed) == (1, 1, 1, 0)
+    assert account.watches == 1
+    assert account.told == 1
+    assert account.delivered == 1
+    assert account.failed == 0
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.titles() == [["port tells"]]
 
@@ -92,7 +95,8 @@ def test_an_event_that_was_told_is_told_again_only_with_what_is_new(subscriber: 
     together(subscriber.index, told("quay"), denial)
     subscriber.check(NOON + 3 * HOUR)
     (alert,) = subscriber.messages()[-1]["alerts"]
-    assert (alert["update"], alert["title"]) == (True, "dock tells")
+    assert alert["update"] is True
+    assert alert["title"] == "dock tells"
     assert alert["news"] == ["Denial reported: “She denied it.” (dock)"]
     subscriber.check(NOON + 4 * HOUR)
     assert len(subscriber.messages()) == 2
@@ -162,7 +166,8 @@ def test_a_watch_follows_its_thread_and_its_event_through_a_merge(subscriber: Su
     together(subscriber.index, first, second, labelled(told("dock"), "denial", "She denied it."))
     subscriber.index.load([replace(later, cluster=later.id, thread="harbour")])
     subscriber.check()
-    assert (subscriber.titles("thread"), subscriber.titles("event")) == ([["pier tells"]], [["dock tells"]])
+    assert subscriber.titles("thread") == [["pier tells"]]
+    assert subscriber.titles("event") == [["dock tells"]]
 
 
 def test_a_clock_that_was_years_ahead_does_not_stop_the_alerts(subscriber: Subscriber) -> None:
@@ -297,7 +302,8 @@ def test_a_round_for_some_watches_is_for_them_only(subscriber: Subscriber, index
     index.put([told("quay")])
     index.refresh()
     assert check_watches(index, subscriber.config, NOON + HOUR, ["other"]).watches == 1
-    assert (len(subscriber.messages("other")), len(subscriber.messages())) == (1, 0)
+    assert len(subscriber.messages("other")) == 1
+    assert len(subscriber.messages()) == 0
     with pytest.raises(UnknownWatch):
         check_watches(index, subscriber.config, NOON, ["nobody"])
 
@@ -309,7 +315,8 @@ def test_a_preview_writes_and_sends_nothing(subscriber: Subscriber, index: Index
     before = index.list_entries("alert")
     (message,) = preview(index, subscriber.config, NOON + HOUR)
     assert message.subject == "harbour: quay tells"
-    assert (index.list_entries("alert"), subscriber.messages()) == (before, [])
+    assert index.list_entries("alert") == before
+    assert subscriber.messages() == []
 
 
 def test_a_watch_that_is_removed_and_added_again_begins_anew(subscriber: Subscriber, index: Index) -> None:

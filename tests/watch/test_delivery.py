@@ -140,7 +140,9 @@ def test_a_process_whose_claim_was_taken_sends_nothing_more(subscriber: Subscrib
 
     hook.then = taken
     account = subscriber.check(webhook_private_hosts=(hook.private,))
-    assert (account.busy, len(hook.got), subscriber.messages()) == (1, 1, [])
+    assert account.busy == 1
+    assert len(hook.got) == 1
+    assert subscriber.messages() == []
 
 
 def test_a_watch_that_is_removed_while_a_round_works_for_it_leaves_nothing(subscriber: Subscriber, hook: Hook) -> None:
@@ -194,7 +196,8 @@ def test_a_channel_that_fails_holds_up_no_other_watch_and_no_other_channel(subsc
     subscriber.watch("b")
     subscriber.index.put([told("quay")])
     account = subscriber.check(webhook_private_hosts=(hook.private,))
-    assert (account.failed, account.delivered) == (1, 2)
+    assert account.failed == 1
+    assert account.delivered == 2
 
 
 def test_messages_that_waited_arrive_in_their_order(subscriber: Subscriber, hook: Hook) -> None:
@@ -241,7 +244,8 @@ def test_a_mail_server_that_is_down_is_asked_once_a_round_and_nobody_is_given_up
     subscriber.index.put([told("quay")])
     down = {**by_mail(mailbox), "mail_server": "smtp://127.0.0.1:1"}
     account = subscriber.check(**down)
-    assert (account.failed, len(asked)) == (3, 1)
+    assert account.failed == 3
+    assert len(asked) == 1
     assert "no mail is sent: cannot connect or log in to the mail server 127.0.0.1:1" in account.faults[0]
     for hour in range(2, 20):
         account = subscriber.check(NOON + hour * HOUR, **down)
@@ -285,5 +289,6 @@ def test_each_new_receiver_has_a_key_of_its_own_and_old_ones_keep_theirs(subscri
     assert subscriber.index.put_entry("watch", "harbour", before, entry.version)  # as an earlier version has written it
     update_watch(subscriber.index, "harbour", lambda watch: replace(watch, channels=(one, two, three)))
     key = signing_keys(subscriber.index, "harbour")
-    assert (key(one), key(two)) == (own, own)
+    assert key(one) == own
+    assert key(two) == own
     assert key(three) != own

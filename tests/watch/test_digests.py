@@ -109,7 +109,8 @@ def test_a_watchs_digest_has_what_it_looks_for_and_goes_to_its_channels(subscrib
     assert posted["digest"]["watch"] == "harbour"
     assert [event["lead"]["title"] for event in posted["digest"]["events"]] == ["quay tells"]
     assert "webhook-signature" in hook.got[0][0]
-    assert (posted["digest"]["trends"], posted["digest"]["newcomers"]) == ([], [])
+    assert posted["digest"]["trends"] == []
+    assert posted["digest"]["newcomers"] == []
 
 
 def test_what_is_due_is_sent_once_however_often_it_is_asked_for(subscriber: Subscriber, mailbox: Mailbox) -> None:
@@ -180,7 +181,9 @@ def test_the_digest_of_everything_goes_to_a_webhook(subscriber: Subscriber, hook
     (outcome,) = digests(subscriber, digest_to=(hook.url,), webhook_private_hosts=(hook.private,)).send_due()
     assert outcome.is_delivered
     (posted,) = hook.bodies
-    assert (posted["series"], posted["type"], posted["subject"]) == ("digest", "digest", story().title)
+    assert posted["series"] == "digest"
+    assert posted["type"] == "digest"
+    assert posted["subject"] == story().title
     assert "webhook-signature" not in hook.got[0][0]  # there is no secret that both know
 
 
@@ -234,6 +237,7 @@ def test_a_mail_has_the_picture_of_its_first_event_as_a_part(subscriber: Subscri
     _, related = mail.iter_parts()
     page, picture = related.iter_parts()
     assert found(page.get_content(), "//article//img/@src") == ["cid:picture@digest"]
-    assert (picture["Content-ID"], picture.get_content_type()) == ("<picture@digest>", "image/png")
+    assert picture["Content-ID"] == "<picture@digest>"
+    assert picture.get_content_type() == "image/png"
     assert picture.get_content() == PNG
     assert "quaystreet.example/bakery.png" not in page.get_content()

@@ -34,4 +34,5 @@ def test_what_a_killed_process_had_sent_comes_again_by_the_same_id_and_then_no_m
         assert subscriber.check(now + 15 * MINUTE, **allowed).delivered == 1
         assert subscriber.check(now + 2 * HOUR, **allowed).delivered == 0
         (first, body), (again, same) = hook.got
-        assert (first["webhook-id"], body) == (again["webhook-id"], same)
+        assert first["webhook-id"] == again["webhook-id"]
+        assert body == same

@@ -102,7 +102,8 @@ def test_an_event_that_the_editor_dropped_on_a_skipped_day_stays_out(subscriber:
 
 def test_the_edits_of_the_later_day_win() -> None:
     edits = DigestEdits(pinned=("a",), dropped=("b",)).followed_by(DigestEdits(pinned=("b",), dropped=("a",)))
-    assert (edits.pinned, edits.dropped) == (("b",), ("a",))
+    assert edits.pinned == ("b",)
+    assert edits.dropped == ("a",)
 
 
 def test_an_older_day_that_a_user_asks_for_is_sent_alone(subscriber: Subscriber) -> None:

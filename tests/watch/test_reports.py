@@ -39,7 +39,8 @@ def test_the_report_of_the_week_before_is_sent_once_each_monday(subscriber: Subs
     assert [subscriber.check(now).delivered for now in times] == [0, 0, 1, 0, 1]
     first, second = subscriber.messages()
     assert first["subject"] == "Coverage of Odalys Merrowick and Tavian Brightwater, 16 to 22 November 2026"
-    assert (first["type"], counts(first)) == ("report", [(ODALYS.id, 2), (TAVIAN.id, 1)])
+    assert first["type"] == "report"
+    assert counts(first) == [(ODALYS.id, 2), (TAVIAN.id, 1)]
     assert counts(second) == [(ODALYS.id, 1), (TAVIAN.id, 1)]
 
 
@@ -48,7 +49,9 @@ def test_the_rest_of_the_query_limits_the_report_and_a_test_sends_it(subscriber:
     subscriber.index.refresh()
     assert [error for _, error in send_test(subscriber.index, subscriber.config, watch, MONDAY)] == [""]
     (message,) = subscriber.messages()
-    assert (message["subject"][:15], message["type"], counts(message)) == ("[test] Coverage", "test", [(ODALYS.id, 1)])
+    assert message["subject"][:15] == "[test] Coverage"
+    assert message["type"] == "test"
+    assert counts(message) == [(ODALYS.id, 1)]
     (dry_run,) = preview(subscriber.index, subscriber.config, MONDAY)
     assert f"[test] {dry_run.subject}" == message["subject"]
 

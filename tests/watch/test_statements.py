@@ -45,7 +45,8 @@ def test_a_new_denial_is_quoted_once_and_not_labelled_in_the_subject(subscriber:
     assert subscriber.news() == [f"Denial reported: “{SENTENCE}” (port)"]
     assert [quote["story"] for quote in message["alerts"][0]["statements"]] == [DENIAL.id]
     for text in rendered(subscriber):
-        assert (text.count("Denial reported"), text.count(f"“{SENTENCE}”")) == (1, 1)
+        assert text.count("Denial reported") == 1
+        assert text.count(f"“{SENTENCE}”") == 1
 
 
 def test_the_same_speaker_in_other_words_is_no_update_but_another_speaker_is(subscriber: Subscriber) -> None:
@@ -116,5 +117,6 @@ def test_a_queued_alert_with_verdicts_is_delivered_without_them(subscriber: Subs
     del fields["bulletin"]["alerts"][0]["quote"], fields["bulletin"]["alerts"][0]["statements"]
     subscriber.index.put_entry("alert", "harbour/01", fields, None)
     assert subscriber.check().delivered == 1
-    assert (subscriber.news(), subscriber.messages()[0]["alerts"][0]["broke"]) == ([correction], "")
+    assert subscriber.news() == [correction]
+    assert subscriber.messages()[0]["alerts"][0]["broke"] == ""
     assert not [text for text in rendered(subscriber) if "confirmed" in text or "had it first" in text]

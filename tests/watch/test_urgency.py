@@ -31,7 +31,8 @@ def test_a_lawsuit_is_sent_at_once_and_the_rest_in_one_message_each_morning(subs
     subscriber.index.put([LAWSUIT, *(told(f"site{number}") for number in range(15))])
     subscriber.check(NOON + MINUTE)
     (message,) = subscriber.messages()
-    assert (message["subject"], message["alerts"][0]["urgency"]) == (f"[urgent] harbour: {LAWSUIT.title}", "lawsuit")
+    assert message["subject"] == f"[urgent] harbour: {LAWSUIT.title}"
+    assert message["alerts"][0]["urgency"] == "lawsuit"
     assert subscriber.check(MORNING - MINUTE).told == 0
     assert subscriber.check(MORNING).told == 15
     subscriber.index.put([told("late", MORNING + HOUR)])
@@ -119,7 +120,9 @@ def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscr
         together(subscriber.index, told("quay"), with_names(told(f"port{hours}", MORNING + hours * HOUR, body=body)))
         subscriber.check(MORNING + hours * HOUR)
     ((alert,),) = (message["alerts"] for message in subscriber.messages()[1:])
-    assert (alert["title"], alert["urgency"], alert["update"]) == ("port1 tells", "lawsuit", True)
+    assert alert["title"] == "port1 tells"
+    assert alert["urgency"] == "lawsuit"
+    assert alert["update"] is True
 
 
 @pytest.mark.parametrize(("people", "urgency"), [((), "lawsuit"), ((ODALYS.id,), "lawsuit"), ((TAVIAN.id,), "")])
@@ -163,7 +166,8 @@ def test_a_spike_is_sent_at_once_but_only_once(subscriber: Subscriber) -> None:
     subscriber.check(NOON + HOUR)
     subscriber.check(NOON + 2 * HOUR)
     ((alert,),) = (message["alerts"] for message in subscriber.messages())
-    assert (alert["title"], alert["urgency"]) == ("quay tells", "spike")
+    assert alert["title"] == "quay tells"
+    assert alert["urgency"] == "spike"
     message = render_bulletin(load_bulletins(subscriber.index, "harbour")[0].outgoing.bulletin)
     assert "spike in coverage" in message.text
     assert "spike in coverage" in message.html

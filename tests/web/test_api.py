@@ -27,18 +27,17 @@ from tests.web.conftest import API, HOSTILE, SECRET, application, client_of, fil
 def test_a_name_in_the_words_is_told_and_can_be_switched_off(client: TestClient) -> None:
     found = got(client, "/search", q="the merrow bakery")
     (one,) = found["people"]
-    assert (one["text"], [who["id"] for who in one["people"]], one["used"]) == (
-        "the merrow",
-        ["odalys-merrowick"],
-        True,
-    )
+    assert one["text"] == "the merrow"
+    assert [who["id"] for who in one["people"]] == ["odalys-merrowick"]
+    assert one["used"] is True
     assert got(client, "/search", q="the merrow bakery", off="the merrow")["people"] == []
     assert got(client, "/search", q="the merrow bakery", literal="true")["people"] == []
 
 
 def test_a_search_finds_by_words_and_says_where_they_stand(client: TestClient) -> None:
     found = got(client, "/search", q="bakery")
-    assert (found["total"], titles(found)) == (1, ["Odalys Merrowick opens a bakery"])
+    assert found["total"] == 1
+    assert titles(found) == ["Odalys Merrowick opens a bakery"]
     title = found["stories"][0]["title"]
     assert [title["text"][start:end] for start, end in title["marks"]] == ["bakery"]
     (excerpt,) = found["stories"][0]["excerpts"][:1]
@@ -112,7 +111,9 @@ def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(cli
     assert SECRET not in answer.text
     assert whole["body"] is None
     (earlier,) = whole["revisions"]
-    assert (earlier["number"], earlier["kind"], earlier["body"]) == (1, "silent", None)
+    assert earlier["number"] == 1
+    assert earlier["kind"] == "silent"
+    assert earlier["body"] is None
     assert [(piece["text"].strip(), piece["op"]) for piece in earlier["title"]] == [
         ("Odalys", "same"),
         ("to open", "gone"),
@@ -145,12 +146,14 @@ def test_a_site_that_falls_silent_is_quiet(index: Index) -> None:
         ("quaystreet", "live", 1, 1),
     ]
     health = got(client, "/health")
-    assert (health["status"], health["quiet_sites"]) == ("ok", 1)
+    assert health["status"] == "ok"
+    assert health["quiet_sites"] == 1
 
 
 def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
     digest = got(client, "/digests/2026-11-20")
-    assert (digest["stories"], digest["duplicates"]) == (3, 1)
+    assert digest["stories"] == 3
+    assert digest["duplicates"] == 1
     assert digest["sections"][0]["name"] == "Odalys Merrowick"
     assert got(client, "/digests/2026-13-01", 422)["title"] == "Invalid request"
     assert "out of range" in got(client, "/digests/0001-01-01", 400)["detail"]
@@ -159,16 +162,15 @@ def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
 
 def test_names_are_completed(client: TestClient) -> None:
     (person,) = got(client, "/suggest", q="bright")["suggestions"]
-    assert (person["kind"], person["text"], person["value"]) == (
-        "celebrity",
-        "Tavian Brightwater",
-        "tavian-brightwater",
-    )
+    assert person["kind"] == "celebrity"
+    assert person["text"] == "Tavian Brightwater"
+    assert person["value"] == "tavian-brightwater"
     (event,) = got(client, "/suggest", q="baker odal")["suggestions"]
     headline = "Odalys Merrowick opens a bakery"
     assert event == {"kind": "event", "text": headline, "value": story().id, "alias": ""}
     (site,) = got(client, "/suggest", q="quay")["suggestions"]
-    assert (site["kind"], site["value"]) == ("site", "quaystreet")
+    assert site["kind"] == "site"
+    assert site["value"] == "quaystreet"
 
 
 @pytest.mark.parametrize(
@@ -194,7 +196,8 @@ def test_a_mistake_is_a_problem_in_a_sentence(
     client: TestClient, path: str, parameters: dict[str, Any], status: int
 ) -> None:
     answer = client.get(f"{API}{path}", params=parameters)
-    assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
+    assert answer.status_code == status
+    assert answer.headers["content-type"] == "application/problem+json"
     problem = answer.json()
     assert problem["status"] == status
     assert 5 < len(problem["detail"]) <= 500
@@ -237,7 +240,8 @@ def test_an_index_that_does_not_answer_is_503_without_its_address(
     monkeypatch.setattr(stocked, "search", gone)
     for path in (f"{API}/search", "/search"):
         answer = client_of(application(stocked)).get(path)
-        assert (answer.status_code, answer.headers["retry-after"]) == (503, "30")
+        assert answer.status_code == 503
+        assert answer.headers["retry-after"] == "30"
         assert "inside.example" not in answer.text
 
 
@@ -247,7 +251,8 @@ def test_what_nobody_foresaw_is_a_problem_that_tells_nothing(stocked: Index, mon
 
     monkeypatch.setattr(stocked, "search", broken)
     answer = client_of(application(stocked)).get(f"{API}/search")
-    assert (answer.status_code, answer.headers["content-type"]) == (500, "application/problem+json")
+    assert answer.status_code == 500
+    assert answer.headers["content-type"] == "application/problem+json"
     assert "secret" not in answer.text
     assert answer.headers["content-security-policy"]
 
@@ -262,7 +267,8 @@ def test_a_search_says_why_a_story_was_found_if_asked(client: TestClient) -> Non
 def test_a_search_is_counted_over_time(client: TestClient) -> None:
     asked: dict[str, Any] = {"q": "race", "since": "2026-11-10", "until": "2026-11-12", "timezone": "Asia/Tokyo"}
     told = got(client, "/search/timeline", **asked)
-    assert (told["unit"], told["timezone"]) == ("day", "Asia/Tokyo")
+    assert told["unit"] == "day"
+    assert told["timezone"] == "Asia/Tokyo"
     assert [one["stories"] for one in told["periods"]] == [1, 1, 1]
     assert [one["stories"] for one in got(client, "/search/timeline", **asked, unit="week")["periods"]] == [3]
     assert sum(one["stories"] for one in got(client, "/search/timeline", q="zeppelin")["periods"]) == 0

@@ -9,7 +9,9 @@ from tests.web.conftest import application, client_of, fill, got, titles
 
 def test_celebrities_are_found_by_any_name(client: TestClient) -> None:
     (merrow,) = got(client, "/celebrities", name="the merrow")
-    assert (merrow["id"], merrow["stories"], merrow["born"]) == ("odalys-merrowick", 2, 1991)
+    assert merrow["id"] == "odalys-merrowick"
+    assert merrow["stories"] == 2
+    assert merrow["born"] == 1991
     assert [(one["id"], one["kind"]) for one in merrow["related"]] == [("tavian-brightwater", "spouse")]
     assert [one["id"] for one in got(client, "/celebrities", name="Odavian")] == [
         "odalys-merrowick",
@@ -33,7 +35,9 @@ def test_a_celebrity_has_a_timeline_in_any_zone(client: TestClient) -> None:
 
 def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
     (hostile, tavian) = got(client, "/celebrities/odalys-merrowick/with")
-    assert (tavian["name"], tavian["stories"], tavian["share"]) == ("Tavian Brightwater", 1, 0.5)
+    assert tavian["name"] == "Tavian Brightwater"
+    assert tavian["stories"] == 1
+    assert tavian["share"] == 0.5
     assert hostile["stories"] == 1
     assert "boat" in [term["text"] for term in got(client, "/celebrities/tavian-brightwater/terms")]
     assert titles(got(client, "/celebrities/tavian-brightwater/stories", limit=2)) == [
@@ -46,4 +50,6 @@ def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
 def test_who_trends_is_told(index: Index) -> None:
     fill(index, [story(f"s{n}", title=f"Day {n}", body=told_otherwise(f"s{n}x"), people=[TAVIAN]) for n in range(8)])
     (one,) = got(client_of(application(index)), "/celebrities/trending")
-    assert (one["name"], one["stories"], one["before"]) == ("Tavian Brightwater", 8, 0)
+    assert one["name"] == "Tavian Brightwater"
+    assert one["stories"] == 8
+    assert one["before"] == 0

@@ -17,7 +17,8 @@ def test_a_search_can_be_opened_in_a_spreadsheet_with_its_accents(client: TestCl
     assert answer.content.startswith(b"\xef\xbb\xbf")
     assert "attachment" in answer.headers["content-disposition"]
     (row,) = csv.DictReader(io.StringIO(answer.content.decode("utf-8-sig")))
-    assert (row["title"], row["published"]) == ("Odalys Merrowick opens a bakery", "2026-11-20 12:00")
+    assert row["title"] == "Odalys Merrowick opens a bakery"
+    assert row["published"] == "2026-11-20 12:00"
     sheet = load_workbook(io.BytesIO(client.get(PATH.format("xlsx")).content)).active
     assert sheet is not None
     assert [cell.value for cell in sheet["A"]] == ["title", row["title"]]

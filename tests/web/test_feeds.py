@@ -19,7 +19,8 @@ def test_a_feed_has_the_newest_stories_with_an_excerpt_and_the_outlets_link(clie
     assert not feed.bozo
     assert feed.feed.title == "Odalys Merrowick · celebrity news"
     hostile, bakery = feed.entries
-    assert (hostile.title, bakery.title) == (HOSTILE, "Odalys Merrowick opens a bakery")
+    assert hostile.title == HOSTILE
+    assert bakery.title == "Odalys Merrowick opens a bakery"
     assert bakery.link == "https://www.quaystreet.example/celebrity/bakery"
     assert bakery.summary.startswith("Odalys Merrowick opened a small bakery")
     assert bakery.id.startswith("urn:celebrity-aggregator:story:")
@@ -81,4 +82,5 @@ def test_an_empty_search_is_an_empty_feed_and_a_mistake_a_problem(client: TestCl
     assert feedparser.parse(client.get("/feeds/search.atom?q=zeppelin").content).entries == []
     for path, status in (("/feeds/celebrities/nobody.rss", 404), ("/feeds/search.pdf", 422)):
         answer = client.get(path)
-        assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
+        assert answer.status_code == status
+        assert answer.headers["content-type"] == "application/problem+json"

@@ -34,14 +34,17 @@ class Away:
 
 def test_the_process_lives_whatever_the_index_does(desk: AppContext) -> None:
     client = TestClient(create(replace(desk, index=Away())))  # type: ignore[arg-type]
-    assert (client.get("/healthz").status_code, client.get("/healthz").text) == (200, "ok\n")
+    assert client.get("/healthz").status_code == 200
+    assert client.get("/healthz").text == "ok\n"
     answer = client.get("/readyz")
-    assert (answer.status_code, answer.text) == (503, "not ready: IndexUnavailable\n")
+    assert answer.status_code == 503
+    assert answer.text == "not ready: IndexUnavailable\n"
 
 
 def test_it_is_ready_when_the_index_answers_and_people_are_known(desk: AppContext) -> None:
     answer = TestClient(create(desk)).get("/readyz")
-    assert (answer.status_code, answer.text) == (200, "ready: 3 celebrities\n")
+    assert answer.status_code == 200
+    assert answer.text == "ready: 3 celebrities\n"
     assert answer.headers["cache-control"] == "no-store"
     nobody = TestClient(create(replace(desk, gazetteer=Gazetteer.of([]))))
     assert nobody.get("/readyz").status_code == 503

@@ -64,7 +64,9 @@ def test_a_line_of_the_journal_makes_another_desk_once(desks: ContextReloader, o
     Journal(own).write(Reject("Beacon Hill"))
     assert desks.is_stale()
     second = desks.reload()
-    assert (second is desks.current, second is first, desks.is_stale()) == (True, False, False)
+    assert second is desks.current
+    assert second is not first
+    assert desks.is_stale() is False
     assert second.gazetteer.rejected == {"beacon hill"}
     assert second.cache.get_or_set("question", 60, lambda: "new") == "new"
     assert desks.reload() is second

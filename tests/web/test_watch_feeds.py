@@ -22,7 +22,8 @@ def test_the_feed_of_a_watch_is_at_its_own_address_and_nowhere_else(tmp_path: Pa
     client = client_of(application(index, web_address="https://news.example"))
     right = feed_path(get_secret(index, "harbour"))
     answer = client.get(right)
-    assert (answer.status_code, answer.headers["content-type"]) == (200, "application/atom+xml; charset=utf-8")
+    assert answer.status_code == 200
+    assert answer.headers["content-type"] == "application/atom+xml; charset=utf-8"
     tree = etree.fromstring(answer.content)
     names = {"a": "http://www.w3.org/2005/Atom"}
     assert tree.xpath("//a:entry/a:title/text()", namespaces=names) == ["Quay tells"]

@@ -41,7 +41,8 @@ def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) ->
     again = demo(folder, "--port", port)
     assert again.returncode == 0, again.stderr
     discovered, not_due, fetched, *_ = _total(again.stderr)
-    assert (not_due, fetched) == (discovered, 0)
+    assert not_due == discovered
+    assert fetched == 0
     shown = [run.stdout.partition("# Celebrity digest")[2] for run in (first, again)]
     assert shown[0] == shown[1]
     assert "](http://127.0.0.1:" in shown[0]

@@ -80,7 +80,8 @@ def test_a_site_or_language_that_is_not_there_is_rejected_before_anything_is_wri
 ) -> None:
     for option, value, said in (("--site", "tmzz", "did you mean tmz?"), ("--language", "xx", "there are sites in")):
         ended = run("init", str(tmp_path / "own"), option, value)
-        assert (ended.status, said in ended.err) == (1, True), ended.err
+        assert ended.status == 1, ended.err
+        assert said in ended.err, ended.err
     assert not (tmp_path / "own").exists()
 
 

@@ -29,7 +29,8 @@ def left(home: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 def test_without_leftovers_there_is_nothing_to_replay(run: Command) -> None:
     ended = run("replay")
-    assert (ended.status, "nothing to replay" in ended.err) == (0, True)
+    assert ended.status == 0
+    assert "nothing to replay" in ended.err
 
 
 def test_what_was_cut_off_is_finished(run: Command, home: Path, left: Path) -> None:
@@ -54,12 +55,14 @@ def test_a_replay_does_not_undo_a_correction(run: Command, left: Path) -> None:
 
 def test_an_unknown_run_is_one_sentence(run: Command, left: Path) -> None:
     ended = run("replay", "--run", "yesterday")
-    assert (ended.status, "run 'yesterday' is not in the archive" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "run 'yesterday' is not in the archive" in ended.err
 
 
 def test_only_one_choice_may_be_made(run: Command) -> None:
     ended = run("replay", "--all", "--quarantined")
-    assert (ended.status, "mutually exclusive" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "mutually exclusive" in ended.err
 
 
 def test_an_empty_quarantine_is_nothing_to_replay(run: Command, left: Path) -> None:
@@ -80,4 +83,5 @@ def test_the_index_is_tagged_again_without_an_archive(
 
 def test_what_is_tagged_again_is_not_chosen_by_run(run: Command) -> None:
     ended = run("replay", "--all", "--only", "people")
-    assert (ended.status, "mutually exclusive" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "mutually exclusive" in ended.err

@@ -85,7 +85,8 @@ def test_a_list_that_is_none_is_one_sentence(run: Command, tmp_path: Path, text:
     if text is not None:
         path.write_text(text, encoding="utf-8")
     ended = run("sites", "import", str(path))
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert ended.err.count("\n") == 1
 
 
@@ -127,7 +128,8 @@ def test_a_new_site_is_looked_at_written_checked_crawled_and_read(project: Path,
     url = json.loads(stories[0])["url"]
     read = aggregator(project, "read", url, home, "https://127.0.0.1:1/x", "--format", "jsonl", **settings)
     first, listing, refused = (json.loads(line) for line in read.stdout.splitlines())
-    assert (first["id"], first["title"]) == (url, json.loads(stories[0])["title"])
+    assert first["id"] == url
+    assert first["title"] == json.loads(stories[0])["title"]
     assert listing["dropped"] == "listing"
     assert "forbidden address" in refused["error"]
     assert "INFO" not in read.stderr
@@ -145,7 +147,8 @@ def test_a_new_site_is_of_the_language_of_its_story_unless_the_user_says_another
 @pytest.mark.parametrize("option", ["--name=Bad Name", "--language=english", "--country=Mexico"])
 def test_what_could_not_stand_in_a_spec_is_rejected_before_anything_is_fetched(run: Command, option: str) -> None:
     ended = run("sites", "add", "http://127.0.0.1:1/", option)
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "of the site is malformed; write it like" in ended.err
 
 
@@ -216,7 +219,8 @@ def test_a_known_outlet_is_extended_and_a_known_feed_is_not_added_again(project:
         aggregator(project, "sites", "add", film, "--name", "quay", **settings)
         aggregator(project, "sites", "add", music, **settings)
         again = aggregator(project, "sites", "add", music, "--name", "other", **settings)
-    assert (again.returncode, again.stderr) == (0, f"the site quay already has {music}\n")
+    assert again.returncode == 0
+    assert again.stderr == f"the site quay already has {music}\n"
     (written,) = (project / "spiders").glob("[a-z]*.py")
     assert f'feeds = ("{film}", "{music}",)' in written.read_text(encoding="utf-8")
 

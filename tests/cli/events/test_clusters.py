@@ -35,7 +35,8 @@ def test_a_bad_line_stops_nothing(run: Command) -> None:
     bad = (b"{broken", line(None, BAKERY, 1), line("a", BAKERY, 2), b'{"id": "x", "title": 1}')
     stdin = b"\n".join((line("a", BAKERY, 1), *bad, line("y", BAKERY, 2, published="soon"), line("b", BAKERY, 3)))
     first, broken, nameless, twice, odd, undated, last = run("clusters", "assign", stdin=stdin).records
-    assert (first["cluster"], last["cluster"]) == ("a", "a")
+    assert first["cluster"] == "a"
+    assert last["cluster"] == "a"
     assert [broken["line"], nameless["line"]] == [2, 3]
     assert "earlier line" in twice["error"]
     assert "title: 1 is not text" in odd["error"]
@@ -44,7 +45,8 @@ def test_a_bad_line_stops_nothing(run: Command) -> None:
 
 def test_a_file_that_cannot_be_read_is_one_sentence(run: Command, tmp_path: Path) -> None:
     ended = run("clusters", "assign", str(tmp_path / "nowhere.jsonl"))
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "nowhere.jsonl" in ended.err
     assert ended.err.count("\n") == 1
 

@@ -90,7 +90,8 @@ def test_a_cluster_that_is_not_there_and_a_story_without_one_are_one_sentence(
 ) -> None:
     for which in ("nope", stored[2].id):
         ended = run("clusters", "show", which)
-        assert (ended.status, ended.out) == (1, "")
+        assert ended.status == 1
+        assert ended.out == ""
         assert f"cluster {which!r} is not in the index" in ended.err
 
 

@@ -33,7 +33,9 @@ def test_an_editor_corrects_threads(run, threads):
     assert run("threads", "move", "alone0", divorce).status == 0
     assert divorce in run("threads", "merge", threads["lawsuit0"], divorce).err
     stored = {story["id"]: story["thread"] for story in run("export").records}
-    assert (stored["divorce5"], stored["alone0"], stored["lawsuit1"]) == (None, divorce, divorce)
+    assert stored["divorce5"] is None
+    assert stored["alone0"] == divorce
+    assert stored["lawsuit1"] == divorce
 
 
 @pytest.mark.parametrize("arguments", [("show", "nowhere"), ("remove", "nowhere"), ("move", "alone0", "nowhere")])

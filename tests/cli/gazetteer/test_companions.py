@@ -36,7 +36,8 @@ def test_companions_come_as_lines_with_most_stories_first(run: Command) -> None:
     }  # fmt: skip
     assert len(over) == 20
     assert {name: count for name, count in over.items() if count} == {"2026-11-11": 1, "2026-11-20": 1}
-    assert (lost["name"], lost["stories"]) == ("lost-since", 1)
+    assert lost["name"] == "lost-since"
+    assert lost["stories"] == 1
     assert ended.err == "3 stories with Odalys Merrowick\n"
 
 
@@ -56,7 +57,9 @@ def test_nobody_known_and_no_time_at_all_are_errors(run: Command) -> None:
 
 def test_an_empty_index_has_nobody(run: Command) -> None:
     ended = run("people", "with", "The Merrow")
-    assert (ended.status, ended.out, ended.err) == (0, "", "0 stories with Odalys Merrowick\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "0 stories with Odalys Merrowick\n"
 
 
 def test_those_often_seen_together_are_noted_in_the_journal(run: Command, home: Path) -> None:

@@ -8,7 +8,8 @@ from tests.cli.conftest import Command
 
 def test_a_person_is_added_found_and_tagged(run: Command) -> None:
     ended = run("people", "add", "Wrenna Foxglove", "--occupation", "baker", "--alias", "The Fox", "--born", "1990")
-    assert (ended.status, ended.out) == (0, "1 add Wrenna Foxglove as wrenna-foxglove\n")
+    assert ended.status == 0
+    assert ended.out == "1 add Wrenna Foxglove as wrenna-foxglove\n"
     assert "wrenna-foxglove" in run("people", "find", "the fox").out
     line = json.dumps({"id": "a", "title": "Wrenna Foxglove bakes", "text": ""})
     (tagged,) = run("people", "tag", stdin=line.encode()).records
@@ -88,7 +89,8 @@ def test_what_cannot_be_done_is_one_sentence_and_nothing_is_written(
     run: Command, home: Path, command: list[str], message: str
 ) -> None:
     ended = run("people", *command)
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert message in ended.err
     assert "Traceback" not in ended.err
     assert not (home / "people.jsonl").exists()
@@ -135,7 +137,8 @@ def test_people_of_another_catalogue_are_taken_shown_and_undone(run: Command, ho
     ]
     assert not (home / "people.jsonl").exists()
     ended = run("people", "import", str(home / "rows.csv"))
-    assert (ended.status, ended.out) == (0, "1 import rows.csv: 1 added, 1 enriched\n")
+    assert ended.status == 0
+    assert ended.out == "1 import rows.csv: 1 added, 1 enriched\n"
     for message in (
         "4 rows: 1 people added, 1 enriched, 0 unchanged; 1 aliases added",
         "1 aliases skipped",
@@ -160,5 +163,6 @@ def test_an_import_without_a_file_or_of_another_format_is_one_sentence(run: Comm
     assert "no file to import" in run("people", "import").err
     (home / "rows.csv").write_text("a,b\n1,2\n", encoding="utf-8")
     ended = run("people", "import", str(home / "rows.csv"))
-    assert (ended.status, ended.err.count("\n")) == (1, 1)
+    assert ended.status == 1
+    assert ended.err.count("\n") == 1
     assert "column 'name' is missing" in ended.err

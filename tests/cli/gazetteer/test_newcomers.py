@@ -50,8 +50,11 @@ def test_newcomers_are_listed_with_what_is_known_of_them(run: Command) -> None:
 @pytest.mark.usefixtures("named")
 def test_newcomers_come_as_lines(run: Command) -> None:
     (one,) = run("people", "newcomers", "--format", "jsonl").records
-    assert (one["name"], one["stories"], one["outlets"]) == ("Ida Umber", 3, ["quaystreet", "harbourpost"])
-    assert (one["first"], one["last"]) == ("2026-11-18T12:00:00Z", "2026-11-20T12:00:00Z")
+    assert one["name"] == "Ida Umber"
+    assert one["stories"] == 3
+    assert one["outlets"] == ["quaystreet", "harbourpost"]
+    assert one["first"] == "2026-11-18T12:00:00Z"
+    assert one["last"] == "2026-11-20T12:00:00Z"
     assert one["contexts"][0]["text"] == "Ida Umber sang of the harbour."
 
 
@@ -59,13 +62,16 @@ def test_newcomers_come_as_lines(run: Command) -> None:
 def test_one_name_is_shown_alone(run: Command) -> None:
     assert run("people", "newcomers", "ole fenn").out.startswith("Ole Fenn\n    1 story (")
     ended = run("people", "newcomers", "Nobody Here")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "no story contains 'Nobody Here'" in ended.err
 
 
 def test_an_empty_index_has_nobody_to_decide_about(run: Command) -> None:
     ended = run("people", "newcomers")
-    assert (ended.status, ended.out, ended.err) == (0, "", "0 names to review\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "0 names to review\n"
 
 
 @pytest.mark.usefixtures("named")
@@ -79,7 +85,8 @@ def test_an_empty_index_has_nobody_to_decide_about(run: Command) -> None:
 )
 def test_a_decided_name_is_proposed_no_more(run: Command, decision: list[str], told: str) -> None:
     ended = run("people", "newcomers", "ida umber", *decision)
-    assert (ended.status, ended.out) == (0, told)
+    assert ended.status == 0
+    assert ended.out == told
     assert run("people", "newcomers").out == ""
     assert "a newcomer in 3 stories of quaystreet, harbourpost" in run("people", "log").out
 
@@ -127,7 +134,8 @@ def test_an_accepted_name_links_the_earlier_stories(run: Command) -> None:
 @pytest.mark.parametrize("options", [["--accept"], ["Ida Umber", "--accept", "--reject"], ["--reject"]])
 def test_a_decision_is_one_about_one_name(run: Command, options: list[str]) -> None:
     ended = run("people", "newcomers", *options)
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "pass one NAME with only one of" in ended.err
 
 

@@ -18,7 +18,9 @@ def test_a_text_is_tagged_with_whom_it_names(run: Command) -> None:
 
 def test_nothing_on_stdin_gives_nothing(run: Command) -> None:
     ended = run("people", "tag", stdin=b"")
-    assert (ended.status, ended.out, ended.err) == (0, "", "")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == ""
 
 
 def test_binary_on_stdin_gives_a_line_with_an_error_and_no_traceback(run: Command) -> None:
@@ -54,7 +56,8 @@ def test_a_name_like_no_other_is_answered_with_what_to_do(run: Command) -> None:
 
 def test_shipped_people_with_invented_ones_have_no_fault(run: Command) -> None:
     ended = run("people", "check")
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert "no errors" in ended.err
 
 

@@ -24,7 +24,8 @@ def double(home: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[WikidataDoub
 
 def test_the_people_in_the_index_are_synced_and_it_can_be_undone(run: Command, double: WikidataDouble) -> None:
     ended = run("people", "sync", "--url", double.url)
-    assert (ended.status, ended.out) == (0, "odalys-merrowick: qid Q11\n1 sync with Wikidata: 1 checked, 1 changed\n")
+    assert ended.status == 0
+    assert ended.out == "odalys-merrowick: qid Q11\n1 sync with Wikidata: 1 checked, 1 changed\n"
     assert "1 skipped" in ended.err
     assert "Q11" in run("people", "find", "the merrow").out
     assert "0 checked, 1 checked in the last week" in run("people", "sync").err

@@ -14,12 +14,15 @@ def test_the_words_of_a_celebritys_stories_are_reported(run: Command, home: Path
     newsroom.fill(home / "index", [*hers, *others])
     assert run("people", "words", "The Merrow").out == "zeppelin (5)\n"
     (word,) = run("people", "words", "odalys-merrowick", "--format", "jsonl").records
-    assert (word["text"], word["stories"]) == ("zeppelin", 5)
+    assert word["text"] == "zeppelin"
+    assert word["stories"] == 5
     assert word["weight"] > 0
     ended = run("people", "words", "Tavi B")
-    assert (ended.out, "too few" in ended.err) == ("", True)
+    assert ended.out == ""
+    assert "too few" in ended.err
 
 
 def test_the_words_of_nobody_are_rejected(run: Command) -> None:
     ended = run("people", "words", "Odalys Merowick")
-    assert (ended.status, "did you mean Odalys Merrowick" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "did you mean Odalys Merrowick" in ended.err

@@ -26,7 +26,8 @@ def test_a_project_is_backed_up_and_restored_in_an_empty_folder(project: Path, t
     assert (empty / "var" / "index" / "record.sqlite").exists()
 
     again = aggregator(empty, "restore", str(path))
-    assert (again.returncode, "already exists" in again.stderr) == (1, True)
+    assert again.returncode == 1
+    assert "already exists" in again.stderr
 
 
 def test_a_restored_project_has_its_corrections(project: Path, tmp_path: Path) -> None:
@@ -47,12 +48,14 @@ def test_a_damaged_backup_is_one_sentence(run: Command, filled: Path, tmp_path: 
     (damaged,) = (tmp_path / "backups").glob("*/project/scrapy.cfg")
     damaged.write_text("else", encoding="utf-8")
     ended = run("restore", str(tmp_path / "backups"), "--check")
-    assert (ended.status, "is damaged: project/scrapy.cfg has 4 bytes instead of" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "is damaged: project/scrapy.cfg has 4 bytes instead of" in ended.err
 
 
 def test_what_is_no_backup_is_one_sentence(run: Command, tmp_path: Path) -> None:
     ended = run("restore", str(tmp_path))
-    assert (ended.status, "no backup found in" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "no backup found in" in ended.err
 
 
 def test_a_backup_made_in_another_folder_than_that_of_the_project_says_so(

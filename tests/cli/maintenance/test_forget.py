@@ -22,7 +22,8 @@ def ids(run: Command) -> set[str]:
 
 def test_a_story_is_forgotten_by_any_of_its_addresses(run: Command, kept: Path) -> None:
     ended = run("forget", URL, "--reason", "asked\x1b[31m to", "--yes")
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert "deleted: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in ended.err
     assert "1 duplicates at other URLs remain" in ended.err
     assert ids(run) == {"copy", "divorce", "undated", "hostile"}
@@ -48,7 +49,8 @@ def test_a_dry_run_changes_nothing_and_asks_nothing(run: Command, kept: Path) ->
 
 def test_without_a_terminal_it_needs_a_yes(run: Command, kept: Path) -> None:
     ended = run("forget", URL)
-    assert (ended.status, "pass --yes" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "pass --yes" in ended.err
     assert "bakery" in ids(run)
 
 
@@ -75,7 +77,8 @@ def test_a_written_digest_is_redacted(run: Command, kept: Path) -> None:
 )
 def test_what_is_nothing_is_one_sentence(run: Command, kept: Path, what: str, message: str) -> None:
     ended = run("forget", what, "--yes")
-    assert (ended.status, message in ended.err) == (1, True), ended.err
+    assert ended.status == 1, ended.err
+    assert message in ended.err, ended.err
 
 
 def test_nothing_to_forget_is_one_sentence(run: Command, kept: Path) -> None:

@@ -30,7 +30,9 @@ def test_all_is_well_if_there_are_stories(run: Command, home: Path) -> None:
     assert "is empty" in run("health").err
     fill(home / "index", [story()])
     ended = run("health")
-    assert (ended.status, ended.out, ended.err) == (0, "", "all sites are healthy\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "all sites are healthy\n"
 
 
 def test_an_open_incident_is_shown_with_status_3(run: Command, ill: Path) -> None:
@@ -39,7 +41,9 @@ def test_an_open_incident_is_shown_with_status_3(run: Command, ill: Path) -> Non
     assert "robots.txt forbids 71% of the requests" in ended.out
     assert "\x1b" not in ended.out
     (row,) = run("health", "--format", "json").records
-    assert (row["cause"], row["healed"], row["opening_told"]) == ("robots", None, False)
+    assert row["cause"] == "robots"
+    assert row["healed"] is None
+    assert row["opening_told"] is False
 
 
 def test_it_is_reported_when_asked_to(run: Command, ill: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -79,4 +83,5 @@ def test_a_removed_or_closed_site_has_no_open_incident(run: Command, home: Path,
         assert check_health(index, datetime.now(UTC)).opened
     assert run("job", "health").out.endswith(f"{int(bool(status))} still open\n")
     ended = run("health")
-    assert (ended.status, site in ended.out) == (status, bool(status))
+    assert ended.status == status
+    assert (site in ended.out) == bool(status)

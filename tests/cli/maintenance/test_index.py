@@ -49,7 +49,8 @@ def test_a_copy_answers_as_its_source_does(
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'other'}")
     assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
     refused = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}")
-    assert (refused.status, refused.out) == (1, "")
+    assert refused.status == 1
+    assert refused.out == ""
     assert "choose an empty index, or add --into-existing" in refused.err
     merged = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}", "--into-existing")
     assert merged.status == 0
@@ -64,7 +65,8 @@ def test_what_makes_no_sense_is_rejected_in_a_sentence(run: Command, own: Path, 
         (("copy", nowhere, here), "there is no index in"),
     ):
         ended = run("index", *arguments)
-        assert (ended.status, ended.out) == (1, "")
+        assert ended.status == 1
+        assert ended.out == ""
         assert message in ended.err
     assert not (tmp_path / "nowhere").exists()
 

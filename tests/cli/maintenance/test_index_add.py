@@ -21,19 +21,22 @@ def test_an_export_is_read_back(run: Command, filled: Path, monkeypatch: pytest.
     run("export", "--out", str(filled / name))
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{filled / 'index'}")
     added = run("index", "add", str(filled / name))
-    assert (added.status, added.out) == (0, f"{len(before)} stories added\n")
+    assert added.status == 0
+    assert added.out == f"{len(before)} stories added\n"
     assert {one["url"]: (one["authors"], one["published"]) for one in run("export").records} == before
 
 
 def test_records_of_another_program_are_stories(run: Command, home: Path) -> None:
     (home / "others.jsonl").write_text(f"{OTHERS}\n\n{{}}\nnonsense\n", encoding="utf-8")
     added = run("index", "add", str(home / "others.jsonl"), "--site", "quay")
-    assert (added.status, added.out) == (3, "1 stories added\n")
+    assert added.status == 3
+    assert added.out == "1 stories added\n"
     assert "record 3: it has no url" in added.err
     assert "record 4: line 4 is not JSON" in added.err
     (record,) = run("export").records
     assert tuple(record) == EXPORT_FIELDS
-    assert (record["site"], record["authors"]) == ("quay", ["Perpetua Lindgarth", "Ada Marsh"])
+    assert record["site"] == "quay"
+    assert record["authors"] == ["Perpetua Lindgarth", "Ada Marsh"]
     assert record["published"] == "2026-11-05T00:00:00Z"
     assert {person["name"] for person in record["people"]} == {"Odalys Merrowick", "Tavian Brightwater"}
 
@@ -60,10 +63,8 @@ def test_days_of_the_country_are_read_by_a_date_that_allows_one_reading(run: Com
     table.write_text(rows.format("", 5, "46331", 6, "46331.5"))
     run("index", "add", str(table))
     days = {one["url"]: one["published"] for one in run("export").records}
-    assert (days["https://quay.example/5"], days["https://quay.example/6"]) == (
-        "2026-11-05T00:00:00Z",
-        "2026-11-05T12:00:00Z",
-    )
+    assert days["https://quay.example/5"] == "2026-11-05T00:00:00Z"
+    assert days["https://quay.example/6"] == "2026-11-05T12:00:00Z"
     table.write_text(rows.format("", 3, "05/11/2026", 4, "06/11/2026"))
     ended = run("index", "add", str(table))
     assert ended.status == 3
@@ -81,7 +82,8 @@ def test_the_answer_of_a_programming_interface_has_stories(run: Command, home: P
     (home / "answer.json").write_text(json.dumps({"status": "ok", "articles": [told]}, indent=2))
     assert run("index", "add", str(home / "answer.json")).out == "1 stories added\n"
     (record,) = run("export").records
-    assert (record["title"], record["authors"]) == ("The quay & the lamp", ["Ada Marsh"])
+    assert record["title"] == "The quay & the lamp"
+    assert record["authors"] == ["Ada Marsh"]
     assert record["body"] == "The lamp is lit.\n\nIt is new."
     assert record["url"] == "https://quay.example/story.php?id=1&section=lamp"
 

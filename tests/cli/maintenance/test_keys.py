@@ -5,13 +5,16 @@ from tests.cli.conftest import Command
 
 def test_a_key_is_shown_once_and_then_only_its_name(run: Command) -> None:
     ended = run("keys", "add", "newsdesk", "--may", "review", "--may", "watch")
-    assert (ended.status, bool(re.fullmatch(r"agg_newsdesk_[0-9a-f]{64}\n", ended.out))) == (0, True)
+    assert ended.status == 0
+    assert bool(re.fullmatch(r"agg_newsdesk_[0-9a-f]{64}\n", ended.out))
     assert "not shown again" in ended.err
     secret = ended.out.strip().rpartition("_")[2]
     listed = run("keys", "list")
     assert re.fullmatch(r"newsdesk  review, watch  created \d{4}-\d\d-\d\d  never used\n", listed.out)
     (record,) = run("keys", "list", "--format", "jsonl").records
-    assert (record["name"], record["may"], record["used"]) == ("newsdesk", ["review", "watch"], None)
+    assert record["name"] == "newsdesk"
+    assert record["may"] == ["review", "watch"]
+    assert record["used"] is None
     assert secret not in listed.out + listed.err + str(record) + ended.err
 
 
@@ -26,10 +29,8 @@ def test_a_key_is_revoked_by_name(run: Command) -> None:
     assert run("keys", "revoke", "newsdesk").err == "the key newsdesk is revoked\n"
     assert run("keys", "list").out == ""
     ended = run("keys", "revoke", "newsdesk")
-    assert (ended.status, ended.err) == (
-        1,
-        "aggregator: there is no key 'newsdesk'; see `aggregator keys list`\n",
-    )
+    assert ended.status == 1
+    assert ended.err == "aggregator: there is no key 'newsdesk'; see `aggregator keys list`\n"
 
 
 def test_the_watch_of_a_revoked_key_is_listed_and_can_be_handed_over(run: Command) -> None:

@@ -41,7 +41,9 @@ def test_quality_as_json_has_the_numbers(run: Command, drifted: Path) -> None:
     with time_machine.travel(NOON, tick=False):
         (row,) = run("quality", "--site", "quaystreet", "--format", "json").records
     assert row["site"] == "quaystreet"
-    assert (row["recent"]["stories"], row["recent"]["byline"], row["past"]["byline"]) == (8, 0.0, 1.0)
+    assert row["recent"]["stories"] == 8
+    assert row["recent"]["byline"] == 0.0
+    assert row["past"]["byline"] == 1.0
     assert row["drifts"] == ["byline 0%, was 100%"]
 
 
@@ -53,7 +55,8 @@ def test_a_longer_period_is_compared_with_what_was_before_it(run: Command, drift
 
 def test_quality_of_nothing_says_what_to_do(run: Command) -> None:
     ended = run("quality")
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert "run `aggregator crawl`" in ended.err
 
 

@@ -32,7 +32,9 @@ def ids(run: Command) -> dict[str, str]:
 
 def test_an_empty_quarantine_says_so(run: Command) -> None:
     ended = run("quarantine", "list")
-    assert (ended.status, ended.out, ended.err) == (0, "", "nothing is in quarantine\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "nothing is in quarantine\n"
 
 
 def test_the_list_has_when_where_and_why(run: Command, kept: Path) -> None:
@@ -52,13 +54,15 @@ def test_a_page_is_shown_without_control_characters(run: Command, kept: Path) ->
 def test_as_json_it_is_whole(run: Command, kept: Path) -> None:
     (row,) = run("quarantine", "show", ids(run)["bad"], "--format", "json").records
     assert row["text"].endswith("</html>")
-    assert (row["status"], row["size_bytes"]) == (200, len(b"<p>FAIL</p>" + HOSTILE))
+    assert row["status"] == 200
+    assert row["size_bytes"] == len(b"<p>FAIL</p>" + HOSTILE)
 
 
 def test_an_unknown_id_is_one_sentence(run: Command, kept: Path) -> None:
     for id in ("zzz", ""):
         ended = run("quarantine", "show", id)
-        assert (ended.status, f"page {id!r} is not in quarantine" in ended.err) == (1, True)
+        assert ended.status == 1
+        assert f"page {id!r} is not in quarantine" in ended.err
 
 
 def test_one_page_is_replayed_and_the_other_stays(run: Command, kept: Path) -> None:
@@ -78,7 +82,8 @@ def test_what_fails_again_is_back_under_its_id(run: Command, kept: Path) -> None
 def test_dropping_needs_a_yes(run: Command, kept: Path) -> None:
     before = ids(run)
     ended = run("quarantine", "drop", before["bad"])
-    assert (ended.status, "pass --yes" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "pass --yes" in ended.err
     assert ids(run) == before
     assert run("quarantine", "drop", before["bad"], "--yes").err.endswith("1 dropped\n")
     assert ids(run) == {"good": before["good"]}

@@ -12,7 +12,8 @@ from tests.newsroom import NOON, story
 
 def test_without_a_setting_it_says_which_there_are(run: Command) -> None:
     ended = run("retain")
-    assert (ended.status, "set ARCHIVE_DAYS or INDEX_MONTHS" in ended.err) == (0, True)
+    assert ended.status == 0
+    assert "set ARCHIVE_DAYS or INDEX_MONTHS" in ended.err
 
 
 def test_a_dry_run_says_what_would_go(run: Command, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -23,7 +23,9 @@ def test_a_text_is_answered_with_whom_it_credits(run: Command) -> None:
 
 def test_nothing_and_binary_on_stdin_end_well(run: Command) -> None:
     nothing = run("attributions", stdin=b"")
-    assert (nothing.status, nothing.out, nothing.err) == (0, "", "")
+    assert nothing.status == 0
+    assert nothing.out == ""
+    assert nothing.err == ""
     binary = run("attributions", stdin=bytes(range(256)))
     assert binary.status == 0
     assert all("error" in record for record in binary.records)
@@ -34,7 +36,9 @@ def test_a_page_that_is_read_says_whom_it_credits(run: Command, home: Path) -> N
     page.write_text(PAGE, encoding="utf-8")
     (read,) = run("read", "--format", "jsonl", str(page)).records
     (one,) = read["attributions"]
-    assert (one["outlet"], one["field"], read["body"][one["start"] : one["end"]]) == ("Us Weekly", "body", "Us Weekly")
+    assert one["outlet"] == "Us Weekly"
+    assert one["field"] == "body"
+    assert read["body"][one["start"] : one["end"]] == "Us Weekly"
     out = run("read", str(page)).out
     assert "credits" in out
     assert "Us Weekly" in out.partition("credits")[2].partition("opened a small bakery in the")[0]

@@ -51,9 +51,15 @@ def test_a_file_gives_one_line_with_the_fields_of_the_contract(run: Command, pag
     name = str(pages / "story.html")
     (read,) = run("read", "--format", "jsonl", "--url", URL, name).records
     assert tuple(read) == READ_FIELDS
-    assert (read["id"], read["url"], read["canonical_url"], read["kind"]) == (name, URL, URL, "story")
-    assert (read["dropped"], read["error"], read["title"]) == (None, None, "Odalys Merrowick opens a bakery")
-    assert (read["authors"], read["language"]) == (["Perpetua Lindgarth"], "en")
+    assert read["id"] == name
+    assert read["url"] == URL
+    assert read["canonical_url"] == URL
+    assert read["kind"] == "story"
+    assert read["dropped"] is None
+    assert read["error"] is None
+    assert read["title"] == "Odalys Merrowick opens a bakery"
+    assert read["authors"] == ["Perpetua Lindgarth"]
+    assert read["language"] == "en"
     assert read["published"] == "2026-11-20T12:00:00Z"
     assert read["body"].startswith("Odalys Merrowick opened a small bakery")
     assert [person["id"] for person in read["people"]] == ["odalys-merrowick", "tavian-brightwater"]
@@ -123,14 +129,17 @@ def test_a_page_that_is_no_story_is_dropped_with_a_named_reason(run: Command, pa
 
 def test_stdin_is_a_page(run: Command, pages: Path) -> None:
     (read,) = run("read", "-", "--format", "jsonl", "--url", URL, stdin=gzip.compress(STORY.encode())).records
-    assert (read["id"], read["url"], read["title"]) == ("-", URL, "Odalys Merrowick opens a bakery")
+    assert read["id"] == "-"
+    assert read["url"] == URL
+    assert read["title"] == "Odalys Merrowick opens a bakery"
 
 
 def test_a_page_that_a_browser_saved_as_a_single_file_is_read(run: Command, pages: Path) -> None:
     head = f'Snapshot-Content-Location: {URL}\nContent-Type: multipart/related;\n\tboundary="x"\n\n--x\n'
     (pages / "story.mhtml").write_text(f"{head}Content-Type: text/html\n\n{STORY}\n--x--\n", encoding="utf-8")
     (read,) = run("read", "--format", "jsonl", str(pages / "story.mhtml")).records
-    assert (read["canonical_url"], read["title"]) == (URL, "Odalys Merrowick opens a bakery")
+    assert read["canonical_url"] == URL
+    assert read["title"] == "Odalys Merrowick opens a bakery"
     assert "multipart" not in read["body"]
 
 
@@ -196,7 +205,8 @@ def test_hostile_markup_does_not_reach_the_terminal(run: Command, pages: Path) -
 )
 def test_what_makes_no_sense_is_one_sentence(run: Command, arguments: list[str]) -> None:
     ended = run("read", *arguments, "--format", "jsonl")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert ended.err.count("\n") == 1
 
 
@@ -206,7 +216,8 @@ def test_a_stage_that_is_not_there_is_one_sentence(
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "nowhere.Nothing")
     ended = run("read", str(pages / "story.html"), "--format", form)
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "READ_STAGES: 'nowhere.Nothing' cannot be imported" in ended.err
 
 
@@ -223,7 +234,8 @@ def test_a_page_that_hangs_crashes_or_fails_costs_only_itself(
     assert "ZeroDivisionError: as asked" in records[0]["error"]
     assert "crashed" in records[1]["error"]
     assert "READ_TIMEOUT_S = 1.5" in records[2]["error"]
-    assert (records[3]["error"], records[3]["body"]) == (None, "well")
+    assert records[3]["error"] is None
+    assert records[3]["body"] == "well"
 
 
 def test_a_page_that_fails_crashes_or_hangs_is_explained_and_the_next_one_is_read(
@@ -268,7 +280,8 @@ def test_plain_text_is_read_whatever_it_holds(run: Command, pages: Path) -> None
     file.write_text("\n\n".join(paragraphs), encoding="utf-8")
     (read,) = run("read", "--text", "--format", "jsonl", str(file)).records
     assert read["body"].split("\n\n") == paragraphs[1:4]
-    assert (read["title"], read["authors"]) == (paragraphs[0], ["PerpetuaWrites"])
+    assert read["title"] == paragraphs[0]
+    assert read["authors"] == ["PerpetuaWrites"]
 
 
 def test_our_text_is_shown_beside_bare_trafilatura_s(run: Command, pages: Path) -> None:

@@ -20,7 +20,8 @@ def _two_jobs(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_a_job_is_done_and_shown_with_what_came_of_it(run: Command, home: Path) -> None:
     done = run("job", "newcomers")
-    assert (done.status, done.out) == (0, "0 names are waiting for review\n")
+    assert done.status == 0
+    assert done.out == "0 names are waiting for review\n"
     rows = {row["job"]: row for row in run("schedule", "--format", "jsonl").records}
     assert rows["newcomers"]["account"] == "0 names are waiting for review"
     assert rows["newcomers"]["due"] > datetime.now(UTC).isoformat()
@@ -47,14 +48,18 @@ def test_a_job_that_was_cut_off_once_is_reported_so(run: Command, home: Path) ->
 def test_a_job_that_is_not_due_is_not_done(run: Command) -> None:
     assert run("job", "newcomers", "--due").out == "0 names are waiting for review\n"
     ended = run("job", "newcomers", "--due")
-    assert (ended.status, ended.out, ended.err) == (0, "", "newcomers is not due\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "newcomers is not due\n"
     assert run("job", "newcomers").out == "0 names are waiting for review\n"
 
 
 def test_all_that_is_due_is_done(run: Command) -> None:
     run("job", "newcomers")
     ended = run("job", "--due")
-    assert (ended.status, ended.out, ended.err) == (0, "", "")  # cron would send each line as a mail
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == ""  # cron would send each line as a mail
     assert run("job", "retention", "--due").err == "retention is not due\n"
     assert "no job was given" in run("job").err
 
@@ -64,13 +69,15 @@ def test_a_job_that_somebody_is_at_is_left_alone(run: Command, home: Path) -> No
     LeaseManager(index, LeaseHolder("the night desk")).acquire("newcomers")
     index.close()
     ended = run("job", "newcomers")
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert "newcomers: held by the night desk since" in ended.err
 
 
 def test_a_job_that_nobody_knows_is_answered_with_those_that_there_are(run: Command) -> None:
     ended = run("job", "lunch")
-    assert (ended.status, "heat, alerts, digest" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "heat, alerts, digest" in ended.err
 
 
 def test_an_invalid_interval_is_reported_by_every_command(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -97,16 +104,20 @@ def test_what_is_wrong_in_the_schedule_is_named(
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{setting}", value)
     ended = run("schedule")
-    assert (ended.status, message in ended.err) == (1, True)
+    assert ended.status == 1
+    assert message in ended.err
 
 
 @pytest.mark.parametrize("command", ["worker", "beat"])
 def test_without_a_broker_there_is_no_queue(run: Command, command: str) -> None:
     ended = run(command)
-    assert (ended.status, "BROKER is not a Redis URL" in ended.err) == (1, True)
+    assert ended.status == 1
+    assert "BROKER is not a Redis URL" in ended.err
 
 
 def test_jobs_of_which_none_is_due_say_nothing_to_cron(run: Command) -> None:
     run("job", "--due")
     ended = run("job", "--due")
-    assert (ended.status, ended.out, ended.err) == (0, "", "")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == ""

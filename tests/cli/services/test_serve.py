@@ -30,7 +30,8 @@ def test_it_serves_the_index_until_it_is_stopped(filled: Path) -> None:
 def test_a_port_that_is_taken_is_one_sentence(run: Command) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         ended = run("serve", "--port", f"{taken.getsockname()[1]}")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "cannot listen on" in ended.err
 
 

@@ -32,7 +32,8 @@ def test_a_bad_line_never_stops_the_rest_of_a_batch(run: Command, home: Path) ->
     stories.write_text('{"title": "A mill"}\nnonsense\n{"id": "x", "title": "A bakery"}\n')
     ended = run("search", "--from-jsonl", str(stories), "--queries", "-", stdin=b'[]\n{"qid": 1, "query": "bakery"}\n')
     bad, good = ended.records
-    assert (bad["qid"], bad["ids"]) == (None, [])
+    assert bad["qid"] is None
+    assert bad["ids"] == []
     assert "line 1 is not a JSON object" in bad["error"]
     assert good == {"qid": 1, "ids": ["x"]}
     assert "skipped: line 1 has no id" in ended.err
@@ -49,5 +50,7 @@ def test_a_bad_line_never_stops_the_rest_of_a_batch(run: Command, home: Path) ->
 )
 def test_a_batch_that_cannot_be_asked_is_one_sentence(run: Command, home: Path, arguments: list[str], why: str) -> None:
     ended = run("search", *arguments, stdin=b'{"query": "x"}\n')
-    assert (ended.status, ended.out, ended.err.count("\n")) == (1, "", 1)
+    assert ended.status == 1
+    assert ended.out == ""
+    assert ended.err.count("\n") == 1
     assert why in ended.err

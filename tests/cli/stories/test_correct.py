@@ -56,5 +56,6 @@ def test_the_events_of_two_stories_are_merged(run: Command) -> None:
 )
 def test_a_wrong_request_says_what_to_do(run: Command, arguments: tuple[str, ...], message: str) -> None:
     ended = run("correct", *arguments)
-    assert (ended.status != 0, ended.out) == (True, "")
+    assert ended.status != 0
+    assert ended.out == ""
     assert message in " ".join(ended.err.split())

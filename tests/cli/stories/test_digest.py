@@ -16,7 +16,8 @@ DAY = ("--date", "2026-11-20")
 def test_a_digest_is_written_to_the_folder_of_digests_and_its_path_told(run: Command, filled: Path) -> None:
     ended = run("digest", *DAY)
     path = filled / "digests" / "digest-2026-11-20.html"
-    assert (ended.status, ended.out) == (0, f"{path}\n")
+    assert ended.status == 0
+    assert ended.out == f"{path}\n"
     assert path.read_text(encoding="utf-8").startswith("<!doctype html>")
 
 
@@ -43,9 +44,11 @@ def test_a_digest_folds_copies_and_keeps_to_the_limit(
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_DIGEST_STORIES", "1")
     fields = json.loads(run("digest", *DAY, "--format", "json", "--out", "-").out)
-    assert (fields["stories"], fields["duplicates"]) == (3, 1)
+    assert fields["stories"] == 3
+    assert fields["duplicates"] == 1
     (odalys,) = fields["sections"]
-    assert (odalys["total"], len(odalys["entries"])) == (3, 1)
+    assert odalys["total"] == 3
+    assert len(odalys["entries"]) == 1
 
 
 def test_a_digest_for_one_celebrity_has_only_headlines_that_name_them(run: Command, filled: Path) -> None:
@@ -112,14 +115,16 @@ def _again(run: Command, path: Path, *options: str) -> str:
 def test_a_day_that_is_not_over_is_not_kept(run: Command, filled: Path) -> None:
     for _ in range(2):
         ended = run("digest", "--date", "now")
-        assert (ended.status, "first written" in ended.err) == (0, False)
+        assert ended.status == 0
+        assert "first written" not in ended.err
     assert not (filled / "digests" / "written").exists()
 
 
 def test_a_digest_is_sent_once_to_each_as_it_was_written(run: Command, filled: Path) -> None:
     send = ("digest", "send", *DAY, "--to", f"file:{filled / 'sent'}")
     ended = run(*send)
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert f"sent to file:{filled / 'sent'}" in ended.err
     assert "was already sent" in run(*send).err
     assert run(*send, "--again").status == 0
@@ -138,7 +143,8 @@ def test_a_digest_that_goes_nowhere_is_a_sentence(run: Command, filled: Path) ->
         (("--date", "tomorrow", "--to", f"file:{filled}"), "is not over"),
     ):
         ended = run("digest", "send", *arguments)
-        assert (ended.status, told in ended.err) == (1, True), ended.err
+        assert ended.status == 1, ended.err
+        assert told in ended.err, ended.err
 
 
 def test_a_digest_that_no_channel_took_exits_with_status_3(run: Command, filled: Path) -> None:
@@ -149,7 +155,8 @@ def test_a_digest_that_no_channel_took_exits_with_status_3(run: Command, filled:
 
 def test_a_day_that_has_not_begun_has_no_digest(run: Command, filled: Path) -> None:
     ended = run("digest", "--date", "tomorrow", "--out", "-")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "is in the future; use --date" in ended.err
 
 

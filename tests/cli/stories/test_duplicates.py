@@ -19,8 +19,12 @@ def docs(folder: Path) -> str:
 def test_pairs_are_scored_in_their_order(run: Command, tmp_path: Path) -> None:
     pairs = lines(tmp_path / "pairs.jsonl", {"a": "wire", "b": "other"}, {"a": "copy", "b": "wire"})
     other, copy = run("duplicates", "score", "--docs", docs(tmp_path), "--pairs", pairs).records
-    assert (other["a"], other["b"], other["same"]) == ("wire", "other", False)
-    assert (copy["a"], copy["b"], copy["same"]) == ("copy", "wire", True)
+    assert other["a"] == "wire"
+    assert other["b"] == "other"
+    assert other["same"] is False
+    assert copy["a"] == "copy"
+    assert copy["b"] == "wire"
+    assert copy["same"] is True
     assert 0 <= other["score"] < copy["score"] <= 1
 
 
@@ -37,7 +41,8 @@ def test_docs_that_cannot_be_read_are_one_sentence(run: Command, tmp_path: Path)
     pairs = lines(tmp_path / "pairs.jsonl")
     for path in (lines(tmp_path / "bad.jsonl", {"text": "no id"}), str(tmp_path / "nowhere.jsonl"), str(tmp_path)):
         ended = run("duplicates", "score", "--docs", path, "--pairs", pairs)
-        assert (ended.status, ended.out) == (1, "")
+        assert ended.status == 1
+        assert ended.out == ""
         assert ended.err.count("\n") == 1
         assert path in ended.err
 
@@ -58,7 +63,8 @@ def test_pairs_of_addresses_come_on_stdin(run: Command) -> None:
     same, bad, number, broken = run("urls", "same", stdin=stdin).records
     assert same == {**given[0], "same": True}
     assert "no address" in bad["error"]
-    assert (number["line"], broken["line"]) == (3, 4)
+    assert number["line"] == 3
+    assert broken["line"] == 4
 
 
 def test_one_address_is_no_pair(run: Command) -> None:

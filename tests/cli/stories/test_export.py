@@ -32,7 +32,9 @@ def test_options_narrow_an_export(run: Command, filled: Path) -> None:
 def test_an_export_to_a_file_is_whole_and_leaves_nothing_beside_it(run: Command, filled: Path) -> None:
     target = filled / "new" / "stories.jsonl"
     ended = run("export", "--out", str(target))
-    assert (ended.status, ended.out, ended.err) == (0, "", f"wrote {target}: 5 stories\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == f"wrote {target}: 5 stories\n"
     assert len([json.loads(line) for line in target.read_text(encoding="utf-8").splitlines()]) == 5
     assert [path.name for path in target.parent.iterdir()] == ["stories.jsonl"]
 

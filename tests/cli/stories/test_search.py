@@ -71,7 +71,8 @@ def test_the_stories_of_a_search_are_counted_over_time(run: Command, filled: Pat
         "2026-11-20T00:00:00+00:00,2",
     ]
     ended = run("search", "--since", "2000-01-01", "--over", "hour")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "ask for a shorter one" in ended.err
 
 
@@ -145,7 +146,8 @@ def test_an_unknown_field_of_the_query_is_reported(run: Command, filled: Path) -
 def test_an_index_that_cannot_be_reached_is_one_sentence(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGGREGATOR_INDEX", "https://127.0.0.1:1/x")
     ended = run("search", "bakery")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert ended.err.count("\n") == 1
     assert "127.0.0.1:1" in ended.err
     assert "Traceback" not in ended.err
@@ -178,7 +180,8 @@ def test_a_value_may_be_in_capitals(run: Command, filled: Path) -> None:
 @pytest.mark.parametrize("term", ["-soup", "-critics", "-came", "-site:harbourpost", "-celebrity:tavian", "-2026"])
 def test_a_term_with_a_dash_is_left_out_whatever_its_first_letter(run: Command, filled: Path, term: str) -> None:
     ended = run("search", "lighthouse OR divorce", term, "-fjsonl")
-    assert (ended.status, ended.records) == (0, run("search", f"lighthouse OR divorce {term}", "-fjsonl").records)
+    assert ended.status == 0
+    assert ended.records == run("search", f"lighthouse OR divorce {term}", "-fjsonl").records
 
 
 @pytest.mark.parametrize(("option", "value"), [("-s", "harbourpost"), ("-c", "tavian brightwater")])

@@ -74,7 +74,8 @@ def test_options_and_query_are_both_asked_for(run: Command, filled: Path) -> Non
 
 def test_a_date_that_is_none_says_how_to_write_one(run: Command, filled: Path) -> None:
     ended = run("search", "--since", "glorp")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "'glorp' is not a date" in ended.err
 
 

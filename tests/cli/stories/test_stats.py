@@ -32,7 +32,8 @@ def test_stats_count_stories_sites_and_runs(run: Command, filled: Path) -> None:
 def test_stats_as_json_have_the_same_numbers(run: Command, filled: Path) -> None:
     name = archived(filled)
     fields = run("stats", "--format", "json").json
-    assert (fields["index"]["stories"], fields["index"]["duplicates"]) == (5, 1)
+    assert fields["index"]["stories"] == 5
+    assert fields["index"]["duplicates"] == 1
     assert fields["index"]["site"] == {"quaystreet": 3, "harbourpost": 2}
     assert fields["archive"]["runs"] == [{"run": name, "part": "incoming"}]
     assert fields["archive"]["size_bytes"] > 0
@@ -40,7 +41,8 @@ def test_stats_as_json_have_the_same_numbers(run: Command, filled: Path) -> None
 
 def test_stats_of_nothing_are_zeros(run: Command) -> None:
     fields = run("stats", "--format", "json").json
-    assert (fields["index"]["stories"], fields["archive"]["incoming"]) == (0, 0)
+    assert fields["index"]["stories"] == 0
+    assert fields["archive"]["incoming"] == 0
     assert "no date" in run("stats").out
 
 

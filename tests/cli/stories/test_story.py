@@ -56,7 +56,8 @@ def test_a_copy_names_its_original(run: Command, filled: Path) -> None:
 
 def test_an_unknown_story_is_one_sentence(run: Command, filled: Path) -> None:
     ended = run("story", "\x1b[31mnope")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "is not in the index" in ended.err
     assert "\x1b" not in ended.err
 
@@ -106,7 +107,10 @@ def test_a_diff_as_json_gives_both_texts(run: Command, home: Path) -> None:
     first = changed(home)
     told = run("story", first.id, "--diff", "--format", "json").json
     (step,) = told["diffs"]
-    assert (step["from"], step["to"], step["edit"]["kind"], step["edit"]["is_minor"]) == (1, 2, "corrected", False)
+    assert step["from"] == 1
+    assert step["to"] == 2
+    assert step["edit"]["kind"] == "corrected"
+    assert step["edit"]["is_minor"] is False
     assert "".join(piece["text"] for piece in step["body"] if piece["op"] != "new") == first.body
     assert "".join(piece["text"] for piece in step["body"] if piece["op"] != "gone") == told["body"]
     assert "revisions" not in told
@@ -127,4 +131,5 @@ def test_changes_notices_and_a_removal_are_reported_of_a_story(run: Command, hom
     found = run("search", "bakery").out
     assert "by Perpetua Lindgarth · removed by its site · corrected" in found
     (record,) = run("search", "bakery", "--format", "jsonl").records
-    assert (record["marks"], record["removed"]) == (["removed", "corrected"], "2026-11-20T19:00:00Z")
+    assert record["marks"] == ["removed", "corrected"]
+    assert record["removed"] == "2026-11-20T19:00:00Z"

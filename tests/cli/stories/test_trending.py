@@ -50,10 +50,13 @@ def test_who_trends_comes_as_a_table(run: Command) -> None:
 @pytest.mark.usefixtures("risen")
 def test_another_time_is_another_answer(run: Command) -> None:
     ended = run("trending", "--until", "2026-11-19", "--hours", "48", "--days", "20")
-    assert (ended.status, ended.out, ended.err) == (0, "", "nobody is in the news more than usual\n")
+    assert ended.status == 0
+    assert ended.out == ""
+    assert ended.err == "nobody is in the news more than usual\n"
 
 
 def test_a_time_that_is_none_is_an_error(run: Command) -> None:
     ended = run("trending", "--until", "some day or other")
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert "is not a date" in ended.err

@@ -23,15 +23,19 @@ def put_now(home: Path, *sites: str) -> None:
 
 def test_a_watch_is_added_checked_shown_and_removed(run: Command, home: Path) -> None:
     added = run(*ADD, f"file:{home / 'alerts'}", "--to", "feed", "--pace", "hourly", "--quiet", "")
-    assert (added.status, added.out.startswith("whsec_")) == (0, True)
+    assert added.status == 0
+    assert added.out.startswith("whsec_")
     put_now(home, "quay")
     ended = run("watch", "check")
-    assert (ended.status, ended.out) == (0, "")
+    assert ended.status == 0
+    assert ended.out == ""
     assert "watches: 1; new events: 1; delivered: 2;" in ended.err
     (line,) = (home / "alerts" / "harbour.jsonl").read_text().splitlines()
     assert json.loads(line)["alerts"][0]["title"] == "quay tells"
     shown = run("watch", "show", "harbour").json
-    assert (shown["name"], shown["pace"], shown["told"][0]["titles"]) == ("harbour", "hourly", ["quay tells"])
+    assert shown["name"] == "harbour"
+    assert shown["pace"] == "hourly"
+    assert shown["told"][0]["titles"] == ["quay tells"]
     assert shown["feed"].startswith("/feeds/watches/")
     assert f"its feed: {shown['feed']}," in added.err
     assert added.out.strip() not in json.dumps(shown)
@@ -64,7 +68,8 @@ def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, mo
         monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.private)
         run(*ADD, f"file:{home / 'alerts'}", "--to", hook.url)
         ended = run("watch", "test", "harbour")
-        assert (ended.status, ended.err.count("sent to")) == (0, 2)
+        assert ended.status == 0
+        assert ended.err.count("sent to") == 2
         hook.statuses = [500]
         ended = run("watch", "test", "harbour")
         assert ended.status == 3
@@ -89,7 +94,8 @@ def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, mo
 )
 def test_what_cannot_be_kept_is_rejected_in_a_sentence(run: Command, arguments: tuple[str, ...], told: str) -> None:
     ended = run("watch", "add", *arguments)
-    assert (ended.status, ended.out) == (1, "")
+    assert ended.status == 1
+    assert ended.out == ""
     assert told in ended.err
     assert run("watch", "list", "--format", "jsonl").out == ""
 
@@ -99,7 +105,9 @@ def test_a_watch_is_changed_paused_and_resumed(run: Command, home: Path) -> None
     before = run("watch", "show", "harbour").json
     assert run("watch", "change", "harbour", "--pace", "daily").status == 0
     after = run("watch", "show", "harbour").json
-    assert (after["pace"], after["since"], after["feed"]) == ("daily", before["since"], before["feed"])
+    assert after["pace"] == "daily"
+    assert after["since"] == before["since"]
+    assert after["feed"] == before["feed"]
     run("watch", "change", "harbour", "--query", "title:lighthouse")
     assert run("watch", "show", "harbour").json["since"] > before["since"]
     run("watch", "pause", "harbour")
@@ -111,7 +119,8 @@ def test_a_watch_is_changed_paused_and_resumed(run: Command, home: Path) -> None
 def test_an_unknown_watch_is_a_sentence(run: Command) -> None:
     for command in ("show", "pause", "resume", "remove", "check", "test", "change"):
         ended = run("watch", command, "nobody")
-        assert (ended.status, "no watch 'nobody'" in ended.err) == (1, True)
+        assert ended.status == 1
+        assert "no watch 'nobody'" in ended.err
 
 
 def test_a_watch_that_cannot_be_read_any_more_exits_with_status_3(run: Command, home: Path) -> None:
@@ -127,10 +136,12 @@ def test_a_table_of_searches_becomes_watches(run: Command, home: Path) -> None:
         f"Name;Search for;Send to\nHarbour news;title:tells;file:{home / 'alerts'}, feed\nbroken;title:(;feed\n"
     )
     ended = run("watch", "import", str(home / "searches.csv"))
-    assert (ended.status, ended.out) == (3, "harbour-news\n")
+    assert ended.status == 3
+    assert ended.out == "harbour-news\n"
     assert "line 3: " in ended.err
     (watch,) = run("watch", "list", "--format", "jsonl").records
-    assert (watch["name"], watch["channels"]) == ("harbour-news", [f"file:{home / 'alerts'}", "feed"])
+    assert watch["name"] == "harbour-news"
+    assert watch["channels"] == [f"file:{home / 'alerts'}", "feed"]
 
 
 def test_watches_of_a_table_in_another_language_have_names_of_plain_letters(run: Command, home: Path) -> None:

@@ -41,7 +41,8 @@ def test_a_credit_does_not_lead_to_a_story_that_was_surely_later(outlets: Outlet
     late = replace(people(seen=300), published=NOON + timedelta(hours=4), published_confidence=0.95)
     found = analyse_coverage("c", [late, follower(1, credit("people"))], outlets)
     assert [edge.target for edge in found.edges] == ["outlet:people"]
-    assert (found.origin.story, found.origin.outlet) == (None, "people")
+    assert found.origin.story is None
+    assert found.origin.outlet == "people"
 
 
 def test_a_credit_leads_to_an_undated_story_that_was_seen_later(outlets: Outlets) -> None:
@@ -54,7 +55,8 @@ def test_a_credit_leads_to_an_undated_story_that_was_seen_later(outlets: Outlets
 def test_a_self_credit_is_no_edge(outlets: Outlets) -> None:
     own = credit("people", kind="insider", self_credit=True), credit("people")
     found = analyse_coverage("c", [people(attributions=own)], outlets)
-    assert (found.edges, found.timeline[0].credits) == ((), ())
+    assert found.edges == ()
+    assert found.timeline[0].credits == ()
 
 
 def test_a_stranger_is_found_by_the_name_of_its_site_or_its_domain(outlets: Outlets) -> None:

@@ -23,7 +23,8 @@ def novelty(body: str, attributor: Attributor, outlets: Outlets) -> Novelty:
 
 def test_sentences_that_stood_before_are_not_fresh(attributor: Attributor, outlets: Outlets) -> None:
     again = novelty(FIRST, attributor, outlets)
-    assert (again.fresh, again.share) == (0, 0)
+    assert again.fresh == 0
+    assert again.share == 0
     assert again.repeated_story
     assert again.is_negligible
 
@@ -71,7 +72,9 @@ def test_sources_are_named_only_where_they_are_fresh(attributor: Attributor, out
 def test_a_text_without_a_word_adds_nothing(attributor: Attributor, outlets: Outlets) -> None:
     for empty in ("", " \n\n ", "… !?"):
         found = novelty(empty, attributor, outlets)
-        assert (found.words, found.share, found.is_negligible) == (0, 0.0, True)
+        assert found.words == 0
+        assert found.share == 0.0
+        assert found.is_negligible is True
 
 
 def test_a_page_without_a_stop_and_one_of_ten_thousand_short_sentences_are_weighed_up_to_a_bound(

@@ -39,7 +39,8 @@ def test_whom_others_credit_had_it_first_though_somebody_was_earlier(first: Aske
     others = [told(name, place, credit("people")) for place, name in enumerate(("gab", "quay", "echo"), 5)]
     found = first(told("blog", 0), *others)
     assert found.reason == "People had it first; gab and 2 others credit it"
-    assert (found.outlet, found.story) == ("people", None)
+    assert found.outlet == "people"
+    assert found.story is None
 
 
 def test_the_time_is_told_where_the_outlets_own_story_was_the_first_and_in_the_zone_of_the_reader(first: Asked) -> None:
@@ -54,7 +55,9 @@ def test_one_credit_among_many_stories_leaves_it_open(first: Asked) -> None:
     assert first(*many).reason == "Earliest we saw: z0, at 12:00"
     found = first(*many, told("gab", 60, credit("vogue")))
     assert found.reason == f"{UNCLEAR}z0 is the earliest we saw, but gab credits Vogue"
-    assert (found.name, found.outlet, found.rivals) == (None, None, (many[0].id,))
+    assert found.name is None
+    assert found.outlet is None
+    assert found.rivals == (many[0].id,)
 
 
 def test_whom_the_first_story_credits_had_it_first(first: Asked) -> None:
@@ -94,7 +97,9 @@ def _posting(name: str, minutes: float) -> Story:
 def test_what_a_person_posted_nobody_else_had_first(first: Asked) -> None:
     found = first(_posting("gab", 3), _posting("quay", 9), told("echo", 30))
     assert found.reason == "2 stories cite a post on Instagram. Earliest we saw: gab, at 12:03"
-    assert (found.name, found.outlet, found.story) == ("Instagram", "instagram", None)
+    assert found.name == "Instagram"
+    assert found.outlet == "instagram"
+    assert found.story is None
 
 
 def test_one_post_that_one_of_many_cites_is_a_detail(first: Asked) -> None:
@@ -143,7 +148,10 @@ def test_a_time_of_day_counts_more_than_when_a_story_without_one_was_seen(first:
 def test_publication_times_alone_make_nobody_first(first: Asked) -> None:
     early = told("gab", 0)
     found = first(early, told("quay", 30))
-    assert (found.story, found.outlet, found.name, found.earliest) == (None, None, None, early.id)
+    assert found.story is None
+    assert found.outlet is None
+    assert found.name is None
+    assert found.earliest == early.id
 
 
 def test_a_canonical_link_names_the_original_though_the_reprint_was_seen_earlier(first: Asked) -> None:
@@ -151,8 +159,10 @@ def test_a_canonical_link_names_the_original_though_the_reprint_was_seen_earlier
     reprint = replace(told("portal", 0, seen=5), original_url=original.canonical_url)
     found = first(reprint, replace(original, duplicate_of=reprint.id))
     assert found.reason == "lantern had it first; portal links to it as the original"
-    assert (found.story, found.name) == (original.id, "lantern")
-    assert (first(reprint).story, first(reprint).name) == (None, "lantern.example")
+    assert found.story == original.id
+    assert found.name == "lantern"
+    assert first(reprint).story is None
+    assert first(reprint).name == "lantern.example"
 
 
 def test_a_reprint_of_a_later_story_does_not_make_that_story_first(first: Asked) -> None:

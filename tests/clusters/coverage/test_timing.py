@@ -27,7 +27,8 @@ def test_a_date_that_is_a_guess_or_after_the_first_fetch_is_not_believed() -> No
 
 def test_a_clock_that_is_a_few_minutes_fast_is_believed_up_to_the_fetch() -> None:
     fast = moment(0, 5)
-    assert (fast.dated, fast.latest) == (NOON + timedelta(minutes=5), NOON)
+    assert fast.dated == NOON + timedelta(minutes=5)
+    assert fast.latest == NOON
 
 
 def test_a_day_lasts_from_the_first_zone_in_which_it_begins_to_the_last_in_which_it_ends() -> None:

@@ -23,7 +23,8 @@ def test_a_private_address_that_is_written_as_a_number_is_refused_here(crawls: C
         url = private.url("/story")
         crawl = crawls.crawl(url, PROXY=f"http://{trusted.address}")
         assert crawl.outcomes[url].reason == "forbidden address"
-        assert (private.asked, trusted.asked) == ([], [])
+        assert private.asked == []
+        assert trusted.asked == []
 
 
 def test_an_allowed_private_host_is_asked_directly(crawls: Crawls) -> None:

@@ -23,7 +23,9 @@ def test_a_missing_file_of_certificates_is_a_bad_setting() -> None:
 
 def test_several_nodes_share_the_user_the_prefix_and_the_name() -> None:
     address = ElasticAddress.parse("https://ada:a,b@one.example,Two.example:9201, [::1]:443/search/news")
-    assert (address.user, address.name, address.hosted_url) == (("ada", "a,b"), "news", "")
+    assert address.user == ("ada", "a,b")
+    assert address.name == "news"
+    assert address.hosted_url == ""
     assert node_urls(address.url) == [
         "https://one.example:9200/search",
         "https://two.example:9201/search",

@@ -133,7 +133,8 @@ def test_shards_and_replicas_are_as_asked(place: str) -> None:
     server, _, name = place.rpartition("/")
     ElasticIndex(place, shards=2, replicas=0).close()
     settings = ask(f"{server}/{name}-v{SCHEMA}/_settings")[f"{name}-v{SCHEMA}"]["settings"]["index"]
-    assert (settings["number_of_shards"], settings["number_of_replicas"]) == ("2", "0")
+    assert settings["number_of_shards"] == "2"
+    assert settings["number_of_replicas"] == "0"
 
 
 def test_an_unreachable_server_is_named_without_its_password() -> None:
@@ -214,7 +215,8 @@ def test_what_one_writer_does_between_read_and_write_of_another_is_not_lost(inde
     (stored,), (note,) = index.get(["a"]), index.get_pages(["https://news.example/1"])
     assert stored
     assert note
-    assert (stored.title, [text.title for text in stored.revisions]) == ("Second", ["First"])
+    assert stored.title == "Second"
+    assert [text.title for text in stored.revisions] == ["First"]
     assert note.checked == day(2)
     other.close()
 

@@ -131,4 +131,5 @@ def test_an_index_on_opensearch_is_migrated_and_checked(opensearch: str) -> None
         assert len(Migration(server, name, lambda _: None).drop_old()) == 3
         assert list(ElasticChecker(server, name).run()) == []
         counts = index.counts()
-        assert (counts.stories, counts.duplicates) == (2, 1)
+        assert counts.stories == 2
+        assert counts.duplicates == 1

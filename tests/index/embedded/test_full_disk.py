@@ -19,4 +19,5 @@ def test_a_full_disk_is_named_and_costs_nothing(tmp_path: Path) -> None:
     assert "the disk is full" in told["put"]
     assert "the disk is full; the stories are safe" in told["index_rows"]
     assert told["copy"].startswith("OSError: [Errno 28] No space left on device")
-    assert (told["lost"], told["remade"]) == (0, False)
+    assert told["lost"] == 0
+    assert told["remade"] is False

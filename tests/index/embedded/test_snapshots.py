@@ -18,9 +18,12 @@ def test_a_state_is_kept_for_its_time_after_each_page(fulltext: FulltextIndex) -
     snapshots.keep(other)
     now[0] = KEEP_ALIVE_S - 1
     snapshots.keep(one)
-    assert (snapshots.get(one.id), snapshots.get(other.id), snapshots.get("")) == (one, other, None)
+    assert snapshots.get(one.id) == one
+    assert snapshots.get(other.id) == other
+    assert snapshots.get("") is None
     now[0] = KEEP_ALIVE_S
-    assert (snapshots.get(one.id), snapshots.get(other.id)) == (one, None)
+    assert snapshots.get(one.id) == one
+    assert snapshots.get(other.id) is None
     now[0] = 2 * KEEP_ALIVE_S
     assert snapshots.get(one.id) is None
 

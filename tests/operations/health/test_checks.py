@@ -38,7 +38,8 @@ def test_a_site_is_silent_by_its_own_pace(index: Index, crawled: Crawled) -> Non
     assert check_health(index, NOW).opened == ()
     later = NOW + 6 * HOUR
     (opened,) = check_health(index, later).opened
-    assert (opened.site, opened.cause) == ("often", "silence")
+    assert opened.site == "often"
+    assert opened.cause == "silence"
     assert opened.detail == "no story for 15 hours; it usually has 10.7 a day"
     assert check_health(index, later).opened == ()
     assert check_health(index, later).still_open == 1
@@ -59,11 +60,13 @@ def test_a_site_that_speaks_again_is_healed_and_may_be_silent_again(index: Index
     published(index, timedelta(0))
     index.refresh()
     (healed,) = check_health(index, NOW + HOUR).resolved
-    assert (healed.opened, healed.healed) == (NOW, NOW + HOUR)
+    assert healed.opened == NOW
+    assert healed.healed == NOW + HOUR
     assert check_health(index, NOW + 2 * HOUR).resolved == ()
     crawled(WELL, until=NOW + DAY)
     (again,) = check_health(index, NOW + DAY).opened
-    assert (again.opened, again.healed) == (NOW + DAY, None)
+    assert again.opened == NOW + DAY
+    assert again.healed is None
     assert len(load_incidents(index)) == 1
 
 
@@ -101,7 +104,8 @@ def test_a_site_is_unreachable_when_three_crawls_read_no_source(index: Index, cr
     assert check_health(index, NOW).opened == ()
     crawled(DEAD)
     (opened,) = check_health(index, NOW).opened
-    assert (opened.cause, opened.detail) == ("unreachable", "no feed, sitemap or listing could be read: http 404")
+    assert opened.cause == "unreachable"
+    assert opened.detail == "no feed, sitemap or listing could be read: http 404"
     crawled(WELL)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == ["unreachable"]
 
@@ -110,7 +114,8 @@ def test_a_layout_that_lost_its_bylines_heals_only_when_they_are_back(index: Ind
     published(index, *(2 * DAY + n * HOUR for n in range(200)))
     published(index, *(n * HOUR for n in range(10)), authors=())
     (opened,) = (one for one in check_health(index, NOW).opened if one.cause == "layout")
-    assert (opened.detail, opened.was) == ("byline 0%, was 100%", {"byline": 1.0})
+    assert opened.detail == "byline 0%, was 100%"
+    assert opened.was == {"byline": 1.0}
 
     weeks = NOW + 20 * DAY  # the past that it is compared with has no byline by now
     published(index, *(n * HOUR - 20 * DAY for n in range(24 * 19)), authors=())
@@ -132,7 +137,8 @@ def test_a_wall_in_front_of_most_pages_is_told(index: Index, crawled: Crawled) -
     assert check_health(index, NOW).opened == ()
     walls(6)
     (opened,) = check_health(index, NOW).opened
-    assert (opened.cause, opened.detail) == ("paywall", "6 of 10 pages ask to sign in")
+    assert opened.cause == "paywall"
+    assert opened.detail == "6 of 10 pages ask to sign in"
     walls(2)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == ["paywall"]
 
@@ -152,7 +158,8 @@ def test_a_site_that_never_had_a_story_is_silent_after_three_crawls(index: Index
     assert check_health(index, NOW).opened == ()
     crawled(CrawlCounts(sources=1))
     (opened,) = check_health(index, NOW).opened
-    assert (opened.cause, opened.detail) == ("silence", "no story was found in 3 crawls")
+    assert opened.cause == "silence"
+    assert opened.detail == "no story was found in 3 crawls"
     published(index, HOUR)
     crawled(WELL)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == ["silence"]
@@ -168,7 +175,8 @@ def test_a_site_is_named_from_its_first_failure_on_until_there_is_an_incident(in
     crawled(DEAD)
     assert named() == ("quaystreet has no readable feed, sitemap or listing since 12:00 (http 404)",)
     crawled(DEAD, DEAD)
-    assert (named(), causes(load_incidents(index))) == ((), [("quaystreet", "unreachable")])
+    assert named() == ()
+    assert causes(load_incidents(index)) == [("quaystreet", "unreachable")]
 
 
 def test_one_of_several_feeds_that_fails_for_three_crawls_is_told(index: Index, crawled: Crawled) -> None:
@@ -177,7 +185,8 @@ def test_one_of_several_feeds_that_fails_for_three_crawls_is_told(index: Index, 
     assert check_health(index, NOW).opened == ()
     crawled(half)
     (opened,) = check_health(index, NOW).opened
-    assert (opened.cause, opened.detail) == ("source", "1 of its 2 feeds, sitemaps and listings fail: http 404")
+    assert opened.cause == "source"
+    assert opened.detail == "1 of its 2 feeds, sitemaps and listings fail: http 404"
     crawled(WELL)
     assert [one.cause for one in check_health(index, NOW + HOUR).resolved] == ["source"]
 

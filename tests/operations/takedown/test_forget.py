@@ -75,7 +75,8 @@ def test_what_a_watch_told_of_it_goes_too(config: Config, index: Index) -> None:
     index.put_entry(ALERT_KIND, "harbour/01", to_dict(sent), None)
     assert take_down(config, index, takedown()).alerts == 1
     (slot,) = state.load_bulletins(index, "harbour")
-    assert (slot.outgoing.bulletin.alerts[0].title, slot.outgoing.bulletin.alerts[0].excerpt) == (PLACEHOLDER, "")
+    assert slot.outgoing.bulletin.alerts[0].title == PLACEHOLDER
+    assert slot.outgoing.bulletin.alerts[0].excerpt == ""
 
 
 def test_a_dry_run_counts_the_same_and_changes_nothing(config: Config, index: Index) -> None:
@@ -97,7 +98,8 @@ def test_the_next_of_its_copies_is_the_first_and_stays(config: Config, index: In
     replayed(config, left_behind(config, page("a", told(1)), page("copy", told(1), minutes=5, site="post")))
     assert take_down(config, index, takedown()).copies == 1
     (copy,) = stored(config)
-    assert (copy.title, copy.duplicate_of) == ("copy", None)
+    assert copy.title == "copy"
+    assert copy.duplicate_of is None
 
 
 def declaring(name: str, minutes: int) -> Page:
@@ -133,11 +135,16 @@ def test_a_replay_of_an_archive_that_still_has_it_takes_it_out(config: Config, i
     index.put_pages([PageRecord(A, "news", NOW)])
     take_down(config, index, takedown())
     tally = replayed(config, left_behind(config, page("a", "one"), page("b", "two")))["news"]
-    assert (tally.new, tally.dropped, tally.pending) == (1, {"forgotten": 1}, 0)
+    assert tally.new == 1
+    assert tally.dropped == {"forgotten": 1}
+    assert tally.pending == 0
     assert urls(config, DONE) == ["https://news.example/b"]
     (record,) = index.get_pages([A])
     assert record is not None
-    assert (record.outcome, record.dead, record.story, record.next_due) == ("forgotten", "forgotten", None, None)
+    assert record.outcome == "forgotten"
+    assert record.dead == "forgotten"
+    assert record.story is None
+    assert record.next_due is None
 
 
 def test_a_page_is_kept_away_before_it_is_archived(config: Config, index: Index) -> None:
@@ -188,7 +195,8 @@ def test_what_a_killed_crawl_put_after_its_takedown_goes_with_the_replay_of_its_
 def test_a_run_looks_again_from_time_to_time(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     known = TakedownCache(index)
     takedowns.save_takedown(index, takedown())
-    assert (known.is_stale, known.has("news", A)) == (False, False)
+    assert known.is_stale is False
+    assert known.has("news", A) is False
     monkeypatch.setattr("aggregator.index.takedowns.REFRESH_S", -1.0)
     assert known.is_stale
     known.load()
@@ -204,7 +212,8 @@ def test_what_is_lifted_may_be_crawled_again_and_is_still_listed(config: Config,
     assert index.get_pages([A]) == (None,)
     assert replayed(config, left_behind(config, page("a", "one")))["news"].new == 1
     (entry,) = takedowns.load_takedowns(index)
-    assert (entry.lifted, entry.lifted_why) == (NOW, "a mistake")
+    assert entry.lifted == NOW
+    assert entry.lifted_why == "a mistake"
     with pytest.raises(BadInput, match="has not been taken down"):
         takedowns.lift_takedown(index, A, NOW, "desk", "")
 

@@ -90,7 +90,9 @@ def test_the_users_own_people_are_added(tmp_path: Path) -> None:
         'occupations = ["singer"]\nborn = 1999\nqid = "Q0"\n'
     )
     (person,) = load(own).find("quillo")
-    assert (person.id, person.born, person.qid) == ("quill-anstruther-bean", 1999, "Q0")
+    assert person.id == "quill-anstruther-bean"
+    assert person.born == 1999
+    assert person.qid == "Q0"
 
 
 @pytest.mark.usefixtures("few_shipped")
@@ -129,7 +131,9 @@ def test_a_users_person_is_merged_with_the_shipped_one(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Zendaya"\naliases = ["Daya Quill"]\noccupations = ["singer"]\nborn = 1996\n')
     (person,) = load(own).find("daya quill")
-    assert (person.id, person.occupations, person.born) == ("zendaya", ("singer",), 1996)
+    assert person.id == "zendaya"
+    assert person.occupations == ("singer",)
+    assert person.born == 1996
     assert find_conflicts(own) == ()
 
 

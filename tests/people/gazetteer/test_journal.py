@@ -63,7 +63,9 @@ def ids(gazetteer: Gazetteer, name: str) -> list[str]:
 
 def test_an_added_person_is_found_and_tagged(journal: Journal, reload: Reload) -> None:
     written = journal.write(Add("Dee Lunt", aliases=("Deedee",), occupations=("singer",), born=1999), "seen", AT)
-    assert (written.number, written.reason, written.at) == (1, "seen", AT)
+    assert written.number == 1
+    assert written.reason == "seen"
+    assert written.at == AT
     assert ids(reload(), "deedee") == ["dee-lunt"]
     assert [person.id for person in Tagger(reload()).tag("", "Dee Lunt sang in the town hall.").people] == ["dee-lunt"]
 
@@ -85,7 +87,10 @@ def test_a_merge_combines_both_entries(journal: Journal, reload: Reload) -> None
     journal.write(Merge("albert-fenn", "al-fenn"), at=AT)
     merged = reload()
     person = merged.person("albert-fenn")
-    assert (person.id, person.name, person.born, person.qid) == ("al-fenn", "Al Fenn", 1980, "Q5")
+    assert person.id == "al-fenn"
+    assert person.name == "Al Fenn"
+    assert person.born == 1980
+    assert person.qid == "Q5"
     assert person.aliases == ("Alf", "Fenno", "Albert Fenn", "Bert Fenn")
     assert person.occupations == ("actor", "dancer")
     assert merged.linked("al-fenn") == {"bo-tarn"}
@@ -172,7 +177,8 @@ def test_undo_restores_the_previous_gazetteer(journal: Journal, reload: Reload) 
     journal.write(Merge("albert-fenn", "al-fenn"), at=AT)
     journal.write(Retire("cy-tarn"), at=AT)
     undo, undone = journal.undo(at=AT)
-    assert (undo.number, undone.number) == (3, 2)
+    assert undo.number == 3
+    assert undone.number == 2
     assert journal.undo(at=AT)[1].number == 1
     assert reload() == before
     with pytest.raises(BadInput, match="nothing to undo"):

@@ -82,7 +82,9 @@ def test_a_users_link_has_years_and_names_the_other_in_full_or_by_id(tmp_path: P
     path.write_text(PAIR + 'links = ["spouse:Mara Quillon@2014-2022"]\n')
     link = load(path).link("mara-quillon", "otto-vanewood")
     assert link is not None
-    assert (link.kind, link.since, link.until) == ("spouse", 2014, 2022)
+    assert link.kind == "spouse"
+    assert link.since == 2014
+    assert link.until == 2022
 
 
 def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:

@@ -22,7 +22,10 @@ def test_a_row_gives_a_person_with_marked_aliases_and_links(tmp_path: Path) -> N
     assert person.aliases[0].needs == {"music", "film"}
     assert person.aliases[1].needs == frozenset()
     assert [(link.kind, link.person) for link in person.links] == [("spouse", "al"), ("ex", "bo")]
-    assert (person.person.born, person.person.qid, person.fame, person.source) == (1990, "Q5", 2, "field.csv:2")
+    assert person.person.born == 1990
+    assert person.person.qid == "Q5"
+    assert person.fame == 2
+    assert person.source == "field.csv:2"
 
 
 @pytest.mark.parametrize(
@@ -70,10 +73,8 @@ def test_a_row_gives_a_group_with_its_members(tmp_path: Path) -> None:
     head = ",".join(table.GROUP_COLUMNS) + "\n"
     row = "the-quays,The Quays,The Quays {music}; Quays {music},band,al-fenn; bo-tarn\n"
     (group,) = table.read_groups(write_csv(tmp_path, row, head))
-    assert (group.id, group.name, group.kind, group.members) == (
-        "the-quays",
-        "The Quays",
-        "band",
-        ("al-fenn", "bo-tarn"),
-    )
+    assert group.id == "the-quays"
+    assert group.name == "The Quays"
+    assert group.kind == "band"
+    assert group.members == ("al-fenn", "bo-tarn")
     assert group.aliases == (Alias("The Quays", frozenset({"music"})), Alias("Quays", frozenset({"music"})))

@@ -5,14 +5,18 @@ from tests.people.conftest import entry
 
 
 def test_the_parts_of_a_name() -> None:
-    assert (given_name("Mary-Kate Ashby"), surname("Mary-Kate Ashby")) == ("mary kate", "ashby")
-    assert (given_name("Nim de la Crux"), surname("Nim de la Crux Jr.")) == ("nim", "de la crux")
-    assert (given_name("Prince Aldous"), surname("Prince Aldous")) == ("aldous", "")
+    assert given_name("Mary-Kate Ashby") == "mary kate"
+    assert surname("Mary-Kate Ashby") == "ashby"
+    assert given_name("Nim de la Crux") == "nim"
+    assert surname("Nim de la Crux Jr.") == "de la crux"
+    assert given_name("Prince Aldous") == "aldous"
+    assert surname("Prince Aldous") == ""
     assert surname("Jo Taylor-Joy") == "taylor joy"
 
 
 def test_a_family_is_its_plural() -> None:
-    assert (plural("quorn"), plural("marsh")) == ("quorns", "marshes")
+    assert plural("quorn") == "quorns"
+    assert plural("marsh") == "marshes"
 
 
 def test_short_forms_are_labelled_with_their_kind() -> None:

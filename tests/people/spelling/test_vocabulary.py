@@ -35,8 +35,6 @@ def test_non_person_names_are_unique_and_have_two_words() -> None:
 )
 def test_a_word_is_a_given_name_or_ordinary_or_both(word: str, is_given: bool, may_be: bool, is_ordinary: bool) -> None:
     vocabulary = load_vocabulary(frozenset({"yodri"}))
-    assert (vocabulary.is_given(word), vocabulary.may_be_given(word), vocabulary.is_ordinary(word)) == (
-        is_given,
-        may_be,
-        is_ordinary,
-    )
+    assert vocabulary.is_given(word) == is_given
+    assert vocabulary.may_be_given(word) == may_be
+    assert vocabulary.is_ordinary(word) == is_ordinary

@@ -28,4 +28,5 @@ def test_confidence_that_the_name_is_a_person(body: str, confidence: float) -> N
 
 def test_a_story_without_the_name_gives_its_title() -> None:
     introduction = find_introduction(IDA, story("a", "Of somebody else", "Rain fell."))
-    assert (introduction.confidence, introduction.sentence) == (0.0, "Of somebody else")
+    assert introduction.confidence == 0.0
+    assert introduction.sentence == "Of somebody else"

@@ -110,9 +110,12 @@ def test_a_headline_without_a_body_yields_only_certain_names(names: Names, title
 def test_in_title_case_a_name_counts_if_the_body_has_it(tagger: Tagger) -> None:
     title = "Harriet Blumquist Buys a Harbour From Oliver Trank"
     (name,) = tagger.tag(title, "Harriet Blumquist bought a harbour. Blumquist waved.").names
-    assert (name.name, name.role, name.salience) == ("Harriet Blumquist", "about", 1.0)
+    assert name.name == "Harriet Blumquist"
+    assert name.role == "about"
+    assert name.salience == 1.0
     (name,) = tagger.tag(title.upper(), "Harriet Blumquist bought a harbour.").names
-    assert (name.name, name.role) == ("Harriet Blumquist", "about")
+    assert name.name == "Harriet Blumquist"
+    assert name.role == "about"
 
 
 def test_names_joined_by_a_hyphen_are_split(names: Names) -> None:

@@ -16,7 +16,8 @@ from aggregator.people.unknown.similar_names import SimilarNames
 def test_a_similar_name_suggests_the_known_person(invented: Gazetteer, name: str, person: str, why: str) -> None:
     guess = SimilarNames(invented).guess(name)
     assert guess
-    assert (guess.person, guess.why) == (person, why)
+    assert guess.person == person
+    assert guess.why == why
 
 
 @pytest.mark.parametrize("name", ["Harriet Blumquist", "Zelda", "Zelda Blumquist", "Ida Quarrymoor", "", "x" * 100_000])

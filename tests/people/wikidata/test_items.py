@@ -22,7 +22,8 @@ def romances(qid: str) -> list[Relationship]:
 
 def test_names_may_be_under_mul_alone() -> None:
     assert item("Q42").names[:2] == ("Douglas Adams", "Douglas Noël Adams")
-    assert (item("Q42").born, item("Q42").died) == (1952, 2001)
+    assert item("Q42").born == 1952
+    assert item("Q42").died == 2001
 
 
 def test_marriages_of_equal_rank_are_told_apart_by_their_end() -> None:
@@ -34,7 +35,8 @@ def test_marriages_of_equal_rank_are_told_apart_by_their_end() -> None:
 
 def test_a_qualified_statement_is_no_fact() -> None:
     assert romances("Q254220") == []
-    assert (item("Q8413").born, item("Q8413").died) == (None, 337)
+    assert item("Q8413").born is None
+    assert item("Q8413").died == 337
 
 
 def test_a_damaged_entity_never_raises() -> None:

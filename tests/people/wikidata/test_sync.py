@@ -77,9 +77,13 @@ def test_a_stale_marriage_and_a_missing_death_are_corrected_until_the_sync_is_un
     assert bench.sync("adams", "wife", "gone").describe() == "3 checked, 2 changed, 1 not identified"
     adams, (marriage,) = bench.facts("adams"), bench.facts("husband").related
     origin = Provenance("wikidata", "2027-01-10")
-    assert (adams.qid, adams.died, adams.origins["died"]) == ("Q42", 2001, origin)
+    assert adams.qid == "Q42"
+    assert adams.died == 2001
+    assert adams.origins["died"] == origin
     assert "Douglas Noël Adams" in adams.aliases
-    assert (marriage.status, marriage.until, marriage.origin) == ("former", 2014, origin)
+    assert marriage.status == "former"
+    assert marriage.until == 2014
+    assert marriage.origin == origin
     assert find_problems(load(bench.own), NOW.date()) == ()
     Journal(bench.own).undo()
     assert version(load(bench.own)) == before
@@ -140,7 +144,8 @@ def test_a_name_alone_identifies_nobody(bench: SyncBench) -> None:
         invent("Q14", "Ivo Rell", 1965),
     )
     report = bench.sync("mara", "otto", "ivo", "pip")
-    assert ([person.outcome for person in report.people], report.skipped) == (["unidentified"] * 2, 2)
+    assert [person.outcome for person in report.people] == ["unidentified"] * 2
+    assert report.skipped == 2
     assert "Pip" not in str(bench.double.requests)
 
 
@@ -166,7 +171,8 @@ def test_a_relative_identifies_an_item_and_a_later_sync_replaces_its_facts(bench
     bench.double.add(invent("Q11", "Mara Quill", 1971))
     assert bench.sync("mara", days=6).fresh == 1
     bench.sync("mara", days=7)
-    assert (bench.facts("mara").born, bench.facts("otto").related[0].status) == (1971, "unknown")
+    assert bench.facts("mara").born == 1971
+    assert bench.facts("otto").related[0].status == "unknown"
     assert bench.sync("mara", days=14).people[0].outcome == "unchanged"
     assert bench.facts("mara").born == 1971
 
@@ -177,13 +183,16 @@ def test_the_users_facts_and_removed_aliases_survive(bench: SyncBench) -> None:
     Journal(bench.own).write(RemoveAlias("adams", "Douglas N. Adams"))
     bench.sync("adams", force=True)
     adams = bench.facts("adams")
-    assert (adams.born, adams.died) == (1946, 2001)
+    assert adams.born == 1946
+    assert adams.died == 2001
     assert "Douglas N. Adams" not in adams.aliases
 
 
 def test_a_dry_run_records_nothing_and_a_limit_leaves_the_rest_for_later(bench: SyncBench) -> None:
     report = bench.sync("adams", "wife", limit=1, dry_run=True)
-    assert (report.entry, report.waiting, bench.facts("adams").died) == (None, 1, None)
+    assert report.entry is None
+    assert report.waiting == 1
+    assert bench.facts("adams").died is None
     assert len(bench.sync("adams", "wife", limit=1).people) == 2
 
 

@@ -113,7 +113,8 @@ def test_history_stays_history_until_a_crawl_fetches_it(config: Config, files: F
 
     replay(config, [left_behind(config, Page(URL, article("The new text.").encode(), "quay", datetime.now(UTC)))])
     (live,) = stored(config)
-    assert (live.is_history, live.first_seen) == (False, datetime(2026, 11, 2, 10, tzinfo=UTC))
+    assert live.is_history is False
+    assert live.first_seen == datetime(2026, 11, 2, 10, tzinfo=UTC)
     assert importer.import_archive(source).tallies["quay"].not_due == 1
     assert stored(config) == [live]
 

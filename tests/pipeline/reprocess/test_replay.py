@@ -71,7 +71,9 @@ def stored(config: Config) -> list[Story]:
 def test_what_a_killed_run_left_is_indexed_and_done(config: Config) -> None:
     path = left_behind(config, page("a", "one two three"), page("b", "four five six"))
     tally = replayed(config, path)["news"]
-    assert (tally.fetched, tally.new, tally.pending) == (2, 2, 0)
+    assert tally.fetched == 2
+    assert tally.new == 2
+    assert tally.pending == 0
     assert {story.title for story in stored(config)} == {"a", "b"}
     assert runs.unfinished_files(config.archive_dir) == ()
     assert len(runs.list_files(config.archive_dir, DONE)) == 1
@@ -140,13 +142,15 @@ def test_many_stories_gone_in_one_run_are_an_outage(config: Config) -> None:
     names = [f"s{number}" for number in range(9)]
     replayed(config, left_behind(config, *(page(name, name) for name in names)))
     tally = replayed(config, left_behind(config, *(page(name, "", minutes=90, status=410) for name in names)))["news"]
-    assert (tally.doubted, tally.dropped["gone"]) == (9, 9)
+    assert tally.doubted == 9
+    assert tally.dropped["gone"] == 9
     assert [story.removed for story in stored(config)] == [None] * 9
 
 
 def test_a_bad_page_is_kept_with_its_error_and_read_again_later(config: Config) -> None:
     tally = replayed(config, left_behind(config, page("a", "one two three"), page("bad", "CRASH")))["news"]
-    assert (tally.new, tally.quarantined) == (1, 1)
+    assert tally.new == 1
+    assert tally.quarantined == 1
     (kept,) = runs.unlocked_files(config.archive_dir, QUARANTINE)
     assert [found.url for found in runs.read_pages(kept)] == ["https://news.example/bad"]
     better = config.model_copy(update={"read_stages": ("pipelines.extract.Extract",), "obey_noindex": False})

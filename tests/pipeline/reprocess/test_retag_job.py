@@ -200,4 +200,6 @@ def test_a_tag_that_a_stage_has_removed_does_not_return(project: Config) -> None
 def test_an_own_stage_without_retag_still_decides_the_claim_but_no_other_field(project: Config) -> None:
     stages = (*STAGES, f"{__name__}.PageStage", f"{__name__}.FerryStage")
     story = Reanalyser(project.model_copy(update={"read_stages": stages})).analyse(WRONG)
-    assert (story.people, story.main_claim, story.section) == ((), Claim("opinion", "none"), None)
+    assert story.people == ()
+    assert story.main_claim == Claim("opinion", "none")
+    assert story.section is None

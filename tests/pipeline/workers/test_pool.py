@@ -128,4 +128,5 @@ def test_ctrl_c_while_the_processes_start_is_for_the_main_one_only() -> None:
         assert process.stdout.readline() == "begun\n"
         os.killpg(process.pid, signal.SIGINT)
         _, told = process.communicate(timeout=60)
-    assert (process.returncode, told) == (0, "")
+    assert process.returncode == 0
+    assert told == ""

@@ -114,4 +114,5 @@ def test_ctrl_c_is_blocked_in_the_fork_server_and_not_in_the_caller() -> None:
         "pool.close()\n"
     )
     result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=120)
-    assert (result.stdout, result.stderr) == ("True False\n", "")
+    assert result.stdout == "True False\n"
+    assert result.stderr == ""

@@ -64,4 +64,5 @@ def test_the_captions_of_an_ordinary_story_are_left_out() -> None:
 def test_a_promoted_gallery_with_its_own_title_is_another_story() -> None:
     gallery = f"<div class='gallery'><h2 class='gallery-title'>Ten best coats</h2><p>{POST}</p>{figures()}</div>"
     story = read(article(body=BODY + gallery))
-    assert (story.body, story.extra_text) == ("\n\n".join(PARAGRAPHS), "")
+    assert story.body == "\n\n".join(PARAGRAPHS)
+    assert story.extra_text == ""

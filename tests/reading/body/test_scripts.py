@@ -112,7 +112,8 @@ def test_the_updates_of_a_live_blog_are_its_text() -> None:
     updates = [{"@type": "BlogPosting", "articleBody": paragraph} for paragraph in PARAGRAPHS]
     markup = linked(liveBlogUpdate=updates).replace("NewsArticle", "LiveBlogPosting")
     story = read(shell(f"<p>{PARAGRAPHS[0]}</p>", markup))
-    assert (story.kind, story.body.split("\n\n")) == ("live", list(PARAGRAPHS))
+    assert story.kind == "live"
+    assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
 def test_the_text_that_a_page_shows_is_read_before_the_one_that_it_carries() -> None:

@@ -44,13 +44,15 @@ def test_there_is_no_doubt_when_both_opinions_agree() -> None:
 def test_a_disagreement_is_stored_with_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
     extract_only(monkeypatch, PARAGRAPHS[:3])
     story = read(article())
-    assert (story.body, story.body_doubt) == ("\n\n".join(PARAGRAPHS[:3]), selection.SHORTER)
+    assert story.body == "\n\n".join(PARAGRAPHS[:3])
+    assert story.body_doubt == selection.SHORTER
 
 
 def test_the_region_is_used_when_trafilatura_misses_most_of_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
     extract_only(monkeypatch, PARAGRAPHS[:1])
     story = read(article())
-    assert (story.body, story.body_doubt) == ("\n\n".join(PARAGRAPHS), selection.OVERRULED)
+    assert story.body == "\n\n".join(PARAGRAPHS)
+    assert story.body_doubt == selection.OVERRULED
 
 
 def test_trafilatura_gets_a_tree_of_bounded_depth(monkeypatch: pytest.MonkeyPatch) -> None:

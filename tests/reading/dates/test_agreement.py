@@ -33,7 +33,8 @@ def test_sources_that_agree_on_the_last_update_do_not_move_the_publication() -> 
         head=meta("published", "2022-09-03T08:00Z") + meta("modified", "2026-11-20T15:00Z"), before=PRINTED
     )
     story = read(markup, URL, listed=at(2026, 11, 20, 15))
-    assert (story.published, story.updated) == (at(2022, 9, 3, 8), at(2026, 11, 20, 15))
+    assert story.published == at(2022, 9, 3, 8)
+    assert story.updated == at(2026, 11, 20, 15)
 
 
 def test_the_month_in_the_url_decides_the_order_of_day_and_month() -> None:

@@ -129,7 +129,8 @@ def test_a_day_is_read_as_the_country_prints_it(language: str, line: str) -> Non
 
 def test_the_url_dates_a_page_without_any_other_sign() -> None:
     story = read(article(), url="https://www.glitterpost.example/2026/11/05/mira-solano-buys-a-lighthouse-up-north")
-    assert (story.published, story.published_source) == (at(2026, 11, 5), "url")
+    assert story.published == at(2026, 11, 5)
+    assert story.published_source == "url"
 
 
 @pytest.mark.parametrize("printed", ["2026-11-04T20:00:00Z", "2026-11-05T15:45:00Z", "2026-11-06T07:30:00Z"])
@@ -170,7 +171,8 @@ def test_a_page_made_in_the_browser_is_dated_by_its_script(quote: str) -> None:
     state = '{"firstPublishedAt": "2026-13-45", "title": "Mira Sails", "publishedAt": "2026-11-05T15:45:00Z"}'
     markup = f"<body><h1>Mira Sails</h1>{BODY}<script>window.state = '{state.replace(chr(34), quote)}'</script></body>"
     story = read(markup, url="https://www.glitterpost.example/mira-solano-buys-a-lighthouse")
-    assert (story.published, story.published_source) == (at(2026, 11, 5, 15, 45), "script")
+    assert story.published == at(2026, 11, 5, 15, 45)
+    assert story.published_source == "script"
 
 
 def test_a_day_that_a_sentence_of_the_story_ends_with_is_not_the_storys() -> None:
@@ -239,7 +241,8 @@ def test_a_label_of_the_last_change_is_found_before_the_date_and_in_its_element(
 def test_the_last_label_before_a_date_counts() -> None:
     line = "<p><b>Updated:</b> Nov 6, 2026, 09:20 GMT | First Published: Nov 5, 2026, 15:45 GMT</p>"
     story = read(article(before=line), SILENT)
-    assert (story.published, story.updated) == (at(2026, 11, 5, 15, 45), at(2026, 11, 6, 9, 20))
+    assert story.published == at(2026, 11, 5, 15, 45)
+    assert story.updated == at(2026, 11, 6, 9, 20)
 
 
 def test_the_minutes_that_a_text_takes_are_no_date() -> None:
@@ -256,7 +259,8 @@ def test_the_day_of_the_visit_above_the_headline_gives_way_to_a_date_below_it() 
 def test_a_text_that_the_markup_calls_updated_gives_way_to_another() -> None:
     line = "<span class='updated hidden'>2026-11-19T08:00:00+00:00</span><span>November 5th, 2026</span>"
     story = read(article(before=f"<div>{line}</div>"), SILENT)
-    assert (story.published, story.updated) == (DAY, at(2026, 11, 19, 8))
+    assert story.published == DAY
+    assert story.updated == at(2026, 11, 19, 8)
 
 
 def test_a_printed_day_that_is_that_of_the_visit_is_a_guess_if_no_time_is_beside_it() -> None:

@@ -28,13 +28,15 @@ def test_declared_dates_are_believed_first() -> None:
 )
 def test_midnight_sharp_in_no_zone_of_ones_own_is_a_day_without_a_time(published: str) -> None:
     story = read(article(head=JSON_LD.format(published=published, modified="")))
-    assert (story.published, story.published_precision) == (at(2026, 11, 5), "day")
+    assert story.published == at(2026, 11, 5)
+    assert story.published_precision == "day"
 
 
 @pytest.mark.parametrize("published", ["2026-11-05T00:00:00+01:00", "2026-11-04T23:00:00Z"])
 def test_a_date_with_a_time_is_known_to_the_minute(published: str) -> None:
     story = read(article(head=JSON_LD.format(published=published, modified="")))
-    assert (story.published, story.published_precision) == (at(2026, 11, 4, 23), "minute")
+    assert story.published == at(2026, 11, 4, 23)
+    assert story.published_precision == "minute"
 
 
 def test_an_update_before_the_publication_is_none() -> None:
@@ -60,7 +62,8 @@ def test_a_day_is_sharpened_by_a_time_of_the_same_day() -> None:
 def test_the_feed_knows_when_the_page_is_silent() -> None:
     listed = FETCHED - timedelta(days=2)
     story = read(article(), listed=listed)
-    assert (story.published, story.published_source) == (listed, "feed")
+    assert story.published == listed
+    assert story.published_source == "feed"
 
 
 def test_a_line_below_the_headline_is_read_without_any_mark() -> None:
@@ -137,7 +140,8 @@ def test_the_clock_of_the_publisher_is_told_beside_the_moment_in_utc(
 ) -> None:
     story = read(article(head=JSON_LD.format(published=published, modified="") + head))
     assert story.published is not None
-    assert (story.published.tzinfo, story.published.date()) == (UTC, at(2026, 11, 6).date())
+    assert story.published.tzinfo == UTC
+    assert story.published.date() == at(2026, 11, 6).date()
     assert story.published_offset == offset
 
 
@@ -240,7 +244,8 @@ def test_a_date_is_declared_under_many_names(name: str) -> None:
 @pytest.mark.parametrize("name", ["last-modified", "dc:last_published"])
 def test_the_last_change_alone_is_no_publication(name: str) -> None:
     story = read(article(head=f"<meta name='{name}' content='2026-11-05'>"))
-    assert (story.published, story.updated) == (None, at(2026, 11, 5))
+    assert story.published is None
+    assert story.updated == at(2026, 11, 5)
 
 
 def test_no_story_is_published_after_its_last_change() -> None:

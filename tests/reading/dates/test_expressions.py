@@ -20,7 +20,8 @@ def test_a_relative_date_counts_from_the_fetch() -> None:
 def test_the_words_before_an_element_with_a_date_say_that_it_is_of_a_change(word: str) -> None:
     shown, later = (f"<time datetime='2026-11-0{day}T08:00Z'>Nov {day}, 2026</time>" for day in (5, 6))
     story = read(article(before=f"<p>{shown}, {word} {later}</p>"))
-    assert (story.published, story.updated) == (at(2026, 11, 5, 8), at(2026, 11, 6, 8))
+    assert story.published == at(2026, 11, 5, 8)
+    assert story.updated == at(2026, 11, 6, 8)
 
 
 def test_published_wins_over_updated_in_one_line() -> None:
@@ -65,7 +66,8 @@ def test_a_date_beside_the_byline_is_read_to_the_minute(
     line: str, published: datetime, updated: datetime | None
 ) -> None:
     story = read(article(before=f"<div class='auth'>{line}</div>"))
-    assert (story.published, story.updated) == (published, updated)
+    assert story.published == published
+    assert story.updated == updated
 
 
 @pytest.mark.parametrize(
@@ -117,7 +119,8 @@ def test_a_day_that_may_be_a_month_is_one_of_the_last_week_if_it_can_be(line: st
 @pytest.mark.parametrize("word", ["Aktualisiert", "Letzte Änderung:", "Actualizada el", "Güncelleme:", "Обновлено"])
 def test_a_later_change_is_called_so_in_many_languages(word: str) -> None:
     story = read(article(before=f"<p class='date'>{word} 09.11.2026</p><p class='date'>05.11.2026</p>", language="de"))
-    assert (story.published, story.updated) == (at(2026, 11, 5), at(2026, 11, 9))
+    assert story.published == at(2026, 11, 5)
+    assert story.updated == at(2026, 11, 9)
 
 
 @pytest.mark.parametrize(
@@ -205,4 +208,5 @@ def test_a_day_that_may_be_a_month_is_a_guess_unless_the_page_has_it_in_another_
     line = "<p class='date'>05/11/2026</p>"
     assert read(article(before=line), UNDATED_URL).published_confidence <= 0.5
     told = read(article(before=line, after="<a href='/archive/2026-11-05'>More of this day</a>"), UNDATED_URL)
-    assert (told.published, told.published_confidence) == (at(2026, 11, 5), 0.65)
+    assert told.published == at(2026, 11, 5)
+    assert told.published_confidence == 0.65

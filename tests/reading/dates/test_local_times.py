@@ -14,7 +14,8 @@ LOCAL = at(2026, 11, 5, 15, 45)
 def test_a_time_without_a_zone_takes_the_offset_of_its_feed(minutes: int) -> None:
     moment = LOCAL - timedelta(minutes=minutes)
     story = read(article(head=WITHOUT_ZONE), listed=moment)
-    assert (story.published, story.published_offset) == (moment, minutes or None)
+    assert story.published == moment
+    assert story.published_offset == (minutes or None)
 
 
 def test_a_feed_may_lag_behind_the_page_by_a_few_minutes() -> None:
@@ -39,7 +40,8 @@ def test_the_update_takes_the_same_offset() -> None:
 def test_an_element_that_declares_the_update_may_print_the_publication_too() -> None:
     line = "<time class='updated' datetime='2026-11-18T08:00+02:00'>15.11.2026 15:45, updated 18.11.2026 08:00</time>"
     story = read(article(before=line))
-    assert (story.published, story.updated) == (at(2026, 11, 15, 13, 45), at(2026, 11, 18, 6))
+    assert story.published == at(2026, 11, 15, 13, 45)
+    assert story.updated == at(2026, 11, 18, 6)
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,8 @@ def test_each_run_of_words_is_a_block_with_its_element() -> None:
 
 def test_a_block_knows_its_size_and_how_much_of_it_is_linked() -> None:
     (block,) = text_blocks(html.fromstring("<body><p>half <a href='/x'>of it</a></p></body>"))
-    assert (block.words, block.link_density) == (3, 0.5)
+    assert block.words == 3
+    assert block.link_density == 0.5
     (card,) = text_blocks(html.fromstring("<body><a href='/x'><div>all of it</div></a></body>"))
     assert card.link_density == 1.0
 

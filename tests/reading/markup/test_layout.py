@@ -26,7 +26,8 @@ def flat(markup: str) -> html.HtmlElement:
 )
 def test_a_story_without_marks_is_read_out_of_whatever_lays_it_out(markup: str) -> None:
     story = read(f"<html><body>{markup}</body></html>")
-    assert (story.title, story.authors) == (TITLE, ("MiraWatcher",))
+    assert story.title == TITLE
+    assert story.authors == ("MiraWatcher",)
     assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
@@ -64,7 +65,8 @@ def test_a_frame_with_a_headline_of_its_own_stays_one() -> None:
 
 def test_a_story_after_the_end_of_its_page_is_read() -> None:
     story = read(f"<html><body><p>News</p></body></html><article><h1>{TITLE}</h1>{BODY}</article></body></html>")
-    assert (story.title, story.body.split("\n\n")) == (TITLE, list(PARAGRAPHS))
+    assert story.title == TITLE
+    assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize("body", [BODY, f"<p>{PARAGRAPHS[0]}</p><p>She will sing there again in June.</p>"])

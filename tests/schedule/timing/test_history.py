@@ -37,7 +37,9 @@ def test_who_has_lost_the_lease_writes_nothing_over_its_successor(index: Index) 
     pasts.record_end("a", NOON, 1, "of the slow one", failed=False, rhythm=None)
     past = pasts.get("a")
     assert past is not None
-    assert (past.by, past.ended, past.account) == ("successor", None, "")
+    assert past.by == "successor"
+    assert past.ended is None
+    assert past.account == ""
 
 
 def test_a_rhythm_is_kept_by_a_turn_that_learns_none(index: Index) -> None:

@@ -54,7 +54,8 @@ def test_a_crawl_in_the_calm_looks_ahead_to_the_busy_hour() -> None:
 
 def test_the_bounds_hold() -> None:
     pace = CrawlBudget.from_rhythms([Rhythm(1.0), Rhythm(10_000.0)], 24.0, BOUNDS)
-    assert (minutes(pace, Rhythm(10_000_000.0)), minutes(pace, Rhythm(0.001))) == (5, 240)
+    assert minutes(pace, Rhythm(10_000_000.0)) == 5
+    assert minutes(pace, Rhythm(0.001)) == 240
 
 
 def test_a_hot_site_is_crawled_twice_as_often() -> None:

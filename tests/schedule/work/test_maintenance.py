@@ -30,7 +30,10 @@ def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, 
     assert run_job("well", index, config, clock, jobs={"well": well}) == JobResult("done at 12:00")
     past = JobHistory(index).get("well")
     assert past is not None
-    assert (past.began, past.ended, past.account, past.failures) == (NOON, NOON, "done at 12:00", 0)
+    assert past.began == NOON
+    assert past.ended == NOON
+    assert past.account == "done at 12:00"
+    assert past.failures == 0
     assert "process" in past.by
     assert not active_leases(index, clock())
     assert not queue.queued_jobs(index, clock())

@@ -65,12 +65,15 @@ def test_a_limit_counts_companions_and_not_the_person(tmp_path: Path) -> None:
 
 def test_somebody_in_no_story_has_no_company(tmp_path: Path) -> None:
     found = _company(tmp_path, Between(day(100), None))
-    assert (found.stories, found.companions) == (0, ())
+    assert found.stories == 0
+    assert found.companions == ()
 
 
 def test_a_long_time_has_its_latest_months_only() -> None:
     names = split_into_periods(Between(datetime(1990, 1, 1, tzinfo=UTC), None), CLOCK).names
-    assert (len(names), names[0], names[-1]) == (36, "2023-12", "2026-11")
+    assert len(names) == 36
+    assert names[0] == "2023-12"
+    assert names[-1] == "2026-11"
 
 
 def test_a_month_begins_at_midnight_of_the_zone() -> None:

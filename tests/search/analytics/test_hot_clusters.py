@@ -34,9 +34,12 @@ def index(tmp_path: Path) -> Iterator[Index]:
 def test_a_cluster_lists_its_outlets_people_and_span_with_its_duplicates(index: Index) -> None:
     found = load_cluster(index, "a", day(1))
     assert found
-    assert (found.size, found.outlets, found.span_hours) == (3, ("tattle", "gab", "echo"), 4.8)
+    assert found.size == 3
+    assert found.outlets == ("tattle", "gab", "echo")
+    assert found.span_hours == 4.8
     assert [one.name for one in found.people] == ["Zora Quill"]
-    assert (found.first_seen, found.last_seen) == (day(0), day(0.2))
+    assert found.first_seen == day(0)
+    assert found.last_seen == day(0.2)
     assert load_cluster(index, "nobody", day(1)) is None
 
 

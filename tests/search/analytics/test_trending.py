@@ -53,7 +53,8 @@ def test_who_has_more_than_usual_comes_before_who_always_has_most(holding: Holdi
     with holding({"star": (10, 280), "riser": (9, 28), "steady": (2, 56)}) as index:
         found = find_trending(index, NOW, 10)
         assert [one.id for one in found] == ["riser"]
-        assert (found[0].stories, found[0].before) == (9, 28)
+        assert found[0].stories == 9
+        assert found[0].before == 28
         assert found[0].lift > 5
         assert found[0].surprise > 3
 

@@ -46,7 +46,9 @@ def test_a_news_search_names_the_outlet_apart_from_the_title() -> None:
     source = '<source url="https://lantern.example">The Lantern</source>'
     link = entry("https://quay.example/a/CBMi", f"{TITLE} - The Lantern", f"<a>{TITLE}</a> <i>The Lantern</i>", source)
     assert link.headline
-    assert (link.headline.title, link.headline.summary, link.headline.publisher) == (TITLE, "", "The Lantern")
+    assert link.headline.title == TITLE
+    assert link.headline.summary == ""
+    assert link.headline.publisher == "The Lantern"
     assert link.source_home == "https://lantern.example"
 
 
@@ -64,7 +66,8 @@ def test_a_news_search_names_the_outlet_apart_from_the_title() -> None:
 def test_only_posts_and_videos_are_the_whole_story(url: str, title: str, kind: str, expected_title: str) -> None:
     headline = entry(url, title, "<p>I have <b>le</b>ft. More tomorrow!</p>").headline
     assert headline
-    assert (headline.kind, headline.title) == (kind, expected_title)
+    assert headline.kind == kind
+    assert headline.title == expected_title
 
 
 @pytest.mark.parametrize(
@@ -122,7 +125,9 @@ def test_the_posts_of_the_api_are_read_like_a_feed() -> None:
     post = {"link": STORY, "date_gmt": "2026-11-20T10:00:00", "title": {"rendered": "Nova&#8217;s ferry"}}
     url = "https://quay.example/wp-json/wp/v2/posts"
     (link,) = parse_feed(json.dumps([post, 5, {}]).encode(), url)
-    assert (link.url, link.title, str(link.published)) == (STORY, "Nova’s ferry", "2026-11-20 10:00:00+00:00")
+    assert link.url == STORY
+    assert link.title == "Nova’s ferry"
+    assert str(link.published) == "2026-11-20 10:00:00+00:00"
     assert wordpress.older_page_url(b"", f"{url}?page=2") == f"{url}?page=3"
 
 
@@ -159,7 +164,8 @@ QUOTE_NOTE = "[contains quote post or other embedded content]"
 def test_what_a_platform_adds_is_neither_title_nor_text_of_a_post(text: str) -> None:
     headline = entry(POST, "", text).headline
     assert headline
-    assert (headline.title, headline.summary) == ("The tour is off.", "<p>The tour is off.</p>")
+    assert headline.title == "The tour is off."
+    assert headline.summary == "<p>The tour is off.</p>"
 
 
 @pytest.mark.parametrize("title", ["", "RE: https://a.example/1"])

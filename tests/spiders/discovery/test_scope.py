@@ -84,7 +84,8 @@ def test_the_common_folders_of_stories(paths: list[str], folders: tuple[str, ...
 )
 def test_a_spec_implies_its_scope(attributes: dict[str, object], inside: str, outside: str) -> None:
     site = make_site(**attributes)()
-    assert (site.is_in_scope(inside), site.is_in_scope(outside)) == (True, False)
+    assert site.is_in_scope(inside) is True
+    assert site.is_in_scope(outside) is False
 
 
 def test_a_section_feed_may_list_stories_in_any_folder() -> None:

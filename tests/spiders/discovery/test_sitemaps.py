@@ -163,7 +163,8 @@ DECLARED = 'xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"'
 def test_the_news_of_a_sitemap_are_read_whatever_its_names_look_like(declared: str, news: str) -> None:
     text = f"<urlset {NAMESPACE} {declared}><url><loc>/a</loc><lastmod>2026-11-22</lastmod>{news}</url></urlset>"
     (link,) = parse_sitemap(text.encode(), URL, LIMIT).links
-    assert (link.published, link.title) == (datetime(2026, 11, 20, 8, tzinfo=UTC), "Nova & Vale")
+    assert link.published == datetime(2026, 11, 20, 8, tzinfo=UTC)
+    assert link.title == "Nova & Vale"
 
 
 def test_the_title_of_a_picture_or_video_is_not_that_of_the_story() -> None:

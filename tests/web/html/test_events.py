@@ -67,7 +67,8 @@ def test_a_card_credits_a_summary_from_another_outlet_and_shows_no_exclamation(i
     client = serve(index, lead, other, report("pier", "Odalys Merrowick sings at a school on Monday"))
     for path in ("/", f"/clusters/{lead.id}"):
         (excerpt,) = seen(client, path).cssselect(".excerpt")
-        assert (text(excerpt), excerpt.find("a").get("href")) == (f"{SENTENCE} port", other.url)
+        assert text(excerpt) == f"{SENTENCE} port"
+        assert excerpt.find("a").get("href") == other.url
 
 
 def test_a_search_result_shows_the_matched_passage_unless_that_is_only_a_name(index: Index) -> None:

@@ -110,9 +110,12 @@ def test_a_story_without_evidence_has_no_label_and_no_status(index: Index) -> No
 
 def test_the_api_gives_every_status_with_its_sentence(denied: TestClient) -> None:
     result = got(denied, f"/stories/{LAST.id}")["story"]
-    assert (result["label"], result["sentence"], result["speaker"]) == ("denial", DENIAL, "her agent")
+    assert result["label"] == "denial"
+    assert result["sentence"] == DENIAL
+    assert result["speaker"] == "her agent"
     detail = got(denied, f"/clusters/{FIRST.id}")
-    assert (detail["cluster"]["citation"]["sentence"], detail["cluster"]["citation"]["url"]) == (DENIAL, LAST.url)
+    assert detail["cluster"]["citation"]["sentence"] == DENIAL
+    assert detail["cluster"]["citation"]["url"] == LAST.url
     assert [group["citation"]["sentence"] for group in detail["evidence"]] == [RUMOUR, DENIAL]
     assert [turn["sentence"] for turn in detail["cluster"]["turns"]] == [DENIAL, RUMOUR]
     assert [(word["line"]["word"], word["sentence"]) for word in detail["words"]] == [
@@ -125,7 +128,8 @@ def test_feeds_and_exports_have_the_label_with_its_sentence(denied: TestClient) 
     (item,) = denied.get("/feeds/search.json?claim=rumour").json()["items"]
     assert item["content_text"].endswith(f"Unnamed source: “{RUMOUR}” (tattle)")
     (row,) = csv.DictReader(io.StringIO(denied.get("/search.csv?claim=rumour").text))
-    assert (row["label"], row["sentence"]) == ("Unnamed source", RUMOUR)
+    assert row["label"] == "Unnamed source"
+    assert row["sentence"] == RUMOUR
 
 
 def test_the_digest_may_leave_rumours_out(index: Index) -> None:

@@ -94,7 +94,8 @@ def test_the_first_page_has_the_events_of_the_last_24_hours_the_best_first(clien
 def test_the_first_page_shows_the_last_day_with_stories_if_today_has_none(index: Index) -> None:
     fill(index, [story(published=NOON - timedelta(days=9))])
     page = seen(client_of(application(index)), "/")
-    assert (text(page.cssselect("h1")[0]), len(headlines(page))) == ("Wednesday, 11 November", 1)
+    assert text(page.cssselect("h1")[0]) == "Wednesday, 11 November"
+    assert len(headlines(page)) == 1
 
 
 def test_the_events_of_a_day_can_be_narrowed_to_a_person_an_outlet_and_a_language(client: TestClient) -> None:
@@ -170,7 +171,8 @@ def test_an_outlet_has_the_name_of_its_spec_or_that_on_its_stories(index: Index)
 
 def test_the_name_on_the_pages_is_a_setting(stocked: Index) -> None:
     page = seen(client_of(application(stocked, web_name="The Evening Tell")), "/sites")
-    assert (text(page.cssselect("a.name")[0]), text(page.cssselect("a.name mark")[0])) == ("The Evening Tell", "Tell")
+    assert text(page.cssselect("a.name")[0]) == "The Evening Tell"
+    assert text(page.cssselect("a.name mark")[0]) == "Tell"
     assert text(page.cssselect("title")[0]) == "Outlets · The Evening Tell"
 
 
@@ -278,7 +280,8 @@ def test_a_page_shows_a_story_as_soon_as_it_is_found(index: Index) -> None:
 
 def test_the_digest_of_yesterday_has_an_address_that_can_be_kept(client: TestClient) -> None:
     answer = client.get("/digests/yesterday")
-    assert (answer.status_code, answer.headers["location"]) == (307, "/digests/2026-11-19")
+    assert answer.status_code == 307
+    assert answer.headers["location"] == "/digests/2026-11-19"
 
 
 def test_a_page_behind_the_last_event_does_not_say_that_there_are_no_stories(client: TestClient) -> None:

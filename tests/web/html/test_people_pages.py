@@ -85,7 +85,8 @@ def test_preview_tags_credit_the_outlet_and_have_an_absolute_picture(index: Inde
     fill(index, [replace(story(title=HOSTILE), image="https://www.quaystreet.example/bakery.jpg")])
     public = client_of(application(index, web_address="https://news.example"))
     tags = preview(seen(public, f"/clusters/{story().id}"))
-    assert (tags["og:title"], tags["og:description"]) == (HOSTILE, "Headline by quaystreet.")
+    assert tags["og:title"] == HOSTILE
+    assert tags["og:description"] == "Headline by quaystreet."
     assert tags["og:image"] == f"https://news.example/pictures/{story().id}"
     tags = preview(seen(client_of(application(index)), f"/stories/{story().id}"))
     assert tags["og:description"] == "A story by quaystreet."

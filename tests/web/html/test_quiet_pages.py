@@ -54,7 +54,8 @@ def test_a_card_has_no_chip_for_a_minor(index: Index) -> None:
     index.put([story()])
     index.refresh()
     page = seen(client_of(create_app(AppContext(Config.load(), index, gazetteer, lambda: NOW))), "/")
-    assert (len(page.cssselect("article")), page.cssselect("article .people")) == (1, [])
+    assert len(page.cssselect("article")) == 1
+    assert page.cssselect("article .people") == []
 
 
 def test_a_card_has_no_chip_for_the_person_whose_page_it_is(index: Index) -> None:

@@ -18,7 +18,8 @@ def test_a_search_marks_what_it_found_and_can_be_narrowed_and_widened(client: Te
     page = seen(client, "/search?q=lighthouse&site=quaystreet")
     assert {text(mark) for mark in page.cssselect("main mark")} == {"lighthouse"}
     (chip,) = page.cssselect(".chips a")
-    assert (text(chip), chip.get("href")) == ("outlet quaystreet × (remove)", "/search?q=lighthouse")
+    assert text(chip) == "outlet quaystreet × (remove)"
+    assert chip.get("href") == "/search?q=lighthouse"
     by_person = page.xpath("//ul[@aria-labelledby='by-celebrity']//a/@href")
     assert "/search?celebrity=hostile&q=lighthouse&site=quaystreet" in by_person
 
@@ -63,7 +64,8 @@ def test_a_celebrity_offers_alerts(client: TestClient) -> None:
 
 def test_a_name_leads_to_its_page_or_to_a_choice(client: TestClient) -> None:
     one = client.get("/celebrities?name=The+Merrow")
-    assert (one.status_code, one.headers["location"]) == (307, "/celebrities/odalys-merrowick")
+    assert one.status_code == 307
+    assert one.headers["location"] == "/celebrities/odalys-merrowick"
     assert len(seen(client, "/celebrities?name=Odavian").cssselect("main li")) == 2
     unknown = seen(client, "/celebrities?name=Odalis+Merowick", 404)
     assert [text(link) for link in unknown.cssselect("main li")] == ["Odalys Merrowick"]

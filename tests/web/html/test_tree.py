@@ -31,7 +31,8 @@ def test_each_outlet_stands_once_below_the_first_that_it_credits() -> None:
     branches = credit_tree(coverage)
     assert shape(branches) == ["Velvet", ["gab", ["echo", ["late"]]]]
     (velvet,) = branches
-    assert (velvet.row, velvet.children[0].row) == ("", coverage.timeline[0].story)
+    assert velvet.row == ""
+    assert velvet.children[0].row == coverage.timeline[0].story
 
 
 def test_outlets_that_credit_each_other_are_both_in_the_tree() -> None:

@@ -125,7 +125,8 @@ def test_events_and_threads_about_the_same_person_are_offered_for_a_merge(editor
     mover = Corrector(Config.load(), editor.index, people, "root", NOON)
     first, second = (mover.move_event(event.id, "new") for event in (LAWSUIT, other))
     page = editor.press(editor.open(f"/threads/{first}/correct"), "Same thread")
-    assert (stored(editor.index).thread, page.cssselect("main script, main img")) == (second, [])
+    assert stored(editor.index).thread == second
+    assert page.cssselect("main script, main img") == []
     editor.press(editor.open(f"/clusters/{LAWSUIT.id}/correct"), "Same event")
     assert stored(editor.index).event_id == other.id
 
@@ -154,7 +155,9 @@ def test_the_api_corrects_lists_and_undoes(editor: User) -> None:
     assert stored(editor.index).people == ()
     assert client.post(path, json=request).status_code == 400
     (change,) = client.get(path, params={"story": LAWSUIT.id}).json()
-    assert (change["by"], change["headline"], change["can_undo"]) == ("review", LAWSUIT.title, True)
+    assert change["by"] == "review"
+    assert change["headline"] == LAWSUIT.title
+    assert change["can_undo"] is True
     assert client.get(path, params={"before": change["id"]}).json() == []
     assert client.post(f"{path}/{change['id']}/undo").json()["undone_by"] == "review"
     assert client.post(f"{path}/{change['id']}/undo").status_code == 400

@@ -55,7 +55,8 @@ def test_choosing_a_headline_keeps_a_colleagues_note_and_introduction(ada: User,
 @pytest.mark.parametrize("button", ["Up: dock", "Drop: dock", "Pin: dock", "Send a test", "Send to all"])
 def test_every_button_saves_what_was_typed(ada: User, button: str) -> None:
     submit(ada, ada.open(TODAY), button, {"intro": "Good morning", NOTE: "Checked", "to": "readers@example.org"})
-    assert (stored(ada).intro, stored(ada).notes) == ("Good morning", {QUAY: "Checked"})
+    assert stored(ada).intro == "Good morning"
+    assert stored(ada).notes == {QUAY: "Checked"}
 
 
 def test_an_emptied_field_removes_the_note(ada: User) -> None:

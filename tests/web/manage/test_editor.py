@@ -50,7 +50,9 @@ def test_the_scheduled_digest_has_the_changes_and_notes_stay_text(
     run_schedule(user, settings)
     assert [mail["Subject"] for mail in mailbox.mails] == ["[test] dock tells", "dock tells"]
     mail = mailed(mailbox)
-    assert (titles(mail), text(mail).count(HOSTILE), mail.cssselect("script, img")) == (["dock", "port"], 2, [])
+    assert titles(mail) == ["dock", "port"]
+    assert text(mail).count(HOSTILE) == 2
+    assert mail.cssselect("script, img") == []
     assert mailbox.mails[-1]["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
 
 
@@ -67,7 +69,8 @@ def test_a_digest_sent_early_is_sent_once_and_later_stories_go_into_the_next(
     assert titles(user.open("/editor")) == ["late"]
     run_schedule(user, settings)
     run_schedule(user, settings, days=1)
-    assert (len(mailbox.mails), titles(mailed(mailbox))) == (2, ["late"])
+    assert len(mailbox.mails) == 2
+    assert titles(mailed(mailbox)) == ["late"]
     assert (settings["digest_dir"] / "digest-2026-11-20.html").exists()
 
 
@@ -111,7 +114,8 @@ def test_bad_input_changes_nothing(user: User, mailbox: Mailbox) -> None:
     assert "another headline" in messages(user.press(page, "Save: quay", 400, **{f"story-{QUAY}": told("dock").id}))
     assert "shorten" in messages(user.press(page, "Save the line", 400, intro="a" * 501))
     assert "invalid mail address" in messages(user.press(page, "Send a test", 400, to="https://hooks.example/x"))
-    assert (user.index.list_entries("draft"), mailbox.mails) == ((), [])
+    assert user.index.list_entries("draft") == ()
+    assert mailbox.mails == []
 
 
 def test_a_recipient_of_the_digest_can_unsubscribe(user: User, mailbox: Mailbox, settings: dict[str, Any]) -> None:

@@ -62,7 +62,8 @@ def test_every_write_is_rejected_without_the_right_session_origin_and_token(user
     assert statuses(token) == {403}
     api_keys.add(user.index, "ada", api_keys.SCOPES, NOW.now.date())  # another key with the old name
     assert statuses(token) == {403}
-    assert (user.index.list_entries("watch"), user.index.list_entries("draft")) == (before, ())
+    assert user.index.list_entries("watch") == before
+    assert user.index.list_entries("draft") == ()
 
 
 def test_a_key_allows_only_what_it_allows_in_the_api(user: User) -> None:

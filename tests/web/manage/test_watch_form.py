@@ -66,7 +66,9 @@ def test_an_older_form_saves_only_what_was_changed_in_it(user: User, colleague: 
     user.press(user.press(older, "Update the preview", quiet="22-7", kept=[]), "Save")
     watch = only_watch(user.index)
     assert watch.channels == ("mail:bo@example.org", "feed")
-    assert (watch.pace, watch.query, watch.quiet) == ("daily", "boat", "22:00-07:00")
+    assert watch.pace == "daily"
+    assert watch.query == "boat"
+    assert watch.quiet == "22:00-07:00"
 
 
 def test_a_conflict_saves_nothing_until_the_user_saves_again(user: User, colleague: User) -> None:
@@ -80,7 +82,8 @@ def test_a_conflict_saves_nothing_until_the_user_saves_again(user: User, colleag
     assert only_watch(user.index) == before
     user.press(page, "Save")
     watch = get_watch(user.index, "harbour")
-    assert (watch.query, watch.channels) == ("ship", ("mail:ada@example.org", "mail:cy@example.org", "feed"))
+    assert watch.query == "ship"
+    assert watch.channels == ("mail:ada@example.org", "mail:cy@example.org", "feed")
 
 
 def test_what_was_typed_for_a_deleted_watch_can_be_saved_as_a_new_one(user: User) -> None:

@@ -40,7 +40,8 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox:
     to = "ada@example.org, Bo Ek <bo@example.org>\r\n"
     page = user.press(user.open("/watches/new?query=ferry"), "Save", name="My Ferry!", to=to)
     watch = only_watch(user.index)
-    assert (watch.channels, watch.pace) == (("mail:ada@example.org", "mail:bo@example.org"), "urgent")
+    assert watch.channels == ("mail:ada@example.org", "mail:bo@example.org")
+    assert watch.pace == "urgent"
     assert "sent to ada@example.org, bo@example.org" in messages(user.press(page, "Send a test"))
     assert mailbox.recipients == [["ada@example.org"], ["bo@example.org"]]
     mailbox.refusing = "550 No such user"
@@ -50,7 +51,8 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox:
     page = user.press(page, "Resume")
     assert not only_watch(user.index).is_paused
     user.press(page, "Delete My Ferry!")
-    assert (list_watches(user.index), user.index.list_entries("subscription")) == ((), ())
+    assert list_watches(user.index) == ()
+    assert user.index.list_entries("subscription") == ()
     user.press(page, "Pause", 404)
 
 
@@ -80,7 +82,8 @@ def test_editing_keeps_channels_that_the_form_cannot_show(user: User) -> None:
     assert re.findall(r"whsec_[\w+/=]+", messages(page)) == [signing_keys(user.index, "harbour")(channels[2])]
     user.press(user.open("/watches/harbour/edit"), "Save", query="boat", kept=[])
     watch = get_watch(user.index, "harbour")
-    assert (watch.channels, watch.since) == (("feed",), NOW.now)
+    assert watch.channels == ("feed",)
+    assert watch.since == NOW.now
 
 
 def test_a_mistake_is_explained_and_the_input_is_kept(user: User) -> None:
@@ -120,7 +123,8 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
         mailbox.recipients.clear()
         user.index.put([told(f"site{hours}", NOON + timedelta(hours=hours))])
         result = check_watches(user.index, config, NOON + timedelta(hours=hours))
-        assert (result.failed, result.parked) == (0, ())
+        assert result.failed == 0
+        assert result.parked == ()
         return [address for (address,) in mailbox.recipients]
 
     assert recipients(0) == ["ada@example.org", "bo@example.org"]
@@ -129,7 +133,8 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
     assert all(url in part.get_content() for part in mail.iter_parts())  # type: ignore[attr-defined]
     provider = client_of(user.client.app)  # type: ignore[arg-type]
-    assert (provider.get(url).status_code, provider.post(f"{url}0").status_code) == (200, 404)
+    assert provider.get(url).status_code == 200
+    assert provider.post(f"{url}0").status_code == 404
     assert recipients(1) == ["ada@example.org", "bo@example.org"]
     assert provider.post(url, files={"List-Unsubscribe": (None, "One-Click")}).status_code == 200
     assert recipients(2) == ["bo@example.org"]

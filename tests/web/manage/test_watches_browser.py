@@ -94,7 +94,8 @@ def test_a_watch_is_private_until_it_is_shared_and_then_no_edit_is_lost(
     bo.snapshot()
     bo.press("button", "Save the watch")
     watch = only_watch(index)
-    assert (watch.title, watch.quiet) == ("Our clients", "22:00-07:00")
+    assert watch.title == "Our clients"
+    assert watch.quiet == "22:00-07:00"
     assert watch.channels == ("mail:ada@example.org", "mail:cy@example.org")
 
 

@@ -35,7 +35,8 @@ def test_a_body_may_have_so_many_bytes_and_no_more(client: TestClient, is_stream
 
     assert client.post("/", content=body(MAX_BODY_BYTES)).text == f"{MAX_BODY_BYTES}"
     answer = client.post("/", content=body(MAX_BODY_BYTES + 1))
-    assert (answer.status_code, answer.headers["content-type"]) == (413, "application/problem+json")
+    assert answer.status_code == 413
+    assert answer.headers["content-type"] == "application/problem+json"
     assert answer.json()["detail"] == f"The request body may have {MAX_BODY_BYTES} bytes at most; send less."
 
 

@@ -18,7 +18,9 @@ def test_who_has_the_same_answer_gets_none(client: TestClient, path: str) -> Non
     tag = first.headers["etag"]
     for asked in (tag, tag.removeprefix("W/"), f'"other", {tag}', "*"):
         again = client.get(path, headers={"If-None-Match": asked})
-        assert (again.status_code, again.content, again.headers["etag"]) == (304, b"", tag)
+        assert again.status_code == 304
+        assert again.content == b""
+        assert again.headers["etag"] == tag
     assert client.get(path, headers={"If-None-Match": '"other"'}).content == first.content
 
 
@@ -30,7 +32,9 @@ def test_answers_differ_in_their_tags(client: TestClient) -> None:
 @pytest.mark.parametrize("path", PATHS)
 def test_head_is_get_without_a_body(client: TestClient, path: str) -> None:
     whole, head = client.get(path), client.head(path)
-    assert (head.status_code, head.content, head.headers["etag"]) == (200, b"", whole.headers["etag"])
+    assert head.status_code == 200
+    assert head.content == b""
+    assert head.headers["etag"] == whole.headers["etag"]
 
 
 def test_a_large_answer_is_compressed_for_who_can_read_that(client: TestClient) -> None:

@@ -26,7 +26,8 @@ def test_all_links_and_redirects_lead_below_the_path_whether_the_proxy_takes_it_
         assert client.get(f"{asked}{path}").headers["location"] == place
     headers = {"referer": "https://site.example/news/search?q=boat"}
     told = client.post(f"{asked}/reader", content="starred=%2Babc", headers=headers)
-    assert (told.status_code, told.headers["location"]) == (303, "/news/search?q=boat#e-abc")
+    assert told.status_code == 303
+    assert told.headers["location"] == "/news/search?q=boat#e-abc"
     assert client.get(f"{asked}/style.css").status_code == 200
 
 

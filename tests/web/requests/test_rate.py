@@ -21,14 +21,16 @@ def test_a_burst_is_allowed_and_then_the_steady_rate() -> None:
     assert rate.wait_s("a") == 0.5
     assert rate.wait_s("b") == 0.0
     watch.now = 0.5
-    assert (rate.wait_s("a"), rate.wait_s("a")) == (0.0, 0.5)
+    assert rate.wait_s("a") == 0.0
+    assert rate.wait_s("a") == 0.5
     watch.now = 1000.0
     assert [rate.wait_s("a") == 0.0 for _ in range(21)] == [True] * 20 + [False]
 
 
 def test_a_slow_rate_still_lets_one_through() -> None:
     rate = TokenBuckets(0.01, Watch())
-    assert (rate.wait_s("a"), rate.wait_s("a")) == (0.0, 100.0)
+    assert rate.wait_s("a") == 0.0
+    assert rate.wait_s("a") == 100.0
 
 
 def test_no_more_clients_are_remembered_than_fit() -> None:
@@ -44,7 +46,8 @@ def test_who_asks_too_often_is_told_when_to_come_again(stocked: Index) -> None:
     client = client_of(application(stocked, web_rate=0.1))
     assert client.get("/robots.txt").status_code == 200
     answer = client.get("/robots.txt")
-    assert (answer.status_code, answer.headers["content-type"]) == (429, "application/problem+json")
+    assert answer.status_code == 429
+    assert answer.headers["content-type"] == "application/problem+json"
     assert 1 <= int(answer.headers["retry-after"]) <= 11
     assert answer.headers["content-security-policy"]
 

@@ -32,7 +32,8 @@ def test_a_story_is_taken_out_with_its_copies_and_put_back(wed: TestClient, key:
     assert members(wed, FIRST.id) == {FIRST.id, SECOND.id, COPY.id}
     out = asked(wed, key, "DELETE", FIRST.id, SECOND.id)
     assert out == {"story": SECOND.id, "cluster": SECOND.id, "joined": "put here by newsdesk"}
-    assert (members(wed, FIRST.id), members(wed, SECOND.id)) == ({FIRST.id}, {SECOND.id, COPY.id})
+    assert members(wed, FIRST.id) == {FIRST.id}
+    assert members(wed, SECOND.id) == {SECOND.id, COPY.id}
     assert f"is not in the cluster '{FIRST.id}'" in asked(wed, key, "DELETE", FIRST.id, SECOND.id, 404)["detail"]
     assert asked(wed, key, "DELETE", SECOND.id, SECOND.id) == out
     back = asked(wed, key, "PUT", FIRST.id, SECOND.id)

@@ -25,8 +25,13 @@ def test_each_text_is_compared_with_the_one_after_it() -> None:
     first, second = text_changes(revised("A b c d e f", "A x c d e f", "A x c d e f g"), with_texts=False)
     assert told(first) == [("same", "A"), ("gone", "b"), ("new", "x"), ("same", "c d e f")]
     assert told(second) == [("same", "A x c d e f"), ("new", "g")]
-    assert (first.number, first.kind, second.number, second.kind, second.share) == (1, None, 2, "silent", 0.25)
-    assert (first.body, second.body) == (None, None)
+    assert first.number == 1
+    assert first.kind is None
+    assert second.number == 2
+    assert second.kind == "silent"
+    assert second.share == 0.25
+    assert first.body is None
+    assert second.body is None
 
 
 def test_whole_texts_are_given_only_if_asked_for() -> None:

@@ -64,8 +64,11 @@ def got(client: TestClient, path: str) -> Any:
 
 def test_the_hottest_clusters_of_a_search_are_listed(wed: TestClient) -> None:
     first, second = got(wed, API)
-    assert (first["id"], first["size"], first["outlets"]) == (FIRST.id, 3, ["tattle", "gab", "echo"])
-    assert (first["span_hours"], first["people"][0]["id"]) == (4.0, "odalys-merrowick")
+    assert first["id"] == FIRST.id
+    assert first["size"] == 3
+    assert first["outlets"] == ["tattle", "gab", "echo"]
+    assert first["span_hours"] == 4.0
+    assert first["people"][0]["id"] == "odalys-merrowick"
     assert first["heat"] > second["heat"]
     assert [one["id"] for one in got(wed, f"{API}?site=tattle2&celebrity=The+Merrow")] == [OTHER.id]
     assert [one["id"] for one in got(wed, f"{API}?limit=1&until=2026-11-20")] == [FIRST.id]
@@ -76,7 +79,8 @@ def test_a_cluster_tells_who_broke_it_who_follows_and_who_repeats(wed: TestClien
     answer = wed.get(f"{API}/{FIRST.id}")
     told = answer.json()
     coverage = told["coverage"]
-    assert (coverage["origin"]["story"], coverage["origin"]["name"]) == (FIRST.id, "tattle")
+    assert coverage["origin"]["story"] == FIRST.id
+    assert coverage["origin"]["name"] == "tattle"
     assert [(one["name"], one["role"]) for one in coverage["timeline"]][::2] == [
         ("tattle", "broke"),
         ("echo", "repeats"),
@@ -91,7 +95,9 @@ def test_a_cluster_tells_what_was_changed_later(wed: TestClient, wedding: Index)
     later = replace(FIRST, title="Zora Quill wed Milo Vance", fetched=NOON.replace(hour=18), text_hash="another")
     fill(wedding, [later])
     (changed,) = got(wed, f"{API}/{FIRST.id}")["changed"]
-    assert (changed["story"], changed["change"]["number"], changed["change"]["body"]) == (FIRST.id, 1, None)
+    assert changed["story"] == FIRST.id
+    assert changed["change"]["number"] == 1
+    assert changed["change"]["body"] is None
     pieces = [(one["op"], one["text"].strip()) for one in changed["change"]["title"]]
     assert pieces == [("same", "Zora Quill"), ("gone", "marries"), ("new", "wed"), ("same", "Milo Vance")]
     page = seen(wed, f"/clusters/{FIRST.id}")
@@ -119,7 +125,8 @@ def test_a_celebrity_has_their_clusters(wed: TestClient) -> None:
 def test_a_story_leads_to_the_cluster_that_it_is_in(wed: TestClient) -> None:
     assert got(wed, f"{API}/{COPY.id}")["cluster"]["id"] == FIRST.id
     answer = wed.get(f"/clusters/{SECOND.id}")
-    assert (answer.status_code, answer.headers["location"]) == (307, f"/clusters/{FIRST.id}")
+    assert answer.status_code == 307
+    assert answer.headers["location"] == f"/clusters/{FIRST.id}"
     assert "no event" in text(seen(wed, "/clusters/nothing", 404))
 
 
@@ -128,7 +135,8 @@ def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_it
     assert "3 stories at 3 outlets in 4 hours" in text(page.cssselect(".heading .muted")[0])
     assert "tattle had it first" in text(page.cssselect(".note")[0])
     first, second = page.cssselect(".timeline > li")
-    assert (first.get("class"), text(first.cssselect("h3")[0])) == ("first", FIRST.title)
+    assert first.get("class") == "first"
+    assert text(first.cssselect("h3")[0]) == FIRST.title
     assert text(second.cssselect("h3")[0]) == SECOND.title
     assert text(second.cssselect("details summary")[0]) == "1 duplicate: echo"
     assert "has the same text as gab" in text(second.cssselect("details li")[0])

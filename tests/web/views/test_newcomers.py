@@ -104,8 +104,11 @@ def listed(client: TestClient, key: dict[str, str]) -> list[str]:
 def test_newcomers_are_listed_with_what_is_known_of_them(client: TestClient, key: dict[str, str]) -> None:
     answer = client.get(PATH, headers=key)
     ida, ole = answer.json()
-    assert (ida["name"], ole["name"]) == ("Ida Umber", "Ole Fenn")
-    assert (ida["stories"], ida["about"], ida["outlets"]) == (3, 3, ["quaystreet", "harbourpost"])
+    assert ida["name"] == "Ida Umber"
+    assert ole["name"] == "Ole Fenn"
+    assert ida["stories"] == 3
+    assert ida["about"] == 3
+    assert ida["outlets"] == ["quaystreet", "harbourpost"]
     assert ida["people"][0] == {"id": "odalys-merrowick", "name": "Odalys Merrowick"}
     assert ida["contexts"][0]["text"] == "Ida Umber sang of the harbour."
     assert answer.headers["cache-control"] == "no-store"
@@ -121,7 +124,8 @@ def test_who_is_accepted_is_known_from_then_on(client: TestClient, key: dict[str
     assert client.get("/api/v1/celebrities/ida-umber").json()["name"] == "Ida Umber"
     assert listed(client, key) == ["Ole Fenn"]
     (done,) = Journal(own).read().active_entries
-    assert (done.number, done.operation.describe()) == (decision["number"], decision["told"])
+    assert done.number == decision["number"]
+    assert done.operation.describe() == decision["told"]
 
 
 def test_who_is_rejected_is_not_proposed_again(client: TestClient, key: dict[str, str]) -> None:
@@ -159,7 +163,8 @@ def test_the_same_decision_at_once_is_made_once(client: TestClient, key: dict[st
 def test_a_decision_against_another_is_a_conflict(client: TestClient, key: dict[str, str], own: Path) -> None:
     reviewed(client, key, 201, **IDA)
     problem = reviewed(client, key, 409, name="Ida Umber", verdict="nobody")
-    assert (problem["title"], "a name of ida-umber" in problem["detail"]) == ("Conflict", True)
+    assert problem["title"] == "Conflict"
+    assert "a name of ida-umber" in problem["detail"]
     Journal(own).write(Retire("ida-umber"))
     assert "already in use" in reviewed(client, key, 409, **IDA)["detail"]
     assert len(Journal(own).read().entries) == 2
@@ -195,7 +200,8 @@ def test_a_mistake_is_a_problem_in_a_sentence(
     client: TestClient, key: dict[str, str], own: Path, asked: Any, status: int
 ) -> None:
     answer = client.post(REVIEWS, json=asked, headers=key)
-    assert (answer.status_code, answer.headers["content-type"]) == (status, "application/problem+json")
+    assert answer.status_code == status
+    assert answer.headers["content-type"] == "application/problem+json"
     assert len(answer.json()["detail"]) > 5
     assert Journal(own).read().entries == ()
 
@@ -230,7 +236,8 @@ def test_without_a_key_nothing_is_written_or_told(
     assert key
     headers = {} if header is None else {"Authorization": header}
     for answer in (client.get(PATH, headers=headers), client.post(REVIEWS, json=IDA, headers=headers)):
-        assert (answer.status_code, answer.headers["content-type"]) == (401, "application/problem+json")
+        assert answer.status_code == 401
+        assert answer.headers["content-type"] == "application/problem+json"
         assert answer.headers["www-authenticate"].startswith("Bearer ")
         assert "`aggregator keys add NAME --may review`" in answer.json()["detail"]
     assert not Journal(own).path.exists()
@@ -238,7 +245,8 @@ def test_without_a_key_nothing_is_written_or_told(
 
 def test_a_key_for_something_else_may_not(client: TestClient, named: Index, own: Path) -> None:
     answer = client.post(REVIEWS, json=IDA, headers=bearer(named, "watcher", "watch"))
-    assert (answer.status_code, answer.json()["title"]) == (403, "Not allowed")
+    assert answer.status_code == 403
+    assert answer.json()["title"] == "Not allowed"
     assert "The API key watcher may watch, not review" in answer.json()["detail"]
     assert not Journal(own).path.exists()
 
@@ -280,5 +288,6 @@ def test_a_key_may_not_be_used_too_often(named: Index, own: Path, key: dict[str,
     statuses = [client.get(PATH, headers=key).status_code for _ in range(11)]
     assert statuses == [200] * 10 + [429]
     answer = client.get(PATH, headers=key)
-    assert (answer.json()["title"], answer.headers["retry-after"]) == ("Too many requests", "1")
+    assert answer.json()["title"] == "Too many requests"
+    assert answer.headers["retry-after"] == "1"
     assert client.get(PATH, headers=bearer(named, "another", "review")).status_code == 200

@@ -79,7 +79,10 @@ def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(site: Te
     assert "2015" not in text(page)
     assert "Mara" not in text(page)
     pip = got(site, "/celebrities/pip-quill")
-    assert (pip["stories_only"], pip["born"], pip["related"], pip["stories"]) == (True, None, [], 6)
+    assert pip["stories_only"] is True
+    assert pip["born"] is None
+    assert pip["related"] == []
+    assert pip["stories"] == 6
     assert got(site, "/search", celebrity="Pip Quill")["total"] == 6
     assert [one["value"] for one in got(site, "/suggest", q="quill")["suggestions"] if one["kind"] == "celebrity"] == [
         "mara-quill"

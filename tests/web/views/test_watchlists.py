@@ -41,13 +41,12 @@ def test_a_search_is_kept_as_the_command_line_keeps_it(
     with caplog.at_level("INFO"):
         made = added(client, key, 201, **HARBOUR, pace="hourly", quiet="22:00-07:00")
     watch = get_watch(index, "harbour")
-    assert (watch.query, watch.channels, watch.pace, watch.quiet) == (
-        "about:odalys-merrowick",
-        ("feed",),
-        "hourly",
-        "22:00-07:00",
-    )
-    assert (watch.since, watch.timezone) == (NOW.now, "Europe/London")
+    assert watch.query == "about:odalys-merrowick"
+    assert watch.channels == ("feed",)
+    assert watch.pace == "hourly"
+    assert watch.quiet == "22:00-07:00"
+    assert watch.since == NOW.now
+    assert watch.timezone == "Europe/London"
     assert made["secret"] == get_secret(index, "harbour")
     assert "wrote by=desk watch harbour added" in caplog.messages
     assert made["secret"] not in caplog.text
@@ -89,11 +88,13 @@ def test_the_same_at_once_is_kept_once(client: TestClient, key: dict[str, str]) 
 def test_a_watch_is_forgotten_once(client: TestClient, key: dict[str, str], index: Index) -> None:
     added(client, key, 201, **HARBOUR)
     answer = client.delete(f"{PATH}/harbour", headers=key)
-    assert (answer.status_code, answer.content) == (204, b"")
+    assert answer.status_code == 204
+    assert answer.content == b""
     assert list_watches(index) == ()
     for method in ("GET", "DELETE"):
         again = client.request(method, f"{PATH}/harbour", headers=key)
-        assert (again.status_code, again.json()["detail"][:27]) == (404, "There is no watch 'harbour'")
+        assert again.status_code == 404
+        assert again.json()["detail"][:27] == "There is no watch 'harbour'"
 
 
 @pytest.mark.parametrize(

@@ -84,18 +84,26 @@ ROWS = (
 def test_only_missing_data_is_imported(people_file: Path, form: Any) -> None:
     before, text = load(people_file), people_file.read_text()
     report, entry = imported(people_file, form(ROWS))
-    assert (report.rows, report.added, report.enriched, report.unreadable) == (4, 2, 2, 0)
+    assert report.rows == 4
+    assert report.added == 2
+    assert report.enriched == 2
+    assert report.unreadable == 0
     assert entry is not None
     assert entry.operation == Import("rows-0001.jsonl", "rows.json", 2, 2)
     after = load(people_file)
     mara, otto = after.entries["mara-quillon"], after.entries["otto-vanewood"]
-    assert (mara.person.qid, mara.person.born, mara.person.occupations) == ("Q900000001", 1990, ("singer",))
+    assert mara.person.qid == "Q900000001"
+    assert mara.person.born == 1990
+    assert mara.person.occupations == ("singer",)
     assert mara.person.aliases == ("The Quillon", "Mara Q. Lindqvist", "Quilly")
     assert mara.aliases[-1].needs == {"story"}  # a single word
-    assert (otto.person.name, otto.person.born) == ("Otto Vanewood", 1985)
+    assert otto.person.name == "Otto Vanewood"
+    assert otto.person.born == 1985
     assert otto.person.aliases == ("Otto van Ewood", "Ottokar Vanewood")
     new = after.entries["perpetua-lindgarth-moss"]
-    assert (new.person.occupations, new.person.born, new.fame) == (("presenter",), 1979, 1)
+    assert new.person.occupations == ("presenter",)
+    assert new.person.born == 1979
+    assert new.fame == 1
     assert after.entries["fenwickia"].aliases[0].needs == {"music"}
     assert len(after.entries) == len(before.entries) + 2
     assert people_file.read_text() == text
@@ -118,7 +126,10 @@ def test_the_same_file_again_changes_nothing(people_file: Path) -> None:
     imported(people_file, as_csv(ROWS))
     before = sorted(path.name for path in people_file.parent.rglob("*"))
     report, entry = imported(people_file, as_csv(ROWS))
-    assert (report.added, report.enriched, report.unchanged, entry) == (0, 0, 4, None)
+    assert report.added == 0
+    assert report.enriched == 0
+    assert report.unchanged == 4
+    assert entry is None
     assert sorted(path.name for path in people_file.parent.rglob("*")) == before
 
 
@@ -134,7 +145,9 @@ def test_a_dry_run_previews_and_writes_nothing(people_file: Path) -> None:
     previewed: list[str] = []
     report, entry = imported(people_file, as_csv(ROWS), preview=lambda one: previewed.append(one.id))
     assert previewed == ["mara-quillon", "otto-vanewood", "perpetua-lindgarth-moss", "fenwickia"]
-    assert (report.added, report.enriched, entry) == (2, 2, None)
+    assert report.added == 2
+    assert report.enriched == 2
+    assert entry is None
     assert sorted(path.name for path in people_file.parent.iterdir()) == ["people.toml", "rows.json"]
 
 
@@ -177,14 +190,16 @@ def test_of_two_rows_that_claim_one_alias_the_first_has_it(people_file: Path) ->
         row("Q900000022", "Bettany Bellwether", "The Bell Lady", "actor"),
     ]
     report, _ = imported(people_file, as_csv(rows))
-    assert (report.added, report.aliases_left_out) == (2, 1)
+    assert report.added == 2
+    assert report.aliases_left_out == 1
     assert [person.id for person in load(people_file).find("the bell lady")] == ["anneka-bellwether"]
 
 
 def test_rows_of_one_item_are_one_person(people_file: Path) -> None:
     rows = [row("Q900000021", "Anneka Bellwether", alias, "actor") for alias in ("Anneka B. One", "Anneka B. Two")]
     report, _ = imported(people_file, as_csv(rows))
-    assert (report.added, report.enriched) == (1, 1)
+    assert report.added == 1
+    assert report.enriched == 1
     assert load(people_file).entries["anneka-bellwether"].person.aliases == ("Anneka B. One", "Anneka B. Two")
 
 
@@ -195,7 +210,9 @@ def test_the_sitelink_minimum_applies_to_new_people_only(people_file: Path) -> N
         row("Q900000001", "Mara Quillon", sitelinks="1"),
     ]
     report, _ = imported(people_file, as_csv(rows))
-    assert (report.added, report.enriched, report.little_known) == (1, 1, 1)
+    assert report.added == 1
+    assert report.enriched == 1
+    assert report.little_known == 1
     assert imported(people_file, as_csv(rows), min_sitelinks=0)[0].added == 1
 
 
@@ -205,7 +222,9 @@ def test_retired_people_and_rejected_names_are_not_imported(people_file: Path) -
     journal.write(Reject("Anneka Bellwether"), at=AT)
     rows = [row("Q900000001", "Mara Quillon", occupations="singer"), row("Q900000021", "Anneka Bellwether")]
     report, entry = imported(people_file, as_csv(rows))
-    assert (report.retired, report.names_left_out, entry) == (1, 1, None)
+    assert report.retired == 1
+    assert report.names_left_out == 1
+    assert entry is None
 
 
 def test_what_a_user_writes_later_wins_over_what_was_imported(people_file: Path) -> None:
@@ -257,7 +276,8 @@ def test_malformed_rows_are_reported_and_the_rest_imported(people_file: Path) ->
         row("Q900000024", "Bettany Bellwether", "y" * 500 + "|Bet B. One", "actor", "t2345"),
     ]
     report, _ = imported(people_file, as_csv(rows) + "only,two\r\n" + "".join(as_csv([ROWS[2]]).splitlines(True)[1:]))
-    assert (report.added, report.unreadable) == (2, 5)
+    assert report.added == 2
+    assert report.unreadable == 5
     assert [(one.row, one.reason.partition(" '")[0]) for one in report.invalid_rows] == [
         (1, "has an invalid Wikidata item"),
         (2, "has no English name for Q900000021"),
@@ -304,5 +324,6 @@ def test_a_thousand_rows_are_imported(people_file: Path) -> None:
     before = people_of(load(people_file))
     rows = [row(f"Q8{n:08}", f"Wendeline Oddly{n:05}x", f"Wendy Oddly{n:05}y") for n in range(1000)]
     report, _ = imported(people_file, as_results(rows))
-    assert (report.added, report.aliases) == (1000, 1000)
+    assert report.added == 1000
+    assert report.aliases == 1000
     assert people_of(load(people_file)) == before + 1000

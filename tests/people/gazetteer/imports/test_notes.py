@@ -12,7 +12,8 @@ def test_a_note_is_not_part_of_a_name(tmp_path: Path, note: str) -> None:
     path = tmp_path / "people.tsv"
     path.write_text(f"name\tother names\nMara Quill{note}\tThe Quill{note}; Quilly\n")
     (person,) = read_rows(path)
-    assert (person.name, person.aliases) == ("Mara Quill", ("The Quill", "Quilly"))
+    assert person.name == "Mara Quill"
+    assert person.aliases == ("The Quill", "Quilly")
 
 
 def test_an_alias_that_starts_with_a_quoted_nickname_keeps_no_stray_quote() -> None:
