@@ -4,9 +4,8 @@ import gc
 import os
 import shutil
 from collections.abc import Generator, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, closing
 from pathlib import Path
-from typing import NoReturn
 
 import pytest
 from hypothesis import settings
@@ -18,6 +17,7 @@ from tests.elasticsearch_server import Missing
 from tests.elasticsearch_server.distribution import ELASTICSEARCH, OPENSEARCH, Distribution
 from tests.elasticsearch_server.selection import SCOPES, deselect_opensearch_tests
 from tests.elasticsearch_server.session import server
+from tests.support.skipping import skip_unless_ci
 
 MEMORY = Path("/dev/shm")
 NEEDED_BYTES = 2 << 30  # all tests write 0.3 GB
@@ -31,7 +31,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_collection_finish() -> None:
-    """Spare the garbage collector the collected tests, and run it less often. That saves a twentieth of the time."""
+    """Exclude the collected tests from garbage collection, and collect less often. That saves 5 % of the time."""
     gc.freeze()
     gc.set_threshold(20_000)
 
@@ -54,20 +54,20 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 @pytest.fixture(scope="session")
 def outlets() -> Outlets:
-    """The outlets that are shipped."""
+    """The built-in list of outlets."""
     return load()
 
 
 @pytest.fixture(scope="session")
 def attributor(outlets: Outlets) -> Attributor:
-    """Finds whom a text credits."""
+    """Finds the credits in a text."""
     return Attributor(outlets)
 
 
 settings.register_profile("tests", deadline=None)  # an example that waits for a busy machine is no failure
 settings.load_profile("tests")
 
-FEW = {
+SMALL_GAZETTEER = {
     "people": """id,name,aliases,occupations,born,qid,fame,links
 kanye-west,Kanye West,Ye {music},rapper,1977,Q15935,3,
 kim-kardashian,Kim Kardashian,Kim K,reality,1980,Q186304,3,ex:kanye-west@2014-2022
@@ -80,59 +80,45 @@ zendaya,Zendaya,,actor,1996,,3,
 
 
 @pytest.fixture(scope="session")
-def few(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Files as the shipped ones, with three people in them: reading all takes longer than most tests."""
+def small_gazetteer_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A gazetteer of three people. Loading the built-in one takes longer than most tests."""
     folder = tmp_path_factory.mktemp("few")
-    for name, text in FEW.items():
+    for name, text in SMALL_GAZETTEER.items():
         (folder / f"{name}.csv").write_text(text, encoding="utf-8")
     return folder
 
 
 @pytest.fixture
-def few_shipped(few: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Three people are shipped."""
-    monkeypatch.setattr(loading, "DATA", few)
+def small_gazetteer(small_gazetteer_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Replace the built-in gazetteer with the small one."""
+    monkeypatch.setattr(loading, "DATA", small_gazetteer_dir)
 
 
 @pytest.fixture
 def index(tmp_path: Path) -> Iterator[Index]:
-    """An empty one, for one test."""
-    opened = open_index(f"embedded:{tmp_path / 'index'}")
-    yield opened
-    opened.close()
-
-
-@contextmanager
-def copied(filled: Path, folder: Path) -> Iterator[Index]:
-    """An index for one test, as a copy of a filled one: filling it again takes several times as long."""
-    opened = open_index(f"embedded:{shutil.copytree(filled, folder)}")
-    yield opened
-    opened.close()
+    """An empty embedded index."""
+    with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
+        yield index
 
 
 @pytest.fixture(scope="session")
 def elasticsearch(pytestconfig: pytest.Config) -> str:
-    """The address of a real server, the same one for all processes of a test run."""
+    """The URL of a real Elasticsearch, shared by all processes of a test run."""
     return _server_address(pytestconfig, ELASTICSEARCH)
 
 
 @pytest.fixture(scope="session")
 def opensearch(pytestconfig: pytest.Config) -> str:
-    """The same for OpenSearch."""
+    """The URL of a real OpenSearch, shared by all processes of a test run."""
     return _server_address(pytestconfig, OPENSEARCH)
 
 
 def _server_address(pytestconfig: pytest.Config, distribution: Distribution) -> str:
     stack = ExitStack()
-    pytestconfig.add_cleanup(stack.close)  # no part of a test: the process that started the server waits for the others
+    pytestconfig.add_cleanup(
+        stack.close
+    )  # outside any test, because the process that started the server waits for the others
     try:
         return stack.enter_context(server(distribution, run=os.environ.get("PYTEST_XDIST_TESTRUNUID", "")))
-    except Missing as lack:
-        refuse_without_server(str(lack))
-
-
-def refuse_without_server(lack: str) -> NoReturn:
-    """Skip on a user's machine, fail where all tests must run."""
-    if os.environ.get("CI"):
-        pytest.fail(lack)
-    pytest.skip(lack)
+    except Missing as error:
+        skip_unless_ci(str(error))

@@ -54,10 +54,10 @@ def _log_as_before() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
-def _few_people(few: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+def _few_people(small_gazetteer_dir: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """The commands that run in this process know few people, unless the test wants all of them."""
     if "everybody" not in request.fixturenames:
-        monkeypatch.setattr(loading, "DATA", few)
+        monkeypatch.setattr(loading, "DATA", small_gazetteer_dir)
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ import typer.main
 import yaml  # type: ignore[import-untyped]
 
 from aggregator.cli import app
-from tests.conftest import refuse_without_server
+from tests.support.skipping import skip_unless_ci
 
 ROOT = Path(__file__).parents[2]
 UNITS = sorted((ROOT / "deploy" / "systemd").iterdir())
@@ -40,7 +40,7 @@ def test_the_services_start_commands_that_there_are() -> None:
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: str(unit.name))
 def test_systemd_has_nothing_to_say_against_a_unit(unit: Path, tmp_path: Path) -> None:
     if not shutil.which("systemd-analyze"):
-        refuse_without_server("the units are read by systemd-analyze, and there is none; install it (systemd)")
+        skip_unless_ci("the units are read by systemd-analyze, and there is none; install it (systemd)")
     for one in UNITS:
         text = one.read_text(encoding="utf-8").replace("/srv/aggregator/.venv/bin/aggregator", "/bin/true")
         (tmp_path / one.name).write_text(text, encoding="utf-8")

@@ -26,12 +26,12 @@ from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Words
-from tests.conftest import refuse_without_server
 from tests.elasticsearch_server import Missing, Node, start
 from tests.elasticsearch_server.node import Secured
 from tests.elasticsearch_server.secured import secured
 from tests.elasticsearch_server.session import in_memory
 from tests.index.stories import day, page, story, wire
+from tests.support.skipping import skip_unless_ci
 
 DOCUMENT = (Path(__file__).parents[2] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
 KEYS = re.findall(r"POST /_security/api_key\n(\{.*?)\n```", DOCUMENT, re.DOTALL)
@@ -72,7 +72,7 @@ def guarded() -> Iterator[Guarded]:
         server = Guarded(start(folder, heap_mb=512, secured=settings, leashed=True), settings)
     except Missing as lack:
         shutil.rmtree(folder)
-        refuse_without_server(str(lack))
+        skip_unless_ci(str(lack))
     yield server
     server.node.stop()
     shutil.rmtree(folder)

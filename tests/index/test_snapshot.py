@@ -12,10 +12,10 @@ from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Words
-from tests.conftest import refuse_without_server
 from tests.index.conftest import emptied
 from tests.index.elastic_place import ask
 from tests.index.stories import page, story, wire
+from tests.support.skipping import skip_unless_ci
 
 pytestmark = pytest.mark.elasticsearch
 
@@ -25,7 +25,7 @@ def test_a_snapshot_brings_back_stories_pages_key_value_store_and_names(elastics
     try:
         ask(repository, "PUT", {"type": "fs", "settings": {"location": name}})
     except HTTPError:
-        refuse_without_server("this Elasticsearch has no path.repo; start one that has")
+        skip_unless_ci("this Elasticsearch has no path.repo; start one that has")
     wanted = {"indices": f"{name}-*", "include_global_state": False}
     with emptied(elasticsearch, name) as place, closing(ElasticIndex(place)) as index:
         index.put([wire("first", "told", at=0, title="Zora"), wire("copy", "told", at=1), story("else")])

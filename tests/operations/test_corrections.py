@@ -24,7 +24,7 @@ from tests.index.test_contract_corrections import LAWSUIT, stored
 from tests.newsroom import NOON, ODALYS, TAVIAN, story, told_otherwise
 from tests.watch.conftest import DAY, HOUR, Subscriber
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 FERRY = story(
     "ferry", site="port", title="Odalys Merrowick christens a ferry", body=told_otherwise("ferry"), people=[ODALYS]
 )

@@ -53,7 +53,7 @@ def test_the_extra_text_does_not_change_people_of_the_body(tagger: Tagger) -> No
     assert tagger.tag_story(replace(plain, extra_text="Nim de la Crux in 2020.")) == tagger.tag_story(plain)
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_retagging_reads_the_extra_text(tmp_path: Path) -> None:
     people_file = tmp_path / "people.toml"
     people_file.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
@@ -73,7 +73,7 @@ def test_a_page_of_names_and_spaces_is_handled(tagger: Tagger) -> None:
     assert tagger.tag("", "Zelda Quarrymoor" + " " * 150_000 + "Zelda " * 2_000).people
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_the_tagger_is_reused_until_its_files_change(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     assert get_tagger() is get_tagger(own)

@@ -24,10 +24,10 @@ from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import site_status
 from aggregator.pipeline.outcomes import count_dropped
 from aggregator.pipeline.script_pages import needs_javascript
-from tests.conftest import refuse_without_server
 from tests.pipeline.house import House
 from tests.pipeline.test_own_pipelines import TEXT
 from tests.spiders.paper import Paper, Sheet
+from tests.support.skipping import skip_unless_ci
 
 HTML = {"Content-Type": "text/html; charset=utf-8"}
 SHELL = '<html lang="en"><title>Zora Quill</title><div id="root"></div><script src="/app.js"></script></html>'
@@ -74,7 +74,7 @@ def test_chromium_renders_a_site_and_reaches_nothing_else(
     house: House, paper: Paper, forbidden: list[socket.socket]
 ) -> None:
     if not any(map(shutil.which, PROGRAMS)):
-        refuse_without_server("there is no Chromium on the PATH; install it (chromium)")
+        skip_unless_ci("there is no Chromium on the PATH; install it (chromium)")
     address = f"127.0.0.1:{forbidden[0].getsockname()[1]}"
     paper.put("/robots.txt", "User-agent: *\nDisallow: /private/")
     paper.put("/app.js", APP, **{"Content-Type": "text/javascript"})

@@ -23,7 +23,7 @@ def small_list(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(common_words, "MIN_STORIES_PER_WORD", 1)
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_an_import_updates_the_list(index: Index, tmp_path: Path) -> None:
     published = datetime.now(UTC) - timedelta(days=1)
     record = {"url": "https://news.example/a", "title": "A regatta", "body": "Boats.", "published": str(published)}

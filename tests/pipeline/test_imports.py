@@ -25,7 +25,7 @@ Importer = Callable[[Path], list[Story]]
 
 
 @pytest.fixture
-def imported(index: Index, few_shipped: None) -> Importer:
+def imported(index: Index, small_gazetteer: None) -> Importer:
     """Imports a file that must have no bad record. Returns the stories by title."""
 
     def run(path: Path) -> list[Story]:
@@ -120,7 +120,7 @@ def test_a_link_in_an_opendocument_spreadsheet_counts_too(imported: Importer, tm
     assert [story.url for story in imported(tmp_path / "links.ods")] == [f"{SITE}/a"]
 
 
-def test_records_with_one_url_count_once_and_are_reported(index: Index, few_shipped: None, tmp_path: Path) -> None:
+def test_records_with_one_url_count_once_and_are_reported(index: Index, small_gazetteer: None, tmp_path: Path) -> None:
     (tmp_path / "twice.csv").write_text(f"title,url\nA,{SITE}/a\nB,{SITE}/a\nC,{SITE}/c\n")
     steps = list(imports.import_files(index, Config.load(), [tmp_path / "twice.csv"]))
     assert sum(step.stories for step in steps) == 2
@@ -208,7 +208,7 @@ def test_any_text_gives_clean_names_and_a_code_or_none(text: str) -> None:
     ],
 )
 def test_an_import_leaves_out_what_was_taken_down(
-    index: Index, few_shipped: None, tmp_path: Path, what: str, url: str
+    index: Index, small_gazetteer: None, tmp_path: Path, what: str, url: str
 ) -> None:
     save_takedown(index, Takedown(what, "/" not in what, NOON, "desk"))
     path = tmp_path / "stories.csv"

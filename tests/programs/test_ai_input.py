@@ -17,7 +17,7 @@ from tests.newsroom import story
 SENTENCE = "Odalys Merrowick denied on Friday that she had bought the marzipan factory beside the old lighthouse."
 
 
-def test_no_tool_gives_their_text(tmp_path: Path, few_shipped: None) -> None:
+def test_no_tool_gives_their_text(tmp_path: Path, small_gazetteer: None) -> None:
     config = Config.load().model_copy(update={"index": f"embedded:{tmp_path / 'index'}", "digest_dir": tmp_path})
     stored = replace(story(), body=SENTENCE, mentions=(), attributions=(), evidence=Evidence("denial", SENTENCE))
     with closing(open_index(config.index)) as index:

@@ -121,7 +121,7 @@ def test_stories_and_events_have_a_label_only_with_its_sentence(demo: Path) -> N
         assert "denial" in {group.citation.evidence.label for group in event.evidence}
 
 
-def test_a_story_that_was_taken_down_cannot_be_added(tmp_path: Path, few_shipped: None) -> None:
+def test_a_story_that_was_taken_down_cannot_be_added(tmp_path: Path, small_gazetteer: None) -> None:
     record = {"title": "Mara Quill sells a boat", "url": "https://news.example/boat"}
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         save_takedown(index, Takedown(record["url"], False, datetime(2026, 12, 1, tzinfo=UTC), "desk"))

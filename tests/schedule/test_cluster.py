@@ -11,12 +11,12 @@ import pytest
 
 from aggregator.index import open_index
 from aggregator.query.nodes import Everything
-from tests.conftest import refuse_without_server
 from tests.index.conftest import emptied
 from tests.index.middleman import Middleman
 from tests.redis_server import Missing, RedisServer
 from tests.schedule.cluster import DELAY_S, START, Cluster, SharedClock, gaps_s, overlaps
 from tests.schedule.town import Town
+from tests.support.skipping import skip_unless_ci
 
 pytestmark = pytest.mark.timeout(1800)
 NOTHING_QUEUED = "cannot queue jobs"
@@ -34,7 +34,7 @@ def redis(stack: ExitStack, folder: Path, *, is_lasting: bool = True) -> RedisSe
     try:
         return stack.enter_context(RedisServer(folder / "redis", is_lasting=is_lasting))
     except Missing as lack:
-        refuse_without_server(str(lack))
+        skip_unless_ci(str(lack))
 
 
 def cluster(stack: ExitStack, folder: Path, sites: int, days: int, broker: str, index: str = "") -> Cluster:

@@ -286,7 +286,7 @@ def test_a_watch_that_is_paused_or_has_digests_tells_nothing(subscriber: Subscri
     assert subscriber.titles() == [["port tells"]]
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_watch_that_cannot_be_read_does_not_stop_the_others(subscriber: Subscriber) -> None:
     subscriber.watch("broken", query="celebrity:nobody")
     subscriber.watch()

@@ -7,7 +7,7 @@ from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
 from tests.watch.conftest import Subscriber
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_who_is_followed_is_who_the_watches_look_for(subscriber: Subscriber) -> None:
     subscriber.config.people_file.write_text(PEOPLE, encoding="utf-8")
     meanings = WatchQueryParser.from_config(subscriber.config, NOON)

@@ -14,7 +14,7 @@ from tests.channels.conftest import Mailbox
 from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
 from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, told
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 MONDAY = datetime(2026, 11, 23, 8, tzinfo=UTC)
 HEADLINE = "Odalys Merrowick opens a bakery"
 BOTH = "Odalys Merrowick OR Tavian Brightwater"

@@ -15,7 +15,7 @@ from tests.happenings.test_news import with_names
 from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
 from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, together, told
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 MORNING = NOON + 20 * HOUR
 LAWSUIT = told("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")

@@ -28,8 +28,8 @@ from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web import app
 from aggregator.web.server import create_server, listen
-from tests.conftest import refuse_without_server
 from tests.newsroom import BODY, NOON, ODALYS, TAVIAN, story, told_otherwise
+from tests.support.skipping import skip_unless_ci
 
 ALONE = (  # a browser that asks for nothing but the pages; root has no sandbox
     "--no-sandbox",
@@ -170,9 +170,7 @@ def chromium() -> Iterator[Browser]:
     """The browser that is installed. It ends with its module: `asyncio.run` fails beside it."""
     program = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
     if program is None:
-        refuse_without_server(
-            "the pages are looked at in Chromium, and there is none on the PATH; install it (chromium)"
-        )
+        skip_unless_ci("the pages are looked at in Chromium, and there is none on the PATH; install it (chromium)")
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=program, args=ALONE) as browser:
         yield browser
 

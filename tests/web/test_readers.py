@@ -17,8 +17,8 @@ from aggregator.service.context import AppContext
 from aggregator.web import readers
 from aggregator.web.readers import KIND, MAX_LENGTHS, delete_expired
 from tests import newsroom
-from tests.conftest import copied
 from tests.newsroom import ODALYS, TAVIAN, story, told_otherwise
+from tests.support.index_copy import open_index_copy
 from tests.web.conftest import NOW, application, client_of, create, fill, headlines, people, seen, text
 
 BAKERY = story()
@@ -37,7 +37,7 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def paper(filled: Path, tmp_path: Path) -> Iterator[Index]:
     """The same, for one test."""
-    with copied(filled, tmp_path / "paper") as index:
+    with open_index_copy(filled, tmp_path / "paper") as index:
         yield index
 
 

@@ -56,7 +56,7 @@ def test_the_desk_stays_while_nobody_changes_who_is_known(desks: ContextReloader
     assert files.reads == 0
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_line_of_the_journal_makes_another_desk_once(desks: ContextReloader, own: Path, files: Files) -> None:
     first = desks.current
     assert first.cache.get_or_set("question", 60, lambda: "old") == "old"

@@ -82,7 +82,7 @@ def test_a_couple_with_an_unknown_person_is_refused() -> None:
         Gazetteer.of([entry("Al Fenn")], [Couple("Alnobody", ("al-fenn", "nobody"))])
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_the_users_own_people_are_added(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text(
@@ -95,12 +95,12 @@ def test_the_users_own_people_are_added(tmp_path: Path) -> None:
     assert person.qid == "Q0"
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_missing_file_of_own_people_adds_nobody(tmp_path: Path) -> None:
     assert load(tmp_path / "none.toml").entries.keys() == load().entries.keys()
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_users_alias_that_is_a_shipped_name_is_ignored_and_reported(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Quill Anstruther-Bean"\naliases = ["kim kardashian", "Quillo"]\n')
@@ -111,7 +111,7 @@ def test_a_users_alias_that_is_a_shipped_name_is_ignored_and_reported(tmp_path: 
     assert "people.toml, person 1: the alias 'kim kardashian' of 'Quill Anstruther-Bean'" in problem
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_users_id_redirects_to_the_shipped_id(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text(
@@ -126,7 +126,7 @@ def test_a_users_id_redirects_to_the_shipped_id(tmp_path: Path) -> None:
     assert find_conflicts(own) == ()
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_users_person_is_merged_with_the_shipped_one(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Zendaya"\naliases = ["Daya Quill"]\noccupations = ["singer"]\nborn = 1996\n')
@@ -137,7 +137,7 @@ def test_a_users_person_is_merged_with_the_shipped_one(tmp_path: Path) -> None:
     assert find_conflicts(own) == ()
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_a_users_alias_wins_over_a_shipped_alias(tmp_path: Path) -> None:
     own = tmp_path / "people.toml"
     own.write_text('[[person]]\nname = "Kimberly Quill"\naliases = ["Kim K"]\n')

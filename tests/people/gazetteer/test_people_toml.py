@@ -6,7 +6,7 @@ from aggregator.errors import BadGazetteer
 from aggregator.people import load
 from aggregator.people.gazetteer import people_toml
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
 @pytest.mark.parametrize(

@@ -61,7 +61,7 @@ def test_what_somebody_else_has_done_meanwhile_is_not_done_again(index: Index, c
     assert JobHistory(index).get("ill") is None
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_every_chore_can_be_done_with_an_empty_index_and_with_stories(index: Index, config: Config) -> None:
     for stories in ([], [story()]):
         index.put(stories)

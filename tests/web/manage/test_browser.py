@@ -20,7 +20,7 @@ from tests.web.conftest import NOW, application, fill
 from tests.web.manage.test_editor import mailed, titles
 from tests.web.test_browser import PHONE, accessible, opened
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from tests.web.manage.test_browser import KeyboardUser, keyboard, site
 from tests.web.test_browser import opened
 
 __all__ = ["keyboard", "site"]  # fixtures; `keyboard` also checks each snapshot with axe at the width of a phone
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
 def test_an_editor_corrects_a_story_in_two_clicks_and_a_reader_sees_it_at_once(

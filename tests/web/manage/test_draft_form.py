@@ -15,7 +15,7 @@ from tests.web.conftest import HOSTILE, client_of, fill, text
 from tests.web.manage.conftest import User, messages
 from tests.web.manage.test_editor import TODAY, mailed
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 QUAY, PORT, JETTY, PIER, DOCK = (told(site).id for site in ("quay", "port", "jetty", "pier", "dock"))
 NOTE, HEADLINE = f"note-{QUAY}", f"story-{QUAY}"
 

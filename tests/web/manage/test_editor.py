@@ -11,7 +11,7 @@ from tests.watch.conftest import DAY, HOUR, MINUTE, together, told
 from tests.web.conftest import HOSTILE, fill, text
 from tests.web.manage.conftest import User, messages
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 TODAY, MORNING = "/editor/2026-11-20", NOON + 18 * HOUR
 QUAY = told("quay").id
 

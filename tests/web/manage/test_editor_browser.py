@@ -14,7 +14,7 @@ from tests.web.manage.test_browser import KeyboardUser, keyboard, site
 from tests.web.test_browser import PHONE, opened
 
 __all__ = ["keyboard", "site"]  # fixtures
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 INTRO, NOTE = "Your line at the top", "Your line under this item"
 
 

@@ -42,7 +42,7 @@ def test_an_address_gets_one_confirmation_mail_whatever_users_do(user: User, col
     assert b"Secret" not in mailbox.raw[0]
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 @pytest.mark.parametrize("pace", ["15m", "digest", "weekly"])
 def test_a_watch_sends_only_after_the_recipient_confirms(
     user: User, mailbox: Mailbox, settings: dict[str, Any], pace: str

@@ -56,7 +56,7 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox:
     user.press(page, "Pause", 404)
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_the_list_shows_that_a_weekly_report_could_not_be_delivered(
     user: User, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
@@ -112,7 +112,7 @@ def test_a_mistake_is_explained_and_the_input_is_kept(user: User) -> None:
     assert len(list_watches(user.index)) == 1
 
 
-@pytest.mark.usefixtures("few_shipped")
+@pytest.mark.usefixtures("small_gazetteer")
 def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
     user: User, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:

@@ -22,7 +22,7 @@ from tests.web.manage.test_mail_limits import STRANGER, last_link
 from tests.web.test_browser import opened
 
 __all__ = ["keyboard", "site"]  # fixtures
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
 @pytest.fixture

@@ -12,9 +12,9 @@ from aggregator.index import Index
 from aggregator.model import Attribution, Story
 from aggregator.web.views.cluster_detail import MAX_CHANGES, MAX_TIMELINE_STORIES
 from tests import newsroom
-from tests.conftest import copied
 from tests.index.test_contract_clusters import BAKERY, GUESTS, WEDDING
 from tests.newsroom import NOON, ODALYS, story, told_otherwise
+from tests.support.index_copy import open_index_copy
 from tests.web.conftest import HOSTILE, SECRET, application, client_of, fill, seen, text
 
 API = "/api/v1/clusters"
@@ -46,7 +46,7 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def wedding(filled: Path, tmp_path: Path) -> Iterator[Index]:
     """The same, for one test."""
-    with copied(filled, tmp_path / "index") as index:
+    with open_index_copy(filled, tmp_path / "index") as index:
         yield index
 
 

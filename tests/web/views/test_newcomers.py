@@ -21,8 +21,8 @@ from aggregator.people.gazetteer.journal import Journal
 from aggregator.service.context import AppContext
 from aggregator.web.requests import api_keys, body_limit
 from tests import newsroom
-from tests.conftest import copied
 from tests.newsroom import NOON, story
+from tests.support.index_copy import open_index_copy
 from tests.web.conftest import NOW, client_of, create
 
 pytestmark = pytest.mark.usefixtures("nobody_shipped")
@@ -64,7 +64,7 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture
 def named(filled: Path, tmp_path: Path) -> Iterator[Index]:
     """The same, for one test."""
-    with copied(filled, tmp_path / "index") as index:
+    with open_index_copy(filled, tmp_path / "index") as index:
         yield index
 
 

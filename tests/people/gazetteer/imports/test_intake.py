@@ -16,7 +16,7 @@ from aggregator.people.gazetteer.journal import Journal
 from tests.people.catalogue import as_csv, as_json, as_results, row
 from tests.people.conftest import TODAY
 
-pytestmark = pytest.mark.usefixtures("few_shipped")
+pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 AT = datetime(2026, 11, 1, 12, tzinfo=UTC)
 OWN = """
