@@ -1,4 +1,4 @@
-"""A forked command does what a new Python does."""
+"""A forked command behaves like one in a new interpreter."""
 
 import os
 import signal
@@ -8,23 +8,23 @@ from pathlib import Path
 
 import pytest
 
-from tests import forked
+from tests.support import forked
 
 
 @pytest.mark.parametrize("arguments", [["--version"], ["nosuch"], ["search", "bakery"]])
-def test_it_ends_alike_and_says_the_same(arguments: list[str], tmp_path: Path) -> None:
+def test_exit_status_and_output_match_a_new_interpreter(arguments: list[str], tmp_path: Path) -> None:
     variables = os.environ | {"AGGREGATOR_INDEX": f"embedded:{tmp_path}", "PYTHONPATH": str(forked.ROOT)}
     command = [sys.executable, "-m", "aggregator", *arguments]
-    new = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True)
-    ended = forked.run(arguments, tmp_path, variables)
-    assert ended.returncode == new.returncode
-    assert ended.stdout == new.stdout
-    assert ended.stderr == new.stderr
+    expected = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True)
+    result = forked.run(arguments, tmp_path, variables)
+    assert result.returncode == expected.returncode
+    assert result.stdout == expected.stdout
+    assert result.stderr == expected.stderr
 
 
-def test_it_can_be_killed(tmp_path: Path) -> None:
-    with (tmp_path / "said").open("wb") as said:
-        command = forked.Command(["serve", "--port", "0"], tmp_path, os.environ, said, said)
-    assert command.poll() is None
-    command.kill()
-    assert command.wait(60) == -signal.SIGKILL
+def test_a_forked_process_can_be_killed(tmp_path: Path) -> None:
+    with (tmp_path / "log").open("wb") as log:
+        process = forked.ForkedProcess(["serve", "--port", "0"], tmp_path, os.environ, log, log)
+    assert process.poll() is None
+    process.kill()
+    assert process.wait(60) == -signal.SIGKILL

@@ -29,10 +29,10 @@ def stack() -> Iterator[ExitStack]:
         yield opened
 
 
-def redis(stack: ExitStack, folder: Path, *, is_lasting: bool = True) -> RedisServer:
+def redis(stack: ExitStack, folder: Path, *, persistent: bool = True) -> RedisServer:
     """One of the test's own."""
     try:
-        return stack.enter_context(RedisServer(folder / "redis", is_lasting=is_lasting))
+        return stack.enter_context(RedisServer(folder / "redis", persistent=persistent))
     except Missing as lack:
         skip_unless_ci(str(lack))
 
@@ -84,7 +84,7 @@ def test_four_sites_over_two_days(stack: ExitStack, tmp_path: Path) -> None:
 
 
 def test_workers_that_are_killed_and_a_queue_that_is_lost(stack: ExitStack, tmp_path: Path) -> None:
-    broker = redis(stack, tmp_path, is_lasting=False)
+    broker = redis(stack, tmp_path, persistent=False)
     made = cluster(stack, tmp_path, 3, 2, broker.url)
     done = [0]
 
