@@ -29,17 +29,21 @@ fuzz: $(VENV)/test  ## run the property tests on new examples; SECONDS=600 sets 
 	$(BIN)/python -m tests.fuzz $(SECONDS)
 
 PARALLEL := --numprocesses=4 --dist=loadfile --no-loadscope-reorder
+# Not --quiet: it would let broken links pass. The variable turns off a notice of the theme; see docs/why.md.
+BUILD_DOCS := NO_MKDOCS_2_WARNING=1 $(BIN)/mkdocs build --strict
 
-lint: $(VENV)/test  ## style, types, and the gazetteer
+lint: $(VENV)/test  ## style, types, the gazetteer, and the links of the docs
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/aggregator people check
+	$(BUILD_DOCS)
 
 check: lint test  ## what must pass before a commit
 
-docs: $(VENV)/run  ## regenerate the reference parts of docs/cli.md and docs/settings.md
+docs: $(VENV)/test  ## regenerate the reference pages and build the site in build/docs; `mkdocs serve` shows it
 	$(BIN)/python -m docs.reference
+	$(BUILD_DOCS)
 
 lock: $(VENV)/test  ## lock the newest versions of all dependencies
 	$(BIN)/uv pip compile pyproject.toml --extra build --extra cluster --extra mcp --universal --upgrade $(LOCKING) -o requirements.lock
@@ -55,7 +59,7 @@ elasticsearch-stop: $(VENV)/test  ## and stop it
 	$(BIN)/python -m tests.elasticsearch_server stop
 
 clean:  ## remove the environment and what was built; var/ stays
-	rm -rf $(VENV) dist .mypy_cache .ruff_cache .pytest_cache .hypothesis .coverage*
+	rm -rf $(VENV) build dist .mypy_cache .ruff_cache .pytest_cache .hypothesis .coverage*
 
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or newer is needed; say which: make PYTHON=python3.12 ...")'

@@ -1,0 +1,96 @@
+site_name: celebrity-aggregator
+site_description: Crawls celebrity news, groups it into events, and searches it by celebrity.
+site_dir: build/docs
+exclude_docs: |
+  *.py
+  __pycache__/
+
+theme:
+  name: material
+  font: false  # web fonts would be loaded from another host
+  icon:
+    logo: material/newspaper-variant-outline
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+      primary: black
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      primary: black
+  features:
+    - navigation.tabs
+    - navigation.sections
+    - navigation.footer
+    - search.highlight
+
+extra_css:
+  - site.css
+
+markdown_extensions:
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+
+# With --strict, each of these warnings fails the build.
+validation:
+  omitted_files: warn
+  absolute_links: warn
+  unrecognized_links: warn
+  anchors: warn
+
+nav:
+  - Getting started:
+      - index.md
+  - For editors:
+      - Reading the news:
+          - web.md
+          - query.md
+          - clusters.md
+          - threads.md
+          - happenings.md
+      - Checking a story:
+          - claims.md
+          - coverage.md
+          - attribution.md
+          - revisions.md
+      - Alerts and newsletters:
+          - watch.md
+          - digest.md
+          - browser.md
+          - report.md
+      - Fixing mistakes:
+          - corrections.md
+          - people.md
+  - For operators:
+      - Crawling:
+          - sites.md
+          - javascript.md
+          - signals.md
+          - history.md
+      - Running a server:
+          - schedule.md
+          - mail.md
+          - monitoring.md
+          - operations.md
+          - containers.md
+          - upgrading.md
+      - Storage:
+          - indexes.md
+          - elasticsearch.md
+          - scale.md
+  - For programmers:
+      - python.md
+      - api.md
+      - scrapy.md
+      - reading.md
+      - mcp.md
+  - Reference:
+      - cli.md
+      - settings.md
+      - formats.md
+      - python-reference.md
+  - Internals:
+      - design.md
+      - why.md
+      - assumptions.md
+      - benchmarks.md
