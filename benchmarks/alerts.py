@@ -34,7 +34,7 @@ Message = dict[str, Any]
 def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Story]:
     """Each is first seen when it was published."""
     pipeline = ReadPipeline.of(config)
-    with gzip.open(labelled.folder("newsroom") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
+    with gzip.open(labelled.locate("newsroom") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         for row in map(json.loads, file):
             published = datetime.fromisoformat(row["published"])
             if start <= published < end:
@@ -114,7 +114,7 @@ def main() -> None:
     parser.add_argument("--query", action="append", help="may be repeated, for several watches")
     parser.add_argument("--show", action="store_true", help="print the urgent alerts")
     options = parser.parse_args()
-    if absence := labelled.absence("newsroom"):
+    if absence := labelled.describe_missing("newsroom"):
         raise SystemExit(absence)
     weeks = (END_DAY - options.first_day) // WEEK if options.weeks is None else options.weeks
     if weeks < 1:

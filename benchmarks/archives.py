@@ -45,7 +45,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--megabytes", type=int, default=200, help="of uncompressed WARC")
     size_bytes = parser.parse_args().megabytes * 10**6
-    files = sorted(labelled.folder("extraction", "pages").rglob("*.gz"))
+    files = sorted(labelled.locate("extraction", "pages").rglob("*.gz"))
     bodies = [gzip.decompress(file.read_bytes()) for file in files[:MAX_PAGES]]
     finder = SiteFinder(load_spiders(project.SITES).values())
     with TemporaryDirectory() as folder:

@@ -19,8 +19,8 @@ from typing import Any
 
 from aggregator.attribution import Attributor, Outlets, load
 from benchmarks import labelled
+from benchmarks.resources import measure_command
 from benchmarks.results import Results
-from benchmarks.watch import measured
 from tests.attribution.passages import passages, scored
 
 ROOT = Path(__file__).parent.parent
@@ -50,7 +50,7 @@ def count_words(rows: Iterable[Row]) -> int:
 
 def run_program(command: Sequence[str | Path], inputs: Path | None = None) -> str:
     """The output of a program. Exits if the program fails."""
-    cost = measured(command, cwd=ROOT, given=inputs)
+    cost = measure_command(command, cwd=ROOT, stdin_file=inputs)
     if cost.status:
         sys.exit(f"a system ended with status {cost.status}:\n{cost.output[-3000:]}")
     return cost.output
@@ -89,10 +89,10 @@ def run_cue_patterns(rows: Sequence[Row], stories: Path, outlets: Outlets) -> Sy
 
 def story_scores(rows: Sequence[Row], system_output: SystemOutput, folder: Path) -> dict[str, float]:
     """The figures of the scorer that comes with the labels."""
-    gold = labelled.write_lines(folder / "gold.jsonl", rows)
+    gold = labelled.write_jsonl(folder / "gold.jsonl", rows)
     answers = ({"id": row["id"], "attributions": system_output.attributions[row["id"]]} for row in rows)
-    predictions = labelled.write_lines(folder / "answers.jsonl", answers)
-    report = json.loads(labelled.scored(labelled.folder("attribution", "evaluate.py"), gold, predictions))
+    predictions = labelled.write_jsonl(folder / "answers.jsonl", answers)
+    report = json.loads(labelled.run_scorer(labelled.locate("attribution", "evaluate.py"), gold, predictions))
     return {
         "story_p": report["document"]["P"],
         "story_r": report["document"]["R"],
@@ -130,9 +130,9 @@ def collect_figures(
 
 def labelled_rows() -> list[Row]:
     """The labelled stories; none if they are not on this machine."""
-    if labelled.absence("attribution"):
+    if labelled.describe_missing("attribution"):
         return []
-    path = labelled.folder("attribution", "attribution.jsonl")
+    path = labelled.locate("attribution", "attribution.jsonl")
     return [json.loads(line) for line in path.read_text("utf-8").splitlines()]
 
 
@@ -156,7 +156,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         inputs = [*invented, *unlabelled]
-        stories = labelled.write_lines(folder / "stories.jsonl", inputs)
+        stories = labelled.write_jsonl(folder / "stories.jsonl", inputs)
         systems = {OURS: run_ours} if options.no_peers else {OURS: run_ours, CUES: run_cue_patterns}
         report = {
             name: collect_figures(rows, system(inputs, stories, outlets), outlets, folder)
@@ -165,12 +165,10 @@ def main() -> None:
     print(f"{len(outlets.entries)} outlets; {len(invented)} passages, {len(rows)} stories, {count_words(inputs)} words")
     print_table(report)
     results.figures |= report[OURS]
-    results.took(thousand_words=1000 / report[OURS]["words_per_s"])
+    results.record_cpu_time(thousand_words=1000 / report[OURS]["words_per_s"])
     if not rows:
-        print(f"no scores but of the written passages: {labelled.absence('attribution')}")
-    failures = results.fallen("attribution")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+        print(f"no scores but of the written passages: {labelled.describe_missing('attribution')}")
+    results.check_floors("attribution")
 
 
 if __name__ == "__main__":

@@ -7,7 +7,6 @@ figure is below its floor.
 import argparse
 import json
 import re
-import sys
 import tempfile
 import time
 from collections.abc import Mapping, Sequence
@@ -27,7 +26,7 @@ Row = Mapping[str, Any]
 
 def read_rows(name: str) -> list[Row]:
     """The labelled stories of one file."""
-    with labelled.folder("basis", f"{name}.jsonl").open(encoding="utf-8") as lines:
+    with labelled.locate("basis", f"{name}.jsonl").open(encoding="utf-8") as lines:
         return [json.loads(line) for line in lines]
 
 
@@ -41,9 +40,9 @@ def predict(row: Row) -> Row:
 def run_scorer(name: str, predictions: Sequence[Row]) -> str:
     """The scorer's report, with a line for each mistake."""
     with tempfile.TemporaryDirectory() as folder:
-        file = labelled.write_lines(Path(folder, "predictions.jsonl"), predictions)
-        gold = labelled.folder("basis", f"{name}.jsonl")
-        return labelled.scored(labelled.folder("basis", "shown.py"), gold, file, "--errors")
+        file = labelled.write_jsonl(Path(folder, "predictions.jsonl"), predictions)
+        gold = labelled.locate("basis", f"{name}.jsonl")
+        return labelled.run_scorer(labelled.locate("basis", "shown.py"), gold, file, "--errors")
 
 
 def parse_report(report: str) -> dict[str, float]:
@@ -100,11 +99,9 @@ def main() -> None:
     )
     results.figures |= {"denials_found": correct / actual, "denial_precision": correct / (claimed or 1), "grave": grave}
     print(f"denials: {correct} of {actual} found, {correct} of {claimed} right")
-    results.took(story=measure_cpu_s(read_rows("stories") + read_rows("denials")))
+    results.record_cpu_time(story=measure_cpu_s(read_rows("stories") + read_rows("denials")))
     print(f"CPU time a story: {results.figures['story_units']:.2f} units")
-    failures = results.fallen("claims")
-    print("\n".join(("below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("claims")
 
 
 if __name__ == "__main__":

@@ -13,7 +13,6 @@ import gzip
 import json
 import random
 import subprocess
-import sys
 import tempfile
 import time
 from collections import defaultdict
@@ -57,7 +56,7 @@ def days(results: Results, root: Path) -> None:
         events_of_day = [label for label in labels if label["day"] == day and "event" in label]
         stories = next(label["stories"] for label in labels if label["day"] == day and "stories" in label)
         precision, recall, f1 = pairs(stories, events_of_day, assigned)
-        results.tell(
+        results.record(
             f"{day}: P {precision:.3f} R {recall:.3f} F1 {f1:.3f}, {cost_ms:.2f} ms a story",
             day_precision=precision,
             day_f1=f1,
@@ -65,7 +64,9 @@ def days(results: Results, root: Path) -> None:
         default = events.SAME_EVENT
         for step in THRESHOLD_STEPS:
             events.SAME_EVENT = default + step
-            results.tell(f"  at {default + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(inputs))[2]:.3f}")
+            results.record(
+                f"  at {default + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(inputs))[2]:.3f}"
+            )
         events.SAME_EVENT = default
 
 
@@ -115,10 +116,10 @@ def ours(results: Results, rows: Sequence[Row], orders: Streams, root: Path, fol
             )
         join_ms = 1000 * (time.process_time() - started) / sum(map(len, streams))
         scores = [_score(root, folder, clusters, stream) for clusters, stream in zip(assigned, streams, strict=True)]
-        results.tell(f"ours, {name}: {_format_scores(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})
+        results.record(f"ours, {name}: {_format_scores(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})
         slowest_ms = max(cost_ms + join_ms, slowest_ms)
-    results.tell(f"a profile takes {cost_ms:.2f} ms")
-    results.took(story=slowest_ms / 1000)
+    results.record(f"a profile takes {cost_ms:.2f} ms")
+    results.record_cpu_time(story=slowest_ms / 1000)
 
 
 def peer(results: Results, orders: Streams, root: Path, folder: Path) -> None:
@@ -127,7 +128,7 @@ def peer(results: Results, orders: Streams, root: Path, folder: Path) -> None:
     for name, streams in orders.items():
         by_threshold: dict[float, list[Row]] = defaultdict(list)
         for stream in streams:
-            subprocess.run([python, SCRIPT, labelled.write_lines(folder / "stories.jsonl", stream), out], check=True)
+            subprocess.run([python, SCRIPT, labelled.write_jsonl(folder / "stories.jsonl", stream), out], check=True)
             assigned: dict[float, dict[str, str]] = defaultdict(dict)
             for row in map(json.loads, out.read_text().splitlines()):
                 assigned[row["threshold"]][row["id"]] = row["cluster"]
@@ -135,14 +136,16 @@ def peer(results: Results, orders: Streams, root: Path, folder: Path) -> None:
                 by_threshold[threshold].append(_score(root, folder, clusters, stream))
         best = max(by_threshold, key=lambda threshold: _f1(by_threshold[threshold]))
         over = results.figures[name] - _f1(by_threshold[best])
-        results.tell(f"TF-IDF, {name}: {_format_scores(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": over})
+        results.record(
+            f"TF-IDF, {name}: {_format_scores(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": over}
+        )
 
 
 def _score(root: Path, folder: Path, clusters: Mapping[str, str], stream: Sequence[Row]) -> Row:
-    gold = labelled.write_lines(folder / "gold.jsonl", stream)
+    gold = labelled.write_jsonl(folder / "gold.jsonl", stream)
     predictions = ({"id": id, "cluster": cluster} for id, cluster in clusters.items())
-    answers = labelled.write_lines(folder / "answers.jsonl", predictions)
-    scored: Row = json.loads(labelled.scored(root / "evaluate.py", "clusters", gold, answers))["bcubed"]
+    answers = labelled.write_jsonl(folder / "answers.jsonl", predictions)
+    scored: Row = json.loads(labelled.run_scorer(root / "evaluate.py", "clusters", gold, answers))["bcubed"]
     return scored
 
 
@@ -159,17 +162,15 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--no-peers", action="store_true", help="without those that want an environment of their own")
     options = parser.parse_args()
-    root, results = labelled.folder("duplicates"), Results()
+    root, results = labelled.locate("duplicates"), Results()
     rows = [json.loads(line) for line in (root / "stories.jsonl").read_text().splitlines()]
     orders = streams(rows)
-    days(results, labelled.folder("stream"))
+    days(results, labelled.locate("stream"))
     with tempfile.TemporaryDirectory() as folder:
         ours(results, rows, orders, root, Path(folder))
         if not options.no_peers:
             peer(results, orders, root, Path(folder))
-    fallen = results.fallen("clusters")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("clusters")
 
 
 if __name__ == "__main__":

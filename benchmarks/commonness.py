@@ -54,7 +54,7 @@ def main() -> None:
 
 def _count_week() -> tuple[Counter[str], int]:
     """(how many stories of the week each word is in, how many there are)."""
-    with gzip.open(labelled.folder("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
+    with gzip.open(labelled.locate("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if WEEK[0] <= (row["published"] or "") < WEEK[1]]
     return Counter(word for row in rows for word in count_terms(f"{row['title']}\n{row['text']}")), len(rows)
 

@@ -8,7 +8,6 @@ copy`. Each copy is then compacted and its size on disk is measured. Exits with 
 import argparse
 import os
 import random
-import sys
 import tempfile
 import time
 from collections.abc import Iterator
@@ -48,7 +47,7 @@ def measure_copy(results: Results, name: str, source: Index, target: Index, size
     started_s, started_cpu_s = time.perf_counter(), time.process_time()
     IndexCopier(source, target, "the source", lambda message: None).fill()
     wall_s, cpu_s = time.perf_counter() - started_s, time.process_time() - started_cpu_s
-    results.tell(
+    results.record(
         f"to {name}: {size / wall_s:,.0f} stories/s ({size / cpu_s:,.0f} per CPU second of this process)",
         **{f"{name}_per_s": size / wall_s, f"{name}_own_per_s": size / cpu_s},
     )
@@ -75,9 +74,7 @@ def main() -> None:
             with server(lasting=True) as elastic:
                 _run(results, "elasticsearch", source, f"{elastic}/copying-{os.getpid()}", options.stories)
         source.close()
-    failures = results.fallen("copying")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("copying")
 
 
 def _run(results: Results, name: str, source: Index, address: str, size: int) -> None:
@@ -87,7 +84,7 @@ def _run(results: Results, name: str, source: Index, address: str, size: int) ->
     finally:
         target.close()
     size_bytes = _compacted_size(address)
-    results.tell(f"{name}: {size_bytes / size:,.0f} bytes per story", **{f"{name}_bytes": size_bytes / size})
+    results.record(f"{name}: {size_bytes / size:,.0f} bytes per story", **{f"{name}_bytes": size_bytes / size})
 
 
 def _page_record(story: Story) -> PageRecord:

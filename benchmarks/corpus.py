@@ -39,7 +39,7 @@ _ZIPF_OFFSET = 120.0  # Zipf–Mandelbrot: flattens the head of the distribution
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class Query:
     """A query. kind: its category in the report. is_news: whether results are sorted newest first."""
 
     kind: str
@@ -141,7 +141,7 @@ class Corpus:
         terms = (*people, *event.words, *self._draw_words(rng, 50))
         return Profile(dict.fromkeys(terms, 0.13), people, people, (*people[:2], *event.words))
 
-    def queries(self, count: int, turn: int = 0) -> Iterator[Asked]:
+    def queries(self, count: int, turn: int = 0) -> Iterator[Query]:
         """Queries that cycle through all kinds. Each turn has other ones."""
         rng = random.Random(self._seed + 2 + turn)
         for number in range(count):
@@ -150,18 +150,18 @@ class Corpus:
             famous = rng.randrange(len(self.nicknames))
             other = self.names[self._people(rng)[0]]
             kinds = (
-                Asked("name", name),
-                Asked("nickname", self.nicknames[famous]),
-                Asked("name, topic", f"{name} {topic}"),
-                Asked("misspelt name", misspelt(name, rng)),
-                Asked("words", " ".join(self._draw_words(rng, 3))),
-                Asked("phrase", f'"{name}" {word}'),
-                Asked("boolean", f"({word} OR {topic}) AND -{self._draw_words(rng, 1)[0]}"),
-                Asked("prefix, fuzzy", f"{word[:4]}* {topic}~1"),
-                Asked("with", f'about:"{name}" with:"{other}"'),
-                Asked("fields", f"site:site{rng.randrange(SITES)} kind:story published:[2026-01-03 TO 2026-01-16]"),
-                Asked("newest of one", f'celebrity:"{name}"', is_news=True),
-                Asked("news", f"latest on {name}"),
+                Query("name", name),
+                Query("nickname", self.nicknames[famous]),
+                Query("name, topic", f"{name} {topic}"),
+                Query("misspelt name", misspelt(name, rng)),
+                Query("words", " ".join(self._draw_words(rng, 3))),
+                Query("phrase", f'"{name}" {word}'),
+                Query("boolean", f"({word} OR {topic}) AND -{self._draw_words(rng, 1)[0]}"),
+                Query("prefix, fuzzy", f"{word[:4]}* {topic}~1"),
+                Query("with", f'about:"{name}" with:"{other}"'),
+                Query("fields", f"site:site{rng.randrange(SITES)} kind:story published:[2026-01-03 TO 2026-01-16]"),
+                Query("newest of one", f'celebrity:"{name}"', is_news=True),
+                Query("news", f"latest on {name}"),
             )
             yield kinds[number % len(kinds)]
 

@@ -40,7 +40,7 @@ def coverage(results: Results, gazetteer: Gazetteer) -> None:
             print(f"coverage {name:12s} {_format_counts(_count_matches(members, gazetteer))}")
     known = _count_matches(people, gazetteer)
     figures = {f"coverage_{part}": known[part] / known[f"all {part}"] for part in ("people", "names")}
-    results.tell(f"coverage of all: {_format_counts(known)}", **figures)
+    results.record(f"coverage of all: {_format_counts(known)}", **figures)
 
 
 def _count_matches(people: Iterable[Celebrity], gazetteer: Gazetteer) -> Counter[str]:

@@ -128,18 +128,18 @@ def main() -> None:
         index = open_index(f"embedded:{folder}/index")
         stories = index.counts().stories
         index.close()
-    results.tell(
+    results.record(
         f"{stories} stories, {samples} samples of metrics",
         samples=samples,
         stories_per_minute=stories / options.minutes,
     )
-    results.tell(f"ended with {status} after {time.monotonic() - stopped_at:.0f} s", status=status)
+    results.record(f"ended with {status} after {time.monotonic() - stopped_at:.0f} s", status=status)
     for column, scope in enumerate(("daemon", "all")):
         ratio = growth([reading[column] for reading in readings])
-        results.tell(f"memory of the last quarter over the second, {scope}: {ratio:.2f}", **{f"{scope}_growth": ratio})
-    fallen = results.fallen("daemon")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+        results.record(
+            f"memory of the last quarter over the second, {scope}: {ratio:.2f}", **{f"{scope}_growth": ratio}
+        )
+    results.check_floors("daemon")
 
 
 def _free_port() -> int:

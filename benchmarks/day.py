@@ -2,7 +2,8 @@
 
 Ten outlets on loopback publish real pages over 20 crawls. Each page is rechecked in the four crawls after its first,
 with other advertisements and teasers. One page in 20 is edited, one in 40 gets a correction notice, and one in 40 is
-removed. The minimal spider requests the same pages, and extracts all of them. Exits 1 if a floor fell.
+removed. The minimal spider requests the same pages, and extracts all of them. Exits with status 1 if a
+result misses its floor.
 """
 
 import argparse
@@ -23,10 +24,10 @@ from aggregator.index import Index, open_index
 from aggregator.model import Story
 from aggregator.text.urls import canonical
 from benchmarks import labelled
-from benchmarks.bench import ROOT, SETS
+from benchmarks.crawl_setup import ROOT, SETS
 from benchmarks.day_outlets import DUE_FEED, LATEST_FEED, ChangingOutlet, PublishedPage
+from benchmarks.resources import measure_command
 from benchmarks.results import Results
-from benchmarks.watch import measured
 
 SITES = 10
 RECHECKS = 4
@@ -101,12 +102,12 @@ class Day:
     def crawl_with_minimal_spider(self) -> float:
         """The CPU seconds of the minimal spider."""
         feeds = [outlet.url(DUE_FEED) for outlet in self._outlets]
-        return self._measure(["benchmarks.peers.yardstick", str(self._folder / "yardstick.jsonl"), *feeds], {})
+        return self._measure(["benchmarks.peers.baseline", str(self._folder / "baseline.jsonl"), *feeds], {})
 
     def _measure(self, arguments: Sequence[str], environment: dict[str, str]) -> float:
         for outlet in self._outlets:
             outlet.requests = 0
-        cost = measured([sys.executable, "-m", *arguments], environment, ROOT)
+        cost = measure_command([sys.executable, "-m", *arguments], environment, ROOT)
         missing = sum(max(len(outlet.due) - outlet.requests, 0) for outlet in self._outlets)
         if cost.status or missing:
             sys.exit(f"{arguments[0]}: exit status {cost.status}, {missing} pages not requested\n{cost.output[-3000:]}")
@@ -120,9 +121,9 @@ class Day:
         missed = [url for url, change in self._changes.items() if found.get(url) != change]
         false = [url for url, change in found.items() if change and url not in self._changes]
         counts = ", ".join(f"{change} {count}" for change, count in Counter(self._changes.values()).items())
-        results.tell(f"{len(found)} stories; changes: {counts}")
-        results.tell(f"missed changes: {len(missed)} {' '.join(missed)}", missed_changes=len(missed))
-        results.tell(f"false changes: {len(false)} {' '.join(false)}", false_changes=len(false))
+        results.record(f"{len(found)} stories; changes: {counts}")
+        results.record(f"missed changes: {len(missed)} {' '.join(missed)}", missed_changes=len(missed))
+        results.record(f"false changes: {len(false)} {' '.join(false)}", false_changes=len(false))
 
 
 def _stored_story(index: Index, url: str) -> Story | None:
@@ -159,7 +160,7 @@ def _shown_change(story: Story) -> str:
 def _build_outlets(page_count: int, crawls: int) -> list[ChangingOutlet]:
     """Pages are published evenly over the crawls that leave room for all their rechecks."""
     outlets = [ChangingOutlet() for _ in range(SITES)]
-    pages = (page for parts in SETS for page in labelled.pages(*parts))
+    pages = (page for parts in SETS for page in labelled.read_pages(*parts))
     for number, page in enumerate(islice(pages, page_count)):
         path = f"/{page.id}{quote(urlsplit(page.url).path, safe='/%') or '/'}"
         crawl = number * (crawls - RECHECKS) // page_count
@@ -191,10 +192,8 @@ def main() -> None:
             print(f"after crawl {crawl + 1}: {ours_s:.1f} CPU s, the minimal spider {minimal_s:.1f}", flush=True)
         day.check_changes(results)
     if minimal_s:
-        results.tell(f"a day: {ours_s / minimal_s:.2f} x the minimal spider's CPU", cpu_ratio=ours_s / minimal_s)
-    fallen = results.fallen("day")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+        results.record(f"a day: {ours_s / minimal_s:.2f} x the minimal spider's CPU", cpu_ratio=ours_s / minimal_s)
+    results.check_floors("day")
 
 
 if __name__ == "__main__":

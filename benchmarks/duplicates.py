@@ -11,7 +11,6 @@ import argparse
 import gzip
 import json
 import subprocess
-import sys
 import tempfile
 import time
 from collections.abc import Iterable, Mapping
@@ -63,7 +62,7 @@ def pairs(results: Results, root: Path, folder: Path) -> None:
     rate = len(docs) / (time.process_time() - started)
     copies = [pair for pair in labelled_pairs if pair["label"]]
     recall = sum(documents.resemblance(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in copies) / len(copies)
-    results.tell(
+    results.record(
         f"{recall:.4f} of the copies are compared, {rate:,.0f} stories per CPU second",
         candidate_recall=recall,
         per_cpu_s=rate,
@@ -73,9 +72,9 @@ def pairs(results: Results, root: Path, folder: Path) -> None:
         {"a": pair["a"], "b": pair["b"], "score": documents.likeness(pair["a"], pair["b"])} for pair in labelled_pairs
     ]
     print(f"likeness: {len(scores) / (time.process_time() - started):,.0f} pairs per CPU second")
-    scored = _score(root, labelled.write_lines(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
+    scored = _score(root, labelled.write_jsonl(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
     by_category = {f"accuracy_{name}": value for name, value in scored["acc_by_category"].items()}
-    results.tell(_format_scores("ours", scored), pairs_f1=scored["F1"], pairs_precision=scored["P"], **by_category)
+    results.record(_format_scores("ours", scored), pairs_f1=scored["F1"], pairs_precision=scored["P"], **by_category)
     for name, value in by_category.items():
         print(f"  {name.removeprefix('accuracy_'):32s} {value:.3f}")
 
@@ -87,10 +86,10 @@ def peers(results: Results, root: Path, folder: Path) -> None:
         out = folder / f"{name}.jsonl"
         subprocess.run([python, SCRIPT, name, root / "docs.jsonl", root / "pairs.jsonl", out], check=True)
         *scores, cost = _rows(out)
-        scored = _score(root, labelled.write_lines(out, scores))
+        scored = _score(root, labelled.write_jsonl(out, scores))
         rate = cost["docs"] / cost["cpu_s"]
         ratio = results.figures["per_cpu_s"] / rate
-        results.tell(
+        results.record(
             f"{_format_scores(name, scored)}; {rate:,.0f} stories per CPU second (ours {ratio:.2f} x)",
             **{f"pairs_f1_over_{name}": results.figures["pairs_f1"] / scored["F1"]},
         )
@@ -105,7 +104,7 @@ def headlines(results: Results, root: Path) -> None:
     predicted = [documents.likeness(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in labelled_pairs]
     right = sum(pair["same"] and is_copy for pair, is_copy in zip(labelled_pairs, predicted, strict=True))
     f1 = 2 * right / (sum(predicted) + sum(pair["same"] for pair in labelled_pairs))
-    results.tell(f"headlines: {right} of {sum(predicted)} found are copies, F1 {f1:.3f}", headlines_f1=f1)
+    results.record(f"headlines: {right} of {sum(predicted)} found are copies, F1 {f1:.3f}", headlines_f1=f1)
 
 
 def planted(results: Results, root: Path) -> None:
@@ -119,7 +118,7 @@ def planted(results: Results, root: Path) -> None:
     predicted = {(min(pair), max(pair)) for pair in similar if documents.likeness(*pair) >= NEAR_DUPLICATE}
     truth = {(min(pair["a"], pair["b"]), max(pair["a"], pair["b"])) for pair in _rows(root / "mccormick_pairs.jsonl")}
     f1 = 2 * len(predicted & truth) / (len(predicted) + len(truth))
-    results.tell(
+    results.record(
         f"planted: {len(predicted & truth)} of {len(truth)} copies, {len(predicted - truth)} others", planted_f1=f1
     )
 
@@ -128,7 +127,7 @@ def addresses(results: Results, root: Path) -> None:
     """Score URL canonicalisation on labelled pairs."""
     url_pairs = json.loads((root / "url_pairs.json").read_text())
     right = sum((canonical(pair["a"]) == canonical(pair["b"])) == bool(pair["same"]) for pair in url_pairs)
-    results.tell(f"addresses: {right} of {len(url_pairs)} pairs", url_pairs=right)
+    results.record(f"addresses: {right} of {len(url_pairs)} pairs", url_pairs=right)
 
 
 def _rows(path: Path) -> Rows:
@@ -136,7 +135,7 @@ def _rows(path: Path) -> Rows:
 
 
 def _score(root: Path, scores: Path, *more: str) -> Mapping[str, Any]:
-    scored: Mapping[str, Any] = json.loads(labelled.scored(root / "evaluate.py", "pairs", root, scores, *more))
+    scored: Mapping[str, Any] = json.loads(labelled.run_scorer(root / "evaluate.py", "pairs", root, scores, *more))
     return scored
 
 
@@ -149,17 +148,15 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--no-peers", action="store_true", help="without those that want an environment of their own")
     options = parser.parse_args()
-    root, results = labelled.folder("duplicates"), Results()
+    root, results = labelled.locate("duplicates"), Results()
     with tempfile.TemporaryDirectory() as folder:
         pairs(results, root, Path(folder))
         if not options.no_peers:
             peers(results, root, Path(folder))
-    headlines(results, labelled.folder("stream"))
+    headlines(results, labelled.locate("stream"))
     planted(results, root)
     addresses(results, root)
-    fallen = results.fallen("duplicates")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("duplicates")
 
 
 if __name__ == "__main__":

@@ -27,7 +27,7 @@ def main() -> None:
         if part == "front":
             print(score_front_pages(), flush=True)
         else:
-            print(labelled.scored(labelled.folder(part, "evaluate.py")), flush=True)
+            print(labelled.run_scorer(labelled.locate(part, "evaluate.py")), flush=True)
 
 
 if __name__ == "__main__":

@@ -14,15 +14,14 @@ other pages, CPU time and memory. Without the labelled data it uses only the pag
 import argparse
 import random
 import re
-import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from statistics import fmean, harmonic_mean
 from typing import Any
 
 from benchmarks import labelled
+from benchmarks.extractor_runs import OURS, PEERS, Read, read_all
 from benchmarks.labelled import LabelledPage
-from benchmarks.readers import OURS, PEERS, Read, read_all
 from benchmarks.results import Results
 from tests.written.press import marks, outcome, written
 
@@ -55,7 +54,7 @@ def group_pages_by_name(pages: Sequence[LabelledPage]) -> dict[str, list[Labelle
     for page in pages:
         language = page.truth.get("language")
         names = [
-            "fit" if page.is_fit else "decide",
+            "fit" if page.is_in_fit_group else "decide",
             *(("en" if language == "en" else "not en", f"language {language}") if language else ()),
             *(("tabloids",) if page.publisher in TABLOIDS else ()),
             f"source {page.source}",
@@ -73,7 +72,7 @@ def group_pages_by_name(pages: Sequence[LabelledPage]) -> dict[str, list[Labelle
 
 def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], runs: Mapping[str, Read]) -> None:
     """Print the tables for one set: one per group, with a row per measure and a column per extractor."""
-    score: Score = labelled.scorer("extraction")
+    score: Score = labelled.import_scorer("extraction")
     for group, group_pages in group_pages_by_name(pages).items():
         truth = [page.truth for page in group_pages]
         scores = {
@@ -148,7 +147,7 @@ def report_story_detection(results: Results, name: str, pages: Sequence[Labelled
     """Report how well stories are distinguished from other pages or, for a set of stories, how many are kept."""
     kept = {page.id for page in pages if "dropped" not in ours.answers.get(page.id, {"dropped": ""})}
     for split in ("all", "fit", "decide"):
-        group_pages = [page for page in pages if split == "all" or page.is_fit == (split == "fit")]
+        group_pages = [page for page in pages if split == "all" or page.is_in_fit_group == (split == "fit")]
         stories = {page.id for page in group_pages if page.truth.get("kind", "article") == "article"}
         kept_in_group = kept & {page.id for page in group_pages}
         hits = len(stories & kept_in_group)
@@ -156,7 +155,7 @@ def report_story_detection(results: Results, name: str, pages: Sequence[Labelled
         summary = f"story or not: F1 {f1:.3f}, precision {hits / max(1, len(kept_in_group)):.3f}, recall {recall:.3f}"
         suffix = "" if split == "all" else f"_{split}"
         is_mixed = len(stories) < len(group_pages)
-        results.tell(
+        results.record(
             f"{name}, {split}: {summary}" if is_mixed else f"{name}, {split}: {recall:.3f} of the stories are kept",
             **({f"{name}_kind_f1{suffix}": f1} if is_mixed else {}),
             **{f"{name}_kept{suffix}": recall},
@@ -183,10 +182,10 @@ def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage
     answers = [ours.answers.get(page.id, {}) for page in stories]
     share = fmean(answer.get("body_source", "").startswith("trafilatura") for answer in answers)
     doubted = fmean(bool(answer.get("body_doubt")) for answer in answers)
-    by_page = labelled.scorer("extraction")([page.truth for page in stories], ours.answers)[1]
+    by_page = labelled.import_scorer("extraction")([page.truth for page in stories], ours.answers)[1]
     bodies = [scores["body"] for scores in by_page.values() if "body" in scores]
     poor = sum(harmonic_mean(precision_and_recall) < POOR_F1 for precision_and_recall in bodies)
-    results.tell(
+    results.record(
         f"{name}: trafilatura chose {share:.1%} of the bodies; {doubted:.1%} in doubt; {poor} with F1 under {POOR_F1}",
         **{f"{name}_trafilatura_share": share, f"{name}_poor_bodies": poor},
     )
@@ -223,21 +222,20 @@ def main() -> None:
     names = [OURS, BARE] if options.no_peers else [OURS, *PEERS]
     outcomes = {sample.id: (sample, outcome(sample.page)) for sample in written()}
     for name, share in marks(outcomes).items():
-        results.tell(f"written pages: {name} {share:.3f}", **{f"written_{name}": share})
-    if missing_data := labelled.absence("extraction"):
+        results.record(f"written pages: {name} {share:.3f}", **{f"written_{name}": share})
+    if missing_data := labelled.describe_missing("extraction"):
         print(f"skipping the labelled pages: {missing_data}")
         options.sets = []
     for name in options.sets:
-        pages = labelled.pages(*SETS[name])[:: options.every]
+        pages = labelled.read_pages(*SETS[name])[:: options.every]
         runs = read_all(pages, names)
         report_scores(results, name, pages, runs)
         report_story_detection(results, name, pages, runs[OURS])
         report_dropped_kinds(pages, runs[OURS])
         report_body_choice(results, name, pages, runs[OURS])
         report_costs(results, name, len(pages), runs)
-    failures = results.fallen("extraction") if options.every == 1 else []
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    if options.every == 1:  # the floors apply to the complete sets
+        results.check_floors("extraction")
 
 
 if __name__ == "__main__":

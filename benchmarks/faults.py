@@ -19,9 +19,9 @@ from contextlib import ExitStack
 from itertools import cycle, islice
 from pathlib import Path
 
-from benchmarks.breaking import Breaking
+from benchmarks.fault_injection import Breaking
 from benchmarks.results import Results
-from benchmarks.works import Case, Work, works
+from benchmarks.workloads import Case, Work, works
 from tests.elasticsearch_server.session import server
 from tests.index.full_disk import disk, is_possible
 
@@ -64,7 +64,7 @@ def run(results: Results, count: int, seed: int, backends: list[str], folder: Pa
     for (backend, work_name, fault), number in sorted(counts.items()):
         print(f"  {number:3d} x {backend}, {work_name}, {fault}")
     print("\n".join(problems))
-    results.tell(
+    results.record(
         f"{counts.total()} faults in {time.monotonic() - started_s:.0f} s: "
         f"{len(problems)} cases of lost, duplicated or silently missing data",
         faults=counts.total(),
@@ -88,9 +88,7 @@ def main() -> None:
     results = Results()
     with tempfile.TemporaryDirectory(dir=small_disk) as folder:
         run(results, options.faults, options.seed, options.backend or ["embedded", "elasticsearch"], Path(folder))
-    failures = results.fallen("faults")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("faults")
 
 
 if __name__ == "__main__":

@@ -29,9 +29,9 @@ Row = Mapping[str, Any]
 
 def score_front_pages() -> str:
     """Each page is requested in the last second of its day, when nothing later has been stored."""
-    with gzip.open(labelled.folder("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as file:
+    with gzip.open(labelled.locate("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as file:
         stories = [json.loads(line) for line in file]
-    with labelled.folder("newsroom", "days.jsonl").open(encoding="utf-8") as file:
+    with labelled.locate("newsroom", "days.jsonl").open(encoding="utf-8") as file:
         days = sorted((json.loads(line) for line in file), key=lambda label: label["day"])
     return score(days, stories, list(_request_pages([label["day"] for label in days], stories)))
 
@@ -58,7 +58,7 @@ def read_headlines(context: AppContext) -> list[str]:
 
 
 def _request_pages(days: Sequence[str], stories: Sequence[Row]) -> Iterator[list[str]]:
-    loader = runpy.run_path(str(labelled.folder("newsroom", "load.py")))
+    loader = runpy.run_path(str(labelled.locate("newsroom", "load.py")))
     with tempfile.TemporaryDirectory() as temporary:
         folder, previous = Path(temporary) / "newsroom", ""
         loader["init"](folder)

@@ -13,7 +13,6 @@ deduplication window. Exits with status 1 if a result misses its floor.
 import argparse
 import os
 import random
-import sys
 import tempfile
 import time
 from collections.abc import Iterator, Mapping, Sequence
@@ -204,7 +203,7 @@ def measure_growth(results: Results, name: str, addresses: Mapping[int, str]) ->
             for position, size in enumerate(addresses)
         ]
         growth = medians[-1] / medians[0]
-        results.tell(f"{name}: {growth:.2f} x from the smallest to the largest", **{f"{name}_growth": growth})
+        results.record(f"{name}: {growth:.2f} x from the smallest to the largest", **{f"{name}_growth": growth})
         writers[-1].submit(
             _call_writer, "begin_single_event", max(addresses) + (TIMED_BATCHES + 1) * BATCH_SIZE
         ).result()
@@ -218,7 +217,7 @@ def _report_costs(
     """Print the figures of a run and return the median. *results* keeps the maximum over all runs."""
     (spent_ms, dedupe_mb), p95_ms = writer.submit(_call_writer, "totals").result(), quantiles(costs, n=20)[-1]
     figures = {"ms": median(costs), "p95_ms": p95_ms, "desk_mb": dedupe_mb}
-    results.tell(
+    results.record(
         f"{name}, {label}: {median(costs):.2f} ms per story, p95 {p95_ms:.2f}; "
         f"whole process {spent_ms:.2f} ms; deduplication {dedupe_mb} MB",
         **{f"{name}_{key}": max(value, results.figures.get(f"{name}_{key}", 0)) for key, value in figures.items()},
@@ -239,9 +238,7 @@ def main() -> None:
     if "elasticsearch" in backends:
         with server(lasting=True) as elastic, emptied(elastic, f"growth-{os.getpid()}") as address:
             measure_growth(results, "elasticsearch", {size: f"{address}-{size}" for size in sizes})
-    failures = results.fallen("growth")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("growth")
 
 
 if __name__ == "__main__":

@@ -79,7 +79,7 @@ def invent_units() -> Iterator[LabelledUnit]:
 def _read_older_units(additions: list[Row]) -> Iterator[LabelledUnit]:
     """The units that come with the labelled data. additions: their `background`, which that data lacks."""
     backgrounds = {(row["id"], unit["person"]): unit["background"] for row in additions for unit in row["people"]}
-    for row in _read_rows(labelled.folder("urgent", "train.jsonl.gz")):
+    for row in _read_rows(labelled.locate("urgent", "train.jsonl.gz")):
         person = sha256(row["person_id"].encode()).hexdigest()[:8]
         mentions = (*_mentions(person, row["spans"]), *_mentions("other", row["other_spans"]))
         label = f"{row['near']['kind']} {row['near']['why']}" if row["near"] else row["label"]
@@ -91,7 +91,7 @@ def _read_newer_units(rows: list[Row]) -> Iterator[LabelledUnit]:
     titles = {
         (name, story["id"]): story["title"]
         for name in {row["set"] for row in rows}
-        for story in _read_rows(labelled.folder(name, "stories.jsonl.gz"))
+        for story in _read_rows(labelled.locate(name, "stories.jsonl.gz"))
     }
     for row in rows:
         headline = titles[row["set"], row["id"]]

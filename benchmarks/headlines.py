@@ -7,7 +7,6 @@ status 1 if a result misses its floor.
 
 import argparse
 import json
-import sys
 import tempfile
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -38,16 +37,16 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("-v", action="store_true", help="print every mistake")
     options = parser.parse_args()
-    root, gazetteer, results = labelled.folder(*DATA_PATH), load(), Results()
+    root, gazetteer, results = labelled.locate(*DATA_PATH), load(), Results()
     script = root / "evaluate.py"
     with tempfile.TemporaryDirectory() as name:
         with (root / "headlines.jsonl").open(encoding="utf-8") as lines:
-            truth = labelled.write_lines(
+            truth = labelled.write_jsonl(
                 Path(name) / "truth.jsonl", add_gazetteer_names(map(json.loads, lines), gazetteer)
             )
-        answers = tag_lines(labelled.scored(script, truth).splitlines(), Tagger(gazetteer))
-        predictions = labelled.write_lines(Path(name) / "found.jsonl", map(json.loads, answers))
-        report = labelled.scored(script, truth, predictions, *(["-v"] if options.v else []))
+        answers = tag_lines(labelled.run_scorer(script, truth).splitlines(), Tagger(gazetteer))
+        predictions = labelled.write_jsonl(Path(name) / "found.jsonl", map(json.loads, answers))
+        report = labelled.run_scorer(script, truth, predictions, *(["-v"] if options.v else []))
     print(report)
     for line in report.splitlines()[-6:]:
         language, _, precision, recall, f1 = line.split()
@@ -56,9 +55,7 @@ def main() -> None:
             f"{language}_r": float(recall),
             f"{language}_f1": float(f1),
         }
-    failures = results.fallen("headlines")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("headlines")
 
 
 if __name__ == "__main__":

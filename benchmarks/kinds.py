@@ -54,7 +54,7 @@ class Row:
 
 def load_rows() -> list[Row]:
     """The features of all labelled pages that have enough text."""
-    tasks = [(name, page) for name in SETS for page in labelled.pages("extraction", *filter(None, [name]))]
+    tasks = [(name, page) for name in SETS for page in labelled.read_pages("extraction", *filter(None, [name]))]
     with ProcessPoolExecutor(2) as pool:
         return [row for row in pool.map(_row, tasks, chunksize=16) if row]
 

@@ -14,27 +14,27 @@ from typing import Any
 
 from aggregator.text.urls import site_of
 
-VARIABLE = "AGGREGATOR_BENCHMARK_DATA"
+DATA_VARIABLE = "AGGREGATOR_BENCHMARK_DATA"
 DEFAULT_DIRECTORY = Path(__file__).parent.parent.parent / "shared" / "benchmarks"
 
 
-def folder(*parts: str) -> Path:
-    """A folder of the labelled data. Exits with an error message if it is missing."""
-    if message := absence(*parts):
+def locate(*parts: str) -> Path:
+    """Return the path of a file or folder in the labelled data. Exit with an error message if it is missing."""
+    if message := describe_missing(*parts):
         sys.exit(message)
-    return _path(*parts)
+    return _data_path(*parts)
 
 
-def absence(*parts: str) -> str | None:
-    """An error message if this folder of the labelled data is missing, otherwise None."""
-    path = _path(*parts)
+def describe_missing(*parts: str) -> str | None:
+    """Return an error message if this file or folder of the labelled data is missing, otherwise None."""
+    path = _data_path(*parts)
     if path.exists():
         return None
-    return f"labelled data not found: {path} does not exist; set {VARIABLE} to its directory"
+    return f"labelled data not found: {path} does not exist; set {DATA_VARIABLE} to its directory"
 
 
-def _path(*parts: str) -> Path:
-    return Path(os.environ.get(VARIABLE) or DEFAULT_DIRECTORY).joinpath(*parts)
+def _data_path(*parts: str) -> Path:
+    return Path(os.environ.get(DATA_VARIABLE) or DEFAULT_DIRECTORY).joinpath(*parts)
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,14 +57,14 @@ class LabelledPage:
         return site_of(self.url) if self.url else self.id
 
     @property
-    def is_fit(self) -> bool:
+    def is_in_fit_group(self) -> bool:
         """Whether the publisher is among the three in four whose errors may be studied. The rest are for evaluation."""
         return any(byte % 2 == 0 for byte in sha256(self.publisher.encode()).digest()[:2])
 
 
-def pages(*parts: str) -> tuple[LabelledPage, ...]:
-    """The labelled pages of a folder, in the order of its truth.jsonl."""
-    root = folder(*parts)
+def read_pages(*parts: str) -> tuple[LabelledPage, ...]:
+    """Return the labelled pages of a folder, in the order of its truth.jsonl."""
+    root = locate(*parts)
     with (root / "truth.jsonl").open(encoding="utf-8") as file:  # splitlines would also split inside texts
         truth = [json.loads(line) for line in file]
     return tuple(
@@ -73,14 +73,14 @@ def pages(*parts: str) -> tuple[LabelledPage, ...]:
     )
 
 
-def write_lines(path: Path, rows: Iterable[Mapping[str, Any]]) -> Path:
+def write_jsonl(path: Path, rows: Iterable[Mapping[str, Any]]) -> Path:
     """Write the rows as JSON Lines and return the path."""
     with path.open("w") as file:
         file.writelines(json.dumps(row) + "\n" for row in rows)
     return path
 
 
-def scored(script: Path, *arguments: str | Path) -> str:
+def run_scorer(script: Path, *arguments: str | Path) -> str:
     """Run a scoring script of the labelled data and return its output."""
     process = subprocess.run(
         [sys.executable, script, *map(str, arguments)], capture_output=True, text=True, check=True, cwd=script.parent
@@ -88,9 +88,9 @@ def scored(script: Path, *arguments: str | Path) -> str:
     return process.stdout.strip()
 
 
-def scorer(*parts: str) -> Callable[..., Any]:
+def import_scorer(*parts: str) -> Callable[..., Any]:
     """Import the `score` function of a folder's evaluate.py, to call it for many groups of pages."""
-    spec = spec_from_file_location("scorer", folder(*parts, "evaluate.py"))
+    spec = spec_from_file_location("scorer", locate(*parts, "evaluate.py"))
     assert spec
     assert spec.loader
     module = module_from_spec(spec)

@@ -10,12 +10,12 @@ from benchmarks.results import Results
 
 def languages(results: Results, tagger: Tagger, folder: Path) -> None:
     """Print precision, recall and F1 of each language, and of all. folder: where the answers are written."""
-    if labelled.absence("people", "languages"):
+    if labelled.describe_missing("people", "languages"):
         return
-    root = labelled.folder("people", "languages")
+    root = labelled.locate("people", "languages")
     script, truth, found = root / "evaluate.py", root / "headlines.jsonl", folder / "languages.jsonl"
-    headlines = labelled.scored(script, truth).splitlines()
+    headlines = labelled.run_scorer(script, truth).splitlines()
     found.write_text("".join(f"{line}\n" for line in tag_lines(headlines, tagger)), "utf-8")
-    for line in labelled.scored(script, truth, found).splitlines()[1:]:
+    for line in labelled.run_scorer(script, truth, found).splitlines()[1:]:
         language, _, p, r, f1 = line.split()
-        results.tell(f"headlines {language:16s} {p} {r} {f1}", **{f"languages_f1_{language}": float(f1)})
+        results.record(f"headlines {language:16s} {p} {r} {f1}", **{f"languages_f1_{language}": float(f1)})

@@ -6,13 +6,12 @@ memory of all processes together, and its growth. Exits with status 1 if a resul
 
 import argparse
 import os
-import sys
 import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
-from benchmarks.bench import Bench
-from benchmarks.outlets import Served
+from benchmarks.crawl_setup import CrawlSetup
+from benchmarks.outlets import OutletServer
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
 
@@ -20,8 +19,8 @@ from tests.elasticsearch_server.session import server
 def peak_mib(pages: int, copies: int, index: str) -> float:
     """The peak memory of one crawl. index: its address; if empty, a temporary embedded index is used."""
     with tempfile.TemporaryDirectory() as folder:
-        bench = Bench(Path(folder), pages, copies, Results())
-        with Served(bench.sites) as served:
+        bench = CrawlSetup(Path(folder), pages, copies, Results())
+        with OutletServer(bench.sites) as served:
             bench.write_spiders(served)
             cost = bench.crawl(bench.environment(served, "crawl", index or f"embedded:{folder}/index"))
         print(f"{bench.count} pages: {cost.peak_bytes / 2**20:.0f} MiB at the peak, {cost.wall_s:.0f} s", flush=True)
@@ -43,13 +42,11 @@ def main() -> None:
                 peak_mib(options.pages, copies, elastic and f"{elastic}/memory{copies}-{os.getpid()}")
                 for copies in (1, options.copies)
             )
-            results.tell(
+            results.record(
                 f"{name}: {large_mib / small_mib:.2f} x the memory for {options.copies} x the pages",
                 **{f"{name}_mib": max(small_mib, large_mib), f"{name}_growth": large_mib / small_mib},
             )
-    failures = results.fallen("memory")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("memory")
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ FEED = "/feed-"  # the prefix of feed paths
 ENTRIES = 500  # per feed, which is the most that spiders read
 
 
-class Served:
+class OutletServer:
     """A context manager that runs the server process. `requests` is filled on exit."""
 
     def __init__(self, sites: Mapping[str, Mapping[str, str]]) -> None:

@@ -8,7 +8,6 @@ status 1 if a result misses its floor.
 
 import argparse
 import json
-import sys
 import tempfile
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -19,8 +18,8 @@ from benchmarks import labelled
 from benchmarks.coverage import coverage
 from benchmarks.languages import languages
 from benchmarks.results import Results
-from benchmarks.systems import Measured, Row, Systems
-from benchmarks.tagged import GENERAL, GOSSIP, Labelled, Scores, figures
+from benchmarks.taggers import Measured, Row, Systems
+from benchmarks.tagging_scores import GENERAL, GOSSIP, Labelled, Scores, figures
 from tests.people.hard import passages, scored
 
 HARD = "hard"  # the set of passages written for the tests
@@ -70,7 +69,7 @@ def report_ratios(results: Results, runs: Mapping[str, Measured]) -> None:
     for name, peer in runs.items():
         if peer is not ours:
             ratio = ours.words_per_s / peer.words_per_s
-            results.tell(
+            results.record(
                 f"ours: {ratio:.2f} x the words/s of {name}, {ours.cold_start_s / peer.cold_start_s:.2f} x its cold "
                 f"start, {ours.peak_mib / peer.peak_mib:.2f} x its memory",
                 **{f"words_ratio_{name}": ratio},
@@ -93,7 +92,7 @@ def main() -> None:
     parser.add_argument("--no-peers", action="store_true", help="skip exact matching and spaCy")
     options = parser.parse_args()
     results = Results()
-    missing_data = labelled.absence("people")
+    missing_data = labelled.describe_missing("people")
     gazetteer = load()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
@@ -104,14 +103,12 @@ def main() -> None:
     print_table(runs, scores)
     costs = {key: value for key, value in asdict(runs[OURS]).items() if key != "answers"}
     results.figures |= figures(scores[OURS]) | costs
-    results.took(build=runs[OURS].build_s, cold_start=runs[OURS].cold_start_cpu_s)
+    results.record_cpu_time(build=runs[OURS].build_s, cold_start=runs[OURS].cold_start_cpu_s)
     report_ratios(results, runs)
     coverage(results, gazetteer)
     if missing_data:
         print(f"scored only the test passages: {missing_data}")
-    failures = results.fallen("people")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("people")
 
 
 if __name__ == "__main__":

@@ -7,7 +7,6 @@ but not judged. Exits with status 1 if a result misses its floor.
 import argparse
 import gzip
 import json
-import sys
 from collections import Counter
 
 from aggregator.people import tagger
@@ -17,7 +16,7 @@ from benchmarks.results import Results
 
 def count_tags(print_errors: bool) -> Counter[str]:
     """Count the right, wrong, lost and new tags, and the stories about a death or a crime with a wrong one (grave)."""
-    root, tag = labelled.folder("recent"), tagger().tag
+    root, tag = labelled.locate("recent"), tagger().tag
     with gzip.open(root / "stories.jsonl.gz", "rt", encoding="utf-8") as lines:
         titles = {story["id"]: story["title"] for story in map(json.loads, lines)}
     counts: Counter[str] = Counter()
@@ -41,15 +40,13 @@ def main() -> None:
     counts = count_tags(parser.parse_args().errors)
     kept = 1 - counts["lost"] / counts["right"]
     results = Results()
-    results.tell(
+    results.record(
         f"wrong {counts['wrong']} grave {counts['grave']} kept {kept:.3f} new {counts['new']} of {counts['right']}",
         wrong=counts["wrong"],
         grave=counts["grave"],
         kept=kept,
     )
-    failures = results.fallen("recent")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("recent")
 
 
 if __name__ == "__main__":

@@ -9,7 +9,6 @@ its floor.
 
 import argparse
 import random
-import sys
 from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
@@ -157,14 +156,12 @@ def main() -> None:
     for week, when in enumerate(("first week", "afterwards")):
         ours, fixed = (_mean([each[week] for each in outcomes[name]]) for name in ("learnt", "hourly"))
         _report(results, when, "first_week_" if not week else "", ours, fixed)
-    fallen = results.fallen("schedule")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("schedule")
 
 
 def _report(results: Results, when: str, prefix: str, ours: Outcome, fixed: Outcome) -> None:
     for name, result in (("hourly", fixed), ("learnt", ours)):
-        results.tell(
+        results.record(
             f"{when:10} {name}: median {result.median:5.1f} min, p95 {result.p95:5.1f}, mean {result.mean:5.1f}, "
             f"{result.crawls:.1f} crawls of a site a day"
         )
@@ -173,7 +170,7 @@ def _report(results: Results, when: str, prefix: str, ours: Outcome, fixed: Outc
         for name, field in (("median", "median"), ("p95", "p95"), ("mean", "mean"), ("requests", "crawls"))
     }
     summary = ", ".join(f"{name.removesuffix('_ratio')} x {ratio:.2f}" for name, ratio in ratios.items())
-    results.tell(
+    results.record(
         f"{when:10} learnt relative to hourly: {summary}",
         **{f"{prefix}{name}": ratio for name, ratio in ratios.items()},
     )

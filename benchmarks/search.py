@@ -3,7 +3,7 @@
 Runs the judged queries of search.jsonl through `aggregator search --from-jsonl`, over the labelled stories, headlines
 and English pages, beside plain BM25 on the embedded index and on Elasticsearch. Prints nDCG@10 by class of query and,
 with -v, each query whose ranking is not ideal. With `--stories 20000 200000` it measures speed on that many invented
-stories instead (`benchmarks/load.py`). Exits with 1 if a figure is below its floor.
+stories instead (`benchmarks/search_speed.py`). Exits with 1 if a figure is below its floor.
 """
 
 import argparse
@@ -18,7 +18,7 @@ from pathlib import Path
 from statistics import mean
 from typing import Any
 
-from benchmarks import labelled, load, plain_search
+from benchmarks import labelled, plain_search, search_speed
 from benchmarks.plain_search import DEPTH
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
@@ -53,17 +53,17 @@ def read_judged_queries() -> tuple[JudgedQuery, ...]:
 def read_stories() -> Iterator[dict[str, Any]]:
     """The labelled stories and headlines, and English pages that are mostly on other subjects."""
     for name in ("stories", "headlines"):
-        for row in map(json.loads, (labelled.folder("people") / f"{name}.jsonl").read_text().splitlines()):
+        for row in map(json.loads, (labelled.locate("people") / f"{name}.jsonl").read_text().splitlines()):
             yield {"id": row["id"], "title": row["title"], "text": row["text"]}
-    for row in map(json.loads, (labelled.folder("extraction") / "truth.jsonl").read_text().splitlines()):
+    for row in map(json.loads, (labelled.locate("extraction") / "truth.jsonl").read_text().splitlines()):
         if row["language"] in (None, "en") and row["body"]:
             yield {"id": row["id"], "title": row["title"] or "", "text": row["body"]}
 
 
 def run_ours(folder: Path, rows: Sequence[Mapping[str, Any]], queries: Sequence[JudgedQuery]) -> dict[int, list[str]]:
     """The ids that the command returns, by the number of the query."""
-    stories_file = labelled.write_lines(folder / "stories.jsonl", rows)
-    queries_file = labelled.write_lines(
+    stories_file = labelled.write_jsonl(folder / "stories.jsonl", rows)
+    queries_file = labelled.write_jsonl(
         folder / "queries.jsonl", ({"qid": number, "query": judged.query} for number, judged in enumerate(queries))
     )
     command = [
@@ -91,7 +91,7 @@ def print_table(
             name: mean(queries[n].score(rankings.get(n, ())) for n in numbers) for name, rankings in answers.items()
         }
         cells = "".join(f"{value:20.3f}" for value in means.values())
-        results.tell(f"{group:12s}{len(numbers):8d}{cells}", **{group: means["ours"]})
+        results.record(f"{group:12s}{len(numbers):8d}{cells}", **{group: means["ours"]})
 
 
 def describe_errors(queries: Sequence[JudgedQuery], rankings: Mapping[int, Sequence[str]]) -> Iterator[str]:
@@ -112,12 +112,10 @@ def main() -> None:
     options = parser.parse_args()
     results = Results()
     if options.stories:
-        load.run(results, options.stories, load.BACKENDS[: 1 if options.no_elasticsearch else None])
+        search_speed.run(results, options.stories, search_speed.BACKENDS[: 1 if options.no_elasticsearch else None])
     else:
         measure_ranking(results, options)
-    failures = results.fallen("search")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("search")
 
 
 def measure_ranking(results: Results, options: argparse.Namespace) -> None:

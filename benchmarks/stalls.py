@@ -1,4 +1,4 @@
-"""A Scrapy extension that measures how long the event loop of a crawl is blocked. benchmarks.bench enables it."""
+"""A Scrapy extension that measures how long the event loop of a crawl is blocked. benchmarks.crawl_setup enables it."""
 
 import asyncio
 import json

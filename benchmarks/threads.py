@@ -35,22 +35,22 @@ ROUNDS_IN_A_YEAR = 7
 
 def score_threads(results: Results) -> None:
     """The scorer's last line has its figures as NAME VALUE."""
-    report = labelled.scored(labelled.folder("newsroom", "evaluate.py"))
+    report = labelled.run_scorer(labelled.locate("newsroom", "evaluate.py"))
     words = report.splitlines()[-1].split()
-    results.tell(report, **{name: float(value) for name, value in zip(words[::2], words[1::2], strict=True)})
+    results.record(report, **{name: float(value) for name, value in zip(words[::2], words[1::2], strict=True)})
 
 
 def score_happenings(results: Results) -> None:
     """The scorer's last line is "questions NDCG kinds P R F1 core P R F1"."""
-    report = labelled.scored(labelled.folder("happenings", "evaluate.py"))
+    report = labelled.run_scorer(labelled.locate("happenings", "evaluate.py"))
     words = report.splitlines()[-1].split()
-    results.tell(report, questions=float(words[1]), core_p=float(words[-3]), core_f1=float(words[-1]))
+    results.record(report, questions=float(words[1]), core_p=float(words[-3]), core_f1=float(words[-1]))
 
 
 def read_stories() -> Iterator[Story]:
     """The stories of the newsroom, tagged and labelled."""
     tagger = Tagger(load())
-    with gzip.open(labelled.folder("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as lines:
+    with gzip.open(labelled.locate("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as lines:
         for row in map(json.loads, lines):
             at = datetime.fromisoformat(row["published"])
             story = Story(row["id"], row["url"], row["url"], row["site"], at, at, row["title"], published=at)
@@ -74,7 +74,7 @@ def measure_cost(results: Results, stories: Sequence[Story]) -> None:
     threads_ms = (time.process_time() - grouped_s) * 1000 / len(profiled)
     events_ms = (grouped_s - started_s) * 1000 / len(profiled)
     ratio = threads_ms / events_ms
-    results.tell(f"threading: {threads_ms:.2f} ms a story, {ratio:.2f} x grouping into events", cost_ratio=ratio)
+    results.record(f"threading: {threads_ms:.2f} ms a story, {ratio:.2f} x grouping into events", cost_ratio=ratio)
 
 
 def measure_memory(results: Results, stories: Sequence[Story]) -> None:
@@ -88,7 +88,7 @@ def measure_memory(results: Results, stories: Sequence[Story]) -> None:
             held_mib.append(tracemalloc.get_traced_memory()[1] / 2**20)
             tracemalloc.stop()
     growth = held_mib[-1] / held_mib[1]
-    results.tell(f"peak MiB in each eight weeks: {', '.join(f'{mib:.0f}' for mib in held_mib)}", memory_growth=growth)
+    results.record(f"peak MiB in each eight weeks: {', '.join(f'{mib:.0f}' for mib in held_mib)}", memory_growth=growth)
 
 
 def _shifted(story: Story, number: int) -> Story:
@@ -108,9 +108,7 @@ def main() -> None:
     os.environ["AGG"] = shlex.join((sys.executable, "-m", "aggregator"))  # the scorers use the command line
     score_threads(results)
     score_happenings(results)
-    missed = results.fallen("threads")
-    print("\n".join(("below the floor:", *missed)) if missed else "all floors hold")
-    sys.exit(bool(missed))
+    results.check_floors("threads")
 
 
 if __name__ == "__main__":

@@ -30,7 +30,7 @@ PEOPLE, PEOPLE_PER_WATCH = 200, 10
 def read_stories(config: Config) -> Iterator[Story]:
     """Each is first seen when it was published."""
     pipeline = ReadPipeline.of(config)
-    with gzip.open(labelled.folder("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
+    with gzip.open(labelled.locate("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         for row in map(json.loads, file):
             if row["published"] and START <= (published := datetime.fromisoformat(row["published"])) < END:
                 yield pipeline.analyse(parse_story({**row, "language": "en"}, "", published))

@@ -83,8 +83,8 @@ def cost(results: Results, folder: Path, size: int) -> None:
     slowest = sorted(took, key=took.__getitem__, reverse=True)[:SLOWEST_SHOWN]
     for path in slowest:
         print(f"  {1000 * took[path]:5.0f} ms of CPU {path}")
-    results.took(page=took[slowest[0]])
-    results.tell(f"{size:,} stories: a page takes {results.figures['page_units']:.1f} units at most")
+    results.record_cpu_time(page=took[slowest[0]])
+    results.record(f"{size:,} stories: a page takes {results.figures['page_units']:.1f} units at most")
 
 
 def addresses(corpus: Corpus, day: date) -> list[tuple[str, str]]:
@@ -155,11 +155,13 @@ def run(results: Results, stories: int, connections: int, seconds: float) -> Non
         times[kind].append(took)
     for kind in filter(times.__contains__, KINDS):
         p95 = quantiles(times[kind], n=20)[-1] if len(times[kind]) > 1 else times[kind][0]
-        results.tell(f"  {kind:6s} {len(times[kind]):6d} answers, p50 {median(times[kind]):7.1f} ms, p95 {p95:7.1f} ms")
+        results.record(
+            f"  {kind:6s} {len(times[kind]):6d} answers, p50 {median(times[kind]):7.1f} ms, p95 {p95:7.1f} ms"
+        )
     faults = Counter(fault for *_, fault in samples if fault)
     for fault, count in faults.most_common(10):
         print(f"  error {count} x {fault}")
-    results.tell(
+    results.record(
         f"{connections} connections: {len(samples) / seconds:,.0f} answers a second, {faults.total()} errors",
         answers=len(samples),
         errors=faults.total(),
@@ -179,9 +181,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as scratch:
         cost(results, (options.index or Path(scratch) / "index").absolute(), options.size)
     run(results, options.stories, options.connections, options.seconds)
-    fallen = results.fallen("web")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("web")
 
 
 if __name__ == "__main__":

@@ -8,7 +8,6 @@ exits with status 1 if there is any.
 
 import argparse
 import shutil
-import sys
 import tempfile
 from collections import Counter
 from collections.abc import Sequence
@@ -71,19 +70,19 @@ def find_problems(articles: Sequence[Article], calm: Observations, run: Observat
 
 def describe(results: Results, run: Observations) -> None:
     """Print how much there was to check."""
-    results.tell(
+    results.record(
         f"{len(run.stories)} stories in {len(events_of(run))} events and {len(threads_of(run))} threads, "
         f"in {run.took_s:.0f} s"
     )
     gaps_s = [later - earlier for times in run.arrivals_s.values() for earlier, later in pairwise(sorted(times))]
     requests = sum(map(len, run.arrivals_s.values()))
-    results.tell(f"{requests} requests, at least {min(gaps_s, default=0):.2f} s apart; the delay is {DELAY_S} s")
-    results.tell(
+    results.record(f"{requests} requests, at least {min(gaps_s, default=0):.2f} s apart; the delay is {DELAY_S} s")
+    results.record(
         f"{len(set(run.alerts))} alerts in {len({alert.message for alert in run.alerts})} messages; "
         f"{len(run.alerts) - len(set(run.alerts))} came again with the same id"
     )
     errors = Counter(search.error for search in run.searches if search.error)
-    results.tell(
+    results.record(
         f"{len(run.searches)} searches, {errors.total()} errors; "
         f"the slowest took {max(search.took_s for search in run.searches):.1f} s",
         answered_share=1 - errors.total() / len(run.searches),
@@ -92,16 +91,16 @@ def describe(results: Results, run: Observations) -> None:
         print(f"  {count} x {error}")
 
 
-def report(articles: Sequence[Article], calm: Observations, run: Observations) -> list[str]:
-    """Print the results. Returns the floors that are missed."""
+def report(articles: Sequence[Article], calm: Observations, run: Observations) -> Results:
+    """Print and return the results."""
     results = Results()
     for title, observations in (("undisturbed", calm), ("with failures", run)):
         print(f"\n{title}:")
         describe(results, observations)
     print()
     for name, problems in find_problems(articles, calm, run).items():
-        results.tell("\n  ".join((f"{name.replace('_', ' ')}: {len(problems)}", *problems)), **{name: len(problems)})
-    return results.fallen("failover")
+        results.record("\n  ".join((f"{name.replace('_', ' ')}: {len(problems)}", *problems)), **{name: len(problems)})
+    return results
 
 
 def main() -> None:
@@ -119,9 +118,7 @@ def main() -> None:
         finally:
             if options.logs:
                 copy_logs(folder, options.logs)
-    fallen = report(articles, calm, run)
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    report(articles, calm, run).check_floors("failover")
 
 
 def copy_logs(source: Path, target: Path) -> None:

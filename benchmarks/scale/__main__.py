@@ -10,7 +10,6 @@ of `make elasticsearch`, for the next run. Exits with status 1 if a result misse
 """
 
 import argparse
-import sys
 import tempfile
 from collections.abc import Mapping, Sequence
 from contextlib import ExitStack, closing
@@ -24,7 +23,6 @@ from elasticsearch import Elasticsearch
 from aggregator.index import Index, open_index
 from aggregator.search.common_words import update_common_words
 from benchmarks.corpus import fill, time_of
-from benchmarks.load import BACKENDS, p95
 from benchmarks.results import Results
 from benchmarks.scale.workloads import (
     BATCH_SIZE,
@@ -37,6 +35,7 @@ from benchmarks.scale.workloads import (
     in_own_process,
     rewrite_newest_story,
 )
+from benchmarks.search_speed import BACKENDS, p95
 from tests.effort import unit_s
 from tests.elasticsearch_server.session import server
 from tests.index.conftest import emptied
@@ -97,7 +96,7 @@ class ScaleBenchmark:
         name = "_".join((self._backend, *label.replace(",", "").lower().split()))
         growth = values[-1] / values[0]
         cells = "".join(f"{value:12,.1f}" for value in values)
-        self._results.tell(
+        self._results.record(
             f"  {label + ', ' + unit:34s}{cells}{growth:8.2f} x", **{name: values[-1], f"{name}_growth": growth}
         )
 
@@ -170,9 +169,7 @@ def main() -> None:
                 prefix = stack.enter_context(emptied(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-"))
             addresses = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
             measure(results, backend, addresses, options.part or PARTS)
-    failures = results.fallen("scale")
-    print("\n".join(("fallen below the floor:", *failures)) if failures else "all floors hold")
-    sys.exit(bool(failures))
+    results.check_floors("scale")
 
 
 if __name__ == "__main__":

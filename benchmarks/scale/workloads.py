@@ -26,7 +26,7 @@ from aggregator.search import Searcher, SearchRequest, lookup
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
-from benchmarks.corpus import SITES, Asked, Corpus, misspelt, page_record, person_id, time_of
+from benchmarks.corpus import SITES, Corpus, Query, misspelt, page_record, person_id, time_of
 
 NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed of each kind
 NAME_KINDS = ("name", "nickname", "misspelt name", "news")
@@ -34,7 +34,7 @@ REPORT_PEOPLE = 3
 LONG_WORD_CHARS = 8  # a search corrects two mistakes in such a word, which is the slowest kind
 BATCH_SIZE, TIMED_BATCHES = 10, 500
 
-Request = Asked | str  # a search, or the path of a page
+Request = Query | str  # a search, or the path of a page
 W = TypeVar("W", bound="Workload")
 
 
@@ -101,10 +101,10 @@ class ReadingWorkload(Workload):
         threads = self._index.top_values(Between(month_ago, None), "thread", (turn + 1) * PAGES)[-PAGES:]
         groups = [people[start : start + REPORT_PEOPLE] for start in range(0, REPORT_PEOPLE * PAGES, REPORT_PEOPLE)]
         return {
-            "name search": [Asked("name", name) for name in names],
+            "name search": [Query("name", name) for name in names],
             "word search": [query for query in queries if query.kind not in NAME_KINDS][:OTHER_QUERIES],
-            "correct word": [Asked("words", word) for word in long_words[(turn + 2) * PAGES :][:PAGES]],
-            "misspelt word": [Asked("words", misspelt(word, rng)) for word in long_words[turn * PAGES :][:PAGES]],
+            "correct word": [Query("words", word) for word in long_words[(turn + 2) * PAGES :][:PAGES]],
+            "misspelt word": [Query("words", misspelt(word, rng)) for word in long_words[turn * PAGES :][:PAGES]],
             "front page": [f"/?day={day}" for day in days[:PAGES]],
             "celebrity page": [f"/celebrities/{person}" for person in people[:PAGES]],
             "thread": [f"/threads/{thread.value}" for thread in threads],

@@ -1,6 +1,6 @@
 import pytest
 
-from benchmarks.left_out import RULES, Rule, off
+from benchmarks.held_out import RULES, Rule, off
 from tests.pages import BODY, TITLE, article, read
 
 BESIDE = "<div class='related'><form><p>Your address</p><input></form></div>"

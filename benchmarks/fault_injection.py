@@ -16,7 +16,7 @@ from types import TracebackType
 import time_machine
 
 from aggregator.errors import AggregatorError
-from benchmarks.works import Case
+from benchmarks.workloads import Case
 from tests.index.full_disk import fill
 from tests.index.middleman import Middleman
 

@@ -1,6 +1,6 @@
 """The crawl baseline: a minimal Scrapy spider with trafilatura in two processes, writing JSON lines.
 
-python -m benchmarks.peers.yardstick OUT.jsonl FEED...
+python -m benchmarks.peers.baseline OUT.jsonl FEED...
 """
 
 import asyncio

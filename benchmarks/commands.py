@@ -1,4 +1,4 @@
-"""Commands on a large index: `python -m benchmarks.sizes [--stories 200000] [--index DIR] [COMMAND ...]`.
+"""Commands on a large index: `python -m benchmarks.commands [--stories 200000] [--index DIR] [COMMAND ...]`.
 
 Fills an embedded index with invented stories (`benchmarks/corpus.py`), a thousand per day. Runs each command in its own
 process, with the clock set to the end of the last day, and prints its CPU time and peak memory. Also times `/metrics`.
@@ -58,7 +58,7 @@ def measure_command(results: Results, command: str, folder: Path, scratch: Path,
     repeats = REPEATS if command in SHORT_COMMANDS else 1
     seconds, megabytes = min(_run_once(command, arguments, environment) for _ in range(repeats))
     name = command.partition(" -")[0].partition(" {")[0].replace(" ", "_")
-    results.tell(
+    results.record(
         f"  {name:14s} {seconds:6.2f} s of CPU, {megabytes:4.0f} MB", **{f"{name}_s": seconds, f"{name}_mb": megabytes}
     )
 
@@ -79,7 +79,7 @@ def measure_metrics(results: Results, folder: Path) -> None:
         start = time.process_time()
         exporter.text()
         elapsed_ms = 1000 * (time.process_time() - start)
-    results.tell(f"  {'/metrics':14s} {elapsed_ms:6.0f} ms of CPU", metrics_ms=elapsed_ms)
+    results.record(f"  {'/metrics':14s} {elapsed_ms:6.0f} ms of CPU", metrics_ms=elapsed_ms)
 
 
 def main() -> None:
@@ -97,9 +97,7 @@ def main() -> None:
         measure_metrics(results, folder)
         for command in options.commands:
             measure_command(results, command, folder, Path(scratch), options.stories)
-    fallen = results.fallen("sizes")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("sizes")
 
 
 if __name__ == "__main__":

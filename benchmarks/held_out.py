@@ -1,4 +1,4 @@
-"""Extraction quality with each publisher left out: `python -m benchmarks.left_out [--every N]`.
+"""Extraction quality with each publisher left out: `python -m benchmarks.held_out [--every N]`.
 
 Each publisher is scored without the rules that help no other publisher, and with a page classifier that was fitted
 without its pages. Prints body F1, author F1, same day, and the F1 of story detection. Then prints the value of each
@@ -116,7 +116,7 @@ def score_page(task: tuple[str, LabelledPage, Sequence[str]]) -> PageScores:
     """Score a page with all rules, then without each in turn. Only the field that a rule affects is extracted again."""
     name, page, measures = task
     result = PageScores(name, page.publisher, page.truth.get("kind", "article") == "article")
-    score = labelled.scorer("extraction")
+    score = labelled.import_scorer("extraction")
     try:
         reading = Reading.open(Page(url=page.url, body=page.html, site="benchmark", fetched=datetime.now(UTC)))
     except Drop:
@@ -227,7 +227,7 @@ def main() -> None:
         "--only", nargs="+", choices=MEASURES, default=MEASURES, help="measures to compute (default: all)"
     )
     options = parser.parse_args()
-    tasks = [(name, page, options.only) for name in SETS for page in labelled.pages(*SETS[name])[:: options.every]]
+    tasks = [(name, page, options.only) for name in SETS for page in labelled.read_pages(*SETS[name])[:: options.every]]
     with ProcessPoolExecutor(2) as pool:
         pages = list(pool.map(score_page, tasks, chunksize=8))
     excluded_rules = publisher_specific_rules(pages)

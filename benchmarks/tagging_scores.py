@@ -41,7 +41,7 @@ class Labelled:
     def __init__(self, sets: Sequence[str], folder: Path, gazetteer: Gazetteer | None = None) -> None:
         self.sets = sets
         self._reference_list = _write_reference_list(gazetteer, folder / "known.jsonl") if gazetteer else None
-        self._root = labelled.folder("people")
+        self._root = labelled.locate("people")
         self._folder = folder
         self.rows = tuple(row for name in sets for row in self._read_set(name))
         self.lines = "".join(json.dumps(row) + "\n" for row in self.rows)
@@ -71,8 +71,8 @@ class Labelled:
         )
         script, truth = self._root / "evaluate.py", self._root / f"{name}.jsonl"
         known_qids = set(re.findall(r'"(Q\d+)"', truth.read_text() + reference.read_text()))
-        file = labelled.write_lines(self._folder / f"{name}.jsonl", (_keep_qids(row, known_qids) for row in answers))
-        result = json.loads(labelled.scored(script, truth, file, "--gazetteer", reference, *KINDS[kind]))
+        file = labelled.write_jsonl(self._folder / f"{name}.jsonl", (_keep_qids(row, known_qids) for row in answers))
+        result = json.loads(labelled.run_scorer(script, truth, file, "--gazetteer", reference, *KINDS[kind]))
         return Scores(result["P"], result["R"], result["F1"])
 
 
@@ -86,7 +86,7 @@ def _write_reference_list(gazetteer: Gazetteer, path: Path) -> Path:
     """Write our people in the format of the scorer's reference list."""
     people = (entry.person for entry in gazetteer.entries.values())
     rows = ({"id": person.id, "name": person.name, "aliases": person.aliases, "qid": person.qid} for person in people)
-    return labelled.write_lines(path, rows)
+    return labelled.write_jsonl(path, rows)
 
 
 def figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:

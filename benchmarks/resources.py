@@ -17,11 +17,14 @@ EARLY_INTERVAL_S, EARLY_SAMPLES = 0.01, 30  # frequent and all with memory, so t
 
 
 @dataclass(frozen=True, slots=True)
-class Cost:
-    """began, ended: seconds since the epoch. peak_bytes: of proportional memory (shared pages counted once)."""
+class ResourceUsage:
+    """What a command used and printed.
 
-    began: float
-    ended: float
+    start_time, end_time: seconds since the epoch. peak_bytes: proportional memory, so shared pages count once.
+    """
+
+    start_time: float
+    end_time: float
     cpu_s: float
     peak_bytes: int
     status: int
@@ -29,19 +32,19 @@ class Cost:
 
     @property
     def wall_s(self) -> float:
-        return self.ended - self.began
+        return self.end_time - self.start_time
 
 
-def measured(
+def measure_command(
     command: Sequence[str | Path],
     environment: Mapping[str, str] | None = None,
     cwd: Path | None = None,
-    given: Path | None = None,
-) -> Cost:
-    """Run a command and sample its process tree. given: a file for its standard input."""
-    began = time.time()
+    stdin_file: Path | None = None,
+) -> ResourceUsage:
+    """Run a command, and sample the CPU time and memory of its process tree."""
+    start_time = time.time()
     env = {**os.environ, **(environment or {})}
-    with given.open() if given else nullcontext() as stdin:
+    with stdin_file.open() if stdin_file else nullcontext() as stdin:
         process = subprocess.Popen(
             [*map(str, command)],
             env=env,
@@ -54,9 +57,9 @@ def measured(
     sampler = _Sampler(process.pid)
     sampler.start()
     output, _ = process.communicate()
-    ended = time.time()
+    end_time = time.time()
     sampler.stop()
-    return Cost(began, ended, sampler.cpu_s, sampler.peak_bytes, process.returncode, output)
+    return ResourceUsage(start_time, end_time, sampler.cpu_s, sampler.peak_bytes, process.returncode, output)
 
 
 class _Sampler(threading.Thread):
@@ -80,16 +83,17 @@ class _Sampler(threading.Thread):
         while not self._stopped.wait(EARLY_INTERVAL_S if samples < EARLY_SAMPLES else SAMPLE_INTERVAL_S):
             with_memory = samples < EARLY_SAMPLES or samples % MEMORY_SAMPLE_STEP == 0
             samples += 1
-            memory = sum(self._read(process, with_memory) for process in self._tree())
+            memory = sum(self._sample(process, with_memory) for process in self._list_processes())
             self.peak_bytes = max(self.peak_bytes, memory)
 
-    def _tree(self) -> list[psutil.Process]:
+    def _list_processes(self) -> list[psutil.Process]:
         try:
             return [self._root, *self._root.children(recursive=True)]
         except psutil.NoSuchProcess:
             return []
 
-    def _read(self, process: psutil.Process, with_memory: bool) -> int:
+    def _sample(self, process: psutil.Process, with_memory: bool) -> int:
+        """Record the CPU time of a process. Return its memory in bytes, or 0 if that is not sampled."""
         try:
             times = process.cpu_times()
             self._cpu_s_by_process[process.pid, process.create_time()] = times.user + times.system

@@ -10,17 +10,17 @@ from pathlib import Path
 from urllib.parse import quote, urlsplit
 
 from benchmarks import labelled
-from benchmarks.outlets import Served
+from benchmarks.outlets import OutletServer
+from benchmarks.resources import ResourceUsage, measure_command
 from benchmarks.results import Results
 from benchmarks.stalls import FILE_VARIABLE
-from benchmarks.watch import Cost, measured
 
 ROOT = Path(__file__).parent.parent
 SITES = 8  # outlets; each gets at most two concurrent requests
 SETS = (("extraction",), ("extraction", "extra"), ("extraction", "wcxb"))  # no page is in two of them
 
 
-class Bench:
+class CrawlSetup:
     """Writes the pages to files and runs the measured commands on them.
 
     most: the maximum number of pages; only those of the first set are scored. copies: how often each is served.
@@ -31,8 +31,8 @@ class Bench:
         self.results = results
         self.ids: dict[str, str] = {}  # path -> id, for the first copy of each scored page
         self.sites: dict[str, dict[str, str]] = {f"outlet{n}": {} for n in range(SITES)}
-        scored_files = {page.file for page in labelled.pages(*SETS[0])}
-        pages = (page for parts in SETS for page in labelled.pages(*parts))
+        scored_files = {page.file for page in labelled.read_pages(*SETS[0])}
+        pages = (page for parts in SETS for page in labelled.read_pages(*parts))
         for number, page in enumerate(islice(pages, most)):
             for copy in range(copies):
                 self._add(page, f"outlet{number % SITES}", copy, is_scored=page.file in scored_files and not copy)
@@ -47,7 +47,7 @@ class Bench:
         if is_scored:
             self.ids[path] = page.id
 
-    def write_spiders(self, served: Served) -> None:
+    def write_spiders(self, served: OutletServer) -> None:
         """Write a spider for each outlet, as a user would."""
         package = self.folder / "bench_sites"
         package.mkdir()
@@ -62,7 +62,7 @@ class Bench:
                 f"    feeds = {tuple(served.feeds(name))}\n{stall_setting}"
             )
 
-    def environment(self, served: Served, name: str, index: str) -> dict[str, str]:
+    def environment(self, served: OutletServer, name: str, index: str) -> dict[str, str]:
         """The environment variables for one crawl."""
         return {
             "PYTHONPATH": f"{self.folder}{os.pathsep}{ROOT}",
@@ -76,20 +76,20 @@ class Bench:
             FILE_VARIABLE: str(self.folder / f"{name}-stalls.json"),
         }
 
-    def crawl(self, environment: Mapping[str, str]) -> Cost:
+    def crawl(self, environment: Mapping[str, str]) -> ResourceUsage:
         """Run `aggregator crawl` and measure it."""
-        cost = measured([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
+        cost = measure_command([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
         if cost.status:
             sys.exit(f"the crawl exited with status {cost.status}:\n{cost.output[-3000:]}")
         return cost
 
-    def ours(self, environment: Mapping[str, str], *arguments: str, given: str = "") -> str:
-        """Run another `aggregator` command and return its output. given: its standard input."""
+    def ours(self, environment: Mapping[str, str], *arguments: str, stdin: str = "") -> str:
+        """Run another `aggregator` command and return its output."""
         process = subprocess.run(
             [sys.executable, "-m", "aggregator", *arguments],
             env={**os.environ, **environment},
             cwd=ROOT,
-            input=given,
+            input=stdin,
             capture_output=True,
             text=True,
         )
@@ -97,25 +97,27 @@ class Bench:
             sys.exit(f"{arguments} exited with status {process.returncode}: {process.stderr[-1000:]}")
         return process.stdout
 
-    def yardstick(self, served: Served, number: int) -> Cost:
+    def yardstick(self, served: OutletServer, number: int) -> ResourceUsage:
         """Measure the baseline, a minimal Scrapy spider, on the same outlets."""
         feeds = [feed for site in served.addresses for feed in served.feeds(site)]
         output_file = self.folder / f"yardstick-{number}.jsonl"
-        cost = measured([sys.executable, "-m", "benchmarks.peers.yardstick", output_file, *feeds], cwd=ROOT)
+        cost = measure_command([sys.executable, "-m", "benchmarks.peers.baseline", output_file, *feeds], cwd=ROOT)
         if len(output_file.read_text().splitlines()) != self.count:
             sys.exit(f"the baseline spider lost pages:\n{cost.output[-3000:]}")
         return cost
 
-    def bare(self) -> Cost:
+    def bare(self) -> ResourceUsage:
         """Measure trafilatura alone on the same files."""
         tasks = self.folder / "bare.json"
         tasks.write_text(json.dumps({path: file for pages in self.sites.values() for path, file in pages.items()}))
-        return measured([sys.executable, "-m", "benchmarks.peers.bare", tasks, self.folder / "bare.jsonl"], cwd=ROOT)
+        return measure_command(
+            [sys.executable, "-m", "benchmarks.peers.bare", tasks, self.folder / "bare.jsonl"], cwd=ROOT
+        )
 
-    def news_please(self, served: Served, python: Path) -> Cost:
+    def news_please(self, served: OutletServer, python: Path) -> ResourceUsage:
         """Measure news-please on the same pages."""
         urls = [f"http://{served.addresses[site]}{path}" for site, pages in self.sites.items() for path in pages]
         tasks = self.folder / "news-please.json"
         tasks.write_text(json.dumps(urls))
         script = ROOT / "benchmarks" / "peers" / "news_please.py"
-        return measured([python, script, self.folder / "news-please.jsonl", tasks])
+        return measure_command([python, script, self.folder / "news-please.jsonl", tasks])

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from urllib.parse import urlsplit
 
 from benchmarks import labelled
-from benchmarks.bench import Bench
-from benchmarks.watch import Cost
+from benchmarks.crawl_setup import CrawlSetup
+from benchmarks.resources import ResourceUsage
 
 QUERIES = (
     'celebrity:"Donald Trump"',
@@ -25,7 +25,7 @@ QUERIES = (
 )
 
 
-def account(bench: Bench, name: str, cost: Cost) -> None:
+def account(bench: CrawlSetup, name: str, cost: ResourceUsage) -> None:
     """Report the outcomes of a crawl. A page counts as lost unless it was indexed or dropped with a reason."""
     sites = json.loads(cost.output[cost.output.index("{") :])
     total: Counter[str] = Counter()
@@ -38,12 +38,12 @@ def account(bench: Bench, name: str, cost: Cost) -> None:
     finished = sum(
         count for outcome, count in total.items() if outcome != "pending" and not outcome.startswith("failed")
     )
-    bench.results.tell(
+    bench.results.record(
         f"{name}: {bench.count} pages served; {summary}; {bench.count - finished} lost", lost=bench.count - finished
     )
 
 
-def extraction_scores(bench: Bench, exported: str) -> None:
+def extraction_scores(bench: CrawlSetup, exported: str) -> None:
     """Score the exported stories. A dropped page counts as an empty extraction."""
     stories = map(json.loads, exported.splitlines())
     predictions = [
@@ -51,22 +51,22 @@ def extraction_scores(bench: Bench, exported: str) -> None:
         for story in stories
         if (path := urlsplit(story["url"]).path) in bench.ids
     ]
-    root = labelled.folder("extraction")
-    file = labelled.write_lines(bench.folder / "predictions.jsonl", predictions)
+    root = labelled.locate("extraction")
+    file = labelled.write_jsonl(bench.folder / "predictions.jsonl", predictions)
     for language, suffix in (("en", "_en"), ("", "")):
         scores_file = bench.folder / "scores.json"
         language_option = ("--language", language) if language else ()
-        labelled.scored(root / "evaluate.py", root / "truth.jsonl", file, "--json", scores_file, *language_option)
+        labelled.run_scorer(root / "evaluate.py", root / "truth.jsonl", file, "--json", scores_file, *language_option)
         scores = {
             f"{name}{suffix}": value
             for name, value in json.loads(scores_file.read_text())["all"].items()
             if value is not None
         }
         summary = " ".join(f"{name}={value:.3f}" for name, value in scores.items() if isinstance(value, float))
-        bench.results.tell(f"extraction {language or 'all'}: {summary}", **scores)
+        bench.results.record(f"extraction {language or 'all'}: {summary}", **scores)
 
 
-def parity(bench: Bench, environments: Sequence[Mapping[str, str]]) -> None:
+def parity(bench: CrawlSetup, environments: Sequence[Mapping[str, str]]) -> None:
     """Check that both backends return the same stories for the same queries."""
     differing = 0
     for query in QUERIES:
@@ -76,10 +76,10 @@ def parity(bench: Bench, environments: Sequence[Mapping[str, str]]) -> None:
         differing += first_ids != second_ids
         marker = "" if first_ids == second_ids else "DIFFERENT "
         print(f"parity: {len(first_ids):5d} and {len(second_ids):5d} stories {marker}{query}")
-    bench.results.tell(f"parity: {differing} of {len(QUERIES)} queries differ", queries_differing=differing)
+    bench.results.record(f"parity: {differing} of {len(QUERIES)} queries differ", queries_differing=differing)
 
 
-def search_stories(bench: Bench, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
+def search_stories(bench: CrawlSetup, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
     """Up to 1,000 results, including duplicates, since each crawl may choose a different original."""
     output = bench.ours(environment, "search", query, "--all-copies", "--limit", "1000", "--format", "jsonl")
     return [json.loads(line) for line in output.splitlines()]

@@ -1,4 +1,4 @@
-"""The whole line on real pages: `python -m benchmarks.line [--repeats N] [--pages N] [--copies N] [--no-peers]`.
+"""The whole line on real pages: `python -m benchmarks.crawl [--repeats N] [--pages N] [--copies N] [--no-peers]`.
 
 Serves the labelled pages as outlets on loopback and crawls them with the real spiders into both backends. Prints the
 account of every page, the scores of what was read, and speed, CPU and memory beside bare trafilatura, a minimal
@@ -11,28 +11,27 @@ import argparse
 import json
 import os
 import statistics
-import sys
 import tempfile
 from collections import defaultdict
 from collections.abc import Mapping
 from pathlib import Path
 
-from benchmarks.bench import Bench
+from benchmarks.crawl_checks import account, extraction_scores, parity
+from benchmarks.crawl_setup import CrawlSetup
 from benchmarks.environments import python_with
-from benchmarks.outlets import FEED, Served
+from benchmarks.outlets import FEED, OutletServer
+from benchmarks.resources import ResourceUsage
 from benchmarks.results import Results
-from benchmarks.scores import account, extraction_scores, parity
 from benchmarks.stalls import FILE_VARIABLE
-from benchmarks.tagged import GOSSIP, Labelled, figures
-from benchmarks.watch import Cost
+from benchmarks.tagging_scores import GOSSIP, Labelled, figures
 from tests.elasticsearch_server.session import server
 
 NEWS_PLEASE = "news-please==1.6.16"
-Costs = dict[str, list[tuple[int, Cost]]]  # by system: pages, and what they cost, of each repeat
+Costs = dict[str, list[tuple[int, ResourceUsage]]]  # by system: pages, and what they cost, of each repeat
 
 
 def crawls(
-    bench: Bench, served: Served, elastic: str, options: argparse.Namespace
+    bench: CrawlSetup, served: OutletServer, elastic: str, options: argparse.Namespace
 ) -> tuple[Costs, list[dict[str, str]]]:
     """Crawls of ours and of the peers, in turn; and the settings of our last crawl of each backend."""
     costs: Costs = defaultdict(list)
@@ -49,7 +48,7 @@ def crawls(
             late = stalls(bench, backend, environment)
             costs[f"line, {backend}"].append((bench.count, first))
             costs[f"line again, {backend}"].append((bench.count, bench.crawl(environment)))
-            bench.results.tell(
+            bench.results.record(
                 f"event loop, {backend}: late by {late:.0f} ms at p99", **{f"stall_p99_ms_{backend}": late}
             )
         costs["yardstick"].append((bench.count, bench.yardstick(served, number)))
@@ -59,13 +58,13 @@ def crawls(
     return costs, last
 
 
-def stalls(bench: Bench, backend: str, environment: Mapping[str, str]) -> float:
+def stalls(bench: CrawlSetup, backend: str, environment: Mapping[str, str]) -> float:
     """The 99th percentile of how late the event loop was, in ms."""
     late = sorted(json.loads(Path(environment[FILE_VARIABLE]).read_text()))
     return float(late[int(len(late) * 0.99)])
 
 
-def speeds(bench: Bench, costs: Costs) -> None:
+def speeds(bench: CrawlSetup, costs: Costs) -> None:
     """The table of speeds, and the ratios."""
     rates, cpu, peaks = {}, {}, {}
     pairs = list(zip(costs["line, embedded"], costs["yardstick"], strict=True))
@@ -80,24 +79,24 @@ def speeds(bench: Bench, costs: Costs) -> None:
     for name in ours:
         kind = name.removeprefix("line, ")
         rate_ratio, cpu_ratio = rates[name] / rates["yardstick"], cpu[name] / cpu["yardstick"]
-        bench.results.tell(
+        bench.results.record(
             f"{name}: {rate_ratio:.2f} x the yardstick's pages/s, {cpu_ratio:.2f} x its CPU a page",
             **{f"rate_ratio_{kind}": rate_ratio, f"cpu_ratio_{kind}": cpu_ratio, f"peak_mib_{kind}": peaks[name]},
         )
     if "news-please" in rates:
         ratio = rates["line, embedded"] / rates["news-please"]
-        bench.results.tell(f"line, embedded: {ratio:.1f} x news-please's pages/s", news_please_ratio=ratio)
+        bench.results.record(f"line, embedded: {ratio:.1f} x news-please's pages/s", news_please_ratio=ratio)
 
 
-def fetched_again(bench: Bench, served: Served, costs: Costs) -> None:
+def fetched_again(bench: CrawlSetup, served: OutletServer, costs: Costs) -> None:
     """How many story bodies the second crawls asked for."""
     again = [cost for name, runs in costs.items() if name.startswith("line again") for _, cost in runs]
     bodies = sum(
         1
         for at, _, path, status in served.requests
-        if status == 200 and not path.startswith(FEED) and any(cost.began <= at <= cost.ended for cost in again)
+        if status == 200 and not path.startswith(FEED) and any(cost.start_time <= at <= cost.end_time for cost in again)
     )
-    bench.results.tell(f"second crawls: {bodies} story bodies fetched", refetched=bodies)
+    bench.results.record(f"second crawls: {bodies} story bodies fetched", refetched=bodies)
 
 
 def main() -> None:
@@ -110,21 +109,21 @@ def main() -> None:
     options = parser.parse_args()
     results = Results()
     with tempfile.TemporaryDirectory() as folder:
-        bench = Bench(Path(folder), options.pages, options.copies, results)
+        bench = CrawlSetup(Path(folder), options.pages, options.copies, results)
         with server(lasting=True) as elastic:
-            with Served(bench.sites) as served:
+            with OutletServer(bench.sites) as served:
                 bench.write_spiders(served)
                 costs, environments = crawls(bench, served, elastic, options)
             fetched_again(bench, served, costs)
             parity(bench, environments)
         extraction_scores(bench, bench.ours(environments[0], "export", "--format", "jsonl"))
         stories = Labelled(GOSSIP, bench.folder)
-        scores = stories.scores(bench.ours(environments[0], "people", "tag", given=stories.lines))
-        results.tell(f"people, P R F1: {', '.join(f'{n} {k} {s}' for (n, k), s in scores.items())}", **figures(scores))
+        scores = stories.scores(bench.ours(environments[0], "people", "tag", stdin=stories.lines))
+        results.record(
+            f"people, P R F1: {', '.join(f'{n} {k} {s}' for (n, k), s in scores.items())}", **figures(scores)
+        )
         speeds(bench, costs)
-    fallen = results.fallen("line")
-    print("\n".join(("fallen below the floor:", *fallen)) if fallen else "all floors hold")
-    sys.exit(bool(fallen))
+    results.check_floors("line")
 
 
 if __name__ == "__main__":

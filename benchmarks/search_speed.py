@@ -29,7 +29,7 @@ from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
-from benchmarks.corpus import Asked, Corpus, mark_as_threaded
+from benchmarks.corpus import Corpus, Query, mark_as_threaded
 from benchmarks.peers.fts5 import Fts5
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server as elasticsearch
@@ -53,12 +53,12 @@ def searcher(index: Index, corpus: Corpus) -> Searcher:
     return Searcher(index, lambda: gazetteer, Lookup(gazetteer.lookup_ids, gazetteer.nearest))
 
 
-def question(query: Asked) -> SearchRequest:
+def question(query: Query) -> SearchRequest:
     """The query as the CLI and the web app send it, without the extras shown next to the results."""
     return SearchRequest(query.text, Search(sort="newest" if query.is_news else "relevance"))
 
 
-def time_queries(queries: Iterable[Asked], search: Callable[[Asked], object]) -> Times:
+def time_queries(queries: Iterable[Query], search: Callable[[Query], object]) -> Times:
     """Run the queries sequentially and time each."""
     times: defaultdict[str, list[float]] = defaultdict(list)
     for query in queries:
@@ -97,7 +97,7 @@ def measure_loading(results: Results, name: str, index: Index, corpus: Corpus, s
     started_s = time.perf_counter()
     index.refresh()
     elapsed_s += time.perf_counter() - started_s
-    results.tell(f"{name}: {size / elapsed_s:,.0f} stories/s loaded", **{f"{name}_loaded_per_s": size / elapsed_s})
+    results.record(f"{name}: {size / elapsed_s:,.0f} stories/s loaded", **{f"{name}_loaded_per_s": size / elapsed_s})
 
 
 def measure_concurrent(address: str, turn: int) -> tuple[float, list[float]]:
@@ -175,7 +175,7 @@ def parity(results: Results, first: Index, second: Index, corpus: Corpus) -> Non
         differing += first_answer.total != second_answer.total
         first_ids, second_ids = ({hit.story.id for hit in answer.hits} for answer in (first_answer, second_answer))
         overlaps.append(len(first_ids & second_ids) / len(first_ids | second_ids) if first_ids | second_ids else 1.0)
-    results.tell(
+    results.record(
         f"parity: overlap of the top ten {mean(overlaps):.4f}, {differing} of {PARITY_QUERIES} totals differ",
         overlap=mean(overlaps),
         totals_differing=differing,
@@ -193,17 +193,17 @@ def measure_backend(results: Results, name: str, address: str, corpus: Corpus, s
     print(f"{name}, {size:,} stories, one client:")
     started_s = time.process_time()
     report_times(results, name, time_queries(corpus.queries(QUERIES), lambda query: backend.find(question(query))))
-    results.took(**{f"{name}_query": (time.process_time() - started_s) / QUERIES})
+    results.record_cpu_time(**{f"{name}_query": (time.process_time() - started_s) / QUERIES})
     print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time per query")
     turns = [measure_concurrent(address, turn) for turn in range(TURNS)]
     print(f"  each turn of {CLIENTS} clients: {', '.join(f'{rate:,.0f}' for rate, _ in turns)} queries/s")
     rate, times = sorted(turns)[TURNS // 2]
-    results.tell(
+    results.record(
         f"{name}, {CLIENTS} clients: {rate:,.0f} queries/s, p50 {median(times):.1f} ms, p95 {p95(times):.1f} ms",
         **{f"{name}_queries_per_s": rate},
     )
     overhead_ms = measure_api_overhead(index, corpus)
-    results.tell(f"{name}, the API adds {overhead_ms:.1f} ms at p50", **{f"{name}_api_ms": overhead_ms})
+    results.record(f"{name}, the API adds {overhead_ms:.1f} ms at p50", **{f"{name}_api_ms": overhead_ms})
     return index
 
 
@@ -215,7 +215,7 @@ def compare_with_fts5(results: Results, folder: Path, index: Index, corpus: Corp
     ours = flatten(time_queries(queries, lambda query: backend.find(question(query))))
     theirs = flatten(time_queries(queries, lambda query: peer.find(query.text)))
     peer.close()
-    results.tell(
+    results.record(
         f"SQLite FTS5 on the same words: p50 {median(theirs):.1f} ms, p95 {p95(theirs):.1f} ms: "
         f"{median(theirs) / median(ours):.1f} and {p95(theirs) / p95(ours):.1f} times ours",
         fts5_p50_ratio=median(theirs) / median(ours),
