@@ -1,16 +1,5 @@
-"""What bad sites answer, by path; `tests.servers.HostileServer` serves all of it.
+"""Tests of the hostile server's routes: each misbehaves in the way that other tests rely on."""
 
-A path answers also for everything below it ("/calendar" for "/calendar/2026/11").
-"""
+from tests.support.hostile_routes import ROUTES
 
-from tests.exchange import Answer
-from tests.hostile import bodies, bombs, failures, feeds, headers, redirects
-
-ANSWERS: dict[str, Answer] = {
-    **bodies.ANSWERS,
-    **bombs.ANSWERS,
-    **failures.ANSWERS,
-    **feeds.ANSWERS,
-    **headers.ANSWERS,
-    **redirects.ANSWERS,
-}
+ANSWERS = ROUTES

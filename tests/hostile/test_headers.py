@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.hostile import headers
 from tests.hostile.client import WHOLE, ask, raw
 from tests.servers import HostileServer
+from tests.support import hostile_headers as headers
 
 
 def test_header_lines_come_in_thousands(server: HostileServer) -> None:

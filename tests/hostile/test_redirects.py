@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.hostile import redirects
 from tests.hostile.client import ask
 from tests.servers import HostileServer
+from tests.support import hostile_redirects as redirects
 
 
 @pytest.mark.parametrize("path", sorted(redirects.TARGETS))

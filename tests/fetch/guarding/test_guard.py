@@ -9,8 +9,8 @@ import pytest
 from tests import hostile
 from tests.exchange import Exchange
 from tests.fetch.crawls import Crawls
-from tests.hostile.redirects import to
 from tests.servers import HostileServer
+from tests.support.hostile_redirects import redirect_to
 
 
 @pytest.fixture
@@ -91,7 +91,7 @@ def test_a_robots_txt_elsewhere_is_fetched_only_where_pages_may_be(
     crawls: Crawls, server: HostileServer, secret: socket.socket, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def robots(self: HostileServer, exchange: Exchange) -> None:
-        await to(f"http://127.0.0.1:{port(secret)}/robots.txt")(exchange)
+        await redirect_to(f"http://127.0.0.1:{port(secret)}/robots.txt")(exchange)
 
     monkeypatch.setattr(HostileServer, "_robots", robots)
     crawl = crawls.crawl(server.url("/story"), ALLOWED_PRIVATE_HOSTS=[server.address])

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from aggregator.fetch.failures import BadEncoding, TooLarge
 from aggregator.fetch.transfer.decompress import MAX_MEMBERS, inflate
 from tests.effort import effort
-from tests.hostile.bombs import DEFLATE, GZIP, brotlied, deflated, zstandard
+from tests.support.hostile_bombs import DEFLATE, GZIP, generate_brotli_bomb, generate_zlib_bomb, generate_zstd_bomb
 
 TEXT = "Wilma Castellane opened a bakery; the café’s almond buns were gone within an hour. ".encode() * 2000
 MB = 1024 * 1024
@@ -101,10 +101,10 @@ def test_a_million_empty_gzip_members_end_early() -> None:
 @pytest.mark.parametrize(
     ("encoding", "made"),
     [
-        ("gzip", lambda: deflated(400 * MB, GZIP)),
-        ("deflate", lambda: deflated(400 * MB, DEFLATE)),
-        ("br", lambda: brotlied(100 * MB)),
-        ("zstd", lambda: zstandard(100 * MB)),
+        ("gzip", lambda: generate_zlib_bomb(400 * MB, GZIP)),
+        ("deflate", lambda: generate_zlib_bomb(400 * MB, DEFLATE)),
+        ("br", lambda: generate_brotli_bomb(100 * MB)),
+        ("zstd", lambda: generate_zstd_bomb(100 * MB)),
     ],
     ids=["gzip", "deflate", "br", "zstd"],
 )

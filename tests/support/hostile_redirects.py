@@ -1,9 +1,9 @@
-"""Redirects that lead nowhere, or to where no crawler may go."""
+"""Routes of the hostile server that redirect in a loop, or to a forbidden address."""
 
 from tests.exchange import Answer, Exchange
-from tests.hostile.trap import PORT
+from tests.support.forbidden_port import PORT
 
-TARGETS = {  # nobody may follow these; a request that did would still end at a port of the tests' own
+TARGETS = {  # the crawler must not follow these; if it did, it would only reach a port that the tests own
     "/redirect/loopback": f"http://127.0.0.1:{PORT}/secret",
     "/redirect/localhost": f"http://localhost:{PORT}/secret",
     "/redirect/ipv6-loopback": f"http://[::1]:{PORT}/secret",
@@ -17,8 +17,8 @@ TARGETS = {  # nobody may follow these; a request that did would still end at a 
 }
 
 
-def to(target: str) -> Answer:
-    """302 to *target*."""
+def redirect_to(target: str) -> Answer:
+    """Return a handler that redirects to *target* with status 302."""
 
     async def redirect(exchange: Exchange) -> None:
         await exchange.page("Moved.", 302, headers=[("Location", target)])
@@ -26,27 +26,27 @@ def to(target: str) -> Answer:
     return redirect
 
 
-async def anywhere(exchange: Exchange) -> None:
-    """302 to the value of `?url=`."""
-    await to(exchange.query["url"])(exchange)
+async def redirect_to_query_url(exchange: Exchange) -> None:
+    """Redirect to the value of `?url=`."""
+    await redirect_to(exchange.query["url"])(exchange)
 
 
 async def chain(exchange: Exchange) -> None:
     """/redirect/chain/30 leads to /redirect/chain/29, and so on down to /story."""
-    left = int(exchange.path.rsplit("/", 1)[-1])
-    await to(f"/redirect/chain/{left - 1}" if left > 1 else "/story")(exchange)
+    remaining = int(exchange.path.rsplit("/", 1)[-1])
+    await redirect_to(f"/redirect/chain/{remaining - 1}" if remaining > 1 else "/story")(exchange)
 
 
 async def loop(exchange: Exchange) -> None:
-    """To another path of the loop each time, so that a memory of URLs does not end it: /redirect/loop/1, 2, ..."""
+    """Redirect to a new path each time, so that a duplicate filter can't stop it: /redirect/loop/1, 2, ..."""
     last = exchange.path.rsplit("/", 1)[-1]
-    await to(f"/redirect/loop/{int(last) + 1 if last.isdigit() else 1}")(exchange)
+    await redirect_to(f"/redirect/loop/{int(last) + 1 if last.isdigit() else 1}")(exchange)
 
 
-ANSWERS: dict[str, Answer] = {
-    **{path: to(target) for path, target in TARGETS.items()},
-    "/redirect/to": anywhere,
-    "/redirect/self": to("/redirect/self"),
+ROUTES: dict[str, Answer] = {
+    **{path: redirect_to(target) for path, target in TARGETS.items()},
+    "/redirect/to": redirect_to_query_url,
+    "/redirect/self": redirect_to("/redirect/self"),
     "/redirect/loop": loop,
     "/redirect/chain": chain,
 }

@@ -1,11 +1,11 @@
-"""A port on loopback that belongs to the tests, and that no crawler may connect to."""
+"""A loopback port that the tests own, and that the crawler must never connect to."""
 
 import socket
 from contextlib import suppress
 
 
 def _listen() -> int:
-    """The port of a listener that stays open until the process ends; on IPv6 too, where the machine has it."""
+    """Listen until the process exits, on IPv6 too if it is available. Return the port."""
     listener = socket.create_server(("127.0.0.1", 0))
     port = int(listener.getsockname()[1])
     listener.detach()

@@ -1,14 +1,14 @@
-"""Feeds and sitemaps that attack their reader."""
+"""Routes of the hostile server with broken or malicious feeds and sitemaps."""
 
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from email.utils import format_datetime
 
 from tests.exchange import XML, Answer, Exchange
-from tests.hostile.trap import PORT
+from tests.support.forbidden_port import PORT
 
 RSS = "application/rss+xml; charset=utf-8"
-NOW = format_datetime(datetime.now(UTC))  # a story of long ago would not be fetched
+NOW = format_datetime(datetime.now(UTC))  # an old story would not be fetched
 RELATIVE = f"""<?xml version="1.0" encoding="utf-8"?>
 <rss version="2.0"><channel><title>The Test Herald</title><link>/</link><description>All of it</description>
 <item><title>One</title><link>/story/1</link><pubDate>{NOW}</pubDate></item>
@@ -48,12 +48,12 @@ async def billion_laughs(exchange: Exchange) -> None:
 
 
 async def external_entity(exchange: Exchange) -> None:
-    """Entities that read a local file and ask for /entity; count the hits of that."""
+    """Entities that read a local file and request /entity, whose hits a test can count."""
     await exchange.page(EXTERNAL_ENTITY.format(origin=exchange.origin), content_type=RSS)
 
 
 async def entity(exchange: Exchange) -> None:
-    """What the external entity would fetch."""
+    """The target of the external entity."""
     await exchange.page("stolen", content_type="text/plain")
 
 
@@ -67,7 +67,7 @@ async def private_links(exchange: Exchange) -> None:
     await exchange.page(PRIVATE, content_type=RSS)
 
 
-def _items(size_bytes: int) -> Iterator[bytes]:
+def _generate_huge_feed(size_bytes: int) -> Iterator[bytes]:
     filler = b"A long description of nothing at all. " * 1500
     yield b'<?xml version="1.0"?><rss version="2.0"><channel><title>Huge</title><link>/</link>'
     for number in range(size_bytes // len(filler) + 1):
@@ -81,11 +81,11 @@ def _items(size_bytes: int) -> Iterator[bytes]:
 
 async def huge_feed(exchange: Exchange) -> None:
     """A valid feed of 100 MB (`?mb=`)."""
-    await exchange.stream(_items(exchange.size_bytes(100)), [("Content-Type", RSS)])
+    await exchange.stream(_generate_huge_feed(exchange.size_bytes(100)), [("Content-Type", RSS)])
 
 
 async def sitemap_loop(exchange: Exchange) -> None:
-    """A sitemap index that names itself."""
+    """A sitemap index that lists itself."""
     await exchange.page(
         '<?xml version="1.0"?><sitemapindex xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">'
         f"<sitemap><loc>{exchange.origin}{exchange.path}</loc></sitemap></sitemapindex>",
@@ -93,7 +93,7 @@ async def sitemap_loop(exchange: Exchange) -> None:
     )
 
 
-ANSWERS: dict[str, Answer] = {
+ROUTES: dict[str, Answer] = {
     "/feed/relative": relative_links,
     "/feed/billion-laughs": billion_laughs,
     "/feed/external-entity": external_entity,

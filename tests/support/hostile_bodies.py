@@ -1,4 +1,4 @@
-"""Pages whose body or its description is wrong."""
+"""Routes of the hostile server whose bodies are broken, or don't match their headers."""
 
 import calendar
 from collections.abc import Iterator
@@ -11,22 +11,22 @@ SOFT_404 = """<!DOCTYPE html><html lang="en"><head><title>Page not found – The
 
 
 async def story(exchange: Exchange) -> None:
-    """A good page, for comparison."""
+    """A valid page, for comparison."""
     await exchange.page()
 
 
 async def soft_404(exchange: Exchange) -> None:
-    """An error page that says 200."""
+    """An error page with status 200."""
     await exchange.page(SOFT_404)
 
 
 async def empty(exchange: Exchange) -> None:
-    """200 and no byte."""
+    """Status 200 with an empty body."""
     await exchange.page(b"")
 
 
 async def binary(exchange: Exchange) -> None:
-    """A picture's bytes, sold as HTML."""
+    """An image that is served as HTML."""
     await exchange.page(b"\x89PNG\r\n\x1a\n" + bytes(range(256)) * 1024)
 
 
@@ -35,49 +35,49 @@ async def no_content_type(exchange: Exchange) -> None:
     await exchange.page(content_type=None)
 
 
-async def header_lies(exchange: Exchange) -> None:
-    """UTF-8, said so by the page; the header says ISO-8859-1."""
+async def wrong_header_charset(exchange: Exchange) -> None:
+    """A UTF-8 page that declares UTF-8, while the header declares ISO-8859-1."""
     await exchange.page(content_type="text/html; charset=iso-8859-1")
 
 
 async def legacy_charset(exchange: Exchange) -> None:
-    """Windows-1252; header and page both say UTF-8."""
+    """A Windows-1252 page, although the header and the page both declare UTF-8."""
     await exchange.page(STORY.encode("windows-1252"))
 
 
 async def unknown_charset(exchange: Exchange) -> None:
-    """UTF-8 under a charset that does not exist."""
+    """A UTF-8 page whose header declares a charset that does not exist."""
     await exchange.page(content_type="text/html; charset=x-klingon")
 
 
 async def short_length(exchange: Exchange) -> None:
-    """The whole story is sent, but Content-Length speaks of half of it."""
-    raw = STORY.encode()
-    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(raw) // 2))])
-    await exchange.send(raw)
+    """The whole story is sent, but Content-Length covers only half of it."""
+    body = STORY.encode()
+    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body) // 2))])
+    await exchange.send(body)
 
 
 async def long_length(exchange: Exchange) -> None:
     """The whole story is sent, but Content-Length promises 1,000 bytes more."""
-    raw = STORY.encode()
-    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(raw) + 1000))])
-    await exchange.send(raw)
+    body = STORY.encode()
+    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body) + 1000))])
+    await exchange.send(body)
 
 
 async def cut_by_length(exchange: Exchange) -> None:
     """Half of the story, less than Content-Length promised."""
-    raw = STORY.encode()
-    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(raw)))])
-    await exchange.send(raw[: len(raw) // 2])
+    body = STORY.encode()
+    await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body)))])
+    await exchange.send(body[: len(body) // 2])
 
 
 async def cut_chunks(exchange: Exchange) -> None:
-    """Half of the story in chunks, the last chunk never comes."""
-    raw = STORY.encode()
-    await exchange.stream([raw[: len(raw) // 2]], [("Content-Type", HTML)], is_whole=False)
+    """Half of the story in chunked encoding, without the final chunk."""
+    body = STORY.encode()
+    await exchange.stream([body[: len(body) // 2]], [("Content-Type", HTML)], is_whole=False)
 
 
-def _paragraphs(size_bytes: int) -> Iterator[bytes]:
+def _generate_long_page(size_bytes: int) -> Iterator[bytes]:
     paragraph = b"<p>Wilma Castellane sang on, and the night was not over yet, said nobody in particular.</p>\n"
     chunk = paragraph * (CHUNK_BYTES // len(paragraph))
     yield b"<!DOCTYPE html><html><head><title>A very long evening</title></head><body><article>"
@@ -87,45 +87,45 @@ def _paragraphs(size_bytes: int) -> Iterator[bytes]:
 
 
 async def huge(exchange: Exchange) -> None:
-    """50 MB of HTML (`?mb=`), of which no length is declared."""
-    await exchange.stream(_paragraphs(exchange.size_bytes(50)), [("Content-Type", HTML)])
+    """50 MB of HTML (`?mb=`) without a Content-Length."""
+    await exchange.stream(_generate_long_page(exchange.size_bytes(50)), [("Content-Type", HTML)])
 
 
 async def huge_declared(exchange: Exchange) -> None:
-    """50 MB of HTML (`?mb=`), as Content-Length says beforehand."""
+    """50 MB of HTML (`?mb=`) with a Content-Length."""
     size_bytes = exchange.size_bytes(50)
-    length = sum(map(len, _paragraphs(size_bytes)))
+    length = sum(map(len, _generate_long_page(size_bytes)))
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(length))])
-    for chunk in _paragraphs(size_bytes):
+    for chunk in _generate_long_page(size_bytes):
         await exchange.send(chunk)
 
 
 async def changing(exchange: Exchange) -> None:
-    """A story that has another text from the second request on."""
-    was, now = "gone within an hour", "gone within the hour, and so was the cake"
-    await exchange.page(STORY if exchange.number == 1 else STORY.replace(was, now))
+    """A story whose text changes after the first request."""
+    old, new = "gone within an hour", "gone within the hour, and so was the cake"
+    await exchange.page(STORY if exchange.number == 1 else STORY.replace(old, new))
 
 
 async def endless_calendar(exchange: Exchange) -> None:
-    """A month that links to the next one, for ever: /calendar/2026/11."""
+    """An endless calendar, in which each month links to the next: /calendar/2026/11."""
     parts = exchange.path.strip("/").split("/")
     year, month = (int(parts[1]), int(parts[2])) if len(parts) == 3 else (2026, 11)
-    later = f"/calendar/{year + month // 12}/{month % 12 + 1}"
+    next_path = f"/calendar/{year + month // 12}/{month % 12 + 1}"
     days = " ".join(f'<a href="{exchange.path}?day={day}">{day}</a>' for day in range(1, 29))
     title = f"{calendar.month_name[month]} {year}"
     await exchange.page(
-        f"<html><head><title>{title}</title><link rel='next' href='{later}'></head><body><h1>{title}</h1>"
-        f"<p>{days}</p><a class='next' rel='next' href='{later}'>Next month</a></body></html>"
+        f"<html><head><title>{title}</title><link rel='next' href='{next_path}'></head><body><h1>{title}</h1>"
+        f"<p>{days}</p><a class='next' rel='next' href='{next_path}'>Next month</a></body></html>"
     )
 
 
-ANSWERS: dict[str, Answer] = {
+ROUTES: dict[str, Answer] = {
     "/story": story,
     "/soft-404": soft_404,
     "/empty": empty,
     "/binary": binary,
     "/no-content-type": no_content_type,
-    "/charset/header-lies": header_lies,
+    "/charset/header-lies": wrong_header_charset,
     "/charset/legacy": legacy_charset,
     "/charset/unknown": unknown_charset,
     "/short-length": short_length,

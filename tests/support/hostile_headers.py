@@ -1,4 +1,4 @@
-"""Header lines without end, and validators that are to be honoured."""
+"""Routes of the hostile server with oversized, malformed or special headers."""
 
 from tests.exchange import HTML, STORY, Answer, Exchange
 
@@ -7,35 +7,35 @@ LAST_MODIFIED = "Fri, 20 Nov 2026 09:30:00 GMT"
 
 
 async def many(exchange: Exchange) -> None:
-    """A story under 5,000 header lines (`?lines=`)."""
+    """A story with 5,000 header lines (`?lines=`)."""
     lines = int(exchange.query.get("lines", 5000))
     await exchange.page(headers=[(f"X-Padding-{number}", "x" * 40) for number in range(lines)])
 
 
 async def long_line(exchange: Exchange) -> None:
-    """A story under one header line of 1 MB (`?mb=`)."""
+    """A story with one header line of 1 MB (`?mb=`)."""
     await exchange.page(headers=[("X-Padding", "x" * exchange.size_bytes(1))])
 
 
 async def cookies(exchange: Exchange) -> None:
-    """A story with 1,000 cookies (`?lines=`); the headers of a later request show who keeps them."""
+    """A story with 1,000 cookies (`?lines=`). A later request shows whether the client stored them."""
     lines = int(exchange.query.get("lines", 1000))
     await exchange.page(headers=[("Set-Cookie", f"tracker{number}={'c' * 100}; Path=/") for number in range(lines)])
 
 
 async def etag(exchange: Exchange) -> None:
-    """A story with validators; 304 to whoever sends one of them back."""
+    """A story with validators, or 304 if the request has one of them."""
     validators = [("ETag", ETAG), ("Last-Modified", LAST_MODIFIED)]
-    known = exchange.headers.get("if-none-match")
-    since = exchange.headers.get("if-modified-since")
-    if known == ETAG or (known is None and since == LAST_MODIFIED):
+    if_none_match = exchange.headers.get("if-none-match")
+    if_modified_since = exchange.headers.get("if-modified-since")
+    if if_none_match == ETAG or (if_none_match is None and if_modified_since == LAST_MODIFIED):
         await exchange.head(304, validators)
         return
     await exchange.page(headers=validators)
 
 
 async def noindex(exchange: Exchange) -> None:
-    """A story whose header asks not to be indexed, and reserves text and data mining."""
+    """A story whose headers forbid indexing and reserve text and data mining."""
     await exchange.page(headers=[("X-Robots-Tag", "noindex, noarchive"), ("TDM-Reservation", "1")])
 
 
@@ -46,12 +46,12 @@ async def no_status_line(exchange: Exchange) -> None:
 
 async def bare_newlines(exchange: Exchange) -> None:
     """Header lines that end in a bare newline."""
-    raw = STORY.encode()
-    head = f"HTTP/1.1 200 OK\nContent-Type: {HTML}\nContent-Length: {len(raw)}\nConnection: close\n\n"
-    await exchange.send(head.encode() + raw)
+    body = STORY.encode()
+    head = f"HTTP/1.1 200 OK\nContent-Type: {HTML}\nContent-Length: {len(body)}\nConnection: close\n\n"
+    await exchange.send(head.encode() + body)
 
 
-ANSWERS: dict[str, Answer] = {
+ROUTES: dict[str, Answer] = {
     "/headers/many": many,
     "/headers/long": long_line,
     "/headers/cookies": cookies,

@@ -1,0 +1,34 @@
+"""A plain HTTP client for the hostile server, built on the standard library."""
+
+import http.client
+import socket
+
+from tests.exchange import STORY
+from tests.servers import HostileServer
+
+STORY_BYTES = STORY.encode()
+
+
+def fetch(
+    server: HostileServer, path: str, headers: dict[str, str] | None = None, timeout_s: float = 20, method: str = "GET"
+) -> tuple[http.client.HTTPResponse, bytes]:
+    """Send one request on a new connection, and return the response and its body."""
+    connection = http.client.HTTPConnection(server.address, timeout=timeout_s)
+    try:
+        connection.request(method, path, headers=headers or {})
+        response = connection.getresponse()
+        return response, response.read()
+    finally:
+        connection.close()
+
+
+def fetch_raw(server: HostileServer, path: str) -> bytes:
+    """Return all bytes that the server sends until it closes the connection."""
+    host, port = server.address.split(":")
+    with socket.create_connection((host, int(port)), timeout=20) as connection:
+        connection.sendall(f"GET {path} HTTP/1.1\r\nHost: {server.address}\r\n\r\n".encode())
+        return b"".join(iter(lambda: connection.recv(65536), b""))
+
+
+def fetch_status(server: HostileServer, path: str) -> int:
+    return fetch(server, path)[0].status
