@@ -3,7 +3,10 @@
 from aggregator.ranking.events import WeightedEvent
 
 
-def weighted(
+def make_weighted_event(
     id: str, weight: float, thread: str | None = None, subjects: frozenset[str] = frozenset(), discount: float = 1.0
 ) -> WeightedEvent:
     return WeightedEvent((), weight, id=id, thread=thread, subjects=subjects, discount=discount)
+
+
+weighted = make_weighted_event

@@ -1,22 +1,25 @@
-"""Stories that are tagged as the pipeline would tag them, from their headline alone."""
+"""Stories whose people are tagged from the headline alone."""
 
 from typing import Any
 
 from aggregator.model import Mention, Story
-from tests.index.stories import person, story
+from tests.support import stories
 
 NAMES = {"zora-quill": "Zora Quill", "milo-vance": "Milo Vance"}
 
 
-def make_story(key: str, title: str, at: float, event: str = "", **fields: Any) -> Story:
-    """A story about those of NAMES whom its headline names, at a site of its own. at: in days."""
-    starts = {id: title.index(name) for id, name in NAMES.items() if name in title}
+def make_tagged_story(id: str, title: str, at: float, event: str = "", **fields: Any) -> Story:
+    """Return a story about the people of NAMES in its headline, on a site of its own, `at` days after START."""
+    starts = {person_id: title.index(name) for person_id, name in NAMES.items() if name in title}
     defaults = {
-        "site": f"site-{key}",
-        "people": tuple(map(person, starts)),
+        "site": f"site-{id}",
+        "people": tuple(map(stories.make_person, starts)),
         "mentions": tuple(
-            Mention(id, "title", start, start + len(NAMES[id]), NAMES[id], "full name", 1.0)
-            for id, start in starts.items()
+            Mention(person_id, "title", start, start + len(NAMES[person_id]), NAMES[person_id], "full name", 1.0)
+            for person_id, start in starts.items()
         ),
     }
-    return story(key, title, f"The text of {key}.", at=at, cluster=event or key, **(defaults | fields))
+    return stories.make_story(id, title, f"The text of {id}.", at=at, cluster=event or id, **(defaults | fields))
+
+
+make_story = make_tagged_story

@@ -1,0 +1,24 @@
+"""Pages and archive files for the tests of the page archive."""
+
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+from aggregator.archive.runs import DONE, ArchiveWriter, list_files
+from aggregator.model import Page
+
+FETCHED = datetime(2026, 11, 23, 8, 30, 15, 123456, tzinfo=UTC)
+
+
+def make_numbered_page(number: int = 1, **fields: Any) -> Page:
+    """Return a page whose URL and body contain the number."""
+    body = f"<p>Page {number}</p>".encode() * 500
+    return Page(**{"url": f"https://news.example/{number}", "body": body, "site": "news", "fetched": FETCHED, **fields})
+
+
+def write_archive(folder: Path, page_count: int) -> Path:
+    """Archive that many pages in one run, and return the archive's first finished file."""
+    with ArchiveWriter(folder) as writer:
+        for number in range(page_count):
+            writer.write(make_numbered_page(number))
+    return list_files(folder, DONE)[0]
