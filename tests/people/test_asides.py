@@ -1,4 +1,4 @@
-"""Parts of a body that are not its story."""
+"""Teasers, bylines and credits in a body are not part of the story."""
 
 from collections.abc import Callable
 
@@ -7,9 +7,9 @@ import pytest
 from aggregator.people import Tagger, english
 from aggregator.people.asides import find_asides
 
-Ids = Callable[..., set[str]]
-STORY = "Jane Oddlestone opened the fair.\n\n"
-MORE = "\n\nThen all went home, and the band played until long after midnight."
+TagIds = Callable[..., set[str]]
+OPENING = "Jane Oddlestone opened the fair.\n\n"
+ENDING = "\n\nThen all went home, and the band played until long after midnight."
 
 
 @pytest.mark.parametrize(
@@ -28,8 +28,8 @@ MORE = "\n\nThen all went home, and the band played until long after midnight."
         "— Zelda Quarrymoor",
     ],
 )
-def test_names_in_an_aside_are_not_tagged(ids: Ids, line: str) -> None:
-    assert ids("", STORY + line + MORE) == {"jane-oddlestone"}
+def test_names_in_an_aside_are_not_tagged(tag_ids: TagIds, line: str) -> None:
+    assert tag_ids("", OPENING + line + ENDING) == {"jane-oddlestone"}
 
 
 @pytest.mark.parametrize(
@@ -43,9 +43,9 @@ def test_names_in_an_aside_are_not_tagged(ids: Ids, line: str) -> None:
         "Follow Zelda Quarrymoor on Twitter",
     ],
 )
-def test_names_after_the_end_of_the_story_are_not_tagged(ids: Ids, tail: str) -> None:
-    body = STORY + "She spoke for an hour. It rained all day.\n\nAll stayed until the end.\n\n" + tail
-    assert ids("", body) == {"jane-oddlestone"}
+def test_names_after_the_end_of_the_story_are_not_tagged(tag_ids: TagIds, tail: str) -> None:
+    body = OPENING + "She spoke for an hour. It rained all day.\n\nAll stayed until the end.\n\n" + tail
+    assert tag_ids("", body) == {"jane-oddlestone"}
 
 
 @pytest.mark.parametrize(
@@ -61,30 +61,30 @@ def test_names_after_the_end_of_the_story_are_not_tagged(ids: Ids, tail: str) ->
         "“By the way, Zelda Quarrymoor was there,” said a reporter who had waited for hours.",
     ],
 )
-def test_a_line_of_the_story_counts(ids: Ids, line: str) -> None:
-    assert "zelda-quarrymoor" in ids("", STORY + line + MORE)
+def test_names_in_ordinary_lines_are_tagged(tag_ids: TagIds, line: str) -> None:
+    assert "zelda-quarrymoor" in tag_ids("", OPENING + line + ENDING)
 
 
-def test_only_the_credit_after_a_paragraph_is_skipped(ids: Ids) -> None:
-    body = STORY + "Zelda Quarrymoor waved. (Photo: Orlo Vantongeren/Picture Works)" + MORE
-    assert ids("", body) == {"jane-oddlestone", "zelda-quarrymoor"}
+def test_only_the_credit_after_a_paragraph_is_skipped(tag_ids: TagIds) -> None:
+    body = OPENING + "Zelda Quarrymoor waved. (Photo: Orlo Vantongeren/Picture Works)" + ENDING
+    assert tag_ids("", body) == {"jane-oddlestone", "zelda-quarrymoor"}
 
 
 def test_a_name_in_an_aside_is_rejected_with_its_reason(tagger: Tagger) -> None:
-    (rejected,) = tagger.tag("", STORY + "Read more: Zelda Quarrymoor paints" + MORE).rejected
+    (rejected,) = tagger.tag("", OPENING + "Read more: Zelda Quarrymoor paints" + ENDING).rejected
     assert rejected.why == "a teaser"
     assert rejected.candidates == ("zelda-quarrymoor",)
 
 
-def test_a_label_in_the_middle_of_a_story_does_not_end_it(ids: Ids) -> None:
+def test_a_label_in_the_middle_of_a_story_does_not_end_it(tag_ids: TagIds) -> None:
     rest = "Zelda Quarrymoor came later, with a cart of pumpkins and a very large cake.\n\n" * 3
-    assert "zelda-quarrymoor" in ids("", STORY + "Related stories\n\n" + rest)
+    assert "zelda-quarrymoor" in tag_ids("", OPENING + "Related stories\n\n" + rest)
 
 
-def test_a_text_without_full_stops_is_not_taken_for_a_list_of_links() -> None:
+def test_a_text_without_full_stops_is_not_treated_as_a_list_of_links() -> None:
     assert find_asides("Jane met all the people\nThen she went to the sea\nZelda came along as well", english) == ()
 
 
-def test_a_page_of_capitals_and_spaces_is_handled() -> None:
+def test_a_very_long_byline_or_credit_is_not_an_aside() -> None:
     assert find_asides("By " + "Al " * 60_000, english) == ()
     assert find_asides("Photo by" + " " * 100_000 + "x", english) == ()

@@ -8,41 +8,43 @@ from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.loading import find_conflicts, load
 from aggregator.people.gazetteer.rows import iter_outlines
 from tests.newsroom import PEOPLE
-from tests.people.conftest import TODAY
+from tests.support.gazetteer_entries import TODAY
 
 
 def test_the_shipped_gazetteer_has_no_errors() -> None:
     assert find_problems(load(), TODAY) == ()
 
 
-def test_an_outline_of_every_shipped_row_is_that_of_its_entry() -> None:
+def test_the_outlines_of_the_shipped_rows_match_their_entries() -> None:
     entries = load().entries
     assert list(iter_outlines(entries)) == list(iter_outlines(dict(entries)))
 
 
-def test_no_shipped_person_shares_a_name_with_the_invented_test_people(shipped: Tagger) -> None:
-    invented = {name for person in tomllib.loads(PEOPLE)["person"] for name in (person["name"], *person["aliases"])}
-    assert not {name for name in invented if shipped.gazetteer.find(name)}
+def test_no_shipped_person_shares_a_name_with_the_invented_test_people(shipped_tagger: Tagger) -> None:
+    invented_names = {
+        name for person in tomllib.loads(PEOPLE)["person"] for name in (person["name"], *person["aliases"])
+    }
+    assert not {name for name in invented_names if shipped_tagger.gazetteer.find(name)}
 
 
-def test_the_shipped_gazetteer_knows_over_four_thousand_people_of_all_fields() -> None:
+def test_the_shipped_gazetteer_has_over_four_thousand_people_from_all_fields() -> None:
     people = [entry.person for entry in load().entries.values()]
     occupations = {occupation for person in people for occupation in person.occupations}
     assert len(people) >= 4_000
     assert {"actor", "singer", "reality", "influencer", "royal", "athlete", "model", "presenter"} <= occupations
 
 
-def test_the_shipped_couples_are_found(shipped: Tagger) -> None:
-    assert [person.name for person in shipped.gazetteer.find("bennifer")] == ["Ben Affleck", "Jennifer Lopez"]
+def test_the_shipped_couples_are_found(shipped_tagger: Tagger) -> None:
+    assert [person.name for person in shipped_tagger.gazetteer.find("bennifer")] == ["Ben Affleck", "Jennifer Lopez"]
 
 
-def test_nicknames_and_former_names_find_the_person(shipped: Tagger) -> None:
-    for name, wanted in (
+def test_nicknames_and_former_names_find_the_person(shipped_tagger: Tagger) -> None:
+    for name, expected in (
         ("JLo", "Jennifer Lopez"),
         ("Hailey Baldwin", "Hailey Bieber"),
         ("6ix9ine", "Tekashi 6ix9ine"),
     ):
-        assert [person.name for person in shipped.gazetteer.find(name)] == [wanted]
+        assert [person.name for person in shipped_tagger.gazetteer.find(name)] == [expected]
 
 
 def test_the_shipped_files_have_no_contradictions() -> None:
@@ -50,13 +52,13 @@ def test_the_shipped_files_have_no_contradictions() -> None:
 
 
 def test_a_users_people_are_checked_against_the_shipped_ones(tmp_path: Path) -> None:
-    shipped = next(iter(load().entries.values())).person
-    own = tmp_path / "people.toml"
-    own.write_text(f"[[person]]\nname = {shipped.name!r}\nid = 'somebody-else'\n", encoding="utf-8")
-    assert load(own).person("somebody-else").id == shipped.id
+    person = next(iter(load().entries.values())).person
+    people_file = tmp_path / "people.toml"
+    people_file.write_text(f"[[person]]\nname = {person.name!r}\nid = 'somebody-else'\n", encoding="utf-8")
+    assert load(people_file).person("somebody-else").id == person.id
 
 
-def test_every_old_id_leads_to_a_shipped_person() -> None:
+def test_every_merged_id_resolves_to_a_shipped_person() -> None:
     gazetteer = load()
     assert gazetteer.merged
     assert all(old not in gazetteer.entries and new in gazetteer.entries for old, new in gazetteer.merged.items())

@@ -1,4 +1,4 @@
-"""What is shown about invented people, from shipped files, Wikidata's rows and the user's file."""
+"""The facts shown about a person, combined from the shipped files, Wikidata and the user's file."""
 
 from datetime import date
 from pathlib import Path
@@ -41,8 +41,8 @@ tia-dole,Q902,,,spouse:rex-dole@2010-?
 
 
 @pytest.fixture
-def own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The user's people file, not yet written, over shipped files of invented people."""
+def people_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Install shipped files of invented people, and return the path of the user's people file."""
     folder = tmp_path / "shipped"
     folder.mkdir()
     for name, text in FILES.items():
@@ -52,20 +52,20 @@ def own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "people.toml"
 
 
-def load_cached(own: Path, text: str = "") -> Gazetteer:
-    """The second load comes from the cache file, which must keep every fact and its origin."""
-    own.write_text(text, encoding="utf-8")
-    load(own)
-    return load(own)
+def load_cached(people_file: Path, text: str = "") -> Gazetteer:
+    """Write the people file and load it twice, so that the result comes from the cache."""
+    people_file.write_text(text, encoding="utf-8")
+    load(people_file)
+    return load(people_file)
 
 
-def relation(gazetteer: Gazetteer, slug: str, other: str) -> RelatedPerson:
-    (relative,) = (relative for relative in get_facts(gazetteer, slug, TODAY).related if relative.id == other)
+def get_relative(gazetteer: Gazetteer, slug: str, relative_id: str) -> RelatedPerson:
+    (relative,) = (relative for relative in get_facts(gazetteer, slug, TODAY).related if relative.id == relative_id)
     return relative
 
 
 @pytest.mark.parametrize(
-    ("slug", "other", "status", "description"),
+    ("slug", "relative_id", "status", "description"),
     [
         ("mara-quill", "otto-vane", "former", "former spouse, 1995\N{EN DASH}2001"),
         ("mara-quill", "ivo-rell", "unknown", "married in 2005"),
@@ -77,16 +77,16 @@ def relation(gazetteer: Gazetteer, slug: str, other: str) -> RelatedPerson:
         ("rex-dole", "tia-dole", "former", "former spouse, from 2010"),
     ],
 )
-def test_a_relationship_of_the_shipped_list_is_never_current(
-    own: Path, slug: str, other: str, status: str, description: str
+def test_a_shipped_relationship_is_never_shown_as_current(
+    people_file: Path, slug: str, relative_id: str, status: str, description: str
 ) -> None:
-    relative = relation(load_cached(own), slug, other)
+    relative = get_relative(load_cached(people_file), slug, relative_id)
     assert relative.status == status
     assert relative.description == description
 
 
-def test_facts_name_their_origin(own: Path) -> None:
-    facts = get_facts(load_cached(own), "gil-thorne", TODAY)
+def test_facts_record_their_source(people_file: Path) -> None:
+    facts = get_facts(load_cached(people_file), "gil-thorne", TODAY)
     assert facts.died == 2019
     assert facts.qid == "Q901"
     assert facts.origins["died"] == Provenance("wikidata", "2025-02")
@@ -97,31 +97,31 @@ def test_facts_name_their_origin(own: Path) -> None:
 
 
 @pytest.mark.parametrize("slug", ["pip-quill", "ned-oss", "vic-tamm"])
-def test_minors_and_private_people_are_found_but_have_no_facts(own: Path, slug: str) -> None:
-    gazetteer = load_cached(own)
+def test_minors_and_private_people_are_found_but_have_no_facts(people_file: Path, slug: str) -> None:
+    gazetteer = load_cached(people_file)
     assert gazetteer.lookup_ids(gazetteer.person(slug).name) == (slug,)
     assert not is_listed(gazetteer, slug, TODAY)
     assert get_facts(gazetteer, slug, TODAY) == PersonFacts(stories_only=True)
 
 
-def test_a_minor_is_listed_from_the_year_after_the_18th_birthday(own: Path) -> None:
-    assert is_listed(load_cached(own), "pip-quill", date(2027, 1, 1))
+def test_a_minor_is_listed_from_the_year_after_the_18th_birthday(people_file: Path) -> None:
+    assert is_listed(load_cached(people_file), "pip-quill", date(2027, 1, 1))
 
 
-def test_a_profile_leaves_out_minors_and_the_names_of_unconfirmed_couples(own: Path) -> None:
-    facts = get_facts(load_cached(own), "mara-quill", TODAY)
+def test_a_profile_leaves_out_minors_and_the_names_of_unconfirmed_couples(people_file: Path) -> None:
+    facts = get_facts(load_cached(people_file), "mara-quill", TODAY)
     assert "pip-quill" not in {relative.id for relative in facts.related}
     assert {group.name: group.members for group in facts.groups} == {"The Quills": ("Ned Oss",)}
 
 
-def test_a_person_whom_the_user_adds_without_an_occupation_is_listed(own: Path) -> None:
-    Journal(own).write(Add("Wren Foxglove"))
-    assert is_listed(load_cached(own), "wren-foxglove", TODAY)
+def test_a_person_whom_the_user_adds_without_an_occupation_is_listed(people_file: Path) -> None:
+    Journal(people_file).write(Add("Wren Foxglove"))
+    assert is_listed(load_cached(people_file), "wren-foxglove", TODAY)
 
 
-def test_the_users_file_corrects_shipped_facts(own: Path) -> None:
+def test_the_users_file_corrects_shipped_facts(people_file: Path) -> None:
     gazetteer = load_cached(
-        own,
+        people_file,
         """
         [[person]]
         name = "Gil Thorne"
@@ -147,26 +147,26 @@ def test_the_users_file_corrects_shipped_facts(own: Path) -> None:
     assert gil.occupations == ("actor",)
     assert gazetteer.entries["otto-vane"].died == 2025
     assert gazetteer.entries["otto-vane"].fame == 1
-    assert relation(gazetteer, "tia-dole", "rex-dole").description == "spouse, since 2011"
-    assert relation(gazetteer, "mara-quill", "ned-oss").until == 2024
+    assert get_relative(gazetteer, "tia-dole", "rex-dole").description == "spouse, since 2011"
+    assert get_relative(gazetteer, "mara-quill", "ned-oss").until == 2024
     assert is_listed(gazetteer, "ned-oss", TODAY)
 
 
-def test_another_item_in_the_users_file_drops_the_facts_of_the_shipped_one(own: Path) -> None:
-    facts = get_facts(load_cached(own, '[[person]]\nname = "Gil Thorne"\nqid = "Q5000"'), "gil-thorne", TODAY)
+def test_a_different_wikidata_id_in_the_users_file_drops_the_shipped_facts(people_file: Path) -> None:
+    facts = get_facts(load_cached(people_file, '[[person]]\nname = "Gil Thorne"\nqid = "Q5000"'), "gil-thorne", TODAY)
     assert facts.qid == "Q5000"
     assert facts.died is None
 
 
-def test_an_old_id_finds_the_stories_of_both_ids(own: Path) -> None:
-    gazetteer = load_cached(own)
+def test_a_merged_id_resolves_to_both_ids(people_file: Path) -> None:
+    gazetteer = load_cached(people_file)
     assert gazetteer.lookup_ids("otto-vayne") == gazetteer.ids("otto-vayne") == ("otto-vane", "otto-vayne")
 
 
-def test_the_users_files_may_still_use_an_old_id(own: Path) -> None:
-    Journal(own).write(Merge("otto-vayne", "otto-vane"))
+def test_the_users_files_may_still_use_a_merged_id(people_file: Path) -> None:
+    Journal(people_file).write(Merge("otto-vayne", "otto-vane"))
     gazetteer = load_cached(
-        own,
+        people_file,
         """
         [[person]]
         name = "Otto Vayne"

@@ -1,32 +1,34 @@
-"""The hard classes: ambiguous names, families, royals, works, teasers; no class may fall below what it reached."""
+"""The tagger keeps its precision and recall on ambiguous names, families, royals, titles of works and teasers."""
 
 from collections import Counter
 
 import pytest
 
 from aggregator.people import Tagger
-from tests.people.hard import find_label_errors, floors, passages, scored, tag_passages
+from tests.support.people_passages import find_label_errors, load_floors, load_passages, score_passages, tag_passages
 
-MIN_PASSAGES_PER_CLASS = 8  # passages; with fewer, one of them moves the score by more than the floor is worth
-
-
-def test_the_labels_are_people_of_the_gazetteer(shipped: Tagger) -> None:
-    assert [fault for passage in passages() for fault in find_label_errors(passage, shipped.gazetteer)] == []
+MIN_PASSAGES_PER_CLASS = 8  # with fewer, a single passage changes the score too much
 
 
-def test_every_class_has_enough_passages_with_and_without_its_people() -> None:
-    sizes = Counter(passage.kind for passage in passages())
-    assert set(sizes) == set(floors())
-    assert set(sizes) == {passage.kind for passage in passages() if passage.people}
-    assert set(sizes) == {passage.kind for passage in passages() if passage.traps}
+def test_all_labels_are_ids_in_the_gazetteer(shipped_tagger: Tagger) -> None:
+    assert [
+        error for passage in load_passages() for error in find_label_errors(passage, shipped_tagger.gazetteer)
+    ] == []
+
+
+def test_every_class_has_enough_positive_and_negative_passages() -> None:
+    sizes = Counter(passage.kind for passage in load_passages())
+    assert set(sizes) == set(load_floors())
+    assert set(sizes) == {passage.kind for passage in load_passages() if passage.people}
+    assert set(sizes) == {passage.kind for passage in load_passages() if passage.traps}
     assert min(sizes.values()) >= MIN_PASSAGES_PER_CLASS
-    assert len({passage.id for passage in passages()}) == sizes.total()
+    assert len({passage.id for passage in load_passages()}) == sizes.total()
 
 
-@pytest.mark.parametrize("kind", sorted(floors()))
-def test_a_class_holds_its_floors(kind: str, shipped: Tagger) -> None:
-    written = tuple(passage for passage in passages() if passage.kind == kind)
-    scores = scored(written, tag_passages(written, shipped))
+@pytest.mark.parametrize("kind", sorted(load_floors()))
+def test_each_class_meets_its_minimum_precision_and_recall(kind: str, shipped_tagger: Tagger) -> None:
+    passages = tuple(passage for passage in load_passages() if passage.kind == kind)
+    scores = score_passages(passages, tag_passages(passages, shipped_tagger))
     errors = "\n".join(scores.errors)
-    assert scores.precision >= floors()[kind]["precision"], errors
-    assert scores.recall >= floors()[kind]["recall"], errors
+    assert scores.precision >= load_floors()[kind]["precision"], errors
+    assert scores.recall >= load_floors()[kind]["recall"], errors

@@ -12,14 +12,14 @@ from aggregator.people.jsonl import tag_lines
 from aggregator.people.tagger import MAX_TEXT_CHARS
 
 
-def strict(line: str) -> dict[str, Any]:
+def parse_strict_json(line: str) -> dict[str, Any]:
     """Parse a line as strict JSON, which has no NaN or Infinity."""
 
-    def refused(constant: str) -> float:
-        raise AssertionError(f"{constant} is no JSON")
+    def reject_constant(constant: str) -> float:
+        raise AssertionError(f"{constant} is not valid JSON")
 
-    read: dict[str, Any] = json.loads(line, parse_constant=refused)
-    return read
+    record: dict[str, Any] = json.loads(line, parse_constant=reject_constant)
+    return record
 
 
 def test_a_title_of_a_hundred_megabytes_is_truncated(tagger: Tagger) -> None:
@@ -30,7 +30,7 @@ def test_a_title_of_a_hundred_megabytes_is_truncated(tagger: Tagger) -> None:
     assert [person.id for person in tagging.people] == ["zelda-quarrymoor"]
 
 
-def test_two_thousand_names_are_two_thousand_mentions(tagger: Tagger) -> None:
+def test_two_thousand_names_give_two_thousand_mentions(tagger: Tagger) -> None:
     mentions = tagger.tag("", "Pell Anvers, " * 2_000).mentions
     assert len(mentions) == 2_000
     assert all(mention.person == "pell-anvers" for mention in mentions)
@@ -39,7 +39,7 @@ def test_two_thousand_names_are_two_thousand_mentions(tagger: Tagger) -> None:
 @pytest.mark.parametrize(
     "text", ["!?.,;:—…“”‘’«»()[]{}<>|\\/", "\0", "\u200f\u202e\u2066", "\u0301", "\ud800", "😀", " \n\t"]
 )
-def test_a_text_without_letters_names_nobody(tagger: Tagger, text: str) -> None:
+def test_a_text_without_letters_has_no_people(tagger: Tagger, text: str) -> None:
     for title, body in ((text, ""), ("", text), (text * 5_000, text * 5_000)):
         tagging = tagger.tag(title, body)
         assert tagging.people == ()
@@ -80,15 +80,17 @@ _PARTS = (
     "-",
     ".",
 )
-_ODD = st.sampled_from("\u00ad\u200b\u200d\u2060\ufeff\u0301👩🏽İß")
+_UNUSUAL_CHARACTERS = st.sampled_from("\u00ad\u200b\u200d\u2060\ufeff\u0301👩🏽İß")
 
 
 @settings(max_examples=3 * settings.default.max_examples, deadline=None)
-@given(*[st.lists(st.one_of(st.sampled_from(_PARTS), _ODD, st.just(" "), st.characters()), max_size=8)] * 2)
+@given(
+    *[st.lists(st.one_of(st.sampled_from(_PARTS), _UNUSUAL_CHARACTERS, st.just(" "), st.characters()), max_size=8)] * 2
+)
 def test_offsets_are_correct_whatever_characters_surround_the_names(
-    tagger: Tagger, head: list[str], rest: list[str]
+    tagger: Tagger, title_parts: list[str], body_parts: list[str]
 ) -> None:
-    title, body = "".join(head), " ".join(rest)
+    title, body = "".join(title_parts), " ".join(body_parts)
     for mention in tagger.tag(title, body).mentions:
         assert (title if mention.field == "title" else body)[mention.start : mention.end] == mention.text
 
@@ -108,19 +110,19 @@ def test_offsets_are_correct_whatever_characters_surround_the_names(
     ],
 )
 def test_an_invalid_line_is_reported_as_json(tagger: Tagger, line: str) -> None:
-    (answer,) = map(strict, tag_lines([line], tagger))
-    assert answer["line"] == 1
-    assert answer["error"]
+    (output,) = map(parse_strict_json, tag_lines([line], tagger))
+    assert output["line"] == 1
+    assert output["error"]
 
 
-@pytest.mark.parametrize("mark", ["\\ud800", "\\u2028", "\\u0085", "\\u0000", "\\n", "\\u009b"])
-def test_the_output_is_one_line_whatever_the_id(tagger: Tagger, mark: str) -> None:
-    (answer,) = tag_lines([f'{{"id": "a{mark}b", "title": "Zelda {mark}Quarrymoor sings{mark}"}}'], tagger)
-    assert len(answer.splitlines()) == 1
-    assert answer.encode()
-    assert strict(answer)["id"].startswith("a")
+@pytest.mark.parametrize("escape", ["\\ud800", "\\u2028", "\\u0085", "\\u0000", "\\n", "\\u009b"])
+def test_the_output_is_one_line_whatever_the_id(tagger: Tagger, escape: str) -> None:
+    (output,) = tag_lines([f'{{"id": "a{escape}b", "title": "Zelda {escape}Quarrymoor sings{escape}"}}'], tagger)
+    assert len(output.splitlines()) == 1
+    assert output.encode()
+    assert parse_strict_json(output)["id"].startswith("a")
 
 
-def test_an_error_quotes_little_of_its_line(tagger: Tagger) -> None:
-    (answer,) = tag_lines(['{"id": 1, "title": {"' + "x" * 100_000 + '": 1}}'], tagger)
-    assert len(answer) < 300
+def test_an_error_message_quotes_only_the_start_of_a_long_line(tagger: Tagger) -> None:
+    (output,) = tag_lines(['{"id": 1, "title": {"' + "x" * 100_000 + '": 1}}'], tagger)
+    assert len(output) < 300

@@ -6,9 +6,9 @@ from aggregator.people.jsonl import tag_lines
 
 def test_a_line_is_tagged_with_its_people(tagger: Tagger) -> None:
     line = json.dumps({"id": 7, "title": "Zelda Quarrymoor opens a library", "text": "Orlo Vantongeren watched."})
-    (answer,) = map(json.loads, tag_lines([line], tagger))
-    assert answer["id"] == 7
-    assert answer["celebrities"] == [
+    (result,) = map(json.loads, tag_lines([line], tagger))
+    assert result["id"] == 7
+    assert result["celebrities"] == [
         {"id": "zelda-quarrymoor", "name": "Zelda Quarrymoor", "qid": None, "role": "about"},
         {"id": "orlo-vantongeren", "name": "Orlo Vantongeren", "qid": None, "role": "mention"},
     ]
@@ -16,8 +16,8 @@ def test_a_line_is_tagged_with_its_people(tagger: Tagger) -> None:
 
 def test_unknown_people_come_last_and_have_no_id(tagger: Tagger) -> None:
     line = json.dumps({"id": 7, "title": "A library", "text": "Harriet Blumquist met Orlo Vantongeren."})
-    (answer,) = map(json.loads, tag_lines([line], tagger))
-    assert [(person["id"], person["name"]) for person in answer["celebrities"]] == [
+    (result,) = map(json.loads, tag_lines([line], tagger))
+    assert [(person["id"], person["name"]) for person in result["celebrities"]] == [
         ("orlo-vantongeren", "Orlo Vantongeren"),
         (None, "Harriet Blumquist"),
     ]
@@ -25,8 +25,8 @@ def test_unknown_people_come_last_and_have_no_id(tagger: Tagger) -> None:
 
 def test_a_bad_line_is_reported_by_number_and_processing_continues(tagger: Tagger) -> None:
     lines = ["{", "", "[1]", '{"title": "x"}', '{"id": "a", "text": 5}', "[" * 100_000, '{"id": "b"}']
-    answers = [json.loads(line) for line in tag_lines(lines, tagger)]
-    assert [(answer["id"], answer.get("line")) for answer in answers] == [
+    results = [json.loads(line) for line in tag_lines(lines, tagger)]
+    assert [(result["id"], result.get("line")) for result in results] == [
         (None, 1),
         (None, 3),
         (None, 4),
@@ -34,5 +34,5 @@ def test_a_bad_line_is_reported_by_number_and_processing_continues(tagger: Tagge
         (None, 6),
         ("b", None),
     ]
-    assert "The text must be a string, not int" in answers[3]["error"]
-    assert answers[-1]["celebrities"] == []
+    assert "The text must be a string, not int" in results[3]["error"]
+    assert results[-1]["celebrities"] == []

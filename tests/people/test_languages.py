@@ -1,18 +1,18 @@
-"""Headlines in the languages that have rules of their own, about invented celebrities and plain facts."""
+"""Tagging in the languages that have their own rules."""
 
 import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Alias, Relationship
 from aggregator.people.spelling.language import LANGUAGES, guess_language
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 ROMANCE = frozenset({"es", "pt", "fr", "it"})
 PEOPLE = (
-    entry("Zelda Quarrymoor", Alias("Quarrymoor", ROMANCE | {"de"}), Alias("Zelda", frozenset({"de"}))),
-    entry("Alba Ventrosa", Alias("Alba", frozenset({"es"})), occupations=("singer",)),
-    entry("Ibbie Quarrymoor"),
-    entry("Princess Olvia", "princesa Olvia", occupations=("royal",)),
+    make_entry("Zelda Quarrymoor", Alias("Quarrymoor", ROMANCE | {"de"}), Alias("Zelda", frozenset({"de"}))),
+    make_entry("Alba Ventrosa", Alias("Alba", frozenset({"es"})), occupations=("singer",)),
+    make_entry("Ibbie Quarrymoor"),
+    make_entry("Princess Olvia", "princesa Olvia", occupations=("royal",)),
 )
 
 
@@ -21,7 +21,7 @@ def invented_tagger() -> Tagger:
     return Tagger(Gazetteer.of(PEOPLE))
 
 
-def tagged_names(tagger: Tagger, title: str, body: str = "", language: str | None = None) -> list[str]:
+def tag_names(tagger: Tagger, title: str, body: str = "", language: str | None = None) -> list[str]:
     return [person.name for person in tagger.tag(title, body, language).people]
 
 
@@ -71,39 +71,39 @@ def test_every_language_has_the_topics_of_english() -> None:
         "Quarrymoor zeigt sich mit ihrem neuen Freund",
     ],
 )
-def test_a_surname_alone_is_enough_in_the_languages_that_the_gazetteer_gives(
+def test_a_surname_alone_is_tagged_in_the_languages_listed_for_the_alias(
     invented_tagger: Tagger, headline: str
 ) -> None:
-    assert tagged_names(invented_tagger, headline) == ["Zelda Quarrymoor"]
+    assert tag_names(invented_tagger, headline) == ["Zelda Quarrymoor"]
 
 
-def test_a_name_of_one_language_means_nobody_in_another(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Zelda zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
-    assert tagged_names(invented_tagger, "Zelda reaparece con su novio en el estreno") == []
-    assert tagged_names(invented_tagger, "Quarrymoor was seen with her new boyfriend") == []
+def test_a_language_specific_alias_is_ignored_in_other_languages(invented_tagger: Tagger) -> None:
+    assert tag_names(invented_tagger, "Zelda zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
+    assert tag_names(invented_tagger, "Zelda reaparece con su novio en el estreno") == []
+    assert tag_names(invented_tagger, "Quarrymoor was seen with her new boyfriend") == []
 
 
-def test_a_surname_is_not_the_persons_if_the_story_gives_it_to_somebody_else(invented_tagger: Tagger) -> None:
+def test_a_surname_is_not_tagged_if_the_story_uses_it_for_somebody_else(invented_tagger: Tagger) -> None:
     body = "La fiscal Berta Quarrymoor pidió la pena. Quarrymoor habló de los hechos con los periodistas."
-    assert tagged_names(invented_tagger, "Juicio en la ciudad", body, "es") == []
+    assert tag_names(invented_tagger, "Juicio en la ciudad", body, "es") == []
 
 
-def test_a_family_or_a_comparison_is_not_the_person(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "La casa de la familia Quarrymoor sale a la venta") == []
-    assert tagged_names(invented_tagger, "Llega el Quarrymoor de los Andes para ganar la copa") == []
+def test_a_family_or_a_comparison_is_not_tagged(invented_tagger: Tagger) -> None:
+    assert tag_names(invented_tagger, "La casa de la familia Quarrymoor sale a la venta") == []
+    assert tag_names(invented_tagger, "Llega el Quarrymoor de los Andes para ganar la copa") == []
 
 
 def test_a_common_first_name_needs_a_word_of_the_persons_occupation(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Alba presenta su nueva canción en un concierto") == ["Alba Ventrosa"]
-    assert tagged_names(invented_tagger, "Alba cuenta cómo perdió a su perro en el parque") == []
+    assert tag_names(invented_tagger, "Alba presenta su nueva canción en un concierto") == ["Alba Ventrosa"]
+    assert tag_names(invented_tagger, "Alba cuenta cómo perdió a su perro en el parque") == []
 
 
 def test_a_relative_in_a_headline_may_lack_the_surname(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Zelda Quarrymoor et sa soeur Ibbie réunies pour une fête") == [
+    assert tag_names(invented_tagger, "Zelda Quarrymoor et sa soeur Ibbie réunies pour une fête") == [
         "Zelda Quarrymoor",
         "Ibbie Quarrymoor",
     ]
-    assert tagged_names(invented_tagger, "Zelda Quarrymoor et Ibbie réunies pour une fête") == ["Zelda Quarrymoor"]
+    assert tag_names(invented_tagger, "Zelda Quarrymoor et Ibbie réunies pour une fête") == ["Zelda Quarrymoor"]
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_a_relative_in_a_headline_may_lack_the_surname(invented_tagger: Tagger) 
         "Marina di Ravenna, folla in spiaggia per la festa",
     ],
 )
-def test_words_and_places_with_capitals_are_no_names(invented_tagger: Tagger, headline: str) -> None:
+def test_capitalised_words_and_places_are_not_names(invented_tagger: Tagger, headline: str) -> None:
     tagging = invented_tagger.tag(headline, "")
     assert tagging.people == ()
     assert tagging.names == ()
@@ -129,24 +129,22 @@ def test_words_and_places_with_capitals_are_no_names(invented_tagger: Tagger, he
         "Il premio Zelda Quarrymoor va a una giovane cantante",
     ],
 )
-def test_a_prize_or_a_street_is_not_the_person_whose_name_it_has(invented_tagger: Tagger, headline: str) -> None:
-    assert tagged_names(invented_tagger, headline) == []
+def test_a_prize_or_street_named_after_a_person_is_not_tagged(invented_tagger: Tagger, headline: str) -> None:
+    assert tag_names(invented_tagger, headline) == []
 
 
 def test_capitals_identify_a_name_of_ordinary_words_at_the_start_of_a_headline() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Mar Noche", needs=frozenset({"es"}))]))
-    assert tagged_names(tagger, "Mar Noche desvela su romance con el torero") == ["Mar Noche"]
-    assert tagged_names(tagger, "Mar noche y día en la playa de la ciudad") == []
+    tagger = Tagger(Gazetteer.of([make_entry("Mar Noche", needs=frozenset({"es"}))]))
+    assert tag_names(tagger, "Mar Noche desvela su romance con el torero") == ["Mar Noche"]
+    assert tag_names(tagger, "Mar noche y día en la playa de la ciudad") == []
 
 
-def test_a_german_genitive_is_not_a_part_of_the_name(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Quarrymoors Tochter zeigt sich mit ihrem neuen Freund") == [
-        "Zelda Quarrymoor"
-    ]
+def test_a_name_in_the_german_genitive_is_tagged(invented_tagger: Tagger) -> None:
+    assert tag_names(invented_tagger, "Quarrymoors Tochter zeigt sich mit ihrem neuen Freund") == ["Zelda Quarrymoor"]
 
 
-def test_a_german_compound_is_not_the_name_at_its_end(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Die neue Schlager-Quarrymoor zeigt sich mit ihrem Freund") == []
+def test_a_name_at_the_end_of_a_german_compound_is_not_tagged(invented_tagger: Tagger) -> None:
+    assert tag_names(invented_tagger, "Die neue Schlager-Quarrymoor zeigt sich mit ihrem Freund") == []
 
 
 @pytest.mark.parametrize(
@@ -159,15 +157,15 @@ def test_a_german_compound_is_not_the_name_at_its_end(invented_tagger: Tagger) -
         ("en", "The Quarrymoors celebrate Christmas at the beach"),
     ],
 )
-def test_a_family_is_named_by_its_article_as_each_language_writes_it(language: str, headline: str) -> None:
-    him = entry(
+def test_a_family_name_with_an_article_tags_the_couple_in_each_language(language: str, headline: str) -> None:
+    husband = make_entry(
         "Orlo Quarrymoor",
         Alias("Quarrymoor", ROMANCE | {"de"}),
         fame=2,
         links=(Relationship("spouse", "alma-quarrymoor"),),
     )
-    her = entry("Alma Quarrymoor", fame=2)
-    tagger = Tagger(Gazetteer.of([him, her]))
+    wife = make_entry("Alma Quarrymoor", fame=2)
+    tagger = Tagger(Gazetteer.of([husband, wife]))
     assert {person.name for person in tagger.tag(headline, "", language).people} == {
         "Orlo Quarrymoor",
         "Alma Quarrymoor",
@@ -175,44 +173,44 @@ def test_a_family_is_named_by_its_article_as_each_language_writes_it(language: s
 
 
 def test_a_kinship_word_in_a_show_title_does_not_mark_a_relative(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "Gran Hermano, Quarrymoor gana la prueba de la semana") == ["Zelda Quarrymoor"]
-    assert tagged_names(invented_tagger, "Habla el hermano, Quarrymoor, de la casa") == []
+    assert tag_names(invented_tagger, "Gran Hermano, Quarrymoor gana la prueba de la semana") == ["Zelda Quarrymoor"]
+    assert tag_names(invented_tagger, "Habla el hermano, Quarrymoor, de la casa") == []
 
 
 def test_a_title_may_be_lower_case(invented_tagger: Tagger) -> None:
-    assert tagged_names(invented_tagger, "La princesa Olvia visita un colegio con su hija") == ["Princess Olvia"]
+    assert tag_names(invented_tagger, "La princesa Olvia visita un colegio con su hija") == ["Princess Olvia"]
 
 
-def test_a_long_story_must_give_the_full_name() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Zelda Quarrymoor", Alias("Quarrymoor", frozenset({"de"})))]))
+def test_a_surname_in_a_long_story_needs_the_full_name() -> None:
+    tagger = Tagger(Gazetteer.of([make_entry("Zelda Quarrymoor", Alias("Quarrymoor", frozenset({"de"})))]))
     opening = "Der Sänger und seine Freundin waren mit dem Quarrymoor auf der Bühne und haben sich gefreut. "
     rest = " ".join(f"Am {number}. Tag kam w{number} mit dem Hund x{number} in die Stadt." for number in range(40))
-    assert tagged_names(tagger, "Ein Abend in der Stadt", opening, "de") == ["Zelda Quarrymoor"]
-    assert tagged_names(tagger, "Ein Abend in der Stadt", opening + rest, "de") == []
-    assert tagged_names(tagger, "Ein Abend in der Stadt", opening + "Zelda Quarrymoor sang. " + rest, "de") == [
+    assert tag_names(tagger, "Ein Abend in der Stadt", opening, "de") == ["Zelda Quarrymoor"]
+    assert tag_names(tagger, "Ein Abend in der Stadt", opening + rest, "de") == []
+    assert tag_names(tagger, "Ein Abend in der Stadt", opening + "Zelda Quarrymoor sang. " + rest, "de") == [
         "Zelda Quarrymoor"
     ]
 
 
 def test_a_function_word_at_the_start_of_a_sentence_is_not_a_name() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Solange", occupations=("singer",))]))
-    assert tagged_names(tagger, "Solange die Sonne scheint, bleibt der Zoo in der Stadt offen") == []
-    assert tagged_names(tagger, "Solange sings in the city") == ["Solange"]
+    tagger = Tagger(Gazetteer.of([make_entry("Solange", occupations=("singer",))]))
+    assert tag_names(tagger, "Solange die Sonne scheint, bleibt der Zoo in der Stadt offen") == []
+    assert tag_names(tagger, "Solange sings in the city") == ["Solange"]
 
 
 def test_a_title_of_nobility_may_be_lower_case() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Zelda Quarrymoor", "marquesa de Olvia")]))
-    assert tagged_names(tagger, "La marquesa de Olvia celebra su cumpleaños en el palacio") == ["Zelda Quarrymoor"]
+    tagger = Tagger(Gazetteer.of([make_entry("Zelda Quarrymoor", "marquesa de Olvia")]))
+    assert tag_names(tagger, "La marquesa de Olvia celebra su cumpleaños en el palacio") == ["Zelda Quarrymoor"]
 
 
 def test_a_shared_surname_refers_to_the_celebrity_of_the_storys_language() -> None:
-    own, other = (
-        entry("Berta Quarrymoor", Alias("Quarrymoor", frozenset({"de"}))),
-        entry("Orlo Quarrymoor", "Quarrymoor"),
+    german_star, english_star = (
+        make_entry("Berta Quarrymoor", Alias("Quarrymoor", frozenset({"de"}))),
+        make_entry("Orlo Quarrymoor", "Quarrymoor"),
     )
-    tagger = Tagger(Gazetteer.of([own, other]))
-    assert tagged_names(tagger, "Quarrymoor zeigt sich mit ihrem neuen Freund") == ["Berta Quarrymoor"]
-    assert tagged_names(tagger, "Quarrymoor was seen with a new boyfriend") == ["Orlo Quarrymoor"]
+    tagger = Tagger(Gazetteer.of([german_star, english_star]))
+    assert tag_names(tagger, "Quarrymoor zeigt sich mit ihrem neuen Freund") == ["Berta Quarrymoor"]
+    assert tag_names(tagger, "Quarrymoor was seen with a new boyfriend") == ["Orlo Quarrymoor"]
 
 
 def test_an_occupation_or_kinship_word_in_the_storys_language_marks_an_unknown_person(invented_tagger: Tagger) -> None:
@@ -234,8 +232,10 @@ def test_an_occupation_or_kinship_word_in_the_storys_language_marks_an_unknown_p
         ("Mara Venier e Carlo Conti conducono il programma", {"mara-venier", "carlo-conti"}),
     ],
 )
-def test_the_countries_own_celebrities_are_known(shipped: Tagger, headline: str, people: set[str]) -> None:
-    assert {person.id for person in shipped.tag(headline, "").people} == people
+def test_the_shipped_gazetteer_has_each_countrys_celebrities(
+    shipped_tagger: Tagger, headline: str, people: set[str]
+) -> None:
+    assert {person.id for person in shipped_tagger.tag(headline, "").people} == people
 
 
 @pytest.mark.parametrize(
@@ -249,13 +249,13 @@ def test_the_countries_own_celebrities_are_known(shipped: Tagger, headline: str,
     ],
 )
 def test_an_unknown_person_is_distinguished_from_a_place_in_a_headline(headline: str, names: list[str]) -> None:
-    tagger = Tagger(Gazetteer.of([*PEOPLE, entry("Berta Becker")]))
+    tagger = Tagger(Gazetteer.of([*PEOPLE, make_entry("Berta Becker")]))
     assert [unknown.name for unknown in tagger.tag(headline, "").names] == names
 
 
-def test_a_full_name_after_another_first_name_is_someone_elses() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Luis Marble", needs=frozenset({"film", "es"}))]))
-    assert tagged_names(tagger, "Habla el pescador", "El barco de Luis Marble volvió a la ciudad.", "es") == [
+def test_a_full_name_after_another_first_name_is_not_tagged() -> None:
+    tagger = Tagger(Gazetteer.of([make_entry("Luis Marble", needs=frozenset({"film", "es"}))]))
+    assert tag_names(tagger, "Habla el pescador", "El barco de Luis Marble volvió a la ciudad.", "es") == [
         "Luis Marble"
     ]
-    assert tagged_names(tagger, "Habla el pescador", "El barco de José Luis Marble volvió a la ciudad.", "es") == []
+    assert tag_names(tagger, "Habla el pescador", "El barco de José Luis Marble volvió a la ciudad.", "es") == []

@@ -1,4 +1,4 @@
-"""Headlines of the press of five languages, with the celebrities of their countries. The language is not given."""
+"""Headlines in five languages about each country's celebrities. The tagger has to detect the language."""
 
 from pathlib import Path
 
@@ -16,14 +16,14 @@ LANGUAGES = sorted({language for language, _, _ in HEADLINES})
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_precision_and_recall_are_high(shipped: Tagger, language: str) -> None:
-    wanted = [(headline, people) for written, headline, people in HEADLINES if written == language]
-    tagged_ids = [frozenset(person.id for person in shipped.tag(headline, "").people) for headline, _ in wanted]
-    correct = sum(len(people & got) for (_, people), got in zip(wanted, tagged_ids, strict=True))
-    assert correct >= 0.92 * sum(len(people) for _, people in wanted)
+def test_precision_and_recall_are_high(shipped_tagger: Tagger, language: str) -> None:
+    cases = [(headline, people) for code, headline, people in HEADLINES if code == language]
+    tagged_ids = [frozenset(person.id for person in shipped_tagger.tag(headline, "").people) for headline, _ in cases]
+    correct = sum(len(people & ids) for (_, people), ids in zip(cases, tagged_ids, strict=True))
+    assert correct >= 0.92 * sum(len(people) for _, people in cases)
     assert correct >= 0.96 * sum(map(len, tagged_ids))
 
 
-def test_the_language_of_nineteen_headlines_in_twenty_is_detected() -> None:
+def test_the_language_of_95_percent_of_the_headlines_is_detected() -> None:
     is_detected = [guess_language(headline) == language for language, headline, _ in HEADLINES]
     assert sum(is_detected) >= 0.95 * len(is_detected)

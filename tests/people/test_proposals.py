@@ -13,11 +13,11 @@ from aggregator.search.analytics.newcomers import Context, Proposals
 from tests.index.stories import day, person, story
 
 IDA = "Ida Umber"
-NAMED = (UnlinkedName(IDA, "about", 0.5),)
+UNKNOWN_NAMES = (UnlinkedName(IDA, "about", 0.5),)
 
 
-def story_naming(key: str, *names: str, role: Role = "about", **fields: Any) -> Story:
-    """A story that names these unknown people."""
+def make_story_naming(key: str, *names: str, role: Role = "about", **fields: Any) -> Story:
+    """Return a story that names these unknown people."""
     sentences = " ".join(f"{name} sang of {key} today." for name in names)
     body = f"It rains. {sentences} It rains."
     return story(key, f"Of {names[0]}", body, names=tuple(UnlinkedName(name, role, 0.5) for name in names), **fields)
@@ -30,20 +30,20 @@ def index(tmp_path: Path) -> Iterator[Index]:
     index.close()
 
 
-def fill(index: Index, *stories: Story) -> None:
+def put_stories(index: Index, *stories: Story) -> None:
     index.put(stories)
     index.refresh()
 
 
-def test_a_name_of_three_stories_and_two_outlets_is_proposed(index: Index, invented: Gazetteer) -> None:
+def test_a_name_in_three_stories_from_two_outlets_is_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
     zelda = person("zelda-quarrymoor")
-    fill(
+    put_stories(
         index,
-        story_naming("a", IDA, at=1, people=(zelda,)),
-        story_naming("b", IDA, at=2, people=(zelda, person("ib"))),
-        story_naming("c", "IDA UMBER", at=3, site="gab", role="mention"),
+        make_story_naming("a", IDA, at=1, people=(zelda,)),
+        make_story_naming("b", IDA, at=2, people=(zelda, person("ib"))),
+        make_story_naming("c", "IDA UMBER", at=3, site="gab", role="mention"),
     )
-    (candidate,) = Proposals(index, invented)
+    (candidate,) = Proposals(index, invented_gazetteer)
     assert candidate.name == IDA
     assert candidate.stories == 3
     assert candidate.about == 2
@@ -59,78 +59,84 @@ def test_a_name_of_three_stories_and_two_outlets_is_proposed(index: Index, inven
     )
 
 
-def test_a_name_that_one_outlet_uses_on_several_days_is_proposed(index: Index, invented: Gazetteer) -> None:
-    fill(index, story_naming("a", IDA, at=1), story_naming("b", IDA, at=3))
-    assert [(proposal.name, proposal.days) for proposal in Proposals(index, invented)] == [(IDA, 2)]
+def test_a_name_that_one_outlet_uses_on_several_days_is_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
+    put_stories(index, make_story_naming("a", IDA, at=1), make_story_naming("b", IDA, at=3))
+    assert [(proposal.name, proposal.days) for proposal in Proposals(index, invented_gazetteer)] == [(IDA, 2)]
 
 
 @pytest.mark.parametrize(("days", "expected"), [(2, []), (3, [IDA])])
 def test_headlines_that_do_not_introduce_a_name_need_three_days(
-    index: Index, invented: Gazetteer, days: int, expected: list[str]
+    index: Index, invented_gazetteer: Gazetteer, days: int, expected: list[str]
 ) -> None:
-    fill(index, *(story(f"s{n}", f"New Photos Of {IDA}, Part {n}", "", at=n, names=NAMED) for n in range(days)))
-    assert [proposal.name for proposal in Proposals(index, invented)] == expected
-
-
-def test_duplicates_and_one_day_of_a_single_outlet_propose_nobody(index: Index, invented: Gazetteer) -> None:
-    fill(
-        index,
-        *(story_naming(key, IDA, "Ole Fenn") for key in ("a", "b")),
-        story_naming("a", IDA, "Ole Fenn", keys=(1, 2)),
-        replace(story_naming("a", IDA, "Ole Fenn", at=2, site="gab", keys=(1, 2)), id="copy"),
-        story_naming("c", "Ole Fenn"),
+    put_stories(
+        index, *(story(f"s{n}", f"New Photos Of {IDA}, Part {n}", "", at=n, names=UNKNOWN_NAMES) for n in range(days))
     )
-    assert [proposal.name for proposal in Proposals(index, invented)] == []
+    assert [proposal.name for proposal in Proposals(index, invented_gazetteer)] == expected
 
 
-def test_somebody_known_by_now_is_not_proposed(index: Index, invented: Gazetteer) -> None:
-    fill(index, *(story_naming(key, "Jane Oddlestone", IDA, site=key) for key in ("a", "b", "c")))
-    assert [proposal.name for proposal in Proposals(index, invented)] == [IDA]
-
-
-def test_proposals_are_ordered_by_story_count_and_suggest_a_likely_person(index: Index, invented: Gazetteer) -> None:
-    fill(
+def test_duplicates_and_a_single_outlet_on_one_day_are_not_enough(index: Index, invented_gazetteer: Gazetteer) -> None:
+    put_stories(
         index,
-        *(story_naming(key, IDA, "Zelda Quarymoor", site=key) for key in ("a", "b", "c")),
-        story_naming("d", "Zelda Quarymoor"),
+        *(make_story_naming(key, IDA, "Ole Fenn") for key in ("a", "b")),
+        make_story_naming("a", IDA, "Ole Fenn", keys=(1, 2)),
+        replace(make_story_naming("a", IDA, "Ole Fenn", at=2, site="gab", keys=(1, 2)), id="copy"),
+        make_story_naming("c", "Ole Fenn"),
     )
-    first, second = Proposals(index, invented)
+    assert [proposal.name for proposal in Proposals(index, invented_gazetteer)] == []
+
+
+def test_a_person_already_in_the_gazetteer_is_not_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
+    put_stories(index, *(make_story_naming(key, "Jane Oddlestone", IDA, site=key) for key in ("a", "b", "c")))
+    assert [proposal.name for proposal in Proposals(index, invented_gazetteer)] == [IDA]
+
+
+def test_proposals_are_ordered_by_story_count_and_suggest_a_likely_person(
+    index: Index, invented_gazetteer: Gazetteer
+) -> None:
+    put_stories(
+        index,
+        *(make_story_naming(key, IDA, "Zelda Quarymoor", site=key) for key in ("a", "b", "c")),
+        make_story_naming("d", "Zelda Quarymoor"),
+    )
+    first, second = Proposals(index, invented_gazetteer)
     assert first.name == "Zelda Quarymoor"
     assert first.guess == Guess("zelda-quarrymoor", "like 'zelda quarrymoor'")
     assert second.name == IDA
     assert second.guess is None
 
 
-def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, invented: Gazetteer) -> None:
+def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
     names = (UnlinkedName("Ida Umber", "about", 0.5), UnlinkedName("Marla Moor", "about", 0.5))
     body = "Singer Ida Umber saw Marla Moor in the cinema. Marla Moor is two hours long."
-    fill(index, *(story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
-    (candidate,) = Proposals(index, invented)
+    put_stories(index, *(story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
+    (candidate,) = Proposals(index, invented_gazetteer)
     assert candidate.name == IDA
     assert candidate.worth == 3.0
 
 
-def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(index: Index, invented: Gazetteer) -> None:
-    fill(
+def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(
+    index: Index, invented_gazetteer: Gazetteer
+) -> None:
+    put_stories(
         index,
-        *(story_naming(key, "Ole Fenn", site=key, role="mention") for key in ("a", "b", "c", "d")),
+        *(make_story_naming(key, "Ole Fenn", site=key, role="mention") for key in ("a", "b", "c", "d")),
         *(
-            story(key, f"The {key}", f"{key} fell. Actress Ida Umber, 34, saw it.", names=NAMED, site=key)
+            story(key, f"The {key}", f"{key} fell. Actress Ida Umber, 34, saw it.", names=UNKNOWN_NAMES, site=key)
             for key in "xyz"
         ),
     )
-    first, second = Proposals(index, invented)
+    first, second = Proposals(index, invented_gazetteer)
     assert first.name == IDA
     assert second.name == "Ole Fenn"
     assert first.contexts[0].text == "Actress Ida Umber, 34, saw it."
 
 
-def test_a_single_name_can_be_looked_up_however_few_stories_have_it(index: Index, invented: Gazetteer) -> None:
-    fill(index, story_naming("a", IDA, "Ole Fenn", at=None))
-    candidate = Proposals(index, invented).of("ida  umber")
+def test_a_name_in_a_single_story_can_be_looked_up(index: Index, invented_gazetteer: Gazetteer) -> None:
+    put_stories(index, make_story_naming("a", IDA, "Ole Fenn", at=None))
+    candidate = Proposals(index, invented_gazetteer).of("ida  umber")
     assert candidate
     assert candidate.name == IDA
     assert candidate.stories == 1
     assert candidate.first is None
     assert candidate.last is None
-    assert Proposals(index, invented).of("Nobody Here") is None
+    assert Proposals(index, invented_gazetteer).of("Nobody Here") is None

@@ -13,17 +13,17 @@ from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people import tagger as get_tagger
 from pipelines.people import People
 from tests.index.stories import story
-from tests.people.conftest import CAST
+from tests.support.gazetteer_entries import CAST
 
 TAGGER = Tagger(Gazetteer.of(CAST))
 
 
 def test_a_tagger_can_be_pickled(tagger: Tagger) -> None:
-    other = pickle.loads(pickle.dumps(tagger))
-    assert other.tag("Zelda Quarrymoor sings", "") == tagger.tag("Zelda Quarrymoor sings", "")
+    unpickled = pickle.loads(pickle.dumps(tagger))
+    assert unpickled.tag("Zelda Quarrymoor sings", "") == tagger.tag("Zelda Quarrymoor sings", "")
 
 
-def test_people_come_most_salient_first(tagger: Tagger) -> None:
+def test_people_are_sorted_by_salience(tagger: Tagger) -> None:
     tagging = tagger.tag("Nim de la Crux retires", "Jane Oddlestone spoke. " + "Nim de la Crux waved. " * 3)
     assert [person.id for person in tagging.people] == ["nim-de-la-crux", "jane-oddlestone"]
     assert all(0 <= person.salience <= 1 for person in tagging.people)
@@ -62,46 +62,48 @@ def test_retagging_reads_the_extra_text(tmp_path: Path) -> None:
     assert [person.name for person in retagged.people] == ["Zelda Quarrymoor"]
 
 
-def test_an_empty_story_has_nobody(tagger: Tagger) -> None:
+def test_an_empty_story_has_no_people(tagger: Tagger) -> None:
     tagging = tagger.tag("", "")
     assert tagging.people == ()
     assert tagging.mentions == ()
     assert tagging.rejected == ()
 
 
-def test_a_page_of_names_and_spaces_is_handled(tagger: Tagger) -> None:
+def test_a_name_before_a_very_long_run_of_spaces_is_tagged(tagger: Tagger) -> None:
     assert tagger.tag("", "Zelda Quarrymoor" + " " * 150_000 + "Zelda " * 2_000).people
 
 
 @pytest.mark.usefixtures("small_gazetteer")
 def test_the_tagger_is_reused_until_its_files_change(tmp_path: Path) -> None:
-    own = tmp_path / "people.toml"
-    assert get_tagger() is get_tagger(own)
-    own.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
-    assert [person.name for person in get_tagger(own).tag("Zelda Quarrymoor sings", "").people] == ["Zelda Quarrymoor"]
+    people_file = tmp_path / "people.toml"
+    assert get_tagger() is get_tagger(people_file)
+    people_file.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
+    assert [person.name for person in get_tagger(people_file).tag("Zelda Quarrymoor sings", "").people] == [
+        "Zelda Quarrymoor"
+    ]
     assert not get_tagger().tag("Zelda Quarrymoor sings", "").people
-    before = get_tagger(own)
-    assert get_tagger(own) is before
-    with own.open("a") as file:
+    before = get_tagger(people_file)
+    assert get_tagger(people_file) is before
+    with people_file.open("a") as file:
         file.write('\n[[person]]\nname = "Orlo Marble"\noccupations = ["singer"]\n')
-    assert [person.name for person in get_tagger(own).tag("Orlo Marble sings", "").people] == ["Orlo Marble"]
+    assert [person.name for person in get_tagger(people_file).tag("Orlo Marble sings", "").people] == ["Orlo Marble"]
 
 
-def test_no_worker_builds_a_table_that_could_be_shared(tmp_path: Path) -> None:
+def test_prepare_builds_all_shared_tables_before_the_workers_start(tmp_path: Path) -> None:
     config = Config.load().model_copy(update={"people_file": tmp_path / "people.toml"})
-    people = load()
-    people.derived.ties = None
+    gazetteer = load()
+    gazetteer.derived.ties = None
     People.prepare(config)
-    before = set(vars(people))
+    before = set(vars(gazetteer))
     get_tagger(config.people_file).tag("#EltonJohn", "Elton John, Kim Kardashian and Jane Oddlestone, 34, sang.")
-    assert isinstance(people.derived.ties, dict)
-    assert set(vars(people)) == before
+    assert isinstance(gazetteer.derived.ties, dict)
+    assert set(vars(gazetteer)) == before
 
 
 def test_tagging_loads_no_crawler_and_no_language_model() -> None:
     code = "import sys, aggregator.people; print([m for m in ('scrapy', 'trafilatura', 'spacy') if m in sys.modules])"
-    run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
-    assert run.stdout.strip() == "[]"
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
+    assert result.stdout.strip() == "[]"
 
 
 @given(

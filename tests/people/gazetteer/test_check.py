@@ -3,62 +3,65 @@ import pytest
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Relationship
-from tests.people.conftest import TODAY, entry
+from tests.support.gazetteer_entries import TODAY, make_entry
 
 
 @pytest.mark.parametrize(
     ("people", "message"),
     [
-        ([entry("Al Fenn", "AL FENN")], "alias 'al fenn' is listed twice"),
-        ([entry("Al Fenn", Alias("Alf", frozenset({"cheese"})))], "unknown condition 'cheese'"),
-        ([entry("Al Fenn", "A")], "alias 'A' is too short"),
-        ([entry("Al Fenn", born=2099)], "birth year 2099 is not between"),
-        ([entry("Al Fenn", born=17)], "birth year 17 is not between"),
-        ([entry("Al Fenn", "Al\nF. Fenn")], "alias 'Al\\nF. Fenn' contains non-printable characters"),
-        ([entry("Al Fenn", slug="Al Fenn")], "id 'Al Fenn' is not a slug. Use 'al-fenn'"),
-        ([entry("Al Fenn", fame=9)], "fame must be 1, 2 or 3, not 9"),
-        ([entry("Al Fenn", occupations=())], "has no occupation"),
-        ([entry("Al Fenn", qid="26")], "qid '26' is not a Wikidata id"),
-        ([entry("Al Fenn", links=(Relationship("ex", "al-fenn"),))], "is linked to themselves"),
+        ([make_entry("Al Fenn", "AL FENN")], "alias 'al fenn' is listed twice"),
+        ([make_entry("Al Fenn", Alias("Alf", frozenset({"cheese"})))], "unknown condition 'cheese'"),
+        ([make_entry("Al Fenn", "A")], "alias 'A' is too short"),
+        ([make_entry("Al Fenn", born=2099)], "birth year 2099 is not between"),
+        ([make_entry("Al Fenn", born=17)], "birth year 17 is not between"),
+        ([make_entry("Al Fenn", "Al\nF. Fenn")], "alias 'Al\\nF. Fenn' contains non-printable characters"),
+        ([make_entry("Al Fenn", slug="Al Fenn")], "id 'Al Fenn' is not a slug. Use 'al-fenn'"),
+        ([make_entry("Al Fenn", fame=9)], "fame must be 1, 2 or 3, not 9"),
+        ([make_entry("Al Fenn", occupations=())], "has no occupation"),
+        ([make_entry("Al Fenn", qid="26")], "qid '26' is not a Wikidata id"),
+        ([make_entry("Al Fenn", links=(Relationship("ex", "al-fenn"),))], "is linked to themselves"),
         (
-            [entry("Al Fenn", born=1990, links=(Relationship("child", "bo"),)), entry("Bo", slug="bo", born=1991)],
+            [
+                make_entry("Al Fenn", born=1990, links=(Relationship("child", "bo"),)),
+                make_entry("Bo", slug="bo", born=1991),
+            ],
             "older than the child, not 1",
         ),
         (
-            [entry("Al Fenn", links=(Relationship("ex", "bo", 2020, 2018),)), entry("Bo", slug="bo")],
+            [make_entry("Al Fenn", links=(Relationship("ex", "bo", 2020, 2018),)), make_entry("Bo", slug="bo")],
             "ex Bo: ends in 2018, before it begins in 2020",
         ),
         (
-            [entry("Al Fenn", links=(Relationship("ex", "bo", 2031),)), entry("Bo", slug="bo")],
+            [make_entry("Al Fenn", links=(Relationship("ex", "bo", 2031),)), make_entry("Bo", slug="bo")],
             "year 2031 is not between",
         ),
         (
-            [entry("Al Fenn", links=(Relationship("ex", "bo", 1980),)), entry("Bo", slug="bo", born=1991)],
+            [make_entry("Al Fenn", links=(Relationship("ex", "bo", 1980),)), make_entry("Bo", slug="bo", born=1991)],
             "ex Bo: year 1980 is not between",
         ),
         (
             [
-                entry("Al Fenn", born=1980),
-                entry("Alan Fenn", Alias("Al Fenn", frozenset({"music"})), born=1980),
+                make_entry("Al Fenn", born=1980),
+                make_entry("Alan Fenn", Alias("Al Fenn", frozenset({"music"})), born=1980),
             ],
             "Alan Fenn (alan-fenn) looks like a duplicate of Al Fenn (al-fenn)",
         ),
-        ([entry("Al Fenn", qid="Q1"), entry("Bo Tarn", qid="Q1")], "qid Q1 is also used by Al Fenn"),
+        ([make_entry("Al Fenn", qid="Q1"), make_entry("Bo Tarn", qid="Q1")], "qid Q1 is also used by Al Fenn"),
     ],
 )
 def test_a_problem_with_a_person_is_reported(people: list[Entry], message: str) -> None:
     assert any(message in problem for problem in find_problems(Gazetteer.of(people), TODAY))
 
 
-def test_a_couple_of_one_is_reported() -> None:
-    lonely = Gazetteer.of([entry("Al Fenn")], [Couple("Alal", ("al-fenn",), "x:1")])
-    assert find_problems(lonely, TODAY) == ("x:1: Alal: a couple needs at least 2 people, not 1",)
+def test_a_couple_with_one_person_is_reported() -> None:
+    gazetteer = Gazetteer.of([make_entry("Al Fenn")], [Couple("Alal", ("al-fenn",), "x:1")])
+    assert find_problems(gazetteer, TODAY) == ("x:1: Alal: a couple needs at least 2 people, not 1",)
 
 
 def test_plausible_marriage_years_pass() -> None:
     pair = [
-        entry("Al Fenn", born=1960, links=(Relationship("spouse", "bo", 1990, 2026),)),
-        entry("Bo", slug="bo", born=1961),
+        make_entry("Al Fenn", born=1960, links=(Relationship("spouse", "bo", 1990, 2026),)),
+        make_entry("Bo", slug="bo", born=1961),
     ]
     assert find_problems(Gazetteer.of(pair), TODAY) == ()
 
@@ -76,23 +79,26 @@ def test_plausible_marriage_years_pass() -> None:
     ],
 )
 def test_a_problem_with_a_group_is_reported(group: Group, message: str) -> None:
-    people = [entry("Al Fenn", "Fenn"), entry("Bo", slug="bo")]
+    people = [make_entry("Al Fenn", "Fenn"), make_entry("Bo", slug="bo")]
     (problem,) = find_problems(Gazetteer.of(people, groups=[group]), TODAY)
     assert message in problem
 
 
-def test_a_group_that_is_an_entry_itself_may_have_its_id_and_its_name() -> None:
-    people = [entry("Zeds", slug="zeds"), entry("Al Fenn"), entry("Bo", slug="bo")]
+def test_a_group_may_share_the_id_and_name_of_its_own_entry() -> None:
+    people = [make_entry("Zeds", slug="zeds"), make_entry("Al Fenn"), make_entry("Bo", slug="bo")]
     group = Group.of("zeds", "Zeds", (), "band", ("al-fenn", "bo"))
     assert find_problems(Gazetteer.of(people, groups=[group]), TODAY) == ()
 
 
 def test_namesakes_born_in_different_years_pass() -> None:
     music = frozenset({"music"})
-    people = [entry("Al Fenn", born=1980), entry("Al Fenn", slug="al-2", born=1970, needs=music)]
+    people = [make_entry("Al Fenn", born=1980), make_entry("Al Fenn", slug="al-2", born=1970, needs=music)]
     assert find_problems(Gazetteer.of(people), TODAY) == ()
 
 
 def test_a_parent_of_plausible_age_passes() -> None:
-    family = [entry("Al Fenn", born=1960, links=(Relationship("child", "bo"),)), entry("Bo", slug="bo", born=1991)]
+    family = [
+        make_entry("Al Fenn", born=1960, links=(Relationship("child", "bo"),)),
+        make_entry("Bo", slug="bo", born=1991),
+    ]
     assert find_problems(Gazetteer.of(family), TODAY) == ()

@@ -24,33 +24,33 @@ pytestmark = pytest.mark.usefixtures("small_gazetteer")
         ("[[person]]\nname = 'Al'\nqid = 5\n", "qid must be a string, not 5"),
     ],
 )
-def test_an_invalid_people_file_is_refused(tmp_path: Path, text: str, message: str) -> None:
+def test_an_invalid_people_file_is_rejected(tmp_path: Path, text: str, message: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text, encoding="utf-8")
     with pytest.raises(BadGazetteer, match=message):
         people_toml.read(path)
 
 
-@pytest.mark.parametrize("saved", ["utf-8-sig", "utf-16"])
-def test_a_people_file_with_a_byte_order_mark_is_read(tmp_path: Path, saved: str) -> None:
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_people_file_with_a_byte_order_mark_is_read(tmp_path: Path, encoding: str) -> None:
     path = tmp_path / "people.toml"
-    path.write_text("[[person]]\nname = 'Zoë Ümber'\n", encoding=saved)
+    path.write_text("[[person]]\nname = 'Zoë Ümber'\n", encoding=encoding)
     assert [entry.person.name for entry in people_toml.read(path)[0]] == ["Zoë Ümber"]
 
 
-def test_a_legacy_encoding_is_refused_with_advice(tmp_path: Path) -> None:
+def test_a_legacy_encoding_is_rejected_with_advice(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text("[[person]]\nname = 'Mara'\n[[person]]\nname = 'Zoë'\n", encoding="cp1252")
     with pytest.raises(BadGazetteer, match=r"line 4 is not valid UTF-8\. Save the file as UTF-8"):
         people_toml.read(path)
 
 
-def test_a_directory_in_place_of_the_people_file_is_refused(tmp_path: Path) -> None:
+def test_a_directory_in_place_of_the_people_file_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(BadGazetteer, match="Could not read"):
         people_toml.read(tmp_path)
 
 
-def test_a_users_couple_means_both_of_its_people(tmp_path: Path) -> None:
+def test_a_users_couple_name_finds_both_people(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text(
         '[[person]]\nname = "Mara Quillon"\n[[person]]\nname = "Otto Vanewood"\n'
@@ -67,7 +67,7 @@ def test_a_users_couple_means_both_of_its_people(tmp_path: Path) -> None:
         "[[couple]]\nnames = ['A']\npeople = ['Nobody Known']",
     ],
 )
-def test_an_invalid_couple_is_refused(tmp_path: Path, text: str) -> None:
+def test_an_invalid_couple_is_rejected(tmp_path: Path, text: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text)
     with pytest.raises(BadGazetteer, match=r"people\.toml, couple 1"):
@@ -77,7 +77,7 @@ def test_an_invalid_couple_is_refused(tmp_path: Path, text: str) -> None:
 PAIR = '[[person]]\nname = "Mara Quillon"\n[[person]]\nname = "Otto Vanewood"\n'
 
 
-def test_a_users_link_has_years_and_names_the_other_in_full_or_by_id(tmp_path: Path) -> None:
+def test_a_users_link_accepts_a_full_name_and_years(tmp_path: Path) -> None:
     path = tmp_path / "people.toml"
     path.write_text(PAIR + 'links = ["spouse:Mara Quillon@2014-2022"]\n')
     link = load(path).link("mara-quillon", "otto-vanewood")
@@ -105,7 +105,7 @@ def test_a_users_group_makes_its_members_companions(tmp_path: Path) -> None:
         ("[[group]]\nname = 'A'\nsince = 1990", "unknown field 'since'"),
     ],
 )
-def test_an_invalid_group_is_refused_with_its_location(tmp_path: Path, text: str, message: str) -> None:
+def test_an_invalid_group_is_rejected_with_its_location(tmp_path: Path, text: str, message: str) -> None:
     path = tmp_path / "people.toml"
     path.write_text(text)
     with pytest.raises(BadGazetteer, match=f"people.toml, group 1: .*{message}"):
@@ -116,5 +116,5 @@ def test_a_users_namesake_is_marked_with_a_topic_in_the_name(tmp_path: Path) -> 
     path = tmp_path / "people.toml"
     path.write_text('[[person]]\nname = "Al Fenn"\n\n[[person]]\nid = "al-fenn-singer"\nname = "Al Fenn {music}"\n')
     first, second = people_toml.read(path)[0]
-    assert [one.person.name for one in (first, second)] == ["Al Fenn", "Al Fenn"]
+    assert [entry.person.name for entry in (first, second)] == ["Al Fenn", "Al Fenn"]
     assert [sorted(alias.needs) for alias in second.aliases] == [["music"]]

@@ -23,14 +23,14 @@ def path(tmp_path: Path) -> Path:
     return file
 
 
-def test_rows_match_the_table_and_the_first_of_an_id_wins(path: Path) -> None:
+def test_rows_match_the_table_and_the_first_duplicate_id_wins(path: Path) -> None:
     rows = Rows([path])
     assert list(rows.values()) == list(table.read_people(path))[:3]
     assert rows["al-fenn"].source == "film.csv:2"
     assert rows["al-fenn"] is rows["al-fenn"]
 
 
-def test_an_outline_of_a_row_is_that_of_its_entry(path: Path) -> None:
+def test_the_outline_of_a_row_matches_its_entry(path: Path) -> None:
     rows = Rows([path])
     assert list(iter_outlines(rows)) == list(iter_outlines(dict(rows)))
 
@@ -44,7 +44,7 @@ def test_entries_are_parsed_lazily(path: Path) -> None:
         rows["al"]
 
 
-def test_links_hold_both_ways(path: Path) -> None:
+def test_links_are_symmetric(path: Path) -> None:
     gazetteer = Gazetteer(Rows([path]))
     assert gazetteer.link("bo-tarn", "al-fenn") == Relationship("spouse", "al-fenn", 2014)
     assert gazetteer.link("cy-tarn", "al-fenn") == Relationship("parent", "al-fenn")
@@ -53,6 +53,6 @@ def test_links_hold_both_ways(path: Path) -> None:
 
 @pytest.mark.parametrize("text", ["", "# nobody yet\n"])
 def test_an_empty_people_file_keeps_loading_lazy(tmp_path: Path, text: str) -> None:
-    own = tmp_path / "people.toml"
-    own.write_text(text, encoding="utf-8")
-    assert isinstance(load(own).entries, Rows)
+    people_file = tmp_path / "people.toml"
+    people_file.write_text(text, encoding="utf-8")
+    assert isinstance(load(people_file).entries, Rows)

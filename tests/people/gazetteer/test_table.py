@@ -6,12 +6,12 @@ from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer import notation, table
 from aggregator.people.gazetteer.entry import Alias, Relationship
 
-HEAD = ",".join(table.COLUMNS) + "\n"
+HEADER = ",".join(table.COLUMNS) + "\n"
 
 
-def write_csv(folder: Path, rows: str, head: str = HEAD) -> Path:
+def write_csv(folder: Path, rows: str, header: str = HEADER) -> Path:
     path = folder / "field.csv"
-    path.write_text(head + rows, encoding="utf-8")
+    path.write_text(header + rows, encoding="utf-8")
     return path
 
 
@@ -45,14 +45,14 @@ def test_a_row_gives_a_person_with_marked_aliases_and_links(tmp_path: Path) -> N
         ("a,A, B,,actor,,,1,", "expected 8 columns"),
     ],
 )
-def test_a_row_that_cannot_be_read_is_refused_with_its_line(tmp_path: Path, row: str, message: str) -> None:
-    with pytest.raises(BadGazetteer) as refused:
+def test_an_invalid_row_is_rejected_with_its_line_number(tmp_path: Path, row: str, message: str) -> None:
+    with pytest.raises(BadGazetteer) as error:
         list(table.read_people(write_csv(tmp_path, row + "\n")))
-    assert message in str(refused.value)
-    assert "field.csv:2" in str(refused.value)
+    assert message in str(error.value)
+    assert "field.csv:2" in str(error.value)
 
 
-def test_a_file_with_other_columns_is_refused(tmp_path: Path) -> None:
+def test_a_file_with_other_columns_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(BadGazetteer, match="unexpected header"):
         list(table.read_people(write_csv(tmp_path, "", head="name,id\n")))
 
@@ -70,9 +70,9 @@ def test_the_years_of_a_link_are_read_and_either_may_be_missing(tmp_path: Path) 
 
 
 def test_a_row_gives_a_group_with_its_members(tmp_path: Path) -> None:
-    head = ",".join(table.GROUP_COLUMNS) + "\n"
+    header = ",".join(table.GROUP_COLUMNS) + "\n"
     row = "the-quays,The Quays,The Quays {music}; Quays {music},band,al-fenn; bo-tarn\n"
-    (group,) = table.read_groups(write_csv(tmp_path, row, head))
+    (group,) = table.read_groups(write_csv(tmp_path, row, header))
     assert group.id == "the-quays"
     assert group.name == "The Quays"
     assert group.kind == "band"

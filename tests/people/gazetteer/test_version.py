@@ -5,10 +5,12 @@ import pytest
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Alias, Couple, Entry, Group, Relationship
 from aggregator.people.gazetteer.version import has_passed_check, record_passed_check, version
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
-AL = entry("Al Fenn", Alias("Alf", frozenset({"music", "film"})), born=1980, links=(Relationship("ex", "bo", 2001),))
-BO = entry("Bo Tarn", slug="bo")
+AL = make_entry(
+    "Al Fenn", Alias("Alf", frozenset({"music", "film"})), born=1980, links=(Relationship("ex", "bo", 2001),)
+)
+BO = make_entry("Bo Tarn", slug="bo")
 
 
 def test_the_order_of_the_files_does_not_change_the_version() -> None:
@@ -18,10 +20,10 @@ def test_the_order_of_the_files_does_not_change_the_version() -> None:
 @pytest.mark.parametrize(
     "changed",
     [
-        entry("Al Fenn", Alias("Alf", frozenset({"music"})), born=1980, links=AL.links),
-        entry("Al Fenn", *AL.aliases[1:], born=1981, links=AL.links),
-        entry("Al Fenn", *AL.aliases[1:], born=1980, links=(Relationship("ex", "bo", 2002),)),
-        entry("Al Fenn", *AL.aliases[1:], born=1980, links=AL.links, fame=2),
+        make_entry("Al Fenn", Alias("Alf", frozenset({"music"})), born=1980, links=AL.links),
+        make_entry("Al Fenn", *AL.aliases[1:], born=1981, links=AL.links),
+        make_entry("Al Fenn", *AL.aliases[1:], born=1980, links=(Relationship("ex", "bo", 2002),)),
+        make_entry("Al Fenn", *AL.aliases[1:], born=1980, links=AL.links, fame=2),
     ],
 )
 def test_any_change_of_a_person_changes_the_version(changed: Entry) -> None:
@@ -37,19 +39,19 @@ def test_couples_groups_and_phrases_are_part_of_the_version() -> None:
         Gazetteer.of(people, phrases=["Al Fenn Bridge"]),
         Gazetteer.of(people, groups=[group]),
     ]
-    assert len({version(one) for one in gazetteers}) == 4
+    assert len({version(gazetteer) for gazetteer in gazetteers}) == 4
 
 
 def test_the_version_is_cached_per_cache_file(tmp_path: Path) -> None:
-    file, one, other = tmp_path / "people.version", Gazetteer.of([AL, BO]), Gazetteer.of([BO])
-    one.derived.cache_file = file
-    assert version(one) == version(Gazetteer.of([AL, BO]))
-    other.derived.cache_file = file
-    assert version(other) == version(one)
-    other.derived.cache_file = file = tmp_path / "other.version"
-    assert version(other) == version(Gazetteer.of([BO]))
+    file, first, second = tmp_path / "people.version", Gazetteer.of([AL, BO]), Gazetteer.of([BO])
+    first.derived.cache_file = file
+    assert version(first) == version(Gazetteer.of([AL, BO]))
+    second.derived.cache_file = file
+    assert version(second) == version(first)
+    second.derived.cache_file = file = tmp_path / "other.version"
+    assert version(second) == version(Gazetteer.of([BO]))
     file.write_text("torn")
-    assert version(other) == version(Gazetteer.of([BO]))
+    assert version(second) == version(Gazetteer.of([BO]))
 
 
 def test_a_passed_check_holds_for_the_same_year_and_files(tmp_path: Path) -> None:
@@ -58,5 +60,7 @@ def test_a_passed_check_holds_for_the_same_year_and_files(tmp_path: Path) -> Non
     for gazetteer, cache_key in ((checked, "a"), (same, "a"), (changed, "b")):
         gazetteer.derived.cache_file = tmp_path / f"{cache_key}.sqlite"
     record_passed_check(checked, 2026)
-    assert [has_passed_check(one, 2026) for one in (checked, same, changed)] == [True, True, False]
+    assert has_passed_check(checked, 2026)
+    assert has_passed_check(same, 2026)
+    assert not has_passed_check(changed, 2026)
     assert not has_passed_check(checked, 2027)

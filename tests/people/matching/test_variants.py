@@ -4,7 +4,7 @@ from aggregator.people.matching.variants import MAX_VARIANTS, generate_variants,
 
 
 @pytest.mark.parametrize(
-    ("name", "wanted"),
+    ("name", "expected"),
     [
         ("Al L. Fenn", {"al l fenn", "al l  fenn"}),
         ("Al D'Arn", {"al d arn", "al darn"}),
@@ -15,12 +15,12 @@ from aggregator.people.matching.variants import MAX_VARIANTS, generate_variants,
         ("D'Arn", {"d arn"}),
     ],
 )
-def test_a_name_has_these_forms(name: str, wanted: set[str]) -> None:
+def test_variants_are_generated_for_punctuated_names(name: str, expected: set[str]) -> None:
     assert has_variants(name)
-    assert generate_variants(name) == wanted
+    assert generate_variants(name) == expected
 
 
-def test_most_names_have_one_form() -> None:
+def test_a_plain_name_has_no_variants() -> None:
     assert not has_variants("Al Fenn")
 
 

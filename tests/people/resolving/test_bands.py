@@ -4,22 +4,22 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Alias, Group
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 MEMBERS = ("al-fenn", "bo-tarn")
 GAZETTEER = Gazetteer.of(
     [
-        entry("The Quarrymoors", "Quarrymoors", slug="quarrymoors", occupations=("band",), fame=2),
-        entry("Marble", slug="marble-band", occupations=("band",), needs=frozenset({"music"})),
-        entry("Al Fenn", occupations=("singer",)),
-        entry("Bo Tarn", occupations=("singer",)),
+        make_entry("The Quarrymoors", "Quarrymoors", slug="quarrymoors", occupations=("band",), fame=2),
+        make_entry("Marble", slug="marble-band", occupations=("band",), needs=frozenset({"music"})),
+        make_entry("Al Fenn", occupations=("singer",)),
+        make_entry("Bo Tarn", occupations=("singer",)),
     ],
     groups=[Group("quarrymoors", (Alias("The Quarrymoors"), Alias("Quarrymoors")), "band", MEMBERS)],
 )
 TAGGER = Tagger(GAZETTEER)
 
 
-def people(title: str, body: str) -> set[str]:
+def tag_ids(title: str, body: str) -> set[str]:
     return {person.id for person in TAGGER.tag(title, body).people}
 
 
@@ -31,8 +31,8 @@ def people(title: str, body: str) -> set[str]:
         ("A band is back", "It will be May. " * 40 + "The Quarrymoors will tour. So the Quarrymoors said."),
     ],
 )
-def test_a_band_is_found_as_one(title: str, body: str) -> None:
-    assert people(title, body) == {"quarrymoors"}
+def test_a_band_is_tagged_under_its_own_id(title: str, body: str) -> None:
+    assert tag_ids(title, body) == {"quarrymoors"}
 
 
 @pytest.mark.parametrize(
@@ -50,16 +50,16 @@ def test_a_band_that_only_introduces_a_member_is_not_tagged(title: str, body: st
 
 
 def test_a_band_named_once_deep_in_a_story_is_not_tagged() -> None:
-    assert people("", "It will be May. " * 40 + "The Quarrymoors were loud.") == set()
+    assert tag_ids("", "It will be May. " * 40 + "The Quarrymoors were loud.") == set()
 
 
 def test_a_band_named_with_an_ordinary_word_needs_its_topic_and_no_longer_name() -> None:
-    assert people("", "At the concert the band Marble sang.") == {"marble-band"}
-    assert people("", "At the concert the band Marble Harbour sang.") == set()
-    assert people("", "They came to see Marble in May.") == set()
+    assert tag_ids("", "At the concert the band Marble sang.") == {"marble-band"}
+    assert tag_ids("", "At the concert the band Marble Harbour sang.") == set()
+    assert tag_ids("", "They came to see Marble in May.") == set()
 
 
-def test_a_band_is_found_with_its_members_and_knows_them() -> None:
+def test_looking_up_a_band_returns_its_members_too() -> None:
     assert [person.id for person in GAZETTEER.find("quarrymoors")] == ["quarrymoors", "al-fenn", "bo-tarn"]
     assert GAZETTEER.members("quarrymoors") == set(MEMBERS)
     assert GAZETTEER.members("al-fenn") == set()

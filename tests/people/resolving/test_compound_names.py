@@ -1,18 +1,18 @@
-"""Names that are combined from parts."""
+"""Names that share or combine parts, such as "Will and Jora Quorn", hashtags and handles."""
 
 import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Relationship
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 SPOUSE = (Relationship("spouse", "jora"),)
 FAMILY = (
-    entry("Will Quorn", slug="will", links=SPOUSE, fame=3),
-    entry("Jora Pinkwell", slug="jora", fame=2),
-    entry("Mary-Kate Ashby", slug="mary-kate", links=(Relationship("sibling", "ashley"),), fame=2),
-    entry("Ashley Ashby", slug="ashley", fame=2),
-    entry(
+    make_entry("Will Quorn", slug="will", links=SPOUSE, fame=3),
+    make_entry("Jora Pinkwell", slug="jora", fame=2),
+    make_entry("Mary-Kate Ashby", slug="mary-kate", links=(Relationship("sibling", "ashley"),), fame=2),
+    make_entry("Ashley Ashby", slug="ashley", fame=2),
+    make_entry(
         "Prince Aldous",
         "Duke of Marrow",
         slug="aldous",
@@ -20,19 +20,21 @@ FAMILY = (
         fame=3,
         links=(Relationship("spouse", "k"),),
     ),
-    entry("Kate Mardle", "Duchess of Marrow", slug="k", occupations=("royal",), fame=3),
-    entry("Kim Vantree", slug="kim", links=(Relationship("sibling", "koko"), Relationship("sibling", "kay")), fame=3),
-    entry("Koko Vantree", slug="koko", links=(Relationship("sibling", "kay"),), fame=3),
-    entry("Kay Vantree", slug="kay", fame=3),
-    entry("Brook Ham", slug="brook", links=(Relationship("spouse", "vic"),), fame=3),
-    entry("Vic Ham", slug="vic", fame=3),
-    entry("Dwell Johnsby", slug="dwell"),
+    make_entry("Kate Mardle", "Duchess of Marrow", slug="k", occupations=("royal",), fame=3),
+    make_entry(
+        "Kim Vantree", slug="kim", links=(Relationship("sibling", "koko"), Relationship("sibling", "kay")), fame=3
+    ),
+    make_entry("Koko Vantree", slug="koko", links=(Relationship("sibling", "kay"),), fame=3),
+    make_entry("Kay Vantree", slug="kay", fame=3),
+    make_entry("Brook Ham", slug="brook", links=(Relationship("spouse", "vic"),), fame=3),
+    make_entry("Vic Ham", slug="vic", fame=3),
+    make_entry("Dwell Johnsby", slug="dwell"),
 )
 TAGGER = Tagger(Gazetteer.of(FAMILY))
 
 
 @pytest.mark.parametrize(
-    ("title", "body", "wanted"),
+    ("title", "body", "expected"),
     [
         ("", "Will and Jora Quorn came.", {"will", "jora"}),
         ("", "Will & Jora Quorn came.", {"will", "jora"}),
@@ -57,8 +59,8 @@ TAGGER = Tagger(Gazetteer.of(FAMILY))
         ("", "They met Dwell, “The Stone,” and Johnsby.", set()),
     ],
 )
-def test_a_compound_name_tags_its_people(title: str, body: str, wanted: set[str]) -> None:
-    assert {person.id for person in TAGGER.tag(title, body).people} == wanted
+def test_a_compound_name_tags_its_people(title: str, body: str, expected: set[str]) -> None:
+    assert {person.id for person in TAGGER.tag(title, body).people} == expected
 
 
 def test_each_person_of_a_pair_has_the_offsets_of_their_name() -> None:
@@ -72,14 +74,14 @@ def test_separate_first_names_in_a_headline_tag_the_only_matching_pair() -> None
     assert {mention.rule for mention in tagging.mentions} == {"first name of a pair in headline"}
 
 
-def test_separate_first_names_are_too_little_in_a_headline_about_a_crime() -> None:
+def test_separate_first_names_are_not_enough_in_a_crime_headline() -> None:
     assert TAGGER.tag("Kate Calls Police! Aldous Arrested", "").people == ()
 
 
-def test_first_names_apart_prove_nothing_in_a_story_or_beside_surnames() -> None:
+def test_separate_first_names_are_not_tagged_in_the_body_or_next_to_surnames() -> None:
     assert TAGGER.tag("", "Brook came. Later Vic came, too.").people == ()
     assert TAGGER.tag("Kate Walker later calls upon Aldous Walker", "").people == ()
 
 
-def test_a_handle_is_a_mention_of_somebody_in_the_story() -> None:
+def test_a_handle_counts_as_a_mention_of_a_person_in_the_story() -> None:
     assert len(TAGGER.tag("", "Dwell Johnsby (@dwelljohnsby) waved.").mentions) == 2

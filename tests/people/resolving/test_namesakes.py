@@ -5,9 +5,9 @@ from collections.abc import Callable
 import pytest
 
 from aggregator.people import Gazetteer, Tagger
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
-Ids = Callable[..., set[str]]
+TagIds = Callable[..., set[str]]
 
 
 @pytest.mark.parametrize(
@@ -25,8 +25,8 @@ Ids = Callable[..., set[str]]
         "Zelorlo the terrier won. Zelorlo is four.",
     ],
 )
-def test_an_introduction_makes_a_namesake(ids: Ids, body: str) -> None:
-    assert ids("", body) == set()
+def test_a_description_that_does_not_fit_marks_a_namesake(tag_ids: TagIds, body: str) -> None:
+    assert tag_ids("", body) == set()
 
 
 @pytest.mark.parametrize(
@@ -41,31 +41,31 @@ def test_an_introduction_makes_a_namesake(ids: Ids, body: str) -> None:
         "Zelda Quarrymoor came. Later Zelda Quarrymoor, a painter these days, sang.",
     ],
 )
-def test_a_fitting_description_does_not_mark_a_namesake(ids: Ids, body: str) -> None:
-    assert len(ids("", body)) == 1
+def test_a_fitting_description_does_not_mark_a_namesake(tag_ids: TagIds, body: str) -> None:
+    assert len(tag_ids("", body)) == 1
 
 
-def test_a_namesake_is_one_in_the_title_too(tagger: Tagger) -> None:
+def test_a_namesake_in_the_body_is_rejected_in_the_title_too(tagger: Tagger) -> None:
     tagging = tagger.tag("Jane Oddlestone wins village cup", "Jane Oddlestone, a dentist, beat eleven others.")
     assert tagging.people == ()
     assert {rejected.why for rejected in tagging.rejected} == {"somebody else of that name"}
 
 
 def test_a_politician_may_hold_an_office() -> None:
-    tagger = Tagger(Gazetteer.of([entry("Jane Oddlestone", occupations=("politician",))]))
+    tagger = Tagger(Gazetteer.of([make_entry("Jane Oddlestone", occupations=("politician",))]))
     assert tagger.tag("", "Senator Jane Oddlestone (D) voted no.").people
 
 
-def test_the_surname_of_a_stranger_named_last_is_the_strangers() -> None:
+def test_a_surname_is_not_tagged_if_a_stranger_with_it_was_named_last() -> None:
     body = "Kim Walker sang. A clerk, Mary Walker, wrote it down. Walker has been a clerk for years."
-    tagger = Tagger(Gazetteer.of([entry("Kim Walker", fame=3)]))
+    tagger = Tagger(Gazetteer.of([make_entry("Kim Walker", fame=3)]))
     assert [mention.text for mention in tagger.tag("", body).mentions] == ["Kim Walker"]
     assert len(tagger.tag("Kim Walker sings", body).mentions) == 3
 
 
 @pytest.mark.parametrize("office", ["the German chancellor", "a former mayor", "the secretary of state"])
 def test_an_office_introduces_a_politician(office: str) -> None:
-    tagger = Tagger(Gazetteer.of([entry("Petra Quillonberg", occupations=("politician",))]))
+    tagger = Tagger(Gazetteer.of([make_entry("Petra Quillonberg", occupations=("politician",))]))
     assert [person.id for person in tagger.tag("", f"Petra Quillonberg, {office}, spoke.").people] == [
         "petra-quillonberg"
     ]

@@ -8,29 +8,29 @@ import pytest
 from aggregator.model import Story
 from aggregator.people import Gazetteer, Tagger, Tagging
 from aggregator.people.gazetteer.entry import Alias, Couple, Relationship
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 MUSIC = frozenset({"music"})
 PEOPLE = (
-    entry("Zelda Quarrymoor", fame=3, born=1980, links=(Relationship("spouse", "orlo-vantongeren"),)),
-    entry("Orlo Vantongeren", fame=2, born=1975, occupations=("athlete",)),
-    entry("Ondine Falkenrath", Alias("Falkenrath", frozenset({"title"})), fame=2),
-    entry("Jane Oddlestone", links=(Relationship("child", "amber-oddlestone"),)),
-    entry("Amber Oddlestone", fame=2),
-    replace(entry("Pell Anvers", born=1900), died=1960),
-    entry("Tarnello", occupations=("rapper",)),
-    entry("Ostrava", fame=3, occupations=("rapper",)),
-    entry("Meghan Ulverstoke", Alias("Meghan", frozenset({"title"})), fame=3),
-    entry("Embers", needs=MUSIC, occupations=("band",)),
-    entry("Vesk", needs=MUSIC, occupations=("rapper",)),
-    entry("Honey Bear", needs=MUSIC, occupations=("singer",)),
+    make_entry("Zelda Quarrymoor", fame=3, born=1980, links=(Relationship("spouse", "orlo-vantongeren"),)),
+    make_entry("Orlo Vantongeren", fame=2, born=1975, occupations=("athlete",)),
+    make_entry("Ondine Falkenrath", Alias("Falkenrath", frozenset({"title"})), fame=2),
+    make_entry("Jane Oddlestone", links=(Relationship("child", "amber-oddlestone"),)),
+    make_entry("Amber Oddlestone", fame=2),
+    replace(make_entry("Pell Anvers", born=1900), died=1960),
+    make_entry("Tarnello", occupations=("rapper",)),
+    make_entry("Ostrava", fame=3, occupations=("rapper",)),
+    make_entry("Meghan Ulverstoke", Alias("Meghan", frozenset({"title"})), fame=3),
+    make_entry("Embers", needs=MUSIC, occupations=("band",)),
+    make_entry("Vesk", needs=MUSIC, occupations=("rapper",)),
+    make_entry("Honey Bear", needs=MUSIC, occupations=("singer",)),
 )
 COUPLE = ("zelda-quarrymoor", "orlo-vantongeren")
 TAGGER = Tagger(Gazetteer.of(PEOPLE, (Couple("Zelorlo", COUPLE), Couple("Landlord", COUPLE))))
 TIME = datetime(2026, 3, 1, tzinfo=UTC)
 
 
-def tagged_ids(title: str, body: str = "") -> set[str]:
+def tag_ids(title: str, body: str = "") -> set[str]:
     return {person.id for person in TAGGER.tag(title, body, "en").people}
 
 
@@ -39,7 +39,7 @@ def make_story(title: str, path: str = "1", section: str | None = None) -> Story
     return Story("1", url, url, "news", TIME, TIME, title, published=TIME, language="en", section=section)
 
 
-def story_ids(title: str, path: str = "1", section: str | None = None) -> set[str]:
+def tag_story_ids(title: str, path: str = "1", section: str | None = None) -> set[str]:
     return {person.id for person in TAGGER.tag_story(make_story(title, path, section)).people}
 
 
@@ -57,40 +57,40 @@ def story_ids(title: str, path: str = "1", section: str | None = None) -> set[st
         "Rapper Ostrava Hoggestan Arrested After Shooting",
     ],
 )
-def test_a_word_of_somebody_elses_name_tags_nobody(title: str) -> None:
-    assert tagged_ids(title) == set()
+def test_a_word_in_somebody_elses_name_is_not_tagged(title: str) -> None:
+    assert tag_ids(title) == set()
 
 
-def test_a_famous_first_name_is_too_little_for_a_death() -> None:
-    assert tagged_ids("Meghan Opens a Shop") == {"meghan-ulverstoke"}
-    assert tagged_ids("Meghan Dies in Crash") == set()
+def test_a_famous_first_name_is_not_enough_in_a_report_of_a_death() -> None:
+    assert tag_ids("Meghan Opens a Shop") == {"meghan-ulverstoke"}
+    assert tag_ids("Meghan Dies in Crash") == set()
 
 
 @pytest.mark.parametrize(
     "title", ["Tarnello Opens a Shop", "Why Tarnello Hasn't Toured", "Police Arrest Tarnello", "Tarnello DJ Set Ends"]
 )
-def test_the_name_that_a_person_goes_by_is_enough(title: str) -> None:
-    assert tagged_ids(title) == {"tarnello"}
+def test_a_unique_stage_name_is_tagged(title: str) -> None:
+    assert tag_ids(title) == {"tarnello"}
 
 
-def test_a_name_alone_in_quotation_marks_is_a_title() -> None:
-    assert tagged_ids("Critics Love 'Tarnello' and Its Cast") == set()
+def test_a_name_alone_in_quotation_marks_is_treated_as_a_title() -> None:
+    assert tag_ids("Critics Love 'Tarnello' and Its Cast") == set()
 
 
 def test_an_ordinary_word_in_title_case_is_not_a_name_despite_its_topic() -> None:
-    assert tagged_ids("New Album Stirs Embers of Old Band Rivalry") == set()
+    assert tag_ids("New Album Stirs Embers of Old Band Rivalry") == set()
 
 
 def test_an_ordinary_word_counts_as_the_subject_of_a_headline() -> None:
-    assert tagged_ids("Embers Announces Album and Concert") == {"embers"}
+    assert tag_ids("Embers Announces Album and Concert") == {"embers"}
 
 
 def test_an_ordinary_word_is_not_the_nickname_of_a_couple() -> None:
-    assert tagged_ids("Town's Oldest Landlord Sells Up") == set()
+    assert tag_ids("Town's Oldest Landlord Sells Up") == set()
 
 
 def test_a_coined_nickname_tags_the_couple() -> None:
-    assert tagged_ids("Zelorlo Go Shopping") == set(COUPLE)
+    assert tag_ids("Zelorlo Go Shopping") == set(COUPLE)
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_a_coined_nickname_tags_the_couple() -> None:
     ],
 )
 def test_a_death_or_a_crime_needs_stronger_evidence(title: str, expected: set[str]) -> None:
-    assert tagged_ids(title) == expected
+    assert tag_ids(title) == expected
 
 
 def test_the_full_name_in_the_body_confirms_a_word_in_the_headline() -> None:
@@ -115,16 +115,16 @@ def test_the_full_name_in_the_body_confirms_a_word_in_the_headline() -> None:
 
 
 def test_the_full_name_in_the_url_confirms_a_surname() -> None:
-    assert story_ids("Quarrymoor Buys a Farm", "2026/zelda-quarrymoor-buys-farm") == {"zelda-quarrymoor"}
+    assert tag_story_ids("Quarrymoor Buys a Farm", "2026/zelda-quarrymoor-buys-farm") == {"zelda-quarrymoor"}
 
 
 def test_the_full_name_in_the_category_confirms_a_first_name() -> None:
-    assert story_ids("Zelda Buys a Farm", section="Zelda Quarrymoor") == {"zelda-quarrymoor"}
+    assert tag_story_ids("Zelda Buys a Farm", section="Zelda Quarrymoor") == {"zelda-quarrymoor"}
 
 
 @pytest.mark.parametrize("title", ["A Farm Is for Sale", "Brelk Quarrymoor Buys a Farm", "Critics Love 'Zelda'"])
-def test_the_url_alone_tags_nobody(title: str) -> None:
-    assert story_ids(title, "zelda-quarrymoor/farm") == set()
+def test_a_name_only_in_the_url_is_not_tagged(title: str) -> None:
+    assert tag_story_ids(title, "zelda-quarrymoor/farm") == set()
 
 
 def test_tag_story_uses_the_tag_method_of_a_subclass() -> None:
@@ -146,11 +146,11 @@ def test_tag_story_uses_the_tag_method_of_a_subclass() -> None:
     ],
 )
 def test_an_age_that_contradicts_the_year_of_birth_means_a_namesake(title: str, expected: set[str]) -> None:
-    assert story_ids(title) == expected
+    assert tag_story_ids(title) == expected
 
 
-def test_a_story_without_a_date_may_be_old() -> None:
-    assert tagged_ids("Orlo Vantongeren, 45, wins a prize") == {"orlo-vantongeren"}
+def test_a_younger_age_is_accepted_in_an_undated_story() -> None:
+    assert tag_ids("Orlo Vantongeren, 45, wins a prize") == {"orlo-vantongeren"}
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_a_story_without_a_date_may_be_old() -> None:
     [("Novelist Orlo Vantongeren Has Died", set()), ("Goalkeeper Orlo Vantongeren Has Died", {"orlo-vantongeren"})],
 )
 def test_an_occupation_in_another_field_means_a_namesake(title: str, expected: set[str]) -> None:
-    assert tagged_ids(title) == expected
+    assert tag_ids(title) == expected
 
 
 @pytest.mark.parametrize(
@@ -171,8 +171,8 @@ def test_an_occupation_in_another_field_means_a_namesake(title: str, expected: s
     ],
 )
 def test_a_relatives_first_name_counts_only_for_the_right_family(title: str, expected: set[str]) -> None:
-    assert tagged_ids(title) == expected
+    assert tag_ids(title) == expected
 
 
 def test_a_stage_name_of_ordinary_words_is_found_in_title_case() -> None:
-    assert tagged_ids("Honey Bear Talks About Her Garden") == {"honey-bear"}
+    assert tag_ids("Honey Bear Talks About Her Garden") == {"honey-bear"}

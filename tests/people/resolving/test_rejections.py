@@ -6,28 +6,28 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Alias
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
-STAGE = Tagger(
+TAGGER = Tagger(
     Gazetteer.of(
         [
-            entry("Zaylor", occupations=("singer",), fame=3),
-            entry("Jane Oddlestone", occupations=("director",), fame=3),
-            entry("Al Fenn", fame=3),
-            entry("Savannah Fenn", occupations=("singer",), fame=3),
-            entry("Pell Anvers", occupations=("designer",)),
-            entry("K!nk", occupations=("singer",)),
-            entry("Kin'dle", occupations=("singer",)),
-            entry("Marble Rose", Alias("Rose", frozenset({"music"})), occupations=("singer",)),
+            make_entry("Zaylor", occupations=("singer",), fame=3),
+            make_entry("Jane Oddlestone", occupations=("director",), fame=3),
+            make_entry("Al Fenn", fame=3),
+            make_entry("Savannah Fenn", occupations=("singer",), fame=3),
+            make_entry("Pell Anvers", occupations=("designer",)),
+            make_entry("K!nk", occupations=("singer",)),
+            make_entry("Kin'dle", occupations=("singer",)),
+            make_entry("Marble Rose", Alias("Rose", frozenset({"music"})), occupations=("singer",)),
         ]
     )
 )
 
 
 @pytest.fixture
-def named() -> Callable[[str], list[str]]:
-    """The texts of all mentions in a body."""
-    return lambda body: [mention.text for mention in STAGE.tag("", body).mentions]
+def find_mentions() -> Callable[[str], list[str]]:
+    """Return a function that lists the texts of all mentions in a body."""
+    return lambda body: [mention.text for mention in TAGGER.tag("", body).mentions]
 
 
 @pytest.mark.parametrize(
@@ -46,8 +46,8 @@ def named() -> Callable[[str], list[str]]:
         "She sang Zaylor on stage.",
     ],
 )
-def test_a_work_is_no_mention(named: Callable[[str], list[str]], body: str) -> None:
-    assert named(body) == []
+def test_the_title_of_a_work_is_not_a_mention(find_mentions: Callable[[str], list[str]], body: str) -> None:
+    assert find_mentions(body) == []
 
 
 @pytest.mark.parametrize(
@@ -64,8 +64,8 @@ def test_a_work_is_no_mention(named: Callable[[str], list[str]], body: str) -> N
         "She Is ‘Very Patient’ With Al Fenn’s Long Run; It ‘Still Needs Work’",
     ],
 )
-def test_a_person_beside_a_work_is_a_mention(named: Callable[[str], list[str]], body: str) -> None:
-    assert len(named(body)) == 1
+def test_a_person_beside_a_work_is_a_mention(find_mentions: Callable[[str], list[str]], body: str) -> None:
+    assert len(find_mentions(body)) == 1
 
 
 @pytest.mark.parametrize(
@@ -83,8 +83,8 @@ def test_a_person_beside_a_work_is_a_mention(named: Callable[[str], list[str]], 
         ("Savannah Fenn is in the series. She plays Savannah.", 1),
     ],
 )
-def test_a_thing_or_a_place_is_no_mention(named: Callable[[str], list[str]], body: str, count: int) -> None:
-    assert len(named(body)) == count
+def test_a_product_or_place_is_not_a_mention(find_mentions: Callable[[str], list[str]], body: str, count: int) -> None:
+    assert len(find_mentions(body)) == count
 
 
 @pytest.mark.parametrize(
@@ -97,8 +97,10 @@ def test_a_thing_or_a_place_is_no_mention(named: Callable[[str], list[str]], bod
         "The song has a line about a Rose by the sea.",
     ],
 )
-def test_a_name_of_one_word_may_be_a_part_of_another(named: Callable[[str], list[str]], body: str) -> None:
-    assert named(body) == []
+def test_a_one_word_name_inside_another_name_is_not_a_mention(
+    find_mentions: Callable[[str], list[str]], body: str
+) -> None:
+    assert find_mentions(body) == []
 
 
 @pytest.mark.parametrize(
@@ -110,18 +112,20 @@ def test_a_name_of_one_word_may_be_a_part_of_another(named: Callable[[str], list
         "Singer Zaylor left.",
     ],
 )
-def test_an_unrelated_adjacent_word_does_not_extend_a_name(named: Callable[[str], list[str]], body: str) -> None:
-    assert "Zaylor" in named(body)
+def test_an_unrelated_adjacent_word_does_not_extend_a_name(
+    find_mentions: Callable[[str], list[str]], body: str
+) -> None:
+    assert "Zaylor" in find_mentions(body)
 
 
-def test_a_symbol_in_a_name_does_not_start_a_word(named: Callable[[str], list[str]]) -> None:
-    assert named("Then K!nk sang.") == ["K!nk"]
+def test_a_symbol_in_a_name_does_not_start_a_word(find_mentions: Callable[[str], list[str]]) -> None:
+    assert find_mentions("Then K!nk sang.") == ["K!nk"]
 
 
-def test_a_street_in_a_headline_is_no_mention() -> None:
-    assert STAGE.tag("Al Fenn Boulevard Reopens After Flood", "").people == ()
-    assert STAGE.tag("Al Fenn Park Hopes For The Best", "").people != ()
+def test_a_street_in_a_headline_is_not_a_mention() -> None:
+    assert TAGGER.tag("Al Fenn Boulevard Reopens After Flood", "").people == ()
+    assert TAGGER.tag("Al Fenn Park Hopes For The Best", "").people != ()
 
 
-def test_letters_after_an_apostrophe_are_not_a_separate_word(named: Callable[[str], list[str]]) -> None:
-    assert named("Then Kin'dle sang.") == ["Kin'dle"]
+def test_letters_after_an_apostrophe_are_not_a_separate_word(find_mentions: Callable[[str], list[str]]) -> None:
+    assert find_mentions("Then Kin'dle sang.") == ["Kin'dle"]

@@ -4,25 +4,25 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Relationship
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 FAMILY = (
-    entry(
+    make_entry(
         "Zelda Quarrymoor",
         slug="zelda",
         fame=3,
         links=(Relationship("child", "tavish"), Relationship("spouse", "orlo")),
     ),
-    entry("Tavish Quarrymoor", slug="tavish", occupations=("other",)),
-    entry("Orlo Vantongeren", slug="orlo", links=(Relationship("child", "pim"), Relationship("child", "wim"))),
-    entry("Pimlo Vantongeren", slug="pim", born=2015),
-    entry("Wimlo Vantongeren", slug="wim", born=1990),
+    make_entry("Tavish Quarrymoor", slug="tavish", occupations=("other",)),
+    make_entry("Orlo Vantongeren", slug="orlo", links=(Relationship("child", "pim"), Relationship("child", "wim"))),
+    make_entry("Pimlo Vantongeren", slug="pim", born=2015),
+    make_entry("Wimlo Vantongeren", slug="wim", born=1990),
 )
 TAGGER = Tagger(Gazetteer.of(FAMILY))
 
 
 @pytest.mark.parametrize(
-    ("title", "body", "wanted"),
+    ("title", "body", "expected"),
     [
         ("", "Zelda Quarrymoor came with Orlo.", {"zelda", "orlo"}),
         ("", "Zelda Quarrymoor came. Nearby a baker, Orlo of Elm Street, sells bread.", {"zelda"}),
@@ -33,7 +33,7 @@ TAGGER = Tagger(Gazetteer.of(FAMILY))
         ("", "Zelda Quarrymoor sang for Tavish. Tavish slept. Then Tavish woke.", {"zelda"}),
     ],
 )
-def test_a_child_or_a_relative_known_for_nothing_else_counts_where_the_title_names_them(
-    title: str, body: str, wanted: set[str]
+def test_the_first_name_of_a_child_or_private_relative_is_tagged_only_if_the_title_has_it(
+    title: str, body: str, expected: set[str]
 ) -> None:
-    assert {person.id for person in TAGGER.tag(title, body).people} == wanted
+    assert {person.id for person in TAGGER.tag(title, body).people} == expected

@@ -1,4 +1,4 @@
-"""One-word names, initials and unknown subjects, in the forms in which real pages had them wrong."""
+"""One-word names, initials and unknown subjects, modelled on mistakes made on real pages."""
 
 from dataclasses import replace
 
@@ -6,23 +6,23 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Relationship
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 
 MUSIC = frozenset({"music"})
 
 
 @pytest.fixture(scope="module")
-def stars() -> Tagger:
+def stage_name_tagger() -> Tagger:
     people = (
-        entry("Tarnel", needs=MUSIC, fame=3, occupations=("rapper",)),
-        entry("Silver", needs=MUSIC, fame=3, occupations=("singer",)),
-        entry("Tarnel Oddlestone", fame=2),
-        entry("Zelda Quarrymoor", fame=3, links=(Relationship("child", "tuesday-quarrymoor"),)),
-        entry("Tuesday Quarrymoor", occupations=("model",)),
-        entry("Ondine S", occupations=("singer",)),
-        entry("T.O.", occupations=("rapper",)),
-        entry("Mother Ibbie", fame=3),
-        replace(entry("Vantolo", occupations=("singer",)), source="italian_music.csv:2"),
+        make_entry("Tarnel", needs=MUSIC, fame=3, occupations=("rapper",)),
+        make_entry("Silver", needs=MUSIC, fame=3, occupations=("singer",)),
+        make_entry("Tarnel Oddlestone", fame=2),
+        make_entry("Zelda Quarrymoor", fame=3, links=(Relationship("child", "tuesday-quarrymoor"),)),
+        make_entry("Tuesday Quarrymoor", occupations=("model",)),
+        make_entry("Ondine S", occupations=("singer",)),
+        make_entry("T.O.", occupations=("rapper",)),
+        make_entry("Mother Ibbie", fame=3),
+        replace(make_entry("Vantolo", occupations=("singer",)), source="italian_music.csv:2"),
     )
     return Tagger(Gazetteer.of(people))
 
@@ -48,13 +48,15 @@ def stars() -> Tagger:
         ("Singer Honors Her Mother", "", set()),
     ],
 )
-def test_a_name_counts_only_where_it_is_the_persons(stars: Tagger, title: str, body: str, expected: set[str]) -> None:
-    assert {person.id for person in stars.tag(title, body, "en").people} == expected
+def test_a_stage_name_is_tagged_only_where_it_refers_to_the_person(
+    stage_name_tagger: Tagger, title: str, body: str, expected: set[str]
+) -> None:
+    assert {person.id for person in stage_name_tagger.tag(title, body, "en").people} == expected
 
 
-def test_a_one_word_name_from_the_list_of_a_language_counts_only_in_that_language(stars: Tagger) -> None:
-    assert [person.id for person in stars.tag("Vantolo torna in concerto", "", "it").people] == ["vantolo"]
-    assert not stars.tag("A new shop", "They shopped with Vantolo on the way.", "en").people
+def test_a_one_word_name_from_a_language_list_is_tagged_only_in_that_language(stage_name_tagger: Tagger) -> None:
+    assert [person.id for person in stage_name_tagger.tag("Vantolo torna in concerto", "", "it").people] == ["vantolo"]
+    assert not stage_name_tagger.tag("A new shop", "They shopped with Vantolo on the way.", "en").people
 
 
 @pytest.mark.parametrize(
@@ -68,8 +70,8 @@ def test_a_one_word_name_from_the_list_of_a_language_counts_only_in_that_languag
     ],
 )
 def test_the_unknown_subject_of_a_title_case_headline_is_listed(
-    stars: Tagger, title: str, body: str, expected: int
+    stage_name_tagger: Tagger, title: str, body: str, expected: int
 ) -> None:
-    names = stars.tag(title, body, "en").names
+    names = stage_name_tagger.tag(title, body, "en").names
     assert len(names) == expected
     assert all(name.name in title and name.role == "about" for name in names)

@@ -26,14 +26,14 @@ def test_a_soft_hyphen_inside_a_name_is_dropped() -> None:
     assert folded.original_text(1, 11) == "Kar\u00addashian"
 
 
-def test_a_letter_that_grows_when_it_is_lowered_moves_no_offset() -> None:
+def test_a_letter_that_grows_in_lower_case_does_not_shift_offsets() -> None:
     text = "İİ ẞ Kim"
     folded = fold(text)
     start = folded.words.index("kim")
     assert folded.original_text(start, start + 3) == "Kim"
 
 
-def test_what_an_editor_adds_to_a_name_in_brackets_belongs_to_it() -> None:
+def test_editorial_brackets_inside_a_name_are_dropped() -> None:
     folded = fold_story_text("With Kim [Quill], and [Ida] left [sic].")
     assert folded.words.startswith(" with kim quill ")
     assert folded.original_text(6, 15) == "Kim [Quill"
@@ -48,7 +48,7 @@ def test_every_folded_span_lies_in_the_original(text: str) -> None:
 
 
 @given(st.text(st.sampled_from("Ab é.\u00ad\u200d\u0301👩İ"), max_size=12))
-def test_the_spaces_around_the_words_are_no_characters_of_the_original(text: str) -> None:
+def test_the_padding_spaces_map_to_empty_spans(text: str) -> None:
     folded = fold(text)
     last = len(folded.words) - 1
     assert folded.original_text(0, 1) == folded.original_text(last, last + 1) == ""

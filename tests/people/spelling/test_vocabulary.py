@@ -5,7 +5,7 @@ from aggregator.people.spelling.vocabulary import DATA, load_vocabulary
 
 
 @pytest.mark.parametrize("name", ["given_names.txt", "ordinary_words.txt"])
-def test_a_list_is_folded_and_has_each_word_once(name: str) -> None:
+def test_word_lists_are_folded_and_have_no_duplicates(name: str) -> None:
     lines = (DATA / name).read_text("utf-8").splitlines()
     words = [word for line in lines if not line.startswith("#") for word in line.split()]
     assert [word for word in words if word != key(word)] == []
@@ -19,7 +19,7 @@ def test_non_person_names_are_unique_and_have_two_words() -> None:
 
 
 @pytest.mark.parametrize(
-    ("word", "is_given", "may_be", "is_ordinary"),
+    ("word", "is_given", "may_be_given", "is_ordinary"),
     [
         ("harriet", True, True, False),
         ("grace", False, True, False),
@@ -33,8 +33,10 @@ def test_non_person_names_are_unique_and_have_two_words() -> None:
         ("yodri", False, True, False),  # a first name of the gazetteer
     ],
 )
-def test_a_word_is_a_given_name_or_ordinary_or_both(word: str, is_given: bool, may_be: bool, is_ordinary: bool) -> None:
+def test_words_are_classified_as_given_names_or_ordinary_words(
+    word: str, is_given: bool, may_be_given: bool, is_ordinary: bool
+) -> None:
     vocabulary = load_vocabulary(frozenset({"yodri"}))
     assert vocabulary.is_given(word) == is_given
-    assert vocabulary.may_be_given(word) == may_be
+    assert vocabulary.may_be_given(word) == may_be_given
     assert vocabulary.is_ordinary(word) == is_ordinary

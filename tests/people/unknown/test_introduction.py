@@ -22,11 +22,11 @@ def test_the_most_informative_sentence_is_chosen() -> None:
         ("They saw the Ida Umber sail.", 0.0),
     ],
 )
-def test_confidence_that_the_name_is_a_person(body: str, confidence: float) -> None:
+def test_the_confidence_depends_on_how_the_name_is_introduced(body: str, confidence: float) -> None:
     assert find_introduction(IDA, story("a", "", body)).confidence == confidence
 
 
-def test_a_story_without_the_name_gives_its_title() -> None:
+def test_the_title_is_returned_if_the_story_lacks_the_name() -> None:
     introduction = find_introduction(IDA, story("a", "Of somebody else", "Rain fell."))
     assert introduction.confidence == 0.0
     assert introduction.sentence == "Of somebody else"

@@ -1,4 +1,4 @@
-"""Invented people whom the gazetteer does not know, in invented stories."""
+"""Finding the names of people who are not in the gazetteer."""
 
 from collections.abc import Callable
 
@@ -6,21 +6,21 @@ import pytest
 
 from aggregator.people import Tagger
 
-Names = Callable[..., list[str]]
+FindNames = Callable[..., list[str]]
 
 
 @pytest.fixture
-def names(tagger: Tagger) -> Names:
-    """The names of unknown people in a body, or in a title with one."""
+def find_names(tagger: Tagger) -> FindNames:
+    """Return a function that lists the unknown people in a body and an optional title."""
 
-    def of(body: str, title: str = "", authors: tuple[str, ...] = ()) -> list[str]:
+    def find(body: str, title: str = "", authors: tuple[str, ...] = ()) -> list[str]:
         return [name.name for name in tagger.tag(title, body, authors=authors).names]
 
-    return of
+    return find
 
 
 @pytest.mark.parametrize(
-    ("body", "wanted"),
+    ("body", "expected"),
     [
         ("The garden belongs to Harriet Blumquist.", "Harriet Blumquist"),
         ("It was Zsofia Marquand-O’Dell’s garden.", "Zsofia Marquand-O’Dell"),
@@ -46,15 +46,15 @@ def names(tagger: Tagger) -> Names:
         ("He was married to Yodri Quarrymoor before Zelda Quarrymoor.", "Yodri Quarrymoor"),
     ],
 )
-def test_an_unknown_person_is_found(names: Names, body: str, wanted: str) -> None:
-    assert names(body) == [wanted]
+def test_an_unknown_person_is_found(find_names: FindNames, body: str, expected: str) -> None:
+    assert find_names(body) == [expected]
 
 
 @pytest.mark.parametrize(
     "body",
     [
         "Zelda Quarrymoor waved to Jane Oddlestone.",
-        "Sam Twinner came.",  # two bear the name, and nothing says which
+        "Sam Twinner came.",  # ambiguous between two known people
         "They crossed Zelda Quarrymoor Bridge.",
         "The Blumquist Gazette and Radio Harbour were there.",
         "They work at Yodri Blumquist and nowhere else.",
@@ -87,24 +87,26 @@ def test_an_unknown_person_is_found(names: Names, body: str, wanted: str) -> Non
         "Our critic Harriet Blumquist was there.",
     ],
 )
-def test_known_people_and_non_people_are_not_reported(names: Names, body: str) -> None:
-    assert names(body) == []
+def test_known_people_and_non_people_are_not_reported(find_names: FindNames, body: str) -> None:
+    assert find_names(body) == []
 
 
 @pytest.mark.parametrize(
-    ("title", "wanted"),
+    ("title", "expected"),
     [
         ("Harriet Blumquist buys a harbour", ["Harriet Blumquist"]),
         ("Harriet Blumquist Buys a Harbour With Oliver Trank", ["Harriet Blumquist", "Oliver Trank"]),
         ("Is She Dating Harriet Blumquist?", ["Harriet Blumquist"]),
-        ("Harriet Blumquist Quombing Again", []),  # nobody can tell where the name ends
+        ("Harriet Blumquist Quombing Again", []),  # it is unclear where the name ends
         ("Harriet Love Buys a Harbour", []),
         ("HARRIET BLUMQUIST BUYS A HARBOUR", []),
         ("harriet blumquist buys a harbour", []),
     ],
 )
-def test_a_headline_without_a_body_yields_only_certain_names(names: Names, title: str, wanted: list[str]) -> None:
-    assert names("", title) == wanted
+def test_a_headline_without_a_body_yields_only_certain_names(
+    find_names: FindNames, title: str, expected: list[str]
+) -> None:
+    assert find_names("", title) == expected
 
 
 def test_in_title_case_a_name_counts_if_the_body_has_it(tagger: Tagger) -> None:
@@ -118,16 +120,16 @@ def test_in_title_case_a_name_counts_if_the_body_has_it(tagger: Tagger) -> None:
     assert name.role == "about"
 
 
-def test_names_joined_by_a_hyphen_are_split(names: Names) -> None:
-    assert names("They sang for Harriet Blumquist-Oliver Trank fans.") == ["Harriet Blumquist", "Oliver Trank"]
+def test_names_joined_by_a_hyphen_are_split(find_names: FindNames) -> None:
+    assert find_names("They sang for Harriet Blumquist-Oliver Trank fans.") == ["Harriet Blumquist", "Oliver Trank"]
 
 
-def test_authors_are_not_reported(names: Names) -> None:
+def test_authors_are_not_reported(find_names: FindNames) -> None:
     body = "Harriet Blumquist met Oliver Trank."
-    assert names(body, authors=("Harriet Blumquist",)) == ["Oliver Trank"]
+    assert find_names(body, authors=("Harriet Blumquist",)) == ["Oliver Trank"]
 
 
-def test_known_people_keep_their_salience_and_the_others_come_most_salient_first(tagger: Tagger) -> None:
+def test_unknown_names_are_sorted_by_salience_and_do_not_change_that_of_known_people(tagger: Tagger) -> None:
     body = "Zelda Quarrymoor waved. " + "Oliver Trank left with Harriet Blumquist. " + "Blumquist sang. " * 3
     tagging = tagger.tag("", body)
     assert [name.name for name in tagging.names] == ["Harriet Blumquist", "Oliver Trank"]
@@ -152,5 +154,5 @@ def test_the_number_of_names_per_story_is_limited(tagger: Tagger) -> None:
 
 
 @pytest.mark.parametrize("text", ["A-" * 99_000, "O’" * 99_000, "A.B.C. " * 28_000, "Harriet " + "de la " * 33_000])
-def test_a_page_that_is_one_endless_name_is_answered(tagger: Tagger, text: str) -> None:
+def test_a_page_that_is_one_endless_name_has_no_names(tagger: Tagger, text: str) -> None:
     assert tagger.tag("", text).names == ()

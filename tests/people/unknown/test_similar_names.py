@@ -5,7 +5,7 @@ from aggregator.people.unknown.similar_names import SimilarNames
 
 
 @pytest.mark.parametrize(
-    ("name", "person", "why"),
+    ("name", "person", "reason"),
     [
         ("Zelda Quarymoor", "zelda-quarrymoor", "like 'zelda quarrymoor'"),
         ("Zélda Quarrimoor", "zelda-quarrymoor", "like 'zelda quarrymoor'"),
@@ -13,13 +13,15 @@ from aggregator.people.unknown.similar_names import SimilarNames
         ("Orlo Quarrymoor", "orlo-vantongeren", "the surname of a relative"),
     ],
 )
-def test_a_similar_name_suggests_the_known_person(invented: Gazetteer, name: str, person: str, why: str) -> None:
-    guess = SimilarNames(invented).guess(name)
+def test_a_similar_name_suggests_the_known_person(
+    invented_gazetteer: Gazetteer, name: str, person: str, reason: str
+) -> None:
+    guess = SimilarNames(invented_gazetteer).guess(name)
     assert guess
     assert guess.person == person
-    assert guess.why == why
+    assert guess.why == reason
 
 
 @pytest.mark.parametrize("name", ["Harriet Blumquist", "Zelda", "Zelda Blumquist", "Ida Quarrymoor", "", "x" * 100_000])
-def test_a_dissimilar_name_has_no_guess(invented: Gazetteer, name: str) -> None:
-    assert SimilarNames(invented).guess(name) is None
+def test_a_dissimilar_name_has_no_guess(invented_gazetteer: Gazetteer, name: str) -> None:
+    assert SimilarNames(invented_gazetteer).guess(name) is None

@@ -5,7 +5,7 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_oc
 
 
 @pytest.mark.parametrize(
-    ("theirs", "wanted"),
+    ("labels", "expected"),
     [
         (["film actor", "television actor"], ("actor",)),
         (["singer-songwriter"], ("singer", "musician")),
@@ -15,9 +15,9 @@ from aggregator.people.gazetteer.imports.occupations import TOPICS, normalize_oc
         ([], ("other",)),
     ],
 )
-def test_occupations_are_normalized(theirs: list[str], wanted: tuple[str, ...]) -> None:
-    assert normalize_occupations(theirs) == wanted
+def test_occupations_are_normalized(labels: list[str], expected: tuple[str, ...]) -> None:
+    assert normalize_occupations(labels) == expected
 
 
-def test_the_topics_of_occupations_are_topics() -> None:
+def test_occupations_map_only_to_known_topics() -> None:
     assert {topic for topics in TOPICS.values() for topic in topics} <= KNOWN.keys()
