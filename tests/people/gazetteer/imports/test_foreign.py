@@ -50,7 +50,7 @@ def test_an_unsupported_format_is_rejected_with_advice(tmp_path: Path, start: by
         list(foreign.read_rows(tmp_path / "old.xls"))
 
 
-def test_a_compressed_file_is_read_text(tmp_path: Path) -> None:
+def test_a_compressed_file_is_read(tmp_path: Path) -> None:
     (tmp_path / "stars.csv.gz").write_bytes(gzip.compress(b"name\nPerpetua Moss\n"))
     assert [row.name for row in foreign.read_rows(tmp_path / "stars.csv.gz") if isinstance(row, PersonRow)] == [
         "Perpetua Moss"
