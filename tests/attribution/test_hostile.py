@@ -5,7 +5,7 @@ import pytest
 from aggregator.attribution import Attributor, sighting
 from aggregator.attribution import attributor as reading
 from aggregator.model import Attribution
-from tests.effort import effort
+from tests.support.effort import measure_effort
 
 MAX_TEXT = reading.MAX_TEXT // 10
 MAX_SIGHTINGS = sighting.MAX_SIGHTINGS // 10
@@ -36,7 +36,7 @@ def test_a_text_is_answered_within_bounds(attributor: Attributor, text: str, mon
     monkeypatch.setattr(sighting, "MAX_SIGHTINGS", MAX_SIGHTINGS)
     whole = text * (MAX_TEXT // len(text) + 1)
     found: list[Attribution] = []
-    assert effort(lambda: found.extend(attributor.attributions(whole, whole))) < MOST_EFFORT
+    assert measure_effort(lambda: found.extend(attributor.attributions(whole, whole))) < MOST_EFFORT
     assert len(found) <= 2 * MAX_SIGHTINGS
     assert all(one.end <= MAX_TEXT for one in found)
 

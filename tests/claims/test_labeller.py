@@ -8,7 +8,7 @@ import pytest
 from aggregator.claims import label_text, main_claim
 from aggregator.claims.quotable import MAX_SENTENCE_CHARS
 from aggregator.model import Claim, Evidence
-from tests.effort import effort
+from tests.support.effort import measure_effort
 
 # Written and labelled by a model, in the manner of many outlets: {title, text, status, basis, denied}.
 STORIES = [json.loads(line) for line in Path(__file__).with_name("stories.jsonl").read_text("utf-8").splitlines()]
@@ -132,4 +132,4 @@ def test_no_rumour_or_denied_claim_is_on_the_record() -> None:
     ["‘ ", "said ", "a.", "“no ", "A denies ", "\n", "'s ", "\ud800", "a source of ", "İ, who ", "Rep says no. "],
 )
 def test_repetitive_text_takes_bounded_time(text: str) -> None:
-    assert effort(lambda: label_text(text * 50_000, text * 50_000)) < MAX_EFFORT
+    assert measure_effort(lambda: label_text(text * 50_000, text * 50_000)) < MAX_EFFORT

@@ -3,7 +3,7 @@ from aggregator.claims.stage import Claims
 from aggregator.claims.wording import in_words
 from aggregator.config import Config
 from aggregator.model import Claim, Evidence, Story
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 ENGLISH = "Odalys Merrowick is leaving the series, and a source told the magazine that she had enough of it."
 GERMAN = "Odalys Merrowick verlässt die Serie, und eine Quelle sagte dem Magazin, dass sie davon genug hat."
@@ -14,24 +14,26 @@ def labelled(one: Story) -> Claim | None:
 
 
 def test_a_story_in_english_is_labelled() -> None:
-    claim = labelled(story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
+    claim = labelled(make_story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
     assert claim
     assert claim.status == "rumour"
     assert claim.basis == "insider"
 
 
 def test_a_story_in_another_language_is_not_labelled_whatever_its_page_declares() -> None:
-    assert labelled(story("a", "Odalys Merrowick geht", GERMAN)) is None
-    assert labelled(story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
+    assert labelled(make_story("a", "Odalys Merrowick geht", GERMAN)) is None
+    assert labelled(make_story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
 
 
 def test_a_horoscope_claims_nothing() -> None:
-    assert labelled(story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
+    assert labelled(make_story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
 
 
 def test_a_verdict_without_a_sentence_is_recomputed() -> None:
     title = "Otto Vane Murdered His Gardener"
-    old = story("a", title, "Otto Vane murdered his gardener in the spring.", main_claim=Claim("confirmed", "seen"))
+    old = make_story(
+        "a", title, "Otto Vane murdered his gardener in the spring.", main_claim=Claim("confirmed", "seen")
+    )
     refreshed = refresh_claim(old)
     assert refreshed.main_claim == Claim(None, "none")
     assert refreshed.evidence == Evidence("allegation", title, "title")
@@ -45,5 +47,5 @@ def test_a_status_is_worded_as_a_label_and_never_as_a_verdict() -> None:
 
 
 def test_a_promotion_has_no_label() -> None:
-    advertisement = story("a", "Odalys Merrowick says this soap changed her life", "", promotion="shopping")
+    advertisement = make_story("a", "Odalys Merrowick says this soap changed her life", "", promotion="shopping")
     assert Claims(Config.load()).retag(advertisement).evidence is None

@@ -12,7 +12,8 @@ from aggregator.people.gazetteer.entry import Entry
 from aggregator.ranking.describe import Member, choose_headline, describe
 from aggregator.ranking.summary import choose_summary
 from aggregator.ranking.weight import news_weight
-from tests.newsroom import NOON, ODALYS, story, tagged
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import make_named_person
 
 PLAIN = "Odalys Merrowick is expecting her first child"
 ANNOUNCED = "Odalys Merrowick to release her harbour song on Friday"
@@ -25,7 +26,9 @@ def event(*titles: str, **fields: Any) -> list[Story]:
     stories = []
     for number, title in enumerate(titles):
         at = NOON + timedelta(hours=number)
-        one = story(f"s{number}", site=f"outlet{number}", title=title, published=at, fetched=at, people=[ODALYS])
+        one = make_full_story(
+            f"s{number}", site=f"outlet{number}", title=title, published=at, fetched=at, people=[ODALYS]
+        )
         stories.append(replace(one, **fields))
     return stories
 
@@ -162,7 +165,7 @@ def test_weight_grows_with_outlets_and_gravity_and_falls_for_what_is_not_news() 
 
 
 def test_politics_weighs_less_unless_it_is_about_an_entertainer() -> None:
-    senator = tagged("Corvin Ashgrove")
+    senator = make_named_person("Corvin Ashgrove")
     people = [Person(senator.id, senator.name, (), ("politician",)), Person(ODALYS.id, ODALYS.name, (), ("singer",))]
     gazetteer = Gazetteer({person.id: Entry(person, ()) for person in people})
     politics = news_weight(event(PLAIN, PLAIN, PLAIN, people=(senator,)), gazetteer)

@@ -14,7 +14,7 @@ from aggregator.clusters.jsonl import assign_lines
 from aggregator.index import Index
 from aggregator.people import Gazetteer, Tagger
 from aggregator.people.gazetteer.entry import Entry
-from tests.newsroom import NOON, ODALYS, story
+from tests.support.newsroom import NOON, ODALYS, make_full_story
 
 TEXTS = {
     "en1": (
@@ -99,9 +99,11 @@ def test_a_stored_profile_of_names_only_is_joined_by_new_stories() -> None:
 def test_an_index_keeps_the_language_of_a_profile(index: Index) -> None:
     for id in ("fr1", "fr3", "en1", "fr2"):
         title, body = TEXTS[id]
-        index.put([replace(story(id, site=id, title=title, body=body), profile=item(id).profile, language=id[:2])])
+        index.put(
+            [replace(make_full_story(id, site=id, title=title, body=body), profile=item(id).profile, language=id[:2])]
+        )
         index.refresh()
-    stored = index.get([story(id, site=id).id for id in ("fr1", "fr3", "en1", "fr2")])
+    stored = index.get([make_full_story(id, site=id).id for id in ("fr1", "fr3", "en1", "fr2")])
     assert groups({one.site: one.cluster for one in stored if one}) == [["en1", "fr1", "fr2"], ["fr3"]]
 
 

@@ -17,8 +17,8 @@ from aggregator.index.embedded.assignments import SqliteAssignments
 from aggregator.index.embedded.database import Database
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.model import Story
-from tests.index.stories import held, report, wire
 from tests.invented import events
+from tests.support.stories import count_stories_in_memory, make_clusterable_story, make_wire_story
 
 CRAWLERS = 10
 Groups = Mapping[str, tuple[frozenset[str], str | None]]  # by story: its event, and of which one it is a copy
@@ -39,7 +39,9 @@ def news() -> list[list[Story]]:
         bodies = [wires[n] if (site + n) % 3 == 0 else "\n\n".join(told[n].paragraphs(chance)) for n in range(2)]
         sites.append(
             [
-                report(f"{site}-{n}", told[n].title(chance), body, at=site + chance.random(), site=f"site{site}")
+                make_clusterable_story(
+                    f"{site}-{n}", told[n].title(chance), body, at=site + chance.random(), site=f"site{site}"
+                )
                 for n, body in enumerate(bodies)
             ]
         )
@@ -161,10 +163,10 @@ def test_a_greater_index_takes_no_more_steps_to_say_which_stories_wait(tmp_path:
     def step() -> None:
         steps[-1] += 1
 
-    record.put([report("new", "A title", "A text")])
+    record.put([make_clusterable_story("new", "A title", "A text")])
     places = SqliteAssignments(database)
     for size in (0, 1_000):
-        record.load([report(f"{number}", "", "", cluster=f"{number}") for number in range(size)])
+        record.load([make_clusterable_story(f"{number}", "", "", cluster=f"{number}") for number in range(size)])
         with database.connection() as db:
             db.set_progress_handler(step, 1)
         assert [*places.pending(10)] == ["new"]
@@ -182,12 +184,12 @@ def test_a_clusterer_holds_few_whole_stories_however_many_wait_and_are_copies(
     ):
         monkeypatch.setattr(module, name, limit)
     index = open_index(f"embedded:{tmp_path / 'index'}")
-    index.put([wire(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
-    assert held("waiting") == 0
+    index.put([make_wire_story(f"s{number}", f"text{number % 20}", site="waiting") for number in range(60)])
+    assert count_stories_in_memory("waiting") == 0
     move, most = SqliteAssignments.save, list[int]()
 
     def counted(self: SqliteAssignments, *arguments) -> None:
-        most.append(held("waiting"))
+        most.append(count_stories_in_memory("waiting"))
         move(self, *arguments)
 
     monkeypatch.setattr(SqliteAssignments, "save", counted)

@@ -3,13 +3,14 @@
 from aggregator.clusters.duplicates import ShingledText
 from aggregator.dedupe import duplicates
 from aggregator.dedupe.duplicates import DuplicateFinder
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 def test_no_more_texts_are_kept_than_are_compared_with_the_next_ones() -> None:
     finder = DuplicateFinder(lambda ids: [None for _ in ids])
     finder._cache(
-        story(f"s{number}", body=f"Story {number} of the harbour.") for number in range(duplicates.CACHED_TEXTS + 9)
+        make_story(f"s{number}", body=f"Story {number} of the harbour.")
+        for number in range(duplicates.CACHED_TEXTS + 9)
     )
     texts = [finder._text(f"s{number}") for number in range(duplicates.CACHED_TEXTS + 9)]
     assert finder._prepare_text.cache_info().currsize == duplicates.CACHED_TEXTS
@@ -19,7 +20,7 @@ def test_no_more_texts_are_kept_than_are_compared_with_the_next_ones() -> None:
 
 def test_a_text_that_has_changed_is_compared_as_it_is_now() -> None:
     finder = DuplicateFinder(lambda ids: [None for _ in ids])
-    finder._cache([story("s", body="Ida Umber opens a bakery.")])
+    finder._cache([make_story("s", body="Ida Umber opens a bakery.")])
     finder._text("s")
-    finder._cache([story("s", body="Ida Umber closes a bakery.")])
+    finder._cache([make_story("s", body="Ida Umber closes a bakery.")])
     assert finder._text("s").original == "Ida Umber closes a bakery."

@@ -7,8 +7,8 @@ from aggregator.people import Tagger
 from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.loading import find_conflicts, load
 from aggregator.people.gazetteer.rows import iter_outlines
-from tests.newsroom import PEOPLE
 from tests.support.gazetteer_entries import TODAY
+from tests.support.newsroom import PEOPLE
 
 
 def test_the_shipped_gazetteer_has_no_errors() -> None:

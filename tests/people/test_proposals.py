@@ -10,7 +10,7 @@ from aggregator.model import Role, Story, UnlinkedName
 from aggregator.people import Gazetteer
 from aggregator.people.unknown.similar_names import Guess
 from aggregator.search.analytics.newcomers import Context, Proposals
-from tests.index.stories import day, person, story
+from tests.support.stories import day, make_person, make_story
 
 IDA = "Ida Umber"
 UNKNOWN_NAMES = (UnlinkedName(IDA, "about", 0.5),)
@@ -20,7 +20,9 @@ def make_story_naming(key: str, *names: str, role: Role = "about", **fields: Any
     """Return a story that names these unknown people."""
     sentences = " ".join(f"{name} sang of {key} today." for name in names)
     body = f"It rains. {sentences} It rains."
-    return story(key, f"Of {names[0]}", body, names=tuple(UnlinkedName(name, role, 0.5) for name in names), **fields)
+    return make_story(
+        key, f"Of {names[0]}", body, names=tuple(UnlinkedName(name, role, 0.5) for name in names), **fields
+    )
 
 
 @pytest.fixture
@@ -36,11 +38,11 @@ def put_stories(index: Index, *stories: Story) -> None:
 
 
 def test_a_name_in_three_stories_from_two_outlets_is_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
-    zelda = person("zelda-quarrymoor")
+    zelda = make_person("zelda-quarrymoor")
     put_stories(
         index,
         make_story_naming("a", IDA, at=1, people=(zelda,)),
-        make_story_naming("b", IDA, at=2, people=(zelda, person("ib"))),
+        make_story_naming("b", IDA, at=2, people=(zelda, make_person("ib"))),
         make_story_naming("c", "IDA UMBER", at=3, site="gab", role="mention"),
     )
     (candidate,) = Proposals(index, invented_gazetteer)
@@ -69,7 +71,8 @@ def test_headlines_that_do_not_introduce_a_name_need_three_days(
     index: Index, invented_gazetteer: Gazetteer, days: int, expected: list[str]
 ) -> None:
     put_stories(
-        index, *(story(f"s{n}", f"New Photos Of {IDA}, Part {n}", "", at=n, names=UNKNOWN_NAMES) for n in range(days))
+        index,
+        *(make_story(f"s{n}", f"New Photos Of {IDA}, Part {n}", "", at=n, names=UNKNOWN_NAMES) for n in range(days)),
     )
     assert [proposal.name for proposal in Proposals(index, invented_gazetteer)] == expected
 
@@ -108,7 +111,7 @@ def test_proposals_are_ordered_by_story_count_and_suggest_a_likely_person(
 def test_a_name_that_no_story_uses_for_a_person_is_not_proposed(index: Index, invented_gazetteer: Gazetteer) -> None:
     names = (UnlinkedName("Ida Umber", "about", 0.5), UnlinkedName("Marla Moor", "about", 0.5))
     body = "Singer Ida Umber saw Marla Moor in the cinema. Marla Moor is two hours long."
-    put_stories(index, *(story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
+    put_stories(index, *(make_story(key, "Of Marla Moor", body, names=names, site=key) for key in ("a", "b", "c")))
     (candidate,) = Proposals(index, invented_gazetteer)
     assert candidate.name == IDA
     assert candidate.worth == 3.0
@@ -121,7 +124,7 @@ def test_an_introduced_person_ranks_above_a_more_often_mentioned_one(
         index,
         *(make_story_naming(key, "Ole Fenn", site=key, role="mention") for key in ("a", "b", "c", "d")),
         *(
-            story(key, f"The {key}", f"{key} fell. Actress Ida Umber, 34, saw it.", names=UNKNOWN_NAMES, site=key)
+            make_story(key, f"The {key}", f"{key} fell. Actress Ida Umber, 34, saw it.", names=UNKNOWN_NAMES, site=key)
             for key in "xyz"
         ),
     )

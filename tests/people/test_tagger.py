@@ -12,8 +12,8 @@ from aggregator.config import Config
 from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people import tagger as get_tagger
 from pipelines.people import People
-from tests.index.stories import story
 from tests.support.gazetteer_entries import CAST
+from tests.support.stories import make_story
 
 TAGGER = Tagger(Gazetteer.of(CAST))
 
@@ -39,7 +39,7 @@ def test_people_are_sorted_by_salience(tagger: Tagger) -> None:
     ],
 )
 def test_people_in_the_extra_text_are_tagged_without_offsets(tagger: Tagger, extra_text: str) -> None:
-    plain = story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
+    plain = make_story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
     tagging = tagger.tag_story(replace(plain, extra_text=extra_text))
     assert [(person.id, person.role) for person in tagging.people] == [
         ("nim-de-la-crux", "about"),
@@ -49,7 +49,7 @@ def test_people_in_the_extra_text_are_tagged_without_offsets(tagger: Tagger, ext
 
 
 def test_the_extra_text_does_not_change_people_of_the_body(tagger: Tagger) -> None:
-    plain = story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
+    plain = make_story("a", "Nim de la Crux retires", "Nim de la Crux waved.")
     assert tagger.tag_story(replace(plain, extra_text="Nim de la Crux in 2020.")) == tagger.tag_story(plain)
 
 
@@ -58,7 +58,7 @@ def test_retagging_reads_the_extra_text(tmp_path: Path) -> None:
     people_file = tmp_path / "people.toml"
     people_file.write_text('[[person]]\nname = "Zelda Quarrymoor"\noccupations = ["singer"]\n')
     stage = People(Config.load().model_copy(update={"people_file": people_file}))
-    retagged = stage.retag(story("a", "The best dresses", "See them all.", extra_text="Zelda Quarrymoor in red."))
+    retagged = stage.retag(make_story("a", "The best dresses", "See them all.", extra_text="Zelda Quarrymoor in red."))
     assert [person.name for person in retagged.people] == ["Zelda Quarrymoor"]
 
 

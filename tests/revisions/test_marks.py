@@ -5,14 +5,14 @@ from datetime import timedelta
 
 from aggregator.model import Edit, Fetch, Notice, Story
 from aggregator.revisions.marks import MARKS, first_notice, story_marks
-from tests.newsroom import NOON, story
+from tests.support.newsroom import NOON, make_full_story
 
 HOUR = timedelta(hours=1)
 FIXED = Notice("correction", "Correction: It was Friday.")
 
 
 def told(**fields: object) -> list[str]:
-    return list(story_marks(replace(story(), **fields)))  # type: ignore[arg-type]  # any of its fields
+    return list(story_marks(replace(make_full_story(), **fields)))  # type: ignore[arg-type]  # any of its fields
 
 
 def test_a_story_as_it_was_has_no_mark() -> None:
@@ -34,7 +34,7 @@ def test_all_marks_come_the_gravest_first() -> None:
 
 def corrected_later() -> Story:
     fetches = (Fetch(NOON, "x"), Fetch(NOON + HOUR, "x", (FIXED,)), Fetch(NOON + 2 * HOUR, "y", (FIXED,)))
-    return replace(story(), fetches=fetches)
+    return replace(make_full_story(), fetches=fetches)
 
 
 def test_a_notice_counts_from_the_fetch_that_first_had_it() -> None:

@@ -7,13 +7,13 @@ from hypothesis import strategies as st
 
 from aggregator.model import Absence, Notice, Story
 from aggregator.revisions.merge import MAX_REVISIONS, combine_stories, merge_story
-from tests.index.stories import day, story
+from tests.support.stories import day, make_story
 
 FIXED, TOLD = Notice("correction", "Correction: It was Friday."), Notice("update", "Updated Nov 24, 2026")
 
 
 def _version(at: float, text: str, *notices: Notice) -> Story:
-    return story("a", text, f"Body of {text}", at=at, text_hash=text, notices=notices)
+    return make_story("a", text, f"Body of {text}", at=at, text_hash=text, notices=notices)
 
 
 def _missing(merged: Story, *ats: float, reason: str = "http 404") -> Story:

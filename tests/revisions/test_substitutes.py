@@ -8,9 +8,10 @@ import pytest
 from aggregator.model import Story
 from aggregator.revisions.marks import story_marks
 from aggregator.revisions.merge import combine_stories, merge_story
-from tests.newsroom import BODY, NOON, story, told_otherwise
+from tests.support.newsroom import BODY, NOON, make_full_story
+from tests.support.stories import unique_body
 
-FIRST = story(published=NOON - timedelta(hours=1))
+FIRST = make_full_story(published=NOON - timedelta(hours=1))
 LATER = NOON + timedelta(days=20)
 
 
@@ -29,7 +30,7 @@ def merged(*versions: Story) -> Story:
     ],
 )
 def test_a_notice_in_place_of_the_text_is_no_revision(notice: str) -> None:
-    for versions in permutations((FIRST, story(body=notice, fetched=LATER))):
+    for versions in permutations((FIRST, make_full_story(body=notice, fetched=LATER))):
         result = merged(*versions)
         assert result.body == BODY
         assert result.revision == 1
@@ -40,20 +41,20 @@ def test_a_notice_in_place_of_the_text_is_no_revision(notice: str) -> None:
     "body",
     [
         "We accept that our report was untrue, and have agreed to pay Ms Merrowick substantial damages.",
-        told_otherwise("completely-rewritten"),
+        unique_body("completely-rewritten"),
     ],
 )
 def test_an_apology_or_a_long_new_text_is_a_revision(body: str) -> None:
-    assert merged(FIRST, story(body=body, fetched=LATER)).body == body
+    assert merged(FIRST, make_full_story(body=body, fetched=LATER)).body == body
 
 
 def test_a_story_keeps_its_date_when_a_migration_gives_it_a_new_one() -> None:
-    moved = story(body=f"{BODY} Share this.", published=LATER, fetched=LATER)
+    moved = make_full_story(body=f"{BODY} Share this.", published=LATER, fetched=LATER)
     assert merged(FIRST, moved).published == merged(moved, FIRST).published == FIRST.published
     assert combine_stories(merged(FIRST), merged(moved)).published == FIRST.published
 
 
 def test_a_corrected_date_and_the_date_of_a_new_story_at_the_same_url_are_taken() -> None:
-    corrected = story(published=NOON - timedelta(days=3), fetched=LATER)
-    another = story(title="Fog", body=told_otherwise("fog"), published=LATER, fetched=LATER)
+    corrected = make_full_story(published=NOON - timedelta(days=3), fetched=LATER)
+    another = make_full_story(title="Fog", body=unique_body("fog"), published=LATER, fetched=LATER)
     assert [merged(FIRST, later).published for later in (corrected, another)] == [corrected.published, LATER]

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.revisions.worddiff import MAX_WORDS, DiffSegment, diff, measure_change
-from tests.effort import effort
+from tests.support.effort import measure_effort
 
 BEFORE = "One paragraph is here.\n\nShe sang twice on Friday in the harbour, and he left.\n\nThe end."
 AFTER = "One paragraph is here.\n\nShe sang twice on Saturday in the harbour, and he left.\n\nA new one.\n\nThe end."
@@ -58,7 +58,7 @@ def test_the_pieces_give_both_texts_back(before: str, after: str) -> None:
     ],
 )
 def test_hostile_texts_take_little_time(before: str, after: str) -> None:
-    assert effort(lambda: (diff(before, after), measure_change(("", before), ("", after)))) < 60  # measured: 7
+    assert measure_effort(lambda: (diff(before, after), measure_change(("", before), ("", after)))) < 60  # measured: 7
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from aggregator.model import Story
 from aggregator.people import Gazetteer, Tagger, Tagging
 from aggregator.people.gazetteer.entry import Alias, Couple, Relationship
 from tests.support.gazetteer_entries import make_entry
+from tests.support.stories import make_story
 
 MUSIC = frozenset({"music"})
 PEOPLE = (
@@ -34,13 +35,13 @@ def tag_ids(title: str, body: str = "") -> set[str]:
     return {person.id for person in TAGGER.tag(title, body, "en").people}
 
 
-def make_story(title: str, path: str = "1", section: str | None = None) -> Story:
+def make_headline_story(title: str, path: str = "1", section: str | None = None) -> Story:
     url = f"https://news.example/{path}"
-    return Story("1", url, url, "news", TIME, TIME, title, published=TIME, language="en", section=section)
+    return make_story("1", title, url=url, site="news", fetched=TIME, first_seen=TIME, published=TIME, section=section)
 
 
 def tag_story_ids(title: str, path: str = "1", section: str | None = None) -> set[str]:
-    return {person.id for person in TAGGER.tag_story(make_story(title, path, section)).people}
+    return {person.id for person in TAGGER.tag_story(make_headline_story(title, path, section)).people}
 
 
 @pytest.mark.parametrize(
@@ -132,7 +133,7 @@ def test_tag_story_uses_the_tag_method_of_a_subclass() -> None:
         def tag(self, title, body, language=None, authors=()):
             return Tagging()
 
-    assert SilentTagger(TAGGER.gazetteer).tag_story(make_story("Zelda Quarrymoor Sings")).people == ()
+    assert SilentTagger(TAGGER.gazetteer).tag_story(make_headline_story("Zelda Quarrymoor Sings")).people == ()
 
 
 @pytest.mark.parametrize(

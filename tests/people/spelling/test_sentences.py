@@ -1,7 +1,7 @@
 import pytest
 
 from aggregator.people.spelling.sentences import MAX_EXCERPT_CHARS, sentence
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 @pytest.mark.parametrize(
@@ -15,11 +15,11 @@ from tests.index.stories import story
     ],
 )
 def test_the_sentence_that_has_the_name_is_found(body: str, expected: str) -> None:
-    assert sentence("Ida Umber-O’Dell", story("a", "The title", body)) == expected
+    assert sentence("Ida Umber-O’Dell", make_story("a", "The title", body)) == expected
 
 
 def test_a_long_sentence_is_cut_around_the_name() -> None:
-    excerpt = sentence("Ida Umber", story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
+    excerpt = sentence("Ida Umber", make_story("a", "", "one two " * 100 + "Ida Umber " + "three four " * 100))
     assert "Ida Umber" in excerpt
     assert len(excerpt) <= MAX_EXCERPT_CHARS + 4
     assert excerpt.startswith("… ")
