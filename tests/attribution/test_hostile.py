@@ -1,4 +1,4 @@
-"""Texts that nobody would write in good faith: all are answered, within bounds."""
+"""Hostile texts are processed within time and size limits."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.support.effort import measure_effort
 
 MAX_TEXT = reading.MAX_TEXT // 10
 MAX_SIGHTINGS = sighting.MAX_SIGHTINGS // 10
-MOST_EFFORT = 40  # the worst took 12
+MAX_EFFORT = 40  # the slowest case measured 12
 
 
 @pytest.mark.parametrize(
@@ -31,19 +31,19 @@ MOST_EFFORT = 40  # the worst took 12
         "e\u0301",
     ],
 )
-def test_a_text_is_answered_within_bounds(attributor: Attributor, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_repetitive_text_takes_bounded_time(attributor: Attributor, text: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reading, "MAX_TEXT", MAX_TEXT)
     monkeypatch.setattr(sighting, "MAX_SIGHTINGS", MAX_SIGHTINGS)
-    whole = text * (MAX_TEXT // len(text) + 1)
-    found: list[Attribution] = []
-    assert measure_effort(lambda: found.extend(attributor.attributions(whole, whole))) < MOST_EFFORT
-    assert len(found) <= 2 * MAX_SIGHTINGS
-    assert all(one.end <= MAX_TEXT for one in found)
+    long_text = text * (MAX_TEXT // len(text) + 1)
+    credits: list[Attribution] = []
+    assert measure_effort(lambda: credits.extend(attributor.attributions(long_text, long_text))) < MAX_EFFORT
+    assert len(credits) <= 2 * MAX_SIGHTINGS
+    assert all(credit.end <= MAX_TEXT for credit in credits)
 
 
 @pytest.mark.parametrize("text", ["", " ", "\0", "“”", "!", "TMZ", "told", "(TMZ)", ":", "told TMZ", "TMZ:"])
-def test_a_scrap_raises_nothing(attributor: Attributor, text: str) -> None:
+def test_a_short_fragment_gives_correct_offsets(attributor: Attributor, text: str) -> None:
     for title, body in ((text, ""), ("", text), (text, text)):
-        for one in attributor.attributions(title, body):
-            whole = title if one.field == "title" else body
-            assert whole[one.start : one.end] == one.text
+        for credit in attributor.attributions(title, body):
+            field_text = title if credit.field == "title" else body
+            assert field_text[credit.start : credit.end] == credit.text

@@ -7,7 +7,7 @@ from aggregator.claims import label_text
 ACCUSATION = "Otto Vane accused of cheating his gardener"
 
 
-def label_of(title: str, body: str = "") -> str | None:
+def get_label(title: str, body: str = "") -> str | None:
     evidence, _ = label_text(title, body)
     return evidence.label if evidence else None
 
@@ -28,7 +28,7 @@ def label_of(title: str, body: str = "") -> str | None:
     ],
 )
 def test_a_headline_reports_a_denial(title: str) -> None:
-    assert label_of(title) == "denial"
+    assert get_label(title) == "denial"
 
 
 @pytest.mark.parametrize(
@@ -46,8 +46,8 @@ def test_a_headline_reports_a_denial(title: str) -> None:
         "Otto Vane doesn't deny selling the ferry",
     ],
 )
-def test_a_refusal_a_surname_or_an_unnamed_source_is_no_denial(title: str) -> None:
-    assert label_of(title) != "denial"
+def test_a_refusal_a_surname_or_an_unnamed_source_is_not_a_denial(title: str) -> None:
+    assert get_label(title) != "denial"
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_a_refusal_a_surname_or_an_unnamed_source_is_no_denial(title: str) -> No
         "He strongly denies the charges.",
     ],
 )
-def test_a_denial_after_an_accusation_is_the_sentence_shown(sentence: str) -> None:
+def test_a_denial_after_an_accusation_is_used_as_the_evidence(sentence: str) -> None:
     evidence, _ = label_text(ACCUSATION, f"{sentence} The gardener went to court last week.")
     assert evidence.label == "denial"
     assert evidence.sentence == sentence
@@ -68,7 +68,7 @@ def test_a_denial_after_an_accusation_is_the_sentence_shown(sentence: str) -> No
 
 @pytest.mark.parametrize("body", ["His sister denied the claims.", "Vane has denied the allegations, which were..."])
 def test_an_accusation_has_no_label_if_its_denial_cannot_be_shown(body: str) -> None:
-    assert label_of(ACCUSATION, body) is None
+    assert get_label(ACCUSATION, body) is None
 
 
 @pytest.mark.parametrize(
@@ -79,5 +79,5 @@ def test_an_accusation_has_no_label_if_its_denial_cannot_be_shown(body: str) -> 
         "Ida Umber Opens Up About Split While Touring In New Song",
     ],
 )
-def test_a_noun_a_reviewer_or_a_song_puts_nothing_on_the_record(title: str) -> None:
-    assert label_of(title) is None
+def test_a_noun_a_reviewer_or_a_song_is_not_labelled_on_the_record(title: str) -> None:
+    assert get_label(title) is None

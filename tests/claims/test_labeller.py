@@ -15,7 +15,7 @@ STORIES = [json.loads(line) for line in Path(__file__).with_name("stories.jsonl"
 MAX_EFFORT = 20
 
 
-def label_of(title: str, body: str = "") -> str | None:
+def get_label(title: str, body: str = "") -> str | None:
     evidence, _ = label_text(title, body)
     return evidence.label if evidence else None
 
@@ -43,7 +43,7 @@ def label_of(title: str, body: str = "") -> str | None:
     ],
 )
 def test_a_label_has_its_status(title: str, body: str, label: str, status: str | None) -> None:
-    assert label_of(title, body) == label
+    assert get_label(title, body) == label
     assert main_claim(title, body).status == status
 
 
@@ -78,9 +78,10 @@ def test_no_label_without_a_sentence_that_justifies_it(title: str, body: str) ->
     assert label_text(title, body) == (None, Claim(None, "none"))
 
 
-def test_the_accusers_lawyer_denies_nothing() -> None:
+def test_a_statement_by_the_accusers_lawyer_is_not_a_denial() -> None:
     assert (
-        label_of("Otto Vane sued by his driver", "“He will not stay silent,” the driver’s lawyer said.") == "allegation"
+        get_label("Otto Vane sued by his driver", "“He will not stay silent,” the driver’s lawyer said.")
+        == "allegation"
     )
 
 
@@ -110,10 +111,10 @@ def test_a_quotation_of_several_sentences_stays_with_its_source() -> None:
 
 
 def test_a_sentence_that_is_too_long_to_show_gives_no_label() -> None:
-    assert label_of("Ida Umber leaves", f"A source said that it was {'very ' * MAX_SENTENCE_CHARS}sad.") is None
+    assert get_label("Ida Umber leaves", f"A source said that it was {'very ' * MAX_SENTENCE_CHARS}sad.") is None
 
 
-def test_every_sentence_is_verbatim_and_has_its_speaker() -> None:
+def test_the_evidence_is_quoted_verbatim_and_contains_its_speaker() -> None:
     labelled = [(story, label_text(story["title"], story["text"])[0]) for story in STORIES]
     assert sum(evidence is not None for _, evidence in labelled) >= len(STORIES) / 3
     for story, evidence in labelled:
@@ -124,7 +125,7 @@ def test_every_sentence_is_verbatim_and_has_its_speaker() -> None:
 
 def test_no_rumour_or_denied_claim_is_on_the_record() -> None:
     unconfirmed = [story for story in STORIES if story["status"] in ("rumour", "denied")]
-    assert [story["title"] for story in unconfirmed if label_of(story["title"], story["text"]) == "on_record"] == []
+    assert [story["title"] for story in unconfirmed if get_label(story["title"], story["text"]) == "on_record"] == []
 
 
 @pytest.mark.parametrize(

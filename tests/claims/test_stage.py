@@ -9,24 +9,24 @@ ENGLISH = "Odalys Merrowick is leaving the series, and a source told the magazin
 GERMAN = "Odalys Merrowick verlässt die Serie, und eine Quelle sagte dem Magazin, dass sie davon genug hat."
 
 
-def labelled(one: Story) -> Claim | None:
-    return Claims(Config.load()).retag(one).main_claim
+def get_main_claim(story: Story) -> Claim | None:
+    return Claims(Config.load()).retag(story).main_claim
 
 
 def test_a_story_in_english_is_labelled() -> None:
-    claim = labelled(make_story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
+    claim = get_main_claim(make_story("a", "Odalys Merrowick leaves", ENGLISH, language=None))
     assert claim
     assert claim.status == "rumour"
     assert claim.basis == "insider"
 
 
-def test_a_story_in_another_language_is_not_labelled_whatever_its_page_declares() -> None:
-    assert labelled(make_story("a", "Odalys Merrowick geht", GERMAN)) is None
-    assert labelled(make_story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
+def test_a_story_in_another_language_is_not_labelled() -> None:
+    assert get_main_claim(make_story("a", "Odalys Merrowick geht", GERMAN)) is None
+    assert get_main_claim(make_story("a", "Odalys Merrowick leaves", ENGLISH, language="nl")) is None
 
 
-def test_a_horoscope_claims_nothing() -> None:
-    assert labelled(make_story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
+def test_a_horoscope_is_labelled_as_opinion() -> None:
+    assert get_main_claim(make_story("a", "The stars of today", ENGLISH, kind="horoscope")) == Claim("opinion", "none")
 
 
 def test_a_verdict_without_a_sentence_is_recomputed() -> None:

@@ -1,4 +1,4 @@
-"""Copies are told from templates and from other reports of the same event."""
+"""Duplicates are distinguished from templates and from other reports of the same event."""
 
 import re
 from zlib import crc32
@@ -10,38 +10,11 @@ from hypothesis import strategies as st
 from aggregator.clusters import ClusterInput, profile
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability, text_keys
 from aggregator.clusters.window import StoryWindow, cosine_similarity
-
-WIRE = (
-    "Odalys Merrowick opened her third bakery in Port Ambrel on Monday, and half of the town came to see it. "
-    "The actress, 35, cut a ribbon of blue silk while the harbour band played the tune that made her famous. "
-    '"I have wanted an oven of this size since I was nine," Merrowick told the crowd, which had waited since dawn. '
-    "The bakery stands where the old customs house was, and it employs 14 people from the quarter. "
-    "Her husband, the boat builder Tavian Brightwater, made the counter from the deck of a ferry that sank in 1987. "
-    "Prices begin at two crowns for a roll, and on Fridays the bread of the day before is given away. "
-    "A spokesman for the town said that the opening had gone well, and that the queue had reached the lighthouse. "
-    "Merrowick begins to film the second season of The Salt Road in January, and will bake on Sundays until then."
-)
-EDITED = (
-    "Film star Odalys Merrowick opened a third bakery in Port Ambrel on Monday, and half of the town turned up. "
-    "The actress, 35, cut a ribbon of blue silk while a harbour band played the tune that made her famous. "
-    '"I have wanted an oven of this size since I was nine," she told the crowd, which had been waiting since dawn. '
-    "The bakery stands where the old customs house used to be, and employs 14 people from the quarter. "
-    "Her husband, boat builder Tavian Brightwater, made the counter from the deck of a ferry that sank in 1987. "
-    "Prices start at two crowns for a roll. "
-    "Merrowick begins to film the second season of The Salt Road in January, and will bake on Sundays until then."
-)
-OTHER_WRITER = (
-    "There was a queue right up to the lighthouse in Port Ambrel this week, and all because of bread. "
-    "Odalys Merrowick, the star of The Salt Road, has a new shop there, her third so far, in what was once the "
-    "customs house. Guests were treated to music from the harbour band, and to a short speech by Merrowick, 35, in "
-    "which she spoke of her childhood dream of owning an enormous oven. Tavian Brightwater, to whom she is married, "
-    "built the counter out of ship's timber, parts of a ferry lost in 1987. The shop has 14 on its staff. "
-    "Filming of the new season starts after New Year, so fans have some weeks to be served by the actress in person."
-)
+from tests.support.wire_texts import EDITED_WIRE_TEXT, INDEPENDENT_TEXT, WIRE_TEXT
 
 
-def horoscope(sign: str, day: str, colour: str, number: int, friend: str) -> str:
-    """A template whose gaps hold all that it says."""
+def make_horoscope(sign: str, day: str, colour: str, number: int, friend: str) -> str:
+    """Return a template text in which only the filled-in words differ."""
     return (
         f"{sign}: today the moon looks kindly on your {day}. Take the time to speak with {friend} about what you have "
         f"put off for too long, and do not let small things spoil the evening. Your colour is {colour}, your number is "
@@ -50,79 +23,82 @@ def horoscope(sign: str, day: str, colour: str, number: int, friend: str) -> str
     )
 
 
-ARIES = horoscope("Aries", "money", "green", 7, "a sister")
-LIBRA = horoscope("Libra", "travel plans", "dark red", 12, "an old colleague")
+ARIES = make_horoscope("Aries", "money", "green", 7, "a sister")
+LIBRA = make_horoscope("Libra", "travel plans", "dark red", 12, "an old colleague")
 
 
-def alike(one: str, other: str, *titles: str) -> float:
+def get_duplicate_probability(first: str, second: str, *titles: str) -> float:
     window, titles = StoryWindow(), titles or ("", "")
     words = [
         window.put(ClusterInput(text + title, profile(title, text)))
-        for title, text in zip(titles, (one, other), strict=True)
+        for title, text in zip(titles, (first, second), strict=True)
     ]
-    return duplicate_probability(ShingledText.of(one), ShingledText.of(other), cosine_similarity(*words))
+    return duplicate_probability(ShingledText.of(first), ShingledText.of(second), cosine_similarity(*words))
 
 
 @pytest.mark.parametrize(
     "copy",
     [
-        WIRE,
-        f"PORT AMBREL, March 3 (HP) - {WIRE}",
-        WIRE.upper().title().replace("The", "the"),
-        WIRE.partition("Prices")[0],
-        f"{WIRE} UPDATE: the bakery sold out by noon, and will open again on Tuesday.",
-        f"More from the coast.\n\n{WIRE.replace('“', '').replace(',', ' ,')}\n\nFirst told in the Post.",
-        EDITED,
+        WIRE_TEXT,
+        f"PORT AMBREL, March 3 (HP) - {WIRE_TEXT}",
+        WIRE_TEXT.upper().title().replace("The", "the"),
+        WIRE_TEXT.partition("Prices")[0],
+        f"{WIRE_TEXT} UPDATE: the bakery sold out by noon, and will open again on Tuesday.",
+        f"More from the coast.\n\n{WIRE_TEXT.replace('“', '').replace(',', ' ,')}\n\nFirst told in the Post.",
+        EDITED_WIRE_TEXT,
     ],
     ids=["same", "dateline", "capitals", "excerpt", "update", "framed", "edited"],
 )
 def test_a_copy_is_recognised(copy: str) -> None:
-    assert alike(WIRE, copy) >= NEAR_DUPLICATE
+    assert get_duplicate_probability(WIRE_TEXT, copy) >= NEAR_DUPLICATE
 
 
 @pytest.mark.parametrize(
-    ("one", "other"),
-    [(WIRE, OTHER_WRITER), (EDITED, OTHER_WRITER), (ARIES, LIBRA), (WIRE, ARIES)],
+    ("first", "second"),
+    [(WIRE_TEXT, INDEPENDENT_TEXT), (EDITED_WIRE_TEXT, INDEPENDENT_TEXT), (ARIES, LIBRA), (WIRE_TEXT, ARIES)],
     ids=["another writer", "another writer of a copy", "a template", "nothing in common"],
 )
-def test_what_only_tells_of_the_same_or_fills_the_same_template_is_no_copy(one: str, other: str) -> None:
-    assert alike(one, other) < NEAR_DUPLICATE
+def test_another_report_or_the_same_template_is_not_a_copy(first: str, second: str) -> None:
+    assert get_duplicate_probability(first, second) < NEAR_DUPLICATE
 
 
-def test_a_text_without_words_is_like_nothing_and_has_no_key() -> None:
+def test_a_text_without_words_has_no_key_and_matches_nothing() -> None:
     for empty in ("", " \n", "!?—…"):
         assert text_keys(empty) == ()
-        assert alike(empty, empty) == alike(empty, WIRE) == 0.0
+        assert get_duplicate_probability(empty, empty) == get_duplicate_probability(empty, WIRE_TEXT) == 0.0
 
 
-def test_a_text_has_one_key_that_changes_with_its_words_alone_and_is_the_same_on_every_machine() -> None:
+def test_a_key_is_stable_and_depends_only_on_the_words() -> None:
     assert text_keys("The quick brown fox") == text_keys("the quick, brown FOX!") == (2_445_345_482,)
     assert text_keys("The quick brown dog") != text_keys("The quick brown fox")
 
 
 @given(st.text() | st.text(alphabet="aÉß’“_ .,İ\x85\u3000я中\ud800"))
-def test_a_key_is_the_checksum_of_the_letters_and_digits_in_small_letters(text: str) -> None:
+def test_a_key_is_the_checksum_of_the_lower_case_words(text: str) -> None:
     words = " ".join(re.findall(r"[^\W_]+", text.lower())).encode("utf-8", "surrogatepass")
     assert text_keys(text) == ((crc32(words),) if words else ())
 
 
-def test_a_page_of_one_endless_sentence_and_one_of_ten_thousand_short_ones_are_compared_in_time() -> None:
+def test_very_long_texts_can_be_compared() -> None:
     endless = "and then " * 100_000
     chopped = "We went there again today. " * 20_000
-    assert alike(endless, chopped) < NEAR_DUPLICATE
+    assert get_duplicate_probability(endless, chopped) < NEAR_DUPLICATE
 
 
 @given(st.text(max_size=400), st.text(max_size=400))
-def test_likeness_is_a_symmetric_share(one: str, other: str) -> None:
-    assert 0.0 <= alike(one, other) <= 1.0
-    assert alike(one, other) == alike(other, one)
+def test_the_probability_is_symmetric_and_between_0_and_1(first: str, second: str) -> None:
+    assert 0.0 <= get_duplicate_probability(first, second) <= 1.0
+    assert get_duplicate_probability(first, second) == get_duplicate_probability(second, first)
 
 
-PLUG = "A new episode of The Harbour Hour is out! Click here to hear all of it, and more, on our page for members."
+PROMOTION = "A new episode of The Harbour Hour is out! Click here to hear all of it, and more, on our page for members."
 
 
-def test_a_plug_that_an_outlet_puts_under_everything_makes_no_copy() -> None:
+def test_a_shared_promotional_footer_does_not_make_a_copy() -> None:
     stories = "Merrowick bakes at night? Let us talk.", "Why would Brightwater sink his own ferry?"
     titles = "Odalys Merrowick bakes at night", "Did Tavian Brightwater sink a ferry?"
-    assert alike(*(f"{own} {PLUG}" for own in stories), *titles) < NEAR_DUPLICATE
-    assert alike(f"{stories[0]} {PLUG}", f"{stories[0]} {PLUG}", titles[0], titles[0]) >= NEAR_DUPLICATE
+    assert get_duplicate_probability(*(f"{text} {PROMOTION}" for text in stories), *titles) < NEAR_DUPLICATE
+    assert (
+        get_duplicate_probability(f"{stories[0]} {PROMOTION}", f"{stories[0]} {PROMOTION}", titles[0], titles[0])
+        >= NEAR_DUPLICATE
+    )

@@ -8,15 +8,17 @@ from aggregator.clusters.citations import choose_citation
 from aggregator.clusters.denials import denies
 from aggregator.model import Evidence, EvidenceLabel, Mention, Story, TaggedPerson
 from aggregator.ranking.describe import Member, describe
-from tests.clusters.coverage.clusters import NOON, story
+from tests.support.coverage import NOON, make_story_at_url
 
 NAME = "Zora Quill"
 
 
-def headline(title: str, label: EvidenceLabel | None = None, minute: int = 0) -> Story:
+def make_headline(title: str, label: EvidenceLabel | None = None, minute: int = 0) -> Story:
     start = title.index(NAME)
     return replace(
-        story(f"https://site{minute}.example/{len(title)}", title, "", seen=minute, dated=minute),
+        make_story_at_url(
+            f"https://site{minute}.example/{len(title)}", title, "", fetched_min=minute, published_min=minute
+        ),
         language="en",
         people=(TaggedPerson("zora-quill", NAME, "about", 1.0),),
         mentions=(Mention("zora-quill", "title", start, start + len(NAME), NAME, "full name", 1.0),),
@@ -24,30 +26,30 @@ def headline(title: str, label: EvidenceLabel | None = None, minute: int = 0) ->
     )
 
 
-DENIAL = headline("Zora Quill denies selling tin boat after harbour festival concert", "denial", minute=9)
-OTHER_CLAIM = headline("Zora Quill sings three new songs at the harbour festival concert")
+DENIAL = make_headline("Zora Quill denies selling tin boat after harbour festival concert", "denial", minute=9)
+OTHER_CLAIM = make_headline("Zora Quill sings three new songs at the harbour festival concert")
 
 
 @pytest.mark.parametrize(
-    "shown",
+    "story",
     [
         DENIAL,
-        headline("Zora Quill has sold her beloved tin boat to a collector from the north"),
-        headline("Zora Quill sold her boat"),
-        headline("Zora Quill accused of cheating a collector out of his savings", "allegation"),
-        replace(headline("Zora Quill vende su barco de hojalata a un coleccionista"), language="es"),
+        make_headline("Zora Quill has sold her beloved tin boat to a collector from the north"),
+        make_headline("Zora Quill sold her boat"),
+        make_headline("Zora Quill accused of cheating a collector out of his savings", "allegation"),
+        replace(make_headline("Zora Quill vende su barco de hojalata a un coleccionista"), language="es"),
     ],
     ids=["itself", "same words", "short headline", "accusation", "other language"],
 )
-def test_a_denial_answers_the_same_claim(shown: Story) -> None:
-    assert denies(DENIAL, shown)
+def test_a_denial_matches_a_story_with_the_same_claim(story: Story) -> None:
+    assert denies(DENIAL, story)
 
 
 def test_a_shared_name_and_background_are_not_the_same_claim() -> None:
     assert not denies(DENIAL, OTHER_CLAIM)
 
 
-def test_a_list_shows_no_denial_of_another_claim() -> None:
+def test_a_denial_of_another_claim_is_not_chosen_as_the_citation() -> None:
     assert choose_citation([OTHER_CLAIM, DENIAL], OTHER_CLAIM) is None
 
 

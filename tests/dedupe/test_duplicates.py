@@ -6,7 +6,7 @@ from aggregator.dedupe.duplicates import DuplicateFinder
 from tests.support.stories import make_story
 
 
-def test_no_more_texts_are_kept_than_are_compared_with_the_next_ones() -> None:
+def test_the_text_cache_has_a_size_limit() -> None:
     finder = DuplicateFinder(lambda ids: [None for _ in ids])
     finder._cache(
         make_story(f"s{number}", body=f"Story {number} of the harbour.")
@@ -18,7 +18,7 @@ def test_no_more_texts_are_kept_than_are_compared_with_the_next_ones() -> None:
     assert finder._text("s0") == ShingledText.of("Story 0 of the harbour.")
 
 
-def test_a_text_that_has_changed_is_compared_as_it_is_now() -> None:
+def test_a_changed_text_replaces_the_cached_one() -> None:
     finder = DuplicateFinder(lambda ids: [None for _ in ids])
     finder._cache([make_story("s", body="Ida Umber opens a bakery.")])
     finder._text("s")

@@ -15,7 +15,7 @@ FIRST = make_full_story(published=NOON - timedelta(hours=1))
 LATER = NOON + timedelta(days=20)
 
 
-def merged(*versions: Story) -> Story:
+def merge_all(*versions: Story) -> Story:
     result = merge_story(None, versions[0])
     for version in versions[1:]:
         result = merge_story(result, version)
@@ -29,9 +29,9 @@ def merged(*versions: Story) -> Story:
         "Estamos realizando tareas de mantenimiento. Vuelve a intentarlo dentro de unos minutos.",
     ],
 )
-def test_a_notice_in_place_of_the_text_is_no_revision(notice: str) -> None:
+def test_a_maintenance_notice_is_not_a_revision(notice: str) -> None:
     for versions in permutations((FIRST, make_full_story(body=notice, fetched=LATER))):
-        result = merged(*versions)
+        result = merge_all(*versions)
         assert result.body == BODY
         assert result.revision == 1
         assert [*story_marks(result)] == []
@@ -45,16 +45,16 @@ def test_a_notice_in_place_of_the_text_is_no_revision(notice: str) -> None:
     ],
 )
 def test_an_apology_or_a_long_new_text_is_a_revision(body: str) -> None:
-    assert merged(FIRST, make_full_story(body=body, fetched=LATER)).body == body
+    assert merge_all(FIRST, make_full_story(body=body, fetched=LATER)).body == body
 
 
 def test_a_story_keeps_its_date_when_a_migration_gives_it_a_new_one() -> None:
-    moved = make_full_story(body=f"{BODY} Share this.", published=LATER, fetched=LATER)
-    assert merged(FIRST, moved).published == merged(moved, FIRST).published == FIRST.published
-    assert combine_stories(merged(FIRST), merged(moved)).published == FIRST.published
+    redated = make_full_story(body=f"{BODY} Share this.", published=LATER, fetched=LATER)
+    assert merge_all(FIRST, redated).published == merge_all(redated, FIRST).published == FIRST.published
+    assert combine_stories(merge_all(FIRST), merge_all(redated)).published == FIRST.published
 
 
-def test_a_corrected_date_and_the_date_of_a_new_story_at_the_same_url_are_taken() -> None:
+def test_a_corrected_date_or_the_date_of_a_new_story_replaces_the_old_date() -> None:
     corrected = make_full_story(published=NOON - timedelta(days=3), fetched=LATER)
-    another = make_full_story(title="Fog", body=unique_body("fog"), published=LATER, fetched=LATER)
-    assert [merged(FIRST, later).published for later in (corrected, another)] == [corrected.published, LATER]
+    new_story = make_full_story(title="Fog", body=unique_body("fog"), published=LATER, fetched=LATER)
+    assert [merge_all(FIRST, later).published for later in (corrected, new_story)] == [corrected.published, LATER]

@@ -11,7 +11,7 @@ BEFORE = "One paragraph is here.\n\nShe sang twice on Friday in the harbour, and
 AFTER = "One paragraph is here.\n\nShe sang twice on Saturday in the harbour, and he left.\n\nA new one.\n\nThe end."
 
 
-def test_the_changed_words_are_told_and_the_others_are_not() -> None:
+def test_only_the_changed_words_are_marked() -> None:
     assert diff(BEFORE, AFTER) == (
         DiffSegment("same", "One paragraph is here.\n\nShe sang twice on"),
         DiffSegment("gone", " Friday"),
@@ -22,7 +22,7 @@ def test_the_changed_words_are_told_and_the_others_are_not() -> None:
     )
 
 
-def test_equal_texts_have_one_piece_and_empty_ones_none() -> None:
+def test_equal_texts_give_one_segment_and_empty_texts_none() -> None:
     assert diff(BEFORE, BEFORE) == (DiffSegment("same", BEFORE),)
     assert diff("", "") == ()
     assert diff("", "new") == (DiffSegment("new", "new"),)
@@ -39,12 +39,12 @@ def test_a_word_or_two_between_changes_is_shown_as_changed_too() -> None:
 
 
 @given(*2 * [st.lists(st.sampled_from(["a", "b", "C", "\n\n", " ", "\n", "d.", "é"]), max_size=30).map("".join)])
-def test_the_pieces_give_both_texts_back(before: str, after: str) -> None:
-    pieces = diff(before, after)
-    old = "".join(piece.text for piece in pieces if piece.op != "new")
+def test_both_texts_can_be_rebuilt_from_the_segments(before: str, after: str) -> None:
+    segments = diff(before, after)
+    old = "".join(segment.text for segment in segments if segment.op != "new")
     assert old.split() == before.split()
-    assert "".join(piece.text for piece in pieces if piece.op != "gone").split() == after.split()
-    assert all(piece.text for piece in pieces)
+    assert "".join(segment.text for segment in segments if segment.op != "gone").split() == after.split()
+    assert all(segment.text for segment in segments)
 
 
 @pytest.mark.parametrize(
@@ -78,6 +78,6 @@ def test_a_change_is_minor_if_it_is_small_and_touches_no_name_or_figure(
     assert measure_change(("title", before), ("title", after)) == (share, is_minor)
 
 
-def test_another_word_in_the_title_is_never_minor() -> None:
+def test_a_changed_word_in_the_title_is_never_minor() -> None:
     body = "the baker came early " * 50
     assert measure_change(("she sings", body), ("she sang", body))[1] is False

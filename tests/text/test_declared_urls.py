@@ -1,15 +1,15 @@
-"""When the canonical URL that a page declares is believed."""
+"""When the canonical URL that a page declares is trusted."""
 
 import pytest
 
 from aggregator.text.urls import (
     canonical,
 )
-from tests.text.test_urls import CANONICAL, STORY
+from tests.support.urls import CANONICAL_URL, STORY_URL
 
 
 @pytest.mark.parametrize(
-    ("declared", "is_believed"),
+    ("declared", "is_trusted"),
     [
         ("https://www.example.com/nova-vale-speaks-out-again-4711", True),
         ("/nova-vale-speaks-out-again-4711", True),
@@ -24,16 +24,14 @@ from tests.text.test_urls import CANONICAL, STORY
         ("", False),
     ],
 )
-def test_a_declared_canonical_is_believed_on_the_same_site_and_for_a_story_only(
-    declared: str, is_believed: bool
-) -> None:
+def test_a_declared_url_is_trusted_only_for_a_story_on_the_same_site(declared: str, is_trusted: bool) -> None:
     url = "https://www.example.com/celebrity/news/nova-vale-speaks-out-again"
-    assert (canonical(url, declared) != canonical(url)) is is_believed
+    assert (canonical(url, declared) != canonical(url)) is is_trusted
 
 
 @pytest.mark.parametrize("view", ["2", "page/2", "comments", "amp", "print"])
-def test_a_view_of_a_story_may_declare_the_story_above_it(view: str) -> None:
-    assert canonical(f"{STORY}/{view}", STORY) == CANONICAL
+def test_a_subpage_may_declare_its_parent_story(view: str) -> None:
+    assert canonical(f"{STORY_URL}/{view}", STORY_URL) == CANONICAL_URL
 
 
 @pytest.mark.parametrize(
@@ -47,12 +45,12 @@ def test_a_view_of_a_story_may_declare_the_story_above_it(view: str) -> None:
         ("https://example.com/#!/nova-vale", "https://example.com/"),
     ],
 )
-def test_a_declared_address_without_the_key_of_the_story_is_not_believed(url: str, declared: str) -> None:
+def test_a_declared_url_without_the_story_id_is_ignored(url: str, declared: str) -> None:
     assert canonical(url, declared) == canonical(url)
 
 
 @pytest.mark.parametrize(
-    ("url", "declared", "is_believed"),
+    ("url", "declared", "is_trusted"),
     [
         ("/news/nova-vale-speaks-out-again", "/news/ida-quill-sells-her-boat", False),
         ("/2026/11/20/nova-vale-speaks-out", "/2026/11/20/ida-quill-sells-her-boat", False),
@@ -62,20 +60,20 @@ def test_a_declared_address_without_the_key_of_the_story_is_not_believed(url: st
         ("/news/40711", "/news/nova-vale-speaks-out", True),
     ],
 )
-def test_the_address_of_another_story_is_not_believed(url: str, declared: str, is_believed: bool) -> None:
+def test_a_declared_url_of_another_story_is_ignored(url: str, declared: str, is_trusted: bool) -> None:
     host = "https://example.com"
-    assert (canonical(host + url, declared) == canonical(host + declared)) is is_believed
+    assert (canonical(host + url, declared) == canonical(host + declared)) is is_trusted
 
 
-def test_a_declared_address_may_leave_out_what_chooses_no_story() -> None:
-    assert canonical(f"{STORY}?intcmp=top&n=3", STORY) == CANONICAL
+def test_a_declared_url_may_drop_irrelevant_parameters() -> None:
+    assert canonical(f"{STORY_URL}?intcmp=top&n=3", STORY_URL) == CANONICAL_URL
     assert canonical("https://example.com/gossip/nova-vale?from=top", "/gossip/nova-vale").endswith("/nova-vale")
 
 
-def test_the_home_page_may_declare_itself_under_another_name() -> None:
+def test_the_home_page_may_declare_another_url_for_itself() -> None:
     assert canonical("https://example.com/?x=1", "https://www.example.com/") == "https://example.com/"
 
 
-def test_a_declared_address_on_another_port_of_the_same_ip_is_another_site() -> None:
+def test_a_declared_url_on_another_port_is_ignored() -> None:
     url = "http://127.0.0.1:8901/nova-vale-leaves-the-island"
     assert canonical(url, "http://127.0.0.1:8902/nova-vale-leaves-the-island-4711") == url

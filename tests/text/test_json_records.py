@@ -26,24 +26,24 @@ dumps = partial(json.dumps, ensure_ascii=False)
 @pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
 def test_records_are_found_in_every_layout(tmp_path: Path, text: str, charset: str) -> None:
     (tmp_path / "file").write_text(text, encoding=charset)
-    assert [line.fields for line in read_json_records(tmp_path / "file", lambda one: "title" in one)] == [ADA, BO]
+    assert [line.fields for line in read_json_records(tmp_path / "file", lambda record: "title" in record)] == [ADA, BO]
 
 
-def test_one_record_on_several_lines_is_one(tmp_path: Path) -> None:
+def test_a_single_record_may_span_several_lines(tmp_path: Path) -> None:
     (tmp_path / "file").write_text(dumps(ADA, indent=2))
-    assert [line.fields for line in read_json_records(tmp_path / "file", lambda one: "title" in one)] == [ADA]
+    assert [line.fields for line in read_json_records(tmp_path / "file", lambda record: "title" in record)] == [ADA]
 
 
-def test_what_is_no_record_hides_no_other(tmp_path: Path) -> None:
+def test_an_invalid_record_does_not_hide_the_others(tmp_path: Path) -> None:
     (tmp_path / "file").write_text(f"[{dumps(ADA)}, 7, {dumps(BO)}]")
-    assert [line.error for line in read_json_records(tmp_path / "file", lambda one: "title" in one)] == [
+    assert [line.error for line in read_json_records(tmp_path / "file", lambda record: "title" in record)] == [
         "",
         "it is not a JSON object",
         "",
     ]
 
 
-def test_a_charset_that_cannot_be_told_is_refused(tmp_path: Path) -> None:
+def test_an_undetectable_charset_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "file").write_bytes('[{"title": "Милена купила старый маяк"}]'.encode("koi8-r"))
     with pytest.raises(BadInput, match="save it as UTF-8"):
-        [*read_json_records(tmp_path / "file", lambda one: "title" in one)]
+        [*read_json_records(tmp_path / "file", lambda record: "title" in record)]

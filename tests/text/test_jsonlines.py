@@ -16,28 +16,28 @@ from aggregator.text import jsonlines
         max_leaves=20,
     )
 )
-def test_what_is_dumped_is_one_line_for_every_reader_and_is_read_back(value: object) -> None:
+def test_a_dumped_value_is_a_single_line_and_round_trips(value: object) -> None:
     line = jsonlines.dump(value)
     assert line.splitlines() == [line]
     assert json.loads(line) == value
 
 
-def test_a_dumped_value_holds_nothing_that_a_terminal_obeys() -> None:
+def test_terminal_control_characters_are_escaped() -> None:
     assert jsonlines.dump("\x1b[31m \x9b31m \x7f é") == '"\\u001b[31m \\u009b31m \\u007f é"'
 
 
-def test_half_a_character_does_not_make_a_line_unreadable() -> None:
+def test_a_lone_surrogate_is_replaced() -> None:
     assert jsonlines.dump("a\ud800b").encode() == '"a\ufffdb"'.encode()
 
 
-def test_a_bad_line_hides_no_other_and_is_numbered() -> None:
-    lines = b'\xef\xbb\xbf{"id": 1}\r\n\n{"id": \n\xff\xfe\n[1]\n{"id": 2}'
-    read = list(jsonlines.load(io.BytesIO(lines)))
-    assert [line.number for line in read] == [1, 3, 4, 5, 6]
-    assert [line.fields for line in read] == [{"id": 1}, None, None, None, {"id": 2}]
-    assert "line 3 is not JSON" in read[1].error
-    assert "line 4 is not UTF-8" in read[2].error
-    assert "line 5 is not a JSON object" in read[3].error
+def test_a_bad_line_is_reported_by_number_and_the_others_are_read() -> None:
+    data = b'\xef\xbb\xbf{"id": 1}\r\n\n{"id": \n\xff\xfe\n[1]\n{"id": 2}'
+    lines = list(jsonlines.load(io.BytesIO(data)))
+    assert [line.number for line in lines] == [1, 3, 4, 5, 6]
+    assert [line.fields for line in lines] == [{"id": 1}, None, None, None, {"id": 2}]
+    assert "line 3 is not JSON" in lines[1].error
+    assert "line 4 is not UTF-8" in lines[2].error
+    assert "line 5 is not a JSON object" in lines[3].error
 
 
 def test_deep_nesting_is_a_bad_line() -> None:
@@ -45,14 +45,14 @@ def test_deep_nesting_is_a_bad_line() -> None:
     assert line.fields is None
 
 
-def test_a_line_without_end_is_cut_and_the_next_one_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_overlong_line_is_skipped_and_the_next_is_read(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(jsonlines, "MAX_LINE_BYTES", 10)
-    read = list(jsonlines.load(io.BytesIO(b'{"id": "' + b"x" * 95 + b'"}\n{"id": 2}\n{"id":789}')))
-    assert [line.fields for line in read] == [None, {"id": 2}, {"id": 789}]
-    assert read[0].error == "line 1 is longer than the limit of 10 bytes; shorten it"
+    lines = list(jsonlines.load(io.BytesIO(b'{"id": "' + b"x" * 95 + b'"}\n{"id": 2}\n{"id":789}')))
+    assert [line.fields for line in lines] == [None, {"id": 2}, {"id": 789}]
+    assert lines[0].error == "line 1 is longer than the limit of 10 bytes; shorten it"
 
 
-def test_a_field_of_text_is_text_or_nothing() -> None:
+def test_get_text_returns_a_string_or_raises() -> None:
     assert jsonlines.get_text({"url": "x"}, "url") == "x"
     assert jsonlines.get_text({"url": None}, "url") == jsonlines.get_text({}, "url") == ""
     with pytest.raises(BadInput, match=r"url: \[1\] is not text"):

@@ -5,7 +5,7 @@ import pytest
 from aggregator.text.named_times import ANYWHERE, IN_OPTION
 from aggregator.text.periods import is_time_expression, parse_period
 
-HERE = datetime(2026, 3, 31, 15, 30)  # noqa: DTZ001 - a time on the wall, a Tuesday
+NOW = datetime(2026, 3, 31, 15, 30)  # noqa: DTZ001 - local time, on a Tuesday
 
 
 @pytest.mark.parametrize(
@@ -56,27 +56,27 @@ HERE = datetime(2026, 3, 31, 15, 30)  # noqa: DTZ001 - a time on the wall, a Tue
         ("yesterday or today", "2026-03-30", "2026-04-01"),
     ],
 )
-def test_a_time_in_words_is_a_part_of_the_calendar(text: str, start: str, end: str) -> None:
-    assert parse_period(text, HERE) == (datetime.fromisoformat(start), datetime.fromisoformat(end))
+def test_a_time_expression_is_parsed_to_a_period(text: str, start: str, end: str) -> None:
+    assert parse_period(text, NOW) == (datetime.fromisoformat(start), datetime.fromisoformat(end))
 
 
 @pytest.mark.parametrize("text", ["may", "sunday", "the weekend", "2025"])
-def test_a_word_with_another_meaning_is_a_time_only_if_something_says_so(text: str) -> None:
+def test_an_ambiguous_word_is_a_time_only_with_a_cue(text: str) -> None:
     assert is_time_expression(text)
     assert not is_time_expression(text, ANYWHERE)
 
 
-def test_a_length_of_time_is_a_time_only_where_one_is_asked_for() -> None:
+def test_a_bare_duration_is_a_time_only_in_an_option() -> None:
     assert is_time_expression("5 days", IN_OPTION)
     assert not is_time_expression("5 days")
 
 
 @pytest.mark.parametrize("text", ["tuesday last weekend", "last week night", "monday and friday", "yesterday 27:00"])
-def test_a_part_that_a_time_does_not_have_is_refused(text: str) -> None:
+def test_an_impossible_combination_raises_an_error(text: str) -> None:
     with pytest.raises(ValueError, match="day"):
-        parse_period(text, HERE)
+        parse_period(text, NOW)
 
 
-def test_other_words_are_no_time() -> None:
-    assert parse_period("hours", HERE) is None
+def test_other_words_are_not_time_expressions() -> None:
+    assert parse_period("hours", NOW) is None
     assert not is_time_expression("a black sunday")

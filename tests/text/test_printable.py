@@ -7,17 +7,17 @@ from aggregator.text.printable import comparison_key, sanitize, split_words
 
 
 @given(st.text() | st.text(alphabet="\x1b\x9b[]m;0J\x07\\P "))
-def test_plain_text_has_no_control_character(text: str) -> None:
-    shown = sanitize(text)
-    assert all(letter.isprintable() or letter in "\xad" or not letter.isascii() for letter in shown)
-    assert not {"\x1b", "\x9b", "\x07", "\n", "\u202e"} & set(shown)
+def test_sanitized_text_has_no_control_characters(text: str) -> None:
+    sanitized = sanitize(text)
+    assert all(letter.isprintable() or letter in "\xad" or not letter.isascii() for letter in sanitized)
+    assert not {"\x1b", "\x9b", "\x07", "\n", "\u202e"} & set(sanitized)
 
 
-def test_escape_sequences_go_as_a_whole() -> None:
+def test_escape_sequences_are_removed_entirely() -> None:
     assert sanitize("\x1b[1;31mred\x1b[0m and \x1b]8;;http://evil.example\x07link\x1b]8;;\x07") == "red and link"
 
 
-def test_words_stay_parted_where_a_control_character_stood() -> None:
+def test_a_control_character_is_replaced_with_a_space() -> None:
     assert sanitize("one\x07two\nthree\u202efour") == "one two three four"
 
 
@@ -29,11 +29,11 @@ TEXTS = st.text() | st.text(alphabet="aZ9_ -.’…\u00a0\nßİé\u0301½語\ud8
 
 
 @given(TEXTS)
-def test_letters_are_all_that_python_calls_letters_and_digits(text: str) -> None:
+def test_the_comparison_key_keeps_only_letters_and_digits(text: str) -> None:
     assert comparison_key(text) == "".join(filter(str.isalnum, text.casefold()))
 
 
 @given(TEXTS)
-def test_words_are_those_that_a_pattern_finds(text: str) -> None:
+def test_split_words_agrees_with_a_regular_expression(text: str) -> None:
     assert split_words(text) == [word.encode() for word in re.findall(r"[^\W_]+", text)]
     assert split_words(text, word_characters=b"_") == [word.encode() for word in re.findall(r"\w+", text)]

@@ -18,5 +18,5 @@ from aggregator.text.suffixes import registered_domain
         ("", ""),
     ],
 )
-def test_hosts_of_all_kinds(host: str, domain: str) -> None:
+def test_the_registered_domain_is_extracted_from_a_host(host: str, domain: str) -> None:
     assert registered_domain(host) == domain

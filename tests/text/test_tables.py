@@ -1,4 +1,4 @@
-"""A table is read however its program saved it."""
+"""Reading tables in any encoding and spreadsheet format."""
 
 from datetime import date
 from pathlib import Path
@@ -13,11 +13,11 @@ from aggregator.text.tables import Row, parse_integer, read_table
 COLUMNS = {"name": ("name", "who"), "born": ("born", "year of birth")}
 
 
-def rows(path: Path) -> list[Row]:
+def read_rows(path: Path) -> list[Row]:
     return list(read_table(path, COLUMNS, ("name",)))
 
 
-def saved(folder: Path, text: str, charset: str = "utf-8") -> Path:
+def write_table(folder: Path, text: str, charset: str = "utf-8") -> Path:
     path = folder / "table.csv"
     path.write_bytes(text.encode(charset))
     return path
@@ -25,25 +25,25 @@ def saved(folder: Path, text: str, charset: str = "utf-8") -> Path:
 
 @pytest.mark.parametrize("charset", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-32", "cp1252"])
 def test_every_charset_gives_the_same_cells(tmp_path: Path, charset: str) -> None:
-    assert rows(saved(tmp_path, "name\tborn\r\nRenée\t1994\r\n", charset)) == [
+    assert read_rows(write_table(tmp_path, "name\tborn\r\nRenée\t1994\r\n", charset)) == [
         Row(2, {"name": ("Renée",), "born": ("1994",)})
     ]
 
 
 @pytest.mark.parametrize(("text", "charset"), [("Тамара Ильина", "cp1251"), ("Renée", "cp437"), ("Wałęsa", "cp1250")])
-def test_letters_of_another_charset_are_refused_with_their_line(tmp_path: Path, text: str, charset: str) -> None:
+def test_an_unsupported_charset_is_rejected_with_the_line_number(tmp_path: Path, text: str, charset: str) -> None:
     with pytest.raises(BadInput, match="line 2 is neither UTF-8 nor Windows-1252"):
-        rows(saved(tmp_path, f"name\n{text}\n", charset))
+        read_rows(write_table(tmp_path, f"name\n{text}\n", charset))
 
 
 def test_one_stray_byte_does_not_change_the_other_letters(tmp_path: Path) -> None:
     path = tmp_path / "table.csv"
     path.write_bytes("name\nZoë Ümber\nRen".encode() + b"\xe9\n")
-    assert [row.text("name") for row in rows(path)] == ["Zoë Ümber", "René"]
+    assert [row.text("name") for row in read_rows(path)] == ["Zoë Ümber", "René"]
 
 
 def test_a_row_with_more_cells_than_the_header_is_reported_with_its_line(tmp_path: Path) -> None:
-    good, bad = rows(saved(tmp_path, "A title\n\nwho,born\nAda,1990\nAda,Marsh,1990\n"))
+    good, bad = read_rows(write_table(tmp_path, "A title\n\nwho,born\nAda,1990\nAda,Marsh,1990\n"))
     assert good.line == 4
     assert good.error == ""
     assert bad.line == 5
@@ -57,7 +57,7 @@ def test_a_workbook_is_read_from_the_sheet_that_has_the_table(tmp_path: Path) ->
     for cells in ([], [None, "Year of birth", "Name"], [None, date(1994, 2, 1), "Ada"], [None, 1990.0, "Ben"]):
         sheet.append(cells)
     book.save(tmp_path / "table.xlsx")
-    assert [(row.text("name"), row.text("born")) for row in rows(tmp_path / "table.xlsx")] == [
+    assert [(row.text("name"), row.text("born")) for row in read_rows(tmp_path / "table.xlsx")] == [
         ("Ada", "1994-02-01"),
         ("Ben", "1990"),
     ]
@@ -66,11 +66,11 @@ def test_a_workbook_is_read_from_the_sheet_that_has_the_table(tmp_path: Path) ->
 @pytest.mark.parametrize(
     "start", [b"PK\x03\x04 cut off", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1", b"%PDF-1.7", b"\r\n<table>"]
 )
-def test_a_workbook_that_cannot_be_read_says_how_to_save_it(tmp_path: Path, start: bytes) -> None:
+def test_an_unreadable_workbook_is_rejected_with_advice(tmp_path: Path, start: bytes) -> None:
     path = tmp_path / "table.xls"
     path.write_bytes(start)
     with pytest.raises(BadInput, match=r"save it as \.xlsx or CSV"):
-        rows(path)
+        read_rows(path)
 
 
 @pytest.mark.parametrize(
@@ -83,18 +83,21 @@ def test_a_workbook_that_cannot_be_read_says_how_to_save_it(tmp_path: Path, star
         ("", None),
     ],
 )
-def test_a_number_is_whole_or_none(text: str, number: int | None) -> None:
+def test_parse_integer_accepts_only_whole_numbers(text: str, number: int | None) -> None:
     assert parse_integer(text) == number
 
 
-def test_an_opendocument_spreadsheet_is_a_workbook(tmp_path: Path) -> None:
-    names = {kind: f"urn:oasis:names:tc:opendocument:xmlns:{kind}:1.0" for kind in ("office", "table", "text")}
-    kinds = " ".join(f"xmlns:{kind}='{name}'" for kind, name in names.items())
-    told = "<table:table-cell><text:p>{}</text:p></table:table-cell>"
-    cells = told.format("name") + told.format("born"), told.format("Zoë") + "<table:table-cell office:value='1994'/>"
+def test_an_opendocument_spreadsheet_is_read(tmp_path: Path) -> None:
+    namespaces = {kind: f"urn:oasis:names:tc:opendocument:xmlns:{kind}:1.0" for kind in ("office", "table", "text")}
+    declarations = " ".join(f"xmlns:{kind}='{name}'" for kind, name in namespaces.items())
+    cell_template = "<table:table-cell><text:p>{}</text:p></table:table-cell>"
+    cells = (
+        cell_template.format("name") + cell_template.format("born"),
+        cell_template.format("Zoë") + "<table:table-cell office:value='1994'/>",
+    )
     end = "<table:table-cell table:number-columns-repeated='16000'/>"
     table = "".join(f"<table:table-row>{row}{end}</table:table-row>" for row in cells)
     with ZipFile(tmp_path / "table.ods", "w") as file:
         file.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
-        file.writestr("content.xml", f"<office:body {kinds}><table:table>{table}</table:table></office:body>")
-    assert [(row.text("name"), row.text("born")) for row in rows(tmp_path / "table.ods")] == [("Zoë", "1994")]
+        file.writestr("content.xml", f"<office:body {declarations}><table:table>{table}</table:table></office:body>")
+    assert [(row.text("name"), row.text("born")) for row in read_rows(tmp_path / "table.ods")] == [("Zoë", "1994")]

@@ -1,12 +1,12 @@
-"""Stories, listings, tags, galleries and shops, told apart by their addresses."""
+"""Classifying URLs as stories, listings, tags, galleries and shops."""
 
 import tomllib
 
 import pytest
 
 from aggregator.text.urls import is_listing_like, is_story_like
-from benchmarks.addresses import others, refused
 from benchmarks.results import FLOORS
+from benchmarks.story_urls import find_rejected, read_non_story_urls
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ from benchmarks.results import FLOORS
         "/index.php?id=77",
     ],
 )
-def test_a_story_is_accepted_whatever_words_its_folders_have(path: str) -> None:
+def test_a_story_url_is_accepted_in_any_section(path: str) -> None:
     url = f"https://news.example.com{path}"
     assert is_story_like(url) is True
     assert is_listing_like(url) is False
@@ -54,14 +54,14 @@ def test_a_story_is_accepted_whatever_words_its_folders_have(path: str) -> None:
         "/",
     ],
 )
-def test_what_surely_is_no_story_is_a_listing_wherever_it_is_linked(path: str) -> None:
+def test_a_listing_url_is_recognised(path: str) -> None:
     url = f"https://news.example.com{path}"
     assert is_story_like(url) is False
     assert is_listing_like(url) is True
 
 
 @pytest.mark.parametrize("path", ["/show/the-white-lighthouse/", "/celebrity/nova-vale", "/tv/soaps/harbourenders/"])
-def test_the_page_of_a_person_or_a_show_is_no_story_where_a_listing_links_to_it(path: str) -> None:
+def test_the_page_of_a_person_or_a_show_is_not_a_story(path: str) -> None:
     assert not is_story_like(f"https://news.example.com{path}")
 
 
@@ -71,7 +71,7 @@ def test_a_shop_has_no_stories_on_any_path() -> None:
     assert is_listing_like(url) is True
 
 
-def test_most_listings_tags_galleries_and_shops_are_refused() -> None:
-    addresses = others()
-    assert len(addresses) == 100
-    assert len(refused(addresses)) / len(addresses) >= tomllib.loads(FLOORS.read_text())["addresses"]["refused"]
+def test_most_listings_tags_galleries_and_shops_are_rejected() -> None:
+    urls = read_non_story_urls()
+    assert len(urls) == 100
+    assert len(find_rejected(urls)) / len(urls) >= tomllib.loads(FLOORS.read_text())["addresses"]["refused"]

@@ -1,4 +1,4 @@
-"""Canonical URLs: what is folded, what is kept apart, and that nothing hostile raises."""
+"""Canonical URLs: which variants are merged, which stay distinct, and which are invalid."""
 
 import pytest
 from hypothesis import example, given
@@ -15,13 +15,11 @@ from aggregator.text.urls import (
     story_id,
     strip_trackers,
 )
-
-STORY = "https://gossip.example.com/celebrity/2026/nova-vale-leaves-the-island"
-CANONICAL = canonical(STORY)
+from tests.support.urls import CANONICAL_URL, STORY_URL
 
 
 @pytest.mark.parametrize(
-    "twin",
+    "variant",
     [
         "http://gossip.example.com/celebrity/2026/nova-vale-leaves-the-island/",
         "https://www.gossip.example.com:443/celebrity/2026/nova-vale-leaves-the-island",
@@ -31,46 +29,46 @@ CANONICAL = canonical(STORY)
         "https://amp-gossip.example.com/celebrity/2026/nova-vale-leaves-the-island",
         "https://gossip.amp.example.com/celebrity/2026/nova-vale-leaves-the-island",
         "https://www2.gossip.example.com/celebrity/2026/nova-vale-leaves-the-island",
-        STORY + "/amp/",
-        STORY + "/amp.html",
-        STORY + ".amp",
-        STORY + "?amp",
-        STORY + "?outputType=amp",
-        STORY + "?noamp=mobile",
+        STORY_URL + "/amp/",
+        STORY_URL + "/amp.html",
+        STORY_URL + ".amp",
+        STORY_URL + "?amp",
+        STORY_URL + "?outputType=amp",
+        STORY_URL + "?noamp=mobile",
         "https://gossip.example.com/amp/celebrity/2026/nova-vale-leaves-the-island",
         "https://gossip.example.com/celebrity/amp/2026/nova-vale-leaves-the-island",
         "https://gossip-example-com.cdn.ampproject.org/c/s/gossip.example.com/celebrity/2026/nova-vale-leaves-the-island",
         "https://www.google.com/amp/s/gossip.example.com/celebrity/2026/nova-vale-leaves-the-island/amp/",
         "https://www.google.co.uk/amp/gossip.example.com/celebrity/2026/nova-vale-leaves-the-island?usqp=mq331AQ",
         "https://www.bing.com/amp/s/gossip.example.com/celebrity/2026/nova-vale-leaves-the-island",
-        STORY + "?utm_source=rss&utm_medium=rss",
-        STORY + "?utm_source=rss&#038;utm_medium=rss",
-        STORY + "?utm_source=rss&amp;utm_campaign=x",
-        STORY + "?fbclid=AbC&gclid=1&msclkid=2",
-        STORY + "?noredirect=on&showComments=1&_amp=true",
-        STORY + "?ref=fb",
-        STORY + "?ref=newsletter-top&sid=0123456789abcdef0123456789abcdef",
-        STORY + "?traffic_source=Connatix&_=1700000000123",
-        STORY + "?share=facebook&nb=1",
-        STORY + "?ref_src=twsrc%5Etfw&tid=ss_tw&linkId=47114711",
+        STORY_URL + "?utm_source=rss&utm_medium=rss",
+        STORY_URL + "?utm_source=rss&#038;utm_medium=rss",
+        STORY_URL + "?utm_source=rss&amp;utm_campaign=x",
+        STORY_URL + "?fbclid=AbC&gclid=1&msclkid=2",
+        STORY_URL + "?noredirect=on&showComments=1&_amp=true",
+        STORY_URL + "?ref=fb",
+        STORY_URL + "?ref=newsletter-top&sid=0123456789abcdef0123456789abcdef",
+        STORY_URL + "?traffic_source=Connatix&_=1700000000123",
+        STORY_URL + "?share=facebook&nb=1",
+        STORY_URL + "?ref_src=twsrc%5Etfw&tid=ss_tw&linkId=47114711",
         "https://gossip.example.com/platform/amp/celebrity/2026/nova-vale-leaves-the-island",
-        STORY + ";jsessionid=12AB",
-        STORY + "/index.html",
-        STORY + "/default.aspx",
-        STORY + "?&&",
-        " \n" + STORY + "\t",
+        STORY_URL + ";jsessionid=12AB",
+        STORY_URL + "/index.html",
+        STORY_URL + "/default.aspx",
+        STORY_URL + "?&&",
+        " \n" + STORY_URL + "\t",
         "HTTPS://GOSSIP.EXAMPLE.COM/celebrity/2026/nova-vale-leaves-the-island",
         "https://user:secret@gossip.example.com/celebrity/2026/nova-vale-leaves-the-island",
         "https://gossip.example.com/celebrity/2026/%6eova-vale-leaves-the-island",
     ],
 )
-def test_another_address_of_a_story_is_folded_into_the_same_canonical_url(twin: str) -> None:
-    assert canonical(twin) == CANONICAL
-    assert is_same_page(twin, STORY)
+def test_variants_of_a_url_have_the_same_canonical_url(variant: str) -> None:
+    assert canonical(variant) == CANONICAL_URL
+    assert is_same_page(variant, STORY_URL)
 
 
 @pytest.mark.parametrize(
-    ("a", "b"),
+    ("first", "second"),
     [
         ("https://site.example.com/story?id=10", "https://site.example.com/story?id=11"),
         ("https://site.example.com/?p=10", "https://site.example.com/"),
@@ -105,9 +103,9 @@ def test_another_address_of_a_story_is_folded_into_the_same_canonical_url(twin: 
         ("https://www.google.com/amp/s/", "https://www.google.com/"),
     ],
 )
-def test_addresses_of_two_pages_stay_two(a: str, b: str) -> None:
-    assert canonical(a) != canonical(b)
-    assert not is_same_page(a, b)
+def test_different_pages_have_different_canonical_urls(first: str, second: str) -> None:
+    assert canonical(first) != canonical(second)
+    assert not is_same_page(first, second)
 
 
 @pytest.mark.parametrize(
@@ -122,7 +120,7 @@ def test_addresses_of_two_pages_stay_two(a: str, b: str) -> None:
         ("https://example.com/100%/a%zz", "https://example.com/100%25/a%25zz"),
     ],
 )
-def test_the_canonical_url_is_written_in_one_way(url: str, expected: str) -> None:
+def test_a_canonical_url_is_normalised(url: str, expected: str) -> None:
     assert canonical(url) == expected
 
 
@@ -150,12 +148,12 @@ def test_the_canonical_url_is_written_in_one_way(url: str, expected: str) -> Non
         "http://" + "ü" * 80 + ".com/",
     ],
 )
-def test_what_is_no_address_of_a_page_raises_the_named_error(url: str) -> None:
+def test_an_invalid_url_raises_bad_url(url: str) -> None:
     with pytest.raises(BadUrl):
         canonical(url)
     assert issubclass(BadUrl, AggregatorError)
     assert is_same_page(url, url)
-    assert not is_same_page(url, STORY)
+    assert not is_same_page(url, STORY_URL)
     assert not is_story_like(url)
 
 
@@ -193,19 +191,19 @@ PIECES = st.lists(
 @example(["..amp"], "https://www.example.com/")
 @example(["a/..amphtml"], "https://www.example.com/")
 @given(PIECES, st.sampled_from(["https://www.example.com/", "http://", "https://m.example.co.uk", "", "//"]))
-def test_canonical_is_stable_and_ascii_or_raises_the_named_error(pieces: list[str], start: str) -> None:
+def test_canonical_returns_an_idempotent_ascii_url_or_raises_bad_url(pieces: list[str], start: str) -> None:
     url = start + "".join(pieces)
     try:
-        once = canonical(url, "".join(pieces))
+        result = canonical(url, "".join(pieces))
     except BadUrl:
         return
-    assert once.isascii()
+    assert result.isascii()
     assert canonical(canonical(url)) == canonical(url)
-    assert canonical(once) == once
-    assert site_of(once)
+    assert canonical(result) == result
+    assert site_of(result)
 
 
-def test_the_id_of_a_story_is_32_hex_characters_of_its_canonical_url() -> None:
+def test_a_story_id_is_a_32_character_hash_of_the_canonical_url() -> None:
     assert story_id("https://example.com/a") == "2dce0a4c50441bfccfa9caf4b58c3cba"
     assert story_id("https://example.com/a") != story_id("https://example.com/b")
 
@@ -232,14 +230,14 @@ def test_the_site_of_a_url_is_its_registered_domain_or_its_host_and_port(url: st
         ("https://example.com/#!/a", "https://example.com/#!/a"),
     ],
 )
-def test_the_plain_address_keeps_what_it_takes_to_be_answered(url: str, expected: str) -> None:
+def test_strip_trackers_leaves_the_rest_of_the_url_unchanged(url: str, expected: str) -> None:
     assert strip_trackers(url) == expected
 
 
 @pytest.mark.parametrize(
     ("url", "expected"),
     [
-        (STORY, True),
+        (STORY_URL, True),
         ("https://example.com/tvshowbiz/article-15312345/Nova.html", True),
         ("https://example.com/celebrity/nova-vale-leaves-the-island.html", True),
         ("https://example.com/p/0f3a9c55-17ab-4c1d-9e2f-aa00bb11cc22", True),
@@ -259,12 +257,12 @@ def test_the_plain_address_keeps_what_it_takes_to_be_answered(url: str, expected
         ("https://example.com/privacy", False),
     ],
 )
-def test_a_story_is_told_from_a_listing_by_its_address(url: str, expected: bool) -> None:
+def test_story_urls_are_distinguished_from_listings(url: str, expected: bool) -> None:
     assert is_story_like(url) is expected
 
 
 @pytest.mark.parametrize(
-    ("address", "url"),
+    ("link", "url"),
     [
         ("/a.jpg", "https://a.example/a.jpg"),
         (" //b.example/x ", "https://b.example/x"),
@@ -278,5 +276,5 @@ def test_a_story_is_told_from_a_listing_by_its_address(url: str, expected: bool)
         ("feed:http://b.example/rss", "http://b.example/rss"),
     ],
 )
-def test_what_an_address_on_a_page_means_is_a_url_of_the_web_or_nothing(address: str, url: str) -> None:
-    assert join_url("https://a.example/2026/story", address) == url
+def test_join_url_returns_an_http_url_or_an_empty_string(link: str, url: str) -> None:
+    assert join_url("https://a.example/2026/story", link) == url

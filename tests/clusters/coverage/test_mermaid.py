@@ -4,15 +4,16 @@ from dataclasses import replace
 from aggregator.attribution import Outlets
 from aggregator.clusters.coverage import analyse_coverage
 from aggregator.clusters.coverage.mermaid import mermaid
-from tests.clusters.coverage.clusters import story
-from tests.clusters.coverage.test_cover import credit, follower, people
+from tests.support.coverage import make_credit, make_follow_up, make_people_com_story, make_story_at_url
 
 
-def test_the_graph_has_a_box_a_story_and_outlets_only_where_their_story_is_not_here(outlets: Outlets) -> None:
-    first = people()
-    copy = replace(follower(2, seen=90), duplicate_of=first.id)
-    told = follower(1, credit("people", kind="insider", stance="denied"), credit("tmz", "TMZ", kind="named_person"))
-    assert [*mermaid(analyse_coverage("c", [first, told, copy], outlets))] == [
+def test_the_graph_has_a_node_for_each_story_and_each_outlet_without_a_story(outlets: Outlets) -> None:
+    first = make_people_com_story()
+    copy = replace(make_follow_up(2, fetched_min=90), duplicate_of=first.id)
+    follow_up = make_follow_up(
+        1, make_credit("people", kind="insider", stance="denied"), make_credit("tmz", "TMZ", kind="named_person")
+    )
+    assert [*mermaid(analyse_coverage("c", [first, follow_up, copy], outlets))] == [
         "flowchart RL",
         '    s1["People · broke<br/>Rowing"]',
         '    s2["f1 · repeats<br/>"]',
@@ -24,9 +25,9 @@ def test_the_graph_has_a_box_a_story_and_outlets_only_where_their_story_is_not_h
     ]
 
 
-def test_nothing_of_a_title_is_read_as_mermaid_or_html(outlets: Outlets) -> None:
+def test_a_title_is_escaped_for_mermaid_and_html(outlets: Outlets) -> None:
     title = 'x"]; click s1 "javascript:alert(1)" `a` <script>#quot;\n%%{init: {}}%%\x1b[31m\\'
-    (first, box) = mermaid(analyse_coverage("c", [story("https://a.example/", title, "A body.")], outlets))
+    (first, box) = mermaid(analyse_coverage("c", [make_story_at_url("https://a.example/", title, "A body.")], outlets))
     assert first == "flowchart RL"
     assert re.fullmatch(r' {4}s1\["[^"`<>\\\x00-\x1f]*"\]', box.replace("<br/>", ""))
     assert "#quot;" in box

@@ -1,4 +1,4 @@
-"""Who had it first, and the sentence that says so."""
+"""Which outlet had a story first, and the reason shown to the reader."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -12,160 +12,192 @@ from aggregator.clusters import profile
 from aggregator.clusters.coverage import Origin, analyse_coverage
 from aggregator.clusters.coverage.origin import UNCLEAR
 from aggregator.model import Attribution, Mention, Story, TaggedPerson
-from tests.clusters.coverage.clusters import story
-from tests.clusters.coverage.test_cover import credit
+from tests.support.coverage import make_credit, make_story_at_url
 
 DAY = 24 * 60
-Asked = Callable[..., Origin]
+FindOrigin = Callable[..., Origin]
 
 
-def told(name: str, minutes: float, *credits: Attribution, seen: float | None = None, body: str = "") -> Story:
-    """A story of an outlet that came out so many minutes after noon, and was seen then unless it is said."""
-    at = minutes if seen is None else seen
-    return replace(story(f"https://{name}.example/", "", body, seen=at, dated=minutes), attributions=credits)
+def make_dated_story(
+    name: str, minutes: float, *credits: Attribution, fetched_min: float | None = None, body: str = ""
+) -> Story:
+    """Return a story published `minutes` after noon, and fetched at the same time unless `fetched_min` is given."""
+    at = minutes if fetched_min is None else fetched_min
+    return replace(
+        make_story_at_url(f"https://{name}.example/", "", body, fetched_min=at, published_min=minutes),
+        attributions=credits,
+    )
 
 
 @pytest.fixture
-def first(outlets: Outlets) -> Asked:
-    """Who had it first of some stories."""
+def find_origin(outlets: Outlets) -> FindOrigin:
+    """Return a function that finds the origin of the given stories."""
 
-    def asked(*stories: Story, zone: tzinfo = UTC) -> Origin:
+    def find(*stories: Story, zone: tzinfo = UTC) -> Origin:
         return analyse_coverage("c", stories, outlets, zone).origin
 
-    return asked
+    return find
 
 
-def test_whom_others_credit_had_it_first_though_somebody_was_earlier(first: Asked) -> None:
-    others = [told(name, place, credit("people")) for place, name in enumerate(("gab", "quay", "echo"), 5)]
-    found = first(told("blog", 0), *others)
-    assert found.reason == "People had it first; gab and 2 others credit it"
-    assert found.outlet == "people"
-    assert found.story is None
+def test_a_credited_outlet_is_first_even_if_another_story_is_earlier(find_origin: FindOrigin) -> None:
+    others = [
+        make_dated_story(name, number, make_credit("people")) for number, name in enumerate(("gab", "quay", "echo"), 5)
+    ]
+    origin = find_origin(make_dated_story("blog", 0), *others)
+    assert origin.reason == "People had it first; gab and 2 others credit it"
+    assert origin.outlet == "people"
+    assert origin.story is None
 
 
-def test_the_time_is_told_where_the_outlets_own_story_was_the_first_and_in_the_zone_of_the_reader(first: Asked) -> None:
-    own = replace(story("https://people.com/a/", seen=5, dated=2))
-    other = told("gab", 50, credit("people"))
-    assert first(own, other).reason == "People had it first, at 12:02; gab credits it"
-    assert first(own, other, zone=ZoneInfo("Asia/Tokyo")).reason == "People had it first, at 21:02; gab credits it"
+def test_the_time_of_the_first_story_is_shown_in_the_readers_zone(find_origin: FindOrigin) -> None:
+    original = replace(make_story_at_url("https://people.com/a/", fetched_min=5, published_min=2))
+    follow_up = make_dated_story("gab", 50, make_credit("people"))
+    assert find_origin(original, follow_up).reason == "People had it first, at 12:02; gab credits it"
+    assert (
+        find_origin(original, follow_up, zone=ZoneInfo("Asia/Tokyo")).reason
+        == "People had it first, at 21:02; gab credits it"
+    )
 
 
-def test_one_credit_among_many_stories_leaves_it_open(first: Asked) -> None:
-    many = [told(f"z{place}", place * 5) for place in range(5)]
-    assert first(*many).reason == "Earliest we saw: z0, at 12:00"
-    found = first(*many, told("gab", 60, credit("vogue")))
-    assert found.reason == f"{UNCLEAR}z0 is the earliest we saw, but gab credits Vogue"
-    assert found.name is None
-    assert found.outlet is None
-    assert found.rivals == (many[0].id,)
+def test_a_single_credit_among_many_stories_leaves_the_origin_unclear(find_origin: FindOrigin) -> None:
+    stories = [make_dated_story(f"z{number}", number * 5) for number in range(5)]
+    assert find_origin(*stories).reason == "Earliest we saw: z0, at 12:00"
+    origin = find_origin(*stories, make_dated_story("gab", 60, make_credit("vogue")))
+    assert origin.reason == f"{UNCLEAR}z0 is the earliest we saw, but gab credits Vogue"
+    assert origin.name is None
+    assert origin.outlet is None
+    assert origin.rivals == (stories[0].id,)
 
 
-def test_whom_the_first_story_credits_had_it_first(first: Asked) -> None:
-    many = [told(f"z{place}", place * 5) for place in range(1, 5)]
-    assert first(told("gab", 0, credit("vogue")), *many).reason == "Vogue had it first; gab credits it"
+def test_the_outlet_credited_by_the_earliest_story_is_first(find_origin: FindOrigin) -> None:
+    stories = [make_dated_story(f"z{number}", number * 5) for number in range(1, 5)]
+    assert (
+        find_origin(make_dated_story("gab", 0, make_credit("vogue")), *stories).reason
+        == "Vogue had it first; gab credits it"
+    )
 
 
 @pytest.mark.parametrize(
-    "said",
+    "body",
     [
         "Quill sang in a tin boat. Courtesy of Vogue",
         "Quill sang in a tin boat. In a 2009 interview with Vogue, she had said that she hates water.",
         "Quill sang in a tin boat. A source recently told Vogue that she is happy.",
     ],
 )
-def test_a_picture_an_old_interview_and_background_are_no_source(
-    attributor: Attributor, first: Asked, said: str
+def test_a_picture_credit_an_old_interview_and_background_are_not_sources(
+    attributor: Attributor, find_origin: FindOrigin, body: str
 ) -> None:
-    assert attributor.attributions("", said, "https://gab.example/")
-    one = story("https://gab.example/", "", said, attributor, dated=0)
-    assert first(one, told("quay", 9)).reason.startswith("Earliest we saw: gab")
+    assert attributor.attributions("", body, "https://gab.example/")
+    story = make_story_at_url("https://gab.example/", "", body, attributor, published_min=0)
+    assert find_origin(story, make_dated_story("quay", 9)).reason.startswith("Earliest we saw: gab")
 
 
-def test_a_channel_is_no_source_of_the_news_about_itself_but_of_what_it_reports(first: Asked) -> None:
+def test_a_channel_is_a_source_for_its_reports_but_not_its_announcements(find_origin: FindOrigin) -> None:
     for cue, name in (("announced", None), ("according to", "Netflix")):
-        assert first(told("gab", 0, credit("netflix", cue=cue)), told("quay", 9)).name == name
+        assert (
+            find_origin(make_dated_story("gab", 0, make_credit("netflix", cue=cue)), make_dated_story("quay", 9)).name
+            == name
+        )
 
 
-def _posting(name: str, minutes: float) -> Story:
+def make_story_citing_post(name: str, minutes: float) -> Story:
     body = "Zora Quill, 35, took to Instagram to show her boat."
     post = Attribution("Instagram", "social_post", 24, 33, "Instagram", outlet_id="instagram", cue="took to")
-    who = TaggedPerson("zora-quill", "Zora Quill", "about", 1.0)
+    person = TaggedPerson("zora-quill", "Zora Quill", "about", 1.0)
     mention = Mention("zora-quill", "body", 0, 10, "Zora Quill", "full name", 1.0)
-    return replace(told(name, minutes, post, body=body), people=(who,), mentions=(mention,))
+    return replace(make_dated_story(name, minutes, post, body=body), people=(person,), mentions=(mention,))
 
 
-def test_what_a_person_posted_nobody_else_had_first(first: Asked) -> None:
-    found = first(_posting("gab", 3), _posting("quay", 9), told("echo", 30))
-    assert found.reason == "2 stories cite a post on Instagram. Earliest we saw: gab, at 12:03"
-    assert found.name == "Instagram"
-    assert found.outlet == "instagram"
-    assert found.story is None
+def test_a_social_post_cited_by_several_stories_is_the_origin(find_origin: FindOrigin) -> None:
+    origin = find_origin(
+        make_story_citing_post("gab", 3), make_story_citing_post("quay", 9), make_dated_story("echo", 30)
+    )
+    assert origin.reason == "2 stories cite a post on Instagram. Earliest we saw: gab, at 12:03"
+    assert origin.name == "Instagram"
+    assert origin.outlet == "instagram"
+    assert origin.story is None
 
 
-def test_one_post_that_one_of_many_cites_is_a_detail(first: Asked) -> None:
-    assert first(told("gab", 0), _posting("quay", 9), told("echo", 30)).reason.startswith("Earliest we saw: gab")
+def test_a_post_cited_by_only_one_story_is_not_the_origin(find_origin: FindOrigin) -> None:
+    assert find_origin(
+        make_dated_story("gab", 0), make_story_citing_post("quay", 9), make_dated_story("echo", 30)
+    ).reason.startswith("Earliest we saw: gab")
 
 
-def test_a_story_that_shares_only_a_name_with_the_others_was_not_the_first_of_them(first: Asked) -> None:
+def test_a_story_that_shares_only_a_name_with_the_others_is_not_the_earliest(find_origin: FindOrigin) -> None:
     rowing = "Quill rowed a tin boat across the lake of Ober while the brass band of the harbour played a march."
     baking = "Quill and her sister bake forty rye loaves for the pupils of a school in Lindholm every Friday."
-    stories = [told("early", 0, body=baking), *(told(f"z{place}", place * 9, body=rowing) for place in (1, 2, 3))]
-    found = first(*(replace(one, profile=profile("", one.body)) for one in stories))
-    assert found.earliest == stories[1].id
+    stories = [
+        make_dated_story("early", 0, body=baking),
+        *(make_dated_story(f"z{number}", number * 9, body=rowing) for number in (1, 2, 3)),
+    ]
+    origin = find_origin(*(replace(story, profile=profile("", story.body)) for story in stories))
+    assert origin.earliest == stories[1].id
 
 
-def test_a_story_that_nobody_followed_within_a_day_was_other_news(first: Asked) -> None:
-    stories = told("early", 0), told("gab", 2 * DAY), told("quay", 2 * DAY + 5)
-    assert first(*stories).reason == "Earliest we saw: gab, at 12:00"
-    assert first(told("early", 0), told("gab", 2 * DAY), told("quay", 2 * DAY + 5), told("echo", 4 * DAY)).reason == (
-        "Earliest we saw: gab on 22 November at 12:00"
+def test_a_story_more_than_a_day_before_the_others_is_not_the_earliest(find_origin: FindOrigin) -> None:
+    stories = make_dated_story("early", 0), make_dated_story("gab", 2 * DAY), make_dated_story("quay", 2 * DAY + 5)
+    assert find_origin(*stories).reason == "Earliest we saw: gab, at 12:00"
+    assert find_origin(
+        make_dated_story("early", 0),
+        make_dated_story("gab", 2 * DAY),
+        make_dated_story("quay", 2 * DAY + 5),
+        make_dated_story("echo", 4 * DAY),
+    ).reason == ("Earliest we saw: gab on 22 November at 12:00")
+    assert find_origin(*stories[:2]).reason == f"{UNCLEAR}the stories are more than a day apart"
+
+
+def test_stories_published_in_the_same_minute_leave_the_origin_unclear(find_origin: FindOrigin) -> None:
+    origin = find_origin(*(make_dated_story(f"z{number}", 0) for number in range(9)))
+    assert origin.reason.startswith(UNCLEAR)
+    assert origin.reason.endswith(" and 5 more published in the same minute")
+    assert len(origin.rivals) == 9
+
+
+def test_fetch_times_count_only_if_the_crawler_was_running(find_origin: FindOrigin) -> None:
+    undated = [
+        make_story_at_url(f"https://{name}.example/", fetched_min=fetched_min)
+        for name, fetched_min in (("gab", 0), ("quay", 40))
+    ]
+    assert find_origin(*undated).reason.startswith("Earliest we saw: gab")
+    assert find_origin(*undated, make_dated_story("echo", 50, fetched_min=55)).reason.startswith("Earliest we saw: gab")
+    assert find_origin(*(replace(story, first_seen=undated[0].first_seen) for story in undated)).reason.startswith(
+        UNCLEAR
     )
-    assert first(*stories[:2]).reason == f"{UNCLEAR}the stories are more than a day apart"
+    fetched_late = [make_dated_story(f"z{number}", 60 + number, fetched_min=400) for number in range(3)]
+    assert find_origin(*undated, *fetched_late).reason.startswith(UNCLEAR)
 
 
-def test_in_the_same_minute_nobody_was_first_and_of_many_a_few_are_named(first: Asked) -> None:
-    found = first(*(told(f"z{number}", 0) for number in range(9)))
-    assert found.reason.startswith(UNCLEAR)
-    assert found.reason.endswith(" and 5 more published in the same minute")
-    assert len(found.rivals) == 9
+def test_a_publication_time_outweighs_the_fetch_time_of_an_undated_story(find_origin: FindOrigin) -> None:
+    assert find_origin(
+        make_dated_story("gab", 10, fetched_min=90), make_story_at_url("https://quay.example/", fetched_min=30)
+    ).reason.startswith("Earliest we saw: gab")
 
 
-def test_when_it_was_seen_counts_only_if_the_crawler_was_awake(first: Asked) -> None:
-    undated = [story(f"https://{name}.example/", seen=seen) for name, seen in (("gab", 0), ("quay", 40))]
-    assert first(*undated).reason.startswith("Earliest we saw: gab")
-    assert first(*undated, told("echo", 50, seen=55)).reason.startswith("Earliest we saw: gab")
-    assert first(*(replace(one, first_seen=undated[0].first_seen) for one in undated)).reason.startswith(UNCLEAR)
-    asleep = [told(f"z{number}", 60 + number, seen=400) for number in range(3)]
-    assert first(*undated, *asleep).reason.startswith(UNCLEAR)
+def test_publication_times_alone_make_nobody_first(find_origin: FindOrigin) -> None:
+    early = make_dated_story("gab", 0)
+    origin = find_origin(early, make_dated_story("quay", 30))
+    assert origin.story is None
+    assert origin.outlet is None
+    assert origin.name is None
+    assert origin.earliest == early.id
 
 
-def test_a_time_of_day_counts_more_than_when_a_story_without_one_was_seen(first: Asked) -> None:
-    assert first(told("gab", 10, seen=90), story("https://quay.example/", seen=30)).reason.startswith(
-        "Earliest we saw: gab"
-    )
+def test_a_canonical_link_identifies_the_original_even_if_the_reprint_was_fetched_first(
+    find_origin: FindOrigin,
+) -> None:
+    original = make_dated_story("lantern", 0, fetched_min=60)
+    reprint = replace(make_dated_story("portal", 0, fetched_min=5), original_url=original.canonical_url)
+    origin = find_origin(reprint, replace(original, duplicate_of=reprint.id))
+    assert origin.reason == "lantern had it first; portal links to it as the original"
+    assert origin.story == original.id
+    assert origin.name == "lantern"
+    assert find_origin(reprint).story is None
+    assert find_origin(reprint).name == "lantern.example"
 
 
-def test_publication_times_alone_make_nobody_first(first: Asked) -> None:
-    early = told("gab", 0)
-    found = first(early, told("quay", 30))
-    assert found.story is None
-    assert found.outlet is None
-    assert found.name is None
-    assert found.earliest == early.id
-
-
-def test_a_canonical_link_names_the_original_though_the_reprint_was_seen_earlier(first: Asked) -> None:
-    original = told("lantern", 0, seen=60)
-    reprint = replace(told("portal", 0, seen=5), original_url=original.canonical_url)
-    found = first(reprint, replace(original, duplicate_of=reprint.id))
-    assert found.reason == "lantern had it first; portal links to it as the original"
-    assert found.story == original.id
-    assert found.name == "lantern"
-    assert first(reprint).story is None
-    assert first(reprint).name == "lantern.example"
-
-
-def test_a_reprint_of_a_later_story_does_not_make_that_story_first(first: Asked) -> None:
-    later = told("lantern", 30)
-    reprint = replace(told("portal", 40), original_url=later.canonical_url, duplicate_of=later.id)
-    assert first(told("gab", 0), later, reprint).reason == "Earliest we saw: gab, at 12:00"
+def test_a_reprint_of_a_later_story_does_not_make_that_story_first(find_origin: FindOrigin) -> None:
+    later = make_dated_story("lantern", 30)
+    reprint = replace(make_dated_story("portal", 40), original_url=later.canonical_url, duplicate_of=later.id)
+    assert find_origin(make_dated_story("gab", 0), later, reprint).reason == "Earliest we saw: gab, at 12:00"

@@ -2,37 +2,47 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from aggregator.clusters.coverage.timing import PublicationTime
-from tests.clusters.coverage.clusters import NOON, story
+from tests.support.coverage import NOON, make_story_at_url
 
 
-def moment(seen: float, dated: float | str | None = None, confidence: float = 0.95) -> PublicationTime:
-    return PublicationTime.of(story("https://a.example/", seen=seen, dated=dated, published_confidence=confidence))
+def make_publication_time(
+    fetched_min: float, published_min: float | str | None = None, confidence: float = 0.95
+) -> PublicationTime:
+    return PublicationTime.of(
+        make_story_at_url(
+            "https://a.example/", fetched_min=fetched_min, published_min=published_min, published_confidence=confidence
+        )
+    )
 
 
-def test_midnight_sharp_is_a_day_without_a_time_in_utc_and_at_the_publishers() -> None:
-    told = replace(story("https://a.example/", seen=60, dated="day"), published_precision="minute")
-    assert PublicationTime.of(told).is_day
+def test_midnight_in_utc_or_local_time_is_treated_as_a_date_without_a_time() -> None:
+    story = replace(
+        make_story_at_url("https://a.example/", fetched_min=60, published_min="day"), published_precision="minute"
+    )
+    assert PublicationTime.of(story).is_day
     assert not PublicationTime.of(
-        replace(told, published=told.published and told.published + timedelta(minutes=1))
+        replace(story, published=story.published and story.published + timedelta(minutes=1))
     ).is_day
-    assert PublicationTime.of(story("https://a.example/", seen=60, dated=0, published_offset=12 * 60)).is_day
+    assert PublicationTime.of(
+        make_story_at_url("https://a.example/", fetched_min=60, published_min=0, published_offset=12 * 60)
+    ).is_day
 
 
-def test_a_date_that_is_a_guess_or_after_the_first_fetch_is_not_believed() -> None:
-    assert moment(0, -60, 0.4).doubt == "its date is a guess"
-    assert moment(0, 60).doubt == "its date is after it was seen"
-    assert moment(0, 60).dated is moment(0, -60, 0.4).dated is None
-    assert moment(0, 60).latest == NOON
+def test_a_guessed_date_or_a_date_after_the_first_fetch_is_not_trusted() -> None:
+    assert make_publication_time(0, -60, 0.4).doubt == "its date is a guess"
+    assert make_publication_time(0, 60).doubt == "its date is after it was seen"
+    assert make_publication_time(0, 60).dated is make_publication_time(0, -60, 0.4).dated is None
+    assert make_publication_time(0, 60).latest == NOON
 
 
-def test_a_clock_that_is_a_few_minutes_fast_is_believed_up_to_the_fetch() -> None:
-    fast = moment(0, 5)
+def test_a_date_a_few_minutes_after_the_fetch_is_accepted() -> None:
+    fast = make_publication_time(0, 5)
     assert fast.dated == NOON + timedelta(minutes=5)
     assert fast.latest == NOON
 
 
-def test_a_day_lasts_from_the_first_zone_in_which_it_begins_to_the_last_in_which_it_ends() -> None:
-    days_later = moment(10_000, "day")
+def test_a_date_without_a_time_spans_all_time_zones() -> None:
+    days_later = make_publication_time(10_000, "day")
     midnight = datetime.combine(NOON.date(), datetime.min.time(), NOON.tzinfo)
     assert days_later.earliest == midnight - timedelta(hours=14)
     assert days_later.latest == midnight + timedelta(hours=36)

@@ -54,7 +54,7 @@ def test_an_invalid_row_is_rejected_with_its_line_number(tmp_path: Path, row: st
 
 def test_a_file_with_other_columns_is_rejected(tmp_path: Path) -> None:
     with pytest.raises(BadGazetteer, match="unexpected header"):
-        list(table.read_people(write_csv(tmp_path, "", head="name,id\n")))
+        list(table.read_people(write_csv(tmp_path, "", header="name,id\n")))
 
 
 def test_the_years_of_a_link_are_read_and_either_may_be_missing(tmp_path: Path) -> None:

@@ -303,7 +303,10 @@ def test_a_missing_file_is_an_error(people_file: Path) -> None:
         import_people(people_file, people_file.parent / "none.csv")
 
 
-def test_an_import_with_a_missing_or_damaged_file_is_skipped_and_reported(people_file: Path) -> None:
+def test_an_import_with_a_missing_or_damaged_file_is_skipped_and_reported(
+    people_file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(people_file.parent / "cache"))  # cached messages contain the path
     run_import(people_file, to_csv(ROWS))
     file = people_file.parent / "people.imports" / "rows-0001.jsonl"
     with file.open("a") as stream:
