@@ -12,7 +12,7 @@ import pytest
 from aggregator.dedupe import clusterer, duplicates
 from aggregator.dedupe.assignments import ClusteredStory
 from aggregator.index import open_index
-from aggregator.index.embedded import storage
+from aggregator.index.embedded import indexer, storage
 from aggregator.index.embedded.assignments import SqliteAssignments
 from aggregator.index.embedded.database import Database
 from aggregator.index.embedded.storage import SqliteStorage
@@ -183,6 +183,7 @@ def test_the_clusterer_keeps_few_stories_in_memory(tmp_path: Path, monkeypatch: 
         (clusterer, "CHUNK_SIZE", 5),
         (duplicates, "CHUNK_SIZE", 5),
         (storage, "MAX_CACHED_GET", 0),
+        (indexer, "COMMIT_DELAY_S", 600),  # or the background indexer loads all stories on a slow machine
     ):
         monkeypatch.setattr(module, name, limit)
     index = open_index(f"embedded:{tmp_path / 'index'}")
