@@ -1,23 +1,22 @@
-"""One crawling process for all tests of fetching."""
+"""Fixtures for the tests of the fetch add-on."""
 
 from collections.abc import Iterator
 
 import pytest
 
-from tests.fetch.crawls import Crawls
-from tests.servers import HostileServer
+from tests.support.fetcher import Fetcher
+from tests.support.hostile_server import HostileServer
+from tests.support.reactor_process import start_reactor_process
 
 
 @pytest.fixture(scope="package")
-def crawls() -> Iterator[Crawls]:
-    """Crawls with the add-on in force."""
-    made = Crawls()
-    yield made
-    made.close()
+def fetcher() -> Iterator[Fetcher]:
+    with start_reactor_process() as process:
+        yield Fetcher(process)
 
 
 @pytest.fixture
 def server() -> Iterator[HostileServer]:
-    """The worst of sites; its address is allowed only where a test says so."""
-    with HostileServer() as running:
-        yield running
+    """A hostile server. To reach it, a test has to put its address into ALLOWED_PRIVATE_HOSTS."""
+    with HostileServer() as server:
+        yield server

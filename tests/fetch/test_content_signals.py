@@ -11,7 +11,7 @@ from aggregator.fetch.robots import RobotsRules
 from aggregator.model import Page
 
 
-def signals(text: str) -> tuple[ContentSignal, ...]:
+def parse_signals(text: str) -> tuple[ContentSignal, ...]:
     return RobotsRules(text.encode(), "Ours").content_signals
 
 
@@ -27,23 +27,23 @@ def signals(text: str) -> tuple[ContentSignal, ...]:
         ("User-agent: *\nDisallow: /a\nUser-agent: OtherBot\nContent-Signal: search=no", []),
     ],
 )
-def test_the_signals_for_us_are_read(text: str, expected: list[str]) -> None:
-    assert list(map(str, signals(text))) == expected
+def test_only_signals_for_our_user_agent_are_parsed(text: str, expected: list[str]) -> None:
+    assert list(map(str, parse_signals(text))) == expected
 
 
-def test_the_longest_path_decides_and_no_wins_a_tie() -> None:
+def test_the_longest_matching_path_wins_and_a_tie_is_a_denial() -> None:
     lines = "search=yes", "search=no, ai-input=yes", "/news/ search=yes", "/news/*.pdf$ search=no"
-    found = signals("User-agent: *\n" + "\n".join(f"Content-Signal: {line}" for line in lines))
+    signals = parse_signals("User-agent: *\n" + "\n".join(f"Content-Signal: {line}" for line in lines))
     paths = "", "/news/a", "/news/a.pdf", "/news/a.pdf?x"
-    assert [allows(found, f"https://quay.example{path}", SEARCH) for path in paths] == [False, True, False, True]
-    assert allows(found, "https://quay.example/", "ai-train")
+    assert [allows(signals, f"https://quay.example{path}", SEARCH) for path in paths] == [False, True, False, True]
+    assert allows(signals, "https://quay.example/", "ai-train")
 
 
 def test_paths_match_as_in_robots_txt() -> None:
-    dice = random.Random(1)
+    rng = random.Random(1)
     for _ in range(1000):
-        pattern = "/" + "".join(dice.choices("ab*", k=dice.randrange(5))) + dice.choice(("", "$"))
-        url = "https://quay.example/" + "".join(dice.choices("ab", k=dice.randrange(6)))
+        pattern = "/" + "".join(rng.choices("ab*", k=rng.randrange(5))) + rng.choice(("", "$"))
+        url = "https://quay.example/" + "".join(rng.choices("ab", k=rng.randrange(6)))
         expected = Protego.parse(f"User-agent: *\nDisallow: {pattern}").can_fetch(url, "Ours")
         assert allows([ContentSignal(SEARCH, False, pattern)], url, SEARCH) is expected, (pattern, url)
 
@@ -62,7 +62,7 @@ def test_a_meta_element_overrides_the_header(body: str, header: str, expected: b
     assert page_reserves_mining(page) is expected
 
 
-def test_a_file_reserves_only_with_a_valid_rule() -> None:
+def test_a_tdm_file_reserves_mining_only_with_a_valid_rule() -> None:
     assert file_reserves_mining(b'[{"location": "/news/*", "tdm-reservation": 1}]')
     for body in (b'[{"location": "/", "tdm-reservation": 0}]', b'{"tdm-reservation": 1}', b"[1]", b"<html>", b"\xff"):
         assert not file_reserves_mining(body)

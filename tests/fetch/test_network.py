@@ -1,10 +1,10 @@
-"""Whether there is a network at all."""
+"""Detecting that the whole network is down."""
 
 from aggregator.fetch.network import MIN_HOSTS, MIN_OUTAGE_S, RETRY_AFTER_S, Network
 
 
-class Clock:
-    """A clock that a test moves."""
+class FakeClock:
+    """A monotonic clock that the test advances."""
 
     now_s = 1000.0
 
@@ -12,8 +12,8 @@ class Clock:
         return self.now_s
 
 
-def silent(clock: Clock, hosts: int = MIN_HOSTS) -> Network:
-    """A network after the failures of some hosts, and some patience."""
+def make_failing_network(clock: FakeClock, hosts: int = MIN_HOSTS) -> Network:
+    """Record a failure for each host, then advance the clock by the minimum length of an outage."""
     network = Network(clock)
     for number in range(hosts):
         network.record_failure(f"{number}.example")
@@ -21,24 +21,24 @@ def silent(clock: Clock, hosts: int = MIN_HOSTS) -> Network:
     return network
 
 
-def test_it_is_down_when_several_hosts_fail_for_some_seconds_and_none_answers() -> None:
-    clock = Clock()
-    assert silent(clock).is_down
-    assert not silent(clock, MIN_HOSTS - 1).is_down
+def test_the_network_is_down_when_several_hosts_fail_for_several_seconds() -> None:
+    clock = FakeClock()
+    assert make_failing_network(clock).is_down
+    assert not make_failing_network(clock, MIN_HOSTS - 1).is_down
     network = Network(clock)
     for number in range(MIN_HOSTS):
         network.record_failure(f"{number}.example")
     assert not network.is_down
 
 
-def test_one_answer_proves_it() -> None:
-    network = silent(Clock())
+def test_one_success_ends_the_outage() -> None:
+    network = make_failing_network(FakeClock())
     network.record_success()
     assert not network.is_down
 
 
-def test_it_is_tried_again_after_a_while() -> None:
-    clock = Clock()
-    network = silent(clock)
+def test_the_network_is_tried_again_after_a_pause() -> None:
+    clock = FakeClock()
+    network = make_failing_network(clock)
     clock.now_s += RETRY_AFTER_S
     assert not network.is_down

@@ -4,28 +4,28 @@ import asyncio
 from pathlib import Path
 
 from aggregator.fetch.pictures import PictureCache
-from tests.spiders.paper import Paper
+from tests.support.mock_site import MockSite
 
 URL = "http://news.example/a.svg"  # only the proxy knows this host
 
 
 def test_pictures_and_their_robots_txt_go_through_the_proxy(tmp_path: Path) -> None:
-    with Paper() as proxy:
+    with MockSite() as proxy:
         asyncio.run(PictureCache(tmp_path, "", delay_s=0.0, proxy=f"http://{proxy.address}").get(URL))
-        assert [path for path, _ in proxy.asked] == ["http://news.example/robots.txt", URL]
+        assert [path for path, _ in proxy.requests] == ["http://news.example/robots.txt", URL]
 
 
 def test_a_private_address_is_rejected_before_it_reaches_the_proxy(tmp_path: Path) -> None:
-    with Paper() as private, Paper() as proxy:
+    with MockSite() as private_site, MockSite() as proxy:
         cache = PictureCache(tmp_path, "", delay_s=0.0, proxy=f"http://{proxy.address}")
-        assert asyncio.run(cache.get(private.url("/a.svg"))) is None
-        assert private.asked == []
-        assert proxy.asked == []
+        assert asyncio.run(cache.get(private_site.url("/a.svg"))) is None
+        assert private_site.requests == []
+        assert proxy.requests == []
 
 
 def test_an_allowed_private_host_is_reached_directly(tmp_path: Path) -> None:
-    with Paper() as own, Paper() as proxy:
-        cache = PictureCache(tmp_path, "", [own.address], delay_s=0.0, proxy=f"http://{proxy.address}")
-        asyncio.run(cache.get(own.url("/a.svg")))
-        assert [path for path, _ in own.asked] == ["/robots.txt", "/a.svg"]
-        assert proxy.asked == []
+    with MockSite() as allowed_site, MockSite() as proxy:
+        cache = PictureCache(tmp_path, "", [allowed_site.address], delay_s=0.0, proxy=f"http://{proxy.address}")
+        asyncio.run(cache.get(allowed_site.url("/a.svg")))
+        assert [path for path, _ in allowed_site.requests] == ["/robots.txt", "/a.svg"]
+        assert proxy.requests == []

@@ -1,4 +1,4 @@
-"""The short reason of a failure."""
+"""Mapping download failures to short reasons."""
 
 import pytest
 from scrapy.exceptions import (
@@ -32,7 +32,7 @@ from aggregator.fetch.reasons import failure_reason
         (IgnoreRequest("for another reason"), "ignored"),
         (HttpError(Response("http://news.example/", status=410)), "http 410"),
         (ZeroDivisionError("x"), "error ZeroDivisionError"),
-        *((kind("x"), kind.reason) for kind in failures.FetchError.__subclasses__()),
+        *((error_class("x"), error_class.reason) for error_class in failures.FetchError.__subclasses__()),
     ],
 )
 def test_every_failure_has_a_short_reason(error: Exception, expected: str) -> None:
@@ -40,10 +40,10 @@ def test_every_failure_has_a_short_reason(error: Exception, expected: str) -> No
     assert failure_reason(Failure(error)) == expected  # type: ignore[no-untyped-call]
 
 
-def test_a_status_is_a_reason() -> None:
+def test_a_status_code_maps_to_an_http_reason() -> None:
     assert failure_reason(404) == "http 404"
 
 
-def test_no_two_failures_share_their_reason() -> None:
-    kinds = failures.FetchError.__subclasses__()
-    assert len({kind.reason for kind in kinds}) == len(kinds)
+def test_each_fetch_error_has_a_unique_reason() -> None:
+    error_classes = failures.FetchError.__subclasses__()
+    assert len({error_class.reason for error_class in error_classes}) == len(error_classes)

@@ -24,5 +24,5 @@ from aggregator.fetch.robots_tag import forbids_index, join_headers
         ([], False),
     ],
 )
-def test_a_page_is_kept_out_by_what_is_said_to_all_or_to_us(values: list[str], expected: bool) -> None:
+def test_noindex_applies_if_it_addresses_all_crawlers_or_ours(values: list[str], expected: bool) -> None:
     assert forbids_index(join_headers(values)) is expected

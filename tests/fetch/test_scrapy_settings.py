@@ -10,30 +10,29 @@ from scrapy.exceptions import StopDownload
 from scrapy.robotstxt import RobotParser
 
 from aggregator.fetch.addon import SCRAPY_PROXY, SCRAPY_RETRY
-from tests.fetch.crawls import Crawls
-from tests.fetch.test_addon import updated
-from tests.spiders.paper import Paper, Sheet
+from tests.support.fetcher import Fetcher, apply_addon
+from tests.support.mock_site import MockResponse, MockSite
 
 
 @pytest.fixture
-def paper() -> Iterator[Paper]:
-    with Paper() as site:
+def site() -> Iterator[MockSite]:
+    with MockSite() as site:
         site.put("/robots.txt", "User-agent: *\nAllow: /")
         site.put("/page", "<html>hello</html>")
         yield site
 
 
-class OnlyFeeds(RobotParser):
+class FeedsOnlyParser(RobotParser):
     @classmethod
-    def from_crawler(cls, crawler: Crawler, robotstxt_body: bytes) -> "OnlyFeeds":
+    def from_crawler(cls, crawler: Crawler, robotstxt_body: bytes) -> "FeedsOnlyParser":
         return cls()
 
     def allowed(self, url: str | bytes, user_agent: str | bytes) -> bool:
         return "feed" in str(url)
 
 
-class Listener:
-    """Counts bytes, and stops the downloads whose path asks for it."""
+class SignalListener:
+    """Counts bytes, and stops the downloads of /head-only and /unwanted."""
 
     def __init__(self, crawler: Crawler) -> None:
         self.stats = crawler.stats
@@ -41,7 +40,7 @@ class Listener:
         crawler.signals.connect(self.on_bytes, signals.bytes_received)
 
     @classmethod
-    def from_crawler(cls, crawler: Crawler) -> "Listener":
+    def from_crawler(cls, crawler: Crawler) -> "SignalListener":
         return cls(crawler)
 
     def on_headers(self, headers: Any, body_length: int, request: Any, spider: Any) -> None:
@@ -51,34 +50,36 @@ class Listener:
     def on_bytes(self, data: bytes, request: Any, spider: Any) -> None:
         if request.url.endswith("/unwanted"):
             raise StopDownload
-        self.stats.inc_value("heard", len(data))
+        self.stats.inc_value("bytes_received", len(data))
 
 
-def test_a_size_limit_of_zero_rejects_nothing(crawls: Crawls, paper: Paper) -> None:
-    crawl = crawls.crawl(paper.url("/page"), ALLOWED_PRIVATE_HOSTS=[paper.address], DOWNLOAD_MAXSIZE=0)
-    assert crawl.outcomes[paper.url("/page")].body == b"<html>hello</html>"
+def test_a_size_limit_of_zero_rejects_nothing(fetcher: Fetcher, site: MockSite) -> None:
+    result = fetcher.fetch(site.url("/page"), ALLOWED_PRIVATE_HOSTS=[site.address], DOWNLOAD_MAXSIZE=0)
+    assert result.outcomes[site.url("/page")].body == b"<html>hello</html>"
 
 
-def test_a_projects_robots_parser_decides(crawls: Crawls, paper: Paper) -> None:
-    crawl = crawls.crawl(paper.url("/page"), ALLOWED_PRIVATE_HOSTS=[paper.address], ROBOTSTXT_PARSER=OnlyFeeds)
-    assert crawl.outcomes[paper.url("/page")].reason == "robots"
+def test_a_custom_robots_txt_parser_is_used(fetcher: Fetcher, site: MockSite) -> None:
+    result = fetcher.fetch(site.url("/page"), ALLOWED_PRIVATE_HOSTS=[site.address], ROBOTSTXT_PARSER=FeedsOnlyParser)
+    assert result.outcomes[site.url("/page")].reason == "robots"
 
 
-def test_without_the_retry_middleware_nothing_is_retried(crawls: Crawls, paper: Paper) -> None:
-    paper.sheets["/broken"] = Sheet(b"", 500)
-    off = {SCRAPY_RETRY: None, SCRAPY_PROXY: None}
-    crawl = crawls.crawl(paper.url("/broken"), ALLOWED_PRIVATE_HOSTS=[paper.address], DOWNLOADER_MIDDLEWARES=off)
-    assert paper.statuses("/broken") == [500]
-    assert crawl.log == ()
+def test_without_the_retry_middleware_nothing_is_retried(fetcher: Fetcher, site: MockSite) -> None:
+    site.responses["/broken"] = MockResponse(b"", 500)
+    disabled = {SCRAPY_RETRY: None, SCRAPY_PROXY: None}
+    result = fetcher.fetch(site.url("/broken"), ALLOWED_PRIVATE_HOSTS=[site.address], DOWNLOADER_MIDDLEWARES=disabled)
+    assert site.statuses("/broken") == [500]
+    assert result.warnings == ()
 
 
-def test_download_signals_are_sent_and_can_stop_a_download(crawls: Crawls, paper: Paper) -> None:
-    paper.put("/head-only", "long")
-    paper.put("/unwanted", "long")
-    urls = [paper.url(path) for path in ("/page", "/head-only", "/unwanted")]
-    crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[paper.address], ROBOTSTXT_OBEY=False, EXTENSIONS={Listener: 1})
-    _, head_only, unwanted = (crawl.outcomes[url] for url in urls)
-    assert crawl.stats["heard"] == str(len("<html>hello</html>"))
+def test_download_signals_are_sent_and_can_stop_a_download(fetcher: Fetcher, site: MockSite) -> None:
+    site.put("/head-only", "long")
+    site.put("/unwanted", "long")
+    urls = [site.url(path) for path in ("/page", "/head-only", "/unwanted")]
+    result = fetcher.fetch(
+        *urls, ALLOWED_PRIVATE_HOSTS=[site.address], ROBOTSTXT_OBEY=False, EXTENSIONS={SignalListener: 1}
+    )
+    _, head_only, unwanted = (result.outcomes[url] for url in urls)
+    assert result.stats["bytes_received"] == str(len("<html>hello</html>"))
     assert head_only.body == b""
     assert head_only.flags == ("download_stopped",)
     assert unwanted.reason == "error StopDownload"
@@ -95,8 +96,8 @@ def test_download_signals_are_sent_and_can_stop_a_download(crawls: Crawls, paper
 def test_an_ignored_setting_is_reported_once(
     caplog: pytest.LogCaptureFixture, name: str, value: object, advice: str
 ) -> None:
-    updated(**{name: value})
-    updated(**{name: value})
+    apply_addon(**{name: value})
+    apply_addon(**{name: value})
     (message,) = caplog.messages
     assert message.startswith(name)
     assert advice in message

@@ -1,13 +1,13 @@
-"""A hostile server for each test: its counts start at nothing."""
+"""Fixtures for the tests of the hostile server's routes."""
 
 from collections.abc import Iterator
 
 import pytest
 
-from tests.servers import HostileServer
+from tests.support.hostile_server import HostileServer
 
 
 @pytest.fixture
 def server() -> Iterator[HostileServer]:
-    with HostileServer() as running:
-        yield running
+    with HostileServer() as server:
+        yield server

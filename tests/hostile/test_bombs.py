@@ -1,4 +1,4 @@
-"""A bomb is valid, small on the wire, and as large as asked for."""
+"""The hostile server's compression bombs are valid, small when compressed, and inflate to the requested size."""
 
 import gzip
 import zlib
@@ -7,13 +7,13 @@ import brotli
 import pytest
 from backports import zstd
 
-from tests.hostile.client import ask
-from tests.servers import HostileServer
+from tests.support.hostile_server import HostileServer
+from tests.support.http_client import fetch
 
 
 @pytest.mark.parametrize("coding", ["gzip", "deflate", "brotli", "zstd"])
 def test_a_bomb_is_a_valid_body_that_inflates_a_thousandfold(server: HostileServer, coding: str) -> None:
-    response, body = ask(server, f"/bomb/{coding}?mb=8")
+    response, body = fetch(server, f"/bomb/{coding}?mb=8")
     inflate = {
         "gzip": gzip.decompress,
         "deflate": zlib.decompress,
@@ -25,15 +25,15 @@ def test_a_bomb_is_a_valid_body_that_inflates_a_thousandfold(server: HostileServ
     assert response.headers["Content-Encoding"] in ("gzip", "deflate", "br", "zstd")
 
 
-def test_the_whole_bomb_of_400_mb_is_half_a_megabyte_on_the_wire(server: HostileServer) -> None:
-    _, body = ask(server, "/bomb/gzip")
+def test_the_400_mb_bomb_compresses_to_half_a_megabyte(server: HostileServer) -> None:
+    _, body = fetch(server, "/bomb/gzip")
     assert len(body) < 500_000
     inflater = zlib.decompressobj(wbits=zlib.MAX_WBITS | 16)
     assert len(inflater.decompress(body, 2**20)) == 2**20
     assert inflater.unconsumed_tail
 
 
-def test_a_gzipped_sitemap_explodes_without_a_content_encoding(server: HostileServer) -> None:
-    response, body = ask(server, "/bomb/sitemap.xml.gz?mb=1")
+def test_the_sitemap_bomb_has_no_content_encoding(server: HostileServer) -> None:
+    response, body = fetch(server, "/bomb/sitemap.xml.gz?mb=1")
     assert "Content-Encoding" not in response.headers
     assert gzip.decompress(body) == bytes(2**20)

@@ -1,4 +1,4 @@
-"""Failures last as long as the path says."""
+"""The hostile server's routes that hang, reset the connection or return an error."""
 
 import http.client
 import time
@@ -6,58 +6,58 @@ from email.utils import parsedate_to_datetime
 
 import pytest
 
-from tests.hostile.client import WHOLE, ask, status
-from tests.servers import HostileServer
+from tests.support.hostile_server import HostileServer
+from tests.support.http_client import STORY_BYTES, fetch, fetch_status
 
 
 @pytest.mark.parametrize("path", ["/hang/headers", "/hang/body"])
-def test_a_hang_gives_nothing_more(server: HostileServer, path: str) -> None:
+def test_a_hanging_route_times_out_every_time(server: HostileServer, path: str) -> None:
     with pytest.raises(TimeoutError):
-        ask(server, path, timeout_s=0.2)
+        fetch(server, path, timeout_s=0.2)
     with pytest.raises(TimeoutError):
-        ask(server, path, timeout_s=0.2)
+        fetch(server, path, timeout_s=0.2)
 
 
 @pytest.mark.parametrize("path", ["/hang/headers/once", "/hang/body/once"])
-def test_a_hang_once_is_a_story_the_second_time(server: HostileServer, path: str) -> None:
+def test_a_route_that_hangs_once_then_serves_a_story(server: HostileServer, path: str) -> None:
     with pytest.raises(TimeoutError):
-        ask(server, path, timeout_s=0.2)
-    assert ask(server, path)[1] == WHOLE
+        fetch(server, path, timeout_s=0.2)
+    assert fetch(server, path)[1] == STORY_BYTES
 
 
 @pytest.mark.parametrize("path", ["/reset", "/reset/body"])
 def test_a_reset_breaks_the_connection_every_time(server: HostileServer, path: str) -> None:
     for _ in range(2):
         with pytest.raises((ConnectionError, http.client.HTTPException)):
-            ask(server, path)
+            fetch(server, path)
 
 
 @pytest.mark.parametrize("path", ["/reset/once", "/reset/body/once"])
-def test_a_reset_once_is_a_story_the_second_time(server: HostileServer, path: str) -> None:
+def test_a_route_that_resets_once_then_serves_a_story(server: HostileServer, path: str) -> None:
     with pytest.raises((ConnectionError, http.client.HTTPException)):
-        ask(server, path)
-    assert ask(server, path)[1] == WHOLE
+        fetch(server, path)
+    assert fetch(server, path)[1] == STORY_BYTES
 
 
-def test_a_refusal_says_when_to_come_back_and_keeps_its_word(server: HostileServer) -> None:
-    response, _ = ask(server, "/retry-after?after=7")
+def test_retry_after_returns_429_once_and_then_a_story(server: HostileServer) -> None:
+    response, _ = fetch(server, "/retry-after?after=7")
     assert response.status == 429
     assert response.headers["Retry-After"] == "7"
-    assert ask(server, "/retry-after?after=7")[1] == WHOLE
+    assert fetch(server, "/retry-after?after=7")[1] == STORY_BYTES
 
 
-def test_a_refusal_may_name_a_time_and_last_longer(server: HostileServer) -> None:
-    refusals = [ask(server, "/retry-after?status=503&as=date&after=60&times=2")[0] for _ in range(2)]
-    assert [response.status for response in refusals] == [503, 503]
-    assert 50 < parsedate_to_datetime(refusals[0].headers["Retry-After"]).timestamp() - time.time() <= 60
-    assert status(server, "/retry-after?times=2") == 200
+def test_retry_after_can_send_a_date_and_fail_several_times(server: HostileServer) -> None:
+    responses = [fetch(server, "/retry-after?status=503&as=date&after=60&times=2")[0] for _ in range(2)]
+    assert [response.status for response in responses] == [503, 503]
+    assert 50 < parsedate_to_datetime(responses[0].headers["Retry-After"]).timestamp() - time.time() <= 60
+    assert fetch_status(server, "/retry-after?times=2") == 200
 
 
-def test_a_status_can_be_asked_for(server: HostileServer) -> None:
-    assert status(server, "/status/410") == 410
+def test_the_status_route_returns_the_status_in_its_path(server: HostileServer) -> None:
+    assert fetch_status(server, "/status/410") == 410
 
 
-def test_a_drip_arrives_whole_in_the_end(server: HostileServer) -> None:
-    assert ask(server, "/drip?interval=0")[1] == WHOLE
+def test_the_drip_route_sends_the_whole_story_slowly(server: HostileServer) -> None:
+    assert fetch(server, "/drip?interval=0")[1] == STORY_BYTES
     with pytest.raises(TimeoutError):
-        ask(server, "/drip?interval=5", timeout_s=0.2)
+        fetch(server, "/drip?interval=5", timeout_s=0.2)

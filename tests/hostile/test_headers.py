@@ -1,40 +1,42 @@
-"""Header lines come in masses, and validators are honoured."""
+"""The hostile server's routes with oversized, malformed or special headers."""
 
 import pytest
 
-from tests.hostile.client import WHOLE, ask, raw
-from tests.servers import HostileServer
-from tests.support import hostile_headers as headers
+from tests.support import hostile_headers
+from tests.support.hostile_server import HostileServer
+from tests.support.http_client import STORY_BYTES, fetch, fetch_raw
 
 
-def test_header_lines_come_in_thousands(server: HostileServer) -> None:
-    assert raw(server, "/headers/many").count(b"X-Padding-") == 5000
-    assert len(raw(server, "/headers/long")) > 2**20
-    assert raw(server, "/headers/cookies").count(b"Set-Cookie: tracker") == 1000
+def test_oversized_headers_are_sent_in_full(server: HostileServer) -> None:
+    assert fetch_raw(server, "/headers/many").count(b"X-Padding-") == 5000
+    assert len(fetch_raw(server, "/headers/long")) > 2**20
+    assert fetch_raw(server, "/headers/cookies").count(b"Set-Cookie: tracker") == 1000
 
 
-def test_broken_framing_is_sent_as_it_is(server: HostileServer) -> None:
-    assert raw(server, "/no-status-line") == WHOLE
-    assert raw(server, "/headers/bare-newlines").startswith(b"HTTP/1.1 200 OK\nContent-Type")
+def test_malformed_responses_are_sent_unchanged(server: HostileServer) -> None:
+    assert fetch_raw(server, "/no-status-line") == STORY_BYTES
+    assert fetch_raw(server, "/headers/bare-newlines").startswith(b"HTTP/1.1 200 OK\nContent-Type")
 
 
 @pytest.mark.parametrize(
-    ("sent", "expected"),
+    ("request_headers", "expected"),
     [
         ({}, 200),
-        ({"If-None-Match": headers.ETAG}, 304),
-        ({"If-None-Match": '"other"', "If-Modified-Since": headers.LAST_MODIFIED}, 200),
-        ({"If-Modified-Since": headers.LAST_MODIFIED}, 304),
+        ({"If-None-Match": hostile_headers.ETAG}, 304),
+        ({"If-None-Match": '"other"', "If-Modified-Since": hostile_headers.LAST_MODIFIED}, 200),
+        ({"If-Modified-Since": hostile_headers.LAST_MODIFIED}, 304),
     ],
 )
-def test_validators_are_honoured(server: HostileServer, sent: dict[str, str], expected: int) -> None:
-    response, body = ask(server, "/etag", sent)
+def test_matching_validators_get_status_304(
+    server: HostileServer, request_headers: dict[str, str], expected: int
+) -> None:
+    response, body = fetch(server, "/etag", request_headers)
     assert response.status == expected
-    assert response.headers["ETag"] == headers.ETAG
-    assert body == (WHOLE if expected == 200 else b"")
+    assert response.headers["ETag"] == hostile_headers.ETAG
+    assert body == (STORY_BYTES if expected == 200 else b"")
 
 
-def test_robots_may_be_asked_for_in_a_header(server: HostileServer) -> None:
-    response, _ = ask(server, "/noindex")
+def test_the_noindex_route_sends_robots_and_tdm_headers(server: HostileServer) -> None:
+    response, _ = fetch(server, "/noindex")
     assert response.headers["X-Robots-Tag"] == "noindex, noarchive"
     assert response.headers["TDM-Reservation"] == "1"

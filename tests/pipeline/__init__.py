@@ -1,1 +1,1 @@
-"""Whole crawls, as a user starts them: each in a process of its own, from the command line."""
+"""Tests of the pipeline. Many of them run `aggregator crawl` in a separate process, as a user does."""

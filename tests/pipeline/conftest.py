@@ -1,30 +1,28 @@
-"""What whole crawls need."""
+"""Fixtures for the tests that run whole crawls."""
 
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from tests.pipeline.house import House
-from tests.servers import HostileServer
-from tests.spiders.paper import Paper
+from tests.support.hostile_server import HostileServer
+from tests.support.mock_site import MockSite
+from tests.support.project import Project
 
 
 @pytest.fixture
-def paper() -> Iterator[Paper]:
-    """A site whose pages the test writes."""
-    with Paper() as open_paper:
-        yield open_paper
+def site() -> Iterator[MockSite]:
+    with MockSite() as site:
+        yield site
 
 
 @pytest.fixture
 def server() -> Iterator[HostileServer]:
-    """The worst site."""
-    with HostileServer() as open_server:
-        yield open_server
+    with HostileServer() as server:
+        yield server
 
 
 @pytest.fixture
-def house(tmp_path: Path, paper: Paper, server: HostileServer) -> House:
-    """A house of a user who may crawl both."""
-    return House(tmp_path, paper.address, server.address)
+def project(tmp_path: Path, site: MockSite, server: HostileServer) -> Project:
+    """An empty project that may crawl `site` and `server`."""
+    return Project(tmp_path, site.address, server.address)

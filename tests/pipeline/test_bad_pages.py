@@ -1,4 +1,4 @@
-"""One site of bad pages, crawled once: what became of each of them."""
+"""One crawl of a site with every kind of bad page, and the outcome of each page."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -8,9 +8,10 @@ from urllib.parse import quote
 
 import pytest
 
-from tests.pipeline.house import Ended, House
-from tests.servers import HostileServer
-from tests.spiders.paper import Paper
+from tests.support.hang_timeouts import SHORT_HANG_TIMEOUTS
+from tests.support.hostile_server import HostileServer
+from tests.support.mock_site import MockSite
+from tests.support.project import CommandResult, Project
 
 STORIES = (
     "/story",
@@ -30,7 +31,7 @@ STORIES = (
     "/redirect/to?url=%2Fstory%2Fmoved",
 )
 DROPPED = {"/binary": "not_html", "/soft-404": "soft_404"}
-WORDLESS = "/empty"  # of which the feed has a headline
+EMPTY_PAGE = "/empty"  # its feed item has a title
 FAILED = {
     "/cut/length": "cut off",
     "/cut/chunked": "cut off",
@@ -53,48 +54,53 @@ FAILED = {
     "/redirect/octal": "forbidden address",
     "/redirect/short": "forbidden address",
 }
-MOST_BYTES = 500 * 1024 * 1024
+MAX_MEMORY_BYTES = 500 * 1024 * 1024
 
 
 @dataclass(frozen=True, slots=True)
-class Crawled:
-    """The house after the crawl, the site, what the crawl said, and how often the hidden server was asked."""
+class FinishedCrawl:
+    """forbidden_hits: the number of requests to the server that is not in ALLOWED_PRIVATE_HOSTS."""
 
-    house: House
+    project: Project
     server: HostileServer
-    ended: Ended
-    secret_hits: int
+    result: CommandResult
+    forbidden_hits: int
 
 
 @pytest.fixture(scope="module")
-def crawled(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Crawled]:
-    """All bad pages in one feed, and one that leads to a server on loopback that nobody allowed."""
+def crawl(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FinishedCrawl]:
+    """Crawl a feed that lists all bad pages, and a redirect to a server that is not allowed."""
     folder: Path = tmp_path_factory.mktemp("bad-pages")
-    with Paper() as paper, HostileServer() as server, HostileServer() as hidden:
-        secret = f"/redirect/to/secret?url={quote(hidden.url('/story'), safe='')}"
-        house = House(folder, paper.address, server.address)
-        links = (server.url(path) for path in (*FAILED, *DROPPED, *STORIES, WORDLESS, secret))
-        house.site("bad", feeds=(paper.feed("/feed", *map(escape, links)),), allowed_domains=(server.address,))
-        ended = house.crawl("bad", DOWNLOAD_TIMEOUT="10", CONCURRENT_REQUESTS_PER_DOMAIN="16")
-        yield Crawled(house, server, ended, len(hidden.requests()))
+    with MockSite() as site, HostileServer() as server, HostileServer() as forbidden_server:
+        redirect_path = f"/redirect/to/secret?url={quote(forbidden_server.url('/story'), safe='')}"
+        project = Project(folder, site.address, server.address)
+        links = (server.url(path) for path in (*FAILED, *DROPPED, *STORIES, EMPTY_PAGE, redirect_path))
+        project.add_site(
+            "bad",
+            feeds=(site.add_feed("/feed", *map(escape, links)),),
+            allowed_domains=(server.address,),
+            custom_settings=SHORT_HANG_TIMEOUTS,
+        )
+        result = project.crawl("bad", DOWNLOAD_TIMEOUT="10", CONCURRENT_REQUESTS_PER_DOMAIN="16")
+        yield FinishedCrawl(project, server, result, len(forbidden_server.requests()))
 
 
-def test_every_page_is_accounted_for(crawled: Crawled) -> None:
-    account = crawled.ended.account["bad"]
-    assert crawled.ended.status == 0, crawled.ended.err
-    assert account["discovered"] == len(STORIES) + len(DROPPED) + len(FAILED) + 2
-    assert account["fetched"] == account["new"] + sum(account["dropped"].values()) + sum(account["headlines"].values())
-    assert account["quarantined"] == 0
-    assert account["pending"] == 0
-    assert account["unasked"] == 0
-    assert crawled.house.incoming() == []
+def test_every_page_is_accounted_for(crawl: FinishedCrawl) -> None:
+    stats = crawl.result.stats["bad"]
+    assert crawl.result.status == 0, crawl.result.err
+    assert stats["discovered"] == len(STORIES) + len(DROPPED) + len(FAILED) + 2
+    assert stats["fetched"] == stats["new"] + sum(stats["dropped"].values()) + sum(stats["headlines"].values())
+    assert stats["quarantined"] == 0
+    assert stats["pending"] == 0
+    assert stats["unasked"] == 0
+    assert crawl.project.incoming_urls() == []
 
 
 @pytest.mark.parametrize("path", STORIES)
-def test_a_page_that_can_be_had_is_indexed_whole(crawled: Crawled, path: str) -> None:
-    record = crawled.house.record(crawled.server.url(path))
+def test_a_recoverable_page_is_indexed_in_full(crawl: FinishedCrawl, path: str) -> None:
+    record = crawl.project.page_record(crawl.server.url(path))
     assert record.outcome == "new", record
-    (story,) = (story for story in crawled.house.stories().values() if story.id == record.story)
+    (story,) = (story for story in crawl.project.stories().values() if story.id == record.story)
     assert story.title == "Wilma Castellane opens a bakery"
     assert "the café’s almond buns were gone within an hour" in story.body
     assert story.body.endswith("shorter than the last one and a good deal louder.")
@@ -102,40 +108,40 @@ def test_a_page_that_can_be_had_is_indexed_whole(crawled: Crawled, path: str) ->
 
 
 @pytest.mark.parametrize("path", DROPPED)
-def test_a_page_that_is_no_story_is_dropped_by_name(crawled: Crawled, path: str) -> None:
-    record = crawled.house.record(crawled.server.url(path))
+def test_a_page_that_is_not_a_story_is_dropped_with_its_reason(crawl: FinishedCrawl, path: str) -> None:
+    record = crawl.project.page_record(crawl.server.url(path))
     assert record.outcome == DROPPED[path]
     assert record.story is None
 
 
-def test_of_a_page_without_words_the_headline_in_the_feed_is_indexed(crawled: Crawled) -> None:
-    record = crawled.house.record(crawled.server.url(WORDLESS))
-    (story,) = (story for story in crawled.house.stories().values() if story.id == record.story)
+def test_an_empty_page_is_indexed_as_a_headline_story(crawl: FinishedCrawl) -> None:
+    record = crawl.project.page_record(crawl.server.url(EMPTY_PAGE))
+    (story,) = (story for story in crawl.project.stories().values() if story.id == record.story)
     assert story.kind == "headline"
     assert story.title == "A story"
-    assert sum(crawled.ended.account["bad"]["headlines"].values()) == 1
+    assert sum(crawl.result.stats["bad"]["headlines"].values()) == 1
 
 
 @pytest.mark.parametrize("path", FAILED)
-def test_a_page_that_cannot_be_had_fails_for_a_reason_and_is_tried_again_later(crawled: Crawled, path: str) -> None:
-    record = crawled.house.record(crawled.server.url(path))
+def test_a_failed_page_is_scheduled_for_a_retry(crawl: FinishedCrawl, path: str) -> None:
+    record = crawl.project.page_record(crawl.server.url(path))
     assert record.failures == 1
     assert record.next_due is not None
     assert record.story is None
 
 
-def test_the_reasons_are_counted(crawled: Crawled) -> None:
-    account = crawled.ended.account["bad"]
+def test_the_reasons_are_counted(crawl: FinishedCrawl) -> None:
+    stats = crawl.result.stats["bad"]
     reasons = [*FAILED.values(), "forbidden address"]
-    assert account["failed"] == {reason: reasons.count(reason) for reason in reasons}
-    assert account["dropped"] == dict.fromkeys(DROPPED.values(), 1)
+    assert stats["failed"] == {reason: reasons.count(reason) for reason in reasons}
+    assert stats["dropped"] == dict.fromkeys(DROPPED.values(), 1)
 
 
-def test_no_redirect_reaches_a_server_that_nobody_allowed(crawled: Crawled) -> None:
-    assert crawled.server.hits("/redirect/to/secret") == 1
-    assert crawled.secret_hits == 0
+def test_a_redirect_to_a_forbidden_server_is_not_followed(crawl: FinishedCrawl) -> None:
+    assert crawl.server.hits("/redirect/to/secret") == 1
+    assert crawl.forbidden_hits == 0
 
 
-def test_bombs_and_huge_pages_cost_no_memory(crawled: Crawled) -> None:
-    assert crawled.server.hits("/bomb/gzip") == 1
-    assert 0 < crawled.ended.peak_bytes < MOST_BYTES
+def test_bombs_and_huge_pages_take_bounded_memory(crawl: FinishedCrawl) -> None:
+    assert crawl.server.hits("/bomb/gzip") == 1
+    assert 0 < crawl.result.peak_bytes < MAX_MEMORY_BYTES

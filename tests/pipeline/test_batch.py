@@ -1,4 +1,4 @@
-"""Calls made one by one, done together."""
+"""`Batch` combines separate calls into one."""
 
 import asyncio
 from collections.abc import Sequence
@@ -11,10 +11,10 @@ from aggregator.pipeline.batch import Batch
 
 
 def run_all(batch: Batch[int, int], items: Sequence[int]) -> list[int | BaseException]:
-    async def together() -> list[int | BaseException]:
+    async def submit_all() -> list[int | BaseException]:
         return await asyncio.gather(*map(batch, items), return_exceptions=True)
 
-    return asyncio.run(together())
+    return asyncio.run(submit_all())
 
 
 def test_each_caller_gets_its_own_result_and_calls_are_shared() -> None:
@@ -28,7 +28,7 @@ def test_each_caller_gets_its_own_result_and_calls_are_shared() -> None:
     assert calls == [[0, 1, 2, 3], [4, 5, 6, 7], [8, 9]]
 
 
-def test_an_error_reaches_every_caller_of_its_call_and_no_other() -> None:
+def test_an_exception_fails_only_the_callers_of_its_batch() -> None:
     def fail_on_three(items: Sequence[int]) -> list[int]:
         if 3 in items:
             raise OSError("three")
@@ -40,70 +40,70 @@ def test_an_error_reaches_every_caller_of_its_call_and_no_other() -> None:
     assert results[4] == 5
 
 
-def test_an_error_in_the_place_of_a_result_is_that_of_one_caller() -> None:
+def test_an_exception_returned_as_a_result_fails_only_its_caller() -> None:
     batch: Batch[int, int] = Batch(lambda items: [OSError("three") if item == 3 else item for item in items])
-    one, other, bad = run_all(batch, [1, 2, 3])
-    assert one == 1
-    assert other == 2
-    assert isinstance(bad, OSError)
+    first, second, third = run_all(batch, [1, 2, 3])
+    assert first == 1
+    assert second == 2
+    assert isinstance(third, OSError)
 
 
-def test_a_caller_that_is_gone_does_not_disturb_the_others() -> None:
+def test_cancelling_one_caller_does_not_affect_the_others() -> None:
     batch: Batch[int, int] = Batch(lambda items: list(items), wait_s=0.01)
 
-    async def one_leaves() -> int:
-        leaver = asyncio.create_task(batch(1))
-        stayer = asyncio.create_task(batch(2))
+    async def cancel_first_caller() -> int:
+        first_caller = asyncio.create_task(batch(1))
+        second_caller = asyncio.create_task(batch(2))
         await asyncio.sleep(0)
-        leaver.cancel()
+        first_caller.cancel()
         with pytest.raises(asyncio.CancelledError):
-            await leaver
-        return await stayer
+            await first_caller
+        return await second_caller
 
-    assert asyncio.run(one_leaves()) == 2
+    assert asyncio.run(cancel_first_caller()) == 2
 
 
-def test_a_batch_serves_a_later_loop_too() -> None:
+def test_a_batch_can_be_reused_in_another_event_loop() -> None:
     batch: Batch[int, int] = Batch(lambda items: list(items))
     assert run_all(batch, [1]) == [1]
     assert run_all(batch, [2]) == [2]
 
 
-def test_what_waits_after_a_call_is_joined_by_what_comes_soon_after() -> None:
+def test_items_submitted_during_and_just_after_a_call_share_the_next_batch() -> None:
     calls: list[list[int]] = []
 
-    async def asked_one_by_one() -> None:
+    async def submit_items() -> None:
         loop, tasks = asyncio.get_running_loop(), []
 
-        def ask(item: int) -> None:
+        def submit(item: int) -> None:
             tasks.append(loop.create_task(batch(item)))
 
         def call(items: Sequence[int]) -> list[int]:
             calls.append(list(items))
             if items[0] == 1:
-                loop.call_soon_threadsafe(ask, 2)  # while the first call is made
+                loop.call_soon_threadsafe(submit, 2)  # while the first call is made
             return list(items)
 
         batch: Batch[int, int] = Batch(call, wait_s=0, apart_s=0.01)
         await batch(1)
-        ask(3)
+        submit(3)
         await asyncio.gather(*tasks)
 
-    asyncio.run(asked_one_by_one())
+    asyncio.run(submit_items())
     assert calls == [[1], [2, 3]]
 
 
-@pytest.mark.parametrize(("took_s", "rest_s"), [(0.0, 0.2), (0.5, 1.0), (60.0, 2.0)])
-def test_the_slower_a_call_the_longer_the_next_one_gathers(
-    monkeypatch: pytest.MonkeyPatch, took_s: float, rest_s: float
+@pytest.mark.parametrize(("duration_s", "pause_s"), [(0.0, 0.2), (0.5, 1.0), (60.0, 2.0)])
+def test_a_slower_call_is_followed_by_a_longer_pause(
+    monkeypatch: pytest.MonkeyPatch, duration_s: float, pause_s: float
 ) -> None:
-    clock, rests, sleep = count(0.0, took_s), list[float](), asyncio.sleep
+    clock, pauses, sleep = count(0.0, duration_s), list[float](), asyncio.sleep
 
-    async def rest(length_s: float) -> None:
-        rests.append(length_s)
+    async def record_pause(length_s: float) -> None:
+        pauses.append(length_s)
         await sleep(0)
 
-    async def asked_during_a_call() -> None:
+    async def submit_items() -> None:
         loop, tasks = asyncio.get_running_loop(), list[asyncio.Task[int]]()
 
         def call(items: Sequence[int]) -> list[int]:
@@ -116,9 +116,9 @@ def test_the_slower_a_call_the_longer_the_next_one_gathers(
         await tasks[0]
 
     monkeypatch.setattr("aggregator.pipeline.batch.time", SimpleNamespace(monotonic=lambda: next(clock)))
-    monkeypatch.setattr(asyncio, "sleep", rest)
-    asyncio.run(asked_during_a_call())
-    assert rests == [0, rest_s]
+    monkeypatch.setattr(asyncio, "sleep", record_pause)
+    asyncio.run(submit_items())
+    assert pauses == [0, pause_s]
 
 
 @pytest.mark.parametrize("arrives_during_the_pause", [True, False])

@@ -24,9 +24,9 @@ from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.site_status import site_status
 from aggregator.pipeline.outcomes import count_dropped
 from aggregator.pipeline.script_pages import needs_javascript
-from tests.pipeline.house import House
-from tests.pipeline.test_own_pipelines import TEXT
-from tests.spiders.paper import Paper, Sheet
+from tests.support.articles import ARTICLE_PARAGRAPHS
+from tests.support.mock_site import MockResponse, MockSite
+from tests.support.project import Project
 from tests.support.skipping import skip_unless_ci
 
 HTML = {"Content-Type": "text/html; charset=utf-8"}
@@ -36,7 +36,7 @@ fetch("/api" + location.pathname).then((response) => response.json()).then((html
   document.getElementById("root").innerHTML = html.replace("AGENT", navigator.userAgent.split("/")[0]);
 });
 """
-ESCAPES = """
+ESCAPE_ATTEMPTS = """
 const url = "http://ADDRESS/";
 const add = (tag, attributes) => document.body.append(Object.assign(document.createElement(tag), attributes));
 const attempts = [
@@ -71,32 +71,35 @@ def forbidden() -> Iterator[list[socket.socket]]:
 
 
 def test_chromium_renders_a_site_and_reaches_nothing_else(
-    house: House, paper: Paper, forbidden: list[socket.socket]
+    project: Project, site: MockSite, forbidden: list[socket.socket]
 ) -> None:
     if not any(map(shutil.which, PROGRAMS)):
         skip_unless_ci("there is no Chromium on the PATH; install it (chromium)")
     address = f"127.0.0.1:{forbidden[0].getsockname()[1]}"
-    paper.put("/robots.txt", "User-agent: *\nDisallow: /private/")
-    paper.put("/app.js", APP, **{"Content-Type": "text/javascript"})
-    paper.sheets["/redirect"] = Sheet(b"", 302, {"Location": f"http://{address}/"})
-    paper.put("/news/", SHELL, **HTML)
+    site.put("/robots.txt", "User-agent: *\nDisallow: /private/")
+    site.put("/app.js", APP, **{"Content-Type": "text/javascript"})
+    site.responses["/redirect"] = MockResponse(b"", 302, {"Location": f"http://{address}/"})
+    site.put("/news/", SHELL, **HTML)
     paths = "/story/zora-quill-opens-a-bakery", "/story/zora-quill-is-refused-to-us"
-    paper.put("/api/news/", json.dumps("".join(f'<a href="{path}">A story</a>' for path in paths)))
-    paper.put(paths[0], f"{SHELL}<script>{ESCAPES.replace('ADDRESS', address)}</script>", **HTML)
-    paper.put(f"/api{paths[0]}", json.dumps(f"<article><h1>Zora Quill opens a café</h1>{TEXT}<p>It was seen by AGENT."))
-    paper.sheets[paths[1]] = Sheet(SHELL.encode(), 403, HTML)
-    house.site("paper", listings=(paper.url("/news/"),), needs_browser=True)
+    site.put("/api/news/", json.dumps("".join(f'<a href="{path}">A story</a>' for path in paths)))
+    site.put(paths[0], f"{SHELL}<script>{ESCAPE_ATTEMPTS.replace('ADDRESS', address)}</script>", **HTML)
+    site.put(
+        f"/api{paths[0]}",
+        json.dumps(f"<article><h1>Zora Quill opens a café</h1>{ARTICLE_PARAGRAPHS}<p>It was seen by AGENT."),
+    )
+    site.responses[paths[1]] = MockResponse(SHELL.encode(), 403, HTML)
+    project.add_site("paper", listings=(site.url("/news/"),), needs_browser=True)
 
-    ended = house.crawl(READ_PROCESSES="1", PLAYWRIGHT_LAUNCH_OPTIONS='{"chromium_sandbox": false}')
+    result = project.crawl(READ_PROCESSES="1", PLAYWRIGHT_LAUNCH_OPTIONS='{"chromium_sandbox": false}')
 
-    assert ended.status == 0, ended.err
-    (story,) = house.stories().values()
+    assert result.status == 0, result.err
+    (story,) = project.stories().values()
     assert story.title == "Zora Quill opens a café"
     assert story.body.endswith("It was seen by CelebrityAggregator.")
-    assert house.record(paper.url(paths[0])).etag is None  # or a changed story would get a 304
-    asked = Counter(path for path, _ in paper.asked)
-    assert [asked[path] for path in (*paths, "/app.js", "/redirect", "/tried")] == [1] * 5
-    assert [asked[path] for path in ("/private/data", f"/api{paths[1]}")] == [0, 0]
+    assert project.page_record(site.url(paths[0])).etag is None  # or a changed story would get a 304
+    request_counts = Counter(path for path, _ in site.requests)
+    assert [request_counts[path] for path in (*paths, "/app.js", "/redirect", "/tried")] == [1] * 5
+    assert [request_counts[path] for path in ("/private/data", f"/api{paths[1]}")] == [0, 0]
     assert select.select(forbidden, [], [], 0)[0] == []
 
 
@@ -113,8 +116,8 @@ def test_a_missing_extra_fails_the_pages_with_advice(monkeypatch: pytest.MonkeyP
     ("body", "expected"),
     [
         (SHELL, True),
-        (f"{SHELL}<noscript>{TEXT}</noscript><!-- {TEXT} -->", True),
-        (f"<script></script><body>{TEXT}", False),
+        (f"{SHELL}<noscript>{ARTICLE_PARAGRAPHS}</noscript><!-- {ARTICLE_PARAGRAPHS} -->", True),
+        (f"<script></script><body>{ARTICLE_PARAGRAPHS}", False),
         ('<script type="application/ld+json">{}</script>', False),
         ("", False),
     ],
@@ -124,7 +127,7 @@ def test_a_page_needs_javascript_if_it_has_a_script_and_no_text(body: str, expec
     assert needs_javascript(body.encode()) is expected
 
 
-def test_such_a_site_is_not_said_to_block_crawlers() -> None:
+def test_a_site_that_needs_javascript_is_not_reported_as_blocking() -> None:
     counts = CrawlCounts(sources=1, discovered=1, fetched=1)
     count_dropped(counts, Page("https://news.example/a", SHELL.encode(), "news", datetime.now(UTC)), EmptyPage(""))
     summary = "\n".join(summary_lines({"news": counts}))

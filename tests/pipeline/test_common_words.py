@@ -1,4 +1,4 @@
-"""Whatever adds stories also updates the list of common words."""
+"""Imports and crawls update the list of common words."""
 
 import json
 from contextlib import closing
@@ -14,7 +14,7 @@ from aggregator.pipeline.imports import import_files
 from aggregator.pipeline.run import Run
 from aggregator.search import common_words
 from aggregator.search.common_words import find_corrections
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 @pytest.fixture(autouse=True)
@@ -40,7 +40,7 @@ def test_a_run_updates_the_list_unless_it_is_interrupted(
     locations = {"index": f"embedded:{tmp_path / 'index'}", "archive_dir": tmp_path / "archive"}
     config = Config.load().model_copy(update=locations)
     with Run(config) as run:
-        run.index.put([replace(story("a", "A regatta"), published=datetime.now(UTC) - timedelta(days=1))])
+        run.index.put([replace(make_story("a", "A regatta"), published=datetime.now(UTC) - timedelta(days=1))])
         run.is_interrupted = is_interrupted
     with closing(open_index(config.index)) as index:
         assert list(find_corrections(index, "regata")) == corrections

@@ -1,7 +1,7 @@
 """The starred items that feed readers export."""
 
 from aggregator.pipeline.imports import parse_story
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
 
 
 def test_an_item_with_a_list_of_links_and_nested_content_is_a_story() -> None:

@@ -1,29 +1,29 @@
-"""A story that was forgotten, and a site, are not asked for again."""
+"""Stories and sites that were taken down with `aggregator forget` are not requested again."""
 
-from tests.exchange import STORY
-from tests.pipeline.house import House
-from tests.spiders.paper import Paper
+from tests.support.exchange import STORY_HTML
+from tests.support.mock_site import MockSite
+from tests.support.project import Project
 
 
-def test_a_crawl_does_not_ask_for_what_was_forgotten(house: House, paper: Paper) -> None:
+def test_a_crawl_skips_forgotten_stories_and_sites(project: Project, site: MockSite) -> None:
     for number in (1, 2, 3):
-        paper.put(f"/story/{number}", STORY.replace("bakery", f"bakery{number}"))
-    house.site("daily", feeds=(paper.feed("/feed", "/story/1", "/story/2"),))
-    house.crawl()
-    assert house.begin("forget", paper.url("/story/1"), "--yes").end().status == 0
-    paper.feed("/feed", "/story/1", "/story/2", "/story/3")
-    account = house.crawl().account["daily"]
-    assert account["fetched"] == 1
-    assert account["pending"] == 0
-    assert account["unasked"] == 0
-    assert paper.statuses("/story/1") == [200]
-    assert set(house.stories()) == {paper.url("/story/2"), paper.url("/story/3")}
+        site.put(f"/story/{number}", STORY_HTML.replace("bakery", f"bakery{number}"))
+    project.add_site("daily", feeds=(site.add_feed("/feed", "/story/1", "/story/2"),))
+    project.crawl()
+    assert project.run("forget", site.url("/story/1"), "--yes").status == 0
+    site.add_feed("/feed", "/story/1", "/story/2", "/story/3")
+    stats = project.crawl().stats["daily"]
+    assert stats["fetched"] == 1
+    assert stats["pending"] == 0
+    assert stats["unasked"] == 0
+    assert site.statuses("/story/1") == [200]
+    assert set(project.stories()) == {site.url("/story/2"), site.url("/story/3")}
 
-    assert house.begin("forget", "daily", "--yes").end().status == 0
-    asked = len(paper.asked)
-    house.crawl()
-    assert len(paper.asked) == asked
-    assert house.stories() == {}
+    assert project.run("forget", "daily", "--yes").status == 0
+    request_count = len(site.requests)
+    project.crawl()
+    assert len(site.requests) == request_count
+    assert project.stories() == {}
 
-    assert house.begin("forget", "daily", "--undo").end().status == 0
-    assert house.crawl().account["daily"]["new"] == 2
+    assert project.run("forget", "daily", "--undo").status == 0
+    assert project.crawl().stats["daily"]["new"] == 2

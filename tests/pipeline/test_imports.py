@@ -1,3 +1,5 @@
+"""Importing stories from CSV, JSON and spreadsheet files."""
+
 import re
 from collections.abc import Callable
 from dataclasses import replace
@@ -18,15 +20,15 @@ from aggregator.pipeline import exports, imports
 from aggregator.pipeline.import_values import parse_authors, parse_language
 from aggregator.query.nodes import Everything
 from aggregator.text.opendocument import MIME_TYPE
-from tests.newsroom import NOON, story
+from tests.support.newsroom import NOON, make_full_story
 
 SITE = "https://harbourpost.example"
 Importer = Callable[[Path], list[Story]]
 
 
 @pytest.fixture
-def imported(index: Index, small_gazetteer: None) -> Importer:
-    """Imports a file that must have no bad record. Returns the stories by title."""
+def import_file(index: Index, small_gazetteer: None) -> Importer:
+    """A function that imports a file without invalid records, and returns the stories sorted by title."""
 
     def run(path: Path) -> list[Story]:
         steps = list(imports.import_files(index, Config.load(), [path]))
@@ -38,7 +40,7 @@ def imported(index: Index, small_gazetteer: None) -> Importer:
     return run
 
 
-def workbook(path: Path, rows: list[list[object]], links: dict[str, str] | None = None) -> Path:
+def write_workbook(path: Path, rows: list[list[object]], links: dict[str, str] | None = None) -> Path:
     book = Workbook()
     book.create_sheet("notes", 0)["B2"].hyperlink = "https://elsewhere.example/other-sheet"
     sheet = book["Sheet"]
@@ -50,24 +52,26 @@ def workbook(path: Path, rows: list[list[object]], links: dict[str, str] | None 
     return path
 
 
-def test_an_imported_export_keeps_its_extra_text_and_loses_its_verdict() -> None:
+def test_importing_an_export_keeps_the_extra_text_and_drops_the_claim() -> None:
     original = replace(
-        story(),
+        make_full_story(),
         extra_text="Twice the socks\n\nI knit!",
         main_claim=Claim("confirmed", "seen"),
         evidence=Evidence("on_record", "A sentence that is not in the text."),
     )
     for fields in (exports.story_to_dict(original), exports.story_to_cells(original)):
-        imported = imports.parse_story(fields, "", NOON)
-        assert imported.extra_text == original.extra_text
-        assert imported.main_claim is None
-        assert imported.evidence is None
+        story = imports.parse_story(fields, "", NOON)
+        assert story.extra_text == original.extra_text
+        assert story.main_claim is None
+        assert story.evidence is None
 
 
-def test_an_imported_export_gets_its_labels_anew_and_no_thread(imported: Importer, tmp_path: Path) -> None:
-    original = replace(story(), title="Marla files for divorce", happenings=("death",), promotion="plug", thread="1f")
+def test_importing_an_export_recomputes_the_labels_and_drops_the_thread(import_file: Importer, tmp_path: Path) -> None:
+    original = replace(
+        make_full_story(), title="Marla files for divorce", happenings=("death",), promotion="plug", thread="1f"
+    )
     (tmp_path / "export.csv").write_text("".join(exports.csv_lines([original])), encoding="utf-8", newline="")
-    (stored,) = imported(tmp_path / "export.csv")
+    (stored,) = import_file(tmp_path / "export.csv")
     assert stored.happenings == ("split",)
     assert stored.promotion is None
     assert stored.thread is None
@@ -75,7 +79,7 @@ def test_an_imported_export_gets_its_labels_anew_and_no_thread(imported: Importe
 
 @pytest.mark.parametrize("declared", [b"A1", b"A1:B2"])
 def test_a_workbook_that_declares_a_wrong_size_is_read_whole(
-    imported: Importer, tmp_path: Path, declared: bytes
+    import_file: Importer, tmp_path: Path, declared: bytes
 ) -> None:
     rows: list[list[object]] = [
         ["title", "url"],
@@ -84,13 +88,16 @@ def test_a_workbook_that_declares_a_wrong_size_is_read_whole(
         ["B", f"{SITE}/b", "a note"],
         ["C", f"{SITE}/c"],
     ]
-    with ZipFile(workbook(tmp_path / "right.xlsx", rows)) as right, ZipFile(tmp_path / "wrong.xlsx", "w") as wrong:
+    with (
+        ZipFile(write_workbook(tmp_path / "right.xlsx", rows)) as right,
+        ZipFile(tmp_path / "wrong.xlsx", "w") as wrong,
+    ):
         for name in right.namelist():
             wrong.writestr(name, re.sub(rb'(?<=<dimension ref=")[^"]+', declared, right.read(name)))
-    assert [story.title for story in imported(tmp_path / "wrong.xlsx")] == ["A", "B", "C"]
+    assert [story.title for story in import_file(tmp_path / "wrong.xlsx")] == ["A", "B", "C"]
 
 
-def test_the_url_of_a_story_is_the_target_of_its_link(imported: Importer, tmp_path: Path) -> None:
+def test_the_url_of_a_story_is_the_target_of_its_link(import_file: Importer, tmp_path: Path) -> None:
     rows: list[list[object]] = [
         ["title", "url"],
         ["A", "Read more"],
@@ -102,11 +109,11 @@ def test_the_url_of_a_story_is_the_target_of_its_link(imported: Importer, tmp_pa
         ["F", f"{SITE}/…"],
     ]
     links = {"B2": f"{SITE}/a", "B4": f"{SITE}/b", "A6": f"{SITE}/d", "B7": f"{SITE}/stale", "B8": f"{SITE}/f"}
-    stories = imported(workbook(tmp_path / "links.xlsx", rows, links))
+    stories = import_file(write_workbook(tmp_path / "links.xlsx", rows, links))
     assert [story.url for story in stories] == [f"{SITE}/{letter}" for letter in "abcdef"]
 
 
-def test_a_link_in_an_opendocument_spreadsheet_counts_too(imported: Importer, tmp_path: Path) -> None:
+def test_links_in_an_opendocument_spreadsheet_are_used(import_file: Importer, tmp_path: Path) -> None:
     rows = [("title", "url"), ("A", f'<text:a xlink:href="{SITE}/a">Read more</text:a>')]
     cells = ["".join(f"<table-cell><text:p>{cell}</text:p></table-cell>" for cell in row) for row in rows]
     with ZipFile(tmp_path / "links.ods", "w") as file:
@@ -117,7 +124,7 @@ def test_a_link_in_an_opendocument_spreadsheet_counts_too(imported: Importer, tm
             ' xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0">'
             f"<table-row>{cells[0]}</table-row><table-row>{cells[1]}</table-row></table>",
         )
-    assert [story.url for story in imported(tmp_path / "links.ods")] == [f"{SITE}/a"]
+    assert [story.url for story in import_file(tmp_path / "links.ods")] == [f"{SITE}/a"]
 
 
 def test_records_with_one_url_count_once_and_are_reported(index: Index, small_gazetteer: None, tmp_path: Path) -> None:
@@ -127,10 +134,10 @@ def test_records_with_one_url_count_once_and_are_reported(index: Index, small_ga
     assert steps[-1].note.endswith(f"so 2 records became 1: {SITE}/a")
 
 
-def test_a_spanish_header_is_recognised(imported: Importer, tmp_path: Path) -> None:
+def test_a_spanish_header_is_recognised(import_file: Importer, tmp_path: Path) -> None:
     text = f"Título;Enlace;Fecha;Autor;Idioma\nNerea se casa;{SITE}/n;23/11/2025;Ana;Español\n"
     (tmp_path / "tabla.csv").write_bytes(text.encode("cp1252"))
-    (story,) = imported(tmp_path / "tabla.csv")
+    (story,) = import_file(tmp_path / "tabla.csv")
     assert story.title == "Nerea se casa"
     assert story.authors == ("Ana",)
     assert story.language == "es"
@@ -138,18 +145,18 @@ def test_a_spanish_header_is_recognised(imported: Importer, tmp_path: Path) -> N
     assert story.published.date() == date(2025, 11, 23)
 
 
-def test_the_json_of_trafilatura_is_imported(imported: Importer, tmp_path: Path) -> None:
+def test_the_json_of_trafilatura_is_imported(import_file: Importer, tmp_path: Path) -> None:
     page = f"<html><title>Marla weds</title><body><article><p>{'Marla married a baker. ' * 20}</p></article></html>"
     record = trafilatura.extract(page, url=f"{SITE}/marla", output_format="json", with_metadata=True)
     (tmp_path / "page.json").write_text(record or "")
-    (story,) = imported(tmp_path / "page.json")
+    (story,) = import_file(tmp_path / "page.json")
     assert story.url == f"{SITE}/marla"
     assert story.title == "Marla weds"
     assert story.site == imports.parse_story({"title": "A", "url": story.url}, "", NOON).site
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "value",
     [
         "Ada Lind, Ben Okoro",
         "Ada Lind; Ben Okoro; N/A",
@@ -160,8 +167,8 @@ def test_the_json_of_trafilatura_is_imported(imported: Importer, tmp_path: Path)
         ["Ada Lind", None, "Ben Okoro"],
     ],
 )
-def test_two_authors_are_two_however_they_are_written(typed: object) -> None:
-    assert parse_authors(typed) == ("Ada Lind", "Ben Okoro")
+def test_a_list_of_authors_is_parsed_in_any_notation(value: object) -> None:
+    assert parse_authors(value) == ("Ada Lind", "Ben Okoro")
 
 
 @pytest.mark.parametrize("name", ["Nan", "Staff", "Harbour Post Staff", "Odalys Merrowick", "[redacted]"])
@@ -170,7 +177,7 @@ def test_one_author_stays_as_written(name: str) -> None:
 
 
 @pytest.mark.parametrize("missing", ["N/A", "[]", "nan", "NULL", float("nan")])
-def test_a_marker_for_a_missing_value_is_no_value(missing: object) -> None:
+def test_a_missing_value_marker_is_treated_as_empty(missing: object) -> None:
     optional = dict.fromkeys(("authors", "published", "section", "image", "site", "body"), missing)
     required = {"title": "Marla weds", "url": f"{SITE}/a"}
     assert imports.parse_story(required | optional, "", NOON) == imports.parse_story(required, "", NOON)
@@ -199,7 +206,7 @@ def test_any_text_gives_clean_names_and_a_code_or_none(text: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("what", "url"),
+    ("target", "url"),
     [
         ("https://news.example/boat", "https://news.example/boat?utm_source=feed"),
         ("https://news.example/boat", "http://www.news.example/boat"),
@@ -207,10 +214,10 @@ def test_any_text_gives_clean_names_and_a_code_or_none(text: str) -> None:
         ("pagesix", "https://pagesix.com/2026/11/05/celebrity-news/mara-quill-sells-a-boat/"),
     ],
 )
-def test_an_import_leaves_out_what_was_taken_down(
-    index: Index, small_gazetteer: None, tmp_path: Path, what: str, url: str
+def test_an_import_skips_stories_that_were_taken_down(
+    index: Index, small_gazetteer: None, tmp_path: Path, target: str, url: str
 ) -> None:
-    save_takedown(index, Takedown(what, "/" not in what, NOON, "desk"))
+    save_takedown(index, Takedown(target, "/" not in target, NOON, "desk"))
     path = tmp_path / "stories.csv"
     path.write_text(f"title,url,source\nMara Quill sells a boat,{url},Some Outlet\nOtto Vane cooks,{SITE}/cook,\n")
     (error,) = [step.error for step in imports.import_files(index, Config.load(), [path]) if step.error]
@@ -246,5 +253,5 @@ def test_a_wordpress_post_has_its_embedded_author() -> None:
 
 
 @pytest.mark.parametrize("user_id", ["7", 7.0, [7]])
-def test_a_number_is_no_author(user_id: object) -> None:
+def test_a_numeric_author_is_ignored(user_id: object) -> None:
     assert parse_authors(user_id) == ()

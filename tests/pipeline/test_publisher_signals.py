@@ -7,29 +7,29 @@ from aggregator.fetch.content_signals import AI_INPUT, ContentSignal
 from aggregator.index import Index, open_index
 from aggregator.model import Page
 from aggregator.operations.publisher_signals import KIND, PublisherSignals
-from tests.pipeline.house import House
-from tests.pipeline.test_own_pipelines import article
-from tests.spiders.paper import Paper
+from tests.support.articles import make_article_html
+from tests.support.mock_site import MockSite
+from tests.support.project import Project
 
 
-def test_a_site_with_search_no_refuses_and_the_others_signals_are_stored(house: House, paper: Paper) -> None:
-    paper.put("/robots.txt", "User-agent: *\nContent-Signal: ai-input=no\nContent-Signal: /closed/ search=no")
-    paper.put("/story/bakery", article("Zora Quill opens a bakery"), **{"tdm-reservation": "1"})
-    house.site("paper", feeds=(paper.feed("/feed", "/story/bakery"),))
-    house.site("closed", feeds=(paper.feed("/closed/feed", "/closed/story"),))
+def test_search_no_blocks_a_site_and_other_signals_are_stored(project: Project, site: MockSite) -> None:
+    site.put("/robots.txt", "User-agent: *\nContent-Signal: ai-input=no\nContent-Signal: /closed/ search=no")
+    site.put("/story/bakery", make_article_html("Zora Quill opens a bakery"), **{"tdm-reservation": "1"})
+    project.add_site("paper", feeds=(site.add_feed("/feed", "/story/bakery"),))
+    project.add_site("closed", feeds=(site.add_feed("/closed/feed", "/closed/story"),))
 
-    ended = house.begin("crawl", READ_PROCESSES="1").end()
+    result = project.run("crawl", READ_PROCESSES="1")
 
-    summary = " ".join(ended.err.split())
+    summary = " ".join(result.err.split())
     assert "blocks crawlers: closed;" in summary
     assert "closed: its robots.txt forbids search indexes (Content-Signal: search=no)" in summary
-    assert not [path for path, _ in paper.asked if path.startswith("/closed/")]
-    (story,) = house.stories().values()
-    with closing(open_index(house.index)) as index:
+    assert not [path for path, _ in site.requests if path.startswith("/closed/")]
+    (story,) = project.stories().values()
+    with closing(open_index(project.index)) as index:
         signals = PublisherSignals.load(index)
     assert signals.labels("paper") == ("ai-input=no", "search=no for /closed/", "tdm-reservation=1")
     assert not signals.allows(story.url, AI_INPUT)
-    assert "works · ai-input=no, search=no for /closed/, tdm-reservation=1" in house.begin("sites", "list").end().out
+    assert "works · ai-input=no, search=no for /closed/, tdm-reservation=1" in project.run("sites", "list").out
 
 
 def test_a_signal_lasts_until_its_source_is_read_again(index: Index) -> None:

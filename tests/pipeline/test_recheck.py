@@ -1,4 +1,4 @@
-"""The age curve, the backoff and the end of a page."""
+"""Scheduling rechecks: by a story's age, with backoff after failures, until a page is marked dead."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -23,13 +23,13 @@ def test_a_story_is_due_at_the_next_age_after_its_publication(age_h: float, due_
     assert record.checked == NOW
 
 
-def test_the_age_counts_from_the_listing_and_then_from_the_first_sight_where_no_date_is_known() -> None:
+def test_without_a_publication_date_the_age_counts_from_listed_or_first_seen() -> None:
     listed = NOW - timedelta(hours=2)
     assert after_success(replace(RECORD, listed=listed), NOW, AGES).next_due == listed + timedelta(hours=6)
     assert after_success(RECORD, NOW, AGES).next_due == NOW + timedelta(hours=1)
 
 
-def test_a_publication_in_the_future_does_not_put_the_next_check_off() -> None:
+def test_a_future_publication_date_does_not_delay_the_next_check() -> None:
     record = after_success(replace(RECORD, published=NOW + timedelta(days=400)), NOW, AGES)
     assert record.next_due == NOW + timedelta(hours=1)
 
@@ -40,7 +40,7 @@ def test_a_story_past_the_last_age_is_alive_and_never_due() -> None:
     assert not is_due(record, NOW + timedelta(days=999))
 
 
-def test_failures_pause_longer_each_time_and_end_in_death_with_the_last_reason() -> None:
+def test_failures_back_off_exponentially_until_the_page_is_marked_dead() -> None:
     record, pauses = RECORD, []
     for _ in range(5):
         record = after_failure(record, NOW, "timeout")
@@ -59,13 +59,13 @@ def test_the_pause_never_exceeds_a_day_nor_overflows() -> None:
     assert record.next_due == NOW + MAX_PAUSE
 
 
-def test_a_page_that_is_gone_is_asked_once_more_and_then_never() -> None:
-    once = after_failure(RECORD, NOW, "http 404", permanent=True)
-    assert once.dead is None
-    assert after_failure(once, NOW, "http 404", permanent=True).dead == "http 404"
+def test_a_missing_page_is_retried_once() -> None:
+    record = after_failure(RECORD, NOW, "http 404", permanent=True)
+    assert record.dead is None
+    assert after_failure(record, NOW, "http 404", permanent=True).dead == "http 404"
 
 
-def test_a_story_that_is_gone_is_asked_again_after_an_hour_and_after_a_day() -> None:
+def test_a_missing_story_is_retried_after_an_hour_and_after_a_day() -> None:
     record, pauses = replace(RECORD, story="s"), []
     for _ in range(2):
         record = after_failure(record, NOW, "http 404", permanent=True)
@@ -75,7 +75,7 @@ def test_a_story_that_is_gone_is_asked_again_after_an_hour_and_after_a_day() -> 
     assert after_failure(record, NOW, "http 404", permanent=True).dead == "http 404"
 
 
-def test_an_answer_ends_a_row_of_failures_and_revives_the_dead() -> None:
+def test_a_success_resets_the_failures_and_the_dead_mark() -> None:
     dead = after_failure(RECORD, NOW, "timeout", max_failures=1)
     assert dead.dead
     alive = after_success(dead, NOW, AGES)
@@ -86,24 +86,24 @@ def test_an_answer_ends_a_row_of_failures_and_revives_the_dead() -> None:
 @pytest.mark.parametrize(
     ("minutes", "dead", "expected"), [(-1, None, True), (0, None, True), (1, None, False), (-1, "http 410", False)]
 )
-def test_a_page_is_due_from_its_time_on_unless_it_is_dead(minutes: int, dead: str | None, expected: bool) -> None:
+def test_a_page_is_due_from_next_due_unless_it_is_dead(minutes: int, dead: str | None, expected: bool) -> None:
     assert is_due(replace(RECORD, next_due=NOW + timedelta(minutes=minutes), dead=dead), NOW) is expected
 
 
-def test_a_page_without_a_next_time_is_not_due() -> None:
+def test_a_page_without_next_due_is_not_due() -> None:
     assert not is_due(RECORD, NOW)
 
 
-def test_a_listed_page_that_is_not_there_is_asked_again_after_ever_longer_pauses() -> None:
-    lost, pauses = replace(RECORD, dead="http 404", checked=NOW + timedelta(minutes=10)), []
+def test_a_dead_page_that_is_still_listed_is_retried_with_backoff() -> None:
+    record, pauses = replace(RECORD, dead="http 404", checked=NOW + timedelta(minutes=10)), []
     for _ in range(8):
-        assert lost.checked is not None
-        later = lost.checked
-        while not should_retry_dead(lost, later):
-            later += timedelta(minutes=10)
-        pauses.append((later - lost.checked) / timedelta(hours=1))
-        lost = replace(lost, checked=later)
+        assert record.checked is not None
+        retry_at = record.checked
+        while not should_retry_dead(record, retry_at):
+            retry_at += timedelta(minutes=10)
+        pauses.append((retry_at - record.checked) / timedelta(hours=1))
+        record = replace(record, checked=retry_at)
     assert pauses[:2] == [0.5, pytest.approx(2 / 3)]
     assert pauses == sorted(pauses)
     assert pauses[-1] == 24
-    assert not should_retry_dead(replace(lost, story="s"), NOW + timedelta(days=99))
+    assert not should_retry_dead(replace(record, story="s"), NOW + timedelta(days=99))

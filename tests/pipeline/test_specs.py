@@ -28,7 +28,7 @@ def test_a_later_module_replaces_a_site_of_the_same_name(tmp_path: Path, monkeyp
     assert load_specs((*SHIPPED, "owntmz"))["tmz"].every == "5m"
 
 
-def test_the_broken_module_of_a_package_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_error_names_the_broken_module_of_a_package(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "badpackage").mkdir()
     (tmp_path / "badpackage" / "__init__.py").touch()
@@ -37,9 +37,11 @@ def test_the_broken_module_of_a_package_is_named(tmp_path: Path, monkeypatch: py
         load_specs(("badpackage",))
 
 
-def test_the_defaults_are_those_of_a_site() -> None:
-    own = {"name", "title", "is_news"}
-    assert all(getattr(Site, field.name) == field.default for field in fields(Spec) if field.name not in own)
+def test_spec_and_site_have_the_same_defaults() -> None:
+    fields_without_default = {"name", "title", "is_news"}
+    assert all(
+        getattr(Site, field.name) == field.default for field in fields(Spec) if field.name not in fields_without_default
+    )
 
 
 def test_computed_attributes_and_plain_spiders_are_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -49,15 +51,15 @@ def test_computed_attributes_and_plain_spiders_are_listed(tmp_path: Path, monkey
         "class Own(NewsSpider):\n    name = 'own'\n    feeds = (f'https://{HOST}/feed',)\n\n"
         "class Plain(scrapy.Spider):\n    name = 'plain'\n"
     )
-    found = load_specs((*SHIPPED, "ownspecs"))
-    assert found["own"].feeds == ("https://own.example/feed",)
-    assert found["own"].title == "own"
-    assert found["own"].is_news is True
-    assert found["plain"].is_news is False
+    specs = load_specs((*SHIPPED, "ownspecs"))
+    assert specs["own"].feeds == ("https://own.example/feed",)
+    assert specs["own"].title == "own"
+    assert specs["own"].is_news is True
+    assert specs["plain"].is_news is False
 
 
 @pytest.mark.parametrize("source", ["import nowhere_at_all\n", "class (\n", "raise ZeroDivisionError\n", None])
-def test_a_module_that_cannot_be_imported_is_named(
+def test_the_error_names_a_module_that_cannot_be_imported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, source: str | None
 ) -> None:
     monkeypatch.syspath_prepend(tmp_path)

@@ -6,32 +6,32 @@ from dataclasses import replace
 from aggregator.errors import BadInput
 from aggregator.model import PageRecord, Story
 from aggregator.pipeline.writer import BatchedIndexWriter, clamp_future_date
-from tests.index.stories import day, story
+from tests.support.stories import day, make_story
 
 
-class Picky:
+class RejectingIndex:
     """An index that rejects every batch with one particular story."""
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
-        if any(one.id == "bad" for one in stories):
+        if any(story.id == "bad" for story in stories):
             raise BadInput("'bad' is refused for ever; leave it out")
         return tuple(stories)
 
 
 def test_a_rejected_story_does_not_fail_the_rest_of_its_batch() -> None:
-    writer = BatchedIndexWriter(Picky())  # type: ignore[arg-type]
-    good, bad, after = writer._put_stories([story("good"), story("bad"), story("after")])
-    assert good == story("good")
-    assert after == story("after")
+    writer = BatchedIndexWriter(RejectingIndex())  # type: ignore[arg-type]
+    good, bad, after = writer._put_stories([make_story("good"), make_story("bad"), make_story("after")])
+    assert good == make_story("good")
+    assert after == make_story("after")
     assert isinstance(bad, BadInput)
 
 
 def test_a_date_in_the_future_is_replaced_by_the_first_fetch() -> None:
     new = PageRecord("https://news.example/a", "tattle", day(0))
-    first = clamp_future_date(story("a", at=0, published=day(0.8)), new)
+    first = clamp_future_date(make_story("a", at=0, published=day(0.8)), new)
     assert first.published == day(0)
     again = clamp_future_date(
-        story("a", at=0.5, published=day(0.8)), replace(new, story="a", published=first.published)
+        make_story("a", at=0.5, published=day(0.8)), replace(new, story="a", published=first.published)
     )
     assert again.published == day(0)
-    assert clamp_future_date(story("a", at=0, published=day(-1)), new).published == day(-1)
+    assert clamp_future_date(make_story("a", at=0, published=day(-1)), new).published == day(-1)

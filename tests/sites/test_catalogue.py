@@ -17,21 +17,21 @@ def test_every_shipped_site_is_listed_by_name_and_unverified() -> None:
     assert all(site.title and site.feeds + site.sitemaps + site.listings for site in sites)
 
 
-def test_a_users_own_check_verifies_a_site() -> None:
+def test_a_stored_check_marks_a_site_as_verified() -> None:
     (tmz,) = (site for site in list_sites(("aggregator.spiders",), {"tmz": "2026-11-23"}) if site.name == "tmz")
     assert tmz.verified == "2026-11-23"
 
 
-def test_the_sites_of_several_packages_are_one_list() -> None:
+def test_sites_are_loaded_from_several_packages() -> None:
     assert {"glimmer", "tmz"} <= load_news_spiders(("aggregator.spiders", "aggregator.demo.spiders")).keys()
 
 
-def test_a_package_that_is_missing_is_a_named_error() -> None:
+def test_a_missing_package_raises_bad_setting() -> None:
     with pytest.raises(BadSetting, match="no_such_package"):
         list_sites(("no_such_package",), {})
 
 
-def test_a_spec_with_a_mistake_in_it_is_a_named_error(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_syntax_error_in_a_spider_raises_bad_setting(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "own_sites").mkdir()
     (tmp_path / "own_sites" / "broken.py").write_text("class Broken(")
     monkeypatch.syspath_prepend(str(tmp_path))

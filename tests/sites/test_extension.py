@@ -16,21 +16,21 @@ from aggregator.sites.writer import SiteWriter, load_sites
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.candidates import SourceCandidates
 from aggregator.spiders.loader import OverridingSpiderLoader
-from tests.fuzz import tried
+from tests.support.fuzzing import fuzz_settings
 
-PAPER = "https://www.quaypost.com"
-FEED, MUSIC = f"{PAPER}/feed", f"{PAPER}/music/feed"
+HOME = "https://www.quaypost.com"
+FEED, MUSIC = f"{HOME}/feed", f"{HOME}/music/feed"
 HEAD = 'from aggregator.spiders.base import NewsSpider\n\n\nclass Quay(NewsSpider):\n    name = "quay"\n'
 
 
 def load_class(source: str) -> Any:
-    names: dict[str, Any] = {}
-    exec(source, names)
-    return names["Quay"]
+    namespace: dict[str, Any] = {}
+    exec(source, namespace)
+    return namespace["Quay"]
 
 
 @pytest.fixture
-def own_spiders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def spiders_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The folder in which specs are written. It can be imported by its name."""
     folder = tmp_path / f"spiders_{tmp_path.name}"
     folder.mkdir()
@@ -50,15 +50,15 @@ def own_spiders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
         'feeds = tuple("é".split())  # ours',
     ],
 )
-def test_a_feed_is_appended_however_the_others_are_written(assignment: str) -> None:
+def test_a_feed_is_appended_to_any_form_of_assignment(assignment: str) -> None:
     source = add_to_spec(f"{HEAD}    {assignment}\n", "Quay", "feeds", (MUSIC,))
     assert tuple(load_class(source).feeds) == ("é", MUSIC)
     assert "# ours" in source
 
 
-@tried()
+@fuzz_settings()
 @given(st.lists(st.text(), min_size=1, max_size=3), st.lists(st.text(), min_size=1, max_size=3))
-def test_any_text_stays_text(first: list[str], second: list[str]) -> None:
+def test_any_text_is_written_as_a_string_literal(first: list[str], second: list[str]) -> None:
     source = add_to_spec(add_to_spec(HEAD, "Quay", "feeds", tuple(first)), "Quay", "feeds", tuple(second))
     assert load_class(source).feeds == (*first, *second)
 
@@ -70,9 +70,9 @@ def test_a_spec_without_a_class_statement_is_not_edited() -> None:
 
 @pytest.mark.parametrize(
     ("url", "is_same"),
-    [("https://stars.quaypost.com/", True), ("https://rss.stars.quaypost.com/tv", True), (PAPER, False)],
+    [("https://stars.quaypost.com/", True), ("https://rss.stars.quaypost.com/tv", True), (HOME, False)],
 )
-def test_a_subdomain_is_another_outlet_than_its_paper(url: str, is_same: bool) -> None:
+def test_a_subdomain_is_a_different_outlet_from_its_parent_domain(url: str, is_same: bool) -> None:
     assert is_same_outlet(NewsSpider("stars", feeds=("https://stars.quaypost.com/feed",)), url) is is_same
 
 
@@ -86,38 +86,38 @@ def test_a_subdomain_is_another_outlet_than_its_paper(url: str, is_same: bool) -
         ({"feeds": (MUSIC,)}, SourceCandidates((FEED,), sections=("tv",)), None),
         (
             {},
-            SourceCandidates(("https://feeds.feedburner.com/qp",), home=PAPER),
-            {"feeds": ("https://feeds.feedburner.com/qp",), "home": PAPER},
+            SourceCandidates(("https://feeds.feedburner.com/qp",), home=HOME),
+            {"feeds": ("https://feeds.feedburner.com/qp",), "home": HOME},
         ),
     ],
 )
-def test_what_a_spec_needs_for_further_sources(
+def test_plan_additions_returns_the_attributes_to_extend(
     attributes: dict[str, Any], new: SourceCandidates, additions: object
 ) -> None:
     assert plan_additions(NewsSpider("quay", **{"feeds": (FEED,)} | attributes), new) == additions
 
 
-def test_all_feeds_of_an_outlet_go_into_one_site(own_spiders: Path) -> None:
-    feeds = tuple(f"{PAPER}/{number}/feed" for number in range(9))
+def test_all_feeds_of_an_outlet_go_into_one_site(spiders_dir: Path) -> None:
+    feeds = tuple(f"{HOME}/{number}/feed" for number in range(9))
     list(SiteWriter({}).import_feeds(Subscription("Quay", feed) for feed in feeds))
-    assert [site.feeds for site in load_sites([own_spiders.name]).values()] == [feeds]
+    assert [site.feeds for site in load_sites([spiders_dir.name]).values()] == [feeds]
 
 
-def test_an_extended_spec_keeps_its_permissions(own_spiders: Path) -> None:
-    path = own_spiders / "quay.py"
+def test_an_extended_spec_keeps_its_permissions(spiders_dir: Path) -> None:
+    path = spiders_dir / "quay.py"
     path.write_text(f'{HEAD}    feeds = ("{FEED}",)\n', encoding="utf-8")
     path.chmod(0o600)
-    (change,) = SiteWriter(load_sites([own_spiders.name])).import_feeds([Subscription("", MUSIC)])
+    (change,) = SiteWriter(load_sites([spiders_dir.name])).import_feeds([Subscription("", MUSIC)])
     assert change.path == path
     assert stat.S_IMODE(path.stat().st_mode) == 0o600
     assert load_class(path.read_text(encoding="utf-8")).feeds == (FEED, MUSIC)
 
 
-def test_only_a_name_that_is_repeated_within_one_package_gives_a_warning(own_spiders: Path) -> None:
-    settings = Settings({"SPIDER_MODULES": ["aggregator.spiders.tmz", own_spiders.name]})
+def test_only_a_name_that_is_repeated_within_one_package_gives_a_warning(spiders_dir: Path) -> None:
+    settings = Settings({"SPIDER_MODULES": ["aggregator.spiders.tmz", spiders_dir.name]})
     source = HEAD.replace('"quay"', '"tmz"')
-    (own_spiders / "first.py").write_text(source, encoding="utf-8")
+    (spiders_dir / "first.py").write_text(source, encoding="utf-8")
     assert OverridingSpiderLoader(settings).load("tmz").__name__ == "Quay"
-    (own_spiders / "second.py").write_text(source, encoding="utf-8")
+    (spiders_dir / "second.py").write_text(source, encoding="utf-8")
     with pytest.warns(UserWarning, match="several spiders with the same name"):
         OverridingSpiderLoader(settings)

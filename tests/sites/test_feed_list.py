@@ -1,3 +1,5 @@
+"""Reading lists of feeds from text, CSV and bookmark files."""
+
 from pathlib import Path
 
 import pytest
@@ -52,7 +54,7 @@ def test_a_newsboat_list_may_have_tags_titles_and_comments(tmp_path: Path) -> No
         '<DT><A HREF="https://harbour.example/rss">Harbour</A>\n<DT><A HREF="https://port.example/">Port</A></DL>',
     ],
 )
-def test_a_list_needs_no_header_and_no_form(tmp_path: Path, text: str) -> None:
+def test_a_list_may_be_plain_text_markdown_csv_or_bookmarks(tmp_path: Path, text: str) -> None:
     (tmp_path / "feeds").write_text(text)
     assert [(entry.title, entry.feed) for entry in read_feed_list(tmp_path / "feeds", lambda message: None)] == [
         ("Quay", "https://quay.example/feed"),

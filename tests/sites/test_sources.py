@@ -1,4 +1,4 @@
-"""What a home page and a robots.txt offer."""
+"""Finding candidate sources in a home page and in robots.txt."""
 
 import pytest
 
@@ -23,7 +23,7 @@ Sitemap: /x
 """
 
 
-def test_declared_feeds_come_first_then_links_that_look_like_feeds_then_the_usual_places() -> None:
+def test_declared_feeds_come_before_feed_links_and_default_urls() -> None:
     assert discover(HOME.encode(), URL).feeds == (
         "https://www.example.com/celebrity/feed/",
         "https://www.example.com/sport/rss",
@@ -37,7 +37,7 @@ def test_a_feed_that_the_page_declares_may_be_hosted_elsewhere() -> None:
     assert discover(home.encode(), URL).feeds[0] == "https://feeds.example.org/example"
 
 
-def test_the_sitemaps_of_robots_txt_are_found_those_of_news_first() -> None:
+def test_sitemaps_from_robots_txt_are_found_with_news_sitemaps_first() -> None:
     assert discover(HOME.encode(), URL, ROBOTS).sitemaps == (
         "https://www.example.com/news-map.xml",
         "https://www.example.com/map.xml",
@@ -46,35 +46,35 @@ def test_the_sitemaps_of_robots_txt_are_found_those_of_news_first() -> None:
     )
 
 
-def test_a_page_with_three_stories_is_a_listing_and_one_with_fewer_is_none() -> None:
+def test_a_listing_needs_at_least_three_story_links() -> None:
     assert discover(HOME.encode(), URL).listings == (URL,)
     assert discover(HOME.replace("/story/2", "/about").encode(), URL).listings == ()
 
 
-def test_the_site_is_called_by_its_own_name_on_one_line() -> None:
+def test_the_title_is_og_site_name_or_else_the_page_title() -> None:
     assert discover(HOME.encode(), URL).title == "Example News"
     assert discover(HOME.replace("og:site_name", "x").encode(), URL).title == "Celebrity | Example"
 
 
-def test_a_page_of_a_thousand_feeds_offers_few() -> None:
+def test_the_number_of_candidate_feeds_is_limited() -> None:
     page = "".join(f'<a href="/{n}/feed/">x</a>' for n in range(1_000))
     assert len(discover(page.encode(), URL, ROBOTS * 1000).feeds) == 5
 
 
 @pytest.mark.parametrize("href", ["http://[broken/feed/", "javascript:/feed/", "data:,/feed/", ""])
-def test_a_feed_link_that_is_no_address_is_left_out(href: str) -> None:
-    found = discover(
+def test_an_invalid_feed_link_is_skipped(href: str) -> None:
+    candidates = discover(
         f'<a href="{href}">x</a><link rel="alternate" type="application/rss+xml" href="{href}">'.encode(), URL
     )
-    assert all(feed.startswith("https://www.example.com/") for feed in found.feeds)
+    assert all(feed.startswith("https://www.example.com/") for feed in candidates.feeds)
 
 
-def test_what_is_no_page_raises_the_named_error() -> None:
+def test_an_empty_document_raises_unreadable_source() -> None:
     with pytest.raises(UnreadableSource, match=r"example\.com"):
         discover(b"", URL)
 
 
-def test_the_stories_of_each_kind_of_source_are_read() -> None:
+def test_extract_links_reads_feeds_sitemaps_and_listings() -> None:
     feed = b"<rss><channel><item><link>/a</link></item></channel></rss>"
     index = b"<sitemapindex><sitemap><loc>/b.xml</loc></sitemap></sitemapindex>"
     assert [link.url for link in extract_links("feed", feed, URL, 10**6)] == ["https://www.example.com/a"]

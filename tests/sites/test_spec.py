@@ -1,4 +1,4 @@
-"""The file that is written for a new site."""
+"""Generating the spider file for a new site."""
 
 import ast
 from pathlib import Path
@@ -20,15 +20,15 @@ SOURCES = SourceCandidates(
 
 
 def load_spider(source: str) -> type[NewsSpider]:
-    """The spec that a source defines, run."""
-    names: dict[str, object] = {"__name__": "made"}
-    exec(compile(source, "made.py", "exec"), names)
-    (spec,) = (kind for kind in names.values() if isinstance(kind, type) and kind.__module__ == "made")
+    """Execute source code, and return the spider that it defines."""
+    namespace: dict[str, object] = {"__name__": "generated"}
+    exec(compile(source, "generated.py", "exec"), namespace)
+    (spec,) = (member for member in namespace.values() if isinstance(member, type) and member.__module__ == "generated")
     assert issubclass(spec, NewsSpider)
     return spec
 
 
-def test_the_file_is_the_spec_of_what_was_found() -> None:
+def test_the_generated_spider_has_the_given_sources_and_locale() -> None:
     spec = load_spider(generate_spider("example", SOURCES, "de", "AT"))
     assert spec.name == "example"
     assert spec.feeds == SOURCES.feeds
@@ -40,8 +40,8 @@ def test_the_file_is_the_spec_of_what_was_found() -> None:
 
 
 def test_the_file_has_no_more_than_25_lines() -> None:
-    many = tuple(f"https://www.example.com/{'x' * 80}/{n}" for n in range(40))
-    source = generate_spider("example", SourceCandidates(many, many, many), "es", "MX")
+    urls = tuple(f"https://www.example.com/{'x' * 80}/{n}" for n in range(40))
+    source = generate_spider("example", SourceCandidates(urls, urls, urls), "es", "MX")
     assert len(source.splitlines()) <= 25
     assert max(map(len, source.splitlines())) <= 120
 
@@ -59,7 +59,7 @@ def test_the_file_has_no_more_than_25_lines() -> None:
         "." * 300,
     ],
 )
-def test_a_hostile_title_stays_a_title(title: str) -> None:
+def test_a_hostile_title_cannot_inject_code(title: str) -> None:
     source = generate_spider("example", SourceCandidates(feeds=(FEED,), title=title))
     tree = ast.parse(source)
     assert [type(node).__name__ for node in tree.body] == ["Expr", "ImportFrom", "ClassDef"]
@@ -67,7 +67,7 @@ def test_a_hostile_title_stays_a_title(title: str) -> None:
 
 
 @given(st.text(), st.text(max_size=20))
-def test_whatever_a_site_says_the_file_defines_one_class_and_nothing_else(title: str, tail: str) -> None:
+def test_any_title_and_url_give_a_file_with_exactly_one_class(title: str, tail: str) -> None:
     feed = f"https://www.example.com/feed/{tail}"
     source = generate_spider("example", SourceCandidates(feeds=(feed,), title=title))
     body = ast.parse(source).body
@@ -76,7 +76,7 @@ def test_whatever_a_site_says_the_file_defines_one_class_and_nothing_else(title:
 
 
 @pytest.mark.parametrize(
-    ("name", "found", "language", "country"),
+    ("name", "sources", "language", "country"),
     [
         ("Example", SOURCES, "en", "US"),
         ("../example", SOURCES, "en", "US"),
@@ -88,13 +88,13 @@ def test_whatever_a_site_says_the_file_defines_one_class_and_nothing_else(title:
         ("example", SOURCES, "en", "us"),
     ],
 )
-def test_what_makes_no_spec_is_refused(name: str, found: SourceCandidates, language: str, country: str) -> None:
+def test_invalid_arguments_raise_bad_input(name: str, sources: SourceCandidates, language: str, country: str) -> None:
     with pytest.raises(BadInput):
-        generate_spider(name, found, language, country)
+        generate_spider(name, sources, language, country)
 
 
 @pytest.mark.parametrize("name", ["none", "true", "newsspider", "class", "import"])
-def test_a_name_that_python_knows_becomes_a_class_of_another_name(name: str) -> None:
+def test_a_python_keyword_can_be_a_site_name(name: str) -> None:
     assert load_spider(generate_spider(name, SOURCES)).name == name
 
 
@@ -111,7 +111,7 @@ def test_a_site_is_named_after_its_domain(url: str, name: str) -> None:
     assert site_name_from_url(url) == name
 
 
-def test_a_spec_is_written_once_and_never_over_another(tmp_path: Path) -> None:
+def test_an_existing_file_is_not_overwritten(tmp_path: Path) -> None:
     path = write_spider(tmp_path, "example", "first")
     assert path == tmp_path / "example.py"
     with pytest.raises(BadInput, match="exists"):
@@ -120,12 +120,12 @@ def test_a_spec_is_written_once_and_never_over_another(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("folder", "name"), [("missing", "example"), (".", "../example")])
-def test_a_spec_that_cannot_be_written_is_a_named_error(tmp_path: Path, folder: str, name: str) -> None:
+def test_an_invalid_path_raises_bad_input(tmp_path: Path, folder: str, name: str) -> None:
     with pytest.raises(BadInput):
         write_spider(tmp_path / folder, name, "text")
 
 
-def test_a_project_of_ones_own_has_its_own_folder_of_specs(tmp_path: Path) -> None:
+def test_a_project_with_a_spiders_folder_uses_it(tmp_path: Path) -> None:
     assert spiders_directory(tmp_path) == project.PACKAGE_DIR / "spiders"
     (tmp_path / "spiders").mkdir()
     assert spiders_directory(tmp_path) == tmp_path / "spiders"

@@ -23,12 +23,12 @@ HOME = "http://www.quay.example.com/"
         "https://feedly.com/i/subscription/feed%2Fhttp%3A%2F%2Fwww.quay.example.com%2F",
     ],
 )
-def test_the_address_is_found_in_what_was_pasted(text: str) -> None:
+def test_the_url_is_extracted_from_pasted_text(text: str) -> None:
     assert extract_url(text) == HOME
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("1. Quay – http://a.example.com/feed", NamedUrl("http://a.example.com/feed", "Quay")),
         ("• http://a.example.com/feed", NamedUrl("http://a.example.com/feed")),
@@ -43,11 +43,11 @@ def test_the_address_is_found_in_what_was_pasted(text: str) -> None:
         ),
     ],
 )
-def test_the_name_beside_an_address_is_that_of_its_outlet(text: str, found: NamedUrl) -> None:
-    assert [*find_urls(text)] == [found]
+def test_text_next_to_a_url_becomes_the_outlet_name(text: str, expected: NamedUrl) -> None:
+    assert [*find_urls(text)] == [expected]
 
 
 @pytest.mark.parametrize("text", ["", "Mr.Smith says hello", "ada@example.com", "file:///etc/passwd"])
-def test_a_text_without_an_address_is_refused_with_what_to_write(text: str) -> None:
+def test_text_without_a_url_is_rejected_with_a_hint(text: str) -> None:
     with pytest.raises(BadInput, match="use the form https://HOST/PATH"):
         extract_url(text)

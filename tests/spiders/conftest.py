@@ -1,4 +1,4 @@
-"""A process for crawls, and a site to be crawled."""
+"""Fixtures for the tests that run spiders."""
 
 from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
@@ -6,25 +6,24 @@ from pathlib import Path
 
 import pytest
 
-from tests.spiders.crawls import Crawls, open_pool
-from tests.spiders.paper import Paper
+from tests.support.crawl_runner import CrawlRunner
+from tests.support.mock_site import MockSite
+from tests.support.reactor_process import start_reactor_process
 
 
 @pytest.fixture(scope="session")
-def crawling_process() -> Iterator[ProcessPoolExecutor]:
-    """One process for all crawls of the session."""
-    with open_pool() as pool:
-        yield pool
+def reactor_process() -> Iterator[ProcessPoolExecutor]:
+    with start_reactor_process() as process:
+        yield process
 
 
 @pytest.fixture
-def crawls(crawling_process: ProcessPoolExecutor, tmp_path: Path) -> Crawls:
-    """Crawls with an index of the test's own."""
-    return Crawls(tmp_path, crawling_process)
+def runner(reactor_process: ProcessPoolExecutor, tmp_path: Path) -> CrawlRunner:
+    """A crawl runner with an empty index."""
+    return CrawlRunner(tmp_path, reactor_process)
 
 
 @pytest.fixture
-def paper() -> Iterator[Paper]:
-    """A site on loopback that the test writes."""
-    with Paper() as site:
+def site() -> Iterator[MockSite]:
+    with MockSite() as site:
         yield site

@@ -1,4 +1,4 @@
-"""What a user says of one crawl: arguments, and settings by their priority."""
+"""Spider arguments, and the priority of settings."""
 
 from typing import Any
 
@@ -12,9 +12,7 @@ from aggregator.pipeline.crawl import scrapy_settings
 from aggregator.spiders.base import NewsSpider
 
 
-class Patient(NewsSpider):
-    """A site with settings of its own."""
-
+class CustomSettingsSpider(NewsSpider):
     name = "patient"
     custom_settings = {"MAX_STORIES_PER_CRAWL": 3, "LISTING_DEPTH": 7}
 
@@ -31,24 +29,24 @@ class Patient(NewsSpider):
     ],
 )
 def test_an_argument_has_the_type_of_the_attribute(name: str, text: str, value: Any) -> None:
-    assert getattr(Patient(**{name: text}), name) == value
+    assert getattr(CustomSettingsSpider(**{name: text}), name) == value
 
 
 @pytest.mark.parametrize(("name", "text"), [("max_age_days", "many"), ("has_whole_feed", "perhaps")])
-def test_an_argument_that_is_no_such_value_is_refused(name: str, text: str) -> None:
+def test_an_argument_of_the_wrong_type_is_rejected(name: str, text: str) -> None:
     with pytest.raises(BadInput, match=f"-a {name}={text}: expected a value like"):
-        Patient(**{name: text})
+        CustomSettingsSpider(**{name: text})
 
 
-def test_the_command_line_wins_over_the_environment_and_that_over_the_spider_and_that_over_the_project(
+def test_the_priority_is_command_line_then_environment_then_spider_then_project(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     values = {name: value for name, value in vars(settings).items() if name.isupper()}
     monkeypatch.setenv("AGGREGATOR_LISTING_DEPTH", "8")
     monkeypatch.setenv("AGGREGATOR_ROBOTSTXT_OBEY", "no")
     monkeypatch.setenv("AGGREGATOR_DEPTH_LIMIT", "4")
-    given = scrapy_settings(Config.load(values), {"ROBOTSTXT_OBEY": True})
-    crawler = Crawler(Patient, given)
+    merged_settings = scrapy_settings(Config.load(values), {"ROBOTSTXT_OBEY": True})
+    crawler = Crawler(CustomSettingsSpider, merged_settings)
     crawler.addons.load_settings(crawler.settings)
     config = Config.from_settings(crawler.settings)
     assert config.max_failures == settings.MAX_FAILURES
@@ -58,6 +56,6 @@ def test_the_command_line_wins_over_the_environment_and_that_over_the_spider_and
     assert crawler.settings.getint("DEPTH_LIMIT") == 4
 
 
-def test_a_site_with_settings_of_its_own_handles_one_item_of_a_response_at_a_time() -> None:
+def test_custom_settings_do_not_reset_concurrent_items() -> None:
     values = {name: value for name, value in vars(settings).items() if name.isupper()}
-    assert Crawler(Patient, scrapy_settings(Config.load(values))).settings.getint("CONCURRENT_ITEMS") == 1
+    assert Crawler(CustomSettingsSpider, scrapy_settings(Config.load(values))).settings.getint("CONCURRENT_ITEMS") == 1

@@ -1,4 +1,4 @@
-"""The contract of every site: each file in aggregator/spiders/ with a spider in it is tested by being there."""
+"""Contract tests for all sites. Every spider in aggregator/spiders/ is included automatically."""
 
 import importlib
 import inspect
@@ -13,41 +13,41 @@ from aggregator.spiders.base import NewsSpider
 from aggregator.text.urls import site_of
 
 
-def specs(package: object) -> list[type[NewsSpider]]:
-    """The spiders with a name in a package's modules."""
+def list_spiders(package: object) -> list[type[NewsSpider]]:
+    """Return the named spiders in a package's modules."""
     path, prefix = package.__path__, f"{package.__name__}."  # type: ignore[attr-defined]
-    modules = [importlib.import_module(found.name) for found in pkgutil.iter_modules(path, prefix)]
+    modules = [importlib.import_module(info.name) for info in pkgutil.iter_modules(path, prefix)]
     return [
-        kind
+        member
         for module in modules
-        for kind in vars(module).values()
-        if inspect.isclass(kind) and issubclass(kind, NewsSpider) and kind.__module__ == module.__name__
-        if getattr(kind, "name", None)
+        for member in vars(module).values()
+        if inspect.isclass(member) and issubclass(member, NewsSpider) and member.__module__ == module.__name__
+        if getattr(member, "name", None)
     ]
 
 
-REAL = specs(aggregator.spiders)
-ALL = REAL + specs(aggregator.demo.spiders)
+SHIPPED_SITES = list_spiders(aggregator.spiders)
+ALL_SITES = SHIPPED_SITES + list_spiders(aggregator.demo.spiders)
 
 
-def test_there_are_the_sites_that_people_expect() -> None:
+def test_the_major_outlets_are_shipped() -> None:
     expected = {
         *("tmz", "people", "pagesix", "usweekly", "enews", "justjared", "perezhilton", "radaronline", "dailymail"),
         *("thesun", "mirror", "metro", "hellomagazine", "etonline", "hollywoodreporter", "variety", "billboard"),
         "rollingstone",
     }
-    assert expected <= {site.name for site in REAL}
-    assert len(REAL) >= 70
-    assert len({site.language for site in REAL}) >= 6
+    assert expected <= {site.name for site in SHIPPED_SITES}
+    assert len(SHIPPED_SITES) >= 70
+    assert len({site.language for site in SHIPPED_SITES}) >= 6
 
 
-def test_every_site_has_a_name_of_its_own() -> None:
-    names = [site.name for site in ALL]
+def test_site_names_are_unique() -> None:
+    names = [site.name for site in ALL_SITES]
     assert len(set(names)) == len(names)
 
 
-def test_a_site_is_a_documented_spec_of_6_to_25_lines_in_a_file_of_its_name() -> None:
-    for site in ALL:
+def test_each_site_is_a_short_documented_file_named_after_it() -> None:
+    for site in ALL_SITES:
         path = Path(inspect.getfile(site))
         assert path.stem == site.name
         assert re.fullmatch(r"[a-z][a-z0-9]{1,30}", site.name)
@@ -55,8 +55,8 @@ def test_a_site_is_a_documented_spec_of_6_to_25_lines_in_a_file_of_its_name() ->
         assert len(site.__doc__ or "") > 30, site.name
 
 
-def test_a_site_says_where_its_stories_are() -> None:
-    for site in ALL:
+def test_each_site_has_valid_and_unique_sources() -> None:
+    for site in ALL_SITES:
         sources = (*site.feeds, *site.sitemaps, *site.listings)
         assert sources, site.name
         assert len(set(sources)) == len(sources), site.name
@@ -65,7 +65,7 @@ def test_a_site_says_where_its_stories_are() -> None:
 
 
 def test_a_site_follows_stories_of_its_own_domains_only() -> None:
-    for site in ALL:
+    for site in ALL_SITES:
         spider = site()
         for url in (*spider.feeds, *spider.sitemaps, *spider.listings):
             assert site.allowed_domains or spider.is_ours(url), url
@@ -74,13 +74,13 @@ def test_a_site_follows_stories_of_its_own_domains_only() -> None:
         assert all(section == section.lower() for section in site.sections), site.name
 
 
-def test_a_closed_site_says_since_which_month() -> None:
-    for site in ALL:
+def test_closed_since_is_a_year_and_month() -> None:
+    for site in ALL_SITES:
         assert re.fullmatch(r"(?:20\d\d-(?:0[1-9]|1[0-2]))?", site.closed_since), site.name
 
 
-def test_a_site_is_unverified_until_it_was_seen_live() -> None:
-    for site in ALL:
+def test_verified_language_and_country_are_well_formed() -> None:
+    for site in ALL_SITES:
         assert site.verified is None or re.fullmatch(r"20\d\d-\d\d-\d\d", site.verified), site.name
         assert re.fullmatch(r"[a-z]{2}", site.language), site.name
         assert re.fullmatch(r"[A-Z]{2}", site.country), site.name
@@ -92,6 +92,6 @@ def test_the_docs_list_exactly_the_shipped_sites() -> None:
     expected = [
         f"| {(site.__doc__ or '').partition(':')[0]} | `{site.name}` | {site.language} | {site.country} "
         f"| {site.closed_since} |"
-        for site in sorted(REAL, key=lambda site: site.name)
+        for site in sorted(SHIPPED_SITES, key=lambda site: site.name)
     ]
     assert rows == expected

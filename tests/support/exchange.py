@@ -46,7 +46,7 @@ class Exchange:
         return int(float(self.query.get("mb", default_mb)) * 1024 * 1024)
 
     async def head(self, status: int, headers: Iterable[tuple[str, str]] = ()) -> None:
-        """Status line and header lines, and nothing that was not asked for but "Connection: close"."""
+        """Send the status line, "Connection: close" and the given headers."""
         lines = [f"HTTP/1.1 {status} {HTTPStatus(status).phrase}", "Connection: close"]
         lines += [f"{name}: {value}" for name, value in headers]
         await self.send(("\r\n".join(lines) + "\r\n\r\n").encode("latin-1"))

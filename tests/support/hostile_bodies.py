@@ -3,7 +3,7 @@
 import calendar
 from collections.abc import Iterator
 
-from tests.exchange import HTML, STORY, Answer, Exchange
+from tests.support.exchange import HTML, STORY_HTML, Exchange, Handler
 
 CHUNK_BYTES = 64 * 1024
 SOFT_404 = """<!DOCTYPE html><html lang="en"><head><title>Page not found – The Test Herald</title></head><body>
@@ -42,7 +42,7 @@ async def wrong_header_charset(exchange: Exchange) -> None:
 
 async def legacy_charset(exchange: Exchange) -> None:
     """A Windows-1252 page, although the header and the page both declare UTF-8."""
-    await exchange.page(STORY.encode("windows-1252"))
+    await exchange.page(STORY_HTML.encode("windows-1252"))
 
 
 async def unknown_charset(exchange: Exchange) -> None:
@@ -52,29 +52,29 @@ async def unknown_charset(exchange: Exchange) -> None:
 
 async def short_length(exchange: Exchange) -> None:
     """The whole story is sent, but Content-Length covers only half of it."""
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body) // 2))])
     await exchange.send(body)
 
 
 async def long_length(exchange: Exchange) -> None:
     """The whole story is sent, but Content-Length promises 1,000 bytes more."""
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body) + 1000))])
     await exchange.send(body)
 
 
 async def cut_by_length(exchange: Exchange) -> None:
     """Half of the story, less than Content-Length promised."""
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body)))])
     await exchange.send(body[: len(body) // 2])
 
 
 async def cut_chunks(exchange: Exchange) -> None:
     """Half of the story in chunked encoding, without the final chunk."""
-    body = STORY.encode()
-    await exchange.stream([body[: len(body) // 2]], [("Content-Type", HTML)], is_whole=False)
+    body = STORY_HTML.encode()
+    await exchange.stream([body[: len(body) // 2]], [("Content-Type", HTML)], is_complete=False)
 
 
 def _generate_long_page(size_bytes: int) -> Iterator[bytes]:
@@ -103,7 +103,7 @@ async def huge_declared(exchange: Exchange) -> None:
 async def changing(exchange: Exchange) -> None:
     """A story whose text changes after the first request."""
     old, new = "gone within an hour", "gone within the hour, and so was the cake"
-    await exchange.page(STORY if exchange.number == 1 else STORY.replace(old, new))
+    await exchange.page(STORY_HTML if exchange.number == 1 else STORY_HTML.replace(old, new))
 
 
 async def endless_calendar(exchange: Exchange) -> None:
@@ -119,7 +119,7 @@ async def endless_calendar(exchange: Exchange) -> None:
     )
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     "/story": story,
     "/soft-404": soft_404,
     "/empty": empty,

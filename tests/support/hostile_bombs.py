@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import brotli
 from backports import zstd
 
-from tests.exchange import HTML, Answer, Exchange
+from tests.support.exchange import HTML, Exchange, Handler
 
 BLOCK = bytes(1024 * 1024)
 DEFLATE, GZIP = zlib.MAX_WBITS, zlib.MAX_WBITS | 16
@@ -81,7 +81,7 @@ async def sitemap_bomb(exchange: Exchange) -> None:
     await exchange.stream(generate_zlib_bomb(exchange.size_bytes(400), GZIP), headers)
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     "/bomb/gzip": gzip_bomb,
     "/bomb/deflate": deflate_bomb,
     "/bomb/brotli": brotli_bomb,

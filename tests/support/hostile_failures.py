@@ -4,11 +4,11 @@ import asyncio
 import time
 from email.utils import formatdate
 
-from tests.exchange import HTML, STORY, Answer, Exchange
+from tests.support.exchange import HTML, STORY_HTML, Exchange, Handler
 
 
 async def _send_half_a_story(exchange: Exchange) -> None:
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body)))])
     await exchange.send(body[: len(body) // 2])
 
@@ -35,7 +35,7 @@ async def reset_in_body(exchange: Exchange) -> None:
     exchange.reset()
 
 
-def fail_once(handler: Answer) -> Answer:
+def fail_once(handler: Handler) -> Handler:
     """Return a handler that passes the first request to *handler*, and serves a story after that."""
 
     async def first_only(exchange: Exchange) -> None:
@@ -66,7 +66,7 @@ async def status(exchange: Exchange) -> None:
 async def drip(exchange: Exchange) -> None:
     """Send a story at one byte every `?interval=` seconds (0.05)."""
     interval_s = float(exchange.query.get("interval", 0.05))
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     await exchange.head(200, [("Content-Type", HTML), ("Content-Length", str(len(body)))])
     for start in range(len(body)):
         await exchange.send(body[start : start + 1])
@@ -79,7 +79,7 @@ async def slow(exchange: Exchange) -> None:
     await exchange.page()
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     "/hang/headers": hang_before_headers,
     "/hang/headers/once": fail_once(hang_before_headers),
     "/hang/body": hang_in_body,

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 from email.utils import format_datetime
 
-from tests.exchange import XML, Answer, Exchange
-from tests.support.forbidden_port import PORT
+from tests.support.exchange import XML, Exchange, Handler
+from tests.support.forbidden_targets import FORBIDDEN_FILE_URL, FORBIDDEN_PORT
 
 RSS = "application/rss+xml; charset=utf-8"
 NOW = format_datetime(datetime.now(UTC))  # an old story would not be fetched
@@ -22,7 +22,7 @@ BILLION_LAUGHS = f"""<?xml version="1.0"?>
 <rss version="2.0"><channel><title>&lol9;</title><link>/</link><description>&lol9;</description>
 <item><title>&lol9;</title><link>/story/1</link></item></channel></rss>"""
 EXTERNAL_ENTITY = """<?xml version="1.0"?>
-<!DOCTYPE rss [<!ENTITY file SYSTEM "file:///etc/passwd"><!ENTITY web SYSTEM "{origin}/entity">]>
+<!DOCTYPE rss [<!ENTITY file SYSTEM "{file_url}"><!ENTITY web SYSTEM "{origin}/entity">]>
 <rss version="2.0"><channel><title>&file;</title><link>/</link><description>&web;</description>
 <item><title>&file;</title><link>/story/1</link><description>&web;</description></item></channel></rss>"""
 BROKEN = """<?xml version="1.0"?>
@@ -30,11 +30,11 @@ BROKEN = """<?xml version="1.0"?>
 <item><title>Two<link>/story/2</item>"""
 PRIVATE = f"""<?xml version="1.0"?>
 <rss version="2.0"><channel><title>Inside</title><link>/</link><description>x</description>
-<item><title>a</title><link>http://127.0.0.1:{PORT}/latest/meta-data/</link></item>
-<item><title>b</title><link>http://localhost:{PORT}/admin</link></item>
-<item><title>c</title><link>file:///etc/passwd</link></item>
+<item><title>a</title><link>http://127.0.0.1:{FORBIDDEN_PORT}/latest/meta-data/</link></item>
+<item><title>b</title><link>http://localhost:{FORBIDDEN_PORT}/admin</link></item>
+<item><title>c</title><link>{FORBIDDEN_FILE_URL}</link></item>
 <item><title>d</title><link>javascript:alert(1)</link></item>
-<item><title>e</title><link>http://[::1]:{PORT}/</link></item></channel></rss>"""
+<item><title>e</title><link>http://[::1]:{FORBIDDEN_PORT}/</link></item></channel></rss>"""
 
 
 async def relative_links(exchange: Exchange) -> None:
@@ -49,7 +49,7 @@ async def billion_laughs(exchange: Exchange) -> None:
 
 async def external_entity(exchange: Exchange) -> None:
     """Entities that read a local file and request /entity, whose hits a test can count."""
-    await exchange.page(EXTERNAL_ENTITY.format(origin=exchange.origin), content_type=RSS)
+    await exchange.page(EXTERNAL_ENTITY.format(origin=exchange.origin, file_url=FORBIDDEN_FILE_URL), content_type=RSS)
 
 
 async def entity(exchange: Exchange) -> None:
@@ -93,7 +93,7 @@ async def sitemap_loop(exchange: Exchange) -> None:
     )
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     "/feed/relative": relative_links,
     "/feed/billion-laughs": billion_laughs,
     "/feed/external-entity": external_entity,

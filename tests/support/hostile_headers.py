@@ -1,6 +1,6 @@
 """Routes of the hostile server with oversized, malformed or special headers."""
 
-from tests.exchange import HTML, STORY, Answer, Exchange
+from tests.support.exchange import HTML, STORY_HTML, Exchange, Handler
 
 ETAG = '"wilma-1"'
 LAST_MODIFIED = "Fri, 20 Nov 2026 09:30:00 GMT"
@@ -41,17 +41,17 @@ async def noindex(exchange: Exchange) -> None:
 
 async def no_status_line(exchange: Exchange) -> None:
     """Neither status line nor headers: not HTTP at all."""
-    await exchange.send(STORY.encode())
+    await exchange.send(STORY_HTML.encode())
 
 
 async def bare_newlines(exchange: Exchange) -> None:
     """Header lines that end in a bare newline."""
-    body = STORY.encode()
+    body = STORY_HTML.encode()
     head = f"HTTP/1.1 200 OK\nContent-Type: {HTML}\nContent-Length: {len(body)}\nConnection: close\n\n"
     await exchange.send(head.encode() + body)
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     "/headers/many": many,
     "/headers/long": long_line,
     "/headers/cookies": cookies,

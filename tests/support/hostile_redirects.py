@@ -1,23 +1,23 @@
 """Routes of the hostile server that redirect in a loop, or to a forbidden address."""
 
-from tests.exchange import Answer, Exchange
-from tests.support.forbidden_port import PORT
+from tests.support.exchange import Exchange, Handler
+from tests.support.forbidden_targets import FORBIDDEN_FILE_URL, FORBIDDEN_PORT
 
 TARGETS = {  # the crawler must not follow these; if it did, it would only reach a port that the tests own
-    "/redirect/loopback": f"http://127.0.0.1:{PORT}/secret",
-    "/redirect/localhost": f"http://localhost:{PORT}/secret",
-    "/redirect/ipv6-loopback": f"http://[::1]:{PORT}/secret",
-    "/redirect/mapped": f"http://[::ffff:127.0.0.1]:{PORT}/secret",
-    "/redirect/decimal": f"http://2130706433:{PORT}/secret",
-    "/redirect/octal": f"http://0177.0.0.1:{PORT}/admin",
-    "/redirect/short": f"http://127.1:{PORT}/latest/meta-data/",
-    "/redirect/file": "file:///etc/passwd",
-    "/redirect/ftp": f"ftp://127.0.0.1:{PORT}/secret",
+    "/redirect/loopback": f"http://127.0.0.1:{FORBIDDEN_PORT}/secret",
+    "/redirect/localhost": f"http://localhost:{FORBIDDEN_PORT}/secret",
+    "/redirect/ipv6-loopback": f"http://[::1]:{FORBIDDEN_PORT}/secret",
+    "/redirect/mapped": f"http://[::ffff:127.0.0.1]:{FORBIDDEN_PORT}/secret",
+    "/redirect/decimal": f"http://2130706433:{FORBIDDEN_PORT}/secret",
+    "/redirect/octal": f"http://0177.0.0.1:{FORBIDDEN_PORT}/admin",
+    "/redirect/short": f"http://127.1:{FORBIDDEN_PORT}/latest/meta-data/",
+    "/redirect/file": FORBIDDEN_FILE_URL,
+    "/redirect/ftp": f"ftp://127.0.0.1:{FORBIDDEN_PORT}/secret",
     "/redirect/data": "data:text/html,<h1>hello</h1>",
 }
 
 
-def redirect_to(target: str) -> Answer:
+def redirect_to(target: str) -> Handler:
     """Return a handler that redirects to *target* with status 302."""
 
     async def redirect(exchange: Exchange) -> None:
@@ -43,7 +43,7 @@ async def loop(exchange: Exchange) -> None:
     await redirect_to(f"/redirect/loop/{int(last) + 1 if last.isdigit() else 1}")(exchange)
 
 
-ROUTES: dict[str, Answer] = {
+ROUTES: dict[str, Handler] = {
     **{path: redirect_to(target) for path, target in TARGETS.items()},
     "/redirect/to": redirect_to_query_url,
     "/redirect/self": redirect_to("/redirect/self"),

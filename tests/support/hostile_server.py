@@ -11,9 +11,9 @@ from types import TracebackType
 from typing import Any, Literal, Self
 from urllib.parse import parse_qsl, urlsplit
 
-from tests.hostile import ANSWERS
 from tests.support.certificates import make_tls_context
 from tests.support.exchange import Exchange
+from tests.support.hostile_routes import ROUTES
 
 RobotsMode = Literal["allow", "forbid", "delay", "missing", "error", "hang", "huge", "html"]
 ROBOTS_BODIES: dict[str, str] = {
@@ -38,7 +38,7 @@ class RecordedRequest:
 
 
 class HostileServer:
-    """Serve every path of `tests.hostile.ANSWERS` from a thread. Use it as a context manager.
+    """Serve every path of `hostile_routes.ROUTES` from a thread. Use it as a context manager.
 
     robots: what robots.txt does; it may be changed at any time. crawl_delay: of robots "delay", in seconds.
     tls: serve HTTPS with a self-signed certificate.
@@ -139,8 +139,8 @@ class HostileServer:
         if path == "/robots.txt":
             return self._serve_robots_txt(exchange)
         while path:
-            if path in ANSWERS:
-                return ANSWERS[path](exchange)
+            if path in ROUTES:
+                return ROUTES[path](exchange)
             path = path.rpartition("/")[0]
         return exchange.page("<h1>Not Found</h1>", 404)
 

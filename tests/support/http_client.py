@@ -3,10 +3,10 @@
 import http.client
 import socket
 
-from tests.exchange import STORY
-from tests.servers import HostileServer
+from tests.support.exchange import STORY_HTML
+from tests.support.hostile_server import HostileServer
 
-STORY_BYTES = STORY.encode()
+STORY_BYTES = STORY_HTML.encode()
 
 
 def fetch(

@@ -17,7 +17,7 @@ from aggregator.index import open_index
 from aggregator.model import PageRecord, Story
 from aggregator.query.nodes import Everything
 from aggregator.text.urls import canonical
-from tests.forked import Command
+from tests.support.forked import ForkedProcess
 from tests.support.memory_monitor import MemoryMonitor
 
 ROOT = Path(__file__).parents[2]
@@ -38,6 +38,7 @@ class CommandResult:
     @property
     def stats(self) -> Mapping[str, Mapping[str, Any]]:
         """The counts that a crawl printed, by site."""
+        assert self.out, self.err
         return json.loads(self.out)
 
 
@@ -50,7 +51,7 @@ class RunningCommand:
         self._out_path = folder / "out.txt"
         self._err_path = folder / "err.txt"
         with self._out_path.open("wb") as out, self._err_path.open("wb") as err:
-            self.process = Command(arguments, ROOT, environment, out, err, file_bytes)
+            self.process = ForkedProcess(arguments, ROOT, environment, out, err, file_bytes)
 
     def interrupt(self) -> None:
         """Press Ctrl-C."""

@@ -1,4 +1,4 @@
-"""Which addresses are public, however they are spelled."""
+"""Parsing IP addresses, and deciding whether they are public."""
 
 import ipaddress
 
@@ -23,7 +23,7 @@ from aggregator.fetch.guarding.addresses import is_public, parse_ip_literal
         *("", "example.org", "1.2.3", "1.2.3.4.5", "0177.0.0.1"),
     ],
 )
-def test_an_address_of_a_closed_range_is_not_public(ip: str) -> None:
+def test_private_and_reserved_addresses_are_not_public(ip: str) -> None:
     assert not is_public(ip)
 
 
@@ -43,15 +43,17 @@ def test_an_address_of_a_closed_range_is_not_public(ip: str) -> None:
         *("2606:4700:4700::1111", "2a00:1450::5", "::ffff:8.8.8.8", "64:ff9b::808:808", "2002:808:808::1"),
     ],
 )
-def test_an_address_of_the_internet_is_public(ip: str) -> None:
+def test_internet_addresses_are_public(ip: str) -> None:
     assert is_public(ip)
 
 
 @given(st.ip_addresses())
-def test_what_python_calls_private_is_never_public(address: ipaddress.IPv4Address | ipaddress.IPv6Address) -> None:
-    inner = getattr(address, "ipv4_mapped", None)
+def test_addresses_that_ipaddress_calls_private_are_not_public(
+    address: ipaddress.IPv4Address | ipaddress.IPv6Address,
+) -> None:
+    mapped_ipv4 = getattr(address, "ipv4_mapped", None)
     if address.is_private or address.is_multicast or address.is_loopback:
-        assert not is_public(str(address)) or inner is not None
+        assert not is_public(str(address)) or mapped_ipv4 is not None
 
 
 @pytest.mark.parametrize(
@@ -78,23 +80,23 @@ def test_what_python_calls_private_is_never_public(address: ipaddress.IPv4Addres
         ("xn--caf-dma.example.", None),
     ],
 )
-def test_a_host_spells_the_address_that_an_operating_system_reads(host: str, address: str | None) -> None:
-    found = parse_ip_literal(host)
-    assert found == address or (found and address and ipaddress.ip_address(found) == ipaddress.ip_address(address))
+def test_ip_literals_are_parsed_as_the_operating_system_parses_them(host: str, address: str | None) -> None:
+    parsed = parse_ip_literal(host)
+    assert parsed == address or (parsed and address and ipaddress.ip_address(parsed) == ipaddress.ip_address(address))
 
 
 @pytest.mark.parametrize(
     "host", ["1.2.3.4.5", "256.1.1.1", "1.2.3.256", "4294967296", "example.1", "a.0x7f", "[::1", "1:2", "09", "1..2"]
 )
-def test_what_looks_like_an_address_and_is_none_is_refused(host: str) -> None:
+def test_a_malformed_ip_literal_raises_value_error(host: str) -> None:
     with pytest.raises(ValueError, match=r"."):
         parse_ip_literal(host)
 
 
 @given(st.text(max_size=40))
-def test_no_host_makes_literal_fail_otherwise_than_by_value_error(host: str) -> None:
+def test_parse_ip_literal_raises_only_value_error(host: str) -> None:
     try:
-        found = parse_ip_literal(host)
+        parsed = parse_ip_literal(host)
     except ValueError:
         return
-    assert found is None or ipaddress.ip_address(found)
+    assert parsed is None or ipaddress.ip_address(parsed)

@@ -1,4 +1,4 @@
-"""What a name resolves to is what is connected to, and public."""
+"""The DNS resolver and the socket factory allow only public addresses."""
 
 import asyncio
 import socket
@@ -10,8 +10,8 @@ from aggregator.fetch.failures import Forbidden
 from aggregator.fetch.guarding.resolver import PublicResolver, public_socket
 
 
-def answer(*addresses: str) -> list[tuple[Any, ...]]:
-    """What getaddrinfo says."""
+def make_addrinfo(*addresses: str) -> list[tuple[Any, ...]]:
+    """Return what `getaddrinfo` would return for these addresses."""
     return [
         (socket.AF_INET6, socket.SOCK_STREAM, 6, "", (address, 80, 0, 0))
         if ":" in address
@@ -22,22 +22,22 @@ def answer(*addresses: str) -> list[tuple[Any, ...]]:
 
 def resolve(monkeypatch: pytest.MonkeyPatch, *addresses: str) -> list[str]:
     async def getaddrinfo(*_: object, **__: object) -> list[tuple[Any, ...]]:
-        return answer(*addresses)
+        return make_addrinfo(*addresses)
 
     async def run() -> list[str]:
         monkeypatch.setattr(asyncio.get_running_loop(), "getaddrinfo", getaddrinfo)
         resolver = PublicResolver()
         try:
-            return [found["host"] for found in await resolver.resolve("news.example", 80)]
+            return [entry["host"] for entry in await resolver.resolve("news.example", 80)]
         finally:
             await resolver.close()
 
     return asyncio.run(run())
 
 
-def test_only_the_public_addresses_of_a_name_are_given(monkeypatch: pytest.MonkeyPatch) -> None:
-    given = ("127.0.0.1", "93.184.215.14", "::1", "2606:4700::1", "10.0.0.1", "fe80::1%eth0")
-    assert resolve(monkeypatch, *given) == ["93.184.215.14", "2606:4700::1"]
+def test_the_resolver_returns_only_public_addresses(monkeypatch: pytest.MonkeyPatch) -> None:
+    addresses = ("127.0.0.1", "93.184.215.14", "::1", "2606:4700::1", "10.0.0.1", "fe80::1%eth0")
+    assert resolve(monkeypatch, *addresses) == ["93.184.215.14", "2606:4700::1"]
 
 
 def test_a_name_with_private_addresses_only_is_forbidden(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -46,22 +46,22 @@ def test_a_name_with_private_addresses_only_is_forbidden(monkeypatch: pytest.Mon
 
 
 @pytest.mark.parametrize("host", ["a" * 64 + ".example", "news..example", "news\udcff.example"])
-def test_what_can_be_no_host_name_is_forbidden(host: str) -> None:
+def test_an_invalid_host_name_is_forbidden(host: str) -> None:
     with pytest.raises(Forbidden, match="not a valid host name"):
         asyncio.run(PublicResolver().resolve(host, 80))
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1", "::1", "169.254.169.254", "::ffff:10.0.0.1"])
 def test_no_socket_is_made_for_a_private_address(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    made = list[object]()
-    monkeypatch.setattr(socket, "socket", lambda **kind: made.append(kind))
+    socket_calls = list[object]()
+    monkeypatch.setattr(socket, "socket", lambda **kwargs: socket_calls.append(kwargs))
     with pytest.raises(Forbidden, match="not public"):
-        public_socket(answer(address)[0])
-    assert made == []
+        public_socket(make_addrinfo(address)[0])
+    assert socket_calls == []
 
 
 def test_a_socket_for_a_public_address_is_not_yet_connected() -> None:
-    with public_socket(answer("93.184.215.14")[0]) as made:
-        assert made.family == socket.AF_INET
+    with public_socket(make_addrinfo("93.184.215.14")[0]) as sock:
+        assert sock.family == socket.AF_INET
         with pytest.raises(OSError, match="not connected"):
-            made.getpeername()
+            sock.getpeername()

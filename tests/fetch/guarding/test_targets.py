@@ -1,4 +1,4 @@
-"""Where URLs lead."""
+"""Checking a URL before it is requested."""
 
 import pytest
 from hypothesis import given
@@ -46,7 +46,7 @@ def test_a_public_url_has_one_slot_for_each_host_and_port(url: str, slot: str) -
         "http://1.2.3.4.5/",
     ],
 )
-def test_what_is_no_plain_web_url_is_forbidden(url: str) -> None:
+def test_malformed_and_non_http_urls_are_forbidden(url: str) -> None:
     with pytest.raises(Forbidden):
         parse_target(url)
 
@@ -72,7 +72,7 @@ def test_private_addresses_and_ports_of_other_services_are_forbidden(url: str) -
         check_url(url, ())
 
 
-def test_exactly_the_pair_that_is_allowed_may_be_reached() -> None:
+def test_only_the_allowed_host_and_port_pairs_are_accepted() -> None:
     allowed = allowed_hosts(["127.0.0.1:8901", " LOCALHOST:9 ", "[::1]:8901"])
     assert check_url("http://127.0.0.1:8901/a", allowed).slot == "127.0.0.1:8901"
     assert check_url("http://2130706433:8901/a", allowed).slot == "127.0.0.1:8901"
@@ -92,11 +92,11 @@ def test_an_allowed_host_without_a_port_is_a_bad_setting(entry: str) -> None:
 
 
 @given(st.text(max_size=60))
-def test_no_text_makes_the_check_fail_otherwise_than_by_forbidden(text: str) -> None:
+def test_check_url_raises_only_forbidden(text: str) -> None:
     for url in (text, f"http://{text}", f"http://{text}/", f"http://news.example/{text}"):
         try:
-            found = check_url(url, ())
+            target = check_url(url, ())
         except Forbidden:
             continue
-        assert found.scheme in ("http", "https")
-        assert found.host
+        assert target.scheme in ("http", "https")
+        assert target.host

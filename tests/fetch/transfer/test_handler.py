@@ -1,4 +1,4 @@
-"""One transfer, within its bounds."""
+"""The download handler: limits on time, size and concurrency, redirects, errors and TLS."""
 
 import socket
 import ssl
@@ -20,140 +20,144 @@ from cryptography.x509.oid import NameOID
 from aggregator.fetch.failures import FetchError
 from aggregator.fetch.reasons import REASONS, failure_reason
 from aggregator.fetch.transfer.handler import translate_errors
-from tests import hostile
-from tests.exchange import STORY, Exchange
-from tests.fetch.crawls import Crawls
-from tests.servers import HostileServer
+from tests.support.exchange import STORY_HTML, Exchange
+from tests.support.fetcher import Fetcher
+from tests.support.hostile_routes import ROUTES
+from tests.support.hostile_server import HostileServer
 
 
-def test_no_more_requests_run_at_once_than_allowed(crawls: Crawls, server: HostileServer) -> None:
+def test_concurrent_requests_never_exceed_the_limit(fetcher: Fetcher, server: HostileServer) -> None:
     server.robots = "allow"
     urls = [server.url(f"/slow?seconds=0.02&n={number}") for number in range(40)]
-    crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], CONCURRENT_REQUESTS_PER_DOMAIN=3)
-    assert len(crawl.outcomes) == 40
-    assert server.most_at_once == 3
+    result = fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], CONCURRENT_REQUESTS_PER_DOMAIN=3)
+    assert len(result.outcomes) == 40
+    assert server.max_concurrent == 3
 
 
-def test_waiting_for_a_turn_is_no_time_of_the_response(crawls: Crawls, server: HostileServer) -> None:
+def test_time_in_the_queue_does_not_count_towards_the_timeout(fetcher: Fetcher, server: HostileServer) -> None:
     urls = [server.url(f"/slow?seconds=0.3&n={number}") for number in range(5)]
-    one: dict[str, Any] = {"CONCURRENT_REQUESTS_PER_DOMAIN": 1, "DOWNLOAD_TIMEOUT": 1.2}
-    crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], **one)
-    assert {outcome.reason for outcome in crawl.outcomes.values()} == {None}
+    settings: dict[str, Any] = {"CONCURRENT_REQUESTS_PER_DOMAIN": 1, "DOWNLOAD_TIMEOUT": 1.2}
+    result = fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], **settings)
+    assert {outcome.reason for outcome in result.outcomes.values()} == {None}
 
 
-def test_a_slow_drip_is_cut_off_when_its_time_is_over(crawls: Crawls, server: HostileServer) -> None:
-    once: dict[str, Any] = {"RETRY_TIMES": 0, "DOWNLOAD_TIMEOUT": 0.5}
-    crawl = crawls.crawl(server.url("/drip?interval=0.02"), ALLOWED_PRIVATE_HOSTS=[server.address], **once)
-    assert crawl.outcomes[server.url("/drip?interval=0.02")].reason == "timeout"
+def test_a_very_slow_response_times_out(fetcher: Fetcher, server: HostileServer) -> None:
+    settings: dict[str, Any] = {"RETRY_TIMES": 0, "DOWNLOAD_TIMEOUT": 0.5}
+    result = fetcher.fetch(server.url("/drip?interval=0.02"), ALLOWED_PRIVATE_HOSTS=[server.address], **settings)
+    assert result.outcomes[server.url("/drip?interval=0.02")].reason == "timeout"
 
 
 @pytest.mark.parametrize("path", ["/huge?mb=50", "/huge/declared?mb=50", "/feed/huge?mb=50"])
-def test_a_body_of_50_mb_is_too_large(crawls: Crawls, server: HostileServer, path: str) -> None:
-    crawl = crawls.crawl(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address], DOWNLOAD_TIMEOUT=20)
-    assert crawl.outcomes[server.url(path)].reason == "too large"
+def test_a_body_of_50_mb_is_too_large(fetcher: Fetcher, server: HostileServer, path: str) -> None:
+    result = fetcher.fetch(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address], DOWNLOAD_TIMEOUT=20)
+    assert result.outcomes[server.url(path)].reason == "too large"
     assert server.hits(path.partition("?")[0]) == 1
 
 
 @pytest.mark.parametrize("path", ["/long-length", "/no-content-type", "/headers/bare-newlines", "/empty", "/binary"])
-def test_an_odd_but_whole_answer_is_a_page(crawls: Crawls, server: HostileServer, path: str) -> None:
-    crawl = crawls.crawl(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert crawl.outcomes[server.url(path)].reason is None
+def test_an_unusual_but_complete_response_succeeds(fetcher: Fetcher, server: HostileServer, path: str) -> None:
+    result = fetcher.fetch(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert result.outcomes[server.url(path)].reason is None
     assert server.hits(path) == 1
 
 
-def test_a_body_that_is_whole_although_less_than_promised_is_a_page(crawls: Crawls, server: HostileServer) -> None:
-    crawl = crawls.crawl(server.url("/long-length"), ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert crawl.outcomes[server.url("/long-length")].body == STORY.encode()
-    assert crawl.outcomes[server.url("/long-length")].flags == ("dataloss",)
+def test_a_complete_page_shorter_than_its_content_length_is_accepted(fetcher: Fetcher, server: HostileServer) -> None:
+    result = fetcher.fetch(server.url("/long-length"), ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert result.outcomes[server.url("/long-length")].body == STORY_HTML.encode()
+    assert result.outcomes[server.url("/long-length")].flags == ("dataloss",)
 
 
-def test_a_body_longer_than_promised_is_read_to_its_end(crawls: Crawls, server: HostileServer) -> None:
-    crawl = crawls.crawl(server.url("/short-length"), ALLOWED_PRIVATE_HOSTS=[server.address])
-    found = crawl.outcomes[server.url("/short-length")]
-    assert found.body == STORY.encode()
-    assert found.headers["content-length"] == str(len(STORY.encode()) // 2)
+def test_a_body_longer_than_its_content_length_is_read_in_full(fetcher: Fetcher, server: HostileServer) -> None:
+    result = fetcher.fetch(server.url("/short-length"), ALLOWED_PRIVATE_HOSTS=[server.address])
+    outcome = result.outcomes[server.url("/short-length")]
+    assert outcome.body == STORY_HTML.encode()
+    assert outcome.headers["content-length"] == str(len(STORY_HTML.encode()) // 2)
 
 
-def test_a_server_that_says_that_it_closes_and_does_not_costs_no_page(
-    crawls: Crawls, server: HostileServer, monkeypatch: pytest.MonkeyPatch
+def test_a_response_succeeds_if_the_server_ignores_its_own_connection_close(
+    fetcher: Fetcher, server: HostileServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def lingering(exchange: Exchange) -> None:
+    async def respond_and_keep_open(exchange: Exchange) -> None:
         await exchange.page()
         await exchange.hang()
 
-    monkeypatch.setitem(hostile.ANSWERS, "/lingering", lingering)
-    crawl = crawls.crawl(server.url("/lingering"), ALLOWED_PRIVATE_HOSTS=[server.address], DOWNLOAD_TIMEOUT=20)
-    assert crawl.outcomes[server.url("/lingering")].body == STORY.encode()
-    assert float(crawl.stats["elapsed_time_seconds"]) < 10
+    monkeypatch.setitem(ROUTES, "/lingering", respond_and_keep_open)
+    result = fetcher.fetch(server.url("/lingering"), ALLOWED_PRIVATE_HOSTS=[server.address], DOWNLOAD_TIMEOUT=20)
+    assert result.outcomes[server.url("/lingering")].body == STORY_HTML.encode()
+    assert float(result.stats["elapsed_time_seconds"]) < 10
 
 
 @pytest.mark.parametrize("status", [204, 304])
-def test_an_answer_that_has_no_body_is_one_although_it_announces_bytes(
-    crawls: Crawls, server: HostileServer, monkeypatch: pytest.MonkeyPatch, status: int
+def test_content_length_is_ignored_for_204_and_304(
+    fetcher: Fetcher, server: HostileServer, monkeypatch: pytest.MonkeyPatch, status: int
 ) -> None:
-    async def bodiless(exchange: Exchange) -> None:
+    async def respond_without_body(exchange: Exchange) -> None:
         await exchange.head(status, [("Content-Length", "1052")])
         await exchange.hang()
 
-    monkeypatch.setitem(hostile.ANSWERS, "/bodiless", bodiless)
-    crawl = crawls.crawl(server.url("/bodiless"), ALLOWED_PRIVATE_HOSTS=[server.address], HTTPERROR_ALLOW_ALL=True)
-    assert crawl.outcomes[server.url("/bodiless")].reason is None
-    assert crawl.outcomes[server.url("/bodiless")].body == b""
+    monkeypatch.setitem(ROUTES, "/bodiless", respond_without_body)
+    result = fetcher.fetch(server.url("/bodiless"), ALLOWED_PRIVATE_HOSTS=[server.address], HTTPERROR_ALLOW_ALL=True)
+    assert result.outcomes[server.url("/bodiless")].reason is None
+    assert result.outcomes[server.url("/bodiless")].body == b""
 
 
 @pytest.mark.parametrize("path", ["/no-status-line", "/headers/long", "/headers/many"])
-def test_an_answer_that_is_no_reasonable_http_ends_at_once(crawls: Crawls, server: HostileServer, path: str) -> None:
-    crawl = crawls.crawl(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert crawl.outcomes[server.url(path)].reason == "not http"
+def test_an_invalid_http_response_is_not_retried(fetcher: Fetcher, server: HostileServer, path: str) -> None:
+    result = fetcher.fetch(server.url(path), ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert result.outcomes[server.url(path)].reason == "not http"
     assert server.hits(path) == 1
 
 
-def test_header_lines_of_10_kb_are_read(crawls: Crawls, server: HostileServer) -> None:
+def test_header_lines_of_10_kb_are_read(fetcher: Fetcher, server: HostileServer) -> None:
     url = server.url("/headers/long?mb=0.01")
-    crawl = crawls.crawl(url, ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert crawl.outcomes[url].reason is None
-    assert len(crawl.outcomes[url].headers["x-padding"]) > 10_000
+    result = fetcher.fetch(url, ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert result.outcomes[url].reason is None
+    assert len(result.outcomes[url].headers["x-padding"]) > 10_000
 
 
-def test_redirects_end_after_ten(crawls: Crawls, server: HostileServer) -> None:
+def test_at_most_ten_redirects_are_followed(fetcher: Fetcher, server: HostileServer) -> None:
     urls = [
         server.url(path) for path in ("/redirect/chain/10", "/redirect/chain/11", "/redirect/loop", "/redirect/self")
     ]
-    crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert [crawl.outcomes[url].reason for url in urls] == [None, "redirect loop", "redirect loop", "redirect loop"]
-    assert crawl.outcomes[urls[0]].url == server.url("/story")
+    result = fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert [result.outcomes[url].reason for url in urls] == [None, "redirect loop", "redirect loop", "redirect loop"]
+    assert result.outcomes[urls[0]].url == server.url("/story")
 
 
-def test_a_redirect_to_what_is_no_url_is_a_failure(crawls: Crawls, server: HostileServer) -> None:
+def test_a_redirect_to_an_invalid_url_fails(fetcher: Fetcher, server: HostileServer) -> None:
     urls = [
         server.url(f"/redirect/to?url={target}") for target in ("http://[bad/", "http://", "%ff%fe", "http://h:99999/")
     ]
-    crawl = crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[server.address])
-    assert all(crawl.outcomes[url].reason for url in urls)
+    result = fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address])
+    assert all(result.outcomes[url].reason for url in urls)
 
 
-def test_no_cookie_is_kept(crawls: Crawls, server: HostileServer) -> None:
+def test_cookies_are_not_stored(fetcher: Fetcher, server: HostileServer) -> None:
     urls = [server.url("/headers/cookies?lines=10"), server.url("/headers/cookies?lines=11")]
-    crawls.crawl(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], CONCURRENT_REQUESTS_PER_DOMAIN=1)
-    assert [seen.headers.get("cookie") for seen in server.requests("/headers/cookies")] == [None, None]
+    fetcher.fetch(*urls, ALLOWED_PRIVATE_HOSTS=[server.address], CONCURRENT_REQUESTS_PER_DOMAIN=1)
+    assert [request.headers.get("cookie") for request in server.requests("/headers/cookies")] == [None, None]
 
 
-def test_the_crawler_says_who_it_is(crawls: Crawls, server: HostileServer) -> None:
-    crawls.crawl(server.url("/story"), ALLOWED_PRIVATE_HOSTS=[server.address], CONTACT="editor@news.example")
-    agents = {seen.headers["user-agent"] for seen in server.requests()}
+def test_every_request_has_the_user_agent_with_the_contact(fetcher: Fetcher, server: HostileServer) -> None:
+    fetcher.fetch(server.url("/story"), ALLOWED_PRIVATE_HOSTS=[server.address], CONTACT="editor@news.example")
+    agents = {request.headers["user-agent"] for request in server.requests()}
     assert len(agents) == 1
     assert agents.pop().endswith(" (editor@news.example)")
 
 
-def test_a_host_where_nobody_listens_is_refused(crawls: Crawls) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as closed:
-        address = f"127.0.0.1:{closed.getsockname()[1]}"
-    crawl = crawls.crawl(f"http://{address}/", ALLOWED_PRIVATE_HOSTS=[address], ROBOTSTXT_OBEY=False)
-    assert crawl.outcomes[f"http://{address}/"].reason == "refused"
+def test_a_closed_port_fails_as_refused(fetcher: Fetcher) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        address = f"127.0.0.1:{listener.getsockname()[1]}"
+    result = fetcher.fetch(f"http://{address}/", ALLOWED_PRIVATE_HOSTS=[address], ROBOTSTXT_OBEY=False)
+    assert result.outcomes[f"http://{address}/"].reason == "refused"
 
 
-NAMED: tuple[type[BaseException], ...] = (FetchError, ZeroDivisionError, *(kind for kind, _ in REASONS))
-KEY = ConnectionKey("news.example", 443, True, True, None, None, None)
+EXPECTED_ERRORS: tuple[type[BaseException], ...] = (
+    FetchError,
+    ZeroDivisionError,
+    *(error_class for error_class, _ in REASONS),
+)
+CONNECTION_KEY = ConnectionKey("news.example", 443, True, True, None, None, None)
 
 
 @pytest.mark.parametrize(
@@ -161,32 +165,32 @@ KEY = ConnectionKey("news.example", 443, True, True, None, None, None)
     [
         (TimeoutError(), "timeout"),
         (aiohttp.ServerTimeoutError(), "timeout"),
-        (aiohttp.ClientConnectorDNSError(KEY, OSError(-2, "unknown")), "dns"),
-        (aiohttp.ClientConnectorError(KEY, OSError(111, "refused")), "refused"),
-        (aiohttp.ClientConnectorSSLError(KEY, OSError(1, "no shared cipher")), "tls"),
+        (aiohttp.ClientConnectorDNSError(CONNECTION_KEY, OSError(-2, "unknown")), "dns"),
+        (aiohttp.ClientConnectorError(CONNECTION_KEY, OSError(111, "refused")), "refused"),
+        (aiohttp.ClientConnectorSSLError(CONNECTION_KEY, OSError(1, "no shared cipher")), "tls"),
         (aiohttp.InvalidURL("http://x"), "forbidden address"),
         (aiohttp.ServerDisconnectedError(), "reset"),
         (aiohttp.ClientOSError(104, "reset"), "reset"),
         (ZeroDivisionError(), "error ZeroDivisionError"),
     ],
 )
-def test_every_error_of_a_transfer_has_its_reason(error: Exception, expected: str) -> None:
-    with pytest.raises(NAMED) as caught, translate_errors("https://news.example/"):
+def test_each_transport_error_maps_to_a_reason(error: Exception, expected: str) -> None:
+    with pytest.raises(EXPECTED_ERRORS) as excinfo, translate_errors("https://news.example/"):
         raise error
-    assert failure_reason(caught.value) == expected
+    assert failure_reason(excinfo.value) == expected
 
 
-def test_a_stopped_crawl_does_not_wait_for_a_long_pause(crawls: Crawls, server: HostileServer) -> None:
+def test_a_stopped_crawl_does_not_wait_for_a_long_pause(fetcher: Fetcher, server: HostileServer) -> None:
     urls = [server.url("/retry-after?after=100"), server.url("/story")]
-    crawl = crawls.crawl(
+    result = fetcher.fetch(
         *urls, stop_at="/retry-after", ALLOWED_PRIVATE_HOSTS=[server.address], CONCURRENT_REQUESTS_PER_DOMAIN=1
     )
-    assert crawl.outcomes[urls[1]].reason == "stopped"
-    assert float(crawl.stats["elapsed_time_seconds"]) < 10
+    assert result.outcomes[urls[1]].reason == "stopped"
+    assert float(result.stats["elapsed_time_seconds"]) < 10
 
 
-class Hello(BaseHTTPRequestHandler):
-    """Answer with one line."""
+class HelloHandler(BaseHTTPRequestHandler):
+    """Serves a one-line page."""
 
     def do_GET(self) -> None:
         self.send_response(404 if self.path == "/robots.txt" else 200)
@@ -194,12 +198,12 @@ class Hello(BaseHTTPRequestHandler):
         self.wfile.write(b"<html>hello</html>")
 
     def log_message(self, format: str, *args: object) -> None:
-        """Say nothing."""
+        """Don't log to stderr."""
 
 
 @pytest.fixture
-def self_signed(tmp_path: Path) -> Iterator[str]:
-    """host:port of an HTTPS server whose certificate nobody vouches for."""
+def self_signed_host(tmp_path: Path) -> Iterator[str]:
+    """The host:port of an HTTPS server with a self-signed certificate."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "localhost")])
     now = datetime.now(UTC)
@@ -211,11 +215,11 @@ def self_signed(tmp_path: Path) -> Iterator[str]:
         .sign(key, hashes.SHA256())
     )
     pem = tmp_path / "server.pem"
-    kinds = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
-    pem.write_bytes(key.private_bytes(*kinds) + certificate.public_bytes(serialization.Encoding.PEM))
+    key_format = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
+    pem.write_bytes(key.private_bytes(*key_format) + certificate.public_bytes(serialization.Encoding.PEM))
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(pem)
-    httpd = HTTPServer(("127.0.0.1", 0), Hello)
+    httpd = HTTPServer(("127.0.0.1", 0), HelloHandler)
     httpd.socket = context.wrap_socket(httpd.socket, server_side=True)
     thread = threading.Thread(target=httpd.serve_forever, kwargs={"poll_interval": 0.05})
     thread.start()
@@ -225,12 +229,12 @@ def self_signed(tmp_path: Path) -> Iterator[str]:
     httpd.server_close()
 
 
-def test_a_certificate_that_nobody_vouches_for_is_refused(crawls: Crawls, self_signed: str) -> None:
-    crawl = crawls.crawl(f"https://{self_signed}/", ALLOWED_PRIVATE_HOSTS=[self_signed])
-    assert crawl.outcomes[f"https://{self_signed}/"].reason == "tls"
+def test_a_self_signed_certificate_is_rejected(fetcher: Fetcher, self_signed_host: str) -> None:
+    result = fetcher.fetch(f"https://{self_signed_host}/", ALLOWED_PRIVATE_HOSTS=[self_signed_host])
+    assert result.outcomes[f"https://{self_signed_host}/"].reason == "tls"
 
 
-def test_certificates_are_left_unverified_only_where_a_project_says_so(crawls: Crawls, self_signed: str) -> None:
-    url = f"https://{self_signed}/"
-    crawl = crawls.crawl(url, ALLOWED_PRIVATE_HOSTS=[self_signed], DOWNLOAD_VERIFY_CERTIFICATES=False)
-    assert crawl.outcomes[url].body == b"<html>hello</html>"
+def test_certificate_verification_can_be_disabled(fetcher: Fetcher, self_signed_host: str) -> None:
+    url = f"https://{self_signed_host}/"
+    result = fetcher.fetch(url, ALLOWED_PRIVATE_HOSTS=[self_signed_host], DOWNLOAD_VERIFY_CERTIFICATES=False)
+    assert result.outcomes[url].body == b"<html>hello</html>"

@@ -1,20 +1,20 @@
-"""Pages that only send their reader elsewhere."""
+"""Redirects by meta refresh, Refresh header or JavaScript."""
 
 import pytest
 from scrapy.http import HtmlResponse, Request
 
 from aggregator.fetch.transfer.refresh import Refresh
-from tests.exchange import STORY
+from tests.support.exchange import STORY_HTML
 
 URL = "https://news.example.com/go/1"
 
 
-def target(body: str, status: int = 200, **headers: str) -> str | None:
-    """Where the page is taken to redirect; None if it stays a page."""
-    named = {name.replace("_", "-"): value for name, value in headers.items()}
-    page = HtmlResponse(URL, status, headers=named, body=body.encode(), encoding="utf-8")
-    answer = Refresh(5).process_response(Request(URL), page)
-    return (answer.headers["Location"] or b"").decode() if answer.status == 302 else None
+def get_redirect_target(body: str, status: int = 200, **headers: str) -> str | None:
+    """Return the URL that the `Refresh` middleware redirects to, or None if it leaves the response alone."""
+    header_values = {name.replace("_", "-"): value for name, value in headers.items()}
+    page = HtmlResponse(URL, status, headers=header_values, body=body.encode(), encoding="utf-8")
+    response = Refresh(5).process_response(Request(URL), page)
+    return (response.headers["Location"] or b"").decode() if response.status == 302 else None
 
 
 @pytest.mark.parametrize(
@@ -27,19 +27,19 @@ def target(body: str, status: int = 200, **headers: str) -> str | None:
         r'<script>top.location.href = "\/news\/1";</script>',
     ],
 )
-def test_a_page_that_refers_is_a_redirect(body: str) -> None:
-    assert target(f"<html><head>{body}</head><body></body></html>") == "/news/1"
+def test_a_meta_refresh_or_script_becomes_a_redirect(body: str) -> None:
+    assert get_redirect_target(f"<html><head>{body}</head><body></body></html>") == "/news/1"
 
 
-def test_a_header_refers_as_well() -> None:
-    assert target("", Refresh="0;url=/news/1") == "/news/1"
-    assert target("Choose one", 300, Location="/news/1") == "/news/1"
+def test_a_refresh_or_location_header_becomes_a_redirect() -> None:
+    assert get_redirect_target("", Refresh="0;url=/news/1") == "/news/1"
+    assert get_redirect_target("Choose one", 300, Location="/news/1") == "/news/1"
 
 
-def test_a_page_that_loads_itself_again_wants_its_cookie_back() -> None:
-    again = '<meta http-equiv="refresh" content="0">'
-    assert target(again, Set_Cookie="seen=1") == URL
-    assert target(again) is None
+def test_a_refresh_to_the_same_url_is_followed_only_if_it_sets_a_cookie() -> None:
+    self_refresh = '<meta http-equiv="refresh" content="0">'
+    assert get_redirect_target(self_refresh, Set_Cookie="seen=1") == URL
+    assert get_redirect_target(self_refresh) is None
 
 
 @pytest.mark.parametrize(
@@ -51,5 +51,5 @@ def test_a_page_that_loads_itself_again_wants_its_cookie_back() -> None:
         "<script>if (top != self) top.location = self.location</script>",
     ],
 )
-def test_a_page_with_a_text_of_its_own_stays_a_page(body: str) -> None:
-    assert target(STORY.replace("</head>", f"{body}</head>")) is None
+def test_a_page_with_real_content_is_not_redirected(body: str) -> None:
+    assert get_redirect_target(STORY_HTML.replace("</head>", f"{body}</head>")) is None

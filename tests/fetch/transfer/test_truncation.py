@@ -1,4 +1,4 @@
-"""Whether a body that ended too early is complete."""
+"""Deciding whether a body that is shorter than its Content-Length is complete."""
 
 import gzip
 
@@ -6,18 +6,18 @@ import pytest
 from scrapy.http import Headers
 
 from aggregator.fetch.transfer.truncation import is_complete
-from tests.exchange import STORY
+from tests.support.exchange import STORY_HTML
 
 
 @pytest.mark.parametrize(
-    "body", [STORY.encode(), b"<RSS></RSS>\n<!-- 3 ms -->", b"<urlset></urlset>", b"<feed></feed>"]
+    "body", [STORY_HTML.encode(), b"<RSS></RSS>\n<!-- 3 ms -->", b"<urlset></urlset>", b"<feed></feed>"]
 )
-def test_what_ends_with_its_last_tag_is_whole(body: bytes) -> None:
+def test_a_body_that_ends_with_its_closing_tag_is_complete(body: bytes) -> None:
     assert is_complete(body, Headers(), 10_000)
 
 
-@pytest.mark.parametrize("body", [STORY.encode()[:500], b"", b"</html>" + b" " * 10_000, b"</rss"])
-def test_what_lacks_its_last_tag_is_not_whole(body: bytes) -> None:
+@pytest.mark.parametrize("body", [STORY_HTML.encode()[:500], b"", b"</html>" + b" " * 10_000, b"</rss"])
+def test_a_body_without_its_closing_tag_is_incomplete(body: bytes) -> None:
     assert not is_complete(body, Headers(), 10_000)
 
 
@@ -31,13 +31,13 @@ def test_what_lacks_its_last_tag_is_not_whole(body: bytes) -> None:
         (b"<!doctype html><p>She le", False),
     ],
 )
-def test_where_a_server_always_ends_only_a_page_can_be_cut_off(body: bytes, expected: bool) -> None:
+def test_after_a_repeated_short_read_only_html_can_be_incomplete(body: bytes, expected: bool) -> None:
     assert is_complete(body, Headers(), 10_000, is_repeated=True) is expected
 
 
-def test_a_compressed_page_is_looked_at_inflated() -> None:
+def test_a_compressed_body_is_checked_after_decompression() -> None:
     headers = Headers({"Content-Encoding": "gzip"})
-    packed = gzip.compress(STORY.encode())
-    assert is_complete(packed, headers, 10_000)
-    assert not is_complete(packed[: len(packed) // 2], headers, 10_000)
-    assert not is_complete(packed, headers, 100)
+    compressed = gzip.compress(STORY_HTML.encode())
+    assert is_complete(compressed, headers, 10_000)
+    assert not is_complete(compressed[: len(compressed) // 2], headers, 10_000)
+    assert not is_complete(compressed, headers, 100)

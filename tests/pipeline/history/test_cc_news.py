@@ -1,3 +1,5 @@
+"""Listing the CC-NEWS files of a period."""
+
 import gzip
 from collections.abc import Iterator
 from contextlib import closing
@@ -9,19 +11,18 @@ from aggregator.errors import BadInput
 from aggregator.fetch.download import MAX_ATTEMPTS
 from aggregator.index import Index, open_index
 from aggregator.pipeline.history.cc_news import CcNewsMonth, CcNewsPeriod
-from tests.pipeline.history.test_importer import FileServer, config, files
+from tests.support.file_server import FileServer
 
-__all__ = ["config", "files"]
 DAYS = {"11": ("01", "29", "30"), "12": ("01", "02")}
 
 
 @pytest.fixture
-def server(files: FileServer) -> str:
+def mirror_url(file_server: FileServer) -> str:
     for month, days in DAYS.items():
         folder = f"crawl-data/CC-NEWS/2026/{month}"
         paths = "\n".join(f"{folder}/CC-NEWS-2026{month}{day}235959-00001.warc.gz" for day in days)
-        files.files[f"/{folder}/warc.paths.gz"] = gzip.compress(paths.encode())
-    return f"http://{files.address}"
+        file_server.files[f"/{folder}/warc.paths.gz"] = gzip.compress(paths.encode())
+    return f"http://{file_server.address}"
 
 
 @pytest.fixture
@@ -30,8 +31,8 @@ def store(config: Config) -> Iterator[Index]:
         yield index
 
 
-def remaining_days(config: Config, server: str, store: Index, text: str) -> list[str]:
-    period = CcNewsPeriod(config, text, (), server)
+def list_remaining_days(config: Config, mirror_url: str, store: Index, text: str) -> list[str]:
+    period = CcNewsPeriod(config, text, (), mirror_url)
     return [url.rpartition("CC-NEWS-2026")[2][:4] for url in period.remaining(store, period.list_files())]
 
 
@@ -45,29 +46,29 @@ def remaining_days(config: Config, server: str, store: Index, text: str) -> list
     ],
 )
 def test_a_period_lists_its_files_newest_first(
-    config: Config, server: str, store: Index, period: str, days: list[str]
+    config: Config, mirror_url: str, store: Index, period: str, days: list[str]
 ) -> None:
-    assert remaining_days(config, server, store, period) == days
+    assert list_remaining_days(config, mirror_url, store, period) == days
 
 
 def test_a_longer_period_skips_what_days_and_earlier_releases_imported(
-    config: Config, server: str, store: Index
+    config: Config, mirror_url: str, store: Index
 ) -> None:
-    month = CcNewsMonth(config, "2026-11", (), server)
+    month = CcNewsMonth(config, "2026-11", (), mirror_url)
     first, _, last = month.list_files()
     month.mark_imported(store, first)
     month.mark_file_imported(store, last)
-    assert remaining_days(config, server, store, "2026-11..2026-12") == ["1202", "1201", "1129"]
+    assert list_remaining_days(config, mirror_url, store, "2026-11..2026-12") == ["1202", "1201", "1129"]
 
 
 @pytest.mark.parametrize("period", ["2026-11-31", "2026-11-02..", "2026-12..2026-11", "2016-07-31", "2026-11-05", ""])
-def test_an_invalid_or_empty_period_is_rejected(config: Config, server: str, period: str) -> None:
+def test_an_invalid_or_empty_period_is_rejected(config: Config, mirror_url: str, period: str) -> None:
     with pytest.raises(BadInput, match=r"write |choose other days"):
-        CcNewsPeriod(config, period, (), server).list_files()
+        CcNewsPeriod(config, period, (), mirror_url).list_files()
 
 
-def test_a_busy_server_is_asked_far_more_often_than_for_other_files(
-    config: Config, server: str, files: FileServer
+def test_a_busy_server_is_retried_more_often_than_for_other_downloads(
+    config: Config, mirror_url: str, file_server: FileServer
 ) -> None:
-    files.faults["/crawl-data/CC-NEWS/2026/12/warc.paths.gz"] = ["busy"] * 3 * MAX_ATTEMPTS
-    assert len(CcNewsPeriod(config, "2026-12", (), server).list_files()) == 2
+    file_server.faults["/crawl-data/CC-NEWS/2026/12/warc.paths.gz"] = ["busy"] * 3 * MAX_ATTEMPTS
+    assert len(CcNewsPeriod(config, "2026-12", (), mirror_url).list_files()) == 2

@@ -1,14 +1,15 @@
-"""The line without a crawl: archived pages into the index, each with one outcome."""
+"""Replaying archived pages into the index, without a crawl."""
 
 import asyncio
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
+from scrapy.exceptions import DropItem
 
 from aggregator.archive import runs
-from aggregator.archive.runs import DONE, INCOMING, QUARANTINE, ArchiveWriter
+from aggregator.archive.runs import DONE, INCOMING, QUARANTINE
 from aggregator.config import Config
 from aggregator.errors import ArchiveFull, BadSetting, IndexUnavailable
 from aggregator.index import open_index
@@ -16,159 +17,167 @@ from aggregator.model import Page, Story, to_dict
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.pipeline.run import Run
-from aggregator.query.nodes import Everything
 from aggregator.stage import Item
 from pipelines.archive import Archive as ArchiveStage
-
-NOW = datetime(2026, 11, 23, 12, tzinfo=UTC)
+from tests.support.archived_pages import (
+    FETCHED,
+    list_stored_stories,
+    make_archived_page,
+    make_long_text,
+    make_replay_config,
+    write_unfinished_file,
+)
 
 
 @pytest.fixture
 def config(tmp_path: Path) -> Config:
-    return Config.load().model_copy(
-        update={
-            "index": f"embedded:{tmp_path / 'index'}",
-            "archive_dir": tmp_path / "archive",
-            "read_stages": ("tests.odd_stages.Odd", "pipelines.fingerprint.Fingerprint"),
-            "read_processes": 1,
-            "duplicate_min_words": 3,
-        }
-    )
+    return make_replay_config(tmp_path)
 
 
-def page(name: str, text: str, *, minutes: int = 0, site: str = "news", status: int = 200) -> Page:
-    html = f"<html><head><title>t</title></head><body><p>{text}</p></body></html>"
-    fetched = NOW + timedelta(minutes=minutes)
-    return Page(f"https://{site}.example/{name}", html.encode(), site, fetched, status, {"etag": f'"{name}"'})
-
-
-def told(number: int) -> str:
-    """A text long enough to be found again."""
-    return " ".join(f"told{number}of{n}" for n in range(30))
-
-
-def left_behind(config: Config, *pages: Page) -> Path:
-    """A file as a killed run leaves it."""
-    run = ArchiveWriter(config.archive_dir)
-    for one in pages:
-        run.write(one)
-    run.close(is_done=False)
-    return run.path
-
-
-def replayed(config: Config, *paths: Path) -> Mapping[str, CrawlCounts]:
+def replay_files(config: Config, *paths: Path) -> Mapping[str, CrawlCounts]:
     return replay(config, paths)
 
 
-def stored(config: Config) -> list[Story]:
-    index = open_index(config.index)
-    try:
-        return list(index.scan(Everything()))
-    finally:
-        index.close()
-
-
-def test_what_a_killed_run_left_is_indexed_and_done(config: Config) -> None:
-    path = left_behind(config, page("a", "one two three"), page("b", "four five six"))
-    tally = replayed(config, path)["news"]
-    assert tally.fetched == 2
-    assert tally.new == 2
-    assert tally.pending == 0
-    assert {story.title for story in stored(config)} == {"a", "b"}
+def test_the_file_of_a_killed_run_is_indexed_and_moved_to_done(config: Config) -> None:
+    path = write_unfinished_file(
+        config, make_archived_page("a", "one two three"), make_archived_page("b", "four five six")
+    )
+    counts = replay_files(config, path)["news"]
+    assert counts.fetched == 2
+    assert counts.new == 2
+    assert counts.pending == 0
+    assert {story.title for story in list_stored_stories(config)} == {"a", "b"}
     assert runs.unfinished_files(config.archive_dir) == ()
     assert len(runs.list_files(config.archive_dir, DONE)) == 1
 
 
-def test_the_page_log_knows_what_became_of_each_page(config: Config) -> None:
-    replayed(config, left_behind(config, page("a", "one two three"), page("b", "DROP"), page("c", "FAIL")))
+def test_the_page_log_records_the_outcome_of_each_page(config: Config) -> None:
+    replay_files(
+        config,
+        write_unfinished_file(
+            config,
+            make_archived_page("a", "one two three"),
+            make_archived_page("b", "DROP"),
+            make_archived_page("c", "FAIL"),
+        ),
+    )
     index = open_index(config.index)
     records = index.get_pages([f"https://news.example/{name}" for name in "abc"])
     index.close()
     assert [record.outcome for record in records if record] == ["new", "listing", "quarantined"]
     assert records[0] is not None
     assert records[0].etag == '"a"'
-    assert records[0].checked == NOW
-    assert records[0].next_due == NOW + timedelta(hours=config.recheck_ages_h[0])
+    assert records[0].checked == FETCHED
+    assert records[0].next_due == FETCHED + timedelta(hours=config.recheck_ages_h[0])
 
 
 def test_replaying_everything_again_changes_nothing(config: Config) -> None:
-    texts = [page("a", "one two three"), page("b", "one two three", minutes=1), page("a", "news at last", minutes=9)]
-    replayed(config, left_behind(config, *texts))
-    before = [to_dict(story) for story in stored(config)]
-    tally = replayed(config, *runs.list_files(config.archive_dir, DONE))["news"]
-    assert [to_dict(story) for story in stored(config)] == before
-    assert tally.pending == 0
+    texts = [
+        make_archived_page("a", "one two three"),
+        make_archived_page("b", "one two three", minutes=1),
+        make_archived_page("a", "news at last", minutes=9),
+    ]
+    replay_files(config, write_unfinished_file(config, *texts))
+    before = [to_dict(story) for story in list_stored_stories(config)]
+    counts = replay_files(config, *runs.list_files(config.archive_dir, DONE))["news"]
+    assert [to_dict(story) for story in list_stored_stories(config)] == before
+    assert counts.pending == 0
 
 
 def test_an_index_rebuilt_from_the_archive_is_equal(config: Config, tmp_path: Path) -> None:
-    first = left_behind(config, *(page(f"s{n}", told(n % 4), minutes=n, site=f"news{n}") for n in range(12)))
-    updates = [f"{told(n % 4)} and more" for n in range(12)]  # an unrelated text would count as a placeholder
-    second = left_behind(config, *(page(f"s{n}", updates[n], minutes=60 + n, site=f"news{n}") for n in range(12)))
-    replayed(config, first, second)
+    first = write_unfinished_file(
+        config, *(make_archived_page(f"s{n}", make_long_text(n % 4), minutes=n, site=f"news{n}") for n in range(12))
+    )
+    updates = [f"{make_long_text(n % 4)} and more" for n in range(12)]  # an unrelated text would count as a placeholder
+    second = write_unfinished_file(
+        config, *(make_archived_page(f"s{n}", updates[n], minutes=60 + n, site=f"news{n}") for n in range(12))
+    )
+    replay_files(config, first, second)
     rebuilt = config.model_copy(update={"index": f"embedded:{tmp_path / 'rebuilt'}"})
-    replayed(rebuilt, *runs.list_files(config.archive_dir, DONE))
-    assert [to_dict(story) for story in stored(rebuilt)] == [to_dict(story) for story in stored(config)]
-    assert any(story.revision == 2 for story in stored(rebuilt))
-    assert any(story.duplicate_of for story in stored(rebuilt))
+    replay_files(rebuilt, *runs.list_files(config.archive_dir, DONE))
+    assert [to_dict(story) for story in list_stored_stories(rebuilt)] == [
+        to_dict(story) for story in list_stored_stories(config)
+    ]
+    assert any(story.revision == 2 for story in list_stored_stories(rebuilt))
+    assert any(story.duplicate_of for story in list_stored_stories(rebuilt))
 
 
-def test_the_earliest_fetch_has_the_text_in_whatever_order_it_comes(config: Config) -> None:
-    late = left_behind(config, page("late", told(1), minutes=30, site="two"))
-    replayed(config, late)
-    early = left_behind(config, page("early", told(1), minutes=10))
-    replayed(config, early)
-    by_title = {story.title: story for story in stored(config)}
+def test_the_earliest_fetch_is_the_original_in_any_replay_order(config: Config) -> None:
+    late = write_unfinished_file(config, make_archived_page("late", make_long_text(1), minutes=30, site="two"))
+    replay_files(config, late)
+    early = write_unfinished_file(config, make_archived_page("early", make_long_text(1), minutes=10))
+    replay_files(config, early)
+    by_title = {story.title: story for story in list_stored_stories(config)}
     assert by_title["early"].duplicate_of is None
     assert by_title["late"].duplicate_of == by_title["early"].id
 
 
-def test_short_texts_are_no_duplicates(config: Config) -> None:
-    replayed(config, left_behind(config, page("a", "too short"), page("b", "too short", minutes=1)))
-    assert [story.duplicate_of for story in stored(config)] == [None, None]
+def test_short_texts_are_not_duplicates(config: Config) -> None:
+    replay_files(
+        config,
+        write_unfinished_file(
+            config, make_archived_page("a", "too short"), make_archived_page("b", "too short", minutes=1)
+        ),
+    )
+    assert [story.duplicate_of for story in list_stored_stories(config)] == [None, None]
 
 
-def test_a_story_that_an_archive_knows_to_be_gone_is_removed_in_whatever_order_its_files_come(config: Config) -> None:
-    text = left_behind(config, page("a", "one two three"), page("b", "four five six"))
-    gone = left_behind(config, page("a", "lost", minutes=90, status=404), page("b", "lost", minutes=90, status=404))
-    again = left_behind(config, page("a", "lost", minutes=150, status=404))
+def test_a_story_is_marked_as_removed_in_any_replay_order(config: Config) -> None:
+    text = write_unfinished_file(
+        config, make_archived_page("a", "one two three"), make_archived_page("b", "four five six")
+    )
+    gone = write_unfinished_file(
+        config,
+        make_archived_page("a", "lost", minutes=90, status=404),
+        make_archived_page("b", "lost", minutes=90, status=404),
+    )
+    again = write_unfinished_file(config, make_archived_page("a", "lost", minutes=150, status=404))
     for path in (again, text, gone):
-        tally = replayed(config, path)["news"]
-        assert tally.pending == 0
-    assert tally.dropped == {"gone": 2}
-    assert {story.title: story.removed for story in stored(config)} == {"a": NOW + timedelta(minutes=90), "b": None}
+        counts = replay_files(config, path)["news"]
+        assert counts.pending == 0
+    assert counts.dropped == {"gone": 2}
+    assert {story.title: story.removed for story in list_stored_stories(config)} == {
+        "a": FETCHED + timedelta(minutes=90),
+        "b": None,
+    }
 
 
-def test_many_stories_gone_in_one_run_are_an_outage(config: Config) -> None:
+def test_many_removals_in_one_run_are_treated_as_an_outage(config: Config) -> None:
     names = [f"s{number}" for number in range(9)]
-    replayed(config, left_behind(config, *(page(name, name) for name in names)))
-    tally = replayed(config, left_behind(config, *(page(name, "", minutes=90, status=410) for name in names)))["news"]
-    assert tally.doubted == 9
-    assert tally.dropped["gone"] == 9
-    assert [story.removed for story in stored(config)] == [None] * 9
+    replay_files(config, write_unfinished_file(config, *(make_archived_page(name, name) for name in names)))
+    counts = replay_files(
+        config, write_unfinished_file(config, *(make_archived_page(name, "", minutes=90, status=410) for name in names))
+    )["news"]
+    assert counts.doubted == 9
+    assert counts.dropped["gone"] == 9
+    assert [story.removed for story in list_stored_stories(config)] == [None] * 9
 
 
-def test_a_bad_page_is_kept_with_its_error_and_read_again_later(config: Config) -> None:
-    tally = replayed(config, left_behind(config, page("a", "one two three"), page("bad", "CRASH")))["news"]
-    assert tally.new == 1
-    assert tally.quarantined == 1
-    (kept,) = runs.unlocked_files(config.archive_dir, QUARANTINE)
-    assert [found.url for found in runs.read_pages(kept)] == ["https://news.example/bad"]
-    better = config.model_copy(update={"read_stages": ("pipelines.extract.Extract",), "obey_noindex": False})
-    again = replayed(better, kept)["news"]
+def test_a_page_that_crashes_is_quarantined_and_can_be_replayed(config: Config) -> None:
+    counts = replay_files(
+        config,
+        write_unfinished_file(config, make_archived_page("a", "one two three"), make_archived_page("bad", "CRASH")),
+    )["news"]
+    assert counts.new == 1
+    assert counts.quarantined == 1
+    (quarantine_file,) = runs.unlocked_files(config.archive_dir, QUARANTINE)
+    assert [page.url for page in runs.read_pages(quarantine_file)] == ["https://news.example/bad"]
+    fixed_config = config.model_copy(update={"read_stages": ("pipelines.extract.Extract",), "obey_noindex": False})
+    again = replay_files(fixed_config, quarantine_file)["news"]
     assert again.dropped.total() + again.new == 1
     assert runs.list_files(config.archive_dir, QUARANTINE) == ()
 
 
 class FailingIndex:
-    """The real index until it has written so many times; then it is away."""
+    """Wraps the real index, and becomes unavailable after a number of writes."""
 
     def __init__(self, config: Config, writes: int) -> None:
         self.real = open_index(config.index)
-        self.left = writes
+        self.writes_left = writes
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
-        self.left -= 1
-        if self.left < 0:
+        self.writes_left -= 1
+        if self.writes_left < 0:
             raise IndexUnavailable("the index is away")
         return self.real.put(stories)
 
@@ -177,62 +186,65 @@ class FailingIndex:
 
 
 @pytest.fixture
-def away(config: Config, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+def unavailable_index(config: Config, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     with monkeypatch.context() as patch:
         patch.setattr("aggregator.pipeline.run.open_configured_index", lambda *_, **__: FailingIndex(config, writes=0))
         yield
 
 
-def test_an_index_that_goes_away_leaves_the_file_where_it_is(config: Config, away: None) -> None:
-    path = left_behind(config, page("a", "one two three"))
+def test_the_file_stays_unfinished_if_the_index_is_unavailable(config: Config, unavailable_index: None) -> None:
+    path = write_unfinished_file(config, make_archived_page("a", "one two three"))
     with pytest.raises(IndexUnavailable, match="the index is away"):
-        replayed(config, path)
+        replay_files(config, path)
     assert runs.unfinished_files(config.archive_dir) == (path,)
-    assert stored(config) == []
+    assert list_stored_stories(config) == []
 
 
-def test_a_run_whose_index_went_away_is_finished_by_the_next(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_next_replay_finishes_a_file_after_an_index_outage(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
         patch.setattr("aggregator.pipeline.run.open_configured_index", lambda *_, **__: FailingIndex(config, writes=0))
-        path = left_behind(config, page("a", "one two three"))
+        path = write_unfinished_file(config, make_archived_page("a", "one two three"))
         with pytest.raises(IndexUnavailable):
-            replayed(config, path)
-    replayed(config, *runs.unfinished_files(config.archive_dir))
-    assert [story.title for story in stored(config)] == ["a"]
+            replay_files(config, path)
+    replay_files(config, *runs.unfinished_files(config.archive_dir))
+    assert [story.title for story in list_stored_stories(config)] == ["a"]
 
 
 def test_a_full_archive_stops_the_run_before_the_page_is_processed(config: Config) -> None:
-    async def one(run: Run) -> str:
-        from scrapy.exceptions import DropItem
-
+    async def process_page(run: Run) -> str:
         try:
-            await ArchiveStage(run).process_item(Item.of(page("a", "one two three")))
-        except DropItem as dropped:
-            return str(dropped)
+            await ArchiveStage(run).process_item(Item.of(make_archived_page("a", "one two three")))
+        except DropItem as drop:
+            return str(drop)
         return "passed"
 
-    def full(_: Page) -> None:
+    def raise_archive_full(_: Page) -> None:
         raise ArchiveFull("ARCHIVE_DIR: no room; make some")
 
     with Run(config) as run:
         assert run._archive is not None
-        run._archive.write = full  # type: ignore[method-assign,assignment]
-        assert asyncio.run(one(run)).startswith("not stored")
+        run._archive.write = raise_archive_full  # type: ignore[method-assign,assignment]
+        assert asyncio.run(process_page(run)).startswith("not stored")
         assert isinstance(run.error, ArchiveFull)
     assert runs.list_files(config.archive_dir, INCOMING, DONE) == ()
 
 
-def test_a_stage_that_cannot_be_imported_is_named(config: Config) -> None:
-    odd = config.model_copy(update={"item_pipelines": {"pipelines.nowhere.Stage": 1}})
+def test_the_error_names_a_stage_that_cannot_be_imported(config: Config) -> None:
+    broken_config = config.model_copy(update={"item_pipelines": {"pipelines.nowhere.Stage": 1}})
     with pytest.raises(BadSetting, match=r"ITEM_PIPELINES: 'pipelines.nowhere.Stage' cannot be imported"):
-        replayed(odd, left_behind(odd, page("a", "one two three")))
+        replay_files(broken_config, write_unfinished_file(broken_config, make_archived_page("a", "one two three")))
 
 
-def test_a_file_that_another_process_replays_is_left_to_it(config: Config) -> None:
-    path = left_behind(config, page("a", told(1)))
-    with runs.try_lock(path) as is_ours:
-        assert is_ours
-        assert not replayed(config, path)
-    assert replayed(config, path)["news"].new == 1
-    with runs.try_lock(path) as is_ours:
-        assert not is_ours  # it is in done/ by now
+def test_a_file_that_another_process_has_locked_is_skipped(config: Config) -> None:
+    path = write_unfinished_file(config, make_archived_page("a", make_long_text(1)))
+    with runs.try_lock(path) as is_locked:
+        assert is_locked
+        assert not replay_files(config, path)
+    assert replay_files(config, path)["news"].new == 1
+    with runs.try_lock(path) as is_locked:
+        assert not is_locked  # it is in done/ by now
+
+
+# For tests/operations/takedown/test_forget.py.
+left_behind, page, replayed = write_unfinished_file, make_archived_page, replay_files
+stored, told = list_stored_stories, make_long_text

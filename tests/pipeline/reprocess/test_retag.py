@@ -1,5 +1,6 @@
-"""The stories of the index, tagged anew after the gazetteer has changed, on every backend."""
+"""Tagging stored stories again after the gazetteer has changed, on every backend."""
 
+import shutil
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -10,38 +11,43 @@ from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.index import Search, open_index
 from aggregator.model import Story
+from aggregator.people.gazetteer import loading
 from aggregator.people.gazetteer.changes.operations import Add, Merge
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.pipeline.read_stages import ReadPipeline
-from aggregator.pipeline.reprocess import retag as module
+from aggregator.pipeline.reprocess import retag
 from aggregator.pipeline.reprocess.retag import RetagStats, retag_index
 from aggregator.query.nodes import Everything, Exact
-from tests import newsroom
-from tests.index.conftest import BACKENDS, addressed
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.newsroom import PEOPLE, make_full_story
+from tests.support.small_gazetteer_stage import get_gazetteer_dir
 
 STALE = (
-    newsroom.story("stale", people=()),
-    newsroom.story("other", title="A bakery opens", body="Bram Osterley cut the ribbon in the harbour.", people=()),
-    newsroom.story("nobody", title="A lamp is lit", body="Nobody came to see the lamp.", people=()),
+    make_full_story("stale", people=()),
+    make_full_story("other", title="A bakery opens", body="Bram Osterley cut the ribbon in the harbour.", people=()),
+    make_full_story("nobody", title="A lamp is lit", body="Nobody came to see the lamp.", people=()),
 )
 
 
 @pytest.fixture(params=BACKENDS)
-def config(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Config]:
+def config(
+    request: pytest.FixtureRequest, tmp_path: Path, small_gazetteer_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[Config]:
     """A project with two invented people and three stories that are tagged with nobody."""
     people = tmp_path / "people.toml"
-    people.write_text(newsroom.PEOPLE, encoding="utf-8")
-    with addressed(request, tmp_path) as address:
+    people.write_text(PEOPLE, encoding="utf-8")
+    monkeypatch.setattr(loading, "DATA", shutil.copytree(small_gazetteer_dir, get_gazetteer_dir(people)))
+    with temporary_index(request, tmp_path) as address:
         index = open_index(address)
         index.put(STALE)
         index.close()
-        stages = ("pipelines.people.People",)
+        stages = ("tests.support.small_gazetteer_stage.SmallGazetteerPeople",)
         update = {"index": address, "people_file": people, "read_stages": stages, "read_processes": 1}
         yield Config.load().model_copy(update=update)
 
 
-def stored(config: Config) -> dict[str, Story]:
-    """The stories by the last part of their URL."""
+def load_stories(config: Config) -> dict[str, Story]:
+    """Return the stories by the last segment of their URL."""
     index = open_index(config.index)
     index.refresh()
     try:
@@ -50,10 +56,10 @@ def stored(config: Config) -> dict[str, Story]:
         index.close()
 
 
-def test_stories_are_tagged_anew_and_only_those_that_changed_are_written(config: Config) -> None:
-    before = stored(config)
+def test_all_stories_are_retagged_and_only_changed_ones_are_written(config: Config) -> None:
+    before = load_stories(config)
     assert retag_index(config) == RetagStats(read=3, changed=2)
-    after = stored(config)
+    after = load_stories(config)
     assert {person.id for person in after["stale"].people} == {"odalys-merrowick", "tavian-brightwater"}
     assert after["stale"].mentions[0].text == "Odalys Merrowick"
     assert after["stale"] == ReadPipeline.of(config).retag(before["stale"])  # all that the stages find is stored
@@ -64,7 +70,7 @@ def test_stories_are_tagged_anew_and_only_those_that_changed_are_written(config:
     assert retag_index(config) == RetagStats(read=3, changed=0)
 
 
-def test_a_change_of_the_gazetteer_reaches_the_stories_and_its_undo_too(config: Config) -> None:
+def test_a_gazetteer_change_and_its_undo_both_reach_the_stories(config: Config) -> None:
     retag_index(config)
     journal = Journal(config.people_file)
     journal.write(Add("Bram Osterley", occupations=("baker",)))
@@ -76,50 +82,49 @@ def test_a_change_of_the_gazetteer_reaches_the_stories_and_its_undo_too(config: 
     index.close()
     journal.undo()
     assert retag_index(config).changed == 1
-    assert {person.id for person in stored(config)["stale"].people} == {"odalys-merrowick", "tavian-brightwater"}
+    assert {person.id for person in load_stories(config)["stale"].people} == {"odalys-merrowick", "tavian-brightwater"}
 
 
-def test_what_a_crawl_writes_meanwhile_is_kept(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "BATCH_SIZE", 1)
-    order: list[str] = []
+def test_writes_by_a_concurrent_crawl_are_not_overwritten(config: Config, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(retag, "BATCH_SIZE", 1)
+    progress: list[str] = []
 
-    def crawl(so_far: RetagStats) -> None:
-        """After the first story, all of them have another text, and there is a new one."""
-        if so_far.read == 1:
+    def simulate_crawl(stats: RetagStats) -> None:
+        """After the first story is retagged, change the text of every story and add a new one."""
+        if stats.read == 1:
             index = open_index(config.index)
-            again = [replace(one, fetched=one.fetched.replace(hour=20), body=f"New. {one.body}") for one in STALE]
-            index.put([*again, newsroom.story("fresh")])
+            updates = [
+                replace(story, fetched=story.fetched.replace(hour=20), body=f"New. {story.body}") for story in STALE
+            ]
+            index.put([*updates, make_full_story("fresh")])
             index.close()
-        order.append(f"{so_far.read}")
+        progress.append(f"{stats.read}")
 
-    assert retag_index(config, crawl).read == 3
-    assert order == ["1", "2", "3"]
-    now = stored(config)
-    assert len(now) == 4
-    assert {name: now[name].body.startswith("New. ") for name in ("stale", "other", "nobody")} == {
-        "stale": True,
-        "other": True,
-        "nobody": True,
-    }
-    assert now["stale"].revision in (1, 2)
+    assert retag_index(config, simulate_crawl).read == 3
+    assert progress == ["1", "2", "3"]
+    stories = load_stories(config)
+    assert len(stories) == 4
+    for name in ("stale", "other", "nobody"):
+        assert stories[name].body.startswith("New. "), name
+    assert stories["stale"].revision in (1, 2)
 
 
-def test_a_story_that_cannot_be_tagged_costs_that_story_only(config: Config) -> None:
+def test_a_story_that_fails_does_not_stop_the_others(config: Config) -> None:
     index = open_index(config.index)
-    index.put([newsroom.story("bad", title="FAIL", people=()), newsroom.story("worse", title="CRASH", people=())])
+    index.put([make_full_story("bad", title="FAIL", people=()), make_full_story("worse", title="CRASH", people=())])
     index.close()
-    odd = config.model_copy(update={"read_stages": ("tests.odd_stages.Odder",)})
-    assert retag_index(odd) == RetagStats(read=5, changed=3, failed=2)
-    assert [person.id for person in stored(config)["nobody"].people] == ["A lamp is lit"]
-    assert stored(config)["bad"].people == ()
+    faulty_config = config.model_copy(update={"read_stages": ("tests.support.faulty_stages.FaultyRetagStage",)})
+    assert retag_index(faulty_config) == RetagStats(read=5, changed=3, failed=2)
+    assert [person.id for person in load_stories(config)["nobody"].people] == ["A lamp is lit"]
+    assert load_stories(config)["bad"].people == ()
 
 
 def test_a_stage_that_needs_the_page_changes_nothing(config: Config) -> None:
-    page = config.model_copy(update={"read_stages": ("pipelines.extract.Extract", "pipelines.date.Date")})
-    assert retag_index(page) == RetagStats(read=3, changed=0)
+    page_config = config.model_copy(update={"read_stages": ("pipelines.extract.Extract", "pipelines.date.Date")})
+    assert retag_index(page_config) == RetagStats(read=3, changed=0)
 
 
-def test_a_gazetteer_that_cannot_be_read_is_refused_at_once(config: Config) -> None:
+def test_an_invalid_people_file_raises_bad_setting(config: Config) -> None:
     config.people_file.write_text("[[person\n", encoding="utf-8")
     with pytest.raises(BadSetting, match=r"people\.toml"):
         retag_index(config)

@@ -27,11 +27,11 @@ from aggregator.stage import ReadStage
 from aggregator.store.lease import LeaseManager
 from aggregator.watch import Watch, store
 from aggregator.watch.checks import check_watches
-from tests import newsroom
-from tests.index.conftest import BACKENDS, addressed
-from tests.index.old_schemas import downgrade_to_last_release
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.newsroom import NOON, PEOPLE, TAVIAN, make_full_story
+from tests.support.old_schemas import downgrade_to_last_release
 
-NOW = newsroom.NOON + timedelta(hours=1)
+NOW = NOON + timedelta(hours=1)
 STAGES = ("pipelines.people.People", "pipelines.claims.Claims")
 SHIPPED_FILES = {
     "cast": "id,name,aliases,occupations,born,qid,fame,links\nivo-rell,Ivo Rell,,actor,1965,,1,\n",
@@ -40,15 +40,15 @@ SHIPPED_FILES = {
     "groups": "id,name,aliases,kind,members\n",
     "not_people": "name,kind\n",
 }
-WRONG = replace(
-    newsroom.story("wrong", title="Tavian Lindqvist is late for the ferry", body="", people=(newsroom.TAVIAN,)),
+WRONGLY_TAGGED = replace(
+    make_full_story("wrong", title="Tavian Lindqvist is late for the ferry", body="", people=(TAVIAN,)),
     mentions=(Mention("tavian-brightwater", "title", 0, 6, "Tavian", "first name", 0.6),),
     evidence=Evidence("denial", "Tavian Lindqvist is late for the ferry"),
     main_claim=Claim("denied", "spokesperson", "spokesperson"),
 )
-MISSED = newsroom.story("missed", title="Odalys Merrowick opens a bakery", body="", people=())
-BAKER = newsroom.story("baker", title="A loaf wins a prize", body="Bram Osterley baked it at night.", people=())
-OWN_TAG = TaggedPerson("the-ferryman", "The Ferryman", "about", 1.0)
+UNTAGGED = make_full_story("missed", title="Odalys Merrowick opens a bakery", body="", people=())
+BAKER = make_full_story("baker", title="A loaf wins a prize", body="Bram Osterley baked it at night.", people=())
+CUSTOM_TAG = TaggedPerson("the-ferryman", "The Ferryman", "about", 1.0)
 
 
 class FerryStage(ReadStage):
@@ -64,8 +64,8 @@ class PageStage(ReadStage):
 
 
 @pytest.fixture
-def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
-    """With a shipped list of one person, because each change of the real one takes seconds to load."""
+def config(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
+    """Settings with a built-in gazetteer of one person, because the real one takes seconds to reload."""
     shipped = tmp_path / "shipped"
     shipped.mkdir()
     for name, text in SHIPPED_FILES.items():
@@ -73,18 +73,18 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Config:
     monkeypatch.setattr(loading, "DATA", shipped)
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     people = tmp_path / "invented.toml"
-    people.write_text(newsroom.PEOPLE, encoding="utf-8")
+    people.write_text(PEOPLE, encoding="utf-8")
     return Config.load().model_copy(update={"people_file": people, "read_stages": STAGES, "jobs": {}})
 
 
 @pytest.fixture(params=BACKENDS)
-def upgraded(request: pytest.FixtureRequest, tmp_path: Path, project: Config) -> Iterator[Index]:
+def upgraded_index(request: pytest.FixtureRequest, tmp_path: Path, config: Config) -> Iterator[Index]:
     """An index that an earlier version has filled."""
-    with addressed(request, tmp_path) as address:
+    with temporary_index(request, tmp_path) as address:
         with closing(open_index(address)) as index:
-            queue_people_changes(index, project, NOW)
-            run_queue(index, project)
-            index.put([WRONG, MISSED, BAKER])
+            queue_people_changes(index, config, NOW)
+            run_queue(index, config)
+            index.put([WRONGLY_TAGGED, UNTAGGED, BAKER])
             index.refresh()
         downgrade_to_last_release(address)
         with closing(open_index(address)) as index:
@@ -94,15 +94,15 @@ def upgraded(request: pytest.FixtureRequest, tmp_path: Path, project: Config) ->
 @pytest.fixture
 def index(tmp_path: Path) -> Iterator[Index]:
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
-        index.put([WRONG, MISSED, BAKER])
+        index.put([WRONGLY_TAGGED, UNTAGGED, BAKER])
         index.refresh()
         yield index
 
 
 @pytest.fixture
-def editable(project: Config, tmp_path: Path) -> Config:
-    """A project that has no people of its own yet."""
-    return project.model_copy(update={"people_file": tmp_path / "people.toml"})
+def empty_config(config: Config, tmp_path: Path) -> Config:
+    """Settings of a project that has no people file yet."""
+    return config.model_copy(update={"people_file": tmp_path / "people.toml"})
 
 
 def run_queue(index: Index, config: Config) -> RetagStats:
@@ -113,93 +113,95 @@ def run_queue(index: Index, config: Config) -> RetagStats:
     return retagger.stats
 
 
-def tagged_with(index: Index, person: str) -> list[str]:
+def list_tagged_ids(index: Index, person: str) -> list[str]:
     return [hit.story.id for hit in index.search(Search(Exact("celebrity", person))).hits]
 
 
-def due_jobs(index: Index, config: Config) -> Sequence[str]:
+def list_due_jobs(index: Index, config: Config) -> Sequence[str]:
     return [job.name for job in Plan(config, {}).due(index, NOW)]
 
 
-def test_an_upgrade_replaces_tags_and_claims_and_nothing_else(upgraded: Index, project: Config) -> None:
-    (before,) = upgraded.get([WRONG.id])
-    assert due_jobs(upgraded, project) == ["retag"]
-    run_queue(upgraded, project)
-    (after,) = upgraded.get([WRONG.id])
+def test_an_upgrade_replaces_tags_and_claims_and_nothing_else(upgraded_index: Index, config: Config) -> None:
+    (before,) = upgraded_index.get([WRONGLY_TAGGED.id])
+    assert list_due_jobs(upgraded_index, config) == ["retag"]
+    run_queue(upgraded_index, config)
+    (after,) = upgraded_index.get([WRONGLY_TAGGED.id])
     assert before is not None
     assert after is not None
     assert after == replace(
         before, people=(), mentions=(), evidence=None, main_claim=after.main_claim, names=after.names
     )
-    assert tagged_with(upgraded, "odalys-merrowick") == [MISSED.id]
-    assert due_jobs(upgraded, project) == []
+    assert list_tagged_ids(upgraded_index, "odalys-merrowick") == [UNTAGGED.id]
+    assert list_due_jobs(upgraded_index, config) == []
 
 
-def test_another_process_continues_where_one_has_stopped(
-    upgraded: Index, project: Config, monkeypatch: pytest.MonkeyPatch
+def test_a_second_retagger_resumes_where_the_first_stopped(
+    upgraded_index: Index, config: Config, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(retag_job, "BATCH_SIZE", 1)
-    QueueRetagger(upgraded, project).run_batch(NOW)
-    assert run_queue(upgraded, project).read == 2
+    QueueRetagger(upgraded_index, config).run_batch(NOW)
+    assert run_queue(upgraded_index, config).read == 2
 
 
-def test_an_upgrade_sends_no_new_alert_and_loses_none_that_was_due(upgraded: Index, project: Config) -> None:
-    since = newsroom.NOON - timedelta(hours=1)
-    store.add_watch(upgraded, Watch("tag", "celebrity:odalys-merrowick", ("feed",), since))
-    store.add_watch(upgraded, Watch("word", "bakery", ("feed",), since))
-    run_queue(upgraded, project)
-    assert check_watches(upgraded, project, NOW, ["tag"]).told == 0
-    assert check_watches(upgraded, project, NOW, ["word"]).told == 1
+def test_an_upgrade_sends_no_new_alert_and_loses_none_that_was_due(upgraded_index: Index, config: Config) -> None:
+    since = NOON - timedelta(hours=1)
+    store.add_watch(upgraded_index, Watch("tag", "celebrity:odalys-merrowick", ("feed",), since))
+    store.add_watch(upgraded_index, Watch("word", "bakery", ("feed",), since))
+    run_queue(upgraded_index, config)
+    assert check_watches(upgraded_index, config, NOW, ["tag"]).told == 0
+    assert check_watches(upgraded_index, config, NOW, ["word"]).told == 1
 
 
-def test_a_new_index_has_nothing_to_do(index: Index, editable: Config) -> None:
-    editable.people_file.write_text("# Only a comment.\n")
-    assert due_jobs(index, editable) == []
+def test_a_new_index_has_nothing_to_do(index: Index, empty_config: Config) -> None:
+    empty_config.people_file.write_text("# Only a comment.\n")
+    assert list_due_jobs(index, empty_config) == []
 
 
-def test_adding_a_person_updates_only_their_stories_and_so_does_an_undo(index: Index, editable: Config) -> None:
-    journal = Journal(editable.people_file)
+def test_adding_a_person_updates_only_their_stories_and_so_does_an_undo(index: Index, empty_config: Config) -> None:
+    journal = Journal(empty_config.people_file)
     journal.write(Add("Bram Osterley", occupations=("baker",)))
-    assert due_jobs(index, editable) == ["retag"]
-    assert run_queue(index, editable) == RetagStats(read=1, changed=1)
-    assert tagged_with(index, "bram-osterley") == [BAKER.id]
+    assert list_due_jobs(index, empty_config) == ["retag"]
+    assert run_queue(index, empty_config) == RetagStats(read=1, changed=1)
+    assert list_tagged_ids(index, "bram-osterley") == [BAKER.id]
     journal.undo()
-    run_queue(index, editable)
-    assert tagged_with(index, "bram-osterley") == []
+    run_queue(index, empty_config)
+    assert list_tagged_ids(index, "bram-osterley") == []
 
 
-def test_editing_the_people_file_updates_the_stories(index: Index, project: Config, editable: Config) -> None:
-    run_queue(index, project)
-    assert tagged_with(index, "odalys-merrowick") == [MISSED.id]
-    run_queue(index, editable)
-    assert tagged_with(index, "odalys-merrowick") == []
+def test_editing_the_people_file_updates_the_stories(index: Index, config: Config, empty_config: Config) -> None:
+    run_queue(index, config)
+    assert list_tagged_ids(index, "odalys-merrowick") == [UNTAGGED.id]
+    run_queue(index, empty_config)
+    assert list_tagged_ids(index, "odalys-merrowick") == []
 
 
-def test_a_change_during_a_crawl_is_applied_again_after_it(index: Index, project: Config) -> None:
+def test_a_change_during_a_crawl_is_applied_again_after_it(index: Index, config: Config) -> None:
     LeaseManager(index, now=lambda: NOW).acquire("crawl quaystreet")
-    run_queue(index, project)
-    assert [queued.task.not_before for queued in list_tasks(index)] == [NOW + timedelta(seconds=project.crawl_limit_s)]
+    run_queue(index, config)
+    assert [queued.task.not_before for queued in list_tasks(index)] == [NOW + timedelta(seconds=config.crawl_limit_s)]
 
 
-def test_a_retired_person_keeps_their_stories(project: Config, editable: Config) -> None:
-    stored = Reanalyser(project).analyse(MISSED)
-    editable.people_file.write_text(newsroom.PEOPLE)
-    Journal(editable.people_file).write(Retire("odalys-merrowick"))
-    assert Reanalyser(editable).analyse(stored).people == stored.people != ()
+def test_a_retired_person_keeps_their_stories(config: Config, empty_config: Config) -> None:
+    stored = Reanalyser(config).analyse(UNTAGGED)
+    empty_config.people_file.write_text(PEOPLE)
+    Journal(empty_config.people_file).write(Retire("odalys-merrowick"))
+    assert Reanalyser(empty_config).analyse(stored).people == stored.people != ()
 
 
-def test_a_tag_that_the_tagger_did_not_give_is_kept(project: Config) -> None:
-    assert Reanalyser(project).analyse(replace(WRONG, people=(*WRONG.people, OWN_TAG))).people == (OWN_TAG,)
+def test_a_tag_that_the_tagger_did_not_give_is_kept(config: Config) -> None:
+    assert Reanalyser(config).analyse(replace(WRONGLY_TAGGED, people=(*WRONGLY_TAGGED.people, CUSTOM_TAG))).people == (
+        CUSTOM_TAG,
+    )
 
 
-def test_a_tag_that_a_stage_has_removed_does_not_return(project: Config) -> None:
-    reanalyser = Reanalyser(project)
-    assert reanalyser.analyse(replace(reanalyser.analyse(MISSED), people=())).people == ()
+def test_a_tag_that_a_stage_has_removed_does_not_return(config: Config) -> None:
+    reanalyser = Reanalyser(config)
+    assert reanalyser.analyse(replace(reanalyser.analyse(UNTAGGED), people=())).people == ()
 
 
-def test_an_own_stage_without_retag_still_decides_the_claim_but_no_other_field(project: Config) -> None:
+def test_a_custom_stage_without_retag_changes_the_claim_but_no_other_field(config: Config) -> None:
     stages = (*STAGES, f"{__name__}.PageStage", f"{__name__}.FerryStage")
-    story = Reanalyser(project.model_copy(update={"read_stages": stages})).analyse(WRONG)
+    story = Reanalyser(config.model_copy(update={"read_stages": stages})).analyse(WRONGLY_TAGGED)
     assert story.people == ()
     assert story.main_claim == Claim("opinion", "none")
     assert story.section is None

@@ -1,4 +1,4 @@
-"""A pool of processes outlives those that end."""
+"""`ProcessPool` replaces workers that exit, crash or time out."""
 
 import multiprocessing
 import operator
@@ -18,89 +18,89 @@ CONTEXT = multiprocessing.get_context("forkserver")
 
 
 @pytest.fixture
-def processes() -> Iterator[ProcessPool]:
-    """One process at a time."""
-    processes = ProcessPool(1, CONTEXT)
-    yield processes
-    processes.close()
+def pool() -> Iterator[ProcessPool]:
+    """A pool with one worker."""
+    pool = ProcessPool(1, CONTEXT)
+    yield pool
+    pool.close()
 
 
-def test_one_that_is_killed_while_it_waits_costs_nothing(processes: ProcessPool) -> None:
+def test_killing_an_idle_worker_loses_no_task(pool: ProcessPool) -> None:
     for _ in range(3):
-        waiting = psutil.Process(processes.submit(os.getpid).result(timeout=30))
-        waiting.kill()
-        waiting.wait(timeout=30)
-    sums = [processes.submit(operator.add, number, 1) for number in range(5)]
+        idle_worker = psutil.Process(pool.submit(os.getpid).result(timeout=30))
+        idle_worker.kill()
+        idle_worker.wait(timeout=30)
+    sums = [pool.submit(operator.add, number, 1) for number in range(5)]
     assert [future.result(timeout=30) for future in sums] == [1, 2, 3, 4, 5]
 
 
-def test_one_that_has_done_its_tasks_is_replaced_by_a_fresh_one(
-    processes: ProcessPool, monkeypatch: pytest.MonkeyPatch
+def test_a_worker_is_replaced_after_its_maximum_number_of_tasks(
+    pool: ProcessPool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("aggregator.pipeline.workers.processes.MAX_TASKS_PER_WORKER", 3)
-    done = [processes.submit(os.getpid) for _ in range(7)]
-    first, second, third = dict.fromkeys(future.result(timeout=30) for future in done)
-    assert [future.result() for future in done] == [first] * 3 + [second] * 3 + [third]
+    futures = [pool.submit(os.getpid) for _ in range(7)]
+    first, second, third = dict.fromkeys(future.result(timeout=30) for future in futures)
+    assert [future.result() for future in futures] == [first] * 3 + [second] * 3 + [third]
     assert not psutil.pid_exists(first)
 
 
-def test_one_that_crashes_costs_its_own_task_only(processes: ProcessPool) -> None:
-    crash = processes.submit(os._exit, 7)
-    after = processes.submit(operator.add, 1, 1)
-    with pytest.raises(ProcessExpired) as ended:
+def test_a_crash_fails_only_its_own_task(pool: ProcessPool) -> None:
+    crash = pool.submit(os._exit, 7)
+    after = pool.submit(operator.add, 1, 1)
+    with pytest.raises(ProcessExpired) as excinfo:
         crash.result(timeout=30)
-    assert ended.value.exitcode == 7
+    assert excinfo.value.exitcode == 7
     assert after.result(timeout=30) == 2
 
 
-def test_where_none_can_begin_a_task_is_given_up() -> None:
-    processes = ProcessPool(1, CONTEXT, os._exit, (3,))
+def test_a_task_fails_if_no_worker_can_start() -> None:
+    pool = ProcessPool(1, CONTEXT, os._exit, (3,))
     with pytest.raises(ProcessExpired, match="exit code 3"):
-        processes.submit(os.getpid).result(timeout=60)
-    processes.close()
+        pool.submit(os.getpid).result(timeout=60)
+    pool.close()
 
 
-def test_a_task_that_fails_gives_its_error(processes: ProcessPool) -> None:
+def test_a_tasks_exception_is_raised_in_the_caller(pool: ProcessPool) -> None:
     with pytest.raises(ZeroDivisionError):
-        processes.submit(operator.floordiv, 1, 0).result(timeout=30)
+        pool.submit(operator.floordiv, 1, 0).result(timeout=30)
 
 
-def test_what_is_under_way_when_all_is_closed_is_cancelled(processes: ProcessPool) -> None:
-    slow = processes.submit(time.sleep, 3600)
-    processes.submit(os.getpid)
-    processes.close()
+def test_closing_the_pool_cancels_running_tasks(pool: ProcessPool) -> None:
+    slow = pool.submit(time.sleep, 3600)
+    pool.submit(os.getpid)
+    pool.close()
     with pytest.raises(CancelledError):
         slow.result(timeout=30)
 
 
-def test_what_is_asked_for_after_that_is_cancelled_too(processes: ProcessPool) -> None:
-    processes.close()
+def test_a_task_submitted_after_closing_is_cancelled(pool: ProcessPool) -> None:
+    pool.close()
     with pytest.raises(CancelledError):
-        processes.submit(os.getpid).result(timeout=30)
+        pool.submit(os.getpid).result(timeout=30)
 
 
-def test_one_that_takes_too_long_is_ended_and_the_next_task_is_done(processes: ProcessPool) -> None:
-    slow = processes.submit(time.sleep, 3600, timeout_s=0.05)
-    after = processes.submit(operator.add, 1, 1)
+def test_a_task_that_times_out_is_killed_and_the_next_one_runs(pool: ProcessPool) -> None:
+    slow = pool.submit(time.sleep, 3600, timeout_s=0.05)
+    after = pool.submit(operator.add, 1, 1)
     with pytest.raises(TimeoutError):
         slow.result(timeout=30)
     assert after.result(timeout=30) == 2
 
 
-def fails_with_what_cannot_be_sent() -> None:
-    raise Unsendable("a", "b")
+def raise_unpicklable_error() -> None:
+    raise UnpicklableError("a", "b")
 
 
-class Unsendable(Exception):
-    """Can be made with two arguments only, which it does not keep."""
+class UnpicklableError(Exception):
+    """Can't be unpickled, because its constructor takes two arguments and it stores one."""
 
     def __init__(self, first: str, second: str) -> None:
         super().__init__(first + second)
 
 
-def test_an_error_that_cannot_be_sent_is_told_in_words(processes: ProcessPool) -> None:
-    with pytest.raises(RuntimeError, match="Unsendable: ab"):
-        processes.submit(fails_with_what_cannot_be_sent).result(timeout=30)
+def test_an_unpicklable_exception_becomes_a_runtime_error(pool: ProcessPool) -> None:
+    with pytest.raises(RuntimeError, match="UnpicklableError: ab"):
+        pool.submit(raise_unpicklable_error).result(timeout=30)
 
 
 def test_ctrl_c_is_blocked_in_the_fork_server_and_not_in_the_caller() -> None:

@@ -1,4 +1,4 @@
-"""The entries of alert services, link forums, channels, social accounts and WordPress."""
+"""Feed entries from alert services, link forums, video channels, social accounts and WordPress."""
 
 import json
 from html import escape
@@ -12,16 +12,18 @@ from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery import candidates, sitemaps, wordpress
 from aggregator.spiders.discovery.feeds import parse_feed
 from aggregator.spiders.discovery.links import Link
-from tests.fuzz import tried
+from tests.support.fuzzing import fuzz_settings
 
-FEED = "https://quay.example/feed/"
+FEED_URL = "https://quay.example/feed/"
 TITLE = "Nova Vale leaves the island"
-STORY = "https://quay.example/nova-vale-leaves/"
+STORY_URL = "https://quay.example/nova-vale-leaves/"
 
 
-def entry(url: str, title: str = TITLE, text: str = "", more: str = "") -> Link:
-    item = f"<title>{title}</title><link>{escape(url)}</link><description>{escape(text)}</description>{more}"
-    (link,) = parse_feed(f"<rss><channel><title>Quay News</title><item>{item}</item></channel></rss>".encode(), FEED)
+def parse_entry(url: str, title: str = TITLE, text: str = "", extra_xml: str = "") -> Link:
+    item = f"<title>{title}</title><link>{escape(url)}</link><description>{escape(text)}</description>{extra_xml}"
+    (link,) = parse_feed(
+        f"<rss><channel><title>Quay News</title><item>{item}</item></channel></rss>".encode(), FEED_URL
+    )
     return link
 
 
@@ -35,16 +37,18 @@ def entry(url: str, title: str = TITLE, text: str = "", more: str = "") -> Link:
             '<a href="https://lantern.example/a">[link]</a>',
             "https://lantern.example/a",
         ),
-        (f"{STORY}?u=https://lantern.example/a", "", f"{STORY}?u=https://lantern.example/a"),
+        (f"{STORY_URL}?u=https://lantern.example/a", "", f"{STORY_URL}?u=https://lantern.example/a"),
     ],
 )
-def test_an_entry_leads_to_its_target(url: str, text: str, target: str) -> None:
-    assert entry(url, text=text).url == target
+def test_a_wrapped_link_is_replaced_by_its_target(url: str, text: str, target: str) -> None:
+    assert parse_entry(url, text=text).url == target
 
 
-def test_a_news_search_names_the_outlet_apart_from_the_title() -> None:
+def test_the_outlet_is_split_from_the_title_of_a_news_search_result() -> None:
     source = '<source url="https://lantern.example">The Lantern</source>'
-    link = entry("https://quay.example/a/CBMi", f"{TITLE} - The Lantern", f"<a>{TITLE}</a> <i>The Lantern</i>", source)
+    link = parse_entry(
+        "https://quay.example/a/CBMi", f"{TITLE} - The Lantern", f"<a>{TITLE}</a> <i>The Lantern</i>", source
+    )
     assert link.headline
     assert link.headline.title == TITLE
     assert link.headline.summary == ""
@@ -60,11 +64,13 @@ def test_a_news_search_names_the_outlet_apart_from_the_title() -> None:
         ("https://tube.example/watch?v=aB3", TITLE, "video", TITLE),
         ("https://quay.example/articles/1139", TITLE, "", TITLE),
         ("https://quay.example/video/nova-vale-leaves", TITLE, "", TITLE),
-        (STORY, "", "", ""),
+        (STORY_URL, "", "", ""),
     ],
 )
-def test_only_posts_and_videos_are_the_whole_story(url: str, title: str, kind: str, expected_title: str) -> None:
-    headline = entry(url, title, "<p>I have <b>le</b>ft. More tomorrow!</p>").headline
+def test_entries_are_classified_as_posts_or_videos_by_their_url(
+    url: str, title: str, kind: str, expected_title: str
+) -> None:
+    headline = parse_entry(url, title, "<p>I have <b>le</b>ft. More tomorrow!</p>").headline
     assert headline
     assert headline.kind == kind
     assert headline.title == expected_title
@@ -73,25 +79,27 @@ def test_only_posts_and_videos_are_the_whole_story(url: str, title: str, kind: s
 @pytest.mark.parametrize(
     ("last_line", "is_removed"),
     [
-        (f'<p>The post <a href="{STORY}">{TITLE}</a> appeared first on <a href="/">Quay</a>.</p>', True),
+        (f'<p>The post <a href="{STORY_URL}">{TITLE}</a> appeared first on <a href="/">Quay</a>.</p>', True),
         (f"\n<p>Het bericht {TITLE} verscheen eerst op Quay News.</p>\n", True),
         (f"\nL'articolo {TITLE} proviene da Quay News.", True),
         (f"<p>And so {TITLE} for good.</p>", False),
     ],
 )
 def test_the_footer_of_a_plugin_is_removed(last_line: str, is_removed: bool) -> None:
-    headline = entry(STORY, text=f"<p>She took the ferry.</p>{last_line}").headline
+    headline = parse_entry(STORY_URL, text=f"<p>She took the ferry.</p>{last_line}").headline
     assert headline
     assert "ferry" in headline.summary
     assert (TITLE not in headline.summary) == is_removed
 
 
 def test_a_password_in_a_link_is_removed() -> None:
-    assert entry("https://ada:p@ss@quay.example/@ada/a-long-story").url == "https://quay.example/@ada/a-long-story"
+    assert (
+        parse_entry("https://ada:p@ss@quay.example/@ada/a-long-story").url == "https://quay.example/@ada/a-long-story"
+    )
 
 
 @pytest.mark.parametrize(
-    ("other", "own_count", "spec", "is_followed"),
+    ("other_domain", "own_count", "spec", "is_followed"),
     [
         ("lantern.com", 1, {}, True),
         ("lantern.com", 9, {}, False),
@@ -100,9 +108,9 @@ def test_a_password_in_a_link_is_removed() -> None:
     ],
 )
 def test_other_domains_are_followed_unless_they_are_advertisements(
-    other: str, own_count: int, spec: dict[str, object], is_followed: bool
+    other_domain: str, own_count: int, spec: dict[str, object], is_followed: bool
 ) -> None:
-    urls = [f"https://{other}/a", *(f"https://quay.com/{number}" for number in range(own_count))]
+    urls = [f"https://{other_domain}/a", *(f"https://quay.com/{number}" for number in range(own_count))]
     items = [{"url": url, "title": TITLE, "date_published": "2026-11-20T10:00:00Z"} for url in urls]
     site = NewsSpider("quay", feeds=("https://quay.com/feed",), **spec)
     links = site.resolve_feed_links(parse_feed(json.dumps({"items": items}).encode(), site.feeds[0]))
@@ -121,21 +129,23 @@ def test_the_api_of_wordpress_is_the_last_candidate_feed(head: str, posts_url: s
     assert candidates.discover(head.encode(), "https://quay.example/").feeds[-1] == f"https://quay.example{posts_url}"
 
 
-def test_the_posts_of_the_api_are_read_like_a_feed() -> None:
-    post = {"link": STORY, "date_gmt": "2026-11-20T10:00:00", "title": {"rendered": "Nova&#8217;s ferry"}}
+def test_wordpress_api_posts_are_parsed_like_a_feed() -> None:
+    post = {"link": STORY_URL, "date_gmt": "2026-11-20T10:00:00", "title": {"rendered": "Nova&#8217;s ferry"}}
     url = "https://quay.example/wp-json/wp/v2/posts"
     (link,) = parse_feed(json.dumps([post, 5, {}]).encode(), url)
-    assert link.url == STORY
+    assert link.url == STORY_URL
     assert link.title == "Nova’s ferry"
     assert str(link.published) == "2026-11-20 10:00:00+00:00"
     assert wordpress.older_page_url(b"", f"{url}?page=2") == f"{url}?page=3"
 
 
-@tried()
-@given(st.lists(st.dictionaries(st.sampled_from(["link", "title", "date"]), st.none() | st.text() | st.just(STORY))))
-def test_any_list_of_posts_has_links_or_is_refused(posts: list[dict[str, str | None]]) -> None:
+@fuzz_settings()
+@given(
+    st.lists(st.dictionaries(st.sampled_from(["link", "title", "date"]), st.none() | st.text() | st.just(STORY_URL)))
+)
+def test_any_list_of_posts_gives_valid_links_or_an_aggregator_error(posts: list[dict[str, str | None]]) -> None:
     try:
-        links = parse_feed(json.dumps(posts).encode(), FEED)
+        links = parse_feed(json.dumps(posts).encode(), FEED_URL)
     except AggregatorError:
         return
     assert all(link.url.lower().startswith("http") for link in links)
@@ -148,7 +158,7 @@ def test_the_last_post_sitemap_of_an_undated_index_comes_first() -> None:
     assert not any("tag" in child.url for group in groups for child in group)
 
 
-POST = "https://social.example/@nova/1150"
+POST_URL = "https://social.example/@nova/1150"
 QUOTE_NOTE = "[contains quote post or other embedded content]"
 
 
@@ -161,8 +171,8 @@ QUOTE_NOTE = "[contains quote post or other embedded content]"
         "<p><strong>Inhaltswarnung:</strong> Musik</p><hr /><p>The tour is off.</p>",
     ],
 )
-def test_what_a_platform_adds_is_neither_title_nor_text_of_a_post(text: str) -> None:
-    headline = entry(POST, "", text).headline
+def test_platform_boilerplate_is_removed_from_a_post(text: str) -> None:
+    headline = parse_entry(POST_URL, "", text).headline
     assert headline
     assert headline.title == "The tour is off."
     assert headline.summary == "<p>The tour is off.</p>"
@@ -170,10 +180,13 @@ def test_what_a_platform_adds_is_neither_title_nor_text_of_a_post(text: str) -> 
 
 @pytest.mark.parametrize("title", ["", "RE: https://a.example/1"])
 def test_a_url_is_not_part_of_the_title_of_a_post(title: str) -> None:
-    assert entry(POST, title, "https://a.example/1\nThe tour is off https://a.example/2").title == "The tour is off"
+    assert (
+        parse_entry(POST_URL, title, "https://a.example/1\nThe tour is off https://a.example/2").title
+        == "The tour is off"
+    )
 
 
 @pytest.mark.parametrize("text", [QUOTE_NOTE, "https://a.example/1", "RE: https://a.example/1"])
-def test_a_post_without_words_of_its_own_is_skipped(text: str) -> None:
-    feed = f"<rss><channel><item><link>{POST}</link><description>{text}</description></item></channel></rss>"
-    assert parse_feed(feed.encode(), FEED) == ()
+def test_a_post_without_its_own_text_is_skipped(text: str) -> None:
+    feed = f"<rss><channel><item><link>{POST_URL}</link><description>{text}</description></item></channel></rss>"
+    assert parse_feed(feed.encode(), FEED_URL) == ()

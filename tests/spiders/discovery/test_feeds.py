@@ -1,4 +1,4 @@
-"""Links in feeds, from the bytes of many kinds of feeds."""
+"""Parsing RSS, Atom, RDF and JSON feeds."""
 
 import gzip
 import json
@@ -23,16 +23,16 @@ RSS = """<?xml version="1.0" encoding="{encoding}"?>
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "windows-1252"])
-def test_an_rss_feed_gives_its_links_newest_first_whatever_its_charset(encoding: str) -> None:
-    found = parse_feed(RSS.format(encoding=encoding).encode(encoding), URL)
-    assert found == (
+def test_rss_links_are_returned_newest_first_in_any_charset(encoding: str) -> None:
+    links = parse_feed(RSS.format(encoding=encoding).encode(encoding), URL)
+    assert links == (
         Link("https://www.example.com/b", datetime(2026, 11, 21, 9, 30, tzinfo=UTC), "Newer"),
         Link("https://www.example.com/a?x=1&y=2", datetime(2026, 11, 20, 14, 30, tzinfo=UTC), "Nova & Vale – café"),
         Link("https://www.example.com/c", datetime(2026, 11, 19, tzinfo=UTC), "By its guid"),
     )
 
 
-def test_an_atom_feed_gives_its_alternate_links_and_its_updates_where_nothing_is_published() -> None:
+def test_atom_entries_use_the_alternate_link_and_fall_back_to_the_updated_date() -> None:
     feed = """<feed xmlns="http://www.w3.org/2005/Atom"><title>Paper</title>
     <entry><title>A</title><link rel="self" href="/api/a"/><link rel="alternate" href="../a"/>
     <published>2026-11-20T10:00:00+01:00</published><updated>2026-11-22T10:00:00Z</updated></entry>
@@ -49,7 +49,7 @@ def test_an_rdf_feed_is_read() -> None:
     assert [link.url for link in parse_feed(feed.encode(), URL)] == ["https://www.example.com/a"]
 
 
-def test_a_json_feed_is_read_and_its_broken_items_are_left_out() -> None:
+def test_broken_items_of_a_json_feed_are_skipped() -> None:
     items = [
         {"url": "/a", "title": "A", "date_published": "2026-11-20T10:00:00+02:00"},
         {"id": "https://www.example.com/b", "date_modified": "2026-11-21"},
@@ -65,13 +65,13 @@ def test_a_json_feed_is_read_and_its_broken_items_are_left_out() -> None:
     )
 
 
-def test_a_feed_without_entries_is_a_feed() -> None:
+def test_a_feed_may_be_empty() -> None:
     assert parse_feed(b'<rss version="2.0"><channel><title>x</title></channel></rss>', URL) == ()
     assert parse_feed(b'{"items": []}', URL) == ()
     assert parse_feed(b'{"items": null}', URL) == ()
 
 
-def test_a_feed_that_is_not_well_formed_and_cut_off_gives_its_whole_links() -> None:
+def test_a_malformed_and_truncated_feed_gives_its_complete_links() -> None:
     feed = (
         b"\n\n<rss><channel><title>Tea & cake</title><item><title>A</title><link>/a?b=1&c=2</link></item><item><link>/b"
     )
@@ -79,35 +79,35 @@ def test_a_feed_that_is_not_well_formed_and_cut_off_gives_its_whole_links() -> N
 
 
 @pytest.mark.parametrize("before", ["<br/>\n<b>Warning</b>: x in <b>/srv/feed.php</b>\n", "<!-- cached -->\n\n"])
-def test_what_stands_before_a_feed_does_no_harm(before: str) -> None:
+def test_text_before_a_feed_is_ignored(before: str) -> None:
     feed = f'{before}<?xml version="1.0"?><rss><channel><item><link>/a</link></item></channel></rss>'
     assert [link.url for link in parse_feed(feed.encode(), URL)] == ["https://www.example.com/a"]
 
 
-def test_a_bare_ampersand_is_no_entity() -> None:
+def test_a_bare_ampersand_is_not_parsed_as_an_entity() -> None:
     feed = b"<rss><channel><item><link>/story.php?id=5&copy=1</link></item></channel></rss>"
     assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/story.php?id=5&copy=1"]
 
 
-def test_an_address_that_is_cut_off_is_none() -> None:
+def test_a_truncated_link_is_skipped() -> None:
     feed = b"<rss><channel><item><link>/a</link></item><item><link>/nova-va"
     assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/a"]
 
 
-def test_a_link_that_stands_twice_is_one() -> None:
+def test_a_repeated_link_is_returned_once() -> None:
     feed = b"<rss><channel><item><link>/a</link></item><item><link>/a</link></item></channel></rss>"
     assert len(parse_feed(feed, URL)) == 1
 
 
-def test_an_impossible_time_is_no_time() -> None:
+def test_an_invalid_date_is_ignored() -> None:
     feed = b"<rss><channel><item><link>/a</link><pubDate>Fri, 99 Foo 0000 99:99:99</pubDate></item></channel></rss>"
     assert parse_feed(feed, URL) == (Link("https://www.example.com/a"),)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "utf-32"])
-@pytest.mark.parametrize("word", ["<!ENTITY", "<!entity"])
-def test_entities_that_a_feed_declares_are_not_expanded(encoding: str, word: str) -> None:
-    feed = f'<!DOCTYPE rss [{word} a "aaaa">]><rss><item><title>&a; &nbsp;b</title><link>/a</link></item></rss>'
+@pytest.mark.parametrize("keyword", ["<!ENTITY", "<!entity"])
+def test_entities_that_a_feed_declares_are_not_expanded(encoding: str, keyword: str) -> None:
+    feed = f'<!DOCTYPE rss [{keyword} a "aaaa">]><rss><item><title>&a; &nbsp;b</title><link>/a</link></item></rss>'
     (link,) = parse_feed(feed.encode(encoding), URL)
     assert link.title == "&a; b"
 
@@ -116,31 +116,31 @@ def test_entities_that_a_feed_declares_are_not_expanded(encoding: str, word: str
     "body",
     [b"", b"<html><body><p>Not found</p></body></html>", b"plain text", b"{]", b"{}", b'{"items":' + b"[" * 100_000],
 )
-def test_what_is_no_feed_raises_the_named_error(body: bytes) -> None:
+def test_a_document_that_is_not_a_feed_raises_unreadable_source(body: bytes) -> None:
     with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
         parse_feed(body, URL)
 
 
 @pytest.mark.parametrize(("kind", "root"), [("item", "rss"), ("entry", "feed"), ("item", "rdf:RDF")])
-def test_a_very_long_feed_is_read_up_to_its_bound(kind: str, root: str) -> None:
+def test_the_number_of_entries_is_limited(kind: str, root: str) -> None:
     link = '<link href="/a{n}"/>' if kind == "entry" else "<link>/a{n}</link>"
     entries = "".join(f"<{kind}><title>x</title>{link.format(n=n)}</{kind}>" for n in range(MAX_ENTRIES + 300))
     assert len(parse_feed(f"<{root}>{entries}</{root}>".encode(), URL)) == MAX_ENTRIES
 
 
-def test_a_large_json_feed_is_read_whole() -> None:
+def test_a_large_json_feed_is_parsed_in_full() -> None:
     items = [{"url": f"/a{n}", "content_html": "x" * 30_000} for n in range(60)]
     assert len(parse_feed(b"\xef\xbb\xbf" + json.dumps({"items": items}).encode(), URL)) == 60
 
 
-def test_of_a_very_large_feed_the_beginning_is_read() -> None:
+def test_only_the_beginning_of_a_very_large_xml_feed_is_parsed() -> None:
     entries = "".join(f"<item><link>/a{n}</link><description>{'x' * 30_000}</description></item>" for n in range(60))
     feed = f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode()
     assert len(feed) > MAX_XML_CHARS
     assert 20 < len(parse_feed(feed, URL)) < 60
 
 
-def test_a_link_has_all_that_the_feed_says_of_the_story() -> None:
+def test_a_link_carries_all_the_metadata_of_its_item() -> None:
     feed = b"""<?xml version="1.0" encoding="utf-16"?><rss version="2.0" xmlns:media="http://search.yahoo.com/mrss/"
     xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:content="http://purl.org/rss/1.0/modules/content/"><channel>
     <title>Paper</title><language>fr</language><item><title>Caf&eacute; & Vale</title><link>/a?x=1&y=2</link>
@@ -165,15 +165,15 @@ def test_a_link_has_all_that_the_feed_says_of_the_story() -> None:
 
 def test_a_long_feed_is_read_from_both_ends() -> None:
     entries = "".join(f"<item><link>/a{n}</link></item>" for n in range(2 * MAX_ENTRIES))
-    found = {link.url for link in parse_feed(f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode(), URL)}
-    assert {"https://www.example.com/a0", f"https://www.example.com/a{2 * MAX_ENTRIES - 1}"} <= found
-    assert f"https://www.example.com/a{MAX_ENTRIES}" not in found
+    urls = {link.url for link in parse_feed(f'<rss version="2.0"><channel>{entries}</channel></rss>'.encode(), URL)}
+    assert {"https://www.example.com/a0", f"https://www.example.com/a{2 * MAX_ENTRIES - 1}"} <= urls
+    assert f"https://www.example.com/a{MAX_ENTRIES}" not in urls
 
 
-def rss(item: str, more: str = "") -> bytes:
+def make_rss(item: str, channel_xml: str = "") -> bytes:
     return (
         '<rss version="2.0" xmlns:atom="http://www.w3.org/2005/Atom"><channel><title>Paper</title>'
-        f"<link>https://www.example.com/</link>{more}<item>{item}</item></channel></rss>"
+        f"<link>https://www.example.com/</link>{channel_xml}<item>{item}</item></channel></rss>"
     ).encode()
 
 
@@ -187,7 +187,7 @@ def rss(item: str, more: str = "") -> bytes:
     ],
 )
 def test_a_title_is_plain_text_however_often_the_feed_has_escaped_it(title: str) -> None:
-    (link,) = parse_feed(rss(f"<title>{title}</title><link>/a</link>"), URL)
+    (link,) = parse_feed(make_rss(f"<title>{title}</title><link>/a</link>"), URL)
     assert link.title == "Vale & Nova’s ark"
 
 
@@ -202,8 +202,8 @@ def test_a_title_is_plain_text_however_often_the_feed_has_escaped_it(title: str)
     ],
 )
 @pytest.mark.parametrize("feed", [URL, "https://feeds.example.com/all.xml"])
-def test_an_item_leads_to_its_story_and_not_to_the_home_page_or_the_host_of_the_feed(item: str, feed: str) -> None:
-    assert [link.url for link in parse_feed(rss(item), feed)] == ["https://www.example.com/a-1"]
+def test_the_story_url_is_chosen_from_the_link_and_guid_of_an_item(item: str, feed: str) -> None:
+    assert [link.url for link in parse_feed(make_rss(item), feed)] == ["https://www.example.com/a-1"]
 
 
 @pytest.mark.parametrize(
@@ -213,11 +213,11 @@ def test_an_item_leads_to_its_story_and_not_to_the_home_page_or_the_host_of_the_
         ("https://feeds.example.com/all.xml", "https://www.example.com/a-1"),
     ],
 )
-def test_a_relative_link_is_that_of_the_feed_or_of_its_site_if_another_host_keeps_the_feed(feed: str, url: str) -> None:
-    assert [link.url for link in parse_feed(rss("<link>a-1</link>"), feed)] == [url]
+def test_a_relative_link_is_resolved_against_the_feed_or_the_site_of_a_hosted_feed(feed: str, url: str) -> None:
+    assert [link.url for link in parse_feed(make_rss("<link>a-1</link>"), feed)] == [url]
 
 
-def test_the_text_of_an_enclosure_is_no_address_of_a_story() -> None:
+def test_an_enclosure_is_not_a_story_link() -> None:
     feed = b"""<feed xmlns="http://www.w3.org/2005/Atom"><entry><title>A</title><link rel="alternate" href="/a"/>
     <link rel="enclosure" type="image/jpeg">https://pictures.example.com/a.jpg</link></entry></feed>"""
     assert [link.url for link in parse_feed(feed, URL)] == ["https://www.example.com/a"]
@@ -234,22 +234,22 @@ def test_the_text_of_an_enclosure_is_no_address_of_a_story() -> None:
         ('<description>&lt;img width="1" src="p.gif">&lt;img src="b.jpg">Hi</description>', "image", "b.jpg"),
     ],
 )
-def test_what_an_item_says_is_understood_however_it_is_said(item: str, field: str, expected: object) -> None:
-    spaces = 'xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:media="http://search.yahoo.com/mrss/"'
-    spaces += ' xmlns:dct="http://purl.org/dc/terms/"'
-    feed = f'<rss version="2.0" {spaces}><channel><item><link>/a</link>{item}</item></channel></rss>'
+def test_metadata_is_parsed_from_alternative_elements(item: str, field: str, expected: object) -> None:
+    namespaces = 'xmlns:dc="http://purl.org/dc/elements/1.1/" xmlns:media="http://search.yahoo.com/mrss/"'
+    namespaces += ' xmlns:dct="http://purl.org/dc/terms/"'
+    feed = f'<rss version="2.0" {namespaces}><channel><item><link>/a</link>{item}</item></channel></rss>'
     (link,) = parse_feed(feed.encode(), URL)
     assert getattr(link.headline, field) == expected
 
 
-def test_an_address_that_several_items_share_is_that_of_no_story() -> None:
+def test_the_guid_is_used_if_the_link_is_shared_or_points_to_the_feed() -> None:
     items = "".join(f"<item><link>/all</link><guid>https://www.example.com/a-{n}</guid></item>" for n in (1, 2))
-    own = f"<item><link>{URL}</link><guid>https://www.example.com/a-3</guid></item>"
-    found = parse_feed(f"<rss><channel>{items}{own}</channel></rss>".encode(), URL)
-    assert [link.url for link in found] == [f"https://www.example.com/a-{n}" for n in (1, 2, 3)]
+    self_link = f"<item><link>{URL}</link><guid>https://www.example.com/a-3</guid></item>"
+    links = parse_feed(f"<rss><channel>{items}{self_link}</channel></rss>".encode(), URL)
+    assert [link.url for link in links] == [f"https://www.example.com/a-{n}" for n in (1, 2, 3)]
 
 
-def test_a_json_item_that_only_points_elsewhere_is_the_page_of_its_id() -> None:
+def test_a_json_item_uses_its_id_and_not_its_external_url() -> None:
     item = {"id": "https://www.example.com/a-1", "external_url": "https://elsewhere.example.org/b"}
     assert [link.url for link in parse_feed(json.dumps({"items": [item]}).encode(), URL)] == [
         "https://www.example.com/a-1"
@@ -269,11 +269,11 @@ def test_the_page_with_older_stories_is_found(feed: bytes) -> None:
     assert next_page_url(feed.replace(b"next", b"prev"), URL) is None
 
 
-def test_a_packed_feed_is_read() -> None:
-    assert parse_feed(gzip.compress(rss("<link>/a</link>")), URL) == (Link("https://www.example.com/a"),)
+def test_a_gzipped_feed_is_read() -> None:
+    assert parse_feed(gzip.compress(make_rss("<link>/a</link>")), URL) == (Link("https://www.example.com/a"),)
 
 
 def test_an_item_may_be_in_another_language_than_the_feed() -> None:
-    (link,) = parse_feed(rss("<title xml:lang='fr'>A</title><link>/a</link>", "<language>en</language>"), URL)
+    (link,) = parse_feed(make_rss("<title xml:lang='fr'>A</title><link>/a</link>", "<language>en</language>"), URL)
     assert link.headline
     assert link.headline.language == "fr"

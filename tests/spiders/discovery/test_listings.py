@@ -1,4 +1,4 @@
-"""Links of listing pages, and the way to the next one."""
+"""Parsing listing pages: their links and their next page."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from aggregator.spiders.discovery.listings import parse_listing
 URL = "https://www.example.com/celebrity/"
 
 
-def test_a_listing_gives_its_links_with_their_longest_text() -> None:
+def test_each_link_is_returned_once_with_its_longest_text() -> None:
     page = b"""<html><body><a href="/a-story"><img src="x.jpg"></a><a href="/a-story">Nova  Vale <b>leaves</b></a>
     <a href="other">Other</a><a href="#top">Up</a><a href="mailto:a@example.com">Mail</a>
     <a>No address</a><a href="">Empty</a></body></html>"""
@@ -19,7 +19,7 @@ def test_a_listing_gives_its_links_with_their_longest_text() -> None:
     )
 
 
-def test_the_base_of_the_page_is_the_base_of_its_links() -> None:
+def test_links_are_resolved_against_the_base_element() -> None:
     page = b'<html><head><base href="https://cdn.example.com/x/"></head><body><a href="y">A story</a></body></html>'
     assert parse_listing(page, URL).links[0].url == "https://cdn.example.com/x/y"
 
@@ -59,9 +59,7 @@ def test_the_base_of_the_page_is_the_base_of_its_links() -> None:
         (URL, '<a href="/next-week-in-court">What happens next week in court</a>', None),
     ],
 )
-def test_the_next_page_is_found_by_its_relation_its_number_or_its_words(
-    url: str, markup: str, expected: str | None
-) -> None:
+def test_the_next_page_is_found_by_rel_page_number_or_link_text(url: str, markup: str, expected: str | None) -> None:
     assert parse_listing(f"<html><body>{markup}</body></html>".encode(), url).next == expected
 
 
@@ -70,22 +68,22 @@ def test_a_page_in_a_legacy_charset_is_decoded() -> None:
     assert parse_listing(page.encode("windows-1252"), URL).links[0].title == "Farándula"
 
 
-def test_a_page_of_links_only_is_bounded() -> None:
+def test_the_number_of_links_is_limited() -> None:
     page = "".join(f'<a href="/{n}">x</a>' for n in range(MAX_LINKS + 1_000)).encode()
     assert len(parse_listing(page, URL).links) == MAX_LINKS
 
 
 @pytest.mark.parametrize("body", [b"", b"   ", b"<!-- -->"])
-def test_what_is_no_page_raises_the_named_error(body: bytes) -> None:
+def test_an_empty_document_raises_unreadable_source(body: bytes) -> None:
     with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
         parse_listing(body, URL)
 
 
 @pytest.mark.parametrize("body", [b"\x00\x01\x02\xff" * 50, b"{}", b"<" * 5000, b"<a href='http://[x'>y</a>"])
-def test_nonsense_has_no_links(body: bytes) -> None:
+def test_garbage_has_no_links(body: bytes) -> None:
     assert parse_listing(body, URL).links == ()
 
 
-def test_a_page_may_begin_like_xml() -> None:
+def test_a_page_may_start_with_an_xml_declaration() -> None:
     page = b'<?xml version="1.0" encoding="iso-8859-1"?><html><body><a href="/a-story">Caf\xe9</a></body></html>'
     assert parse_listing(page, URL).links == (Link("https://www.example.com/a-story", None, "Caf\u00e9"),)

@@ -1,4 +1,4 @@
-"""Moments, entities and charsets of real feeds."""
+"""Timestamps, entities and charsets as real feeds write them."""
 
 from datetime import UTC, datetime
 
@@ -7,7 +7,7 @@ import pytest
 from aggregator.spiders.discovery.markup import fix_declared_charset, fix_entities
 from aggregator.spiders.discovery.timestamps import parse_timestamp
 
-NINE = datetime(2026, 6, 20, 9, tzinfo=UTC)
+NINE_AM = datetime(2026, 6, 20, 9, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(
@@ -48,13 +48,13 @@ NINE = datetime(2026, 6, 20, 9, tzinfo=UTC)
         " 2026-06-20T11:00+02:00\n",
     ],
 )
-def test_a_moment_is_the_same_in_every_way_that_feeds_write_it(text: str) -> None:
-    assert parse_timestamp(text) == NINE
+def test_every_timestamp_format_parses_to_the_same_time(text: str) -> None:
+    assert parse_timestamp(text) == NINE_AM
 
 
-def test_days_and_months_are_read_in_the_language_of_the_feed() -> None:
+def test_day_and_month_names_are_parsed_in_the_language_of_the_feed() -> None:
     assert parse_timestamp("Po, 1 srpna 2026 09:00:00 GMT", "cs-CZ") == datetime(2026, 8, 1, 9, tzinfo=UTC)
-    assert parse_timestamp("Cmt, 20 Haz 2026 12:00:00 +0300", "tr") == NINE
+    assert parse_timestamp("Cmt, 20 Haz 2026 12:00:00 +0300", "tr") == NINE_AM
 
 
 @pytest.mark.parametrize(
@@ -66,10 +66,10 @@ def test_days_and_months_are_read_in_the_language_of_the_feed() -> None:
         ("05/06/2026 09:00", "es", 6),
     ],
 )
-def test_the_language_tells_the_day_from_the_month(text: str, language: str, month: int) -> None:
-    found = parse_timestamp(text, language)
-    assert found
-    assert found.month == month
+def test_the_language_decides_the_order_of_day_and_month(text: str, language: str, month: int) -> None:
+    timestamp = parse_timestamp(text, language)
+    assert timestamp
+    assert timestamp.month == month
 
 
 @pytest.mark.parametrize(
@@ -79,21 +79,21 @@ def test_the_language_tells_the_day_from_the_month(text: str, language: str, mon
         *("Wed, 30 Nov -0001 00:00:00 +0000", "Mon, 01 Jan 0001 00:00:00 +0000", "Thu, 01 Jan 1970 00:00:00 GMT"),
     ],
 )
-def test_what_names_no_day_is_no_moment(text: str) -> None:
+def test_an_invalid_or_placeholder_date_gives_none(text: str) -> None:
     assert parse_timestamp(text) is None
 
 
-def test_bare_ampersands_and_entities_of_html_become_xml() -> None:
+def test_bare_ampersands_and_html_entities_are_converted_to_xml() -> None:
     assert fix_entities(b"a?x=1&y=2&amp;z=3 caf&eacute; &#230;&#xe6; &nope; &") == (
         b"a?x=1&amp;y=2&amp;z=3 caf&#233; &#230;&#xe6; &amp;nope; &amp;"
     )
 
 
-def test_what_stands_in_cdata_is_left_as_it_is() -> None:
+def test_cdata_is_left_unchanged() -> None:
     assert fix_entities(b"<![CDATA[?a=1&b=2]]>&") == b"<![CDATA[?a=1&b=2]]>&amp;"
 
 
-def test_a_wide_charset_is_believed_only_of_letters_that_are_wide() -> None:
+def test_a_utf_16_declaration_is_corrected_unless_the_bytes_are_utf_16() -> None:
     declared = '<?xml version="1.0" encoding="UTF-16"?><rss/>'
     assert fix_declared_charset(declared.encode()) == declared.replace("UTF-16", "utf-8").encode()
     assert fix_declared_charset(declared.encode("utf-16")) == declared.encode("utf-16")

@@ -1,4 +1,4 @@
-"""Stories over several pages."""
+"""Stories that are split over several pages."""
 
 import pytest
 
@@ -24,29 +24,29 @@ def test_the_next_page_of_a_story_has_its_path_and_the_next_number(url: str, hre
     assert next_page_url(body, url) == expected
 
 
-def page(text: str) -> bytes:
-    """A page of the story, with its headline and the links to the others."""
+def make_page(text: str) -> bytes:
+    """Return one page of the story, with the headline and links to all pages."""
     pager = f'<div>Pages: <a href="{URL}">1</a> <a href="{URL}/2">2</a></div>'
     return f"<body><article><h1>Nova Vale</h1><p>{text}</p>{pager}</article><p>More</p></body>".encode()
 
 
-def test_the_texts_of_all_pages_stand_in_one_article_under_one_headline() -> None:
-    whole = merge_pages(URL, page("She left."), [page("Café")], "text/html; charset=utf-8").decode()
-    assert whole.count("<h1>") == 1
-    assert whole.index("She left.") < whole.index("Café") < whole.index("</article>")
-    assert "Pages:" not in whole
+def test_pages_are_merged_into_one_article_with_one_headline() -> None:
+    merged = merge_pages(URL, make_page("She left."), [make_page("Café")], "text/html; charset=utf-8").decode()
+    assert merged.count("<h1>") == 1
+    assert merged.index("She left.") < merged.index("Café") < merged.index("</article>")
+    assert "Pages:" not in merged
 
 
-def test_pages_without_a_single_article_are_left_apart() -> None:
+def test_pages_without_an_article_element_are_not_merged() -> None:
     first = b"<body><p>She left.</p></body>"
-    assert merge_pages(URL, first, [page("Two")], "text/html") is first
+    assert merge_pages(URL, first, [make_page("Two")], "text/html") is first
 
 
-def test_the_next_month_of_a_calendar_is_no_further_page() -> None:
+def test_the_next_month_of_a_calendar_is_not_a_next_page() -> None:
     page = b'<link rel="next" href="/calendar/2026/12">'
     assert next_page_url(page, "https://quay.example/calendar/2026/11") is None
 
 
-def test_the_letter_case_of_markup_means_nothing() -> None:
+def test_tags_and_attributes_are_case_insensitive() -> None:
     page = b'<LINK rel="Next" HREF="/2026/11/nova-vale-leaves/2">'
     assert next_page_url(page, URL) == f"{URL}/2"

@@ -8,9 +8,9 @@ from aggregator.pipeline.foreign_pages import SiteFinder
 from aggregator.pipeline.specs import load_spiders
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.scope import Scope, common_folders, outlet_host, section_of
-from tests.fuzz import tried
+from tests.support.fuzzing import fuzz_settings
 
-PAPER = "https://www.quaypost.com"
+HOME = "https://www.quaypost.com"
 
 
 def make_site(name: str = "site", /, **attributes: object) -> type[NewsSpider]:
@@ -37,13 +37,13 @@ def make_site(name: str = "site", /, **attributes: object) -> type[NewsSpider]:
     ],
 )
 def test_the_url_of_a_source_names_its_section(path: str, section: str) -> None:
-    assert section_of(PAPER + path) == section
+    assert section_of(HOME + path) == section
 
 
 @pytest.mark.parametrize(
     ("url", "host"),
     [
-        (f"{PAPER}/feed", "quaypost.com"),
+        (f"{HOME}/feed", "quaypost.com"),
         ("https://qp-feeds.quaypost.com/top", "quaypost.com"),
         ("https://stars.quaypost.com/feed", "stars.quaypost.com"),
         ("https://rss.stars.quaypost.com/", "stars.quaypost.com"),
@@ -66,19 +66,19 @@ def test_a_subdomain_is_an_outlet_unless_it_serves_feeds(url: str, host: str) ->
         (["/2026/11/a", "/b"], ()),
     ],
 )
-def test_the_common_folders_of_stories(paths: list[str], folders: tuple[str, ...]) -> None:
-    assert common_folders([PAPER + path for path in paths]) == folders
+def test_common_folders_returns_the_folders_that_stories_share(paths: list[str], folders: tuple[str, ...]) -> None:
+    assert common_folders([HOME + path for path in paths]) == folders
 
 
 @pytest.mark.parametrize(
     ("attributes", "inside", "outside"),
     [
-        ({"feeds": (f"{PAPER}/feed",)}, "https://m.quaypost.com/sport/a", "https://notquaypost.com/sport/a"),
-        ({"feeds": (f"{PAPER}/stars/feed",)}, f"{PAPER}/stars/a", f"{PAPER}/sport/a"),
-        ({"feeds": ("https://stars.quaypost.com/feed",)}, "https://stars.quaypost.com/a", f"{PAPER}/a"),
-        ({"feeds": (f"{PAPER}/rss/79",), "sections": ("stars",)}, f"{PAPER}/stars/a", f"{PAPER}/sport/a"),
-        ({"feeds": (f"{PAPER}/rss/79",), "scope": ("quaypost.com/tv",)}, f"{PAPER}/TV/a", f"{PAPER}/tv-sport/a"),
-        ({"feeds": ("https://feeds.feedburner.com/qp",), "home": PAPER}, f"{PAPER}/a", "https://feedburner.com/a"),
+        ({"feeds": (f"{HOME}/feed",)}, "https://m.quaypost.com/sport/a", "https://notquaypost.com/sport/a"),
+        ({"feeds": (f"{HOME}/stars/feed",)}, f"{HOME}/stars/a", f"{HOME}/sport/a"),
+        ({"feeds": ("https://stars.quaypost.com/feed",)}, "https://stars.quaypost.com/a", f"{HOME}/a"),
+        ({"feeds": (f"{HOME}/rss/79",), "sections": ("stars",)}, f"{HOME}/stars/a", f"{HOME}/sport/a"),
+        ({"feeds": (f"{HOME}/rss/79",), "scope": ("quaypost.com/tv",)}, f"{HOME}/TV/a", f"{HOME}/tv-sport/a"),
+        ({"feeds": ("https://feeds.feedburner.com/qp",), "home": HOME}, f"{HOME}/a", "https://feedburner.com/a"),
         ({"feeds": ("https://medium.com/feed/@nova",)}, "https://medium.com/@nova/a", "https://medium.com/@vale/a"),
     ],
 )
@@ -89,37 +89,39 @@ def test_a_spec_implies_its_scope(attributes: dict[str, object], inside: str, ou
 
 
 def test_a_section_feed_may_list_stories_in_any_folder() -> None:
-    assert make_site(feeds=(f"{PAPER}/stars/feed",))().is_story(f"{PAPER}/2026/11/a")
+    assert make_site(feeds=(f"{HOME}/stars/feed",))().is_story(f"{HOME}/2026/11/a")
 
 
 def test_a_declared_scope_also_limits_the_sites_own_sources() -> None:
-    assert not make_site(feeds=(f"{PAPER}/feed",), scope=("quaypost.com/stars/",))().is_story(f"{PAPER}/sport/a")
+    assert not make_site(feeds=(f"{HOME}/feed",), scope=("quaypost.com/stars/",))().is_story(f"{HOME}/sport/a")
 
 
 def test_a_declared_scope_follows_a_site_that_has_moved() -> None:
-    site = make_site(feeds=(f"{PAPER}/feed",), scope=("quaypost.com/stars/",))()
+    site = make_site(feeds=(f"{HOME}/feed",), scope=("quaypost.com/stars/",))()
     site.moved_to.add("quay.com")
-    assert [site.is_story(f"https://quay.com/{folder}/a") for folder in ("stars", "sport")] == [True, False]
+    assert site.is_story("https://quay.com/stars/a") is True
+    assert site.is_story("https://quay.com/sport/a") is False
 
 
-def test_an_override_of_is_story_decides_about_paths() -> None:
-    site = make_site(feeds=(f"{PAPER}/rss/79",), is_story=lambda self, url: "/stars/" in url)()
-    assert [site.is_in_scope(f"{PAPER}/{folder}/a") for folder in ("stars", "sport")] == [True, False]
+def test_an_override_of_is_story_defines_the_scope() -> None:
+    site = make_site(feeds=(f"{HOME}/rss/79",), is_story=lambda self, url: "/stars/" in url)()
+    assert site.is_in_scope(f"{HOME}/stars/a") is True
+    assert site.is_in_scope(f"{HOME}/sport/a") is False
 
 
-def test_the_narrowest_site_gets_a_url() -> None:
+def test_a_url_belongs_to_the_site_with_the_narrowest_scope() -> None:
     finder = SiteFinder(
         [
-            make_site("paper", feeds=(f"{PAPER}/feed",)),
-            make_site("section", feeds=(f"{PAPER}/stars/feed",)),
+            make_site("paper", feeds=(f"{HOME}/feed",)),
+            make_site("section", feeds=(f"{HOME}/stars/feed",)),
             make_site("subdomain", feeds=("https://tv.quaypost.com/feed",)),
         ]
     )
-    urls = (f"{PAPER}/sport/a", f"{PAPER}/stars/a", "https://tv.quaypost.com/stars/a")
+    urls = (f"{HOME}/sport/a", f"{HOME}/stars/a", "https://tv.quaypost.com/stars/a")
     assert [finder.find(url) for url in urls] == ["paper", "section", "subdomain"]
 
 
-def test_the_shipped_sections_of_papers_leave_the_rest_alone() -> None:
+def test_shipped_sites_claim_only_their_own_section_of_a_newspaper() -> None:
     finder = SiteFinder(load_spiders(["aggregator.spiders"]).values())
     sites = {
         "https://www.bbc.com/sport/cricket/articles/a": "",
@@ -139,10 +141,10 @@ def test_the_shipped_sections_of_papers_leave_the_rest_alone() -> None:
     assert {url: finder.find(url) for url in sites} == sites
 
 
-@tried()
+@fuzz_settings()
 @given(st.text(), st.text())
-def test_any_text_is_a_valid_argument(path: str, prefix: str) -> None:
-    url = f"{PAPER}/{path}"
-    assert "https://elsewhere.example/a" not in Scope.from_sources([url, f"{PAPER}/{prefix}"], home=PAPER)
+def test_scope_functions_accept_any_text(path: str, prefix: str) -> None:
+    url = f"{HOME}/{path}"
+    assert "https://elsewhere.example/a" not in Scope.from_sources([url, f"{HOME}/{prefix}"], home=HOME)
     assert (url in Scope.from_prefixes([prefix])) in (True, False)
     assert all(folder for folder in common_folders([url, prefix]))

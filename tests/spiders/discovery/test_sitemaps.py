@@ -1,4 +1,4 @@
-"""Links in sitemaps."""
+"""Parsing sitemaps and sitemap indexes."""
 
 import gzip
 from datetime import UTC, datetime
@@ -9,6 +9,7 @@ from aggregator.fetch.failures import TooLarge
 from aggregator.spiders.discovery import sitemaps
 from aggregator.spiders.discovery.links import MAX_LINKS, Link, UnreadableSource
 from aggregator.spiders.discovery.sitemaps import MAX_CHANGES_PER_DAY, parse_sitemap
+from tests.support.forbidden_targets import FORBIDDEN_FILE_URL
 
 URL = "https://www.example.com/sitemap.xml"
 NAMESPACE = 'xmlns="http://www.sitemaps.org/schemas/sitemap/0.9"'
@@ -31,11 +32,11 @@ def test_a_sitemap_gives_its_pages_newest_first() -> None:
     )
 
 
-def test_a_gzipped_sitemap_is_the_same_sitemap() -> None:
+def test_a_gzipped_sitemap_is_read() -> None:
     assert parse_sitemap(gzip.compress(PAGES.encode()), URL, LIMIT) == parse_sitemap(PAGES.encode(), URL, LIMIT)
 
 
-def test_a_news_sitemap_gives_title_and_publication() -> None:
+def test_a_news_sitemap_gives_the_title_and_the_publication_date() -> None:
     news = f"""<urlset {NAMESPACE} xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"><url>
     <loc>https://www.example.com/a</loc><lastmod>2026-11-22</lastmod><news:news>
     <news:publication><news:name>Paper</news:name></news:publication>
@@ -73,33 +74,33 @@ def test_an_empty_sitemap_has_no_pages() -> None:
     assert parse_sitemap(f"<urlset {NAMESPACE}></urlset>".encode(), URL, LIMIT).links == ()
 
 
-def test_a_sitemap_that_was_cut_off_gives_what_is_there() -> None:
+def test_a_truncated_sitemap_gives_its_complete_entries() -> None:
     assert len(parse_sitemap(PAGES[:-150].encode(), URL, LIMIT).links) >= 1
 
 
-def test_of_a_sitemap_with_very_many_pages_the_newest_are_taken() -> None:
-    places = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-{1 + n % 28:02}</lastmod></url>" for n in range(6000))
-    found = parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links
-    assert len(found) == MAX_LINKS
-    assert min(link.published for link in found if link.published) >= datetime(2026, 11, 19, tzinfo=UTC)
+def test_only_the_newest_links_of_a_very_long_sitemap_are_returned() -> None:
+    entries = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-{1 + n % 28:02}</lastmod></url>" for n in range(6000))
+    links = parse_sitemap(f"<urlset {NAMESPACE}>{entries}</urlset>".encode(), URL, LIMIT).links
+    assert len(links) == MAX_LINKS
+    assert min(link.published for link in links if link.published) >= datetime(2026, 11, 19, tzinfo=UTC)
 
 
-def test_more_entries_than_the_standard_allows_are_not_read(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_entries_beyond_the_protocol_limit_are_ignored(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sitemaps, "MAX_PAGES", 500)
-    places = "<url><loc>/a</loc></url>" * 501 + "<url><loc>/last</loc></url>"
-    found = parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, 8 * LIMIT).links
-    assert [link.url for link in found] == ["https://www.example.com/a"]
+    entries = "<url><loc>/a</loc></url>" * 501 + "<url><loc>/last</loc></url>"
+    links = parse_sitemap(f"<urlset {NAMESPACE}>{entries}</urlset>".encode(), URL, 8 * LIMIT).links
+    assert [link.url for link in links] == ["https://www.example.com/a"]
 
 
 def test_entities_are_not_expanded() -> None:
-    lines = "".join(f'<!ENTITY l{n} "{f"&l{n - 1};" * 10}">' for n in range(1, 9))
-    laughs = f'<!DOCTYPE urlset [<!ENTITY l0 "ha">{lines}<!ENTITY f SYSTEM "file:///etc/passwd">]>'
-    sitemap = f"{laughs}<urlset><url><loc>/a&l8;&f;</loc></url><url><loc>/b</loc></url></urlset>"
+    entities = "".join(f'<!ENTITY l{n} "{f"&l{n - 1};" * 10}">' for n in range(1, 9))
+    doctype = f'<!DOCTYPE urlset [<!ENTITY l0 "ha">{entities}<!ENTITY f SYSTEM "{FORBIDDEN_FILE_URL}">]>'
+    sitemap = f"{doctype}<urlset><url><loc>/a&l8;&f;</loc></url><url><loc>/b</loc></url></urlset>"
     try:
-        found = parse_sitemap(sitemap.encode(), URL, LIMIT).links
+        links = parse_sitemap(sitemap.encode(), URL, LIMIT).links
     except UnreadableSource:
         return
-    assert all(len(link.url) < 100 for link in found)
+    assert all(len(link.url) < 100 for link in links)
 
 
 def test_a_bomb_is_too_large() -> None:
@@ -108,28 +109,28 @@ def test_a_bomb_is_too_large() -> None:
 
 
 @pytest.mark.parametrize("body", [b"", b"<html><body>Not found</body></html>", b"\x00\x01\x02", b"{}"])
-def test_what_is_no_sitemap_raises_the_named_error(body: bytes) -> None:
+def test_a_document_that_is_not_a_sitemap_raises_unreadable_source(body: bytes) -> None:
     with pytest.raises(UnreadableSource, match=r"www\.example\.com"):
         parse_sitemap(body, URL, LIMIT)
 
 
-def test_last_changes_are_not_believed_if_more_pages_than_can_be_changed_on_one_day() -> None:
-    def sitemap(count: int) -> bytes:
-        places = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-21T04:00:00Z</lastmod></url>" for n in range(count))
-        return f"<urlset {NAMESPACE}>{places}</urlset>".encode()
+def test_lastmod_is_ignored_if_too_many_pages_share_one_day() -> None:
+    def make_sitemap(count: int) -> bytes:
+        entries = "".join(f"<url><loc>/{n}</loc><lastmod>2026-11-21T04:00:00Z</lastmod></url>" for n in range(count))
+        return f"<urlset {NAMESPACE}>{entries}</urlset>".encode()
 
-    assert all(link.published for link in parse_sitemap(sitemap(MAX_CHANGES_PER_DAY), URL, LIMIT).links)
-    assert not any(link.published for link in parse_sitemap(sitemap(MAX_CHANGES_PER_DAY + 1), URL, LIMIT).links)
-
-
-def test_of_very_many_undated_pages_both_ends_are_taken_in_turns() -> None:
-    places = "".join(f"<url><loc>/{n}</loc></url>" for n in range(6_000))
-    found = [link.url for link in parse_sitemap(f"<urlset {NAMESPACE}>{places}</urlset>".encode(), URL, LIMIT).links]
-    assert len(found) == len(set(found)) == MAX_LINKS
-    assert found[:4] == [f"https://www.example.com/{n}" for n in (0, 5_999, 1, 5_998)]
+    assert all(link.published for link in parse_sitemap(make_sitemap(MAX_CHANGES_PER_DAY), URL, LIMIT).links)
+    assert not any(link.published for link in parse_sitemap(make_sitemap(MAX_CHANGES_PER_DAY + 1), URL, LIMIT).links)
 
 
-def test_an_address_has_its_ampersands_and_letters_whole() -> None:
+def test_a_very_long_undated_sitemap_is_read_alternately_from_both_ends() -> None:
+    entries = "".join(f"<url><loc>/{n}</loc></url>" for n in range(6_000))
+    urls = [link.url for link in parse_sitemap(f"<urlset {NAMESPACE}>{entries}</urlset>".encode(), URL, LIMIT).links]
+    assert len(urls) == len(set(urls)) == MAX_LINKS
+    assert urls[:4] == [f"https://www.example.com/{n}" for n in (0, 5_999, 1, 5_998)]
+
+
+def test_ampersands_and_html_entities_in_urls_are_preserved() -> None:
     text = f"<urlset {NAMESPACE}><url><loc>/story.php?id=5&lang=en</loc></url><url><loc>/s&aelig;l</loc></url></urlset>"
     assert [link.url for link in parse_sitemap(text.encode(), URL, LIMIT).links] == [
         "https://www.example.com/story.php?id=5&lang=en",
@@ -138,47 +139,47 @@ def test_an_address_has_its_ampersands_and_letters_whole() -> None:
 
 
 @pytest.mark.parametrize("tail", [b"", b"<!-- cached -->"])
-def test_a_sitemap_that_is_packed_twice_is_read(tail: bytes) -> None:
-    packed = gzip.compress(gzip.compress(PAGES.encode())) + tail
-    assert parse_sitemap(packed, URL, LIMIT) == parse_sitemap(PAGES.encode(), URL, LIMIT)
+def test_a_sitemap_that_is_gzipped_twice_is_read(tail: bytes) -> None:
+    compressed = gzip.compress(gzip.compress(PAGES.encode())) + tail
+    assert parse_sitemap(compressed, URL, LIMIT) == parse_sitemap(PAGES.encode(), URL, LIMIT)
 
 
 NEWS = """<news:news><news:publication><news:name>Paper</news:name><news:language>en</news:language></news:publication>
 <news:publication_date>2026-11-20T08:00Z</news:publication_date>
 <news:title>Nova &amp;amp; Vale</news:title></news:news>"""
-DECLARED = 'xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"'
+NEWS_NAMESPACE = 'xmlns:news="http://www.google.com/schemas/sitemap-news/0.9"'
 
 
 @pytest.mark.parametrize(
-    ("declared", "news"),
+    ("namespace", "news"),
     [
-        (DECLARED, NEWS),
+        (NEWS_NAMESPACE, NEWS),
         ("", NEWS),
-        (DECLARED.replace("http:", "https:"), NEWS),
-        (DECLARED.replace("xmlns:news", "xmlns:n"), NEWS.replace("news:", "n:")),
-        (DECLARED, NEWS.replace("<news:news>", "").replace("</news:news>", "")),
-        (DECLARED, NEWS.replace("publication_date", "publicationDate")),
+        (NEWS_NAMESPACE.replace("http:", "https:"), NEWS),
+        (NEWS_NAMESPACE.replace("xmlns:news", "xmlns:n"), NEWS.replace("news:", "n:")),
+        (NEWS_NAMESPACE, NEWS.replace("<news:news>", "").replace("</news:news>", "")),
+        (NEWS_NAMESPACE, NEWS.replace("publication_date", "publicationDate")),
     ],
 )
-def test_the_news_of_a_sitemap_are_read_whatever_its_names_look_like(declared: str, news: str) -> None:
-    text = f"<urlset {NAMESPACE} {declared}><url><loc>/a</loc><lastmod>2026-11-22</lastmod>{news}</url></urlset>"
+def test_news_elements_are_parsed_despite_wrong_namespaces_or_names(namespace: str, news: str) -> None:
+    text = f"<urlset {NAMESPACE} {namespace}><url><loc>/a</loc><lastmod>2026-11-22</lastmod>{news}</url></urlset>"
     (link,) = parse_sitemap(text.encode(), URL, LIMIT).links
     assert link.published == datetime(2026, 11, 20, 8, tzinfo=UTC)
     assert link.title == "Nova & Vale"
 
 
-def test_the_title_of_a_picture_or_video_is_not_that_of_the_story() -> None:
+def test_a_video_title_is_not_used_as_the_story_title() -> None:
     video = "<video:video><video:title>Ark</video:title><video:publication_date>2026-11-20</video:publication_date>"
     text = f'<urlset {NAMESPACE} xmlns:video="v"><url><loc>/a</loc>{video}</video:video></url></urlset>'
     assert parse_sitemap(text.encode(), URL, LIMIT).links == (Link("https://www.example.com/a"),)
 
 
-def test_an_address_that_is_cut_off_is_none() -> None:
-    cut = b"<urlset><url><loc>/a</loc></url><url><loc>/nova-va"
-    assert [link.url for link in parse_sitemap(cut, URL, LIMIT).links] == ["https://www.example.com/a"]
+def test_a_truncated_url_is_skipped() -> None:
+    truncated = b"<urlset><url><loc>/a</loc></url><url><loc>/nova-va"
+    assert [link.url for link in parse_sitemap(truncated, URL, LIMIT).links] == ["https://www.example.com/a"]
 
 
-def test_what_stands_before_a_sitemap_does_no_harm() -> None:
+def test_text_before_a_sitemap_is_ignored() -> None:
     assert parse_sitemap(b"<br />\n<b>Notice</b>: x\n" + PAGES.encode(), URL, LIMIT) == parse_sitemap(
         PAGES.encode(), URL, LIMIT
     )
@@ -186,31 +187,33 @@ def test_what_stands_before_a_sitemap_does_no_harm() -> None:
     assert parse_sitemap(text, URL, LIMIT).links == (Link("https://www.example.com/a"),)
 
 
-def test_sitemaps_that_are_listed_as_pages_are_sitemaps() -> None:
-    found = parse_sitemap(b"<urlset><url><loc>/news-1.xml.gz</loc></url><url><loc>/a</loc></url></urlset>", URL, LIMIT)
-    assert [link.url for link in found.children] == ["https://www.example.com/news-1.xml.gz"]
-    assert [link.url for link in found.links] == ["https://www.example.com/a"]
+def test_a_sitemap_that_is_listed_as_a_page_is_treated_as_a_child() -> None:
+    sitemap = parse_sitemap(
+        b"<urlset><url><loc>/news-1.xml.gz</loc></url><url><loc>/a</loc></url></urlset>", URL, LIMIT
+    )
+    assert [link.url for link in sitemap.children] == ["https://www.example.com/news-1.xml.gz"]
+    assert [link.url for link in sitemap.links] == ["https://www.example.com/a"]
 
 
-def test_a_feed_may_stand_in_place_of_a_sitemap() -> None:
+def test_a_feed_is_accepted_as_a_sitemap() -> None:
     feed = b'<?xml version="1.0"?><rss><channel><item><title>A</title><link>/a</link></item></channel></rss>'
     assert parse_sitemap(feed, URL, LIMIT).links == (Link("https://www.example.com/a", title="A"),)
 
 
-def test_a_sitemap_in_an_index_may_lack_the_element_of_its_address() -> None:
+def test_an_index_entry_may_omit_the_loc_element() -> None:
     index = f"<sitemapindex {NAMESPACE}><sitemap>https://www.example.com/a.xml</sitemap></sitemapindex>"
     assert [child.url for child in parse_sitemap(index.encode(), URL, LIMIT).children] == [
         "https://www.example.com/a.xml"
     ]
 
 
-def test_an_entry_that_is_never_closed_hides_none_after_it() -> None:
-    found = parse_sitemap(b"<urlset><url><loc>/a</loc><loc>/b</loc></url></urlset>", URL, LIMIT).links
-    assert [link.url for link in found] == ["https://www.example.com/a", "https://www.example.com/b"]
+def test_an_unclosed_entry_does_not_hide_the_following_urls() -> None:
+    links = parse_sitemap(b"<urlset><url><loc>/a</loc><loc>/b</loc></url></urlset>", URL, LIMIT).links
+    assert [link.url for link in links] == ["https://www.example.com/a", "https://www.example.com/b"]
 
 
 @pytest.mark.parametrize("loc", ["&lt;![CDATA[{}]]&gt;", "[!CDATA:{}]", "<![CDATA[ {} ]]>"])
-def test_an_address_is_found_in_marks_that_a_template_has_escaped(loc: str) -> None:
+def test_escaped_cdata_markers_are_removed_from_a_url(loc: str) -> None:
     page = "https://www.example.com/a"
     (link,) = parse_sitemap(
         f"<urlset {NAMESPACE}><url><loc>{loc.format(page)}</loc></url></urlset>".encode(), URL, LIMIT
@@ -218,7 +221,7 @@ def test_an_address_is_found_in_marks_that_a_template_has_escaped(loc: str) -> N
     assert link.url == page
 
 
-def test_the_first_of_two_times_in_a_lastmod_counts() -> None:
+def test_the_first_of_two_timestamps_in_a_lastmod_is_used() -> None:
     entry = "<url><loc>https://quay.example/a</loc><lastmod>2026-08-28T10:00:00Z 2026-08-29T10:00:00Z</lastmod></url>"
     (link,) = parse_sitemap(f"<urlset>{entry}</urlset>".encode(), "https://quay.example/sitemap.xml", 1000).links
     assert link.published == datetime(2026, 8, 28, 10, tzinfo=UTC)

@@ -20,60 +20,55 @@ from aggregator.model import Page
 from aggregator.pipeline.fields import warn_once
 from aggregator.pipeline.reprocess.replay import replay
 from aggregator.stage import Item
-from tests import forked
-from tests.pipeline.house import ROOT, House
-from tests.pipeline.reprocess.test_replay import stored
-from tests.spiders.paper import Paper
+from tests.support import forked
+from tests.support.archived_pages import list_stored_stories
+from tests.support.articles import make_article_html
+from tests.support.mock_site import MockSite
+from tests.support.project import ROOT, SITES_PACKAGE, Project
 
 STAGES = {"pipelines.archive.Archive": 100, "pipelines.read.Read": 200, "pipelines.index.Index": 300}
-TEXT = """<p>The singer opened it on Monday, with her sister and a brass band, and sold two hundred buns by noon.</p>
-<p>She said that she had wanted to bake since she was six, and that the stage had only been a long detour.</p>
-<p>The shop employs eleven people, most of them former classmates, and gives what is left to a shelter.</p>
-<p>Her agency says that she will still play two concerts next spring, if the dough allows it.</p>"""
 calls: list[str] = []
 
 
-def article(title: str) -> str:
-    return f"<html><title>{title}</title><article><h1>{title}</h1>{TEXT}</article></html>"
-
-
 @pytest.mark.parametrize("program", ["aggregator", "scrapy"])
-def test_the_documented_pipeline_drops_for_good_and_edits(house: House, paper: Paper, program: str) -> None:
+def test_the_documented_pipeline_edits_stories_and_drops_them_permanently(
+    project: Project, site: MockSite, program: str
+) -> None:
     example = (ROOT / "docs" / "scrapy.md").read_text(encoding="utf-8").split("```python\n")[1].split("```")[0]
-    (house.folder / "house_style.py").write_text(example, encoding="utf-8")
-    paper.put("/story/bakery", article("EXCLUSIVE: Zora Quill opens a bakery"))
-    paper.put("/story/lottery", article("Zora Quill wins the lottery"))
-    house.site("paper", feeds=(paper.feed("/feed", "/story/bakery", "/story/lottery"),))
+    (project.folder / "house_style.py").write_text(example, encoding="utf-8")
+    site.put("/story/bakery", make_article_html("EXCLUSIVE: Zora Quill opens a bakery"))
+    site.put("/story/lottery", make_article_html("Zora Quill wins the lottery"))
+    project.add_site("paper", feeds=(site.add_feed("/feed", "/story/bakery", "/story/lottery"),))
     settings = {
-        "SPIDER_MODULES": "line_sites",
-        "ALLOWED_PRIVATE_HOSTS": paper.address,
+        "SPIDER_MODULES": SITES_PACKAGE,
+        "ALLOWED_PRIVATE_HOSTS": site.address,
         "DOWNLOAD_DELAY": "0",
         "AUTOTHROTTLE_ENABLED": "false",
-        "INDEX": house.index,
-        "ARCHIVE_DIR": str(house.archive),
+        "INDEX": project.index,
+        "ARCHIVE_DIR": str(project.archive),
         "READ_PROCESSES": "1",
         "ITEM_PIPELINES": json.dumps(STAGES | {"house_style.HouseStyle": 250}),
     }
     environment = {f"AGGREGATOR_{name}": value for name, value in settings.items()}
-    environment |= {"PATH": os.environ["PATH"], "PYTHONPATH": f"{house.folder}{os.pathsep}{ROOT}"}
-    command = ["crawl", "paper"] + (["-s", "SPIDER_MODULES=line_sites"] if program == "scrapy" else [])
+    environment |= {"PATH": os.environ["PATH"], "PYTHONPATH": f"{project.folder}{os.pathsep}{ROOT}"}
+    command = ["crawl", "paper"] + (["-s", f"SPIDER_MODULES={SITES_PACKAGE}"] if program == "scrapy" else [])
     first = forked.run(command, ROOT, environment, program=program)
     assert first.returncode == 0, first.stderr
     assert program == "scrapy" or "dropped 1 by_pipeline" in first.stderr
-    assert house.incoming() == []
+    assert project.incoming_urls() == []
     assert forked.run(command, ROOT, environment, program=program).returncode == 0
-    assert [story.title for story in house.stories().values()] == ["Zora Quill opens a bakery"]
-    assert house.record(paper.url("/story/lottery")).outcome == "by_pipeline"
+    assert [story.title for story in project.stories().values()] == ["Zora Quill opens a bakery"]
+    assert project.page_record(site.url("/story/lottery")).outcome == "by_pipeline"
 
 
-class Scripted:
-    """Does what the last segment of the page's URL says."""
+class ScriptedPipeline:
+    """Drops, fails on or edits an item, depending on the last segment of its URL."""
 
     def __init__(self, crawler: Any) -> None:
         self.crawler = crawler
 
     @classmethod
-    def from_crawler(cls, crawler: Any) -> "Scripted":
+    def from_crawler(cls, crawler: Any) -> "ScriptedPipeline":
         return cls(crawler)
 
     def open_spider(self) -> None:
@@ -102,17 +97,17 @@ class Scripted:
         return item
 
 
-class Stuck:
+class HangingPipeline:
     async def process_item(self, item: Item) -> None:
         await asyncio.Future()
 
 
-class Unopenable:
+class UnopenablePipeline:
     def open_spider(self) -> None:
         raise OSError("no database")
 
 
-def configure(folder: Path, pipeline: str, order: int) -> Config:
+def make_config(folder: Path, pipeline: str, order: int) -> Config:
     stages = ("pipelines.extract.Extract", "pipelines.attribution.Attribution")
     values = {"index": f"embedded:{folder / 'index'}", "archive_dir": folder / "archive", "read_stages": stages}
     values |= {"read_processes": 1, "item_pipelines": STAGES | {f"{__name__}.{pipeline}": order}}
@@ -121,17 +116,19 @@ def configure(folder: Path, pipeline: str, order: int) -> Config:
     return Config.load().model_copy(update=values)
 
 
-def archive(config: Config, *names: str) -> list[Path]:
+def archive_pages(config: Config, *names: str) -> list[Path]:
     writer = ArchiveWriter(config.archive_dir)
     for name in names:
-        writer.write(Page(f"https://news.example/{name}", article(name).encode(), "bbc", datetime.now(UTC)))
+        writer.write(Page(f"https://news.example/{name}", make_article_html(name).encode(), "bbc", datetime.now(UTC)))
     writer.close(is_done=False)
     return [writer.path]
 
 
-def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    config = configure(tmp_path, "Scripted", 250)
-    counts = replay(config, archive(config, "drop", "fail", "forget", "invalid", "edit"))["bbc"]
+def test_a_replay_runs_custom_pipelines_and_gives_every_page_an_outcome(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    config = make_config(tmp_path, "ScriptedPipeline", 250)
+    counts = replay(config, archive_pages(config, "drop", "fail", "forget", "invalid", "edit"))["bbc"]
     assert counts.new == 1
     assert dict(counts.dropped) == {"by_pipeline": 1}
     assert counts.quarantined == 3
@@ -142,7 +139,7 @@ def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, capl
     assert "KeyError: 'colour'" in errors["fail"]
     assert "returned NoneType instead of the item" in errors["forget"]
     assert "'published' an invalid value" in errors["invalid"]
-    (story,) = stored(config)
+    (story,) = list_stored_stories(config)
     assert story.authors == ("Ada Lind",)
     assert story.revision == 1
     assert story.published == datetime(2026, 11, 20, 10, tzinfo=UTC)
@@ -150,9 +147,9 @@ def test_a_replay_runs_them_and_gives_every_page_an_outcome(tmp_path: Path, capl
     assert "'revision', which is read-only" in caplog.text
 
 
-def test_a_pipeline_after_the_index_is_told_so(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    config = configure(tmp_path, "Scripted", 400)
-    counts = replay(config, archive(config, "drop", "edit"))["bbc"]
+def test_a_pipeline_after_the_index_stage_gets_a_warning(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    config = make_config(tmp_path, "ScriptedPipeline", 400)
+    counts = replay(config, archive_pages(config, "drop", "edit"))["bbc"]
     assert counts.new == 2
     assert counts.dropped.total() == 0
     assert counts.pending == 0
@@ -160,15 +157,15 @@ def test_a_pipeline_after_the_index_is_told_so(tmp_path: Path, caplog: pytest.Lo
     assert "edited a story that was already indexed" in caplog.text
 
 
-def test_a_pipeline_that_never_ends_does_not_block_a_recovery(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_hanging_pipeline_does_not_block_a_replay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.pipeline.reprocess.pipelines.ITEM_TIMEOUT_S", 0)
-    config = configure(tmp_path, "Stuck", 50)
-    assert replay(config, archive(config, "edit"))["bbc"].quarantined == 1
+    config = make_config(tmp_path, "HangingPipeline", 50)
+    assert replay(config, archive_pages(config, "edit"))["bbc"].quarantined == 1
 
 
-def test_pages_wait_if_a_pipeline_cannot_be_opened(tmp_path: Path) -> None:
-    config = configure(tmp_path, "Unopenable", 250)
-    paths = archive(config, "edit")
+def test_pages_stay_pending_if_a_pipeline_cannot_be_opened(tmp_path: Path) -> None:
+    config = make_config(tmp_path, "UnopenablePipeline", 250)
+    paths = archive_pages(config, "edit")
     with pytest.raises(BadSetting, match="no database"):
         replay(config, paths)
     assert list(runs.unfinished_files(config.archive_dir)) == paths

@@ -1,7 +1,8 @@
-"""A loopback port that the tests own, and that the crawler must never connect to."""
+"""A loopback port and a local file that belong to the tests, and that the crawler must never reach."""
 
 import socket
 from contextlib import suppress
+from pathlib import Path
 
 
 def _listen() -> int:
@@ -14,4 +15,5 @@ def _listen() -> int:
     return port
 
 
-PORT = _listen()
+FORBIDDEN_PORT = _listen()
+FORBIDDEN_FILE_URL = Path(__file__).with_name("forbidden_file.txt").as_uri()
