@@ -3,6 +3,7 @@
 import errno
 import os
 import sqlite3
+import time
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from itertools import islice
@@ -21,6 +22,7 @@ T = TypeVar("T")
 SCHEMA = 7  # increase it whenever a table or the meaning of a stored value changes
 DATABASE_FILE = "record.sqlite"
 BUSY_TIMEOUT_S = 60  # how long a write waits for another process; a batch of 500 stories takes 0.1 s
+_BUSY_RETRY_S = 0.01
 DISK_FULL_CODES = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR_SHMSIZE)  # even readers need space for the -shm file
 JSON_LIST = "(SELECT value FROM json_each(?))"  # for `IN`: any number of values, passed as one JSON array
 
@@ -112,7 +114,7 @@ class Database:
     def _connect(self) -> sqlite3.Connection:
         db = sqlite3.connect(self.file, timeout=BUSY_TIMEOUT_S, isolation_level=None, check_same_thread=False)
         try:
-            if db.execute("PRAGMA journal_mode = WAL").fetchone()[0] != "wal":
+            if not _enable_wal(db):
                 raise sqlite3.OperationalError("its file system does not support WAL mode; move it to a local disk")
             db.execute("PRAGMA synchronous = FULL")  # a committed write survives a power failure
         except sqlite3.Error:
@@ -162,6 +164,21 @@ class Database:
                 if error.sqlite_errorcode in _BACKUP_WRITE_CODES:
                     raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC), str(file)) from error
                 raise
+
+
+def _enable_wal(db: sqlite3.Connection) -> bool:
+    """Switch to WAL mode, and return whether that is supported.
+
+    SQLite's busy timeout does not cover this switch, so it is retried while another process creates the same file.
+    """
+    deadline = time.monotonic() + BUSY_TIMEOUT_S
+    while True:
+        try:
+            return bool(db.execute("PRAGMA journal_mode = WAL").fetchone()[0] == "wal")
+        except sqlite3.OperationalError as error:
+            if error.sqlite_errorcode != sqlite3.SQLITE_BUSY or time.monotonic() >= deadline:
+                raise
+        time.sleep(_BUSY_RETRY_S)
 
 
 def _schema_version(db: sqlite3.Connection) -> int:
