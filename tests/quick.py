@@ -1,7 +1,7 @@
 """Runs the tests that open no socket and start no process: `pytest -p tests.quick`.
 
-A test that asks for a socket or a process is refused it, and is reported as skipped. No test has to be marked. Those
-that are marked as needing Elasticsearch are not even begun, and are counted as deselected.
+A test that tries to open a socket or start a process is skipped at that moment, so no test needs a marker. Tests that
+are marked as needing Elasticsearch are deselected.
 """
 
 import asyncio
@@ -14,64 +14,66 @@ from typing import Any, NoReturn
 import pytest
 from hypothesis import settings
 
-EXAMPLES = 10  # of a property; `make test` tries 100
-LEFT_OUT = "opens a socket or starts a process; `make test` runs it"
-REFUSED = {  # audit events, see https://docs.python.org/3/library/audit_events.html
+EXAMPLES = 10  # per property test; `make test` tries 100
+SKIP_REASON = "opens a socket or starts a process; `make test` runs it"
+BLOCKED = {  # audit events, see https://docs.python.org/3/library/audit_events.html
     *("socket.getaddrinfo", "socket.gethostbyname", "subprocess.Popen", "os.exec", "os.fork", "os.forkpty"),
     *("os.posix_spawn", "os.system"),
 }
-WATCHED = {*REFUSED, "socket.__new__"}
+WATCHED = {*BLOCKED, "socket.__new__"}
 NETWORKS = {socket.AF_INET, socket.AF_INET6}
 
 
 class Guard:
-    """Refuses sockets and processes while a test runs. is_asked: whether the test has asked for one."""
+    """Skips the running test when it opens a socket or starts a process."""
 
     def __init__(self) -> None:
-        self.is_on = self.is_asked = False
+        self.is_active = self.was_triggered = False
 
-    def refuse(self) -> NoReturn:
+    def skip_test(self) -> NoReturn:
         """Skip the test."""
-        self.is_asked = True
-        pytest.skip(LEFT_OUT)
+        self.was_triggered = True
+        pytest.skip(SKIP_REASON)
 
-    def audit(self, event: str, given: tuple[Any, ...]) -> None:
+    def audit(self, event: str, args: tuple[Any, ...]) -> None:
         """Called by Python before each of its audited events."""
-        if event in WATCHED and self.is_on and (event in REFUSED or given[1] in NETWORKS):  # most events are others
-            self.refuse()
+        if (
+            event in WATCHED and self.is_active and (event in BLOCKED or args[1] in NETWORKS)
+        ):  # WATCHED is the fast path
+            self.skip_test()
 
     @pytest.hookimpl(wrapper=True)
     def pytest_runtest_protocol(self) -> Generator[None, object, object]:
         """Guard the test with its fixtures, but not what pytest-xdist does between tests."""
-        self.is_on, self.is_asked = True, False
+        self.is_active, self.was_triggered = True, False
         try:
             return (yield)
         finally:
-            self.is_on = False
-            asyncio._set_running_loop(None)  # Playwright leaves one behind when it is refused its process
+            self.is_active = False
+            asyncio._set_running_loop(None)  # Playwright leaves one behind if its process cannot start
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_makereport(self, call: pytest.CallInfo[None]) -> None:
-        """Skip also where a thread or a shared fixture was refused, and where the test went on after the refusal."""
+        """Also report a skip if it was raised in a thread or a shared fixture, or if the test caught it."""
         error = call.excinfo and call.excinfo.value
-        if was_refused(error) or (self.is_asked and (error or call.when == "call")):
+        if is_caused_by_guard(error) or (self.was_triggered and (error or call.when == "call")):
             call.excinfo = SKIPPED
 
 
-def skipped() -> pytest.ExceptionInfo[BaseException]:
-    """What pytest is told of each refusal. To describe where an error came from takes longer than most tests."""
+def make_skip_info() -> pytest.ExceptionInfo[BaseException]:
+    """Return an exception info for all skips to share, because formatting a deep traceback is slow."""
     try:
-        pytest.skip(LEFT_OUT)
+        pytest.skip(SKIP_REASON)
     except pytest.skip.Exception as error:
         return pytest.ExceptionInfo.from_exception(error)
 
 
-SKIPPED = skipped()
+SKIPPED = make_skip_info()
 
 
-def was_refused(error: BaseException | None) -> bool:
-    """Whether an error came of a refusal."""
-    while error and LEFT_OUT not in str(error):
+def is_caused_by_guard(error: BaseException | None) -> bool:
+    """Return whether an error was caused by the guard."""
+    while error and SKIP_REASON not in str(error):
         error = error.__context__
     return error is not None
 
@@ -86,9 +88,9 @@ def pytest_configure(config: pytest.Config) -> None:
     sys.addaudithook(guard.audit)
     start = multiprocessing.util.spawnv_passfds  # has no audit event
 
-    def spawn(*given: Any) -> int:
-        if guard.is_on:
-            guard.refuse()
-        return int(start(*given))
+    def spawn(*args: Any) -> int:
+        if guard.is_active:
+            guard.skip_test()
+        return int(start(*args))
 
     multiprocessing.util.spawnv_passfds = spawn

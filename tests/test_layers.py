@@ -1,4 +1,4 @@
-"""Who may import whom: the packages, the folders of the program, and the big libraries."""
+"""Import rules for the top-level packages, the layers of the program and the big libraries."""
 
 import ast
 import re
@@ -10,12 +10,12 @@ from graphlib import TopologicalSorter
 from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
-MAY_NOT = {
+FORBIDDEN_IMPORTS = {
     "aggregator": {"pipelines", "settings", "tests", "benchmarks"},
     "pipelines": {"settings", "tests", "benchmarks"},
     "settings": {"aggregator", "pipelines", "tests", "benchmarks"},
 }
-IMPORTERS = {
+ALLOWED_IMPORTERS = {
     "scrapy": (
         "aggregator/spiders/",
         "aggregator/fetch/",
@@ -53,7 +53,7 @@ IMPORTERS = {
     "typer": ("aggregator/cli/",),
     "rich": ("aggregator/cli/",),
 }
-PATHS = sorted(str(path.relative_to(ROOT)) for package in MAY_NOT for path in (ROOT / package).rglob("*.py"))
+PATHS = sorted(str(path.relative_to(ROOT)) for package in FORBIDDEN_IMPORTS for path in (ROOT / package).rglob("*.py"))
 TABLE = re.compile(r"^\| (\d+) \| (`.+`) \| .+ \|$", re.MULTILINE)  # in docs/design.md, lowest layer first
 LAYER = {
     package.strip("`/"): int(layer)
@@ -62,95 +62,104 @@ LAYER = {
 }
 FILES = {
     path.removesuffix(".py").replace("/", "."): path for path in PATHS if path.startswith("aggregator/")
-}  # by the name that is imported
-BLOCKS = ("body", "orelse", "finalbody", "handlers", "cases")  # where a statement holds others
+}  # by module name
+BLOCKS = ("body", "orelse", "finalbody", "handlers", "cases")  # the AST fields that contain statements
 
 
 @cache
-def imported(path: str) -> frozenset[tuple[str, str]]:
-    """What a file imports, anywhere in it, for types too: a module, and the name from it or ""."""
-    found = set()
-    for statement in imports(ast.parse((ROOT / path).read_text(encoding="utf-8")).body):
+def read_imports(path: str) -> frozenset[tuple[str, str]]:
+    """Return (module, name) for each import anywhere in a file. The name is empty for `import module`."""
+    imports = set()
+    for statement in walk_imports(ast.parse((ROOT / path).read_text(encoding="utf-8")).body):
         module = statement.module if isinstance(statement, ast.ImportFrom) else None
-        found |= {(module, alias.name) if module else (alias.name, "") for alias in statement.names}
-    return frozenset(found)
+        imports |= {(module, alias.name) if module else (alias.name, "") for alias in statement.names}
+    return frozenset(imports)
 
 
-def imports(block: Iterable[ast.AST]) -> Iterator[ast.Import | ast.ImportFrom]:
-    """The imports among some statements and within them."""
+def walk_imports(block: Iterable[ast.AST]) -> Iterator[ast.Import | ast.ImportFrom]:
+    """Yield the import statements of a block, including nested ones."""
     for statement in block:
         if isinstance(statement, (ast.Import, ast.ImportFrom)):
             yield statement
         else:
             for name in BLOCKS:
-                yield from imports(getattr(statement, name, ()))
+                yield from walk_imports(getattr(statement, name, ()))
 
 
-def packages(path: str) -> set[str]:
-    """The top-level packages that a file imports."""
-    return {module.partition(".")[0] for module, _ in imported(path)}
+def imported_packages(path: str) -> set[str]:
+    """Return the top-level packages that a file imports."""
+    return {module.partition(".")[0] for module, _ in read_imports(path)}
 
 
-def files(file: str) -> set[str]:
-    """The files of the program that a file imports."""
-    names = {f"{module}.{name}" if is_file(f"{module}.{name}") else module for module, name in imported(FILES[file])}
-    return {name if name in FILES else f"{name}.__init__" for name in names if is_file(name)}
+def imported_modules(file: str) -> set[str]:
+    """Return the modules of the program that a file imports."""
+    names = {
+        f"{module}.{name}" if is_module(f"{module}.{name}") else module for module, name in read_imports(FILES[file])
+    }
+    return {name if name in FILES else f"{name}.__init__" for name in names if is_module(name)}
 
 
-def is_file(name: str) -> bool:
-    """Whether a dotted name is that of a file or folder of the program."""
+def is_module(name: str) -> bool:
+    """Return whether a dotted name is a module or package of the program."""
     return name in FILES or f"{name}.__init__" in FILES
 
 
 def package_of(file: str) -> str:
-    """The folder or file at the top of the program that a file belongs to."""
+    """Return the direct child of `aggregator` that contains a module."""
     return file.split(".")[1]
 
 
-def test_a_package_imports_only_what_it_may() -> None:
-    wrong = {path: packages(path) & MAY_NOT[path.partition("/")[0]] for path in PATHS}
-    assert not {path: names for path, names in wrong.items() if names}
+def test_top_level_packages_have_no_forbidden_imports() -> None:
+    violations = {path: imported_packages(path) & FORBIDDEN_IMPORTS[path.partition("/")[0]] for path in PATHS}
+    assert not {path: names for path, names in violations.items() if names}
 
 
 def test_a_big_library_is_imported_only_where_it_is_listed() -> None:
-    used = ((path, library) for path in PATHS for library in packages(path) & IMPORTERS.keys())
-    wrong = [
-        f"{path} imports {one}; go through {IMPORTERS[one]}"
-        for path, one in used
-        if not path.startswith(IMPORTERS[one])
+    violations = [
+        f"{path} imports {library}; go through {ALLOWED_IMPORTERS[library]}"
+        for path in PATHS
+        for library in imported_packages(path) & ALLOWED_IMPORTERS.keys()
+        if not path.startswith(ALLOWED_IMPORTERS[library])
     ]
-    assert not wrong
+    assert not violations
 
 
-def test_every_import_is_seen_wherever_it_is() -> None:
+def test_nested_imports_are_found() -> None:
     assert {"aggregator/archive/runs.py", "pipelines/read.py", "settings/crawl.py"} <= set(PATHS)
-    within = (
+    sources = (
         "try:\n  import a\nexcept E:\n  import b\nelse:\n  import c\nfinally:\n  import d",
         "class A:\n def f(self):\n  with x:\n   if y: pass\n   else: import e",
         "match z:\n case 1:\n  while y: import f",
     )
-    assert {one.names[0].name for one in imports(ast.parse("\n".join(within)).body)} == set("abcdef")
+    assert {node.names[0].name for node in walk_imports(ast.parse("\n".join(sources)).body)} == set("abcdef")
 
 
 def test_a_file_imports_only_from_layers_below() -> None:
-    wrong = [
-        f"{file} (layer {LAYER[package_of(file)]}) imports {other}, which is not below it"
+    violations = [
+        f"{file} (layer {LAYER[package_of(file)]}) imports {dependency}, which is not below it"
         for file in FILES.keys() - {"aggregator.__init__"}
-        for other in files(file)
-        if package_of(other) not in (package_of(file), "__init__")
-        and LAYER[package_of(other)] >= LAYER[package_of(file)]
+        for dependency in imported_modules(file)
+        if package_of(dependency) not in (package_of(file), "__init__")
+        and LAYER[package_of(dependency)] >= LAYER[package_of(file)]
     ]
-    assert not wrong
+    assert not violations
 
 
 def test_no_package_has_an_import_cycle() -> None:
     graphs: dict[str, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
     for file in FILES:
-        for other in files(file):
-            mine, theirs = file.split("."), other.split(".")
-            depth = next((at for at, pair in enumerate(zip(mine, theirs, strict=False)) if pair[0] != pair[1]), None)
-            if depth is not None and "__init__" not in (mine[depth], theirs[depth]):
-                graphs[".".join(mine[:depth])][mine[depth]].add(theirs[depth])
+        for dependency in imported_modules(file):
+            importer_parts, dependency_parts = file.split("."), dependency.split(".")
+            depth = next(
+                (
+                    at
+                    for at, pair in enumerate(zip(importer_parts, dependency_parts, strict=False))
+                    if pair[0] != pair[1]
+                ),
+                None,
+            )
+            if depth is not None and "__init__" not in (importer_parts[depth], dependency_parts[depth]):
+                graphs[".".join(importer_parts[:depth])][importer_parts[depth]].add(dependency_parts[depth])
     for graph in graphs.values():
         TopologicalSorter(graph).prepare()  # raises CycleError, which names them
 

@@ -1,4 +1,4 @@
-"""The table of limits has the numbers of the program."""
+"""The table of limits in docs/operations.md matches the constants in the program."""
 
 import re
 from pathlib import Path
@@ -10,10 +10,10 @@ TABLE = (Path(__file__).parent.parent / "docs" / "operations.md").read_text(enco
 ROWS = re.findall(r"^\| ([^|]+) \| (\d+(?:,\d{3})*)[^|]* \| `([\w.]+)\.([A-Z_]+)` \|$", TABLE, re.MULTILINE)
 
 
-def test_every_row_is_read() -> None:
+def test_every_row_of_the_table_is_parsed() -> None:
     assert len(ROWS) == TABLE.count("| `aggregator.")
 
 
-@pytest.mark.parametrize(("what", "most", "module", "name"), ROWS)
-def test_a_limit_is_what_the_table_says(what: str, most: str, module: str, name: str) -> None:
-    assert f"{resolve_name(module + ':' + name):,}" == most, what
+@pytest.mark.parametrize(("description", "limit", "module", "name"), ROWS)
+def test_a_documented_limit_matches_its_constant(description: str, limit: str, module: str, name: str) -> None:
+    assert f"{resolve_name(module + ':' + name):,}" == limit, description

@@ -1,20 +1,21 @@
-"""The ways from the data model to JSON and back."""
+"""Serialisation of the data model."""
 
 import json
-from datetime import UTC, datetime
+from datetime import UTC
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from aggregator.model import Profile, Story, from_dict, from_json, from_stored, to_dict, to_json
+from tests.support.stories import make_story
 
-MOMENTS = st.datetimes(timezones=st.just(UTC))
+DATETIMES = st.datetimes(timezones=st.just(UTC))
 STORIES = st.builds(
     Story,
-    fetched=MOMENTS,
-    first_seen=MOMENTS,
-    published=st.none() | MOMENTS,
+    fetched=DATETIMES,
+    first_seen=DATETIMES,
+    published=st.none() | DATETIMES,
     body=st.text(),
     authors=...,
     media=...,
@@ -23,18 +24,18 @@ STORIES = st.builds(
     keys=st.tuples(st.integers(0, 2**64 - 1)),
     profile=st.builds(Profile, terms=st.dictionaries(st.text(), st.floats(0, 1))),
 )
-NOON = datetime(2026, 3, 4, 12, tzinfo=UTC)
-FIELDS = to_dict(Story("a", "https://news.example/a", "https://news.example/a", "news", NOON, NOON))
+FIELDS = to_dict(make_story("a"))
 
 
 @given(STORIES)
-def test_every_way_back_gives_the_story(story: Story) -> None:
+def test_a_story_survives_a_round_trip(story: Story) -> None:
     assert from_json(Story, [to_json(story), to_json(story).encode()]) == [story, story]
-    assert from_stored(Story, to_dict(story)) == from_dict(Story, to_dict(story)) == story
+    assert from_stored(Story, to_dict(story)) == story
+    assert from_dict(Story, to_dict(story)) == story
 
 
 @pytest.mark.parametrize(
-    "odd",
+    "overrides",
     [
         {"revision": 2.0},
         {"published_confidence": 1},
@@ -43,11 +44,13 @@ def test_every_way_back_gives_the_story(story: Story) -> None:
         {"updated": "2026-03-04T13:00:00+01:00"},
     ],
 )
-def test_what_another_version_or_a_stage_has_stored_is_read_alike_in_every_way(odd: dict[str, object]) -> None:
-    fields = FIELDS | odd
-    assert from_json(Story, [json.dumps(fields)]) == [from_stored(Story, fields)] == [from_dict(Story, fields)]
+def test_all_loaders_read_unusual_stored_values_alike(overrides: dict[str, object]) -> None:
+    fields = FIELDS | overrides
+    expected = from_dict(Story, fields)
+    assert from_json(Story, [json.dumps(fields)]) == [expected]
+    assert from_stored(Story, fields) == expected
 
 
-def test_a_field_of_the_wrong_type_is_named() -> None:
+def test_the_error_names_a_field_of_the_wrong_type() -> None:
     with pytest.raises(ValueError, match="authors"):
         from_json(Story, [json.dumps(FIELDS | {"authors": 3})])

@@ -25,9 +25,9 @@ def test_an_old_path_warns_and_gives_the_names_of_the_new_module() -> None:
         sys.modules.pop(old, None)
         with pytest.warns(DeprecationWarning, match=f"{old} is now {current_path(old)}"):
             module = import_module(old)
-        home = import_module(current_path(old))
-        if not any(f"{old}:{name}" in RENAMED for name in vars(home)):
-            assert module is home
+        target = import_module(current_path(old))
+        if not any(f"{old}:{name}" in RENAMED for name in vars(target)):
+            assert module is target
 
 
 def test_no_old_path_is_in_use_again() -> None:
@@ -42,21 +42,21 @@ def test_an_old_path_hides_no_name_of_its_package() -> None:
         parent, _, name = old.rpartition(".")
         package = import_module(parent)
         assert package.__file__
-        if name in own_names(package.__file__) and current_path(old) != f"{package.__name__}.{name}":
+        if name in list_bound_names(package.__file__) and current_path(old) != f"{package.__name__}.{name}":
             hidden.add(old)
     assert not hidden
 
 
 @cache
-def own_names(file: str) -> set[str]:
-    """The names that a file defines or imports."""
+def list_bound_names(file: str) -> set[str]:
+    """Return the names that a file defines or imports."""
     table = symtable(Path(file).read_text(encoding="utf-8"), file, "exec")
     return {symbol.get_name() for symbol in table.get_symbols() if symbol.is_assigned() or symbol.is_imported()}
 
 
 def test_a_module_of_a_moved_package_is_loaded_once() -> None:
     sys.modules.pop("aggregator.coverage.english", None)
-    with pytest.warns(DeprecationWarning, match="aggregator.coverage") as caught:  # the package's, too, if it is new
+    with pytest.warns(DeprecationWarning, match="aggregator.coverage") as caught:  # the package may warn as well
         old = import_module("aggregator.coverage.english")
     assert any("aggregator.coverage.english is now" in str(warning.message) for warning in caught)
     assert old is import_module(current_path("aggregator.clusters.coverage.english"))
@@ -79,15 +79,15 @@ def test_an_old_name_warns_and_gives_the_new_object() -> None:
         module, _, name = old.partition(":")
         if "." in name:
             continue
-        home = import_module(module)
+        target = import_module(module)
         with warnings.catch_warnings(record=True, action="always") as caught:
-            value = getattr(home, name)
+            value = getattr(target, name)
         new = resolve_name(current_name(old))
         assert caught or value is new, f"{old} is in use for something else"
         assert (value.__wrapped__ if alias.parameters else value) is new, old
 
 
-def test_an_old_member_has_a_new_one_and_hides_none() -> None:
+def test_every_renamed_member_exists_and_its_old_name_is_not_a_field() -> None:
     for old, alias in RENAMED.items():
         owner, _, member = old.rpartition(".")
         if ":" not in owner or member == "__init__":
@@ -103,42 +103,42 @@ def test_no_name_is_listed_twice() -> None:
     assert not [old for old, count in counts.items() if count > 1]
 
 
-def test_a_moved_module_with_a_changed_name_has_its_other_names() -> None:
+def test_a_moved_module_with_a_renamed_member_keeps_its_other_names() -> None:
     old = import_module("aggregator.people.review")
     assert old.Review is import_module("aggregator.people.gazetteer.changes.review").Review
     assert old.reason is import_module("aggregator.search.analytics.newcomers").reason
     assert not hasattr(old, "nothing")
 
 
-def test_old_members_and_parameters_reach_the_new_ones() -> None:
+def test_old_members_and_parameters_are_forwarded() -> None:
     @dataclass
-    class Counted:
+    class Tally:
         total: int
 
         def add(self, amount: int) -> int:
             return self.total + amount
 
-    Counted.sum = moved._OldMember("sum", NameAlias("m:Counted.sum", "total", {}))
-    Counted.plus = moved._OldMember("plus", NameAlias("m:Counted.plus", "add", {"more": "amount"}))
-    constructor = NameAlias("m:Counted.__init__", "__init__", {"sum": "total"})
-    Counted.__init__ = moved._accept_old_keywords(Counted.__init__, constructor)
-    counted = replace(Counted(sum=1), sum=2)
-    assert counted.total == 2
-    assert counted.sum == 2
-    assert counted.plus(more=3) == 5
+    Tally.sum = moved._OldMember("sum", NameAlias("m:Tally.sum", "total", {}))
+    Tally.plus = moved._OldMember("plus", NameAlias("m:Tally.plus", "add", {"more": "amount"}))
+    constructor = NameAlias("m:Tally.__init__", "__init__", {"sum": "total"})
+    Tally.__init__ = moved._accept_old_keywords(Tally.__init__, constructor)
+    tally = replace(Tally(sum=1), sum=2)
+    assert tally.total == 2
+    assert tally.sum == 2
+    assert tally.plus(more=3) == 5
     with pytest.warns(DeprecationWarning, match="is now called total"):
-        counted.sum = 4
-    assert counted.total == 4
+        tally.sum = 4
+    assert tally.total == 4
 
 
-def test_contradictions_are_found_in_a_whole_gazetteer_too() -> None:
+def test_the_old_contradictions_function_accepts_a_gazetteer() -> None:
     people = import_module("aggregator.people.gazetteer")
     entry = import_module("aggregator.people.gazetteer.entry")
     entries = [entry.Entry.of("ada-brisk", "Ada Brisk", ()), entry.Entry.of("milo-vance", "Milo Vance", ())]
-    sound = people.Gazetteer.of(entries, [entry.Couple("Brance", ("ada-brisk", "milo-vance"))])
+    valid = people.Gazetteer.of(entries, [entry.Couple("Brance", ("ada-brisk", "milo-vance"))])
     old = import_module("aggregator.people.contradictions")
-    assert list(old.contradictions(sound)) == []
-    broken = replace(sound, couples=(entry.Couple("Brance", ("ada-brisk", "nobody")),))
+    assert list(old.contradictions(valid)) == []
+    broken = replace(valid, couples=(entry.Couple("Brance", ("ada-brisk", "nobody")),))
     assert len(list(old.contradictions(broken))) == 1
 
 

@@ -1,4 +1,4 @@
-"""Parsers of our own: whatever they are given, they give a result or say in a sentence why there is none."""
+"""Property tests: for any input, each parser returns a result or raises one of the program's errors."""
 
 import io
 import json
@@ -18,15 +18,15 @@ from aggregator.sites.opml import Subscription, read_opml
 from aggregator.spiders.discovery import feeds, sitemaps
 from aggregator.text import jsonlines, tables
 from aggregator.text.encodings import decode_text
-from tests.fuzz import tried
+from tests.support.fuzzing import fuzz_settings
 
-TRIED = tried()
+SETTINGS = fuzz_settings()
 URL = "https://quay.example/feed"
-SIGNS = st.sampled_from(
+SYMBOLS = st.sampled_from(
     [*'"()[]{}:*~^+-!/\\<>|&,;=#', " ", " AND ", " OR ", " NOT ", " TO ", "\n", "\r\n", "\t", "\0", "\u202e", "’", "…"]
 )
 WORDS = st.one_of(
-    SIGNS,
+    SYMBOLS,
     st.sampled_from([*(f"{field}:" for field in FIELDS), "zora", "Été", "now-3d", "2026-11-05", ">2026", "99999999"]),
     st.text(max_size=6),
 )
@@ -51,23 +51,23 @@ JSON = st.recursive(
 )
 
 
-@TRIED
+@SETTINGS
 @given(TEXT)
-def test_a_query_is_always_understood_as_something(text: str) -> None:
-    found = parser.parse(text)
-    assert all(note.strip() for note in found.notes)
+def test_any_query_can_be_parsed(text: str) -> None:
+    query = parser.parse(text)
+    assert all(note.strip() for note in query.notes)
 
 
-@TRIED
+@SETTINGS
 @given(st.sampled_from(["published:", "fetched:"]), TEXT)
-def test_a_day_in_a_query_is_a_time_or_is_told(field: str, text: str) -> None:
+def test_any_date_in_a_query_can_be_parsed(field: str, text: str) -> None:
     assert parser.parse(f"{field}[{text} TO *]").node
     assert parser.parse(f"{field}{text}").node
 
 
-@TRIED
+@SETTINGS
 @given(st.one_of(MARKUP, TEXT), st.sampled_from(["", "application/json", "text/xml"]))
-def test_a_feed_has_links_or_is_refused(text: str, content_type: str) -> None:
+def test_a_feed_gives_http_links_or_raises_an_error(text: str, content_type: str) -> None:
     for read in (feeds.parse_feed, lambda body, url, _: sitemaps.parse_sitemap(body, url, 1 << 20).links):
         try:
             links = read(text.encode("utf-8", "replace"), URL, content_type)  # type: ignore[operator]
@@ -76,65 +76,65 @@ def test_a_feed_has_links_or_is_refused(text: str, content_type: str) -> None:
         assert all(link.url.startswith("http") for link in links)
 
 
-@TRIED
+@SETTINGS
 @given(MARKUP)
-def test_a_list_of_feeds_has_some_or_is_refused(text: str) -> None:
+def test_an_opml_file_gives_subscriptions_or_is_rejected(text: str) -> None:
     try:
-        found = read_opml(text.encode("utf-8", "replace"))
+        subscriptions = read_opml(text.encode("utf-8", "replace"))
     except BadInput:
         return
-    assert found
-    assert all(isinstance(one, Subscription) and one.feed.startswith("http") for one in found)
+    assert subscriptions
+    assert all(isinstance(entry, Subscription) and entry.feed.startswith("http") for entry in subscriptions)
 
 
-@TRIED
+@SETTINGS
 @given(JSON, TEXT)
-def test_data_in_a_script_is_found_whatever_stands_around_it(value: object, around: str) -> None:
+def test_json_in_a_script_is_parsed_with_any_surrounding_text(value: object, around: str) -> None:
     assert all(
-        page_data.longest_text(one) is not None
-        for one in page_data.json_values(f"{around} = {json.dumps(value)};{around}")
+        page_data.longest_text(parsed) is not None
+        for parsed in page_data.json_values(f"{around} = {json.dumps(value)};{around}")
     )
 
 
-@TRIED
+@SETTINGS
 @given(st.lists(st.dictionaries(st.text(max_size=8), JSON, min_size=1), max_size=5))
-def test_json_lines_are_read_as_they_were_written(rows: list[dict[str, object]]) -> None:
+def test_json_lines_survive_a_round_trip(rows: list[dict[str, object]]) -> None:
     file = io.BytesIO("".join(f"{jsonlines.dump(row)}\n" for row in rows).encode())
     assert [line.fields for line in jsonlines.load(file)] == rows
 
 
-@TRIED
+@SETTINGS
 @given(st.lists(BYTES, max_size=6))
-def test_each_line_is_json_or_says_why_not(lines: list[bytes]) -> None:
+def test_each_json_line_has_either_fields_or_an_error(lines: list[bytes]) -> None:
     for line in jsonlines.load(io.BytesIO(b"\n".join(lines))):
         assert (line.fields is None) == bool(line.error)
 
 
-@TRIED
+@SETTINGS
 @given(BYTES, st.sampled_from(["name,born\n", "Name;Other names\r\n", "\ufeffperson,personLabel\n", ""]))
-def test_a_table_of_people_has_rows_or_is_refused(body: bytes, header: str) -> None:
+def test_a_table_of_people_gives_rows_or_is_rejected(body: bytes, header: str) -> None:
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "people.csv"
         path.write_bytes(header.encode() + body)
         try:
-            found = list(foreign.read_rows(path))
+            rows = list(foreign.read_rows(path))
         except BadInput:
             return
-    assert all(one.name if isinstance(one, PersonRow) else isinstance(one, InvalidRow) and one.reason for one in found)
+    assert all(row.name if isinstance(row, PersonRow) else isinstance(row, InvalidRow) and row.reason for row in rows)
 
 
-@TRIED
+@SETTINGS
 @given(st.text(max_size=60), st.sampled_from(["utf-8", "utf-8-sig", "utf-16", "utf-32"]))
-def test_a_saved_text_is_read_as_it_was_written(text: str, charset: str) -> None:
+def test_unicode_text_is_decoded_in_any_encoding(text: str, charset: str) -> None:
     plain = text.replace("\0", "").lstrip("\ufeff")
     try:
         body = plain.encode(charset)
-    except UnicodeEncodeError:  # a lone surrogate, which no file has
+    except UnicodeEncodeError:  # a lone surrogate cannot be encoded
         return
     assert decode_text(body) == plain
 
 
-@TRIED
+@SETTINGS
 @given(st.integers(0, 10**9), st.sampled_from([",", ".", " ", "\u202f", "’"]))
-def test_a_number_is_read_with_any_mark_between_its_thousands(number: int, mark: str) -> None:
-    assert tables.parse_integer(f"{number:,}".replace(",", mark)) == number
+def test_an_integer_is_parsed_with_any_thousands_separator(number: int, separator: str) -> None:
+    assert tables.parse_integer(f"{number:,}".replace(",", separator)) == number

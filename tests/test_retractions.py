@@ -18,47 +18,54 @@ from aggregator.query.nodes import Between, Everything
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.backtest import backtest_last_week
 from aggregator.watch.checks import check_watches
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
-from tests.web.conftest import API, NOW, application, client_of, people
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import API, NOW, make_app, make_client, make_web_gazetteer
 
 HEADLINE = "Odalys Merrowick dies at 41"
 OTHER_HEADLINE = "Odalys Merrowick is found at home"
 RETRACTION = Notice("retraction", "We have withdrawn this story.")
 MENTION = Mention(ODALYS.id, "title", 0, len(ODALYS.name), ODALYS.name, "full name", 1.0)
-RETRACTED = story("dies", title=HEADLINE, body=told_otherwise("first"), people=[ODALYS])
+RETRACTED = make_full_story("dies", title=HEADLINE, body=unique_body("first"), people=[ODALYS])
 
 
-def make_story(slug, site, title, hours, **fields):
+def make_odalys_story(slug, site, title, hours, **fields):
     at = NOON + timedelta(hours=hours)
-    plain = story(slug, site=site, title=title, body=told_otherwise(slug), people=[ODALYS], published=at, fetched=at)
+    plain = make_full_story(
+        slug, site=site, title=title, body=unique_body(slug), people=[ODALYS], published=at, fetched=at
+    )
     return replace(plain, mentions=(MENTION,), thread=RETRACTED.id, **{"cluster": plain.id, **fields})
 
 
 @pytest.fixture(scope="module", params=["alone", "with other outlets"])
 def index(request, tmp_path_factory):
-    """The retracted story began its event and its thread."""
+    """An index in which the retracted story is the first of its event and its thread."""
     retracted = replace(
-        make_story("dies", RETRACTED.site, HEADLINE, 0),
+        make_odalys_story("dies", RETRACTED.site, HEADLINE, 0),
         happenings=("death",),
         notices=(RETRACTION,),
         evidence=Evidence("reportedly", HEADLINE, "title"),
     )
-    stories = [retracted, make_story("tour", "tattle", "Odalys Merrowick plans a tour", 3)]
+    stories = [retracted, make_odalys_story("tour", "tattle", "Odalys Merrowick plans a tour", 3)]
     if request.param == "with other outlets":
-        stories += [make_story(site, site, OTHER_HEADLINE, 1, cluster=retracted.id) for site in ("tattle", "gazette")]
-    with closing(open_index(f"embedded:{tmp_path_factory.mktemp('retracted')}")) as opened:
-        opened.load([replace(one, fetches=(Fetch(one.fetched, one.text_hash, one.notices),)) for one in stories])
-        opened.refresh()
-        yield opened
+        stories += [
+            make_odalys_story(site, site, OTHER_HEADLINE, 1, cluster=retracted.id) for site in ("tattle", "gazette")
+        ]
+    with closing(open_index(f"embedded:{tmp_path_factory.mktemp('retracted')}")) as index:
+        index.load(
+            [replace(story, fetches=(Fetch(story.fetched, story.text_hash, story.notices),)) for story in stories]
+        )
+        index.refresh()
+        yield index
 
 
 @pytest.fixture(scope="module")
 def client(index):
-    return client_of(application(index))
+    return make_client(make_app(index))
 
 
-def unmarked_in_html(markup):
-    """The list items, cards or pages that have the headline without the mark."""
+def find_unmarked_in_html(markup):
+    """Return the text of the list items, cards or pages that have the headline without the mark."""
     page = html.fromstring(markup)
     holders = [node for node in page.iter() if HEADLINE in _text(node) and not any(HEADLINE in _text(c) for c in node)]
     blocks = [
@@ -71,19 +78,19 @@ def _text(node):
     return " ".join(node.text_content().split()) if isinstance(node.tag, str) else ""
 
 
-def unmarked_in_json(value, path=""):
-    """The paths of the headline that are not inside an object with the mark."""
+def find_unmarked_in_json(value, path=""):
+    """Return the paths at which the headline occurs outside an object with the mark."""
     if isinstance(value, dict):
         marked = value["story"] if isinstance(value.get("story"), dict) else value  # an event has its headline's story
         if "retracted" in marked.get("marks", ()) or value.get("what") == "retracted":
             return []
-        return [found for key, item in value.items() for found in unmarked_in_json(item, f"{path}.{key}")]
+        return [match for key, item in value.items() for match in find_unmarked_in_json(item, f"{path}.{key}")]
     if isinstance(value, list):
-        return [found for item in value for found in unmarked_in_json(item, path)]
+        return [match for item in value for match in find_unmarked_in_json(item, path)]
     return [path] if isinstance(value, str) and HEADLINE in value else []
 
 
-def unmarked_in_text(text):
+def find_unmarked_in_text(text):
     return [
         paragraph for paragraph in text.split("\n\n") if HEADLINE in paragraph and "retracted" not in paragraph.lower()
     ]
@@ -111,7 +118,7 @@ def unmarked_in_text(text):
 def test_pages_mark_a_retracted_headline(client, path):
     response = client.get(path, follow_redirects=True)
     assert response.status_code == 200
-    assert unmarked_in_html(response.text) == []
+    assert find_unmarked_in_html(response.text) == []
 
 
 def test_api_routes_mark_a_retracted_headline(client):
@@ -124,40 +131,42 @@ def test_api_routes_mark_a_retracted_headline(client):
             query = {name: ODALYS.name for name in required if name not in values}
             response = client.get(route.format(**values), params=query)
             assert response.status_code in (200, 401), route
-            unmarked[route] = unmarked_in_json(response.json())
+            unmarked[route] = find_unmarked_in_json(response.json())
     assert len(unmarked) > 15
     assert {route: paths for route, paths in unmarked.items() if paths} == {}
 
 
-@pytest.mark.parametrize("form", ["atom", "rss", "json"])
+@pytest.mark.parametrize("output_format", ["atom", "rss", "json"])
 @pytest.mark.parametrize("name", ["search", f"celebrities/{ODALYS.id}", f"threads/{RETRACTED.id}"])
-def test_feeds_mark_a_retracted_headline(client, name, form):
-    response = client.get(f"/feeds/{name}.{form}")
-    if form == "json":
+def test_feeds_mark_a_retracted_headline(client, name, output_format):
+    response = client.get(f"/feeds/{name}.{output_format}")
+    if output_format == "json":
         feed = response.json()
         titles = [feed["title"], *(item["title"] for item in feed["items"])]
     else:
         feed = feedparser.parse(response.text)
         titles = [feed.feed.title, *(entry.title for entry in feed.entries)]
     assert len(titles) > 1
-    assert unmarked_in_text("\n\n".join(titles)) == []
+    assert find_unmarked_in_text("\n\n".join(titles)) == []
 
 
-@pytest.mark.parametrize("form", digest.FORMATS)
-def test_a_digest_leaves_out_a_retracted_headline(index, form):
+@pytest.mark.parametrize("output_format", digest.FORMATS)
+def test_a_digest_leaves_out_a_retracted_headline(index, output_format):
     edition = digest.compose(index, digest.gather(index, NOON.date(), NOW), per_person=5)
     assert edition.stories
-    rendered = digest.render(edition, form)
-    if form == "json":
-        assert unmarked_in_json(json.loads(rendered)) == []
-    elif form == "html":
-        assert unmarked_in_html(rendered) == []
+    rendered = digest.render(edition, output_format)
+    if output_format == "json":
+        assert find_unmarked_in_json(json.loads(rendered)) == []
+    elif output_format == "html":
+        assert find_unmarked_in_html(rendered) == []
     else:
-        assert unmarked_in_text(rendered) == []
+        assert find_unmarked_in_text(rendered) == []
 
 
 def test_a_report_leaves_out_a_retracted_headline(index):
-    coverage = report.build_report(index, people(), [ODALYS.id], Between(NOON - timedelta(days=1), NOW.now), NOW)
+    coverage = report.build_report(
+        index, make_web_gazetteer(), [ODALYS.id], Between(NOON - timedelta(days=1), NOW.now), NOW
+    )
     assert "plans a tour" in report.render_text(coverage)
     assert HEADLINE not in report.render_text(coverage)
     assert HEADLINE not in report.render_html(coverage)

@@ -1,4 +1,4 @@
-"""A project of one's own, beside an installed checkout, does what Scrapy's commands and settings say."""
+"""Scrapy's commands and settings work in a user's project, with the checkout installed in editable mode."""
 
 import csv
 import json
@@ -8,6 +8,7 @@ import time
 import xml.etree.ElementTree as ElementTree
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -19,11 +20,11 @@ from aggregator.demo.outlets import DemoOutlets
 from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Everything
-from tests import forked
-from tests.installed import Environment
+from tests.support import forked
+from tests.support.virtualenv import VirtualEnv
 
 ROOT = Path(__file__).parent.parent
-SPIDERS = '''"""Sites of a user."""
+SPIDERS = '''"""A user's spiders."""
 
 import scrapy
 
@@ -38,14 +39,14 @@ class Glimmer(NewsSpider):
 
 
 class Few(Glimmer):
-    """Three stories of it."""
+    """The same outlet, limited to three stories."""
 
     name = "few"
     custom_settings = {{"MAX_STORIES_PER_CRAWL": 3}}
 
 
 class Plain(scrapy.Spider):
-    """No news site."""
+    """An ordinary Scrapy spider."""
 
     name = "plain"
     start_urls = ["{glimmer}"]
@@ -58,14 +59,14 @@ class Plain(scrapy.Spider):
 @pytest.fixture(scope="module")
 def outlets() -> Iterator[DemoOutlets]:
     """The demo's outlets."""
-    with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC)) as opened:
-        yield opened
+    with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC)) as outlets:
+        yield outlets
 
 
-class Project:
+class UserProject:
     """A user's project beside an installed checkout."""
 
-    def __init__(self, folder: Path, environment: Environment, outlets: DemoOutlets) -> None:
+    def __init__(self, folder: Path, environment: VirtualEnv, outlets: DemoOutlets) -> None:
         self.folder, self.outlets, self._environment = folder, outlets, environment
         self._settings = {
             "ALLOWED_PRIVATE_HOSTS": outlets.addresses["glimmer"],
@@ -75,55 +76,55 @@ class Project:
         }
 
     def run(self, *command: str, index: str = "index", **settings: str) -> str:
-        """What a command of the environment prints in the project's folder."""
+        """Run a command of the virtual environment in the project's folder, and return its output."""
         values = self._settings | {"INDEX": f"embedded:{index}"} | settings
-        return self._environment.run(*command, at=self.folder, **values)
+        return self._environment.run(*command, cwd=self.folder, **values)
 
     def scrapy(self, *arguments: str, index: str = "index", **settings: str) -> str:
-        """The same of Scrapy, forked: it does not need the environment once that has found the project."""
-        ended = forked.run(arguments, self.folder, self._variables(index, settings), program="scrapy")
-        assert ended.returncode == 0, ended.stderr
-        return ended.stdout
+        """Run Scrapy in a forked process, which is faster than `run`, and return its output."""
+        result = forked.run(arguments, self.folder, self._variables(index, settings), program="scrapy")
+        assert result.returncode == 0, result.stderr
+        return result.stdout
 
-    def begin(self, *arguments: str, index: str, **settings: str) -> forked.Command:
-        """Start Scrapy."""
-        with open(os.devnull, "wb") as nothing:
+    def start(self, *arguments: str, index: str, **settings: str) -> forked.ForkedProcess:
+        """Start Scrapy in the background."""
+        with open(os.devnull, "wb") as devnull:
             variables = self._variables(index, settings)
-            return forked.Command(arguments, self.folder, variables, nothing, nothing, program="scrapy")
+            return forked.ForkedProcess(arguments, self.folder, variables, devnull, devnull, program="scrapy")
 
     def _variables(self, index: str, settings: Mapping[str, str]) -> dict[str, str]:
         values = self._settings | {"INDEX": f"embedded:{index}"} | settings
-        ours = {name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))}
-        return ours | {f"AGGREGATOR_{name}": value for name, value in values.items()}
+        inherited = {
+            name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))
+        }
+        return inherited | {f"AGGREGATOR_{name}": value for name, value in values.items()}
 
     def stories(self, index: str) -> dict[str, Story]:
-        """What an index of the project has, by id."""
-        opened = open_index(f"embedded:{self.folder / index}")
-        found = {story.id: story for story in opened.scan(Everything())}
-        opened.close()
-        return found
+        """Return the stories in an index of the project, by id."""
+        with closing(open_index(f"embedded:{self.folder / index}")) as project_index:
+            return {story.id: story for story in project_index.scan(Everything())}
 
 
 @pytest.fixture(scope="module")
-def project(tmp_path_factory: pytest.TempPathFactory, outlets: DemoOutlets) -> Project:
-    """A new project with three spiders of its own."""
-    folder, environment = tmp_path_factory.mktemp("own"), Environment(tmp_path_factory.mktemp("environment") / "venv")
+def project(tmp_path_factory: pytest.TempPathFactory, outlets: DemoOutlets) -> UserProject:
+    """A new project with three custom spiders."""
+    folder, environment = tmp_path_factory.mktemp("own"), VirtualEnv(tmp_path_factory.mktemp("environment") / "venv")
     with pytest.MonkeyPatch.context() as patch:
         patch.chdir(ROOT)
         wheel = build_editable(str(folder))
     environment.install(str(folder / wheel))
     (folder / wheel).unlink()
-    environment.run("aggregator", "init", str(folder), at=ROOT)
+    environment.run("aggregator", "init", str(folder), cwd=ROOT)
     source = SPIDERS.format(glimmer=outlets.url("glimmer", "/feed/"))
     (folder / "spiders" / "mine.py").write_text(source, encoding="utf-8")
-    return Project(folder, environment, outlets)
+    return UserProject(folder, environment, outlets)
 
 
-def test_scrapy_finds_the_spiders_of_the_project_and_not_the_settings_of_the_checkout(project: Project) -> None:
+def test_scrapy_finds_the_spiders_of_the_project_and_not_the_settings_of_the_checkout(project: UserProject) -> None:
     assert {"glimmer", "few", "plain", "tmz"} <= set(project.run("scrapy", "list").split())
 
 
-def test_whole_stories_are_exported_as_json_lines_csv_and_xml(project: Project) -> None:
+def test_whole_stories_are_exported_as_json_lines_csv_and_xml(project: UserProject) -> None:
     files = [part for kind in ("jsonl", "csv", "xml") for part in ("-O", f"stories.{kind}")]
     project.run("scrapy", "crawl", "glimmer", *files, index="exported")
     stored = project.stories("exported")
@@ -132,27 +133,27 @@ def test_whole_stories_are_exported_as_json_lines_csv_and_xml(project: Project) 
     with (project.folder / "stories.csv").open(encoding="utf-8", newline="") as file:
         rows = list(csv.DictReader(file))
     elements = ElementTree.parse(project.folder / "stories.xml").getroot()
-    told: list[dict[str, Any]] = [{field.tag: field.text for field in element} for element in elements]
-    for exported in (lines, rows, told):
-        assert {one["id"]: one["body"] for one in exported} == {id: story.body for id, story in stored.items()}
+    xml_items: list[dict[str, Any]] = [{field.tag: field.text for field in element} for element in elements]
+    for exported in (lines, rows, xml_items):
+        assert {item["id"]: item["body"] for item in exported} == {id: story.body for id, story in stored.items()}
     assert "Odessa Quill" in "".join(row["people"] for row in rows)
 
 
 @pytest.mark.parametrize("command", ["scrapy", "aggregator"])
-def test_a_spiders_own_setting_wins_over_the_projects(project: Project, command: str) -> None:
+def test_a_spider_setting_overrides_the_project_setting(project: UserProject, command: str) -> None:
     project.run(command, "crawl", "few", index=command)
     assert len(project.stories(command)) == 3
 
 
-def test_items_of_another_spider_are_left_alone_and_exported(project: Project) -> None:
+def test_items_of_a_plain_spider_are_exported_unchanged(project: UserProject) -> None:
     project.scrapy("crawl", "plain", "-O", "plain.jsonl", index="plain")
     assert json.loads((project.folder / "plain.jsonl").read_text()) == {"title": "a feed", "tags": ["one", "two"]}
 
 
-def test_a_crawl_with_a_jobdir_that_was_stopped_resumes_without_loss(project: Project) -> None:
+def test_a_crawl_with_a_jobdir_that_was_stopped_resumes_without_loss(project: UserProject) -> None:
     command = ("crawl", "glimmer", "-s", "JOBDIR=job", "-a", "max_age_days=400")
     before = len(project.outlets.requests("glimmer"))
-    crawl = project.begin(*command, index="job-index", DOWNLOAD_DELAY="0.4", ARCHIVE_DIR="job-archive")
+    crawl = project.start(*command, index="job-index", DOWNLOAD_DELAY="0.4", ARCHIVE_DIR="job-archive")
     while not any(file.stat().st_size for file in project.folder.glob("job-archive/incoming/*")):
         assert crawl.poll() is None
         time.sleep(0.05)
@@ -161,21 +162,21 @@ def test_a_crawl_with_a_jobdir_that_was_stopped_resumes_without_loss(project: Pr
     assert 0 < len(project.stories("job-index")) < 10
     project.scrapy(*command, index="job-index", ARCHIVE_DIR="job-archive")
     assert len(project.stories("job-index")) == 10
-    asked = Counter(request.path for request in project.outlets.requests("glimmer")[before:])
-    assert max(times for path, times in asked.items() if path.startswith("/celebrity/")) == 1
+    request_counts = Counter(request.path for request in project.outlets.requests("glimmer")[before:])
+    assert max(times for path, times in request_counts.items() if path.startswith("/celebrity/")) == 1
 
 
-def test_a_page_can_be_tried_in_the_shell_and_by_parse_and_is_not_stored(project: Project) -> None:
-    (page, *_) = (one.path for one in project.outlets.resources("glimmer") if "odessa-quill" in one.path)
+def test_scrapy_shell_and_parse_work_and_store_nothing(project: UserProject) -> None:
+    (page, *_) = (resource.path for resource in project.outlets.resources("glimmer") if "odessa-quill" in resource.path)
     url = project.outlets.url("glimmer", page)
-    shown = project.scrapy("shell", url, "-c", "f\"{response.status} {response.css('h1::text').get()}\"")
-    assert shown.startswith("200 ")
-    assert "Odessa Quill" in shown
+    output = project.scrapy("shell", url, "-c", "f\"{response.status} {response.css('h1::text').get()}\"")
+    assert output.startswith("200 ")
+    assert "Odessa Quill" in output
     assert "'site': 'glimmer'" in project.scrapy("parse", "--nocolour", "--spider", "glimmer", url, index="parsed")
     assert not project.stories("parsed")
 
 
-def test_pages_that_scrapy_has_cached_are_not_asked_again(project: Project) -> None:
+def test_cached_pages_are_not_requested_again(project: UserProject) -> None:
     for index in ("first", "second"):
         before = len(project.outlets.requests("glimmer"))
         project.scrapy("crawl", "few", "-s", "HTTPCACHE_ENABLED=1", index=index)
@@ -183,10 +184,10 @@ def test_pages_that_scrapy_has_cached_are_not_asked_again(project: Project) -> N
     assert len(project.outlets.requests("glimmer")) == before
 
 
-def test_another_spider_can_send_a_page_to_the_index(project: Project) -> None:
+def test_a_plain_spider_can_send_a_page_to_the_index(project: UserProject) -> None:
     document = (ROOT / "docs" / "scrapy.md").read_text(encoding="utf-8")
     source = document.split("```python\n")[-1].split("```")[0]
-    page = next(one.path for one in project.outlets.resources("glimmer") if "odessa-quill" in one.path)
+    page = next(resource.path for resource in project.outlets.resources("glimmer") if "odessa-quill" in resource.path)
     url = project.outlets.url("glimmer", page)
     file = project.folder / "spiders" / "clippings.py"
     file.write_text(source.replace("https://news.example/celebrity/wedding/", url), encoding="utf-8")

@@ -13,19 +13,19 @@ from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, BadSetting, hide_url_passwords
 from aggregator.index.open import without_credentials
-from tests.channels.conftest import hook_server
-from tests.channels.test_mail import MESSAGE
-from tests.newsroom import NOON
+from tests.support.mail import MESSAGE
+from tests.support.newsroom import NOON
+from tests.support.webhooks import run_webhook_server
 
 
 def test_errors_logs_and_messages_hide_any_password(capsys: pytest.CaptureFixture[str]) -> None:
-    choose = random.Random(1)
+    rng = random.Random(1)
     for _ in range(200):
-        user, marks = choose.choice(["ada", "ada@example.org", ""]), "".join(choose.choices("@:/?#%'é1", k=3))
+        user, marks = rng.choice(["ada", "ada@example.org", ""]), "".join(rng.choices("@:/?#%'é1", k=3))
         text = f"cannot reach https://{user}:tide{marks}tide@host.example/feed today"
         print_message(text)
-        shown = {str(AggregatorError(text)), redact_secrets(text), capsys.readouterr().err.strip()}
-        assert shown == {"cannot reach https://***@host.example/feed today"}
+        outputs = {str(AggregatorError(text)), redact_secrets(text), capsys.readouterr().err.strip()}
+        assert outputs == {"cannot reach https://***@host.example/feed today"}
 
 
 @pytest.mark.parametrize(
@@ -57,6 +57,6 @@ def test_an_index_without_a_scheme_is_shown_without_its_password() -> None:
 
 
 def test_a_webhook_gets_its_password_as_basic_authentication() -> None:
-    with hook_server() as hook:
-        WebhookClient({hook.private}).post(MESSAGE, f"http://ada:low%40tide@{hook.private}/hook", "", NOON)
-    assert hook.got[0][0]["authorization"] == f"Basic {b64encode(b'ada:low@tide').decode()}"
+    with run_webhook_server() as hook:
+        WebhookClient({hook.host}).post(MESSAGE, f"http://ada:low%40tide@{hook.host}/hook", "", NOON)
+    assert hook.requests[0][0]["authorization"] == f"Basic {b64encode(b'ada:low@tide').decode()}"

@@ -1,4 +1,4 @@
-"""What is shipped, and that it works away from the checkout."""
+"""The contents of the wheel, and that it works outside the checkout."""
 
 import subprocess
 import sys
@@ -13,8 +13,8 @@ import pytest
 
 from aggregator import __version__
 from aggregator.demo.outlets import DemoOutlets
-from tests.installed import Environment
-from tests.ports import free_ports
+from tests.support.ports import find_free_ports
+from tests.support.virtualenv import VirtualEnv
 
 ROOT = Path(__file__).parent.parent
 STAGES = {"archive", "read", "extract", "date", "people", "attribution", "dedupe", "index", "__init__"}
@@ -22,7 +22,7 @@ STAGES = {"archive", "read", "extract", "date", "people", "attribution", "dedupe
 
 @pytest.fixture(scope="module")
 def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Built from the source distribution, as an index would have it."""
+    """A wheel built from the source distribution, as for a release."""
     folder = tmp_path_factory.mktemp("dist")
     _run("-m", "hatchling", "build", "-t", "sdist", "-d", str(folder), cwd=ROOT)
     with tarfile.open(next(folder.glob("*.tar.gz"))) as sdist:
@@ -33,11 +33,11 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_the_wheel_adds_only_aggregator_to_site_packages(wheel: Path) -> None:
-    tops = {name.partition("/")[0] for name in zipfile.ZipFile(wheel).namelist()}
-    assert {top for top in tops if not top.endswith(".dist-info")} == {"aggregator"}
+    top_level_names = {name.partition("/")[0] for name in zipfile.ZipFile(wheel).namelist()}
+    assert {top for top in top_level_names if not top.endswith(".dist-info")} == {"aggregator"}
 
 
-def test_the_wheel_carries_the_project_and_nothing_private(wheel: Path) -> None:
+def test_the_wheel_contains_the_project_template_and_no_private_files(wheel: Path) -> None:
     names = set(zipfile.ZipFile(wheel).namelist())
     assert {f"aggregator/_project/pipelines/{stage}.py" for stage in STAGES} <= names
     assert {"aggregator/_project/scrapy.cfg", "aggregator/py.typed"} <= names
@@ -49,10 +49,8 @@ def test_the_wheel_carries_the_project_and_nothing_private(wheel: Path) -> None:
         "aggregator/web/static/style.css",
         "aggregator/web/static/suggest.js",
     } <= names
-    strangers = [
-        name for name in names if "test" in name.partition("/")[0] or name.endswith((".pyc", ".sqlite", ".gz"))
-    ]
-    assert strangers == []
+    unwanted = [name for name in names if "test" in name.partition("/")[0] or name.endswith((".pyc", ".sqlite", ".gz"))]
+    assert unwanted == []
 
 
 def test_the_wheel_works_beside_a_foreign_settings_module(wheel: Path, tmp_path: Path) -> None:
@@ -74,16 +72,16 @@ def test_the_wheel_works_beside_a_foreign_settings_module(wheel: Path, tmp_path:
 
 
 @pytest.fixture(scope="module")
-def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Environment:
+def installed(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> VirtualEnv:
     """An empty environment in which the wheel was installed."""
-    environment = Environment(tmp_path_factory.mktemp("environment") / "venv")
+    environment = VirtualEnv(tmp_path_factory.mktemp("environment") / "venv")
     environment.install(str(wheel))
     return environment
 
 
-def _files(environment: Environment) -> dict[str, bytes]:
-    """Of the installed program, by their paths."""
-    (package,) = environment.programs.parent.glob("lib/python*/site-packages/aggregator")
+def _read_installed_files(environment: VirtualEnv) -> dict[str, bytes]:
+    """Return the contents of the installed files, by path."""
+    (package,) = environment.bin_dir.parent.glob("lib/python*/site-packages/aggregator")
     return {
         str(path.relative_to(package)): path.read_bytes()
         for path in package.rglob("*")
@@ -91,18 +89,18 @@ def _files(environment: Environment) -> dict[str, bytes]:
     }
 
 
-def test_an_address_of_git_installs_the_same_program_as_the_wheel(
-    installed: Environment, wheel: Path, tmp_path: Path
+def test_installing_from_git_gives_the_same_files_as_the_wheel(
+    installed: VirtualEnv, wheel: Path, tmp_path: Path
 ) -> None:
     source = next(path for path in wheel.parent.iterdir() if path.is_dir())
     for command in (("init", "--quiet"), ("add", "."), ("commit", "--quiet", "--message", "all")):
         author = ("-c", "user.name=Ada", "-c", "user.email=ada@example.org")
         subprocess.run(["git", *author, *command], cwd=source, check=True)
-    environment = Environment(tmp_path / "venv")
+    environment = VirtualEnv(tmp_path / "venv")
     environment.install(f"git+file://{source}")
-    assert _files(environment) == _files(installed)
-    assert len(_files(installed)) > 500
-    assert "0 stories" in environment.run("aggregator", "search", at=tmp_path)
+    assert _read_installed_files(environment) == _read_installed_files(installed)
+    assert len(_read_installed_files(installed)) > 500
+    assert "0 stories" in environment.run("aggregator", "search", cwd=tmp_path)
 
 
 def _write_old_wheel(folder: Path) -> Path:
@@ -124,24 +122,24 @@ def _write_old_wheel(folder: Path) -> Path:
 
 
 def test_the_documented_upgrade_replaces_an_older_release(wheel: Path, tmp_path: Path) -> None:
-    environment = Environment(tmp_path / "venv")
+    environment = VirtualEnv(tmp_path / "venv")
     environment.install(str(_write_old_wheel(tmp_path)))
     version = ("python", "-m", "aggregator", "--version")
-    assert environment.run(*version, at=tmp_path) == "the old code\n"
+    assert environment.run(*version, cwd=tmp_path) == "the old code\n"
     environment.install("--no-compile", "--upgrade", str(wheel))
-    assert environment.run(*version, at=tmp_path) == f"aggregator {__version__}\n"
-    assert "only_in_the_old_release.py" not in _files(environment)
+    assert environment.run(*version, cwd=tmp_path) == f"aggregator {__version__}\n"
+    assert "only_in_the_old_release.py" not in _read_installed_files(environment)
 
 
 @pytest.fixture(scope="module")
 def outlets() -> Iterator[DemoOutlets]:
     """The demo's outlets."""
-    with DemoOutlets(datetime.now(UTC), free_ports(4)) as opened:
-        yield opened
+    with DemoOutlets(datetime.now(UTC), find_free_ports(4)) as outlets:
+        yield outlets
 
 
-def test_it_crawls_searches_reads_and_serves_in_an_empty_folder(
-    installed: Environment, outlets: DemoOutlets, tmp_path: Path
+def test_the_installed_program_crawls_searches_reads_and_serves(
+    installed: VirtualEnv, outlets: DemoOutlets, tmp_path: Path
 ) -> None:
     settings = {
         "SPIDER_MODULES": "aggregator.demo.spiders",
@@ -152,21 +150,21 @@ def test_it_crawls_searches_reads_and_serves_in_an_empty_folder(
         "MAX_STORIES_PER_CRAWL": "5",
         "READ_PROCESSES": "1",
     }
-    installed.run("aggregator", "crawl", "glimmer", at=tmp_path, **settings)
-    assert "5 stories" in installed.run("aggregator", "search", at=tmp_path)
-    page = next(one.path for one in outlets.resources("glimmer") if "odessa-quill" in one.path)
-    assert "Odessa Quill" in installed.run("aggregator", "read", outlets.url("glimmer", page), at=tmp_path, **settings)
-    command = installed.command("aggregator", "serve", "--port", str(free_ports(1)), at=tmp_path)
-    with subprocess.Popen(**command, stderr=subprocess.PIPE, text=True) as serving:
-        assert serving.stderr
-        address = next(word for word in serving.stderr.readline().split() if word.startswith("http://"))
-        with urlopen(address, timeout=60) as answer:
-            assert "Celebrity" in answer.read().decode()
-        serving.terminate()
+    installed.run("aggregator", "crawl", "glimmer", cwd=tmp_path, **settings)
+    assert "5 stories" in installed.run("aggregator", "search", cwd=tmp_path)
+    page = next(resource.path for resource in outlets.resources("glimmer") if "odessa-quill" in resource.path)
+    assert "Odessa Quill" in installed.run("aggregator", "read", outlets.url("glimmer", page), cwd=tmp_path, **settings)
+    command = installed.popen_arguments("aggregator", "serve", "--port", str(find_free_ports(1)), cwd=tmp_path)
+    with subprocess.Popen(**command, stderr=subprocess.PIPE, text=True) as server:
+        assert server.stderr
+        address = next(word for word in server.stderr.readline().split() if word.startswith("http://"))
+        with urlopen(address, timeout=60) as response:
+            assert "Celebrity" in response.read().decode()
+        server.terminate()
 
 
-def test_the_demo_runs_where_it_is_installed(installed: Environment, tmp_path: Path) -> None:
-    assert "Odessa Quill" in installed.run("aggregator", "demo", "--port", str(free_ports(4)), at=tmp_path)
+def test_the_installed_demo_runs(installed: VirtualEnv, tmp_path: Path) -> None:
+    assert "Odessa Quill" in installed.run("aggregator", "demo", "--port", str(find_free_ports(4)), cwd=tmp_path)
 
 
 def _run(*arguments: str, cwd: Path) -> str:

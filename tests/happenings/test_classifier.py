@@ -10,8 +10,8 @@ from aggregator.happenings.grammar import Headline
 from aggregator.model import Mention
 
 
-def describe(title: str) -> set[str]:
-    """The features of the death of the person whose name is in square brackets."""
+def extract_death_features(title: str) -> set[str]:
+    """Return the features of the death of the person whose name is in square brackets."""
     start, end = title.index("["), title.index("]") + 1
     headline = Headline.parse(title, [Mention("somebody", "title", start, end, "", "name", 1)])
     return extract_features(headline, "somebody", "death", load_classifier().vocabulary)
@@ -21,28 +21,35 @@ def test_every_classified_kind_has_a_threshold() -> None:
     assert load_classifier().thresholds.keys() == {"own", *CLASSIFIED_KINDS}
 
 
-def test_the_weights_belong_to_todays_features() -> None:
-    def families(features: set[str]) -> set[str]:
+def test_the_weights_match_the_current_features() -> None:
+    def feature_families(features: set[str]) -> set[str]:
         return {feature.rpartition("|")[2].partition(":")[0] for feature in features}
 
-    assert families(describe("Son of [Odalys]'s friend dies")) == families(set(load_classifier().weights))
+    assert feature_families(extract_death_features("Son of [Odalys]'s friend dies")) == feature_families(
+        set(load_classifier().weights)
+    )
 
 
-def test_the_weights_hold_neither_names_nor_headlines() -> None:
+def test_the_weights_contain_no_names_or_headlines() -> None:
     words = (
         re.findall(r"\b[^\W\d]+\b", re.sub("<.*?>", "", feature.partition(":")[2]))
         for feature in load_classifier().weights
     )
-    assert max(len(set(found) - {"left", "right", "verb", "noun", "True", "False"}) for found in words) <= 5
+    assert (
+        max(len(set(feature_words) - {"left", "right", "verb", "noun", "True", "False"}) for feature_words in words)
+        <= 5
+    )
     assert all(word.islower() for word in load_classifier().vocabulary)
 
 
-def test_names_make_no_difference_whether_they_are_tagged_or_not() -> None:
-    assert describe("[Odalys]'s son Bram Quillfeather dies") == describe("[Tavian Brightwater]'s son Ysolde dies")
+def test_features_are_the_same_for_tagged_and_untagged_names() -> None:
+    assert extract_death_features("[Odalys]'s son Bram Quillfeather dies") == extract_death_features(
+        "[Tavian Brightwater]'s son Ysolde dies"
+    )
 
 
 def test_a_headline_without_the_happening_has_no_features() -> None:
-    assert describe("[Odalys] sings") == set()
+    assert extract_death_features("[Odalys] sings") == set()
 
 
 @pytest.mark.parametrize(("weights", "verdict"), [((9e9, 9e9), "news"), ((9e9, -9e9), "own"), ((-9e9, 9e9), "none")])

@@ -9,7 +9,7 @@ from aggregator.happenings.labels import label_story
 from aggregator.model import Headline, Page
 from aggregator.reading import Reading
 from aggregator.reading.extract import extract
-from tests.index.stories import START, story
+from tests.support.stories import START, make_story
 
 HEADLINES = {
     "Odalys Merrowick and Tavian Brightwater Are Engaged": ("engaged",),
@@ -34,15 +34,15 @@ HEADLINES = {
 
 
 @pytest.mark.parametrize(("title", "happenings"), HEADLINES.items())
-def test_a_headline_has_the_happenings_that_it_is_about(title, happenings):
+def test_the_happenings_of_a_headline_are_detected(title, happenings):
     assert detect_happenings(title) == happenings
 
 
 def test_any_text_gives_known_kinds_in_order_with_their_broader_ones():
-    chance = random.Random(1)
+    rng = random.Random(1)
     words = [*" ".join(HEADLINES).split(), "'", '"', "\x00", "\ud800", "é" * 500]
     for _ in range(300):
-        kinds = detect_happenings(" ".join(chance.choices(words, k=chance.randrange(30))))
+        kinds = detect_happenings(" ".join(rng.choices(words, k=rng.randrange(30))))
         assert list(kinds) == [kind for kind in HAPPENINGS if kind in kinds]
         assert all(BROADER.get(kind, kind) in kinds for kind in kinds)
 
@@ -65,7 +65,7 @@ def test_any_text_gives_known_kinds_in_order_with_their_broader_ones():
     ],
 )
 def test_a_promotion_is_recognised_and_has_no_happenings(fields, promotion):
-    labelled = label_story(replace(story("a", "Odalys Merrowick sleeps"), **fields))
+    labelled = label_story(replace(make_story("a", "Odalys Merrowick sleeps"), **fields))
     assert labelled.promotion == promotion
     assert labelled.happenings == ()
     assert label_story(labelled) is labelled

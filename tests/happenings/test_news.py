@@ -1,7 +1,6 @@
 """Which happenings are the news of a headline, and whose they are."""
 
 import random
-import re
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -9,30 +8,15 @@ import pytest
 
 from aggregator.happenings.labels import label_story
 from aggregator.happenings.news import find_old_splits, happening_mentions, news_happenings, own_happenings
-from aggregator.model import Mention, Story, UnlinkedName
-from tests.newsroom import ODALYS, TAVIAN
-from tests.watch.conftest import told
-
-IDS = {"Odalys": ODALYS.id, "Tavian": TAVIAN.id}
-
-
-def with_names(story: Story) -> Story:
-    """The story with its labels, and with a mention for each first name in its headline and text."""
-    mentions = tuple(
-        Mention(IDS[match[0]], field, *match.span(), match[0], "name", 1)
-        for field in ("title", "body")
-        for match in re.finditer("|".join(IDS), getattr(story, field))
-    )
-    return label_story(replace(story, mentions=mentions))
-
-
-def headline(title: str) -> Story:
-    return with_names(told("quay", title=title))
+from aggregator.model import Story, UnlinkedName
+from tests.support.happenings import IDS_BY_FIRST_NAME, make_labelled_story, tag_and_label
+from tests.support.newsroom import TAVIAN
+from tests.support.watches import make_outlet_story
 
 
 def find_names(story: Story, find: Callable[[Story, list[str]], tuple[str, ...]]) -> list[str]:
     assert story.happenings
-    return [name for name, person in IDS.items() if find(story, [person])]
+    return [name for name, person in IDS_BY_FIRST_NAME.items() if find(story, [person])]
 
 
 @pytest.mark.parametrize(
@@ -54,8 +38,8 @@ def find_names(story: Story, find: Callable[[Story, list[str]], tuple[str, ...]]
     ],
 )
 def test_background_follow_ups_and_rumours_are_topics_but_not_news(title: str, news: tuple[str, ...]) -> None:
-    assert headline(title).happenings
-    assert news_happenings(headline(title)) == news
+    assert make_labelled_story(title).happenings
+    assert news_happenings(make_labelled_story(title)) == news
 
 
 @pytest.mark.parametrize(
@@ -89,8 +73,8 @@ def test_background_follow_ups_and_rumours_are_topics_but_not_news(title: str, n
         ("Tavian sued over a book about Odalys", "Tavian"),
     ],
 )
-def test_whose_news_it_is(title: str, names: str) -> None:
-    assert find_names(headline(title), news_happenings) == names.split()
+def test_news_is_attributed_to_the_right_people(title: str, names: str) -> None:
+    assert find_names(make_labelled_story(title), news_happenings) == names.split()
 
 
 @pytest.mark.parametrize(
@@ -104,8 +88,8 @@ def test_whose_news_it_is(title: str, names: str) -> None:
         ("Odalys and Tavian deny split rumours", "Odalys Tavian"),
     ],
 )
-def test_a_follow_up_or_a_rumour_is_still_somebodys_own_happening(title: str, names: str) -> None:
-    assert find_names(headline(title), own_happenings) == names.split()
+def test_a_follow_up_or_a_rumour_still_belongs_to_its_person(title: str, names: str) -> None:
+    assert find_names(make_labelled_story(title), own_happenings) == names.split()
 
 
 @pytest.mark.parametrize(
@@ -117,13 +101,15 @@ def test_a_follow_up_or_a_rumour_is_still_somebodys_own_happening(title: str, na
     ],
 )
 def test_the_first_sentence_decides_for_a_headline_without_a_name(body: str, names: list[str]) -> None:
-    story = with_names(told("quay", title="Singer dies at 70", body=body))
+    story = tag_and_label(make_outlet_story("quay", title="Singer dies at 70", body=body))
     assert find_names(story, news_happenings) == names
 
 
 @pytest.mark.parametrize(("title", "news"), [("Jo Doe dies at 70", ("death",)), ("Jo Doe's father dies at 70", ())])
-def test_a_person_who_is_not_in_the_gazetteer_is_judged_too(title: str, news: tuple[str, ...]) -> None:
-    story = label_story(told("quay", title=title, people=(), names=(UnlinkedName("Jo Doe", "about", 1.0),)))
+def test_a_person_missing_from_the_gazetteer_is_classified_too(title: str, news: tuple[str, ...]) -> None:
+    story = label_story(
+        make_outlet_story("quay", title=title, people=(), names=(UnlinkedName("Jo Doe", "about", 1.0),))
+    )
     assert news_happenings(story) == news
 
 
@@ -132,20 +118,36 @@ def test_a_person_who_is_not_in_the_gazetteer_is_judged_too(title: str, news: tu
     [("Odalys dies at 70", ["Odalys"]), ("Odalys's mother dies", []), ("Tavian speaks of Odalys's death", [])],
 )
 def test_in_another_language_the_grammar_accepts_only_directly_stated_news(title: str, names: list[str]) -> None:
-    assert find_names(replace(headline(title), language="de"), news_happenings) == names
+    assert find_names(replace(make_labelled_story(title), language="de"), news_happenings) == names
 
 
-def test_a_split_in_passing_is_old_unless_it_goes_on_or_is_the_news_of_another_headline() -> None:
-    aside = headline("Odalys was happy before divorce")
-    news = replace(headline("Odalys files for divorce"), id="news")
-    assert [find_old_splits(stories) for stories in ([aside], [news], [aside, news])] == [{aside.id}, set(), set()]
-    assert not find_old_splits([headline("Odalys goes shopping amid divorce")])
+def test_a_split_mentioned_in_passing_is_old_unless_ongoing_or_reported_elsewhere() -> None:
+    aside = make_labelled_story("Odalys was happy before divorce")
+    news = replace(make_labelled_story("Odalys files for divorce"), id="news")
+    assert find_old_splits([aside]) == {aside.id}
+    assert find_old_splits([news]) == set()
+    assert find_old_splits([aside, news]) == set()
+    assert not find_old_splits([make_labelled_story("Odalys goes shopping amid divorce")])
 
 
-def test_any_headline_can_be_read() -> None:
-    words = [*",:-!'İ", *IDS, "'s", "and", "wife", "after", "new", "of", "dies", "sued", "split", "pregnant", "person7"]
-    generator = random.Random(1)
+def test_random_headlines_give_consistent_results() -> None:
+    words = [
+        *",:-!'İ",
+        *IDS_BY_FIRST_NAME,
+        "'s",
+        "and",
+        "wife",
+        "after",
+        "new",
+        "of",
+        "dies",
+        "sued",
+        "split",
+        "pregnant",
+        "person7",
+    ]
+    rng = random.Random(1)
     for _ in range(500):
-        story = headline(generator.choice(("", " ")).join(generator.choices(words, k=generator.randrange(1, 90))))
+        story = make_labelled_story(rng.choice(("", " ")).join(rng.choices(words, k=rng.randrange(1, 90))))
         assert set(news_happenings(story, [TAVIAN.id])) <= set(news_happenings(story)) <= set(story.happenings)
-        assert all(mention.people <= set(IDS.values()) for mention in happening_mentions(story))
+        assert all(mention.people <= set(IDS_BY_FIRST_NAME.values()) for mention in happening_mentions(story))

@@ -7,12 +7,10 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.model import Story
 
-Store = Callable[..., Index]
-
 
 @pytest.fixture
-def store(tmp_path: Path) -> Iterator[Store]:
-    """Stores stories in their given events, and returns the index."""
+def store(tmp_path: Path) -> Iterator[Callable[..., Index]]:
+    """A function that stores stories without regrouping them, and returns the index."""
     with closing(open_index(f"embedded:{tmp_path}")) as index:
 
         def load(*stories: Story) -> Index:

@@ -9,29 +9,28 @@ import pytest
 import aggregator
 from aggregator.errors import BadInput
 from aggregator.index import Index
-from tests.cli.conftest import aggregator as run_command
-from tests.ranking.conftest import Store
-from tests.support.headlines import make_story
-from tests.web.conftest import application, client_of
+from tests.support.cli import run_in_subprocess
+from tests.support.headlines import make_tagged_story
+from tests.support.web import make_app, make_client
 
 BY_WEIGHT, BY_HEAT = ["split", "coat"], ["coat", "split"]
 
 
 @pytest.fixture
-def index(store: Store) -> Index:
-    """Dated in the future, so that nothing has cooled, whatever the clock says."""
+def index(store) -> Index:
+    """An index whose stories are dated in the future, so that their heat does not depend on the clock."""
     later = 20_000
     return store(
-        make_story("split", "Zora Quill files for divorce from her husband", later),
-        make_story("coat", "Why the coat is green:", later),
-        make_story("coat-2", "Why the coat is green:", later, "coat"),
-        make_story("gone", "Milo Vance sells his boat", later, removed=datetime(2026, 11, 1, tzinfo=UTC)),
+        make_tagged_story("split", "Zora Quill files for divorce from her husband", later),
+        make_tagged_story("coat", "Why the coat is green:", later),
+        make_tagged_story("coat-2", "Why the coat is green:", later, "coat"),
+        make_tagged_story("gone", "Milo Vance sells his boat", later, removed=datetime(2026, 11, 1, tzinfo=UTC)),
     )
 
 
 @pytest.mark.parametrize(("query", "ids"), [("", BY_HEAT), ("&sort=weight", BY_WEIGHT)])
-def test_the_api_sorts_by_heat_unless_asked_for_weight(index: Index, query: str, ids: list[str]) -> None:
-    events = client_of(application(index)).get(f"/api/v1/clusters?limit=5{query}").json()
+def test_the_api_sorts_by_heat_by_default_and_by_weight_on_request(index: Index, query: str, ids: list[str]) -> None:
+    events = make_client(make_app(index)).get(f"/api/v1/clusters?limit=5{query}").json()
     assert [event["id"] for event in events if event["id"] != "gone"] == ids
 
 
@@ -47,5 +46,7 @@ def test_python_sorts_by_weight_on_request(index: Index, tmp_path: Path) -> None
 def test_the_command_sorts_by_weight_and_leaves_out_withdrawn_events(
     index: Index, tmp_path: Path, options: tuple[str, ...], ids: list[str]
 ) -> None:
-    result = run_command(tmp_path, "clusters", "list", "--format", "jsonl", *options, INDEX=f"embedded:{tmp_path}")
+    result = run_in_subprocess(
+        tmp_path, "clusters", "list", "--format", "jsonl", *options, INDEX=f"embedded:{tmp_path}"
+    )
     assert [json.loads(line)["id"] for line in result.stdout.splitlines()] == ids

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from aggregator.watch.bulletin import Alert, Bulletin
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
 
 ALERT = Alert(
     cluster="c1",

@@ -11,11 +11,6 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
 
-def untrusted() -> ssl.SSLContext:
-    """The server's side of TLS, with a new key each time."""
-    return make_tls_context()[0]
-
-
 def make_tls_context() -> tuple[ssl.SSLContext, bytes]:
     """Return a server context with a new self-signed certificate, and that certificate as PEM."""
     key = ec.generate_private_key(ec.SECP256R1())

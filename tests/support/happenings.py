@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from aggregator.happenings.labels import label_story
 from aggregator.model import Mention, Story
-from tests.newsroom import ODALYS, TAVIAN
+from tests.support.newsroom import ODALYS, TAVIAN
 from tests.support.watches import make_outlet_story
 
 IDS_BY_FIRST_NAME = {"Odalys": ODALYS.id, "Tavian": TAVIAN.id}

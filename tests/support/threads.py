@@ -2,7 +2,7 @@
 
 from aggregator.clusters import profile
 from aggregator.model import Mention
-from tests.index.stories import person, story
+from tests.support.stories import make_person, make_story
 
 ODALYS, TAVIAN, BRAM = "odalys-merrowick", "tavian-brightwater", "bram-quillfeather"
 DIVORCE = (
@@ -27,12 +27,12 @@ def make_thread_story(key, at, title, body="", site="tattle", **fields):
     """Return a story that is tagged with the people in its title."""
     names = {id: id.replace("-", " ").title() for id in (ODALYS, TAVIAN, BRAM)}
     starts = {id: title.index(name) for id, name in names.items() if name in title}
-    people = tuple(map(person, starts))
+    people = tuple(map(make_person, starts))
     mentions = tuple(
         Mention(id, "title", start, start + len(names[id]), names[id], "full name", 1.0) for id, start in starts.items()
     )
     fields = {"people": people, "mentions": mentions, "profile": profile(title, body, people), **fields}
-    return story(key, title, body, at=at, site=site, **fields)
+    return make_story(key, title, body, at=at, site=site, **fields)
 
 
 def make_thread_stories(shift=0):

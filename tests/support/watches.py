@@ -12,8 +12,13 @@ from aggregator.index import Index
 from aggregator.model import Attribution, Story
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import WatchCheckResult, check_watches
-from tests.newsroom import NOON, story, told_otherwise
+from aggregator.watch.digests import DigestService
 from tests.support.durations import HOUR
+from tests.support.mail import Mailbox, make_mail_config
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import unique_body
+
+NEXT_MORNING = NOON + 19 * HOUR  # 07:00 UTC
 
 
 @dataclass(frozen=True)
@@ -51,8 +56,8 @@ class Subscriber:
 
 def make_outlet_story(site: str, at: datetime = NOON, *, slug: str = "news", **fields: Any) -> Story:
     """Return a story with the headline "<site> tells" and a unique body, published and fetched at the given time."""
-    default = story(
-        slug, site=site, title=f"{site} tells", body=told_otherwise(f"{site}{slug}"), published=at, fetched=at
+    default = make_full_story(
+        slug, site=site, title=f"{site} tells", body=unique_body(f"{site}{slug}"), published=at, fetched=at
     )
     return replace(default, **fields)
 
@@ -67,3 +72,23 @@ def store_as_event(index: Index, *stories: Story) -> None:
 def make_credits(outlet: str = "Glimmer Weekly", **fields: Any) -> Sequence[Attribution]:
     """Return the attributions of a story that credits a single outlet, by default an unlisted one."""
     return (Attribution(outlet, "outlet_itself", 0, 5, outlet, cue="reports", **fields),)
+
+
+def mail_settings(mailbox: Mailbox) -> dict[str, Any]:
+    """Return the settings that send mail to the mailbox's server."""
+    return make_mail_config(mailbox).model_dump(include={"mail_server", "mail_from", "mail_ca_certs"})
+
+
+def make_digest_service(
+    subscriber: Subscriber, now: datetime = NEXT_MORNING, mailbox: Mailbox | None = None, **overrides: Any
+) -> DigestService:
+    """Return a service that mails the general digest to ada@example.org."""
+    settings = {"digest_dir": subscriber.folder / "digests", "digest_to": ("mail:ada@example.org",)}
+    if mailbox:
+        settings |= mail_settings(mailbox)
+    subscriber.index.refresh()
+    return DigestService(subscriber.index, subscriber.config.model_copy(update=settings | overrides), now)
+
+
+class Killed(BaseException):
+    """Simulates the death of the process: no `except Exception` catches it."""

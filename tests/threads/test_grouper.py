@@ -1,40 +1,41 @@
 from aggregator.happenings.detect import detect_happenings
 from aggregator.threads.grouper import SPAN_DAYS, ThreadGrouper
 from aggregator.threads.similarity import ThreadStory
-from tests.threads.saga import DIVORCE, headline
+from tests.support.threads import DIVORCE, make_thread_story
 
 
-def add(grouper, key, at, row, thread=None):
-    story = headline(key, at, *row[1:])
+def load_story(grouper, key, at, row, thread=None):
+    story = make_thread_story(key, at, *row[1:])
     people = [person.id for person in story.people]
-    compared = ThreadStory.build(key, story.published, story.profile, people, detect_happenings(story.title))
-    grouper.load(key, key, thread, compared)
+    thread_story = ThreadStory.build(key, story.published, story.profile, people, detect_happenings(story.title))
+    grouper.load(key, key, thread, thread_story)
 
 
-def linked(grouper, key, at, row):
-    add(grouper, key, at, row)
+def link_story(grouper, key, at, row):
+    load_story(grouper, key, at, row)
     grouper.link(key)
     return grouper.collect_changes()
 
 
-def test_one_event_is_no_thread_and_a_second_starts_one():
+def test_a_thread_starts_with_its_second_event():
     grouper = ThreadGrouper()
-    assert linked(grouper, "a", 0, DIVORCE[0]).threads == {}
-    threads = linked(grouper, "b", 4, DIVORCE[1]).threads
-    assert threads["a"] == threads["b"] is not None
-    assert linked(grouper, "c", 9, DIVORCE[2]).threads == {"c": threads["a"]}
+    assert link_story(grouper, "a", 0, DIVORCE[0]).threads == {}
+    threads = link_story(grouper, "b", 4, DIVORCE[1]).threads
+    assert threads["a"] is not None
+    assert threads["b"] == threads["a"]
+    assert link_story(grouper, "c", 9, DIVORCE[2]).threads == {"c": threads["a"]}
 
 
 def test_a_long_silence_ends_a_thread():
     grouper = ThreadGrouper()
-    linked(grouper, "a", 0, DIVORCE[0])
-    assert linked(grouper, "b", SPAN_DAYS + 2, DIVORCE[1]).threads == {}
+    link_story(grouper, "a", 0, DIVORCE[0])
+    assert link_story(grouper, "b", SPAN_DAYS + 2, DIVORCE[1]).threads == {}
 
 
 def test_the_larger_of_two_merging_threads_keeps_its_id():
     grouper = ThreadGrouper()
     for number, thread in enumerate(("large", "large", "large", "small")):
-        add(grouper, f"s{number}", number, DIVORCE[number], thread)
+        load_story(grouper, f"s{number}", number, DIVORCE[number], thread)
     grouper.link("s3")
     changes = grouper.collect_changes()
     assert changes.threads == {"s3": "large"}
@@ -43,16 +44,16 @@ def test_the_larger_of_two_merging_threads_keeps_its_id():
 
 def test_an_event_that_an_editor_placed_stays_where_it_is():
     grouper = ThreadGrouper({"out": None, "apart": "own"})
-    add(grouper, "a", 0, DIVORCE[0], "main")
-    assert linked(grouper, "out", 1, DIVORCE[1]).threads == {}
-    changes = linked(grouper, "apart", 2, DIVORCE[2])
+    load_story(grouper, "a", 0, DIVORCE[0], "main")
+    assert link_story(grouper, "out", 1, DIVORCE[1]).threads == {}
+    changes = link_story(grouper, "apart", 2, DIVORCE[2])
     assert changes.threads == {"apart": "own"}
     assert changes.merges == {}
 
 
 def test_a_story_that_moves_takes_the_thread_of_its_new_event():
     grouper = ThreadGrouper()
-    add(grouper, "a", 0, DIVORCE[0], "main")
-    add(grouper, "b", 1, DIVORCE[1])
+    load_story(grouper, "a", 0, DIVORCE[0], "main")
+    load_story(grouper, "b", 1, DIVORCE[1])
     grouper.move("b", "a")
     assert grouper.collect_changes().threads == {"b": "main"}

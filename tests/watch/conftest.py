@@ -14,8 +14,10 @@ from aggregator.index import Index
 from aggregator.model import Attribution, Story
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.checks import WatchCheckResult, check_watches
-from tests.channels.conftest import hook, mailbox
 from tests.newsroom import NOON, story, told_otherwise
+from tests.support import watches
+from tests.support.mail import mailbox
+from tests.support.webhooks import hook
 
 __all__ = ["hook", "mailbox"]  # fixtures from the channel tests
 
@@ -61,8 +63,8 @@ class Subscriber:
 
 
 @pytest.fixture
-def subscriber(index: Index, config: Config, tmp_path: Path) -> Subscriber:
-    return Subscriber(index, config, tmp_path / "alerts")
+def subscriber(index: Index, config: Config, tmp_path: Path) -> watches.Subscriber:
+    return watches.Subscriber(index, config, tmp_path / "alerts")
 
 
 def told(site: str, seen: datetime = NOON, *, slug: str = "news", **fields: Any) -> Story:

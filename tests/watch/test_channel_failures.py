@@ -1,4 +1,4 @@
-"""Who is blamed for a failed delivery, and what it may not stop."""
+"""Which delivery failures suspend a channel, and how they are isolated from other watches."""
 
 from typing import Any
 
@@ -7,11 +7,10 @@ import pytest
 from aggregator.errors import BadSetting
 from aggregator.watch.checks import WatchCheckResult
 from aggregator.watch.delivery import SUSPEND_AFTER_FAILURES
-from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON
-from tests.watch.conftest import DAY, HOUR, Subscriber
-from tests.watch.conftest import told as make_story
-from tests.watch.test_digests import digests
+from tests.support.durations import DAY, HOUR
+from tests.support.mail import Mailbox
+from tests.support.newsroom import NOON
+from tests.support.watches import Subscriber, mail_settings, make_digest_service, make_outlet_story
 
 ADA, BOB = "ada@example.org", "bob@example.org"
 
@@ -19,19 +18,18 @@ ADA, BOB = "ada@example.org", "bob@example.org"
 @pytest.fixture
 def settings(subscriber: Subscriber, mailbox: Mailbox) -> dict[str, Any]:
     subscriber.watch(channels=(f"mail:{ADA}", f"mail:{BOB}"))
-    subscriber.index.put([make_story("quay")])
-    server = f"smtp://127.0.0.1:{mailbox.port}"
-    return {"mail_server": server, "mail_from": "news@example.org", "mail_ca_certs": str(mailbox.ca)}
+    subscriber.index.put([make_outlet_story("quay")])
+    return mail_settings(mailbox)
 
 
 def check_for_days(subscriber: Subscriber, settings: dict[str, Any]) -> WatchCheckResult:
     return [subscriber.check(NOON + HOUR + days * DAY, **settings) for days in range(SUSPEND_AFTER_FAILURES)][-1]
 
 
-def test_a_rejected_sender_is_tried_once_a_check_and_suspends_nobody(
+def test_a_rejected_sender_is_tried_once_per_check_and_suspends_no_channel(
     subscriber: Subscriber, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
-    mailbox.refusing_sender = "550 Not allowed"
+    mailbox.sender_error = "550 Not allowed"
     result = check_for_days(subscriber, settings)
     assert result.parked == ()
     assert "check MAIL_FROM" in result.faults[0]
@@ -41,7 +39,7 @@ def test_a_rejected_sender_is_tried_once_a_check_and_suspends_nobody(
 def test_a_sender_that_is_rejected_after_the_data_suspends_nobody(
     subscriber: Subscriber, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
-    mailbox.refusing = "554 5.2.252 SendAsDenied"
+    mailbox.data_error = "554 5.2.252 SendAsDenied"
     result = check_for_days(subscriber, settings)
     assert result.parked == ()
     assert "check MAIL_FROM" in result.faults[0]
@@ -51,30 +49,30 @@ def test_a_sender_that_is_rejected_after_the_data_suspends_nobody(
 def test_only_an_unknown_recipient_is_suspended_and_others_get_their_mail(
     subscriber: Subscriber, mailbox: Mailbox, settings: dict[str, Any], reply: str, suspended: int
 ) -> None:
-    mailbox.refusing_recipients = {ADA: reply}
+    mailbox.recipient_errors = {ADA: reply}
     assert len(check_for_days(subscriber, settings).parked) == suspended
     assert mailbox.recipients == [[BOB]]
 
 
 @pytest.mark.parametrize(
-    "broken", ["aggregator.channels.mail.MailServer.send", "aggregator.watch.checks.CheckContext.render"]
+    "failing_method", ["aggregator.channels.mail.MailServer.send", "aggregator.watch.checks.CheckContext.render"]
 )
 def test_an_unexpected_error_does_not_stop_other_watches(
-    subscriber: Subscriber, settings: dict[str, Any], monkeypatch: pytest.MonkeyPatch, broken: str
+    subscriber: Subscriber, settings: dict[str, Any], monkeypatch: pytest.MonkeyPatch, failing_method: str
 ) -> None:
     def fail_once(*_: object) -> None:
         monkeypatch.undo()
         raise RuntimeError
 
     subscriber.watch("second")
-    monkeypatch.setattr(broken, fail_once)
+    monkeypatch.setattr(failing_method, fail_once)
     subscriber.check(**settings)
     assert subscriber.titles("second") == [["quay tells"]]
 
 
 def test_an_invalid_digest_to_does_not_stop_the_digests_of_watches(subscriber: Subscriber) -> None:
     subscriber.watch(pace="digest")
-    subscriber.index.put([make_story("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     with pytest.raises(BadSetting, match="DIGEST_TO"):
-        list(digests(subscriber, digest_to=("pigeon",)).send_due())
+        list(make_digest_service(subscriber, digest_to=("pigeon",)).send_due())
     assert len(subscriber.messages()) == 1

@@ -10,89 +10,91 @@ from aggregator.model import Absence, Notice, Story
 from aggregator.threads.records import record_merge
 from aggregator.watch import pause_watch, remove_watch, resume_watch
 from aggregator.watch.checks import check_watches, preview
-from tests.digest.conftest import labelled
-from tests.newsroom import NOON, story
-from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, credit, together, told
+from tests.support.digests import with_evidence
+from tests.support.durations import DAY, HOUR, MINUTE
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.watches import Subscriber, make_credits, make_outlet_story, store_as_event
 
 
-def test_the_first_round_of_a_new_watch_does_not_send_the_past(subscriber: Subscriber) -> None:
-    subscriber.index.put([told("quay", NOON - 2 * HOUR), told("port", NOON)])
+def test_a_new_watch_does_not_report_older_stories(subscriber: Subscriber) -> None:
+    subscriber.index.put([make_outlet_story("quay", NOON - 2 * HOUR), make_outlet_story("port", NOON)])
     subscriber.watch()
-    account = subscriber.check()
+    result = subscriber.check()
     assert subscriber.titles() == [["port tells"]]
-    assert account.watches == 1
-    assert account.told == 1
-    assert account.delivered == 1
-    assert account.failed == 0
+    assert result.watches == 1
+    assert result.told == 1
+    assert result.delivered == 1
+    assert result.failed == 0
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.titles() == [["port tells"]]
 
 
-def test_a_story_is_known_by_when_it_was_seen_not_by_its_date(subscriber: Subscriber) -> None:
+def test_a_story_counts_as_new_by_its_first_seen_time(subscriber: Subscriber) -> None:
     subscriber.watch()
     subscriber.index.put([
-        told("quay", NOON, published=NOON - DAY),  # found late
-        told("port", NOON, published=None),
-        told("pier", NOON, published=NOON + DAY),  # by a clock that is wrong
-        told("dock", NOON, published=NOON - 30 * DAY),  # out of an archive
+        make_outlet_story("quay", NOON, published=NOON - DAY),  # discovered late
+        make_outlet_story("port", NOON, published=None),
+        make_outlet_story("pier", NOON, published=NOON + DAY),  # the site's clock is wrong
+        make_outlet_story("dock", NOON, published=NOON - 30 * DAY),  # from the site's archive
     ])  # fmt: skip
     subscriber.check()
     assert sorted(subscriber.titles()[0]) == ["pier tells", "port tells", "quay tells"]
 
 
-def test_a_story_that_came_into_the_index_late_is_told_and_one_that_is_days_old_is_not(subscriber: Subscriber) -> None:
+def test_a_story_indexed_late_is_reported_unless_it_is_days_old(subscriber: Subscriber) -> None:
     subscriber.watch()
     subscriber.check(NOON + DAY)
-    subscriber.index.put([told("quay", NOON)])  # from the archive, after an outage
+    subscriber.index.put([make_outlet_story("quay", NOON)])  # from the archive, after an outage
     subscriber.check(NOON + DAY + HOUR)
     assert subscriber.titles() == [["quay tells"]]
-    subscriber.index.put([told("port", NOON)])
+    subscriber.index.put([make_outlet_story("port", NOON)])
     subscriber.check(NOON + 3 * DAY)
     assert subscriber.titles() == [["quay tells"]]
 
 
-def test_copies_and_other_stories_of_an_event_are_told_once(subscriber: Subscriber) -> None:
+def test_duplicates_and_other_stories_of_an_event_are_reported_once(subscriber: Subscriber) -> None:
     subscriber.watch()
     subscriber.index.put([
-        story("a", title="Quay tells"), story("a", site="harbourpost", title="Harbour tells", fetched=NOON + MINUTE),
+        make_full_story("a", title="Quay tells"),
+        make_full_story("a", site="harbourpost", title="Harbour tells", fetched=NOON + MINUTE),
     ])  # fmt: skip
     subscriber.check()
-    subscriber.index.put([story("a", site="pier", title="Pier tells", fetched=NOON + HOUR)])
+    subscriber.index.put([make_full_story("a", site="pier", title="Pier tells", fetched=NOON + HOUR)])
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.titles() == [["Quay tells"]]
     assert subscriber.messages()[0]["alerts"][0]["outlets"] == 2
 
 
-def test_several_events_come_in_one_message_the_widest_told_first(subscriber: Subscriber) -> None:
+def test_several_events_share_a_message_ordered_by_number_of_outlets(subscriber: Subscriber) -> None:
     subscriber.watch()
-    subscriber.index.put([told("quay")])
-    together(subscriber.index, told("port"), told("pier", NOON + MINUTE))
+    subscriber.index.put([make_outlet_story("quay")])
+    store_as_event(subscriber.index, make_outlet_story("port"), make_outlet_story("pier", NOON + MINUTE))
     subscriber.check()
     assert subscriber.titles() == [["port tells", "quay tells"]]
     assert subscriber.messages()[0]["subject"] == "harbour: 2 events: port tells"
 
 
-def test_many_events_are_told_in_several_messages_and_none_is_lost(subscriber: Subscriber) -> None:
+def test_many_events_are_split_across_messages_without_loss(subscriber: Subscriber) -> None:
     subscriber.watch()
-    subscriber.index.put([told(f"site{n:02}") for n in range(50)])
+    subscriber.index.put([make_outlet_story(f"site{n:02}") for n in range(50)])
     subscriber.check()
     assert [len(titles) for titles in subscriber.titles()] == [12, 12, 12]
     subscriber.check(NOON + 2 * HOUR)
-    assert (
-        len({title for titles in subscriber.titles() for title in titles}) == 50 == sum(map(len, subscriber.titles()))
-    )
+    all_titles = [title for titles in subscriber.titles() for title in titles]
+    assert len(all_titles) == 50
+    assert len(set(all_titles)) == 50
 
 
-def test_an_event_that_was_told_is_told_again_only_with_what_is_new(subscriber: Subscriber) -> None:
+def test_a_reported_event_is_repeated_only_for_a_new_development(subscriber: Subscriber) -> None:
     subscriber.watch()
-    together(subscriber.index, told("quay"), told("port", NOON + MINUTE))
+    store_as_event(subscriber.index, make_outlet_story("quay"), make_outlet_story("port", NOON + MINUTE))
     subscriber.check()
-    follower = told("pier", NOON + HOUR)
-    together(subscriber.index, told("quay"), told("port", NOON + MINUTE), follower)
+    follower = make_outlet_story("pier", NOON + HOUR)
+    store_as_event(subscriber.index, make_outlet_story("quay"), make_outlet_story("port", NOON + MINUTE), follower)
     subscriber.check(NOON + 2 * HOUR)
     assert len(subscriber.messages()) == 1  # it came later and has no source of its own
-    denial = labelled(told("dock", NOON + 2 * HOUR), "denial", "She denied it.")
-    together(subscriber.index, told("quay"), denial)
+    denial = with_evidence(make_outlet_story("dock", NOON + 2 * HOUR), "denial", "She denied it.")
+    store_as_event(subscriber.index, make_outlet_story("quay"), denial)
     subscriber.check(NOON + 3 * HOUR)
     (alert,) = subscriber.messages()[-1]["alerts"]
     assert alert["update"] is True
@@ -107,17 +109,19 @@ def with_own_source(story: Story, title: str) -> Story:
     return replace(story, title=title, body=body)
 
 
-def test_a_story_with_sources_of_its_own_is_an_update_only_if_its_headline_is_new(subscriber: Subscriber) -> None:
+def test_a_story_with_its_own_sources_is_an_update_only_if_its_headline_is_new(subscriber: Subscriber) -> None:
     subscriber.watch()
-    first = told("quay", title="Odalys Merrowick tells fans that she is selling her house")
-    together(subscriber.index, first)
+    first = make_outlet_story("quay", title="Odalys Merrowick tells fans that she is selling her house")
+    store_as_event(subscriber.index, first)
     subscriber.check()
-    together(
-        subscriber.index, first, with_own_source(told("pier", NOON + HOUR), "Odalys Merrowick is selling her house")
+    store_as_event(
+        subscriber.index,
+        first,
+        with_own_source(make_outlet_story("pier", NOON + HOUR), "Odalys Merrowick is selling her house"),
     )
     assert subscriber.check(NOON + 2 * HOUR).told == 0
     title = "Odalys Merrowick sells her house to a lighthouse keeper from Norway"
-    together(subscriber.index, first, with_own_source(told("port", NOON + 2 * HOUR), title))
+    store_as_event(subscriber.index, first, with_own_source(make_outlet_story("port", NOON + 2 * HOUR), title))
     subscriber.check(NOON + 3 * HOUR)
     assert subscriber.news() == [f"“{title}” (port)"]
     assert subscriber.messages()[-1]["subject"] == f"harbour: update: {title}"
@@ -129,12 +133,12 @@ def test_a_story_with_sources_of_its_own_is_an_update_only_if_its_headline_is_ne
 )
 def test_a_reversal_or_a_major_happening_is_an_update_once(subscriber: Subscriber, title: str) -> None:
     subscriber.watch()
-    first = told("quay", title="Odalys Merrowick tells of her harbour concert in May")
-    together(subscriber.index, first)
+    first = make_outlet_story("quay", title="Odalys Merrowick tells of her harbour concert in May")
+    store_as_event(subscriber.index, first)
     subscriber.check()
-    together(subscriber.index, first, told("port", NOON + HOUR, title=title))
+    store_as_event(subscriber.index, first, make_outlet_story("port", NOON + HOUR, title=title))
     subscriber.check(NOON + 2 * HOUR)
-    together(subscriber.index, first, told("pier", NOON + 2 * HOUR, title=f"Singer {title}"))
+    store_as_event(subscriber.index, first, make_outlet_story("pier", NOON + 2 * HOUR, title=f"Singer {title}"))
     subscriber.check(NOON + 3 * HOUR)
     assert subscriber.titles() == [[first.title], [title]]
 
@@ -143,27 +147,41 @@ def test_promotions_are_reported_only_on_request_and_history_never(subscriber: S
     subscriber.watch()
     subscriber.watch("adverts", query="is:promotion")
     subscriber.watch("archive", query="is:history")
-    subscriber.index.put([told("quay"), told("shop", promotion="sponsored"), told("attic", is_history=True)])
+    subscriber.index.put(
+        [
+            make_outlet_story("quay"),
+            make_outlet_story("shop", promotion="sponsored"),
+            make_outlet_story("attic", is_history=True),
+        ]
+    )
     subscriber.check()
-    assert [subscriber.titles(name) for name in ("harbour", "adverts", "archive")] == [
-        [["quay tells"]], [["shop tells"]], []
-    ]  # fmt: skip
+    assert subscriber.titles("harbour") == [["quay tells"]]
+    assert subscriber.titles("adverts") == [["shop tells"]]
+    assert subscriber.titles("archive") == []
 
 
 def test_a_watch_can_follow_a_happening(subscriber: Subscriber) -> None:
     subscriber.watch(query="happening:lawsuit")
-    subscriber.index.put([told("quay"), told("port", title="Odalys Merrowick sued by her landlord")])
+    subscriber.index.put(
+        [make_outlet_story("quay"), make_outlet_story("port", title="Odalys Merrowick sued by her landlord")]
+    )
     subscriber.check()
     assert subscriber.titles() == [["Odalys Merrowick sued by her landlord"]]
 
 
 def test_a_watch_follows_its_thread_and_its_event_through_a_merge(subscriber: Subscriber) -> None:
-    first, second, later = told("quay", NOON - DAY), told("port", NOON - DAY), told("pier")
+    first, second, later = (
+        make_outlet_story("quay", NOON - DAY),
+        make_outlet_story("port", NOON - DAY),
+        make_outlet_story("pier"),
+    )
     subscriber.index.put([first, second])
     subscriber.watch("thread", query="thread:ferry")
     subscriber.watch("event", query=f"cluster:{second.id}")
     record_merge(subscriber.index, "ferry", into="harbour")
-    together(subscriber.index, first, second, labelled(told("dock"), "denial", "She denied it."))
+    store_as_event(
+        subscriber.index, first, second, with_evidence(make_outlet_story("dock"), "denial", "She denied it.")
+    )
     subscriber.index.load([replace(later, cluster=later.id, thread="harbour")])
     subscriber.check()
     assert subscriber.titles("thread") == [["pier tells"]]
@@ -173,46 +191,50 @@ def test_a_watch_follows_its_thread_and_its_event_through_a_merge(subscriber: Su
 def test_a_clock_that_was_years_ahead_does_not_stop_the_alerts(subscriber: Subscriber) -> None:
     future = NOON + 900 * DAY
     subscriber.watch(since=future - HOUR, pace="daily")
-    subscriber.index.put([told("quay", future)])
+    subscriber.index.put([make_outlet_story("quay", future)])
     subscriber.check(future)
     subscriber.check(NOON)
-    subscriber.index.put([told("port", NOON + HOUR)])
+    subscriber.index.put([make_outlet_story("port", NOON + HOUR)])
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.titles() == [["quay tells"], ["port tells"]]
 
 
-def test_a_credit_that_was_overlooked_in_a_story_that_was_told_is_no_update(subscriber: Subscriber) -> None:
+def test_a_credit_added_to_a_reported_story_is_not_an_update(subscriber: Subscriber) -> None:
     subscriber.watch()
-    first, second = told("quay"), told("port", NOON + HOUR)
-    together(subscriber.index, first, second)
+    first, second = make_outlet_story("quay"), make_outlet_story("port", NOON + HOUR)
+    store_as_event(subscriber.index, first, second)
     subscriber.check(NOON + 2 * HOUR)
-    follower = told("pier", NOON + 3 * HOUR)
-    together(subscriber.index, first, replace(second, attributions=credit()), follower)  # read anew by a later release
+    follower = make_outlet_story("pier", NOON + 3 * HOUR)
+    store_as_event(subscriber.index, first, replace(second, attributions=make_credits()), follower)  # reprocessed
     subscriber.check(NOON + 4 * HOUR)
     assert len(subscriber.messages()) == 1
 
 
-def test_who_credits_whom_is_no_update(subscriber: Subscriber) -> None:
+def test_credits_between_outlets_are_not_an_update(subscriber: Subscriber) -> None:
     subscriber.watch()
     undated: dict[str, Any] = {"published": None}
-    together(subscriber.index, told("quay", **undated), told("port", NOON + MINUTE, **undated))
+    store_as_event(
+        subscriber.index, make_outlet_story("quay", **undated), make_outlet_story("port", NOON + MINUTE, **undated)
+    )
     subscriber.check()
     assert "is not clear" in subscriber.messages()[0]["alerts"][0]["broke"]
-    credits = [told(site, NOON + HOUR, attributions=credit("quay")) for site in ("pier", "dock", "mole")]
-    together(subscriber.index, told("quay", **undated), *credits)
+    crediting_stories = [
+        make_outlet_story(site, NOON + HOUR, attributions=make_credits("quay")) for site in ("pier", "dock", "mole")
+    ]
+    store_as_event(subscriber.index, make_outlet_story("quay", **undated), *crediting_stories)
     assert subscriber.check(NOON + 2 * HOUR).told == 0
 
 
-def test_a_correction_a_retraction_and_a_removal_are_updates_each_once(subscriber: Subscriber) -> None:
+def test_a_correction_and_a_removal_are_each_reported_once(subscriber: Subscriber) -> None:
     subscriber.watch()
-    subscriber.index.put([told("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     subscriber.check()
     notice = Notice("correction", "An earlier version named the wrong town.")
-    fetched = told("quay", NOON + HOUR, first_seen=NOON, published=NOON, notices=(notice,))
-    subscriber.index.put([fetched])
+    corrected = make_outlet_story("quay", NOON + HOUR, first_seen=NOON, published=NOON, notices=(notice,))
+    subscriber.index.put([corrected])
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.news() == ["quay corrected its story: An earlier version named the wrong town."]
-    subscriber.index.put([replace(fetched, absences=(Absence(NOON + 2 * HOUR, "http 410"),))])
+    subscriber.index.put([replace(corrected, absences=(Absence(NOON + 2 * HOUR, "http 410"),))])
     subscriber.check(NOON + 3 * HOUR)
     assert subscriber.news() == ["quay took its story down"]
     assert subscriber.messages()[-1]["alerts"][0]["excerpt"] == ""
@@ -220,86 +242,90 @@ def test_a_correction_a_retraction_and_a_removal_are_updates_each_once(subscribe
     assert len(subscriber.messages()) == 3
 
 
-def test_what_is_gone_before_it_is_told_is_not_told(subscriber: Subscriber) -> None:
+def test_a_story_removed_before_the_alert_is_sent_is_left_out(subscriber: Subscriber) -> None:
     subscriber.watch(quiet="10:00-13:00")
-    subscriber.index.put([told("quay"), told("port")])
+    subscriber.index.put([make_outlet_story("quay"), make_outlet_story("port")])
     assert subscriber.check(NOON).waiting == 1
-    subscriber.index.put([replace(told("quay"), absences=(Absence(NOON + MINUTE, "http 410"),))])
+    subscriber.index.put([replace(make_outlet_story("quay"), absences=(Absence(NOON + MINUTE, "http 410"),))])
     subscriber.check(NOON + HOUR)
     assert subscriber.titles() == [["port tells"]]
 
 
-def test_quiet_hours_hold_what_is_new_in_the_watchs_own_time_zone(subscriber: Subscriber) -> None:
+def test_quiet_hours_delay_alerts_in_the_time_zone_of_the_watch(subscriber: Subscriber) -> None:
     subscriber.watch(quiet="22:00-07:00", timezone="America/New_York", since=datetime(2026, 11, 1, 1, tzinfo=UTC))
-    night = datetime(2026, 11, 1, 2, tzinfo=UTC)  # 22:00 there; clocks go back in it
-    subscriber.index.put([told("quay", night)])
+    night = datetime(2026, 11, 1, 2, tzinfo=UTC)  # 22:00 in New York, on the night that daylight saving time ends
+    subscriber.index.put([make_outlet_story("quay", night)])
     for hour in range(10):
         assert subscriber.check(night + hour * HOUR).waiting == 1
-    assert subscriber.check(night + 10 * HOUR).told == 1  # 07:00 there
+    assert subscriber.check(night + 10 * HOUR).told == 1  # 07:00 in New York
 
 
-def test_an_event_that_went_on_from_before_the_watch_is_told_with_what_is_new_of_it(subscriber: Subscriber) -> None:
-    old = told("quay", NOON - 5 * HOUR)
-    together(subscriber.index, old)
+def test_an_event_older_than_the_watch_is_reported_only_for_a_new_development(subscriber: Subscriber) -> None:
+    old = make_outlet_story("quay", NOON - 5 * HOUR)
+    store_as_event(subscriber.index, old)
     subscriber.watch()
-    together(subscriber.index, old, told("port", NOON))
+    store_as_event(subscriber.index, old, make_outlet_story("port", NOON))
     subscriber.check()
     assert subscriber.messages() == []
-    together(subscriber.index, old, labelled(told("pier", NOON + HOUR), "on_record", "Her agent confirmed it."))
+    store_as_event(
+        subscriber.index,
+        old,
+        with_evidence(make_outlet_story("pier", NOON + HOUR), "on_record", "Her agent confirmed it."),
+    )
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.news() == ["On the record: “Her agent confirmed it.” (pier)"]
 
 
-def test_clusters_that_become_one_are_not_told_again(subscriber: Subscriber) -> None:
+def test_merged_clusters_are_not_reported_again(subscriber: Subscriber) -> None:
     subscriber.watch()
-    first, second = told("quay"), told("port", NOON + MINUTE)
+    first, second = make_outlet_story("quay"), make_outlet_story("port", NOON + MINUTE)
     subscriber.index.put([first, second])
     subscriber.check()
     assert len(subscriber.titles()[0]) == 2
-    together(subscriber.index, second, first)
+    store_as_event(subscriber.index, second, first)
     subscriber.check(NOON + 2 * HOUR)
     assert [alert for message in subscriber.messages()[1:] for alert in message["alerts"] if not alert["update"]] == []
     subscriber.check(NOON + 3 * HOUR)
     assert len(subscriber.messages()) <= 2
 
 
-def test_a_pace_leaves_time_between_messages(subscriber: Subscriber) -> None:
+def test_a_daily_watch_sends_one_message_a_day(subscriber: Subscriber) -> None:
     subscriber.watch(pace="daily")
-    subscriber.index.put([told("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     subscriber.check()
-    subscriber.index.put([told("port", NOON + HOUR)])
+    subscriber.index.put([make_outlet_story("port", NOON + HOUR)])
     subscriber.check(NOON + 2 * HOUR)
     assert subscriber.titles() == [["quay tells"]]
     subscriber.check(NOON + 12 * HOUR)
     assert subscriber.titles() == [["quay tells"], ["port tells"]]
 
 
-def test_a_watch_that_is_paused_or_has_digests_tells_nothing(subscriber: Subscriber) -> None:
+def test_paused_watches_and_digest_watches_send_no_alerts(subscriber: Subscriber) -> None:
     subscriber.watch()
     subscriber.watch("daily-boat", pace="digest")
     pause_watch(subscriber.index, "harbour")
-    subscriber.index.put([told("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     assert subscriber.check().told == 0
     resume_watch(subscriber.index, "harbour", NOON + 2 * HOUR)
-    subscriber.index.put([told("port", NOON + 3 * HOUR)])
+    subscriber.index.put([make_outlet_story("port", NOON + 3 * HOUR)])
     subscriber.check(NOON + 4 * HOUR)
     assert subscriber.titles() == [["port tells"]]
 
 
 @pytest.mark.usefixtures("small_gazetteer")
-def test_a_watch_that_cannot_be_read_does_not_stop_the_others(subscriber: Subscriber) -> None:
+def test_a_watch_with_an_invalid_query_does_not_stop_the_others(subscriber: Subscriber) -> None:
     subscriber.watch("broken", query="celebrity:nobody")
     subscriber.watch()
-    subscriber.index.put([told("quay")])
-    account = subscriber.check()
-    assert account.told == 1
-    assert "broken: the query" in account.faults[0]
+    subscriber.index.put([make_outlet_story("quay")])
+    result = subscriber.check()
+    assert result.told == 1
+    assert "broken: the query" in result.faults[0]
 
 
-def test_a_round_for_some_watches_is_for_them_only(subscriber: Subscriber, index: Index) -> None:
+def test_a_check_can_be_limited_to_named_watches(subscriber: Subscriber, index: Index) -> None:
     subscriber.watch()
     subscriber.watch("other")
-    index.put([told("quay")])
+    index.put([make_outlet_story("quay")])
     index.refresh()
     assert check_watches(index, subscriber.config, NOON + HOUR, ["other"]).watches == 1
     assert len(subscriber.messages("other")) == 1
@@ -310,7 +336,7 @@ def test_a_round_for_some_watches_is_for_them_only(subscriber: Subscriber, index
 
 def test_a_preview_writes_and_sends_nothing(subscriber: Subscriber, index: Index) -> None:
     subscriber.watch()
-    index.put([told("quay")])
+    index.put([make_outlet_story("quay")])
     index.refresh()
     before = index.list_entries("alert")
     (message,) = preview(index, subscriber.config, NOON + HOUR)
@@ -319,9 +345,9 @@ def test_a_preview_writes_and_sends_nothing(subscriber: Subscriber, index: Index
     assert subscriber.messages() == []
 
 
-def test_a_watch_that_is_removed_and_added_again_begins_anew(subscriber: Subscriber, index: Index) -> None:
+def test_a_watch_that_is_removed_and_added_again_starts_afresh(subscriber: Subscriber, index: Index) -> None:
     subscriber.watch()
-    index.put([told("quay")])
+    index.put([make_outlet_story("quay")])
     subscriber.check()
     remove_watch(index, "harbour")
     subscriber.watch(since=NOON + 2 * HOUR)

@@ -3,18 +3,18 @@ import pytest
 from aggregator.watch.following import followed_people
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import pause_watch
-from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
-from tests.watch.conftest import Subscriber
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
+from tests.support.watches import Subscriber
 
 
 @pytest.mark.usefixtures("small_gazetteer")
-def test_who_is_followed_is_who_the_watches_look_for(subscriber: Subscriber) -> None:
+def test_followed_people_are_those_that_active_watches_search_for(subscriber: Subscriber) -> None:
     subscriber.config.people_file.write_text(PEOPLE, encoding="utf-8")
-    meanings = WatchQueryParser.from_config(subscriber.config, NOON)
-    assert followed_people(subscriber.index, meanings) == frozenset()
+    parser = WatchQueryParser.from_config(subscriber.config, NOON)
+    assert followed_people(subscriber.index, parser) == frozenset()
     subscriber.watch("singer", query='celebrity:"Odalys Merrowick" -celebrity:"Tavian Brightwater"')
-    assert followed_people(subscriber.index, meanings) == {ODALYS.id}
+    assert followed_people(subscriber.index, parser) == {ODALYS.id}
     subscriber.watch("actor", query="Tavian Brightwater")
-    assert followed_people(subscriber.index, meanings) == {ODALYS.id, TAVIAN.id}
+    assert followed_people(subscriber.index, parser) == {ODALYS.id, TAVIAN.id}
     pause_watch(subscriber.index, "singer")
-    assert followed_people(subscriber.index, meanings) == {TAVIAN.id}
+    assert followed_people(subscriber.index, parser) == {TAVIAN.id}

@@ -9,17 +9,17 @@ from aggregator.watch.hours import normalise_quiet_hours, normalise_timezone
 
 
 @pytest.mark.parametrize(
-    ("typed", "stored"),
+    ("text", "expected"),
     [("10pm-7am", "22:00-07:00"), ("12 a.m. to 12:30 PM", "00:00-12:30"), ("22-7am", "22:00-07:00")],
 )
-def test_quiet_hours_may_have_am_and_pm(typed: str, stored: str) -> None:
-    assert normalise_quiet_hours(typed) == stored
+def test_quiet_hours_may_have_am_and_pm(text: str, expected: str) -> None:
+    assert normalise_quiet_hours(text) == expected
 
 
-@pytest.mark.parametrize("typed", ["10-7am", "13pm-7am", "7am-7am", "24-7", "night"])
-def test_unclear_quiet_hours_are_rejected(typed: str) -> None:
+@pytest.mark.parametrize("text", ["10-7am", "13pm-7am", "7am-7am", "24-7", "night"])
+def test_unclear_quiet_hours_are_rejected(text: str) -> None:
     with pytest.raises(BadInput, match="quiet hours"):
-        normalise_quiet_hours(typed)
+        normalise_quiet_hours(text)
 
 
 @given(st.times(), st.times())
@@ -29,14 +29,14 @@ def test_twelve_hour_times_mean_the_same_as_twenty_four_hour_times(start: time, 
 
 
 @pytest.mark.parametrize(
-    ("typed", "stored"),
+    ("text", "expected"),
     [("Los Angeles", "America/Los_Angeles"), ("são paulo", "America/Sao_Paulo"), ("europe/london", "Europe/London")],
 )
-def test_a_time_zone_may_be_a_city(typed: str, stored: str) -> None:
-    assert normalise_timezone(typed) == stored
+def test_a_time_zone_may_be_a_city(text: str, expected: str) -> None:
+    assert normalise_timezone(text) == expected
 
 
-@pytest.mark.parametrize("typed", ["West", "GMT+2", "America", "../etc/passwd", ""])
-def test_an_unknown_or_ambiguous_time_zone_is_rejected(typed: str) -> None:
+@pytest.mark.parametrize("text", ["West", "GMT+2", "America", "../etc/passwd", ""])
+def test_an_unknown_or_ambiguous_time_zone_is_rejected(text: str) -> None:
     with pytest.raises(BadInput, match="time zone"):
-        normalise_timezone(typed)
+        normalise_timezone(text)

@@ -1,4 +1,4 @@
-"""A process that is killed while a message is on its way."""
+"""Recovery after a process is killed during a delivery."""
 
 import os
 import signal
@@ -8,31 +8,32 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from tests.channels.conftest import hook_server
-from tests.watch.conftest import HOUR, MINUTE, Subscriber, told
+from tests.support.durations import HOUR, MINUTE
+from tests.support.watches import Subscriber, make_outlet_story
+from tests.support.webhooks import run_webhook_server
 
 ROOT = Path(__file__).parents[2]
 
 
-def test_what_a_killed_process_had_sent_comes_again_by_the_same_id_and_then_no_more(
+def test_a_message_in_flight_during_a_kill_is_resent_once_with_the_same_id(
     subscriber: Subscriber, tmp_path: Path
 ) -> None:
     now = datetime.now(UTC)
-    with hook_server() as hook:
+    with run_webhook_server() as hook:
         subscriber.watch(channels=(hook.url,), since=now - HOUR)
-        subscriber.index.put([replace(told("quay"), first_seen=now, fetched=now, published=now)])
+        subscriber.index.put([replace(make_outlet_story("quay"), first_seen=now, fetched=now, published=now)])
         subscriber.index.refresh()
-        settings = {"INDEX": f"embedded:{tmp_path / 'index'}", "WEBHOOK_PRIVATE_HOSTS": hook.private}
-        environment = os.environ | {f"AGGREGATOR_{name}": text for name, text in settings.items()}
+        variables = {"INDEX": f"embedded:{tmp_path / 'index'}", "WEBHOOK_PRIVATE_HOSTS": hook.host}
+        environment = os.environ | {f"AGGREGATOR_{name}": text for name, text in variables.items()}
         command = [sys.executable, "-m", "aggregator", "watch", "check"]
         with subprocess.Popen(command, cwd=ROOT, env=environment, stderr=subprocess.DEVNULL) as process:
-            hook.then = lambda: os.kill(process.pid, signal.SIGKILL)
+            hook.on_request = lambda: os.kill(process.pid, signal.SIGKILL)
             assert process.wait(60) == -signal.SIGKILL
-        hook.then = lambda: None
-        allowed = {"webhook_private_hosts": (hook.private,)}
-        assert subscriber.check(now + MINUTE, **allowed).busy == 1
-        assert subscriber.check(now + 15 * MINUTE, **allowed).delivered == 1
-        assert subscriber.check(now + 2 * HOUR, **allowed).delivered == 0
-        (first, body), (again, same) = hook.got
-        assert first["webhook-id"] == again["webhook-id"]
-        assert body == same
+        hook.on_request = lambda: None
+        settings = {"webhook_private_hosts": (hook.host,)}
+        assert subscriber.check(now + MINUTE, **settings).busy == 1
+        assert subscriber.check(now + 15 * MINUTE, **settings).delivered == 1
+        assert subscriber.check(now + 2 * HOUR, **settings).delivered == 0
+        (first_headers, first_body), (second_headers, second_body) = hook.requests
+        assert first_headers["webhook-id"] == second_headers["webhook-id"]
+        assert first_body == second_body

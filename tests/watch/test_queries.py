@@ -9,26 +9,27 @@ from aggregator.index import Index
 from aggregator.people import Gazetteer, load
 from aggregator.text.days import Clock
 from aggregator.watch import WatchQueryParser
-from tests.newsroom import NOON, PEOPLE, story, told_otherwise
+from tests.support.newsroom import NOON, PEOPLE, make_full_story
+from tests.support.stories import unique_body
 
 
 @pytest.fixture(scope="module")
 def gazetteer(tmp_path_factory: pytest.TempPathFactory) -> Gazetteer:
     folder = tmp_path_factory.mktemp("people")
-    for name, head in (
+    for name, header in (
         ("people", "id,name,aliases,occupations,born,qid,fame,links"),
         ("couples", "name,people"),
         ("groups", "id,name,aliases,kind,members"),
         ("not_people", "name,kind"),
     ):
-        (folder / f"{name}.csv").write_text(f"{head}\n")
-    own = folder / "people.toml"
-    own.write_text(PEOPLE, encoding="utf-8")
-    return load(Path(own), folder)
+        (folder / f"{name}.csv").write_text(f"{header}\n")
+    people_file = folder / "people.toml"
+    people_file.write_text(PEOPLE, encoding="utf-8")
+    return load(Path(people_file), folder)
 
 
 @pytest.fixture
-def meanings(gazetteer: Gazetteer) -> WatchQueryParser:
+def parser(gazetteer: Gazetteer) -> WatchQueryParser:
     return WatchQueryParser.from_gazetteer(lambda: gazetteer, Clock(ZoneInfo("UTC"), NOON + timedelta(hours=1)))
 
 
@@ -43,21 +44,21 @@ def meanings(gazetteer: Gazetteer) -> WatchQueryParser:
         ("latest on tavian brightwater", ["Odalys Merrowick opens a bakery"]),
     ],
 )
-def test_a_kept_query_finds_what_has_all_of_it(
-    index: Index, meanings: WatchQueryParser, query: str, titles: list[str]
+def test_a_saved_query_finds_stories_that_match_all_terms(
+    index: Index, parser: WatchQueryParser, query: str, titles: list[str]
 ) -> None:
-    guest = story("guest", title="A guest", body=f"At the lighthouse. {told_otherwise('guest')}", people=[])
-    index.put([story(), guest])
+    guest = make_full_story("guest", title="A guest", body=f"At the lighthouse. {unique_body('guest')}", people=[])
+    index.put([make_full_story(), guest])
     index.refresh()
-    assert sorted(one.title for one in index.scan(meanings.parse(query).node)) == sorted(titles)
+    assert sorted(story.title for story in index.scan(parser.parse(query).node)) == sorted(titles)
 
 
-def test_who_was_recognised_is_told(meanings: WatchQueryParser) -> None:
-    assert meanings.parse("the merrow divorce").people == ("the merrow: Odalys Merrowick",)
+def test_recognised_names_are_listed(parser: WatchQueryParser) -> None:
+    assert parser.parse("the merrow divorce").people == ("the merrow: Odalys Merrowick",)
 
 
 @pytest.mark.parametrize(
-    ("query", "told"),
+    ("query", "message"),
     [
         ('"no end', "do not match"),
         ("colour:red", "there is no field 'colour'"),
@@ -71,19 +72,19 @@ def test_who_was_recognised_is_told(meanings: WatchQueryParser) -> None:
         ("*", "all stories are shown"),
     ],
 )
-def test_a_query_that_would_be_taken_otherwise_is_refused_with_the_reason(
-    meanings: WatchQueryParser, query: str, told: str
+def test_an_invalid_or_ambiguous_query_is_rejected_with_the_reason(
+    parser: WatchQueryParser, query: str, message: str
 ) -> None:
-    with pytest.raises(BadInput, match=told):
-        meanings.parse(query)
+    with pytest.raises(BadInput, match=message):
+        parser.parse(query)
 
 
-def test_a_time_that_lasts_is_left_out_and_said(meanings: WatchQueryParser) -> None:
-    standing = meanings.parse("bakery or lighthouse today")
-    assert standing.node == meanings.parse("bakery OR lighthouse").node
-    assert standing.notes == ("'today' is ignored, because a watch reports only new stories.",)
+def test_a_relative_date_is_ignored_with_a_note(parser: WatchQueryParser) -> None:
+    parsed = parser.parse("bakery or lighthouse today")
+    assert parsed.node == parser.parse("bakery OR lighthouse").node
+    assert parsed.notes == ("'today' is ignored, because a watch reports only new stories.",)
 
 
-def test_the_address_of_a_story_is_refused(meanings: WatchQueryParser) -> None:
+def test_a_story_url_is_rejected(parser: WatchQueryParser) -> None:
     with pytest.raises(BadInput, match="use words from its headline"):
-        meanings.parse("https://www.quaystreet.example/celebrity/bakery")
+        parser.parse("https://www.quaystreet.example/celebrity/bakery")

@@ -8,7 +8,7 @@ from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.text.days import Clock
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.query_warnings import query_warnings
-from tests.newsroom import NOON, story
+from tests.support.newsroom import NOON, make_full_story
 
 PEOPLE = Gazetteer.of(
     [
@@ -20,13 +20,13 @@ PEOPLE = Gazetteer.of(
 )
 
 
-def doubted(index: Index, query: str) -> list[str]:
-    meanings = WatchQueryParser.from_gazetteer(lambda: PEOPLE, Clock.of("UTC"), index)
-    return [*query_warnings(index, meanings.parse(query), lambda: PEOPLE, NOON + timedelta(days=1))]
+def list_warnings(index: Index, query: str) -> list[str]:
+    parser = WatchQueryParser.from_gazetteer(lambda: PEOPLE, Clock.of("UTC"), index)
+    return [*query_warnings(index, parser.parse(query), lambda: PEOPLE, NOON + timedelta(days=1))]
 
 
 @pytest.mark.parametrize(
-    ("query", "told"),
+    ("query", "expected"),
     [
         ("odalys merowick bakery", ["'odalys merowick' is not a known name; did you mean Odalys Merrowick?"]),
         ("bakkery OR harbour", ["no story contains 'bakkery' yet; check the spelling."]),
@@ -46,11 +46,11 @@ def doubted(index: Index, query: str) -> list[str]:
         ),
     ],
 )
-def test_what_may_be_wrong_in_a_watch_is_said_when_it_is_added(index: Index, query: str, told: list[str]) -> None:
-    index.put([story()])
+def test_likely_mistakes_in_a_query_produce_warnings(index: Index, query: str, expected: list[str]) -> None:
+    index.put([make_full_story()])
     index.refresh()
-    assert doubted(index, query) == told
+    assert list_warnings(index, query) == expected
 
 
-def test_nothing_is_doubted_before_there_are_stories(index: Index) -> None:
-    assert doubted(index, "bakkery") == []
+def test_an_empty_index_produces_no_warnings(index: Index) -> None:
+    assert list_warnings(index, "bakkery") == []

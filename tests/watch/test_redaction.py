@@ -1,13 +1,14 @@
 from aggregator.watch.redaction import redact_alerts
 from aggregator.watch.state import load_bulletins
-from tests.newsroom import NOON
-from tests.watch.conftest import HOUR, Subscriber, told
+from tests.support.durations import HOUR
+from tests.support.newsroom import NOON
+from tests.support.watches import Subscriber, make_outlet_story
 
 
-def test_what_was_told_of_an_unwanted_story_is_a_neutral_sentence(subscriber: Subscriber) -> None:
+def test_redaction_replaces_the_alert_of_a_story_with_a_neutral_sentence(subscriber: Subscriber) -> None:
     subscriber.watch(channels=("feed",))
-    unwanted = told("quay")
-    subscriber.index.put([unwanted, told("port")])
+    unwanted = make_outlet_story("quay")
+    subscriber.index.put([unwanted, make_outlet_story("port")])
     subscriber.check()
 
     def is_unwanted(story: str, url: str) -> bool:
@@ -22,4 +23,4 @@ def test_what_was_told_of_an_unwanted_story_is_a_neutral_sentence(subscriber: Su
     assert set(alerts) == {"A story that was removed on request", "port tells"}
     assert alerts["A story that was removed on request"].url == ""
     assert [slot.outgoing.bulletin.id] == before
-    assert subscriber.check(NOON + 2 * HOUR).told == 0  # it is known still
+    assert subscriber.check(NOON + 2 * HOUR).told == 0  # the story still counts as reported

@@ -1,4 +1,4 @@
-"""The pace "weekly"."""
+"""Watches with the pace "weekly", which send a coverage report."""
 
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -10,9 +10,10 @@ from aggregator.errors import BadInput
 from aggregator.watch import Watch, WatchQueryParser
 from aggregator.watch.checks import preview, send_test
 from aggregator.watch.reports import check_weekly
-from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
-from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, told
+from tests.support.durations import DAY, HOUR, MINUTE
+from tests.support.mail import Mailbox
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
+from tests.support.watches import Subscriber, mail_settings, make_outlet_story
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 MONDAY = datetime(2026, 11, 23, 8, tzinfo=UTC)
@@ -24,12 +25,12 @@ BOTH = "Odalys Merrowick OR Tavian Brightwater"
 def stories(subscriber: Subscriber) -> None:
     subscriber.config.people_file.write_text(PEOPLE, encoding="utf-8")
     subscriber.index.put([
-        told("quay", title=HEADLINE), told("port", people=(ODALYS,)),
-        told("dock", NOON - 7 * DAY), told("pier", MONDAY - HOUR),
+        make_outlet_story("quay", title=HEADLINE), make_outlet_story("port", people=(ODALYS,)),
+        make_outlet_story("dock", NOON - 7 * DAY), make_outlet_story("pier", MONDAY - HOUR),
     ])  # fmt: skip
 
 
-def counts(message: Any) -> list[tuple[str, int]]:
+def list_story_counts(message: Any) -> list[tuple[str, int]]:
     return [(person["id"], person["totals"]["stories"]) for person in message["report"]["people"]]
 
 
@@ -40,8 +41,8 @@ def test_the_report_of_the_week_before_is_sent_once_each_monday(subscriber: Subs
     first, second = subscriber.messages()
     assert first["subject"] == "Coverage of Odalys Merrowick and Tavian Brightwater, 16 to 22 November 2026"
     assert first["type"] == "report"
-    assert counts(first) == [(ODALYS.id, 2), (TAVIAN.id, 1)]
-    assert counts(second) == [(ODALYS.id, 1), (TAVIAN.id, 1)]
+    assert list_story_counts(first) == [(ODALYS.id, 2), (TAVIAN.id, 1)]
+    assert list_story_counts(second) == [(ODALYS.id, 1), (TAVIAN.id, 1)]
 
 
 def test_the_rest_of_the_query_limits_the_report_and_a_test_sends_it(subscriber: Subscriber) -> None:
@@ -51,22 +52,17 @@ def test_the_rest_of_the_query_limits_the_report_and_a_test_sends_it(subscriber:
     (message,) = subscriber.messages()
     assert message["subject"][:15] == "[test] Coverage"
     assert message["type"] == "test"
-    assert counts(message) == [(ODALYS.id, 1)]
+    assert list_story_counts(message) == [(ODALYS.id, 1)]
     (dry_run,) = preview(subscriber.index, subscriber.config, MONDAY)
     assert f"[test] {dry_run.subject}" == message["subject"]
 
 
 def test_a_failed_mail_is_reported_and_retried(subscriber: Subscriber, mailbox: Mailbox) -> None:
     subscriber.watch(query=BOTH, pace="weekly", channels=("mail:ada@example.org",))
-    settings = {
-        "mail_server": f"smtp://127.0.0.1:{mailbox.port}",
-        "mail_ca_certs": str(mailbox.ca),
-        "mail_from": "news@example.org",
-        "web_address": "https://news.example",
-    }
-    mailbox.refusing = "451 Try later"
+    settings = {**mail_settings(mailbox), "web_address": "https://news.example"}
+    mailbox.data_error = "451 Try later"
     assert "not sent to mail:ada@example.org" in subscriber.check(MONDAY, **settings).faults[0]
-    mailbox.refusing = ""
+    mailbox.data_error = ""
     assert [subscriber.check(MONDAY + delay, **settings).delivered for delay in (MINUTE, HOUR, DAY)] == [0, 1, 0]
     for part in mailbox.mails[0].iter_parts():
         assert HEADLINE in part.get_content()  # type: ignore[attr-defined]

@@ -17,26 +17,27 @@ from aggregator.watch import (
     update_watch,
 )
 from aggregator.watch.store import ALERT_KIND, WATCH_KIND
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
 
 WATCH = Watch("harbour", "bakery", ("mail:ada@example.org", "feed"), NOON, "hourly", "22:00-07:00", "Europe/London")
 
 
-def test_a_watch_is_kept_as_it_is_and_listed_by_name(index: Index) -> None:
+def test_watches_are_stored_unchanged_and_listed_by_name(index: Index) -> None:
     add_watch(index, WATCH)
     add_watch(index, replace(WATCH, name="a-boat"))
     assert get_watch(index, "harbour") == WATCH
     assert [watch.name for watch in list_watches(index)] == ["a-boat", "harbour"]
 
 
-def test_a_watch_has_a_secret_of_its_own_that_is_no_part_of_it(index: Index) -> None:
-    made = add_watch(index, WATCH)
-    assert made.startswith("whsec_")
-    assert get_secret(index, "harbour") == made != add_watch(index, replace(WATCH, name="other"))
-    assert made not in repr(get_watch(index, "harbour"))
+def test_each_watch_has_its_own_secret_that_its_repr_does_not_show(index: Index) -> None:
+    secret = add_watch(index, WATCH)
+    assert secret.startswith("whsec_")
+    assert get_secret(index, "harbour") == secret
+    assert add_watch(index, replace(WATCH, name="other")) != secret
+    assert secret not in repr(get_watch(index, "harbour"))
 
 
-def test_a_name_is_taken_once_and_a_malformed_watch_not_kept(index: Index) -> None:
+def test_a_duplicate_or_invalid_name_is_rejected(index: Index) -> None:
     add_watch(index, WATCH)
     with pytest.raises(BadInput, match="already"):
         add_watch(index, WATCH)
@@ -45,29 +46,30 @@ def test_a_name_is_taken_once_and_a_malformed_watch_not_kept(index: Index) -> No
     assert len(list_watches(index)) == 1
 
 
-def test_a_change_keeps_the_name_and_the_secret(index: Index) -> None:
-    made = add_watch(index, WATCH)
-    changed = update_watch(index, "harbour", lambda one: replace(one, name="x", pace="daily"))
-    assert changed == replace(WATCH, pace="daily") == get_watch(index, "harbour")
-    assert get_secret(index, "harbour") == made
+def test_an_update_keeps_the_name_and_the_secret(index: Index) -> None:
+    secret = add_watch(index, WATCH)
+    updated_watch = update_watch(index, "harbour", lambda watch: replace(watch, name="x", pace="daily"))
+    assert updated_watch == replace(WATCH, pace="daily")
+    assert get_watch(index, "harbour") == updated_watch
+    assert get_secret(index, "harbour") == secret
     with pytest.raises(BadInput, match="unknown pace"):
-        update_watch(index, "harbour", lambda one: replace(one, pace="never"))  # type: ignore[arg-type]
-    assert get_watch(index, "harbour") == changed
+        update_watch(index, "harbour", lambda watch: replace(watch, pace="never"))  # type: ignore[arg-type]
+    assert get_watch(index, "harbour") == updated_watch
 
 
-def test_a_change_by_somebody_else_meanwhile_is_not_lost(index: Index) -> None:
+def test_a_concurrent_update_is_not_lost(index: Index) -> None:
     add_watch(index, WATCH)
-    meanwhile = iter([True])
+    is_first_call = iter([True])
 
-    def slow(watch: Watch) -> Watch:
-        if next(meanwhile, False):
-            update_watch(index, "harbour", lambda one: replace(one, query="lighthouse"))
+    def update_with_conflict(watch: Watch) -> Watch:
+        if next(is_first_call, False):
+            update_watch(index, "harbour", lambda stored: replace(stored, query="lighthouse"))
         return replace(watch, pace="daily")
 
-    assert update_watch(index, "harbour", slow) == replace(WATCH, query="lighthouse", pace="daily")
+    assert update_watch(index, "harbour", update_with_conflict) == replace(WATCH, query="lighthouse", pace="daily")
 
 
-def test_a_paused_watch_goes_on_without_what_it_missed(index: Index) -> None:
+def test_a_resumed_watch_skips_what_it_missed(index: Index) -> None:
     add_watch(index, WATCH)
     later = NOON + timedelta(days=1)
     assert resume_watch(index, "harbour", later).since == NOON  # it was not paused
@@ -75,7 +77,7 @@ def test_a_paused_watch_goes_on_without_what_it_missed(index: Index) -> None:
     assert resume_watch(index, "harbour", later) == replace(WATCH, since=later)
 
 
-def test_a_watch_is_removed_with_all_that_it_told(index: Index) -> None:
+def test_removing_a_watch_deletes_its_alerts(index: Index) -> None:
     add_watch(index, WATCH)
     for key in ("harbour", "harbour/01", "harbour-two", "harbour-two/01"):
         index.put_entry(ALERT_KIND, key, {}, None)
@@ -84,7 +86,7 @@ def test_a_watch_is_removed_with_all_that_it_told(index: Index) -> None:
     assert [entry.key for entry in index.list_entries(ALERT_KIND)] == ["harbour-two", "harbour-two/01"]
 
 
-def test_an_unknown_watch_is_told(index: Index) -> None:
-    for ask in (get_watch, get_secret, pause_watch, remove_watch):
+def test_an_unknown_watch_raises_an_error(index: Index) -> None:
+    for function in (get_watch, get_secret, pause_watch, remove_watch):
         with pytest.raises(UnknownWatch, match="no watch 'nobody'"):
-            ask(index, "nobody")
+            function(index, "nobody")

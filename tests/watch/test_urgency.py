@@ -1,4 +1,4 @@
-"""The pace "urgent": grave news and spikes at once, everything else each morning."""
+"""Watches with the pace "urgent" send grave news and spikes at once, and everything else each morning."""
 
 from dataclasses import replace
 
@@ -10,32 +10,33 @@ from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.state import load_bulletins
 from aggregator.watch.urgency import is_spike
-from tests.digest.conftest import labelled
-from tests.happenings.test_news import with_names
-from tests.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
-from tests.watch.conftest import DAY, HOUR, MINUTE, Subscriber, together, told
+from tests.support.digests import with_evidence
+from tests.support.durations import DAY, HOUR, MINUTE
+from tests.support.happenings import tag_and_label
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
+from tests.support.watches import Subscriber, make_outlet_story, store_as_event
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 MORNING = NOON + 20 * HOUR
-LAWSUIT = told("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")
+LAWSUIT = make_outlet_story("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")
 
 
-def story_urgency(story, people):
-    """The urgency for a reader who knows nothing yet."""
+def judge_urgency(story, people):
+    """Return the urgency of a story for a watch that has not sent any alert yet."""
     return UrgencyJudge(people).urgency(story)
 
 
 def test_a_lawsuit_is_sent_at_once_and_the_rest_in_one_message_each_morning(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
-    subscriber.index.put([LAWSUIT, *(told(f"site{number}") for number in range(15))])
+    subscriber.index.put([LAWSUIT, *(make_outlet_story(f"site{number}") for number in range(15))])
     subscriber.check(NOON + MINUTE)
     (message,) = subscriber.messages()
     assert message["subject"] == f"[urgent] harbour: {LAWSUIT.title}"
     assert message["alerts"][0]["urgency"] == "lawsuit"
     assert subscriber.check(MORNING - MINUTE).told == 0
     assert subscriber.check(MORNING).told == 15
-    subscriber.index.put([told("late", MORNING + HOUR)])
+    subscriber.index.put([make_outlet_story("late", MORNING + HOUR)])
     subscriber.check(MORNING + 2 * HOUR)
     assert [len(titles) for titles in subscriber.titles()] == [1, 15]
     subscriber.check(MORNING + DAY)
@@ -45,25 +46,29 @@ def test_a_lawsuit_is_sent_at_once_and_the_rest_in_one_message_each_morning(subs
 def test_after_a_morning_without_news_a_story_waits_for_the_next_one(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent", timezone="America/New_York")
     subscriber.check(MORNING + 5 * HOUR)
-    subscriber.index.put([told("quay", MORNING + 6 * HOUR)])
+    subscriber.index.put([make_outlet_story("quay", MORNING + 6 * HOUR)])
     assert [subscriber.check(MORNING + hours * HOUR).told for hours in (7, 28, 29)] == [0, 0, 1]
 
 
 def test_a_denial_of_a_known_event_is_sent_at_once(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
-    subscriber.index.put([told("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     subscriber.check(MORNING)
-    together(subscriber.index, told("quay"), labelled(told("port", MORNING + HOUR), "denial", "She denied it."))
+    store_as_event(
+        subscriber.index,
+        make_outlet_story("quay"),
+        with_evidence(make_outlet_story("port", MORNING + HOUR), "denial", "She denied it."),
+    )
     subscriber.check(MORNING + HOUR)
     assert subscriber.news() == ["Denial reported: “She denied it.” (port)"]
 
 
 def send_hourly(subscriber: Subscriber, *titles: str) -> list[str]:
-    """Publish headlines as separate events of one thread, an hour apart. Returns those that were sent at once."""
+    """Publish headlines as separate events of one thread, an hour apart. Return those that were sent at once."""
     subscriber.config.people_file.write_text(PEOPLE, encoding="utf-8")
     subscriber.watch(pace="urgent", query=f"about:{ODALYS.id}")
     for hours, title in enumerate(titles):
-        story = with_names(told(f"site{hours}", NOON + hours * HOUR, title=title, body=""))
+        story = tag_and_label(make_outlet_story(f"site{hours}", NOON + hours * HOUR, title=title, body=""))
         subscriber.index.load([replace(story, cluster=story.id, thread="bakery")])
         subscriber.check(NOON + hours * HOUR)
     subscriber.check(MORNING - MINUTE)
@@ -83,7 +88,7 @@ def test_a_rumour_of_a_split_waits_and_the_split_is_urgent(subscriber: Subscribe
     assert send_hourly(subscriber, *titles, "Inside Odalys's divorce") == [titles[2]]
 
 
-def test_what_the_classifier_rejects_is_sent_in_the_morning(subscriber: Subscriber) -> None:
+def test_a_headline_that_the_classifier_rejects_is_sent_in_the_morning(subscriber: Subscriber) -> None:
     titles = ["Odalys hides at home amid lawsuit", "Odalys's father dies at 90"]
     assert send_hourly(subscriber, *titles) == []
     subscriber.check(MORNING)
@@ -95,29 +100,33 @@ def test_a_death_is_urgent_once(subscriber: Subscriber) -> None:
 
 
 def test_a_report_in_similar_words_a_few_days_later_may_be_of_another_lawsuit() -> None:
-    first = with_names(told("quay", title="Odalys sued by tenant over unpaid bakery deposit"))
+    first = tag_and_label(make_outlet_story("quay", title="Odalys sued by tenant over unpaid bakery deposit"))
     judge = UrgencyJudge([ODALYS.id], [first])
     assert [judge.urgency(replace(first, first_seen=NOON + later)) for later in (HOUR, 3 * DAY)] == ["", "lawsuit"]
 
 
 def test_a_lawsuit_against_somebody_is_urgent_even_if_the_story_is_about_the_plaintiff() -> None:
-    story = told(
+    story = make_outlet_story(
         "quay", title="Tavian sues Odalys", people=(replace(TAVIAN, role="about"), replace(ODALYS, role="mention"))
     )
-    assert story_urgency(with_names(story), [ODALYS.id]) == "lawsuit"
+    assert judge_urgency(tag_and_label(story), [ODALYS.id]) == "lawsuit"
 
 
 def test_a_lawsuit_whose_topic_was_removed_is_not_urgent_by_its_first_sentence() -> None:
-    story = with_names(told("quay", title="Odalys sued by landlord", body="Odalys was sued on Monday."))
-    assert story_urgency(replace(story, happenings=()), [ODALYS.id]) == ""
+    story = tag_and_label(make_outlet_story("quay", title="Odalys sued by landlord", body="Odalys was sued on Monday."))
+    assert judge_urgency(replace(story, happenings=()), [ODALYS.id]) == ""
 
 
-def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscriber: Subscriber) -> None:
+def test_a_lawsuit_named_only_in_the_first_sentence_is_an_urgent_update(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
-    subscriber.index.put([told("quay")])
+    subscriber.index.put([make_outlet_story("quay")])
     subscriber.check(MORNING)
     for hours, body in enumerate(("A new lawsuit says that Odalys owes rent.", "Odalys was sued on Monday."), 1):
-        together(subscriber.index, told("quay"), with_names(told(f"port{hours}", MORNING + hours * HOUR, body=body)))
+        store_as_event(
+            subscriber.index,
+            make_outlet_story("quay"),
+            tag_and_label(make_outlet_story(f"port{hours}", MORNING + hours * HOUR, body=body)),
+        )
         subscriber.check(MORNING + hours * HOUR)
     ((alert,),) = (message["alerts"] for message in subscriber.messages()[1:])
     assert alert["title"] == "port1 tells"
@@ -127,7 +136,7 @@ def test_a_lawsuit_that_only_the_opening_names_is_urgent_in_a_known_event(subscr
 
 @pytest.mark.parametrize(("people", "urgency"), [((), "lawsuit"), ((ODALYS.id,), "lawsuit"), ((TAVIAN.id,), "")])
 def test_grave_news_must_be_about_a_watched_person(people: tuple[str, ...], urgency: str) -> None:
-    assert story_urgency(replace(LAWSUIT, happenings=("law", "lawsuit")), people) == urgency
+    assert judge_urgency(replace(LAWSUIT, happenings=("law", "lawsuit")), people) == urgency
 
 
 @pytest.mark.parametrize(
@@ -152,17 +161,25 @@ def test_grave_news_must_be_about_a_watched_person(people: tuple[str, ...], urge
         ("Man arrested for allegedly carrying a gun outside Odalys concert", "allegation", ""),
     ],
 )
-def test_what_happens_to_somebody_else_is_not_urgent(title: str, label: EvidenceLabel | None, urgency: str) -> None:
-    story = with_names(told("quay", title=title, evidence=Evidence(label, title, "title") if label else None))
-    assert story_urgency(story, [ODALYS.id]) == urgency
+def test_news_is_urgent_only_if_it_happens_to_the_watched_person(
+    title: str, label: EvidenceLabel | None, urgency: str
+) -> None:
+    story = tag_and_label(
+        make_outlet_story("quay", title=title, evidence=Evidence(label, title, "title") if label else None)
+    )
+    assert judge_urgency(story, [ODALYS.id]) == urgency
 
 
 def test_a_spike_is_sent_at_once_but_only_once(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
-    subscriber.index.put([told(f"old{number}", NOON - 2 * DAY, title="Other news") for number in range(20)])
-    subscriber.index.put([told(f"site{number}") for number in range(4)])
+    subscriber.index.put(
+        [make_outlet_story(f"old{number}", NOON - 2 * DAY, title="Other news") for number in range(20)]
+    )
+    subscriber.index.put([make_outlet_story(f"site{number}") for number in range(4)])
     assert subscriber.check(NOON).told == 0
-    together(subscriber.index, told("quay", NOON + MINUTE), told("port", NOON + 2 * MINUTE))
+    store_as_event(
+        subscriber.index, make_outlet_story("quay", NOON + MINUTE), make_outlet_story("port", NOON + 2 * MINUTE)
+    )
     subscriber.check(NOON + HOUR)
     subscriber.check(NOON + 2 * HOUR)
     ((alert,),) = (message["alerts"] for message in subscriber.messages())
@@ -173,7 +190,7 @@ def test_a_spike_is_sent_at_once_but_only_once(subscriber: Subscriber) -> None:
     assert "spike in coverage" in message.html
 
 
-def test_the_usual_coverage_is_no_spike(subscriber: Subscriber) -> None:
-    subscriber.index.put([told(f"site{number}", NOON - number % 2 * DAY) for number in range(20)])
+def test_normal_coverage_is_not_a_spike(subscriber: Subscriber) -> None:
+    subscriber.index.put([make_outlet_story(f"site{number}", NOON - number % 2 * DAY) for number in range(20)])
     subscriber.index.refresh()
     assert not is_spike(subscriber.index, Words("tells"), NOON)

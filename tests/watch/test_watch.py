@@ -6,13 +6,13 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.watch import Watch
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
 
 WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
 
 
 @pytest.mark.parametrize(
-    ("changes", "told"),
+    ("changes", "message"),
     [
         ({"name": "Kim Divorce"}, "invalid watch name"),
         ({"name": "a/b"}, "invalid watch name"),
@@ -32,40 +32,40 @@ WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
         ({"timezone": "../etc/passwd"}, "unknown time zone"),
     ],
 )
-def test_what_cannot_be_kept_is_refused(changes: dict[str, Any], told: str) -> None:
-    with pytest.raises(BadInput, match=told):
+def test_an_invalid_watch_is_rejected(changes: dict[str, Any], message: str) -> None:
+    with pytest.raises(BadInput, match=message):
         replace(WATCH, **changes).validated()
 
 
 @pytest.mark.parametrize("quiet", ["22:00-07:00", "22-7", "22:00 – 7:00", "22.00 to 7"])
-def test_quiet_hours_are_written_in_many_ways(quiet: str) -> None:
+def test_quiet_hours_are_normalised(quiet: str) -> None:
     assert replace(WATCH, quiet=quiet).validated().quiet == "22:00-07:00"
 
 
-def test_what_can_be_kept_is_kept() -> None:
+def test_a_valid_watch_is_accepted() -> None:
     assert replace(WATCH, quiet="22:00-07:00", timezone="Europe/London", pace="daily").validated().name == "harbour"
 
 
 @pytest.mark.parametrize(
-    ("quiet", "zone", "hour", "is_quiet"),
+    ("quiet", "zone", "now", "is_quiet"),
     [
         ("22:00-07:00", "UTC", datetime(2026, 11, 20, 21, 59, tzinfo=UTC), False),
         ("22:00-07:00", "UTC", datetime(2026, 11, 20, 22, 0, tzinfo=UTC), True),
         ("22:00-07:00", "UTC", datetime(2026, 11, 20, 6, 59, tzinfo=UTC), True),
         ("22:00-07:00", "UTC", datetime(2026, 11, 20, 7, 0, tzinfo=UTC), False),
         ("12:00-13:00", "UTC", datetime(2026, 11, 20, 12, 30, tzinfo=UTC), True),
-        ("22:00-07:00", "Europe/London", datetime(2026, 7, 1, 21, 30, tzinfo=UTC), True),  # 22:30 there
+        ("22:00-07:00", "Europe/London", datetime(2026, 7, 1, 21, 30, tzinfo=UTC), True),  # 22:30 local time
         ("22:00-07:00", "America/New_York", datetime(2026, 11, 1, 11, 30, tzinfo=UTC), True),  # clocks went back: 06:30
         ("22:00-07:00", "America/New_York", datetime(2026, 3, 8, 11, 30, tzinfo=UTC), False),  # went forward: 07:30
         ("", "UTC", datetime(2026, 11, 20, 3, 0, tzinfo=UTC), False),
     ],
 )
-def test_quiet_hours_are_those_on_the_wall(quiet: str, zone: str, hour: datetime, is_quiet: bool) -> None:
-    assert replace(WATCH, quiet=quiet, timezone=zone).is_quiet(hour) is is_quiet
+def test_quiet_hours_use_local_time(quiet: str, zone: str, now: datetime, is_quiet: bool) -> None:
+    assert replace(WATCH, quiet=quiet, timezone=zone).is_quiet(now) is is_quiet
 
 
 @pytest.mark.parametrize(
-    ("pace", "after", "may"),
+    ("pace", "after", "may_send"),
     [
         ("15m", timedelta(minutes=14), False),
         ("15m", timedelta(minutes=15), True),
@@ -76,7 +76,7 @@ def test_quiet_hours_are_those_on_the_wall(quiet: str, zone: str, hour: datetime
         ("digest", timedelta(days=9), False),
     ],
 )
-def test_a_pace_is_the_time_between_two_messages(pace: Any, after: timedelta, may: bool) -> None:
+def test_the_pace_sets_the_minimum_time_between_messages(pace: Any, after: timedelta, may_send: bool) -> None:
     watch = replace(WATCH, pace=pace)
-    assert watch.may_send(NOON + after, NOON) is may
+    assert watch.may_send(NOON + after, NOON) is may_send
     assert watch.may_send(NOON, None) is (pace != "digest")
