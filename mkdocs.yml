@@ -40,7 +40,7 @@ validation:
 
 nav:
   - Getting started:
-      - index.md
+      - Overview: index.md
   - For editors:
       - Reading the news:
           - web.md
@@ -68,7 +68,9 @@ nav:
           - signals.md
           - history.md
       - Running a server:
+          - serving.md
           - schedule.md
+          - delivery.md
           - mail.md
           - monitoring.md
           - operations.md
@@ -91,6 +93,11 @@ nav:
       - python-reference.md
   - Internals:
       - design.md
+      - internals/extraction.md
+      - internals/people.md
+      - internals/labels.md
+      - internals/grouping.md
+      - internals/ranking.md
       - why.md
       - assumptions.md
       - benchmarks.md

@@ -1,4 +1,4 @@
-"""Each assumption about other programs names a test that there is."""
+"""Every row of docs/assumptions.md names a test that exists."""
 
 import ast
 import re
@@ -7,21 +7,19 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parent.parent
-ROWS = [
-    line
-    for line in (ROOT / "docs" / "assumptions.md").read_text(encoding="utf-8").splitlines()
-    if (line.startswith("| ") and not line.startswith("| |")) or re.match(r"\| \| [^a]", line)
-]
+LINES = (ROOT / "docs" / "assumptions.md").read_text(encoding="utf-8").splitlines()
+ROWS = [line for line in LINES if line.startswith("|")][2:]  # without the header and its separator
 
 
-def test_there_are_assumptions() -> None:
+def test_the_table_is_parsed() -> None:
     assert len(ROWS) >= 20
 
 
-@pytest.mark.parametrize("row", ROWS)
+@pytest.mark.parametrize("row", ROWS, ids=lambda row: row.rpartition("::")[2].strip("` |"))
 def test_each_row_names_a_test_that_exists(row: str) -> None:
-    named = re.findall(r"`(tests/[\w/]+\.py)::(\w+)`", row)
-    assert named, row
-    for file, name in named:
+    tests = re.findall(r"`(tests/[\w/]+\.py)::(\w+)`", row)
+    assert tests, row
+    for file, name in tests:
         tree = ast.parse((ROOT / file).read_text(encoding="utf-8"))
-        assert name in {node.name for node in tree.body if isinstance(node, ast.FunctionDef)}, f"{file} has no {name}"
+        functions = {node.name for node in tree.body if isinstance(node, ast.FunctionDef)}
+        assert name in functions, f"{file} has no {name}"
