@@ -1,4 +1,4 @@
-"""Replays seven weeks of real news past a watch, and counts its messages: python -m benchmarks.alerts [--show]."""
+"""Counts the messages that a watch sends in seven weeks of real news: python -m benchmarks.alerts [--show]."""
 
 import argparse
 import gzip
@@ -26,13 +26,13 @@ PACES: tuple[Pace, ...] = ("15m", "urgent")
 FIRST_DAY, END_DAY = date(2024, 9, 28), date(2024, 11, 16)  # the stories' last seven full weeks
 MORNING = time(8)
 DAY, WEEK = timedelta(days=1), timedelta(days=7)
-PAST = timedelta(days=14)  # loaded before the first day, for threads and the usual coverage
+HISTORY = timedelta(days=14)  # loaded before the first day, for threads and the usual coverage
 STEP = timedelta(minutes=30)  # between two crawls, each followed by a check
 Message = dict[str, Any]
 
 
 def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Story]:
-    """Each is first seen when it was published."""
+    """Yield the stories of a period, as if each had been found when it was published."""
     pipeline = ReadPipeline.of(config)
     with gzip.open(labelled.locate("newsroom") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         for row in map(json.loads, file):
@@ -45,7 +45,7 @@ def read_stories(config: Config, start: datetime, end: datetime) -> Iterator[Sto
 def plan_checks(
     stories: Sequence[Story], people: set[str], start: datetime, end: datetime
 ) -> Iterator[tuple[datetime, list[Story]]]:
-    """The time of each check, with the stories since the last one.
+    """Yield the time of each check, with the stories since the previous check.
 
     To save time, a step is left out if no new story names one of the people, unless it is the morning's.
     """
@@ -64,7 +64,7 @@ def plan_checks(
 def replay(folder: Path, watches: Sequence[Watch], start: datetime, end: datetime) -> None:
     """Feed the stories to an index in the folder, and check the watches after each step."""
     config = Config.load().model_copy(update={"timezone": "UTC"})
-    stories = list(read_stories(config, start - PAST, end))
+    stories = list(read_stories(config, start - HISTORY, end))
     with closing(open_index(f"embedded:{folder / 'index'}")) as index:
         index.put([story for story in stories if story.first_seen < start])
         for watch in watches:
@@ -80,7 +80,7 @@ def read_messages(path: Path) -> list[Message]:
     return [json.loads(line) for line in path.read_text("utf-8").splitlines()] if path.exists() else []
 
 
-def in_week(messages: Sequence[Message], start: datetime) -> list[Message]:
+def select_week(messages: Sequence[Message], start: datetime) -> list[Message]:
     return [message for message in messages if start < datetime.fromisoformat(message["at"]) <= start + WEEK]
 
 
@@ -88,15 +88,17 @@ def is_urgent(message: Message) -> bool:
     return bool(message["subject"].startswith("[urgent]"))
 
 
-def print_weeks(usual: Sequence[Message], urgent: Sequence[Message], start: datetime, weeks: int) -> None:
-    """usual, urgent: the messages of the two paces."""
+def print_weeks(regular: Sequence[Message], urgent: Sequence[Message], start: datetime, weeks: int) -> None:
+    """Print the message counts of each week, for a watch with the pace 15m (regular) and an urgent one."""
     starts = [start + day * DAY for day in range(7 * (weeks - 1) + 1)]
-    busiest = max(starts, key=lambda start: len(in_week(urgent, start)))
-    print("week from   15m  urgent  of these at once")
+    busiest = max(starts, key=lambda start: len(select_week(urgent, start)))
+    print("week from   15m  urgent  of these sent immediately")
     for first, note in (*((first, "") for first in starts[::7]), (busiest, "the busiest seven days")):
-        messages = in_week(urgent, first)
-        at_once = sum(map(is_urgent, messages))
-        print(f"{first:%Y-%m-%d} {len(in_week(usual, first)):4} {len(messages):7} {at_once:3}  {note}".rstrip())
+        messages = select_week(urgent, first)
+        urgent_count = sum(map(is_urgent, messages))
+        print(
+            f"{first:%Y-%m-%d} {len(select_week(regular, first)):4} {len(messages):7} {urgent_count:3}  {note}".rstrip()
+        )
 
 
 def print_urgent(messages: Sequence[Message]) -> None:
@@ -114,8 +116,8 @@ def main() -> None:
     parser.add_argument("--query", action="append", help="may be repeated, for several watches")
     parser.add_argument("--show", action="store_true", help="print the urgent alerts")
     options = parser.parse_args()
-    if absence := labelled.describe_missing("newsroom"):
-        raise SystemExit(absence)
+    if message := labelled.describe_missing("newsroom"):
+        raise SystemExit(message)
     weeks = (END_DAY - options.first_day) // WEEK if options.weeks is None else options.weeks
     if weeks < 1:
         parser.error(f"there is no full week to replay; the stories end before {END_DAY}")
@@ -128,9 +130,9 @@ def main() -> None:
         ]
         replay(Path(folder), watches, start, start + weeks * WEEK)
         for number, query in enumerate(queries):
-            usual, urgent = (read_messages(Path(folder, f"{pace}-{number}.jsonl")) for pace in PACES)
+            regular, urgent = (read_messages(Path(folder, f"{pace}-{number}.jsonl")) for pace in PACES)
             print(query)
-            print_weeks(usual, urgent, start, weeks)
+            print_weeks(regular, urgent, start, weeks)
             if options.show:
                 print_urgent(urgent)
 

@@ -54,9 +54,9 @@ def main() -> None:
         reader = ForeignReader(finder.find, size_bytes, Path(folder))
         start_s = time.process_time()
         with path.open("rb") as file:
-            kept = sum(1 for _ in reader.read(file))
+            imported_count = sum(1 for _ in reader.read(file))
         speed = reader.counts.size_bytes / 1e6 / (time.process_time() - start_s)
-    print(f"{reader.counts.skipped.total()} pages skipped, {kept} kept: {speed:.0f} MB/s")
+    print(f"{reader.counts.skipped.total()} pages skipped, {imported_count} imported: {speed:.0f} MB/s")
     if speed < MIN_MB_PER_S:
         sys.exit(f"slower than {MIN_MB_PER_S} MB/s")
 

@@ -1,9 +1,9 @@
-"""Measure the credits: `python -m benchmarks.attribution [--no-peers]`.
+"""Accuracy and speed of attribution: `python -m benchmarks.attribution [--no-peers]`.
 
-Runs `aggregator attributions` on the labelled stories and the passages of tests/attribution, beside simple cue patterns
-with the same outlets. Prints accuracy and speed. "unread" is the half of the labelled stories, by a hash of their ids,
-whose errors were never looked at. Without the labelled data, it runs on the passages alone. Exits with 1 if a figure is
-below its floor.
+Runs `aggregator attributions` on the labelled stories and the test passages, and compares it with simple cue patterns
+for the same outlets. "unread" is a held-out half of the labelled stories, chosen by a hash of their ids, whose errors
+were never looked at. Without the labelled data, it uses only the passages. Exits with status 1 if a result misses its
+floor.
 """
 
 import argparse
@@ -24,7 +24,7 @@ from benchmarks.results import Results
 from tests.attribution.passages import passages, scored
 
 ROOT = Path(__file__).parent.parent
-PASSES = 3  # over the stories in our speed; the quickest counts
+PASSES = 3  # over all stories when timing our attributor; the fastest counts
 OURS, CUES = "ours", "cues"
 
 Row = Mapping[str, Any]
@@ -38,7 +38,7 @@ class SystemOutput:
     words_per_s: float
 
 
-def is_unread(row: Row) -> bool:
+def is_held_out(row: Row) -> bool:
     """Whether a story is in the half whose errors were never looked at."""
     return int(sha256(str(row["id"]).encode()).hexdigest(), 16) % 2 == 1
 
@@ -49,21 +49,21 @@ def count_words(rows: Iterable[Row]) -> int:
 
 
 def run_program(command: Sequence[str | Path], inputs: Path | None = None) -> str:
-    """The output of a program. Exits if the program fails."""
-    cost = measure_command(command, cwd=ROOT, stdin_file=inputs)
-    if cost.status:
-        sys.exit(f"a system ended with status {cost.status}:\n{cost.output[-3000:]}")
-    return cost.output
+    """Run a program and return its output. Exit if it fails."""
+    usage = measure_command(command, cwd=ROOT, stdin_file=inputs)
+    if usage.status:
+        sys.exit(f"a program exited with status {usage.status}:\n{usage.output[-3000:]}")
+    return usage.output
 
 
 def parse_output(lines: Iterable[str]) -> Mapping[str, Sequence[Row]]:
-    """The attributions in lines {id, attributions}."""
+    """Return the attributions by story id, from JSON Lines {id, attributions}."""
     return {row["id"]: row["attributions"] for row in map(json.loads, lines)}
 
 
 def run_ours(rows: Sequence[Row], stories: Path, outlets: Outlets) -> SystemOutput:
     """Run `aggregator attributions`. Its speed is measured in this process."""
-    printed = run_program([sys.executable, "-m", "aggregator", "attributions"], stories)
+    output = run_program([sys.executable, "-m", "aggregator", "attributions"], stories)
     attributor = Attributor(outlets)
     durations = []
     for _ in range(PASSES):
@@ -71,7 +71,7 @@ def run_ours(rows: Sequence[Row], stories: Path, outlets: Outlets) -> SystemOutp
         for row in rows:
             attributor.attributions(row["title"], row["text"])
         durations.append(time.process_time() - start)
-    return SystemOutput(parse_output(printed.splitlines()), count_words(rows) / min(durations))
+    return SystemOutput(parse_output(output.splitlines()), count_words(rows) / min(durations))
 
 
 def run_cue_patterns(rows: Sequence[Row], stories: Path, outlets: Outlets) -> SystemOutput:
@@ -87,7 +87,7 @@ def run_cue_patterns(rows: Sequence[Row], stories: Path, outlets: Outlets) -> Sy
     return SystemOutput(parse_output(out.read_text().splitlines()), count_words(rows) / report["tag_s"])
 
 
-def story_scores(rows: Sequence[Row], system_output: SystemOutput, folder: Path) -> dict[str, float]:
+def score_stories(rows: Sequence[Row], system_output: SystemOutput, folder: Path) -> dict[str, float]:
     """The figures of the scorer that comes with the labels."""
     gold = labelled.write_jsonl(folder / "gold.jsonl", rows)
     answers = ({"id": row["id"], "attributions": system_output.attributions[row["id"]]} for row in rows)
@@ -103,15 +103,15 @@ def story_scores(rows: Sequence[Row], system_output: SystemOutput, folder: Path)
     }
 
 
-def passage_scores(system_output: SystemOutput, outlets: Outlets) -> dict[str, float]:
+def score_test_passages(system_output: SystemOutput, outlets: Outlets) -> dict[str, float]:
     """The scores on the invented passages."""
     ids = {item.name: item.id for item in outlets.entries.values()}
     credits: dict[str, dict[str, tuple[str, str | None]]] = {}
     for passage in passages():
-        of_passage = credits.setdefault(passage.id, {})
+        passage_credits = credits.setdefault(passage.id, {})
         for item in system_output.attributions[passage.id]:
             name: str = item["outlet"]
-            of_passage.setdefault(ids.get(name, name), (item["kind"], item.get("stance")))
+            passage_credits.setdefault(ids.get(name, name), (item["kind"], item.get("stance")))
     scores = scored(passages(), credits)
     return {"p": scores.precision, "r": scores.recall, "kind": scores.kinds, "stance": scores.stances}
 
@@ -120,16 +120,16 @@ def collect_figures(
     rows: Sequence[Row], system_output: SystemOutput, outlets: Outlets, folder: Path
 ) -> dict[str, float]:
     """All scores of one system by name."""
-    scores = {f"passages_{name}": score for name, score in passage_scores(system_output, outlets).items()}
+    scores = {f"passages_{name}": score for name, score in score_test_passages(system_output, outlets).items()}
     if rows:
-        halves = {"stories": rows, "unread": [row for row in rows if is_unread(row)]}
+        halves = {"stories": rows, "unread": [row for row in rows if is_held_out(row)]}
         for half, subset in halves.items():
-            scores |= {f"{half}_{name}": score for name, score in story_scores(subset, system_output, folder).items()}
+            scores |= {f"{half}_{name}": score for name, score in score_stories(subset, system_output, folder).items()}
     return scores | {"words_per_s": system_output.words_per_s}
 
 
-def labelled_rows() -> list[Row]:
-    """The labelled stories; none if they are not on this machine."""
+def read_labelled_rows() -> list[Row]:
+    """Return the labelled stories, or an empty list if the data is missing."""
     if labelled.describe_missing("attribution"):
         return []
     path = labelled.locate("attribution", "attribution.jsonl")
@@ -150,7 +150,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=(__doc__ or "").partition("\n")[0])
     parser.add_argument("--no-peers", action="store_true", help="without cue patterns")
     options = parser.parse_args()
-    outlets, rows, results = load(), labelled_rows(), Results()
+    outlets, rows, results = load(), read_labelled_rows(), Results()
     invented = [{"id": passage.id, "title": passage.title, "text": passage.text} for passage in passages()]
     unlabelled = [{name: row[name] for name in ("id", "title", "text")} for row in rows]
     with tempfile.TemporaryDirectory() as name:
@@ -167,7 +167,7 @@ def main() -> None:
     results.figures |= report[OURS]
     results.record_cpu_time(thousand_words=1000 / report[OURS]["words_per_s"])
     if not rows:
-        print(f"no scores but of the written passages: {labelled.describe_missing('attribution')}")
+        print(f"scored only the test passages: {labelled.describe_missing('attribution')}")
     results.check_floors("attribution")
 
 

@@ -1,7 +1,7 @@
-"""Measure the labels of claims: `python -m benchmarks.claims [--errors]`.
+"""Accuracy of claim labels: `python -m benchmarks.claims [--errors]`.
 
-Labels each file of labelled stories, and prints the figures of the scorer that comes with them. Exits with 1 if a
-figure is below its floor.
+Labels each file of labelled stories, and prints the figures of the scorer that comes with them. Exits with status 1
+if a result misses its floor.
 """
 
 import argparse
@@ -62,7 +62,7 @@ def parse_report(report: str) -> dict[str, float]:
 
 
 def measure_cpu_s(rows: Sequence[Row]) -> float:
-    """CPU seconds for a story whose credits are known, as they are in a crawl."""
+    """Return the CPU seconds to label a story whose credits are known, as they are in a crawl."""
     attributor = Attributor(load())
     stories = [(row["title"], row["text"], attributor.attributions(row["title"], row["text"])) for row in rows]
     durations = []
@@ -98,9 +98,9 @@ def main() -> None:
         for key in ("denials_correct", "denials_claimed", "denials_actual", "grave")
     )
     results.figures |= {"denials_found": correct / actual, "denial_precision": correct / (claimed or 1), "grave": grave}
-    print(f"denials: {correct} of {actual} found, {correct} of {claimed} right")
+    print(f"denials: {correct} of {actual} found, {correct} of {claimed} correct")
     results.record_cpu_time(story=measure_cpu_s(read_rows("stories") + read_rows("denials")))
-    print(f"CPU time a story: {results.figures['story_units']:.2f} units")
+    print(f"CPU time per story: {results.figures['story_units']:.2f} units")
     results.check_floors("claims")
 
 

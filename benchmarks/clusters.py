@@ -5,7 +5,7 @@
 2. Full texts, with and without similar events (another fire in the same state): B-cubed F1, averaged over ten orders.
    The baseline is single-pass TF-IDF clustering with scikit-learn, at its best threshold.
 
-Exits with 1 if a score is below its floor.
+Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -32,16 +32,16 @@ from benchmarks.results import Results
 
 ORDERS = 10
 HISTORY = timedelta(days=14)
-THRESHOLD_STEPS = (-0.04, -0.02, 0.02, 0.04)  # of the threshold
+THRESHOLD_STEPS = (-0.04, -0.02, 0.02, 0.04)  # added to the threshold in use
 NOON = datetime(2026, 1, 1, 12, tzinfo=UTC)
 PEER = "scikit-learn==1.9.1"
 SCRIPT = Path(__file__).parent / "peers" / "centroids.py"
-SIBLING = "plus"  # at the end of the label of an event that was added because it looks like another
+SIMILAR_EVENT_SUFFIX = "plus"  # in the label of an event that was added because it resembles another
 Row = Mapping[str, Any]
 Streams = Mapping[str, Sequence[Sequence[Row]]]
 
 
-def days(results: Results, root: Path) -> None:
+def score_days(results: Results, root: Path) -> None:
     """Score the labelled days of the headline stream."""
     with gzip.open(root / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if row["published"] and row["country"] != "in"]
@@ -49,15 +49,15 @@ def days(results: Results, root: Path) -> None:
     people = {row["id"]: tagger().tag(row["title"], row["text"]).people for row in rows}
     for day in [label["day"] for label in labels if "stories" in label]:
         since = str(date.fromisoformat(day) - HISTORY)
-        started = time.process_time()
+        started_s = time.process_time()
         inputs = [_to_input(row, people[row["id"]]) for row in rows if since <= row["published"][:10] <= day]
-        assigned = assign_events(inputs)
-        cost_ms = 1000 * (time.process_time() - started) / len(inputs)
+        assignments = assign_events(inputs)
+        cost_ms = 1000 * (time.process_time() - started_s) / len(inputs)
         events_of_day = [label for label in labels if label["day"] == day and "event" in label]
         stories = next(label["stories"] for label in labels if label["day"] == day and "stories" in label)
-        precision, recall, f1 = pairs(stories, events_of_day, assigned)
+        precision, recall, f1 = score_pairs(stories, events_of_day, assignments)
         results.record(
-            f"{day}: P {precision:.3f} R {recall:.3f} F1 {f1:.3f}, {cost_ms:.2f} ms a story",
+            f"{day}: P {precision:.3f} R {recall:.3f} F1 {f1:.3f}, {cost_ms:.2f} ms per story",
             day_precision=precision,
             day_f1=f1,
         )
@@ -65,79 +65,90 @@ def days(results: Results, root: Path) -> None:
         for step in THRESHOLD_STEPS:
             events.SAME_EVENT = default + step
             results.record(
-                f"  at {default + step:.2f}: F1 {pairs(stories, events_of_day, assign_events(inputs))[2]:.3f}"
+                f"  at {default + step:.2f}: F1 {score_pairs(stories, events_of_day, assign_events(inputs))[2]:.3f}"
             )
         events.SAME_EVENT = default
 
 
-def pairs(stories: Sequence[str], labels: Sequence[Row], assigned: Mapping[str, str]) -> tuple[float, float, float]:
-    """Precision, recall and F1 of pairs of stories in one event; ambiguous pairs are skipped."""
+def score_pairs(
+    stories: Sequence[str], labels: Sequence[Row], assignments: Mapping[str, str]
+) -> tuple[float, float, float]:
+    """Return precision, recall and F1 of pairs of stories in one event; ambiguous pairs are skipped."""
     event = {story: label["event"] for label in labels for story in label["same"]}
-    open_pairs = {frozenset(pair) for label in labels for pair in combinations((*label["same"], *label["open"]), 2)}
-    right = wrong = missed = 0
+    ambiguous_pairs = {
+        frozenset(pair) for label in labels for pair in combinations((*label["same"], *label["open"]), 2)
+    }
+    correct = wrong = missed = 0
     for pair in combinations(stories, 2):
         first, second = pair
-        is_same, is_joined = first in event and event[first] == event.get(second), assigned[first] == assigned[second]
-        if is_same or frozenset(pair) not in open_pairs:
-            right += is_same and is_joined
+        is_same, is_joined = (
+            first in event and event[first] == event.get(second),
+            assignments[first] == assignments[second],
+        )
+        if is_same or frozenset(pair) not in ambiguous_pairs:
+            correct += is_same and is_joined
             wrong += is_joined and not is_same
             missed += is_same and not is_joined
-    precision, recall = right / ((right + wrong) or 1), right / ((right + missed) or 1)
+    precision, recall = correct / ((correct + wrong) or 1), correct / ((correct + missed) or 1)
     return precision, recall, 2 * precision * recall / ((precision + recall) or 1)
 
 
 def _to_input(row: Row, people: Sequence[TaggedPerson]) -> ClusterInput:
-    at = datetime.fromisoformat(row["published"])
-    return ClusterInput(row["id"], profile(row["title"], row["text"], people), at, at)
+    published = datetime.fromisoformat(row["published"])
+    return ClusterInput(row["id"], profile(row["title"], row["text"], people), published, published)
 
 
-def streams(rows: Sequence[Row]) -> Streams:
-    """Random orders of the stories, with and without the similar events."""
-    alone = [row for row in rows if not row["cluster"].endswith(SIBLING)]
+def shuffle_stories(rows: Sequence[Row]) -> Streams:
+    """Return random orders of the stories, with the similar events ("siblings") and without ("alone")."""
+    dissimilar_rows = [row for row in rows if not row["cluster"].endswith(SIMILAR_EVENT_SUFFIX)]
     return {
         name: [random.Random(seed).sample(part, len(part)) for seed in range(ORDERS)]
-        for name, part in (("siblings", rows), ("alone", alone))
+        for name, part in (("siblings", rows), ("alone", dissimilar_rows))
     }
 
 
-def ours(results: Results, rows: Sequence[Row], orders: Streams, root: Path, folder: Path) -> None:
+def score_full_texts(results: Results, rows: Sequence[Row], orders: Streams, root: Path, folder: Path) -> None:
     """Score our clustering of full texts. They have no dates, so they are spaced a minute apart."""
-    started = time.process_time()
+    started_s = time.process_time()
     profiles = {row["id"]: profile(row["title"], row["text"]) for row in rows}
-    cost_ms = 1000 * (time.process_time() - started) / len(rows)
+    cost_ms = 1000 * (time.process_time() - started_s) / len(rows)
     slowest_ms = 0.0
     for name, streams in orders.items():
-        started = time.process_time()
-        assigned = []
+        started_s = time.process_time()
+        assignments = []
         for stream in streams:
-            at = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
-            assigned.append(
-                assign_events([ClusterInput(id, profiles[id], published, published) for id, published in at.items()])
+            times = {row["id"]: NOON + timedelta(minutes=number) for number, row in enumerate(stream)}
+            assignments.append(
+                assign_events([ClusterInput(id, profiles[id], published, published) for id, published in times.items()])
             )
-        join_ms = 1000 * (time.process_time() - started) / sum(map(len, streams))
-        scores = [_score(root, folder, clusters, stream) for clusters, stream in zip(assigned, streams, strict=True)]
-        results.record(f"ours, {name}: {_format_scores(scores)}, a join takes {join_ms:.2f} ms", **{name: _f1(scores)})
-        slowest_ms = max(cost_ms + join_ms, slowest_ms)
+        assign_ms = 1000 * (time.process_time() - started_s) / sum(map(len, streams))
+        scores = [_score(root, folder, clusters, stream) for clusters, stream in zip(assignments, streams, strict=True)]
+        results.record(
+            f"ours, {name}: {_format_scores(scores)}, assigning a story takes {assign_ms:.2f} ms", **{name: _f1(scores)}
+        )
+        slowest_ms = max(cost_ms + assign_ms, slowest_ms)
     results.record(f"a profile takes {cost_ms:.2f} ms")
     results.record_cpu_time(story=slowest_ms / 1000)
 
 
-def peer(results: Results, orders: Streams, root: Path, folder: Path) -> None:
+def score_baseline(results: Results, orders: Streams, root: Path, folder: Path) -> None:
     """Score the baseline on the same orders, at the threshold that is best over all of them."""
-    python, out = python_with(PEER), folder / "peer.jsonl"
+    python, output_file = python_with(PEER), folder / "peer.jsonl"
     for name, streams in orders.items():
         by_threshold: dict[float, list[Row]] = defaultdict(list)
         for stream in streams:
-            subprocess.run([python, SCRIPT, labelled.write_jsonl(folder / "stories.jsonl", stream), out], check=True)
-            assigned: dict[float, dict[str, str]] = defaultdict(dict)
-            for row in map(json.loads, out.read_text().splitlines()):
-                assigned[row["threshold"]][row["id"]] = row["cluster"]
-            for threshold, clusters in assigned.items():
+            subprocess.run(
+                [python, SCRIPT, labelled.write_jsonl(folder / "stories.jsonl", stream), output_file], check=True
+            )
+            assignments: dict[float, dict[str, str]] = defaultdict(dict)
+            for row in map(json.loads, output_file.read_text().splitlines()):
+                assignments[row["threshold"]][row["id"]] = row["cluster"]
+            for threshold, clusters in assignments.items():
                 by_threshold[threshold].append(_score(root, folder, clusters, stream))
         best = max(by_threshold, key=lambda threshold: _f1(by_threshold[threshold]))
-        over = results.figures[name] - _f1(by_threshold[best])
+        lead = results.figures[name] - _f1(by_threshold[best])
         results.record(
-            f"TF-IDF, {name}: {_format_scores(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": over}
+            f"TF-IDF, {name}: {_format_scores(by_threshold[best])} at {best}", **{f"{name}_over_tfidf": lead}
         )
 
 
@@ -145,8 +156,8 @@ def _score(root: Path, folder: Path, clusters: Mapping[str, str], stream: Sequen
     gold = labelled.write_jsonl(folder / "gold.jsonl", stream)
     predictions = ({"id": id, "cluster": cluster} for id, cluster in clusters.items())
     answers = labelled.write_jsonl(folder / "answers.jsonl", predictions)
-    scored: Row = json.loads(labelled.run_scorer(root / "evaluate.py", "clusters", gold, answers))["bcubed"]
-    return scored
+    report: Row = json.loads(labelled.run_scorer(root / "evaluate.py", "clusters", gold, answers))["bcubed"]
+    return report
 
 
 def _f1(scores: Iterable[Row]) -> float:
@@ -158,18 +169,18 @@ def _format_scores(scores: Sequence[Row]) -> str:
 
 
 def main() -> None:
-    """Run it all."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="without those that want an environment of their own")
+    parser.add_argument("--no-peers", action="store_true", help="skip the baselines, which need their own environments")
     options = parser.parse_args()
     root, results = labelled.locate("duplicates"), Results()
     rows = [json.loads(line) for line in (root / "stories.jsonl").read_text().splitlines()]
-    orders = streams(rows)
-    days(results, labelled.locate("stream"))
+    orders = shuffle_stories(rows)
+    score_days(results, labelled.locate("stream"))
     with tempfile.TemporaryDirectory() as folder:
-        ours(results, rows, orders, root, Path(folder))
+        score_full_texts(results, rows, orders, root, Path(folder))
         if not options.no_peers:
-            peer(results, orders, root, Path(folder))
+            score_baseline(results, orders, root, Path(folder))
     results.check_floors("clusters")
 
 

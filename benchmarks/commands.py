@@ -44,8 +44,8 @@ sys.argv = ["aggregator", *sys.argv[2:]]
 try:
     main()
 finally:
-    used = resource.getrusage(resource.RUSAGE_SELF)
-    os.write(2, f"{used.ru_utime + used.ru_stime} {used.ru_maxrss >> 10}".encode())
+    usage = resource.getrusage(resource.RUSAGE_SELF)
+    os.write(2, f"{usage.ru_utime + usage.ru_stime} {usage.ru_maxrss >> 10}".encode())
 """
 
 

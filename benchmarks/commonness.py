@@ -1,9 +1,9 @@
 """Writes the table of how common words are in entertainment news: `python -m benchmarks.commonness`.
 
 The table starts from the frequency dictionary of symspellpy (MIT), made from Google Books Ngrams and SCOWL. Its counts
-become the share of stories that a word is in, as of a story of `STORY_WORDS`. These shares weigh as much as
-`ENGLISH_STORIES` stories beside the labelled stream of entertainment stories, of which one week is counted: the days
-on which clustering is measured come later.
+are converted to the share of stories that contain each word, assuming stories of `STORY_WORDS` words. These shares are
+a prior with the weight of `ENGLISH_STORIES` stories, which is combined with one week of the labelled entertainment
+stories. Clustering is measured on later days.
 """
 
 import gzip
@@ -17,10 +17,10 @@ from aggregator.clusters.words import base_form, count_terms
 from benchmarks import labelled
 from benchmarks.environments import python_with
 
-STORY_WORDS = 160  # a word of a share p of all words is in about 160 p of the stories: words come in bursts
+STORY_WORDS = 160  # less than a real story has, because words repeat within a story
 MAX_SHARE = 0.8  # share of stories that the most common word is in
 ENGLISH_STORIES = 300
-WEEK = ("2020-06-08", "2020-06-15")  # from, to before
+WEEK = ("2020-06-08", "2020-06-15")  # the end is exclusive
 STEP = 0.25  # weights are rounded to this
 DICTIONARY_SCRIPT = """
 import json, pathlib, symspellpy
@@ -53,7 +53,7 @@ def main() -> None:
 
 
 def _count_week() -> tuple[Counter[str], int]:
-    """(how many stories of the week each word is in, how many there are)."""
+    """Return the number of the week's stories that contain each word, and the total number of stories."""
     with gzip.open(labelled.locate("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         rows = [row for row in map(json.loads, file) if WEEK[0] <= (row["published"] or "") < WEEK[1]]
     return Counter(word for row in rows for word in count_terms(f"{row['title']}\n{row['text']}")), len(rows)

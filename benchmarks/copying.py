@@ -22,7 +22,7 @@ from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.model import PageRecord, Story
 from benchmarks.corpus import mark_as_threaded
-from benchmarks.growth import stories as base_stories
+from benchmarks.growth import generate_stories as generate_base_stories
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
 
@@ -32,12 +32,12 @@ SYLLABLES = [f"{consonant}{vowel}" for consonant in "bcdfghjklmnprstvwz" for vow
 BATCH_SIZE = 1_000
 
 
-def stories(seed: int) -> Iterator[Story]:
-    """An endless stream of stories in date order."""
+def generate_stories(seed: int) -> Iterator[Story]:
+    """Yield an endless stream of stories in date order."""
     rng = random.Random(seed)
     words = ["".join(rng.choices(SYLLABLES, k=rng.randint(1, 4))) for _ in range(VOCABULARY_SIZE)]
     weights = [*accumulate(1 / rank for rank in range(1, VOCABULARY_SIZE + 1))]
-    for story in base_stories(seed):
+    for story in generate_base_stories(seed):
         body = " ".join(rng.choices(words, cum_weights=weights, k=BODY_WORDS))
         yield replace(story, cluster=story.id, title=" ".join(rng.choices(words, k=9)), body=body)
 
@@ -63,31 +63,31 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         source = open_index(f"embedded:{folder}/source")
         mark_as_threaded(source)
-        stream = stories(1)
+        stream = generate_stories(1)
         for start in range(0, options.stories, BATCH_SIZE):
             batch = [*islice(stream, min(BATCH_SIZE, options.stories - start))]
             source.load(batch)
-            source.put_pages([_page_record(story) for story in batch])
+            source.put_pages([_make_page_record(story) for story in batch])
         if "embedded" in backends:
-            _run(results, "embedded", source, f"embedded:{Path(folder) / 'target'}", options.stories)
+            _measure_backend(results, "embedded", source, f"embedded:{Path(folder) / 'target'}", options.stories)
         if "elasticsearch" in backends:
             with server(lasting=True) as elastic:
-                _run(results, "elasticsearch", source, f"{elastic}/copying-{os.getpid()}", options.stories)
+                _measure_backend(results, "elasticsearch", source, f"{elastic}/copying-{os.getpid()}", options.stories)
         source.close()
     results.check_floors("copying")
 
 
-def _run(results: Results, name: str, source: Index, address: str, size: int) -> None:
+def _measure_backend(results: Results, name: str, source: Index, address: str, size: int) -> None:
     target = open_index(address, timeout_s=60)
     try:
         measure_copy(results, name, source, target, size)
     finally:
         target.close()
-    size_bytes = _compacted_size(address)
+    size_bytes = _measure_compacted_size(address)
     results.record(f"{name}: {size_bytes / size:,.0f} bytes per story", **{f"{name}_bytes": size_bytes / size})
 
 
-def _page_record(story: Story) -> PageRecord:
+def _make_page_record(story: Story) -> PageRecord:
     """The record that a crawl would store for the story's page."""
     etag = f'"{story.text_hash:>032}"'
     return PageRecord(
@@ -104,7 +104,7 @@ def _page_record(story: Story) -> PageRecord:
     )
 
 
-def _compacted_size(address: str) -> int:
+def _measure_compacted_size(address: str) -> int:
     """Compact the index and return its size in bytes."""
     scheme, _, path = address.partition(":")
     if scheme == "embedded":

@@ -23,10 +23,10 @@ from aggregator.store.entries import update_entry
 from aggregator.threads.grouper import new_thread_id
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
-A_DAY = 1_000
+STORIES_PER_DAY = 1_000
 FILL_BATCH_SIZE, FILL_TIMEOUT_S = 2_000, 300
 PEOPLE, WORDS, SITES, AUTHORS = 2_000, 20_000, 100, 400
-CONCURRENT_EVENTS = A_DAY // 4
+CONCURRENT_EVENTS = STORIES_PER_DAY // 4
 STORIES_PER_EVENT, DUPLICATE_SHARE = 4, 1 / 6
 THREADED_SHARE, THREAD_DAYS = 0.5, 30
 TOPICS = ("divorce", "wedding", "engagement", "album", "tour", "premiere", "baby", "lawsuit", "award", "fashion")
@@ -53,10 +53,12 @@ class Corpus:
     def __init__(self, seed: int = 1) -> None:
         self._seed = seed
         rng = random.Random(seed)
-        self.names = tuple(_distinct(PEOPLE, lambda: f"{_word(rng, 2).title()} {_word(rng, 3).title()}"))
-        self.nicknames = tuple(_distinct(PEOPLE // 4, lambda: f"Lady {_word(rng, 4).title()}"))
+        self.names = tuple(
+            _generate_distinct(PEOPLE, lambda: f"{_make_word(rng, 2).title()} {_make_word(rng, 3).title()}")
+        )
+        self.nicknames = tuple(_generate_distinct(PEOPLE // 4, lambda: f"Lady {_make_word(rng, 4).title()}"))
         self._function_words = FUNCTION_WORDS.split()
-        self.words = tuple(_distinct(WORDS, lambda: _word(rng, rng.choice((2, 3, 3, 4)))))
+        self.words = tuple(_generate_distinct(WORDS, lambda: _make_word(rng, rng.choice((2, 3, 3, 4)))))
         self._weights = list(accumulate(1 / (_ZIPF_OFFSET + rank) for rank in range(WORDS)))
         self._fame = list(accumulate(1 / (10 + rank) for rank in range(PEOPLE)))
 
@@ -76,33 +78,33 @@ class Corpus:
         return ((self.names[rank], self.names[rank + 1]) for rank in range(0, 200, 2))
 
     def stories(self, count: int, first: int = 0) -> Iterator[Story]:
-        """Stories in date order, with their duplicates, events and threads. first: how many an index already has."""
+        """Yield stories in date order, with their duplicates, events and threads. first: how many an index already has."""
         rng = random.Random(self._seed + 1 + first)
         events: list[_Event] = []
         for number in range(first, first + count):
             while len(events) < CONCURRENT_EVENTS:
-                events.append(self._event(number, rng))
+                events.append(self._make_event(number, rng))
             event = rng.choice(events)
-            yield self._story(number, event, rng)
+            yield self._make_story(number, event, rng)
             if len(event.stories) == STORIES_PER_EVENT:
                 events.remove(event)
 
-    def _event(self, number: int, rng: random.Random) -> "_Event":
-        people = self._people(rng)
-        words = [*rng.choices(self.words, k=6), _word(rng, 4), _word(rng, 5)]
-        thread = new_thread_id(str(people[0]), str(number // (THREAD_DAYS * A_DAY)))
+    def _make_event(self, number: int, rng: random.Random) -> "_Event":
+        people = self._draw_people(rng)
+        words = [*rng.choices(self.words, k=6), _make_word(rng, 4), _make_word(rng, 5)]
+        thread = new_thread_id(str(people[0]), str(number // (THREAD_DAYS * STORIES_PER_DAY)))
         return _Event(people, words, rng.choice(TOPICS), thread if rng.random() < THREADED_SHARE else None)
 
-    def _people(self, rng: random.Random) -> list[int]:
+    def _draw_people(self, rng: random.Random) -> list[int]:
         return list(dict.fromkeys(rng.choices(range(PEOPLE), cum_weights=self._fame, k=rng.choice((2, 2, 3)))))
 
-    def _story(self, number: int, event: "_Event", rng: random.Random) -> Story:
+    def _make_story(self, number: int, event: "_Event", rng: random.Random) -> Story:
         earlier = event.stories
         is_duplicate = bool(earlier) and rng.random() < DUPLICATE_SHARE * STORIES_PER_EVENT / (STORIES_PER_EVENT - 1)
         original = (
             rng.choice([candidate for candidate in earlier if candidate.duplicate_of is None]) if is_duplicate else None
         )
-        body = original.body if original else self._body(event, rng)
+        body = original.body if original else self._make_body(event, rng)
         names = [self.names[rank] for rank in event.people]
         published, key = time_of(number), f"{number * _ID_FACTOR % 2**64:016x}"
         site = f"site{rng.randrange(SITES)}"
@@ -114,9 +116,9 @@ class Corpus:
             "By an author", published, "json-ld", 0.9, "minute", None, body, "en", "Celebrity",
             f"https://img.{site}.example/{key}.jpg",
             kind=rng.choices(("story", "gallery", "video"), (90, 7, 3))[0],
-            people=tuple(_tag(name, position) for position, name in enumerate(names)),
+            people=tuple(_tag_person(name, position) for position, name in enumerate(names)),
             attributions=(Attribution("Outlet", "outlet_itself", 0, 6, "Outlet", outlet_id=f"outlet{number % 40}"),),
-            text_hash=key, keys=keys, profile=self._profile(event, names, rng),
+            text_hash=key, keys=keys, profile=self._make_profile(event, names, rng),
             duplicate_of=original.id if original else None, duplicate_kind="copy" if original else None,
             cluster=earlier[0].id if earlier else key, joined="the same names and words" if earlier else "",
             thread=event.thread, revised=published, fetches=(Fetch(published, key),),
@@ -127,7 +129,7 @@ class Corpus:
     def _draw_words(self, rng: random.Random, count: int) -> list[str]:
         return rng.choices(self.words, cum_weights=self._weights, k=count)
 
-    def _body(self, event: "_Event", rng: random.Random) -> str:
+    def _make_body(self, event: "_Event", rng: random.Random) -> str:
         rare = self._draw_words(rng, rng.randrange(80, 240))
         words = [word for content_word in rare for word in (content_word, rng.choice(self._function_words))]
         for text in (*event.words, event.topic, *(self.names[rank] for rank in event.people)):
@@ -136,31 +138,31 @@ class Corpus:
         lines = [" ".join(words[start : start + 60]).capitalize() + "." for start in range(0, len(words), 60)]
         return "\n\n".join(lines)
 
-    def _profile(self, event: "_Event", names: list[str], rng: random.Random) -> Profile:
+    def _make_profile(self, event: "_Event", names: list[str], rng: random.Random) -> Profile:
         people = tuple(f"@{name}" for name in names)
         terms = (*people, *event.words, *self._draw_words(rng, 50))
         return Profile(dict.fromkeys(terms, 0.13), people, people, (*people[:2], *event.words))
 
     def queries(self, count: int, turn: int = 0) -> Iterator[Query]:
-        """Queries that cycle through all kinds. Each turn has other ones."""
+        """Yield queries that cycle through all kinds. Each turn has different queries."""
         rng = random.Random(self._seed + 2 + turn)
         for number in range(count):
-            rank = self._people(rng)[0]
+            rank = self._draw_people(rng)[0]
             name, word, topic = self.names[rank], *self._draw_words(rng, 1), rng.choice(TOPICS)
             famous = rng.randrange(len(self.nicknames))
-            other = self.names[self._people(rng)[0]]
+            second_name = self.names[self._draw_people(rng)[0]]
             kinds = (
                 Query("name", name),
                 Query("nickname", self.nicknames[famous]),
                 Query("name, topic", f"{name} {topic}"),
-                Query("misspelt name", misspelt(name, rng)),
+                Query("misspelt name", misspell(name, rng)),
                 Query("words", " ".join(self._draw_words(rng, 3))),
                 Query("phrase", f'"{name}" {word}'),
                 Query("boolean", f"({word} OR {topic}) AND -{self._draw_words(rng, 1)[0]}"),
                 Query("prefix, fuzzy", f"{word[:4]}* {topic}~1"),
-                Query("with", f'about:"{name}" with:"{other}"'),
+                Query("with", f'about:"{name}" with:"{second_name}"'),
                 Query("fields", f"site:site{rng.randrange(SITES)} kind:story published:[2026-01-03 TO 2026-01-16]"),
-                Query("newest of one", f'celebrity:"{name}"', is_news=True),
+                Query("newest first", f'celebrity:"{name}"', is_news=True),
                 Query("news", f"latest on {name}"),
             )
             yield kinds[number % len(kinds)]
@@ -175,8 +177,8 @@ class _Event:
 
 
 def time_of(number: int) -> datetime:
-    """When the story with this number is published."""
-    return START + timedelta(days=number / A_DAY)
+    """Return the publication time of the story with this number."""
+    return START + timedelta(days=number / STORIES_PER_DAY)
 
 
 def fill(address: str, count: int) -> None:
@@ -187,21 +189,21 @@ def fill(address: str, count: int) -> None:
         stories = Corpus().stories(count - present, present)
         while batch := list(islice(stories, FILL_BATCH_SIZE)):
             index.load(batch)
-            index.put_pages([page_record(story) for story in batch])
+            index.put_pages([make_page_record(story) for story in batch])
         index.refresh()
 
 
-def page_record(story: Story) -> PageRecord:
-    """What a crawl records about the page of a new story."""
+def make_page_record(story: Story) -> PageRecord:
+    """Return the record that a crawl stores for the page of a new story."""
     return PageRecord(story.url, story.site, story.fetched, story.fetched, story.id, outcome="new")
 
 
 def mark_as_threaded(index: Index) -> None:
-    """Keep an index from taking loaded stories for those of an earlier version, and building their threads."""
+    """Mark the threads as complete. Otherwise the index would build them for the loaded stories, as after an upgrade."""
     update_entry(index, PROGRESS, PROGRESS, lambda _: {})
 
 
-def _tag(name: str, position: int) -> TaggedPerson:
+def _tag_person(name: str, position: int) -> TaggedPerson:
     return TaggedPerson(person_id(name), name, "mention" if position == 2 else "about", 0.9 - 0.2 * position)
 
 
@@ -210,17 +212,17 @@ def person_id(name: str) -> str:
     return name.lower().replace(" ", "-")
 
 
-def misspelt(name: str, rng: random.Random) -> str:
+def misspell(name: str, rng: random.Random) -> str:
     """A name or word with two adjacent letters of its last word swapped."""
     index = rng.randrange(name.find(" ") + 2, len(name) - 1)
     return f"{name[:index]}{name[index + 1]}{name[index]}{name[index + 2 :]}"
 
 
-def _word(rng: random.Random, syllables: int) -> str:
+def _make_word(rng: random.Random, syllables: int) -> str:
     return "".join(rng.choice("bcdfghklmnprstvwz") + rng.choice("aeiou") for _ in range(syllables))
 
 
-def _distinct(count: int, generate: Callable[[], str]) -> list[str]:
+def _generate_distinct(count: int, generate: Callable[[], str]) -> list[str]:
     values: dict[str, None] = {}
     while len(values) < count:
         values[generate()] = None

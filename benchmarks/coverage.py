@@ -9,38 +9,37 @@ from pathlib import Path
 from aggregator.people import Gazetteer
 from benchmarks.results import Results
 
-LIST = Path(__file__).with_name("celebrities.csv")
+CELEBRITIES_FILE = Path(__file__).with_name("celebrities.csv")
 
 
 @dataclass(frozen=True, slots=True)
 class Celebrity:
-    """standing: household, known (in their field) or newcomer. others: other names that the press uses."""
+    """standing: household, known (in their field) or newcomer. other_names: those that the press also uses."""
 
     name: str
     field: str
     standing: str
-    others: tuple[str, ...]
+    other_names: tuple[str, ...]
 
 
-def listed() -> tuple[Celebrity, ...]:
-    """All of the list, in its order."""
-    lines = (line for line in LIST.read_text("utf-8").splitlines() if not line.startswith("#"))
+def read_celebrities() -> tuple[Celebrity, ...]:
+    lines = (line for line in CELEBRITIES_FILE.read_text("utf-8").splitlines() if not line.startswith("#"))
     return tuple(
         Celebrity(row["name"], row["field"], row["standing"], tuple(filter(None, row["other_names"].split(";"))))
         for row in csv.DictReader(lines)
     )
 
 
-def coverage(results: Results, gazetteer: Gazetteer) -> None:
-    """Print the shares that are known, by field and by standing."""
-    people = listed()
+def report_coverage(results: Results, gazetteer: Gazetteer) -> None:
+    """Print how many of the celebrities the gazetteer has, by field and by standing."""
+    people = read_celebrities()
     for group in ("field", "standing"):
         for name in dict.fromkeys(getattr(person, group) for person in people):
             members = [person for person in people if getattr(person, group) == name]
             print(f"coverage {name:12s} {_format_counts(_count_matches(members, gazetteer))}")
-    known = _count_matches(people, gazetteer)
-    figures = {f"coverage_{part}": known[part] / known[f"all {part}"] for part in ("people", "names")}
-    results.record(f"coverage of all: {_format_counts(known)}", **figures)
+    counts = _count_matches(people, gazetteer)
+    figures = {f"coverage_{part}": counts[part] / counts[f"all {part}"] for part in ("people", "names")}
+    results.record(f"coverage of all: {_format_counts(counts)}", **figures)
 
 
 def _count_matches(people: Iterable[Celebrity], gazetteer: Gazetteer) -> Counter[str]:
@@ -53,8 +52,8 @@ def _count_matches(people: Iterable[Celebrity], gazetteer: Gazetteer) -> Counter
         matches = set(gazetteer.find(person.name))
         count["people"] += bool(matches)
         count["all people"] += 1
-        count["names"] += sum(bool(matches & set(gazetteer.find(other))) for other in person.others)
-        count["all names"] += len(person.others)
+        count["names"] += sum(bool(matches & set(gazetteer.find(name))) for name in person.other_names)
+        count["all names"] += len(person.other_names)
     return count
 
 

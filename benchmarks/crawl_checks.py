@@ -25,9 +25,9 @@ QUERIES = (
 )
 
 
-def account(bench: CrawlSetup, name: str, cost: ResourceUsage) -> None:
+def report_outcomes(setup: CrawlSetup, name: str, usage: ResourceUsage) -> None:
     """Report the outcomes of a crawl. A page counts as lost unless it was indexed or dropped with a reason."""
-    sites = json.loads(cost.output[cost.output.index("{") :])
+    sites = json.loads(usage.output[usage.output.index("{") :])
     total: Counter[str] = Counter()
     for site in sites.values():
         total.update({key: site[key] for key in ("new", "changed", "unchanged", "quarantined", "pending")})
@@ -38,23 +38,24 @@ def account(bench: CrawlSetup, name: str, cost: ResourceUsage) -> None:
     finished = sum(
         count for outcome, count in total.items() if outcome != "pending" and not outcome.startswith("failed")
     )
-    bench.results.record(
-        f"{name}: {bench.count} pages served; {summary}; {bench.count - finished} lost", lost=bench.count - finished
+    setup.results.record(
+        f"{name}: {setup.page_count} pages served; {summary}; {setup.page_count - finished} lost",
+        lost=setup.page_count - finished,
     )
 
 
-def extraction_scores(bench: CrawlSetup, exported: str) -> None:
+def report_extraction_scores(setup: CrawlSetup, exported: str) -> None:
     """Score the exported stories. A dropped page counts as an empty extraction."""
     stories = map(json.loads, exported.splitlines())
     predictions = [
-        {"id": bench.ids[path]} | {name: story[name] for name in ("title", "authors", "published", "body")}
+        {"id": setup.ids[path]} | {name: story[name] for name in ("title", "authors", "published", "body")}
         for story in stories
-        if (path := urlsplit(story["url"]).path) in bench.ids
+        if (path := urlsplit(story["url"]).path) in setup.ids
     ]
     root = labelled.locate("extraction")
-    file = labelled.write_jsonl(bench.folder / "predictions.jsonl", predictions)
+    file = labelled.write_jsonl(setup.folder / "predictions.jsonl", predictions)
     for language, suffix in (("en", "_en"), ("", "")):
-        scores_file = bench.folder / "scores.json"
+        scores_file = setup.folder / "scores.json"
         language_option = ("--language", language) if language else ()
         labelled.run_scorer(root / "evaluate.py", root / "truth.jsonl", file, "--json", scores_file, *language_option)
         scores = {
@@ -63,23 +64,25 @@ def extraction_scores(bench: CrawlSetup, exported: str) -> None:
             if value is not None
         }
         summary = " ".join(f"{name}={value:.3f}" for name, value in scores.items() if isinstance(value, float))
-        bench.results.record(f"extraction {language or 'all'}: {summary}", **scores)
+        setup.results.record(f"extraction {language or 'all'}: {summary}", **scores)
 
 
-def parity(bench: CrawlSetup, environments: Sequence[Mapping[str, str]]) -> None:
+def compare_backends(setup: CrawlSetup, environments: Sequence[Mapping[str, str]]) -> None:
     """Check that both backends return the same stories for the same queries."""
-    differing = 0
+    differing_count = 0
     for query in QUERIES:
         first_ids, second_ids = (
-            {story["id"] for story in search_stories(bench, environment, query)} for environment in environments
+            {story["id"] for story in search_stories(setup, environment, query)} for environment in environments
         )
-        differing += first_ids != second_ids
+        differing_count += first_ids != second_ids
         marker = "" if first_ids == second_ids else "DIFFERENT "
-        print(f"parity: {len(first_ids):5d} and {len(second_ids):5d} stories {marker}{query}")
-    bench.results.record(f"parity: {differing} of {len(QUERIES)} queries differ", queries_differing=differing)
+        print(f"backends: {len(first_ids):5d} and {len(second_ids):5d} stories {marker}{query}")
+    setup.results.record(
+        f"backends: {differing_count} of {len(QUERIES)} queries differ", queries_differing=differing_count
+    )
 
 
-def search_stories(bench: CrawlSetup, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
+def search_stories(setup: CrawlSetup, environment: Mapping[str, str], query: str) -> list[dict[str, str]]:
     """Up to 1,000 results, including duplicates, since each crawl may choose a different original."""
-    output = bench.ours(environment, "search", query, "--all-copies", "--limit", "1000", "--format", "jsonl")
+    output = setup.run_command(environment, "search", query, "--all-copies", "--limit", "1000", "--format", "jsonl")
     return [json.loads(line) for line in output.splitlines()]

@@ -23,22 +23,22 @@ SETS = (("extraction",), ("extraction", "extra"), ("extraction", "wcxb"))  # no 
 class CrawlSetup:
     """Writes the pages to files and runs the measured commands on them.
 
-    most: the maximum number of pages; only those of the first set are scored. copies: how often each is served.
+    Only the pages of the first set are scored. copies: how often each page is served.
     """
 
-    def __init__(self, folder: Path, most: int, copies: int, results: Results) -> None:
+    def __init__(self, folder: Path, max_pages: int, copies: int, results: Results) -> None:
         self.folder = folder
         self.results = results
         self.ids: dict[str, str] = {}  # path -> id, for the first copy of each scored page
         self.sites: dict[str, dict[str, str]] = {f"outlet{n}": {} for n in range(SITES)}
         scored_files = {page.file for page in labelled.read_pages(*SETS[0])}
         pages = (page for parts in SETS for page in labelled.read_pages(*parts))
-        for number, page in enumerate(islice(pages, most)):
+        for number, page in enumerate(islice(pages, max_pages)):
             for copy in range(copies):
-                self._add(page, f"outlet{number % SITES}", copy, is_scored=page.file in scored_files and not copy)
-        self.count = sum(map(len, self.sites.values()))
+                self._add_page(page, f"outlet{number % SITES}", copy, is_scored=page.file in scored_files and not copy)
+        self.page_count = sum(map(len, self.sites.values()))
 
-    def _add(self, page: labelled.LabelledPage, site: str, copy: int, *, is_scored: bool) -> None:
+    def _add_page(self, page: labelled.LabelledPage, site: str, copy: int, *, is_scored: bool) -> None:
         parts = urlsplit(page.url)
         path = f"/{page.id}-{copy}{quote(parts.path, safe='/%') or '/'}"  # quoted, as clients request it
         file = self.folder / f"{page.id}-{copy}.html"
@@ -47,27 +47,27 @@ class CrawlSetup:
         if is_scored:
             self.ids[path] = page.id
 
-    def write_spiders(self, served: OutletServer) -> None:
+    def write_spiders(self, outlets: OutletServer) -> None:
         """Write a spider for each outlet, as a user would."""
         package = self.folder / "bench_sites"
         package.mkdir()
         (package / "__init__.py").write_text('"""Outlets of the benchmark."""\n')
-        for name in served.addresses:
+        for name in outlets.addresses:
             stall_setting = (
                 '    custom_settings = {"EXTENSIONS": {"benchmarks.stalls.Stalls": 1}}\n' if name == "outlet0" else ""
             )
             (package / f"{name}.py").write_text(
                 f"from aggregator.spiders.base import NewsSpider\n\n\nclass {name.title()}(NewsSpider):\n"
                 f'    """Pages of the benchmark."""\n\n    name = "{name}"\n'
-                f"    feeds = {tuple(served.feeds(name))}\n{stall_setting}"
+                f"    feeds = {tuple(outlets.feeds(name))}\n{stall_setting}"
             )
 
-    def environment(self, served: OutletServer, name: str, index: str) -> dict[str, str]:
+    def make_environment(self, outlets: OutletServer, name: str, index: str) -> dict[str, str]:
         """The environment variables for one crawl."""
         return {
             "PYTHONPATH": f"{self.folder}{os.pathsep}{ROOT}",
             "AGGREGATOR_SPIDER_MODULES": "bench_sites",
-            "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": ",".join(served.addresses.values()),
+            "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()),
             "AGGREGATOR_DOWNLOAD_DELAY": "0",
             "AGGREGATOR_AUTOTHROTTLE_ENABLED": "false",
             "AGGREGATOR_MAX_STORIES_PER_CRAWL": "100000",
@@ -76,14 +76,14 @@ class CrawlSetup:
             FILE_VARIABLE: str(self.folder / f"{name}-stalls.json"),
         }
 
-    def crawl(self, environment: Mapping[str, str]) -> ResourceUsage:
+    def measure_crawl(self, environment: Mapping[str, str]) -> ResourceUsage:
         """Run `aggregator crawl` and measure it."""
-        cost = measure_command([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
-        if cost.status:
-            sys.exit(f"the crawl exited with status {cost.status}:\n{cost.output[-3000:]}")
-        return cost
+        usage = measure_command([sys.executable, "-m", "aggregator", "crawl", "--format", "json"], environment, ROOT)
+        if usage.status:
+            sys.exit(f"the crawl exited with status {usage.status}:\n{usage.output[-3000:]}")
+        return usage
 
-    def ours(self, environment: Mapping[str, str], *arguments: str, stdin: str = "") -> str:
+    def run_command(self, environment: Mapping[str, str], *arguments: str, stdin: str = "") -> str:
         """Run another `aggregator` command and return its output."""
         process = subprocess.run(
             [sys.executable, "-m", "aggregator", *arguments],
@@ -97,16 +97,16 @@ class CrawlSetup:
             sys.exit(f"{arguments} exited with status {process.returncode}: {process.stderr[-1000:]}")
         return process.stdout
 
-    def yardstick(self, served: OutletServer, number: int) -> ResourceUsage:
+    def measure_baseline(self, outlets: OutletServer, number: int) -> ResourceUsage:
         """Measure the baseline, a minimal Scrapy spider, on the same outlets."""
-        feeds = [feed for site in served.addresses for feed in served.feeds(site)]
-        output_file = self.folder / f"yardstick-{number}.jsonl"
-        cost = measure_command([sys.executable, "-m", "benchmarks.peers.baseline", output_file, *feeds], cwd=ROOT)
-        if len(output_file.read_text().splitlines()) != self.count:
-            sys.exit(f"the baseline spider lost pages:\n{cost.output[-3000:]}")
-        return cost
+        feeds = [feed for site in outlets.addresses for feed in outlets.feeds(site)]
+        output_file = self.folder / f"baseline-{number}.jsonl"
+        usage = measure_command([sys.executable, "-m", "benchmarks.peers.baseline", output_file, *feeds], cwd=ROOT)
+        if len(output_file.read_text().splitlines()) != self.page_count:
+            sys.exit(f"the baseline spider lost pages:\n{usage.output[-3000:]}")
+        return usage
 
-    def bare(self) -> ResourceUsage:
+    def measure_trafilatura(self) -> ResourceUsage:
         """Measure trafilatura alone on the same files."""
         tasks = self.folder / "bare.json"
         tasks.write_text(json.dumps({path: file for pages in self.sites.values() for path, file in pages.items()}))
@@ -114,9 +114,9 @@ class CrawlSetup:
             [sys.executable, "-m", "benchmarks.peers.bare", tasks, self.folder / "bare.jsonl"], cwd=ROOT
         )
 
-    def news_please(self, served: OutletServer, python: Path) -> ResourceUsage:
+    def measure_news_please(self, outlets: OutletServer, python: Path) -> ResourceUsage:
         """Measure news-please on the same pages."""
-        urls = [f"http://{served.addresses[site]}{path}" for site, pages in self.sites.items() for path in pages]
+        urls = [f"http://{outlets.addresses[site]}{path}" for site, pages in self.sites.items() for path in pages]
         tasks = self.folder / "news-please.json"
         tasks.write_text(json.dumps(urls))
         script = ROOT / "benchmarks" / "peers" / "news_please.py"

@@ -3,7 +3,7 @@
 Runs the daemon on ten local sites. Each publishes a story every few seconds and is crawled once a minute, and watches
 are checked every minute. Memory (of the daemon, and of all its processes) and metrics are sampled every ten seconds.
 The result is the peak memory of the last quarter divided by that of the second quarter, so 1 means no growth.
-Exits with 1 if a result is below its floor.
+Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -33,22 +33,22 @@ STORY_INTERVAL_S = 6
 DRAIN_S = 30
 
 
-def environment(folder: Path, town: Town) -> dict[str, str]:
+def write_project(folder: Path, publisher: Town) -> dict[str, str]:
     """Write spiders for the local sites, and return the environment of a project that uses them."""
-    package = folder / "town_sites"
+    package = folder / "daemon_sites"
     package.mkdir()
-    (package / "__init__.py").write_text('"""The town."""\n')
-    for site in town.sites:
+    (package / "__init__.py").write_text('"""Sites of the benchmark."""\n')
+    for site in publisher.sites:
         (package / f"{site.name}.py").write_text(
             f"from aggregator.spiders.base import NewsSpider\n\n\nclass {site.name.title()}(NewsSpider):\n"
-            f'    """Of the town."""\n\n    name = "{site.name}"\n    feeds = ("http://{site.address}/feed",)\n'
+            f'    """A local site."""\n\n    name = "{site.name}"\n    feeds = ("http://{site.address}/feed",)\n'
             f'    every = "1m"\n'
         )
     return {
         **os.environ,
         "PYTHONPATH": f"{folder}{os.pathsep}{ROOT}",
-        "AGGREGATOR_SPIDER_MODULES": "town_sites",
-        "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": ",".join(site.address for site in town.sites),
+        "AGGREGATOR_SPIDER_MODULES": "daemon_sites",
+        "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": ",".join(site.address for site in publisher.sites),
         "AGGREGATOR_DOWNLOAD_DELAY": "0.1",
         "AGGREGATOR_AUTOTHROTTLE_ENABLED": "false",
         "AGGREGATOR_INDEX": f"embedded:{folder}/index",
@@ -59,16 +59,16 @@ def environment(folder: Path, town: Town) -> dict[str, str]:
     }
 
 
-def memory(process: psutil.Process) -> tuple[float, float]:
-    """(MiB of the daemon, MiB of it and all its children), proportional."""
-    own = process.memory_full_info().pss
-    total = own
+def read_memory_mib(process: psutil.Process) -> tuple[float, float]:
+    """Return the proportional memory of the daemon alone, and together with all its children."""
+    daemon_memory = process.memory_full_info().pss
+    total = daemon_memory
     for child in process.children(recursive=True):
         try:
             total += child.memory_full_info().pss
         except psutil.Error:  # it has exited
             continue
-    return own / 2**20, total / 2**20
+    return daemon_memory / 2**20, total / 2**20
 
 
 def count_metrics(port: int) -> int:
@@ -86,16 +86,19 @@ def sample_memory(process: psutil.Process, port: int, minutes: float) -> list[tu
     readings, start, minute = [], time.monotonic(), 0
     while (elapsed_s := time.monotonic() - start) < 60 * minutes:
         time.sleep(SAMPLE_INTERVAL_S)
-        readings.append(memory(process))
+        readings.append(read_memory_mib(process))
         samples = count_metrics(port)
         if elapsed_s // 60 >= minute:
-            own, total = readings[-1]
-            print(f"minute {minute:3d}: daemon {own:6.1f} MiB, all {total:7.1f} MiB, {samples} samples", flush=True)
+            daemon_memory, total = readings[-1]
+            print(
+                f"minute {minute:3d}: daemon {daemon_memory:6.1f} MiB, all {total:7.1f} MiB, {samples} samples",
+                flush=True,
+            )
             minute += 1
     return readings
 
 
-def growth(readings: Sequence[float]) -> float:
+def compute_growth(readings: Sequence[float]) -> float:
     """The peak of the last quarter divided by that of the second."""
     quarter = len(readings) // 4
     return max(readings[-quarter:]) / max(readings[quarter : 2 * quarter])
@@ -108,18 +111,18 @@ def main() -> None:
     results, start = Results(), datetime.now(UTC) - timedelta(minutes=1)
     with (
         tempfile.TemporaryDirectory() as name,
-        Town(SITES, 1, 1, start, lambda: datetime.now(UTC)) as town,
+        Town(SITES, 1, 1, start, lambda: datetime.now(UTC)) as publisher,
     ):
-        for site in town.sites:
+        for site in publisher.sites:
             numbers = range(int(60 * (options.minutes + 2) / STORY_INTERVAL_S))
             site.stories = [
-                Printed(f"/story/{n}-of-the-town", start + timedelta(seconds=STORY_INTERVAL_S * n)) for n in numbers
+                Printed(f"/story/{n}-of-the-site", start + timedelta(seconds=STORY_INTERVAL_S * n)) for n in numbers
             ]
-        folder, port = Path(name), _free_port()
+        folder, port = Path(name), _find_free_port()
         with (folder / "log").open("wb") as log:
             daemon = subprocess.Popen(
                 [sys.executable, "-m", "aggregator", "run", "--metrics", str(port)],
-                cwd=ROOT, env=environment(folder, town), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                cwd=ROOT, env=write_project(folder, publisher), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
             )  # fmt: skip
         readings = sample_memory(psutil.Process(daemon.pid), port, options.minutes)
         samples, stopped_at = count_metrics(port), time.monotonic()
@@ -133,19 +136,19 @@ def main() -> None:
         samples=samples,
         stories_per_minute=stories / options.minutes,
     )
-    results.record(f"ended with {status} after {time.monotonic() - stopped_at:.0f} s", status=status)
+    results.record(f"exited with status {status} after {time.monotonic() - stopped_at:.0f} s", status=status)
     for column, scope in enumerate(("daemon", "all")):
-        ratio = growth([reading[column] for reading in readings])
+        ratio = compute_growth([reading[column] for reading in readings])
         results.record(
-            f"memory of the last quarter over the second, {scope}: {ratio:.2f}", **{f"{scope}_growth": ratio}
+            f"memory in the last quarter relative to the second, {scope}: {ratio:.2f}", **{f"{scope}_growth": ratio}
         )
     results.check_floors("daemon")
 
 
-def _free_port() -> int:
-    with socket.socket() as bound:
-        bound.bind(("127.0.0.1", 0))
-        return int(bound.getsockname()[1])
+def _find_free_port() -> int:
+    with socket.socket() as listener:
+        listener.bind(("127.0.0.1", 0))
+        return int(listener.getsockname()[1])
 
 
 if __name__ == "__main__":

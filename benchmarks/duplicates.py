@@ -4,7 +4,7 @@ Reports precision, recall and F1 by category at the threshold in use, the recall
 time per story. The baselines are MinHash (rensa, datasketch) and SimHash, each at its best threshold. It also scores
 pairs of headlines with summaries, planted duplicates among a thousand documents, and pairs of URLs.
 
-Exits with 1 if a score is below its floor.
+Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -40,122 +40,129 @@ class DocumentSet:
         for doc in docs:
             self.window.put(ClusterInput(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
-    def resemblance(self, first: str, other: str) -> float:
+    def similarity(self, first: str, second: str) -> float:
         """The cosine similarity of two documents, by id."""
-        return cosine_similarity(self.window.stories[first], self.window.stories[other])
+        return cosine_similarity(self.window.stories[first], self.window.stories[second])
 
-    def likeness(self, first: str, other: str) -> float:
+    def probability(self, first: str, second: str) -> float:
         """The probability that they are duplicates; 0 if deduplication would not compare them."""
-        similar = self.resemblance(first, other)
+        similarity = self.similarity(first, second)
         return (
-            duplicate_probability(self._texts[first], self._texts[other], similar)
-            if similar >= MIN_PROFILE_SIMILARITY
+            duplicate_probability(self._texts[first], self._texts[second], similarity)
+            if similarity >= MIN_PROFILE_SIMILARITY
             else 0.0
         )
 
 
-def pairs(results: Results, root: Path, folder: Path) -> None:
+def score_pairs(results: Results, root: Path, folder: Path) -> None:
     """Score our deduplication on the labelled pairs."""
-    docs, labelled_pairs = _rows(root / "docs.jsonl"), _rows(root / "pairs.jsonl")
-    started = time.process_time()
+    docs, labelled_pairs = _read_rows(root / "docs.jsonl"), _read_rows(root / "pairs.jsonl")
+    started_s = time.process_time()
     documents = DocumentSet(docs)
-    rate = len(docs) / (time.process_time() - started)
-    copies = [pair for pair in labelled_pairs if pair["label"]]
-    recall = sum(documents.resemblance(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in copies) / len(copies)
+    rate = len(docs) / (time.process_time() - started_s)
+    duplicate_pairs = [pair for pair in labelled_pairs if pair["label"]]
+    recall = sum(
+        documents.similarity(pair["a"], pair["b"]) >= MIN_PROFILE_SIMILARITY for pair in duplicate_pairs
+    ) / len(duplicate_pairs)
     results.record(
-        f"{recall:.4f} of the copies are compared, {rate:,.0f} stories per CPU second",
+        f"{recall:.4f} of the duplicates are candidates, {rate:,.0f} stories per CPU second",
         candidate_recall=recall,
         per_cpu_s=rate,
     )
-    started = time.process_time()
+    started_s = time.process_time()
     scores = [
-        {"a": pair["a"], "b": pair["b"], "score": documents.likeness(pair["a"], pair["b"])} for pair in labelled_pairs
+        {"a": pair["a"], "b": pair["b"], "score": documents.probability(pair["a"], pair["b"])}
+        for pair in labelled_pairs
     ]
-    print(f"likeness: {len(scores) / (time.process_time() - started):,.0f} pairs per CPU second")
-    scored = _score(root, labelled.write_jsonl(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
-    by_category = {f"accuracy_{name}": value for name, value in scored["acc_by_category"].items()}
-    results.record(_format_scores("ours", scored), pairs_f1=scored["F1"], pairs_precision=scored["P"], **by_category)
+    print(f"comparison: {len(scores) / (time.process_time() - started_s):,.0f} pairs per CPU second")
+    report = _score(root, labelled.write_jsonl(folder / "ours.jsonl", scores), "--threshold", str(NEAR_DUPLICATE))
+    by_category = {f"accuracy_{name}": value for name, value in report["acc_by_category"].items()}
+    results.record(_format_scores("ours", report), pairs_f1=report["F1"], pairs_precision=report["P"], **by_category)
     for name, value in by_category.items():
         print(f"  {name.removeprefix('accuracy_'):32s} {value:.3f}")
 
 
-def peers(results: Results, root: Path, folder: Path) -> None:
+def score_baselines(results: Results, root: Path, folder: Path) -> None:
     """Score the baselines on the same pairs."""
     for name, release in PEERS.items():
         python = python_with(release)
-        out = folder / f"{name}.jsonl"
-        subprocess.run([python, SCRIPT, name, root / "docs.jsonl", root / "pairs.jsonl", out], check=True)
-        *scores, cost = _rows(out)
-        scored = _score(root, labelled.write_jsonl(out, scores))
+        output_file = folder / f"{name}.jsonl"
+        subprocess.run([python, SCRIPT, name, root / "docs.jsonl", root / "pairs.jsonl", output_file], check=True)
+        *scores, cost = _read_rows(output_file)
+        report = _score(root, labelled.write_jsonl(output_file, scores))
         rate = cost["docs"] / cost["cpu_s"]
         ratio = results.figures["per_cpu_s"] / rate
         results.record(
-            f"{_format_scores(name, scored)}; {rate:,.0f} stories per CPU second (ours {ratio:.2f} x)",
-            **{f"pairs_f1_over_{name}": results.figures["pairs_f1"] / scored["F1"]},
+            f"{_format_scores(name, report)}; {rate:,.0f} stories per CPU second (ours {ratio:.2f} x)",
+            **{f"pairs_f1_over_{name}": results.figures["pairs_f1"] / report["F1"]},
         )
 
 
-def headlines(results: Results, root: Path) -> None:
-    """Pairs of headlines with summaries that share wording: copies, other reports, and what an outlet repeats."""
+def score_headlines(results: Results, root: Path) -> None:
+    """Score pairs of headlines with summaries that share wording: duplicates, other reports and boilerplate."""
     with gzip.open(root / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         docs = {row["id"]: row for row in map(json.loads, file)}
-    labelled_pairs = [pair for pair in _rows(root / "duplicates.jsonl") if pair["same"] is not None]
+    labelled_pairs = [pair for pair in _read_rows(root / "duplicates.jsonl") if pair["same"] is not None]
     documents = DocumentSet([docs[id] for id in sorted({pair[side] for pair in labelled_pairs for side in "ab"})])
-    predicted = [documents.likeness(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in labelled_pairs]
-    right = sum(pair["same"] and is_copy for pair, is_copy in zip(labelled_pairs, predicted, strict=True))
-    f1 = 2 * right / (sum(predicted) + sum(pair["same"] for pair in labelled_pairs))
-    results.record(f"headlines: {right} of {sum(predicted)} found are copies, F1 {f1:.3f}", headlines_f1=f1)
-
-
-def planted(results: Results, root: Path) -> None:
-    """Copies among a thousand documents, found as in an index."""
-    documents = DocumentSet(_rows(root / "mccormick_docs.jsonl"))
-    similar = (
-        (first, other.id)
-        for first, story in documents.window.stories.items()
-        for other in documents.window.neighbours(story)
+    predicted = [documents.probability(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in labelled_pairs]
+    correct = sum(pair["same"] and is_duplicate for pair, is_duplicate in zip(labelled_pairs, predicted, strict=True))
+    f1 = 2 * correct / (sum(predicted) + sum(pair["same"] for pair in labelled_pairs))
+    results.record(
+        f"headlines: {correct} of {sum(predicted)} detected duplicates are correct, F1 {f1:.3f}", headlines_f1=f1
     )
-    predicted = {(min(pair), max(pair)) for pair in similar if documents.likeness(*pair) >= NEAR_DUPLICATE}
-    truth = {(min(pair["a"], pair["b"]), max(pair["a"], pair["b"])) for pair in _rows(root / "mccormick_pairs.jsonl")}
+
+
+def score_planted_duplicates(results: Results, root: Path) -> None:
+    """Score the search for duplicates among a thousand documents, as an index does it."""
+    documents = DocumentSet(_read_rows(root / "mccormick_docs.jsonl"))
+    candidate_pairs = (
+        (first, neighbour.id)
+        for first, story in documents.window.stories.items()
+        for neighbour in documents.window.neighbours(story)
+    )
+    predicted = {(min(pair), max(pair)) for pair in candidate_pairs if documents.probability(*pair) >= NEAR_DUPLICATE}
+    truth = {
+        (min(pair["a"], pair["b"]), max(pair["a"], pair["b"])) for pair in _read_rows(root / "mccormick_pairs.jsonl")
+    }
     f1 = 2 * len(predicted & truth) / (len(predicted) + len(truth))
     results.record(
-        f"planted: {len(predicted & truth)} of {len(truth)} copies, {len(predicted - truth)} others", planted_f1=f1
+        f"planted: {len(predicted & truth)} of {len(truth)} duplicates, {len(predicted - truth)} false", planted_f1=f1
     )
 
 
-def addresses(results: Results, root: Path) -> None:
+def score_url_pairs(results: Results, root: Path) -> None:
     """Score URL canonicalisation on labelled pairs."""
     url_pairs = json.loads((root / "url_pairs.json").read_text())
-    right = sum((canonical(pair["a"]) == canonical(pair["b"])) == bool(pair["same"]) for pair in url_pairs)
-    results.record(f"addresses: {right} of {len(url_pairs)} pairs", url_pairs=right)
+    correct = sum((canonical(pair["a"]) == canonical(pair["b"])) == bool(pair["same"]) for pair in url_pairs)
+    results.record(f"URLs: {correct} of {len(url_pairs)} pairs", url_pairs=correct)
 
 
-def _rows(path: Path) -> Rows:
+def _read_rows(path: Path) -> Rows:
     return [json.loads(line) for line in path.read_text().splitlines()]
 
 
-def _score(root: Path, scores: Path, *more: str) -> Mapping[str, Any]:
-    scored: Mapping[str, Any] = json.loads(labelled.run_scorer(root / "evaluate.py", "pairs", root, scores, *more))
-    return scored
+def _score(root: Path, scores: Path, *options: str) -> Mapping[str, Any]:
+    report: Mapping[str, Any] = json.loads(labelled.run_scorer(root / "evaluate.py", "pairs", root, scores, *options))
+    return report
 
 
-def _format_scores(name: str, scored: Mapping[str, Any]) -> str:
-    return f"{name}: P {scored['P']:.4f} R {scored['R']:.4f} F1 {scored['F1']:.4f} at {scored['threshold']:.2f}"
+def _format_scores(name: str, report: Mapping[str, Any]) -> str:
+    return f"{name}: P {report['P']:.4f} R {report['R']:.4f} F1 {report['F1']:.4f} at {report['threshold']:.2f}"
 
 
 def main() -> None:
-    """Run it all."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("--no-peers", action="store_true", help="without those that want an environment of their own")
+    parser.add_argument("--no-peers", action="store_true", help="skip the baselines, which need their own environments")
     options = parser.parse_args()
     root, results = labelled.locate("duplicates"), Results()
     with tempfile.TemporaryDirectory() as folder:
-        pairs(results, root, Path(folder))
+        score_pairs(results, root, Path(folder))
         if not options.no_peers:
-            peers(results, root, Path(folder))
-    headlines(results, labelled.locate("stream"))
-    planted(results, root)
-    addresses(results, root)
+            score_baselines(results, root, Path(folder))
+    score_headlines(results, labelled.locate("stream"))
+    score_planted_duplicates(results, root)
+    score_url_pairs(results, root)
     results.check_floors("duplicates")
 
 

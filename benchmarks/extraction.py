@@ -7,7 +7,7 @@ all labels, and for those with a time); and title. They are printed for all page
 and for two groups of publishers: "fit" (three in four, whose errors may be studied) and "decide" (the rest).
 
 Also prints a paired bootstrap of the difference in body F1 from trafilatura, how well stories are distinguished from
-other pages, CPU time and memory. Without the labelled data it uses only the pages of tests/written. Exits with status
+other pages, CPU time and memory. Without the labelled data it uses only the sample pages of the tests. Exits with status
 1 if a result misses its floor.
 """
 
@@ -20,7 +20,7 @@ from statistics import fmean, harmonic_mean
 from typing import Any
 
 from benchmarks import labelled
-from benchmarks.extractor_runs import OURS, PEERS, Read, read_all
+from benchmarks.extractor_runs import OURS, PEERS, ExtractorRun, run_extractors
 from benchmarks.labelled import LabelledPage
 from benchmarks.results import Results
 from tests.written.press import marks, outcome, written
@@ -32,7 +32,7 @@ SETS: Mapping[str, tuple[str, ...]] = {
     "wcxb": ("extraction", "wcxb"),
     "postlight": ("extraction", "postlight"),
 }
-BARE = "trafilatura"
+BASELINE = "trafilatura"
 MEASURES = {
     "body_f1": "body F1", "body_p": "precision", "body_r": "recall", "body_acc": "exact text", "author_f1": "author F1",
     "date_day": "same day", "date_either": "day, either", "date_minute": "same minute",
@@ -70,13 +70,13 @@ def group_pages_by_name(pages: Sequence[LabelledPage]) -> dict[str, list[Labelle
     }
 
 
-def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], runs: Mapping[str, Read]) -> None:
+def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], runs: Mapping[str, ExtractorRun]) -> None:
     """Print the tables for one set: one per group, with a row per measure and a column per extractor."""
     score: Score = labelled.import_scorer("extraction")
     for group, group_pages in group_pages_by_name(pages).items():
         truth = [page.truth for page in group_pages]
         scores = {
-            extractor: score(truth, run.answers)[0] | date_scores(score, truth, run.answers)
+            extractor: score(truth, run.answers)[0] | score_dates(score, truth, run.answers)
             for extractor, run in runs.items()
         }
         print_heading(f"{name}, {group}: {len(group_pages)} pages", runs)
@@ -88,21 +88,21 @@ def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], ru
         results.figures |= {
             f"{key}_{measure}": value for measure in MEASURES if (value := scores[OURS].get(measure)) is not None
         }
-        if BARE in runs:
+        if BASELINE in runs:
             results.figures |= {
-                f"{key}_{measure}_over_bare": ours / bare
+                f"{key}_{measure}_over_bare": ours / baseline
                 for measure in MEASURES
-                if (ours := scores[OURS].get(measure)) is not None and (bare := scores[BARE].get(measure))
+                if (ours := scores[OURS].get(measure)) is not None and (baseline := scores[BASELINE].get(measure))
             }
-    if BARE in runs:
+    if BASELINE in runs:
         truth = [page.truth for page in pages]
-        bootstrap(name, *(score(truth, runs[extractor].answers)[1] for extractor in (OURS, BARE)))
+        print_confidence_interval(name, *(score(truth, runs[extractor].answers)[1] for extractor in (OURS, BASELINE)))
 
 
-def date_scores(
+def score_dates(
     score: Score, truth: Sequence[Mapping[str, Any]], answers: Mapping[str, Any]
 ) -> dict[str, float | None]:
-    """Two measures that the scorer lacks: the day of publication or update, and the minute where it is labelled."""
+    """Return two measures that the scorer lacks: the day of publication or update, and the minute where it is labelled."""
     days = [{"id": row["id"], "published": row["published"]} for row in truth if row.get("published")]
     updates = {id: {"published": answer.get("updated")} for id, answer in answers.items()}
     by_published, by_updated = (score(days, predictions)[1] for predictions in (answers, updates))
@@ -116,22 +116,22 @@ def print_heading(text: str, columns: Iterable[str]) -> None:
     print(f"\n{text}\n{'':24s}" + "".join(f"{extractor:>13s}" for extractor in columns))
 
 
-def bootstrap(name: str, ours: Mapping[str, Any], bare: Mapping[str, Any]) -> None:
+def print_confidence_interval(name: str, ours: Mapping[str, Any], baseline: Mapping[str, Any]) -> None:
     """Print a confidence interval for our gain in body F1 over trafilatura, by a paired bootstrap."""
-    pairs = [(ours[id]["body"], bare[id]["body"]) for id in ours if "body" in ours[id]]
+    pairs = [(ours[id]["body"], baseline[id]["body"]) for id in ours if "body" in ours[id]]
     if not pairs:
         return
     rng = random.Random(0)
-    gains = sorted(gain([pairs[rng.randrange(len(pairs))] for _ in range(len(pairs))]) for _ in range(DRAWS))
+    gains = sorted(compute_f1_gain([pairs[rng.randrange(len(pairs))] for _ in range(len(pairs))]) for _ in range(DRAWS))
     low, high = gains[int(DRAWS * 0.025)], gains[int(DRAWS * 0.975)]
     above = sum(difference > 0 for difference in gains) / DRAWS
     print(
-        f"{name}: body F1 {gain(pairs):+.4f} from trafilatura's; 95 % of {DRAWS} draws within {low:+.4f} and "
+        f"{name}: body F1 {compute_f1_gain(pairs):+.4f} from trafilatura's; 95 % of {DRAWS} draws within {low:+.4f} and "
         f"{high:+.4f}, {above:.1%} above"
     )
 
 
-def gain(pairs: Sequence[tuple[tuple[float, float], tuple[float, float]]]) -> float:
+def compute_f1_gain(pairs: Sequence[tuple[tuple[float, float], tuple[float, float]]]) -> float:
     """The body F1 of the first extractor minus that of the second."""
     return _body_f1([first for first, _ in pairs]) - _body_f1([second for _, second in pairs])
 
@@ -143,26 +143,28 @@ def _body_f1(scores: Sequence[tuple[float, float]]) -> float:
     return 2 * precision * recall / (precision + recall) if precision + recall else 0.0
 
 
-def report_story_detection(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
-    """Report how well stories are distinguished from other pages or, for a set of stories, how many are kept."""
-    kept = {page.id for page in pages if "dropped" not in ours.answers.get(page.id, {"dropped": ""})}
+def report_story_detection(results: Results, name: str, pages: Sequence[LabelledPage], ours: ExtractorRun) -> None:
+    """Report how well stories are distinguished from other pages or, for a set of stories, how many are accepted."""
+    accepted = {page.id for page in pages if "dropped" not in ours.answers.get(page.id, {"dropped": ""})}
     for split in ("all", "fit", "decide"):
         group_pages = [page for page in pages if split == "all" or page.is_in_fit_group == (split == "fit")]
         stories = {page.id for page in group_pages if page.truth.get("kind", "article") == "article"}
-        kept_in_group = kept & {page.id for page in group_pages}
-        hits = len(stories & kept_in_group)
-        f1, recall = 2 * hits / max(1, len(stories) + len(kept_in_group)), hits / max(1, len(stories))
-        summary = f"story or not: F1 {f1:.3f}, precision {hits / max(1, len(kept_in_group)):.3f}, recall {recall:.3f}"
+        accepted_in_group = accepted & {page.id for page in group_pages}
+        hits = len(stories & accepted_in_group)
+        f1, recall = 2 * hits / max(1, len(stories) + len(accepted_in_group)), hits / max(1, len(stories))
+        summary = (
+            f"story or not: F1 {f1:.3f}, precision {hits / max(1, len(accepted_in_group)):.3f}, recall {recall:.3f}"
+        )
         suffix = "" if split == "all" else f"_{split}"
         is_mixed = len(stories) < len(group_pages)
         results.record(
-            f"{name}, {split}: {summary}" if is_mixed else f"{name}, {split}: {recall:.3f} of the stories are kept",
+            f"{name}, {split}: {summary}" if is_mixed else f"{name}, {split}: {recall:.3f} of the stories are accepted",
             **({f"{name}_kind_f1{suffix}": f1} if is_mixed else {}),
             **{f"{name}_kept{suffix}": recall},
         )
 
 
-def report_dropped_kinds(pages: Sequence[LabelledPage], ours: Read) -> None:
+def report_dropped_kinds(pages: Sequence[LabelledPage], ours: ExtractorRun) -> None:
     """Print how many pages of each non-story kind are dropped, and how many of them as the labelled kind."""
     dropped_as: dict[str, list[str]] = {}
     for page in pages:
@@ -176,7 +178,7 @@ def report_dropped_kinds(pages: Sequence[LabelledPage], ours: Read) -> None:
         )
 
 
-def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage], ours: Read) -> None:
+def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage], ours: ExtractorRun) -> None:
     """Print how often trafilatura chose the body of a story, how often it was doubted, and how many are poor."""
     stories = [page for page in pages if page.truth.get("kind", "article") == "article"]
     answers = [ours.answers.get(page.id, {}) for page in stories]
@@ -191,7 +193,7 @@ def report_body_choice(results: Results, name: str, pages: Sequence[LabelledPage
     )
 
 
-def report_costs(results: Results, name: str, count: int, runs: Mapping[str, Read]) -> None:
+def report_costs(results: Results, name: str, count: int, runs: Mapping[str, ExtractorRun]) -> None:
     """Print the CPU time and memory of each extractor."""
     print_heading(f"{name}: cost of {count} pages", runs)
     rows = {
@@ -204,8 +206,8 @@ def report_costs(results: Results, name: str, count: int, runs: Mapping[str, Rea
         print(f"  {label:22s}" + "".join(f"{cell:>13s}" for cell in row))
     ours = runs[OURS]
     results.figures |= {f"{name}_slowest_s": ours.slowest_s, f"{name}_peak_mib": ours.peak_kib / 1024}
-    if BARE in runs:
-        results.figures[f"{name}_cpu_ratio"] = ours.cpu_s / runs[BARE].cpu_s
+    if BASELINE in runs:
+        results.figures[f"{name}_cpu_ratio"] = ours.cpu_s / runs[BASELINE].cpu_s
 
 
 def main() -> None:
@@ -219,16 +221,16 @@ def main() -> None:
     options = parser.parse_args()
     results = Results()
 
-    names = [OURS, BARE] if options.no_peers else [OURS, *PEERS]
+    names = [OURS, BASELINE] if options.no_peers else [OURS, *PEERS]
     outcomes = {sample.id: (sample, outcome(sample.page)) for sample in written()}
     for name, share in marks(outcomes).items():
-        results.record(f"written pages: {name} {share:.3f}", **{f"written_{name}": share})
+        results.record(f"sample pages: {name} {share:.3f}", **{f"written_{name}": share})
     if missing_data := labelled.describe_missing("extraction"):
         print(f"skipping the labelled pages: {missing_data}")
         options.sets = []
     for name in options.sets:
         pages = labelled.read_pages(*SETS[name])[:: options.every]
-        runs = read_all(pages, names)
+        runs = run_extractors(pages, names)
         report_scores(results, name, pages, runs)
         report_story_detection(results, name, pages, runs[OURS])
         report_dropped_kinds(pages, runs[OURS])

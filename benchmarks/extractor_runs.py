@@ -18,7 +18,7 @@ ROOT = Path(__file__).parent.parent
 SCRIPT = ROOT / "benchmarks" / "peers" / "extractors.py"
 OURS = "ours"
 TIMEOUT_S = 60.0  # per page; a slower extractor is killed and its result counts as empty
-LANES = min(2, os.cpu_count() or 1)
+THREADS = min(2, os.cpu_count() or 1)
 PEERS: Mapping[str, str | None] = {
     "trafilatura": None,  # the version that this project uses
     "precision": None,
@@ -32,7 +32,7 @@ Answer = Mapping[str, Any]
 
 
 @dataclass(slots=True)
-class Read:
+class ExtractorRun:
     """One extractor's results. answers: by page id. slowest_s (CPU time), peak_kib: the maximum over all pages."""
 
     answers: dict[str, Answer] = field(default_factory=dict)
@@ -53,33 +53,35 @@ class Read:
         self.peak_kib = max(self.peak_kib, answer["peak_kib"])
 
 
-def read_all(pages: Sequence[LabelledPage], names: Sequence[str]) -> dict[str, Read]:
+def run_extractors(pages: Sequence[LabelledPage], names: Sequence[str]) -> dict[str, ExtractorRun]:
     """Run the named extractors on every page. Returns the results by extractor."""
-    pythons = {name: _python(name) for name in names}
-    runs = {name: Read() for name in names}
-    with ThreadPoolExecutor(LANES) as pool:
-        lanes = [pool.submit(_run_lane, pages[lane::LANES], pythons) for lane in range(LANES)]
-    for lane in lanes:
-        for id, name, answer in lane.result():
+    pythons = {name: _find_python(name) for name in names}
+    runs = {name: ExtractorRun() for name in names}
+    with ThreadPoolExecutor(THREADS) as pool:
+        futures = [pool.submit(_extract_pages, pages[start::THREADS], pythons) for start in range(THREADS)]
+    for future in futures:
+        for id, name, answer in future.result():
             runs[name].add(id, answer)
     return runs
 
 
-def _python(name: str) -> Path | str:
+def _find_python(name: str) -> Path | str:
     requirement = PEERS.get(name)
     return python_with(requirement) if requirement else sys.executable
 
 
-def _run_lane(pages: Sequence[LabelledPage], pythons: Mapping[str, Path | str]) -> list[tuple[str, str, Answer | None]]:
-    readers = {name: _Reader(name, python) for name, python in pythons.items()}
+def _extract_pages(
+    pages: Sequence[LabelledPage], pythons: Mapping[str, Path | str]
+) -> list[tuple[str, str, Answer | None]]:
+    processes = {name: _ExtractorProcess(name, python) for name, python in pythons.items()}
     try:
-        return [(page.id, name, reader.extract(page)) for page in pages for name, reader in readers.items()]
+        return [(page.id, name, process.extract(page)) for page in pages for name, process in processes.items()]
     finally:
-        for reader in readers.values():
-            reader.stop()
+        for process in processes.values():
+            process.stop()
 
 
-class _Reader:
+class _ExtractorProcess:
     """An extractor's process, which is restarted after a timeout or a crash."""
 
     def __init__(self, name: str, python: Path | str) -> None:

@@ -21,93 +21,102 @@ from tests.index.full_disk import fill
 from tests.index.middleman import Middleman
 
 TIMEOUT_S = 60.0  # for one workload
-SLOW_S = 0.15  # that another process keeps the disk busy
-KILLED_S = 0.05  # within which a process is killed, after the step at which it is to happen
+LOCK_HELD_S = 0.15  # a slow disk is simulated by holding the database's write lock
+MAX_KILL_DELAY_S = 0.05  # after the chosen step
 NETWORK_FAULTS = ("busy", "overloaded", "reset", "unanswered")
 STEPS = 4  # the fault strikes at one of the first steps of a workload
 
 
-class Breaking:
-    """One fault. Use it as a context; `done` does the work, and returns what it had acknowledged."""
+class FaultInjector:
+    """A context manager that injects the fault of one case."""
 
     def __init__(self, case: Case) -> None:
-        self._case, self._chance = case, random.Random(case.seed)
-        self._at = self._chance.randrange(STEPS)
-        self._filler = case.folder.parent / "filler"
-        self._middleman = Middleman(case.address) if case.fault == "lost connections" else None
+        self._case, self._rng = case, random.Random(case.seed)
+        self._fault_step = self._rng.randrange(STEPS)
+        self._filler_file = case.folder.parent / "filler"
+        self._proxy = Middleman(case.address) if case.fault == "lost connections" else None
 
     def __enter__(self) -> "Breaking":
-        if self._middleman:
-            self._middleman.__enter__()
+        if self._proxy:
+            self._proxy.__enter__()
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
-        if self._middleman:
-            self._middleman.__exit__(kind, error, at)
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
+    ) -> None:
+        if self._proxy:
+            self._proxy.__exit__(kind, error, traceback)
 
-    def done(self, work: Callable[[str, Callable[[str], None]], None]) -> list[str]:
-        """Run the work in a child process with the fault. work: gets the INDEX, and reports each acknowledged write."""
+    def run(self, job: Callable[[str, Callable[[str], None]], None]) -> list[str]:
+        """Run the job in a child process with the fault, and return the ids of the acknowledged writes.
+
+        job: receives the index address, and a callback for each step.
+        """
         address = self._case.address
-        if self._middleman:
-            address = self._middleman.address
-            self._middleman.spoilt = self._chance.choices(NETWORK_FAULTS, k=self._chance.randint(1, 3))
-        ready, other = os.pipe()
-        process = multiprocessing.get_context("fork").Process(target=self._child, args=(work, address, other, ready))
+        if self._proxy:
+            address = self._proxy.address
+            self._proxy.spoilt = self._rng.choices(NETWORK_FAULTS, k=self._rng.randint(1, 3))
+        read_fd, write_fd = os.pipe()
+        process = multiprocessing.get_context("fork").Process(
+            target=self._run_child, args=(job, address, write_fd, read_fd)
+        )
         process.start()
-        os.close(other)
-        with os.fdopen(ready, "rb") as pipe:
+        os.close(write_fd)
+        with os.fdopen(read_fd, "rb") as pipe:
             acknowledged = pipe.read().decode().split()
         process.join(TIMEOUT_S)
         process.kill()
-        self._filler.unlink(missing_ok=True)
+        self._filler_file.unlink(missing_ok=True)
         return acknowledged
 
-    def _child(self, work: Callable[[str, Callable[[str], None]], None], address: str, out: int, unused: int) -> None:
-        os.close(unused)
+    def _run_child(
+        self, job: Callable[[str, Callable[[str], None]], None], address: str, write_fd: int, read_fd: int
+    ) -> None:
+        os.close(read_fd)
         steps = 0
 
         def report(acknowledged: str) -> None:
             nonlocal steps
             if acknowledged:
-                os.write(out, f"{acknowledged}\n".encode())
-            if steps == self._at:
-                self._break()
+                os.write(write_fd, f"{acknowledged}\n".encode())
+            if steps == self._fault_step:
+                self._inject_fault()
             steps += 1
 
         try:
-            work(address, report)
+            job(address, report)
         except (AggregatorError, OSError):
             pass  # failing is allowed, as long as acknowledged writes survive
         finally:
             os._exit(0)
 
-    def _break(self) -> None:
+    def _inject_fault(self) -> None:
         match self._case.fault:
             case "killed":
                 signal.signal(signal.SIGALRM, signal.SIG_DFL)  # which ends the process wherever it is
-                signal.setitimer(signal.ITIMER_REAL, max(1e-4, self._chance.random() * KILLED_S))
+                signal.setitimer(signal.ITIMER_REAL, max(1e-4, self._rng.random() * MAX_KILL_DELAY_S))
             case "full disk":
-                fill(self._filler)
+                fill(self._filler_file)
             case "slow disk":
-                threading.Thread(target=self._hold, daemon=True).start()
+                threading.Thread(target=self._hold_write_lock, daemon=True).start()
             case "clock steps":
-                step = timedelta(seconds=self._chance.choice((-86_400, -3600, -1, 1, 3600, 86_400)))
+                step = timedelta(seconds=self._rng.choice((-86_400, -3600, -1, 1, 3600, 86_400)))
                 time_machine.travel(datetime.now(UTC) + step).start()
             case "damaged files":
-                self._damage()
+                self._damage_files()
 
-    def _hold(self) -> None:
+    def _hold_write_lock(self) -> None:
         """Hold the database's write lock, so that all other writers wait."""
         with sqlite3.connect(Path(self._case.address.removeprefix("embedded:")) / "record.sqlite") as record:
             record.execute("BEGIN IMMEDIATE")
-            time.sleep(SLOW_S)
+            time.sleep(LOCK_HELD_S)
 
-    def _damage(self) -> None:
+    def _damage_files(self) -> None:
         """Corrupt the full-text index, which can always be rebuilt."""
         for folder in Path(self._case.address.removeprefix("embedded:")).glob("fulltext-*"):
             files = sorted(path for path in folder.iterdir() if path.is_file())
-            if not files or self._chance.random() < 0.3:
+            if not files or self._rng.random() < 0.3:
                 shutil.rmtree(folder, ignore_errors=True)
                 continue
-            file = self._chance.choice(files)
-            file.write_bytes(file.read_bytes()[: self._chance.randrange(40)])
+            file = self._rng.choice(files)
+            file.write_bytes(file.read_bytes()[: self._rng.randrange(40)])

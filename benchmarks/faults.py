@@ -19,9 +19,9 @@ from contextlib import ExitStack
 from itertools import cycle, islice
 from pathlib import Path
 
-from benchmarks.fault_injection import Breaking
+from benchmarks.fault_injection import FaultInjector
 from benchmarks.results import Results
-from benchmarks.workloads import Case, Work, works
+from benchmarks.workloads import JOBS, Case, Workload
 from tests.elasticsearch_server.session import server
 from tests.index.full_disk import disk, is_possible
 
@@ -31,38 +31,38 @@ DISK_VARIABLE = "BENCHMARK_DISK"  # the mount point of the small file system, se
 DISK_SIZE = "96m"
 
 
-def cases(count: int, seed: int, backends: list[str], folder: Path, elastic: str) -> Iterator[Case]:
+def plan_cases(count: int, seed: int, backends: list[str], folder: Path, elastic: str) -> Iterator[Case]:
     """The cases to run, each with its own seed."""
-    embedded = [("embedded", work, fault) for work in works("embedded") for fault in FAULTS]
-    remote = [("elasticsearch", work, fault) for work in works("elasticsearch") for fault in REMOTE_FAULTS]
+    embedded = [("embedded", job, fault) for job in JOBS for fault in FAULTS]
+    remote = [("elasticsearch", job, fault) for job in JOBS for fault in REMOTE_FAULTS]
     # A fault on Elasticsearch takes ten times as long, so there are fewer.
     combinations = [
         combination for combination in (*embedded, *embedded, *embedded, *remote) if combination[0] in backends
     ]
-    for number, (backend, work, fault) in enumerate(islice(cycle(combinations), count)):
+    for number, (backend, job, fault) in enumerate(islice(cycle(combinations), count)):
         address = f"embedded:{folder / f'index{number}'}" if backend == "embedded" else elastic
-        yield Case(number, seed * 10_000 + number, backend, work, fault, address, folder / f"case{number}")
+        yield Case(number, seed * 10_000 + number, backend, job, fault, address, folder / f"case{number}")
 
 
-def run(results: Results, count: int, seed: int, backends: list[str], folder: Path) -> None:
+def run_cases(results: Results, count: int, seed: int, backends: list[str], folder: Path) -> None:
     """Run all cases and print a summary."""
     counts: Counter[tuple[str, str, str]] = Counter()
     problems: list[str] = []
     started_s = time.monotonic()
     with ExitStack() as stack:
         elastic = stack.enter_context(server()) if "elasticsearch" in backends else ""
-        for case in cases(count, seed, backends, folder, f"{elastic}/faults-{os.getpid()}"):
-            with Breaking(case) as breaking:
-                work = Work(case)
-                work.prepare()
-                acknowledged = breaking.done(work.run)
-                case_problems = [*work.wrong(acknowledged)]
-            counts[case.backend, case.work, case.fault] += 1
+        for case in plan_cases(count, seed, backends, folder, f"{elastic}/faults-{os.getpid()}"):
+            with FaultInjector(case) as injector:
+                workload = Workload(case)
+                workload.prepare()
+                acknowledged = injector.run(workload.run)
+                case_problems = [*workload.find_problems(acknowledged)]
+            counts[case.backend, case.job, case.fault] += 1
             problems += [
-                f"seed {case.seed}, {case.backend}, {case.work}, {case.fault}: {problem}" for problem in case_problems
+                f"seed {case.seed}, {case.backend}, {case.job}, {case.fault}: {problem}" for problem in case_problems
             ]
-    for (backend, work_name, fault), number in sorted(counts.items()):
-        print(f"  {number:3d} x {backend}, {work_name}, {fault}")
+    for (backend, job, fault), number in sorted(counts.items()):
+        print(f"  {number:3d} x {backend}, {job}, {fault}")
     print("\n".join(problems))
     results.record(
         f"{counts.total()} faults in {time.monotonic() - started_s:.0f} s: "
@@ -87,7 +87,7 @@ def main() -> None:
         sys.exit(status)
     results = Results()
     with tempfile.TemporaryDirectory(dir=small_disk) as folder:
-        run(results, options.faults, options.seed, options.backend or ["embedded", "elasticsearch"], Path(folder))
+        run_cases(results, options.faults, options.seed, options.backend or ["embedded", "elasticsearch"], Path(folder))
     results.check_floors("faults")
 
 

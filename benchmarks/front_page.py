@@ -28,31 +28,31 @@ Row = Mapping[str, Any]
 
 
 def score_front_pages() -> str:
-    """Each page is requested in the last second of its day, when nothing later has been stored."""
+    """Return the scores as text. Each page is requested in the last second of its day, before later stories exist."""
     with gzip.open(labelled.locate("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as file:
         stories = [json.loads(line) for line in file]
     with labelled.locate("newsroom", "days.jsonl").open(encoding="utf-8") as file:
         days = sorted((json.loads(line) for line in file), key=lambda label: label["day"])
-    return score(days, stories, list(_request_pages([label["day"] for label in days], stories)))
+    return format_scores(days, stories, list(_request_pages([label["day"] for label in days], stories)))
 
 
-def score(days: Sequence[Row], stories: Sequence[Row], pages: Sequence[Sequence[str]]) -> str:
-    """pages: the headlines of each day's cards. The links beneath a card don't count."""
+def format_scores(days: Sequence[Row], stories: Sequence[Row], pages: Sequence[Sequence[str]]) -> str:
+    """Score the headlines of each day's cards (*pages*). The links beneath a card don't count."""
     titles = {story["id"]: _normalise(story["title"]) for story in stories}
-    found = wanted = junk = shown = 0
+    shown_required = required = junk = shown = 0
     for label, headlines in zip(days, pages, strict=True):
-        found += sum(any(titles[id] in headlines for id in ids) for ids in label["must"].values())
-        wanted += len(label["must"])
+        shown_required += sum(any(titles[id] in headlines for id in ids) for ids in label["must"].values())
+        required += len(label["must"])
         junk += len({titles[id] for ids in label["junk"].values() for id in ids}.intersection(headlines))
         shown += len(headlines)
     return (
-        f"front pages: {found} of {wanted} that must not be missed; {junk} of {shown} junk\n"
-        f"front_must {found / wanted:.3f} front_junk {junk / shown:.3f}"
+        f"front pages: {shown_required} of {required} required events; {junk} of {shown} junk\n"
+        f"front_must {shown_required / required:.3f} front_junk {junk / shown:.3f}"
     )
 
 
 def read_headlines(context: AppContext) -> list[str]:
-    """Those of the cards that a new reader sees."""
+    """Return the headlines of the cards that a new reader sees."""
     page = lxml.html.fromstring(bytes(front_page(FrontPageParams(), context, ReaderState()).body).decode())
     return [_normalise("".join(map(str, heading.itertext()))) for heading in page.iterfind(".//article//h2")]
 

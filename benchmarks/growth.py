@@ -47,22 +47,26 @@ STORIES_PER_EVENT = 4
 DUPLICATE_SHARE = 1 / 6
 EVENT_TERMS, OTHER_TERMS = 20, 12  # per story; gives a similarity of about .4 within an event, as in real news
 UNTIMED_EVENT_STORIES = 500
-SENTENCES, SHARED, OWN = 40, 12, 6  # sentences about the event; how many of these, and of its own, a story has
+SENTENCES, SHARED_SENTENCES, UNIQUE_SENTENCES = (
+    40,
+    12,
+    6,
+)  # sentences about the event; how many of these, and of its own, a story has
 START = datetime(2026, 1, 1, tzinfo=UTC)
 
 
-def stories(seed: int, number: int = 0) -> Iterator[Story]:
-    """Endless invented stories in date order, already clustered. Events overlap. number: that of the first story."""
+def generate_stories(seed: int, number: int = 0) -> Iterator[Story]:
+    """Yield endless clustered stories in date order, starting with story *number*. Their events overlap."""
     rng = random.Random(seed)
     open_events: list[tuple[list[str], list[Story]]] = []
     while True:
         if len(open_events) < STORIES_PER_DAY // STORIES_PER_EVENT:
-            open_events.append((_event(rng), []))
+            open_events.append((_make_event_terms(rng), []))
         event, event_stories = rng.choice(open_events)
-        at = START + timedelta(days=number / STORIES_PER_DAY)
+        published = START + timedelta(days=number / STORIES_PER_DAY)
         other_terms = [f"word{rng.randrange(WORDS)}" for _ in range(OTHER_TERMS)]
         terms = [*event[:2], *rng.sample(event[2:], EVENT_TERMS), *other_terms]
-        story = _story(f"s{number}", _body(event, rng), terms, at, rng)
+        story = _make_story(f"s{number}", _make_body(event, rng), terms, published, rng)
         if event_stories and rng.random() < DUPLICATE_SHARE * STORIES_PER_EVENT / (STORIES_PER_EVENT - 1):
             original = rng.choice(event_stories)
             original_id = original.duplicate_of or original.id
@@ -76,17 +80,17 @@ def stories(seed: int, number: int = 0) -> Iterator[Story]:
             open_events = [pair for pair in open_events if pair[1] is not event_stories]
 
 
-def _event(rng: random.Random) -> list[str]:
+def _make_event_terms(rng: random.Random) -> list[str]:
     """The terms of an event: two people (low numbers are the most frequent) and thirty words."""
     people = [f"person{int(PEOPLE ** rng.random())}" for _ in range(2)]
     return people + [f"word{rng.randrange(WORDS)}" for _ in range(30)]
 
 
-def _body(event: list[str], rng: random.Random) -> str:
+def _make_body(event: list[str], rng: random.Random) -> str:
     return " ".join(rng.choice(event[2:]) if rng.random() < 0.5 else f"w{rng.randrange(500)}" for _ in range(250))
 
 
-def _story(key: str, body: str, event: list[str], at: datetime, rng: random.Random) -> Story:
+def _make_story(key: str, body: str, event: list[str], published: datetime, rng: random.Random) -> Story:
     terms = [*event, *(f"w{rng.randrange(500)}" for _ in range(40))]
     names = tuple(event[:6])
     profile = Profile(dict.fromkeys(terms, 0.12), names, (), (*event[:2], *rng.sample(event[2:], 14)))
@@ -96,10 +100,10 @@ def _story(key: str, body: str, event: list[str], at: datetime, rng: random.Rand
         url,
         url,
         url[8:16],
-        at,
-        at,
+        published,
+        published,
         "A title",
-        published=at,
+        published=published,
         body=body,
         keys=text_keys(body),
         profile=profile,
@@ -107,26 +111,29 @@ def _story(key: str, body: str, event: list[str], at: datetime, rng: random.Rand
     )
 
 
-def single_event_stories(at: datetime, seed: int = 2) -> Iterator[Story]:
-    """Endless invented stories about one event, a minute apart, which share most of their sentences."""
+def generate_single_event_stories(published: datetime, seed: int = 2) -> Iterator[Story]:
+    """Yield endless stories about one event, a minute apart, which share most of their sentences."""
     rng = random.Random(seed)
-    event = _event(rng)
-    shared = [_sentence(event, rng) for _ in range(SENTENCES)]
+    event = _make_event_terms(rng)
+    shared = [_make_sentence(event, rng) for _ in range(SENTENCES)]
     number = 0
     while True:
-        sentences = [*rng.sample(shared, SHARED), *(_sentence(event, rng) for _ in range(OWN))]
-        yield _story(f"c{number}", ". ".join(sentences), event, at + timedelta(minutes=number), rng)
+        sentences = [
+            *rng.sample(shared, SHARED_SENTENCES),
+            *(_make_sentence(event, rng) for _ in range(UNIQUE_SENTENCES)),
+        ]
+        yield _make_story(f"c{number}", ". ".join(sentences), event, published + timedelta(minutes=number), rng)
         number += 1
 
 
-def _sentence(event: list[str], rng: random.Random) -> str:
+def _make_sentence(event: list[str], rng: random.Random) -> str:
     return " ".join(rng.choice((*event, f"w{rng.randrange(500)}")) for _ in range(15))
 
 
 def fill(address: str, size: int) -> None:
     """Store *size* stories that are already clustered."""
     latest = max(0, size - LATEST)
-    stream = islice(chain(islice(stories(1), latest), stories(2, latest)), size)
+    stream = islice(chain(islice(generate_stories(1), latest), generate_stories(2, latest)), size)
     with closing(open_index(address)) as index:
         mark_as_threaded(index)
         while batch := [*islice(stream, FILL_BATCH_SIZE)]:
@@ -139,7 +146,7 @@ class Writer:
 
     def __init__(self, address: str, size: int) -> None:
         latest = max(0, size - LATEST)
-        stream = islice(stories(2, latest), size - latest, None)
+        stream = islice(generate_stories(2, latest), size - latest, None)
         self._index = open_index(address)
         first, before_mb = [*islice(stream, BATCH_SIZE)], _rss_mb()
         self._write(first)
@@ -148,11 +155,11 @@ class Writer:
 
     def begin_single_event(self, number: int) -> None:
         """Switch to stories about one event, and store the untimed ones. number: stories in the index so far."""
-        stream = single_event_stories(START + timedelta(days=number / STORIES_PER_DAY))
+        stream = generate_single_event_stories(START + timedelta(days=number / STORIES_PER_DAY))
         self._write([*islice(stream, UNTIMED_EVENT_STORIES)])
         self._begin(stream)
 
-    def cost_ms(self) -> float:
+    def time_batch_ms(self) -> float:
         """Write the next batch and return the CPU time per story."""
         batch, started_s = self._batches.pop(), time.thread_time()
         self._write(batch)
@@ -179,7 +186,7 @@ def _rss_mb() -> int:
     return int(psutil.Process().memory_info().rss) >> 20
 
 
-def _open(address: str, size: int) -> None:
+def _open_writer(address: str, size: int) -> None:
     _writers.append(Writer(address, size))
 
 
@@ -194,10 +201,12 @@ def measure_growth(results: Results, name: str, addresses: Mapping[int, str]) ->
         fill(address, size)
     with ExitStack() as stack:
         writers = [
-            stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _open, (address, size)))
+            stack.enter_context(ProcessPoolExecutor(1, get_context("spawn"), _open_writer, (address, size)))
             for size, address in addresses.items()
         ]
-        turns = [[writer.submit(_call_writer, "cost_ms").result() for writer in writers] for _ in range(TIMED_BATCHES)]
+        turns = [
+            [writer.submit(_call_writer, "time_batch_ms").result() for writer in writers] for _ in range(TIMED_BATCHES)
+        ]
         medians = [
             _report_costs(results, name, f"{size:,} stories", [turn[position] for turn in turns], writers[position])
             for position, size in enumerate(addresses)
@@ -207,7 +216,7 @@ def measure_growth(results: Results, name: str, addresses: Mapping[int, str]) ->
         writers[-1].submit(
             _call_writer, "begin_single_event", max(addresses) + (TIMED_BATCHES + 1) * BATCH_SIZE
         ).result()
-        costs = [writers[-1].submit(_call_writer, "cost_ms").result() for _ in range(TIMED_BATCHES)]
+        costs = [writers[-1].submit(_call_writer, "time_batch_ms").result() for _ in range(TIMED_BATCHES)]
         _report_costs(results, name, "one event in shared sentences", costs, writers[-1])
 
 
@@ -215,11 +224,11 @@ def _report_costs(
     results: Results, name: str, label: str, costs: Sequence[float], writer: ProcessPoolExecutor
 ) -> float:
     """Print the figures of a run and return the median. *results* keeps the maximum over all runs."""
-    (spent_ms, dedupe_mb), p95_ms = writer.submit(_call_writer, "totals").result(), quantiles(costs, n=20)[-1]
+    (process_ms, dedupe_mb), p95_ms = writer.submit(_call_writer, "totals").result(), quantiles(costs, n=20)[-1]
     figures = {"ms": median(costs), "p95_ms": p95_ms, "desk_mb": dedupe_mb}
     results.record(
         f"{name}, {label}: {median(costs):.2f} ms per story, p95 {p95_ms:.2f}; "
-        f"whole process {spent_ms:.2f} ms; deduplication {dedupe_mb} MB",
+        f"whole process {process_ms:.2f} ms; deduplication {dedupe_mb} MB",
         **{f"{name}_{key}": max(value, results.figures.get(f"{name}_{key}", 0)) for key, value in figures.items()},
     )
     return median(costs)

@@ -50,12 +50,12 @@ class LabelledUnit:
 
 
 def _broaden(kind: str) -> str:
-    """The steps of a legal matter count as one kind."""
+    """Map all steps of a legal matter to one kind."""
     return "law" if kind in LEGAL_LABELS else kind
 
 
 def read_units() -> list[LabelledUnit]:
-    """Exits with an error message if the labelled data is missing."""
+    """Return all labelled units. Exit with an error message if the labelled data is missing."""
     rows = [json.loads(line) for line in LABELS_FILE.read_text(encoding="utf-8").splitlines()]
     older = _read_older_units([row for row in rows if row["set"] == "urgent"])
     return [*older, *_read_newer_units([row for row in rows if row["set"] != "urgent"])]
@@ -63,13 +63,13 @@ def read_units() -> list[LabelledUnit]:
 
 def invent_units() -> Iterator[LabelledUnit]:
     """Fill in the templates, always in the same way."""
-    sections, chance = read_sections(TEMPLATES_FILE), random.Random(1)
+    sections, rng = read_sections(TEMPLATES_FILE), random.Random(1)
 
     def fill(text: str) -> str:
-        return re.sub(r"\{(\w+)\}", lambda slot: fill(chance.choice(sections[slot[1]])), text)
+        return re.sub(r"\{(\w+)\}", lambda slot: fill(rng.choice(sections[slot[1]])), text)
 
     for number, template in enumerate(sections["templates"] * UNITS_PER_TEMPLATE):
-        label, _, headline = fill(template.replace("EVENT", chance.choice(GRAVE_KINDS))).partition(": ")
+        label, _, headline = fill(template.replace("EVENT", rng.choice(GRAVE_KINDS))).partition(": ")
         people = {"NAME": f"invented {number}", "OTHER": "other"}
         names = re.finditer("|".join(people), headline)
         mentions = tuple(mention for name in names for mention in _mentions(people[name[0]], [[*name.span()]]))
@@ -87,7 +87,7 @@ def _read_older_units(additions: list[Row]) -> Iterator[LabelledUnit]:
 
 
 def _read_newer_units(rows: list[Row]) -> Iterator[LabelledUnit]:
-    """rows: they have the ids of stories and the offsets of names, but no texts."""
+    """Yield the units of *rows*, which have the ids of stories and the offsets of names, but no texts."""
     titles = {
         (name, story["id"]): story["title"]
         for name in {row["set"] for row in rows}

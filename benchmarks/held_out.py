@@ -39,13 +39,13 @@ Measure = tuple[float, ...]  # precision and recall of a body, F1 of authors, 1 
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """A rule that can be disabled by setting *attribute* of the module or object *place* to *instead*."""
+    """A rule that can be disabled by setting *attribute* of the module or object *owner* to *replacement*."""
 
     name: str
     measure: str
-    place: Any
+    owner: Any
     attribute: str
-    instead: Any
+    replacement: Any
 
 
 def find_nothing(*_: Any, **__: Any) -> set[Any]:
@@ -102,14 +102,14 @@ class PageScores:
 
 
 @contextmanager
-def off(rule: Rule) -> Iterator[None]:
+def disable(rule: Rule) -> Iterator[None]:
     """Disable a rule temporarily."""
-    before = getattr(rule.place, rule.attribute)
-    setattr(rule.place, rule.attribute, rule.instead)
+    original = getattr(rule.owner, rule.attribute)
+    setattr(rule.owner, rule.attribute, rule.replacement)
     try:
         yield
     finally:
-        setattr(rule.place, rule.attribute, before)
+        setattr(rule.owner, rule.attribute, original)
 
 
 def score_page(task: tuple[str, LabelledPage, Sequence[str]]) -> PageScores:
@@ -123,20 +123,20 @@ def score_page(task: tuple[str, LabelledPage, Sequence[str]]) -> PageScores:
         return result
     if {"body", "day"} & {*measures}:  # the language of a page determines its date format
         reading.story = extract.extract(reading)
-    readers: Mapping[str, tuple[str, Callable[[], Story]]] = {
-        "body": ("body", partial(_body, reading)),
+    extractors: Mapping[str, tuple[str, Callable[[], Story]]] = {
+        "body": ("body", partial(_extract_body, reading)),
         "author": ("authors", lambda: replace(reading.story, authors=bylines.extract_byline(reading)[1])),
         "day": ("date", partial(dates.extract_dates, reading)),
     }
-    for measure, (field_name, read) in ((measure, readers[measure]) for measure in measures):
+    for measure, (field_name, extract_field) in ((measure, extractors[measure]) for measure in measures):
         truth = {"id": page.id, **{key: page.truth.get(key) for key in ("body", "body_alt", "authors", "published")}}
         previous_answer, value = None, None
         for rule in (None, *(rule for rule in RULES if rule.measure == measure)):
             if rule is None:
-                story = read()
+                story = extract_field()
             else:
-                with off(rule):
-                    story = read()
+                with disable(rule):
+                    story = extract_field()
             published = None
             if story.published:
                 published = utc_offset.to_local_time(story.published, story.published_offset).isoformat()
@@ -146,21 +146,21 @@ def score_page(task: tuple[str, LabelledPage, Sequence[str]]) -> PageScores:
             if value is None:
                 break
             result.scores[measure, rule.name if rule else ALL] = value if isinstance(value, tuple) else (float(value),)
-    result.row = _row(name, page, reading) if "body" in measures else None
+    result.row = _make_row(name, page, reading) if "body" in measures else None
     return result
 
 
-def _body(reading: Reading) -> Story:
+def _extract_body(reading: Reading) -> Story:
     story = reading.story
     topic = selection.topic_words((story.title, *(summary.value for summary in reading.structured.summaries[:1])))
     lines = selection.select_body(reading.body, find_headline(reading), topic).lines
     return replace(story, body="\n\n".join(cleaning.clean_lines(lines, story.title, story.authors)) or story.body)
 
 
-def _row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
+def _make_row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
     """The classifier's input for a page; None if the page is dropped regardless of the classifier."""
     reading.story = dates.extract_dates(reading)
-    with off(Rule("", "", kinds, "story_probability", lambda *_: 1.0)):
+    with disable(Rule("", "", kinds, "story_probability", lambda *_: 1.0)):
         try:
             kinds.classify_page(reading)
         except Drop:
@@ -169,7 +169,7 @@ def _row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
     return weights.Row(
         "" if name in ("news", "gossip") else name,
         page.truth.get("kind", "article") == "article",
-        weights.fold(page.publisher),
+        weights.assign_fold(page.publisher),
         dict(features),
     )
 
@@ -183,8 +183,8 @@ def mean(pages: Iterable[PageScores], measure: str, rule: str = ALL) -> float:
     return 2 * means[0] * means[1] / (sum(means) or 1) if len(means) == 2 else means[0]
 
 
-def publisher_specific_rules(pages: Sequence[PageScores]) -> dict[str, set[str]]:
-    """By publisher, the rules that help it and no one else."""
+def find_publisher_specific_rules(pages: Sequence[PageScores]) -> dict[str, set[str]]:
+    """Return the rules that help only one publisher, by that publisher."""
     by_publisher: defaultdict[str, list[PageScores]] = defaultdict(list)
     for page in pages:
         by_publisher[page.publisher].append(page)
@@ -193,8 +193,8 @@ def publisher_specific_rules(pages: Sequence[PageScores]) -> dict[str, set[str]]
         for publisher, own_pages in by_publisher.items():
             if mean(own_pages, rule.measure) <= mean(own_pages, rule.measure, rule.name):
                 continue
-            others = [page for page in pages if page.publisher != publisher]
-            if mean(others, rule.measure) <= mean(others, rule.measure, rule.name):
+            other_pages = [page for page in pages if page.publisher != publisher]
+            if mean(other_pages, rule.measure) <= mean(other_pages, rule.measure, rule.name):
                 rules[publisher].add(rule.name)
     return rules
 
@@ -206,17 +206,17 @@ def without_specific_rules(page: PageScores, measure: str, excluded_rules: Mappi
     return replace(page, scores={} if worst is None else {(measure, ALL): worst})
 
 
-def story_f1(pages: Sequence[PageScores]) -> float:
+def score_story_detection(pages: Sequence[PageScores]) -> float:
     """The F1 of story detection, with weights that were fitted without each page's publisher."""
     rows = [page.row for page in pages if page.row]
-    probabilities = weights.fitted(rows)["held_out"]
-    kept = [
+    probabilities = weights.fit_model(rows)["held_out"]
+    accepted = [
         row
         for row, probability in zip(rows, probabilities, strict=True)
         if row.set == "wcxb" and probability > kinds.STORY_THRESHOLD
     ]
     stories = sum(page.is_story for page in pages if page.set == "wcxb")
-    return 2 * sum(row.is_story for row in kept) / (stories + len(kept))
+    return 2 * sum(row.is_story for row in accepted) / (stories + len(accepted))
 
 
 def main() -> None:
@@ -230,7 +230,7 @@ def main() -> None:
     tasks = [(name, page, options.only) for name in SETS for page in labelled.read_pages(*SETS[name])[:: options.every]]
     with ProcessPoolExecutor(2) as pool:
         pages = list(pool.map(score_page, tasks, chunksize=8))
-    excluded_rules = publisher_specific_rules(pages)
+    excluded_rules = find_publisher_specific_rules(pages)
     groups = {name: [page for page in pages if page.set == name] for name in SETS}
     groups["tabloids"] = [page for page in groups["news"] if page.publisher in TABLOIDS]
     print(f"{'publisher left out':28s}{'body':>8s}{'author':>8s}{'day':>8s}{'story or not':>14s}")
@@ -239,7 +239,7 @@ def main() -> None:
             mean([without_specific_rules(page, measure, excluded_rules) for page in group], measure)
             for measure in ("body", "author", "day")
         ]
-        kind = f"{story_f1(pages):14.3f}" if name == "wcxb" and "body" in options.only else ""
+        kind = f"{score_story_detection(pages):14.3f}" if name == "wcxb" and "body" in options.only else ""
         print(f"{name:28s}" + "".join(f"{cell:8.3f}" if cell else f"{'':8s}" for cell in cells) + kind)
     print(f"\n{'rule':28s}{'gain':>8s}{'helps':>8s}{'harms':>8s} publishers")
     publishers = {page.publisher for page in pages}

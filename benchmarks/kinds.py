@@ -33,12 +33,8 @@ from benchmarks.labelled import LabelledPage
 
 SCIKIT_LEARN = "scikit-learn==1.9.1"
 SCRIPT = Path(__file__).parent / "peers" / "weights.py"
-SETS = {
-    "wcxb": 1.0,
-    "": 0.35,
-    "extra": 0.35,
-    "postlight": 0.35,
-}  # the sample weight by folder; all but wcxb have only stories
+# The sample weight of each folder. All but wcxb have only stories.
+SETS = {"wcxb": 1.0, "": 0.35, "extra": 0.35, "postlight": 0.35}
 FOLDS = 20
 
 
@@ -56,10 +52,10 @@ def load_rows() -> list[Row]:
     """The features of all labelled pages that have enough text."""
     tasks = [(name, page) for name in SETS for page in labelled.read_pages("extraction", *filter(None, [name]))]
     with ProcessPoolExecutor(2) as pool:
-        return [row for row in pool.map(_row, tasks, chunksize=16) if row]
+        return [row for row in pool.map(_make_row, tasks, chunksize=16) if row]
 
 
-def _row(task: tuple[str, LabelledPage]) -> Row | None:
+def _make_row(task: tuple[str, LabelledPage]) -> Row | None:
     name, page = task
     try:
         reading = Reading.open(Page(url=page.url, body=page.html, site="benchmark", fetched=datetime.now(UTC)))
@@ -70,15 +66,15 @@ def _row(task: tuple[str, LabelledPage]) -> Row | None:
     if sum(map(count_words, body.split("\n\n"))) < MIN_STORY_WORDS:
         return None
     features = dict(page_features(reading, title, body, visible_text(reading.body)))
-    return Row(name, page.truth.get("kind", "article") == "article", fold(page.publisher), features)
+    return Row(name, page.truth.get("kind", "article") == "article", assign_fold(page.publisher), features)
 
 
-def fold(publisher: str) -> int:
+def assign_fold(publisher: str) -> int:
     """The cross-validation fold of a publisher."""
     return int.from_bytes(sha256(publisher.encode()).digest()[1:3], "big") % FOLDS
 
 
-def fitted(samples: list[Row]) -> dict[str, Any]:
+def fit_model(samples: list[Row]) -> dict[str, Any]:
     """Fit the model. Returns {bias, weights, held_out}; held_out has each row's cross-validated probability."""
     names = sorted({name for row in samples for name in row.features} - set(kinds.FIXED_WEIGHTS))
     task = {
@@ -94,28 +90,27 @@ def fitted(samples: list[Row]) -> dict[str, Any]:
         one_thread = {**os.environ, "OMP_NUM_THREADS": "1"}  # more threads only contend on a busy machine
         subprocess.run([python_with(SCIKIT_LEARN), SCRIPT, source, output], check=True, env=one_thread)
         model: dict[str, Any] = json.loads(output.read_text())
-    model["held_out"] = [
-        1
-        / (
-            1
-            + exp(-(score + sum(weight * row.features.get(name, 0.0) for name, weight in kinds.FIXED_WEIGHTS.items())))
-        )
-        for row, score in zip(samples, model["held_out"], strict=True)
-    ]
+    model["held_out"] = [_probability(score, row) for row, score in zip(samples, model["held_out"], strict=True)]
     return model
 
 
-def report(samples: list[Row], held_out: list[float]) -> Iterator[str]:
-    """Lines with the cross-validated scores at several thresholds."""
+def _probability(log_odds: float, row: Row) -> float:
+    """Add the features with fixed weights to the model's score, and convert it to a probability."""
+    log_odds += sum(weight * row.features.get(name, 0.0) for name, weight in kinds.FIXED_WEIGHTS.items())
+    return 1 / (1 + exp(-log_odds))
+
+
+def format_scores(samples: list[Row], held_out: list[float]) -> Iterator[str]:
+    """Yield lines with the cross-validated scores at several thresholds."""
     for threshold in (0.2, 0.3, 0.35, 0.4, 0.5, 0.6, kinds.STORY_THRESHOLD):
-        kept = [
+        accepted = [
             row
             for row, probability in zip(samples, held_out, strict=True)
             if probability >= threshold and row.set == "wcxb"
         ]
         stories = sum(row.is_story for row in samples if row.set == "wcxb")
-        hits = sum(row.is_story for row in kept)
-        summary = f"F1 {2 * hits / (stories + len(kept)):.4f} P {hits / len(kept):.4f} R {hits / stories:.4f}"
+        hits = sum(row.is_story for row in accepted)
+        summary = f"F1 {2 * hits / (stories + len(accepted)):.4f} P {hits / len(accepted):.4f} R {hits / stories:.4f}"
         shares = []
         for name in SETS:
             probabilities = [
@@ -123,9 +118,9 @@ def report(samples: list[Row], held_out: list[float]) -> Iterator[str]:
                 for row, probability in zip(samples, held_out, strict=True)
                 if row.set == name and row.is_story
             ]
-            kept_count = sum(probability >= threshold for probability in probabilities)
-            shares.append(f"{name or 'news'} {kept_count / len(probabilities):.3f}")
-        yield f"at {threshold:.2f}: wcxb {summary}; stories kept: {', '.join(shares)}"
+            accepted_count = sum(probability >= threshold for probability in probabilities)
+            shares.append(f"{name or 'news'} {accepted_count / len(probabilities):.3f}")
+        yield f"at {threshold:.2f}: wcxb {summary}; stories accepted: {', '.join(shares)}"
 
 
 def format_weights(model: dict[str, Any]) -> str:
@@ -152,12 +147,12 @@ def main() -> None:
     parser.add_argument("--write", action="store_true", help="save the weights in the package")
     options = parser.parse_args()
     samples = load_rows()
-    model = fitted(samples)
+    model = fit_model(samples)
     print(
         f"{len(samples)} pages, {sum(not row.is_story for row in samples)} non-stories; "
         f"{len(model['weights'])} features"
     )
-    print("\n".join(report(samples, model["held_out"])))
+    print("\n".join(format_scores(samples, model["held_out"])))
     if options.write:
         kinds.WEIGHTS_FILE.write_text(format_weights(model))
         print(f"wrote {kinds.WEIGHTS_FILE}")

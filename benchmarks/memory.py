@@ -16,15 +16,18 @@ from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
 
 
-def peak_mib(pages: int, copies: int, index: str) -> float:
+def measure_peak_mib(pages: int, copies: int, index: str) -> float:
     """The peak memory of one crawl. index: its address; if empty, a temporary embedded index is used."""
     with tempfile.TemporaryDirectory() as folder:
-        bench = CrawlSetup(Path(folder), pages, copies, Results())
-        with OutletServer(bench.sites) as served:
-            bench.write_spiders(served)
-            cost = bench.crawl(bench.environment(served, "crawl", index or f"embedded:{folder}/index"))
-        print(f"{bench.count} pages: {cost.peak_bytes / 2**20:.0f} MiB at the peak, {cost.wall_s:.0f} s", flush=True)
-        return cost.peak_bytes / 2**20
+        setup = CrawlSetup(Path(folder), pages, copies, Results())
+        with OutletServer(setup.sites) as outlets:
+            setup.write_spiders(outlets)
+            usage = setup.measure_crawl(setup.make_environment(outlets, "crawl", index or f"embedded:{folder}/index"))
+        print(
+            f"{setup.page_count} pages: {usage.peak_bytes / 2**20:.0f} MiB at the peak, {usage.wall_s:.0f} s",
+            flush=True,
+        )
+        return usage.peak_bytes / 2**20
 
 
 def main() -> None:
@@ -39,7 +42,7 @@ def main() -> None:
         for name in options.backend or ["embedded"]:
             elastic = stack.enter_context(server(lasting=True)) if name == "elasticsearch" else ""
             small_mib, large_mib = (
-                peak_mib(options.pages, copies, elastic and f"{elastic}/memory{copies}-{os.getpid()}")
+                measure_peak_mib(options.pages, copies, elastic and f"{elastic}/memory{copies}-{os.getpid()}")
                 for copies in (1, options.copies)
             )
             results.record(

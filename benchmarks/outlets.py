@@ -16,8 +16,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import Self
 
-FEED = "/feed-"  # the prefix of feed paths
-ENTRIES = 500  # per feed, which is the most that spiders read
+FEED_PREFIX = "/feed-"
+ENTRIES_PER_FEED = 500  # the most that spiders read
 
 
 class OutletServer:
@@ -41,7 +41,10 @@ class OutletServer:
 
     def feeds(self, site: str) -> list[str]:
         """The URLs of an outlet's feeds."""
-        return [f"http://{self.addresses[site]}{FEED}{start}" for start in range(0, len(self._sites[site]), ENTRIES)]
+        return [
+            f"http://{self.addresses[site]}{FEED_PREFIX}{start}"
+            for start in range(0, len(self._sites[site]), ENTRIES_PER_FEED)
+        ]
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
@@ -50,7 +53,7 @@ class OutletServer:
         self.requests = [tuple(json.loads(line)) for line in output.splitlines()]
 
 
-class Site:
+class Outlet:
     """One outlet's pages and feeds. The feeds have no dates, so that dates must be extracted from the pages."""
 
     def __init__(self, name: str, pages: Mapping[str, str], log: list[tuple[float, str, str, int]]) -> None:
@@ -59,20 +62,20 @@ class Site:
         self.bodies = {path: Path(file).read_bytes() for path, file in pages.items()}
 
     async def serve(self) -> str:
-        server = await asyncio.start_server(self._connection, "127.0.0.1", 0, limit=1 << 16)
+        server = await asyncio.start_server(self._handle_connection, "127.0.0.1", 0, limit=1 << 16)
         host, port = server.sockets[0].getsockname()[:2]
         items = [
             f"<item><link>http://{host}:{port}{escape(path)}</link><title>{number}</title></item>"
             for number, path in enumerate(self.bodies)
         ]
-        for start in range(0, len(items), ENTRIES):
-            entries = "".join(items[start : start + ENTRIES])
+        for start in range(0, len(items), ENTRIES_PER_FEED):
+            entries = "".join(items[start : start + ENTRIES_PER_FEED])
             feed = f'<rss version="2.0"><channel><title>{self.name}</title>{entries}</channel></rss>'
-            self.bodies[f"{FEED}{start}"] = feed.encode()
+            self.bodies[f"{FEED_PREFIX}{start}"] = feed.encode()
         self.etags = {path: f'"{sha256(body).hexdigest()[:16]}"' for path, body in self.bodies.items()}
         return f"{host}:{port}"
 
-    async def _connection(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _handle_connection(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         try:
             while head := await reader.readuntil(b"\r\n\r\n"):
                 writer.write(self._respond(head.decode("latin-1")))
@@ -91,7 +94,7 @@ class Site:
             status = 200
         self.log.append((time.time(), self.name, path, status))
         payload = (body or b"") if status == 200 else b""
-        content_type = "application/rss+xml" if path.startswith(FEED) else "text/html"
+        content_type = "application/rss+xml" if path.startswith(FEED_PREFIX) else "text/html"
         etag = self.etags.get(path, "")
         return (
             f"HTTP/1.1 {status} X\r\nContent-Type: {content_type}\r\nETag: {etag}\r\n"
@@ -101,7 +104,7 @@ class Site:
 
 async def _serve() -> None:
     log: list[tuple[float, str, str, int]] = []
-    sites = [Site(name, pages, log) for name, pages in json.loads(sys.stdin.readline()).items()]
+    sites = [Outlet(name, pages, log) for name, pages in json.loads(sys.stdin.readline()).items()]
     print(json.dumps({site.name: await site.serve() for site in sites}), flush=True)
     await asyncio.to_thread(sys.stdin.read)
     for request in log:

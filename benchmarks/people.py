@@ -15,23 +15,25 @@ from pathlib import Path
 
 from aggregator.people import Tagger, load
 from benchmarks import labelled
-from benchmarks.coverage import coverage
-from benchmarks.languages import languages
+from benchmarks.coverage import report_coverage
+from benchmarks.languages import score_languages
 from benchmarks.results import Results
-from benchmarks.taggers import Measured, Row, Systems
-from benchmarks.tagging_scores import GENERAL, GOSSIP, Labelled, Scores, figures
+from benchmarks.taggers import Row, TaggerRun, Taggers
+from benchmarks.tagging_scores import GENERAL_SETS, GOSSIP_SETS, LabelledSets, Scores, scores_to_figures
 from tests.people.hard import passages, scored
 
-HARD = "hard"  # the set of passages written for the tests
+PASSAGES_SET = "hard"  # the set of passages written for the tests
 OURS = "ours"
 
 
-def hard_rows() -> list[Row]:
+def read_test_passages() -> list[Row]:
     """The test passages as tagger input."""
-    return [{"id": f"{HARD}:{passage.id}", "title": passage.title, "text": passage.text} for passage in passages()]
+    return [
+        {"id": f"{PASSAGES_SET}:{passage.id}", "title": passage.title, "text": passage.text} for passage in passages()
+    ]
 
 
-def hard_scores(answers: Iterable[str]) -> Scores:
+def score_test_passages(answers: Iterable[str]) -> Scores:
     """The scores over all test passages."""
     rows = map(json.loads, answers)
     ids_by_row = ((row["id"], (person["id"] for person in row["celebrities"] if person["id"])) for row in rows)
@@ -41,15 +43,17 @@ def hard_scores(answers: Iterable[str]) -> Scores:
     return Scores(p, r, 2 * p * r / (p + r) if p + r else 0.0)
 
 
-def quality(answers: str, sets: Labelled | None) -> dict[tuple[str, str], Scores]:
+def score_tagger(answers: str, sets: LabelledSets | None) -> dict[tuple[str, str], Scores]:
     """The scores of one tagger, by set and kind of scoring."""
     lines: dict[bool, list[str]] = {True: [], False: []}
     for line in answers.splitlines():
-        lines[line.startswith(f'{{"id": "{HARD}:')].append(line)
-    return (sets.scores("\n".join(lines[False])) if sets else {}) | {(HARD, "open"): hard_scores(lines[True])}
+        lines[line.startswith(f'{{"id": "{PASSAGES_SET}:')].append(line)
+    return (sets.score_answers("\n".join(lines[False])) if sets else {}) | {
+        (PASSAGES_SET, "open"): score_test_passages(lines[True])
+    }
 
 
-def print_table(runs: Mapping[str, Measured], scores: Mapping[str, Mapping[tuple[str, str], Scores]]) -> None:
+def print_table(runs: Mapping[str, TaggerRun], scores: Mapping[str, Mapping[tuple[str, str], Scores]]) -> None:
     """Print a column per tagger, with precision, recall and F1 for every set, followed by its cost."""
     lines = [("P R F1", list(runs))]
     lines += [(" ".join(row), [str(scores[name][row]) for name in runs]) for row in scores[OURS]]
@@ -63,7 +67,7 @@ def print_table(runs: Mapping[str, Measured], scores: Mapping[str, Mapping[tuple
         print(f"{name:26s}" + "".join(f"{cell:>20s}" for cell in cells))
 
 
-def report_ratios(results: Results, runs: Mapping[str, Measured]) -> None:
+def report_ratios(results: Results, runs: Mapping[str, TaggerRun]) -> None:
     """Report our speed and memory relative to each other tagger."""
     ours = runs[OURS]
     for name, peer in runs.items():
@@ -76,13 +80,13 @@ def report_ratios(results: Results, runs: Mapping[str, Measured]) -> None:
             )
 
 
-def run_taggers(rows: Sequence[Row], folder: Path, with_peers: bool) -> Mapping[str, Measured]:
+def run_taggers(rows: Sequence[Row], folder: Path, with_peers: bool) -> Mapping[str, TaggerRun]:
     """Run all taggers on the same stories."""
-    taggers = Systems(rows, folder)
-    runs = {OURS: taggers.ours()}
+    taggers = Taggers(rows, folder)
+    runs = {OURS: taggers.run_ours()}
     if with_peers:
-        runs |= {"exact": taggers.exact(), "spacy": taggers.spacy()}
-    print(f"{len(rows)} texts of {taggers.words} words")
+        runs |= {"exact": taggers.run_exact(), "spacy": taggers.run_spacy()}
+    print(f"{len(rows)} texts of {taggers.word_count} words")
     return runs
 
 
@@ -96,16 +100,16 @@ def main() -> None:
     gazetteer = load()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        sets = None if missing_data else Labelled((*GOSSIP, *GENERAL), folder, gazetteer)
-        runs = run_taggers([*hard_rows(), *(sets.rows if sets else ())], folder, not options.no_peers)
-        scores = {name: quality(run.answers, sets) for name, run in runs.items()}
-        languages(results, Tagger(gazetteer), folder)
+        sets = None if missing_data else LabelledSets((*GOSSIP_SETS, *GENERAL_SETS), folder, gazetteer)
+        runs = run_taggers([*read_test_passages(), *(sets.rows if sets else ())], folder, not options.no_peers)
+        scores = {name: score_tagger(run.answers, sets) for name, run in runs.items()}
+        score_languages(results, Tagger(gazetteer), folder)
     print_table(runs, scores)
     costs = {key: value for key, value in asdict(runs[OURS]).items() if key != "answers"}
-    results.figures |= figures(scores[OURS]) | costs
+    results.figures |= scores_to_figures(scores[OURS]) | costs
     results.record_cpu_time(build=runs[OURS].build_s, cold_start=runs[OURS].cold_start_cpu_s)
     report_ratios(results, runs)
-    coverage(results, gazetteer)
+    report_coverage(results, gazetteer)
     if missing_data:
         print(f"scored only the test passages: {missing_data}")
     results.check_floors("people")

@@ -12,16 +12,19 @@ from aggregator.index import Search, open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Or, Words
 
-DEPTH = 10  # ids of an answer
+DEPTH = 10  # results per query
 
 Row = Mapping[str, Any]
 
 
-def embedded(folder: Path, rows: Sequence[Row], queries: Sequence[str]) -> dict[int, list[str]]:
+def search_embedded(folder: Path, rows: Sequence[Row], queries: Sequence[str]) -> dict[int, list[str]]:
     """Search the embedded index, adding the scores of title and body. Returns ids by the number of the query."""
     index, now = open_index(f"embedded:{folder / 'plain'}"), datetime.now(UTC)
     index.put(
-        [Story(r["id"], r["id"], r["id"], "", now, now, r["title"], body=r["text"], text_hash=r["id"]) for r in rows]
+        [
+            Story(row["id"], row["id"], row["id"], "", now, now, row["title"], body=row["text"], text_hash=row["id"])
+            for row in rows
+        ]
     )
     index.refresh()
     rankings = {}
@@ -32,7 +35,7 @@ def embedded(folder: Path, rows: Sequence[Row], queries: Sequence[str]) -> dict[
     return rankings
 
 
-def elasticsearch(url: str, rows: Sequence[Row], queries: Sequence[str]) -> dict[int, list[str]]:
+def search_elasticsearch(url: str, rows: Sequence[Row], queries: Sequence[str]) -> dict[int, list[str]]:
     """Search Elasticsearch with its default English analyser and `multi_match` over both fields."""
     index = f"{url}/plain-search-{os.getpid()}"
     text = {"type": "text", "analyzer": "english"}

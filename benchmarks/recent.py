@@ -22,11 +22,11 @@ def count_tags(print_errors: bool) -> Counter[str]:
     counts: Counter[str] = Counter()
     for label in map(json.loads, (root / "tags.jsonl").read_text("utf-8").splitlines()):
         title = titles[label["id"]]
-        found = {person.id for person in tag(title, "").people}
+        tags = {person.id for person in tag(title, "").people}
         right, wrong = set(label["right"]), set(label.get("wrong", ()))
         counts["right"] += len(right)
-        counts["grave"] += bool(found & wrong and label["grave"])
-        for kind, people in {"wrong": found & wrong, "lost": right - found, "new": found - right - wrong}.items():
+        counts["grave"] += bool(tags & wrong and label["grave"])
+        for kind, people in {"wrong": tags & wrong, "lost": right - tags, "new": tags - right - wrong}.items():
             counts[kind] += len(people)
             if people and print_errors:
                 print(kind, *sorted(people), "|", title)
@@ -38,13 +38,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--errors", action="store_true", help="print every wrong, lost and new tag")
     counts = count_tags(parser.parse_args().errors)
-    kept = 1 - counts["lost"] / counts["right"]
+    retained_share = 1 - counts["lost"] / counts["right"]
     results = Results()
     results.record(
-        f"wrong {counts['wrong']} grave {counts['grave']} kept {kept:.3f} new {counts['new']} of {counts['right']}",
+        f"wrong {counts['wrong']} grave {counts['grave']} kept {retained_share:.3f} new {counts['new']} of {counts['right']}",
         wrong=counts["wrong"],
         grave=counts["grave"],
-        kept=kept,
+        kept=retained_share,
     )
     results.check_floors("recent")
 

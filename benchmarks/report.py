@@ -37,7 +37,7 @@ def measure(folder: Path, stories: int) -> None:
 
 
 def main() -> None:
-    """Run it."""
+    """Run the benchmark."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--stories", type=int, default=200_000)
     parser.add_argument("--index", type=Path)

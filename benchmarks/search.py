@@ -1,9 +1,9 @@
-"""Measure ranking and speed: `python -m benchmarks.search [-v] [--no-elasticsearch]`.
+"""Ranking and speed of search: `python -m benchmarks.search [-v] [--no-elasticsearch]`.
 
 Runs the judged queries of search.jsonl through `aggregator search --from-jsonl`, over the labelled stories, headlines
-and English pages, beside plain BM25 on the embedded index and on Elasticsearch. Prints nDCG@10 by class of query and,
-with -v, each query whose ranking is not ideal. With `--stories 20000 200000` it measures speed on that many invented
-stories instead (`benchmarks/search_speed.py`). Exits with 1 if a figure is below its floor.
+and English pages. The baseline is plain BM25 on the embedded index and on Elasticsearch. Prints nDCG@10 by class of
+query and, with -v, each query whose ranking is not ideal. With `--stories 20000 200000` it measures speed on that many
+invented stories instead (`benchmarks/search_speed.py`). Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -36,7 +36,7 @@ class JudgedQuery:
     relevant: Mapping[str, int]
 
     def score(self, ids: Sequence[str]) -> float:
-        """nDCG@10 of an answer."""
+        """Return the nDCG@10 of a ranking."""
         return _gain([self.relevant.get(key, 0) for key in ids]) / _gain(sorted(self.relevant.values(), reverse=True))
 
 
@@ -64,7 +64,8 @@ def run_ours(folder: Path, rows: Sequence[Mapping[str, Any]], queries: Sequence[
     """The ids that the command returns, by the number of the query."""
     stories_file = labelled.write_jsonl(folder / "stories.jsonl", rows)
     queries_file = labelled.write_jsonl(
-        folder / "queries.jsonl", ({"qid": number, "query": judged.query} for number, judged in enumerate(queries))
+        folder / "queries.jsonl",
+        ({"qid": number, "query": judged_query.query} for number, judged_query in enumerate(queries)),
     )
     command = [
         sys.executable,
@@ -85,8 +86,8 @@ def print_table(
 ) -> None:
     """Print one row for each class of query and one column for each system."""
     print(f"{'nDCG@10':12s}{'queries':>8s}" + "".join(f"{name:>20s}" for name in answers))
-    for group in dict.fromkeys(judged.group for judged in queries):
-        numbers = [number for number, judged in enumerate(queries) if judged.group == group]
+    for group in dict.fromkeys(judged_query.group for judged_query in queries):
+        numbers = [number for number, judged_query in enumerate(queries) if judged_query.group == group]
         means = {
             name: mean(queries[n].score(rankings.get(n, ())) for n in numbers) for name, rankings in answers.items()
         }
@@ -95,20 +96,20 @@ def print_table(
 
 
 def describe_errors(queries: Sequence[JudgedQuery], rankings: Mapping[int, Sequence[str]]) -> Iterator[str]:
-    """Every query whose answer is not ideal: its grades in order, and what is missing."""
-    for number, judged in enumerate(queries):
+    """Yield a line for each query whose ranking is not ideal, with its grades in order and the missing stories."""
+    for number, judged_query in enumerate(queries):
         ids = rankings.get(number, [])
-        if (score := judged.score(ids)) < 0.999:
-            missing = sorted(judged.relevant.keys() - set(ids))
-            yield f"{score:.2f} {judged.query}: {[judged.relevant.get(key, 0) for key in ids]}, missing {missing}"
+        if (score := judged_query.score(ids)) < 0.999:
+            missing = sorted(judged_query.relevant.keys() - set(ids))
+            yield f"{score:.2f} {judged_query.query}: {[judged_query.relevant.get(key, 0) for key in ids]}, missing {missing}"
 
 
 def main() -> None:
     """Print the figures and check the floors."""
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
-    parser.add_argument("-v", "--verbose", action="store_true", help="each query that is not ideal")
+    parser.add_argument("-v", "--verbose", action="store_true", help="print each query that is not ideal")
     parser.add_argument("--no-elasticsearch", action="store_true", help="without Elasticsearch")
-    parser.add_argument("--stories", type=int, nargs="+", help="how fast so many are searched, instead")
+    parser.add_argument("--stories", type=int, nargs="+", help="measure speed on this many invented stories instead")
     options = parser.parse_args()
     results = Results()
     if options.stories:
@@ -123,11 +124,14 @@ def measure_ranking(results: Results, options: argparse.Namespace) -> None:
     queries, rows = read_judged_queries(), list(read_stories())
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        texts = [judged.query for judged in queries]
-        answers = {"ours": run_ours(folder, rows, queries), "embedded BM25": plain_search.embedded(folder, rows, texts)}
+        texts = [judged_query.query for judged_query in queries]
+        answers = {
+            "ours": run_ours(folder, rows, queries),
+            "embedded BM25": plain_search.search_embedded(folder, rows, texts),
+        }
     if not options.no_elasticsearch:
         with server(lasting=True) as url:
-            answers["elasticsearch BM25"] = plain_search.elasticsearch(url, rows, texts)
+            answers["elasticsearch BM25"] = plain_search.search_elasticsearch(url, rows, texts)
     print(f"{len(queries)} queries over {len(rows)} stories")
     print_table(results, queries, answers)
     if options.verbose:

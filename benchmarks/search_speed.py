@@ -47,13 +47,13 @@ BATCH = 1_000
 Times = dict[str, list[float]]  # kind → milliseconds
 
 
-def searcher(index: Index, corpus: Corpus) -> Searcher:
+def make_searcher(index: Index, corpus: Corpus) -> Searcher:
     """A searcher that knows the people of the corpus."""
     gazetteer = corpus.gazetteer()
     return Searcher(index, lambda: gazetteer, Lookup(gazetteer.lookup_ids, gazetteer.nearest))
 
 
-def question(query: Query) -> SearchRequest:
+def make_request(query: Query) -> SearchRequest:
     """The query as the CLI and the web app send it, without the extras shown next to the results."""
     return SearchRequest(query.text, Search(sort="newest" if query.is_news else "relevance"))
 
@@ -103,30 +103,30 @@ def measure_loading(results: Results, name: str, index: Index, corpus: Corpus, s
 def measure_concurrent(address: str, turn: int) -> tuple[float, list[float]]:
     """Run concurrent clients. Returns queries per second and each query's time in ms. Queries differ by turn."""
     context = multiprocessing.get_context("spawn")
-    start, answers = context.Barrier(CLIENTS), context.Queue()
+    barrier, queue = context.Barrier(CLIENTS), context.Queue()
     offsets = (QUERIES * (turn + 1) + 7 * number for number in range(CLIENTS))
-    clients = [context.Process(target=_client, args=(address, first, start, answers)) for first in offsets]
+    clients = [context.Process(target=_run_client, args=(address, first, barrier, queue)) for first in offsets]
     for client in clients:
         client.start()
-    times = [time_ms for _ in clients for time_ms in answers.get(timeout=120)]
+    times = [time_ms for _ in clients for time_ms in queue.get(timeout=120)]
     for client in clients:
         client.join()
     return len(times) / CONCURRENT_S, times
 
 
-def _client(
-    address: str, first: int, start: "threading.Barrier", answers: "multiprocessing.Queue[list[float]]"
+def _run_client(
+    address: str, first: int, barrier: "threading.Barrier", queue: "multiprocessing.Queue[list[float]]"
 ) -> None:
     corpus, index = Corpus(), open_index(address)
-    backend, queries = searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]
-    backend.find(question(queries[0]))
-    start.wait()
+    searcher, queries = make_searcher(index, corpus), list(corpus.queries(first + QUERIES))[first:]
+    searcher.find(make_request(queries[0]))
+    barrier.wait()
     times: list[float] = []
     end = time.perf_counter() + CONCURRENT_S
     while (started_s := time.perf_counter()) < end:
-        backend.find(question(queries[len(times) % len(queries)]))
+        searcher.find(make_request(queries[len(times) % len(queries)]))
         times.append(1000 * (time.perf_counter() - started_s))
-    answers.put(times)
+    queue.put(times)
     index.close()
 
 
@@ -146,37 +146,39 @@ def measure_api_overhead(index: Index, corpus: Corpus) -> float:
 @contextmanager
 def _serve_api(service: AppContext) -> Iterator[HTTPConnection]:
     listener = listen("127.0.0.1", 0)
-    serving = create_server(create_app(service))
-    thread = threading.Thread(target=serving.run, args=([listener],))
+    web_server = create_server(create_app(service))
+    thread = threading.Thread(target=web_server.run, args=([listener],))
     thread.start()
     connection = HTTPConnection(*listener.getsockname()[:2])
     try:
         yield connection
     finally:
         connection.close()
-        serving.should_exit = True
+        web_server.should_exit = True
         thread.join()
 
 
 def _search_api(connection: HTTPConnection, text: str) -> None:
     connection.request("GET", f"/api/v1/search?{urlencode({'q': text, 'limit': 10})}")
-    answer = connection.getresponse()
-    if answer.status != 200:
-        sys.exit(f"the API answered {answer.status} to {text!r}: {answer.read()[:300]!r}")
-    answer.read()
+    response = connection.getresponse()
+    if response.status != 200:
+        sys.exit(f"the API returned {response.status} for {text!r}: {response.read()[:300]!r}")
+    response.read()
 
 
-def parity(results: Results, first: Index, second: Index, corpus: Corpus) -> None:
+def compare_backends(results: Results, first: Index, second: Index, corpus: Corpus) -> None:
     """Compare the results of two backends."""
     overlaps, differing = [], 0
-    searchers = [searcher(index, corpus) for index in (first, second)]
+    searchers = [make_searcher(index, corpus) for index in (first, second)]
     for query in corpus.queries(PARITY_QUERIES):
-        first_answer, second_answer = (backend.find(question(query)).answer for backend in searchers)
-        differing += first_answer.total != second_answer.total
-        first_ids, second_ids = ({hit.story.id for hit in answer.hits} for answer in (first_answer, second_answer))
+        first_response, second_response = (searcher.find(make_request(query)).answer for searcher in searchers)
+        differing += first_response.total != second_response.total
+        first_ids, second_ids = (
+            {hit.story.id for hit in response.hits} for response in (first_response, second_response)
+        )
         overlaps.append(len(first_ids & second_ids) / len(first_ids | second_ids) if first_ids | second_ids else 1.0)
     results.record(
-        f"parity: overlap of the top ten {mean(overlaps):.4f}, {differing} of {PARITY_QUERIES} totals differ",
+        f"backends: overlap of the top ten {mean(overlaps):.4f}, {differing} of {PARITY_QUERIES} totals differ",
         overlap=mean(overlaps),
         totals_differing=differing,
     )
@@ -188,11 +190,11 @@ def measure_backend(results: Results, name: str, address: str, corpus: Corpus, s
     measure_loading(results, name, index, corpus, size)
     for turn in range(WARM_UP[name]):
         measure_concurrent(address, TURNS + turn)
-    backend = searcher(index, corpus)
-    time_queries(corpus.queries(24), lambda query: backend.find(question(query)))  # warms the caches
+    searcher = make_searcher(index, corpus)
+    time_queries(corpus.queries(24), lambda query: searcher.find(make_request(query)))  # warms the caches
     print(f"{name}, {size:,} stories, one client:")
     started_s = time.process_time()
-    report_times(results, name, time_queries(corpus.queries(QUERIES), lambda query: backend.find(question(query))))
+    report_times(results, name, time_queries(corpus.queries(QUERIES), lambda query: searcher.find(make_request(query))))
     results.record_cpu_time(**{f"{name}_query": (time.process_time() - started_s) / QUERIES})
     print(f"  {results.figures[f'{name}_query_units']:.2f} units of this process's CPU time per query")
     turns = [measure_concurrent(address, turn) for turn in range(TURNS)]
@@ -211,15 +213,15 @@ def compare_with_fts5(results: Results, folder: Path, index: Index, corpus: Corp
     """Compare the embedded index with FTS5 on the plain-word queries."""
     peer = Fts5(folder / "fts5.sqlite", corpus.stories(size))
     queries = [query for query in corpus.queries(QUERIES) if query.kind in PLAIN_WORD_KINDS]
-    backend = searcher(index, corpus)
-    ours = flatten(time_queries(queries, lambda query: backend.find(question(query))))
-    theirs = flatten(time_queries(queries, lambda query: peer.find(query.text)))
+    searcher = make_searcher(index, corpus)
+    our_times = flatten(time_queries(queries, lambda query: searcher.find(make_request(query))))
+    fts5_times = flatten(time_queries(queries, lambda query: peer.find(query.text)))
     peer.close()
     results.record(
-        f"SQLite FTS5 on the same words: p50 {median(theirs):.1f} ms, p95 {p95(theirs):.1f} ms: "
-        f"{median(theirs) / median(ours):.1f} and {p95(theirs) / p95(ours):.1f} times ours",
-        fts5_p50_ratio=median(theirs) / median(ours),
-        fts5_p95_ratio=p95(theirs) / p95(ours),
+        f"SQLite FTS5 on the same words: p50 {median(fts5_times):.1f} ms, p95 {p95(fts5_times):.1f} ms: "
+        f"{median(fts5_times) / median(our_times):.1f} and {p95(fts5_times) / p95(our_times):.1f} times ours",
+        fts5_p50_ratio=median(fts5_times) / median(our_times),
+        fts5_p95_ratio=p95(fts5_times) / p95(our_times),
     )
 
 
@@ -235,6 +237,6 @@ def run(results: Results, sizes: Sequence[int], backends: Sequence[str]) -> None
             if "embedded" in indexes:
                 compare_with_fts5(results, Path(name), indexes["embedded"], corpus, size)
             if len(indexes) == len(BACKENDS) and size == min(sizes):
-                parity(results, indexes["embedded"], indexes["elasticsearch"], corpus)
+                compare_backends(results, indexes["embedded"], indexes["elasticsearch"], corpus)
             for index in indexes.values():
                 index.close()

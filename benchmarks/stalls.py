@@ -1,4 +1,4 @@
-"""A Scrapy extension that measures how long the event loop of a crawl is blocked. benchmarks.crawl_setup enables it."""
+"""A Scrapy extension that measures how long the event loop of a crawl is blocked."""
 
 import asyncio
 import json
@@ -18,25 +18,25 @@ class Stalls:
     """Sleeps for 50 ms at a time and records how late it wakes up."""
 
     def __init__(self) -> None:
-        self.late_ms: list[float] = []
+        self.delays_ms: list[float] = []
 
     @classmethod
     def from_crawler(cls, crawler: Crawler) -> Self:
         """Create the extension and connect its signals."""
         extension = cls()
-        crawler.signals.connect(extension.opened, signals.spider_opened)
-        crawler.signals.connect(extension.closed, signals.spider_closed)
+        crawler.signals.connect(extension.spider_opened, signals.spider_opened)
+        crawler.signals.connect(extension.spider_closed, signals.spider_closed)
         return extension
 
-    def opened(self) -> None:
-        self._task = asyncio.get_running_loop().create_task(self._watch())
+    def spider_opened(self) -> None:
+        self._task = asyncio.get_running_loop().create_task(self._record_delays())
 
-    def closed(self) -> None:
+    def spider_closed(self) -> None:
         self._task.cancel()
-        Path(os.environ[FILE_VARIABLE]).write_text(json.dumps(self.late_ms))
+        Path(os.environ[FILE_VARIABLE]).write_text(json.dumps(self.delays_ms))
 
-    async def _watch(self) -> None:
+    async def _record_delays(self) -> None:
         while True:
             started_s = time.perf_counter()
             await asyncio.sleep(INTERVAL_S)
-            self.late_ms.append((time.perf_counter() - started_s - INTERVAL_S) * 1000)
+            self.delays_ms.append((time.perf_counter() - started_s - INTERVAL_S) * 1000)

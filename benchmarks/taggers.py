@@ -19,12 +19,12 @@ ONE_CORE = {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1"}
 STARTS = 3  # cold starts; the fastest counts, because the machine may be busy
 PASSES = 3  # over all stories when timing our tagger; the fastest counts
 
-BUILD = """
+BUILD_SCRIPT = """
 from time import process_time
 from aggregator.people import Tagger, cache
-began = process_time()
+started_s = process_time()
 Tagger({load}())
-print(process_time() - began)
+print(process_time() - started_s)
 """
 """A program that prints the CPU seconds until it can tag. load: a function of `aggregator.people`."""
 
@@ -33,7 +33,7 @@ Row = Mapping[str, Any]  # {id, title, text}
 
 
 @dataclass(frozen=True, slots=True)
-class Measured:
+class TaggerRun:
     """A tagger's answers, as JSON Lines {id, celebrities}, and its cost.
 
     words_per_s: by CPU time, once it is built. cold_start: the whole run of a process that tags one headline.
@@ -50,7 +50,7 @@ class Measured:
 
 
 @dataclass(frozen=True)
-class Systems:
+class Taggers:
     """Runs the taggers on *rows*. folder: for their input and output files."""
 
     rows: Sequence[Row]
@@ -64,28 +64,30 @@ class Systems:
         (self.folder / "names.json").write_text(json.dumps(names))
 
     @property
-    def words(self) -> int:
+    def word_count(self) -> int:
         """The number of words in all stories."""
         return sum(len(f"{row['title'] or ''} {row['text'] or ''}".split()) for row in self.rows)
 
-    def ours(self) -> Measured:
+    def run_ours(self) -> TaggerRun:
         """Run `aggregator people tag`. Tagging speed is measured in this process."""
         command = [sys.executable, "-m", "aggregator", "people", "tag"]
         full_run = _require_success(measure_command(command, cwd=ROOT, stdin_file=self._stories_file))
-        cold = self._cold_start(command, self._headline_file)
-        build_s, first_build_s = self._build("cache.load"), self._build("cache.loading.load")
+        cold = self._time_cold_start(command, self._headline_file)
+        build_s, first_build_s = self._time_build("cache.load"), self._time_build("cache.loading.load")
         tagger = Tagger(load())
         tag_s = min(_timed(lambda: self._tag(tagger))[0] for _ in range(PASSES))
         peak_mib = full_run.peak_bytes / 2**20
-        return Measured(full_run.output, self.words / tag_s, build_s, cold.wall_s, cold.cpu_s, peak_mib, first_build_s)
+        return TaggerRun(
+            full_run.output, self.word_count / tag_s, build_s, cold.wall_s, cold.cpu_s, peak_mib, first_build_s
+        )
 
-    def exact(self) -> Measured:
+    def run_exact(self) -> TaggerRun:
         """Run exact matching of canonical names."""
-        return self._peer([sys.executable, "-m", "benchmarks.peers.exact", self.folder / "names.json"])
+        return self._run_peer([sys.executable, "-m", "benchmarks.peers.exact", self.folder / "names.json"])
 
-    def spacy(self) -> Measured:
+    def run_spacy(self) -> TaggerRun:
         """Run spaCy's small English model, and look up its PERSON entities in our gazetteer."""
-        return self._peer([python_with(SPACY), ROOT / "benchmarks" / "peers" / "spacy_names.py"])
+        return self._run_peer([python_with(SPACY), ROOT / "benchmarks" / "peers" / "spacy_names.py"])
 
     @property
     def _stories_file(self) -> Path:
@@ -96,23 +98,23 @@ class Systems:
         return self.folder / "one-in.jsonl"
 
     @staticmethod
-    def _build(load: str) -> float:
+    def _time_build(load: str) -> float:
         """The shortest CPU time to build a tagger in a new process. load: the function that loads the gazetteer."""
-        program = [sys.executable, "-c", BUILD.format(load=load)]
+        program = [sys.executable, "-c", BUILD_SCRIPT.format(load=load)]
         return min(float(_require_success(measure_command(program, ONE_CORE, ROOT)).output) for _ in range(STARTS))
 
     def _tag(self, tagger: Tagger) -> None:
         for row in self.rows:
             tagger.tag(row["title"] or "", row["text"] or "")
 
-    def _peer(self, program: Sequence[str | Path]) -> Measured:
-        out = self.folder / "found.jsonl"
-        cold = self._cold_start([*program, self._headline_file, out])
-        full_run = _require_success(measure_command([*program, self._stories_file, out], ONE_CORE, ROOT))
+    def _run_peer(self, program: Sequence[str | Path]) -> TaggerRun:
+        output_file = self.folder / "names.jsonl"
+        cold = self._time_cold_start([*program, self._headline_file, output_file])
+        full_run = _require_success(measure_command([*program, self._stories_file, output_file], ONE_CORE, ROOT))
         timings = json.loads(full_run.output.splitlines()[-1])
-        lookup_s, answers = _timed(lambda: self._look_up(map(json.loads, out.read_text().splitlines())))
-        rate = self.words / (timings["tag_s"] + lookup_s)
-        return Measured(answers, rate, timings["build_s"], cold.wall_s, cold.cpu_s, full_run.peak_bytes / 2**20)
+        lookup_s, answers = _timed(lambda: self._look_up(map(json.loads, output_file.read_text().splitlines())))
+        rate = self.word_count / (timings["tag_s"] + lookup_s)
+        return TaggerRun(answers, rate, timings["build_s"], cold.wall_s, cold.cpu_s, full_run.peak_bytes / 2**20)
 
     def _look_up(self, rows_with_names: Iterable[Row]) -> str:
         rows = ({"id": row["id"], "celebrities": self._celebrities(row)} for row in rows_with_names)
@@ -128,16 +130,16 @@ class Systems:
                 people.setdefault(person.id, {"id": person.id, "name": person.name, "qid": person.qid, "role": role})
         return list(people.values())
 
-    def _cold_start(self, command: Sequence[str | Path], input_file: Path | None = None) -> ResourceUsage:
+    def _time_cold_start(self, command: Sequence[str | Path], input_file: Path | None = None) -> ResourceUsage:
         """The fastest run of a process that tags one headline."""
         runs = (_require_success(measure_command(command, ONE_CORE, ROOT, input_file)) for _ in range(STARTS))
-        return min(runs, key=lambda cost: cost.wall_s)
+        return min(runs, key=lambda usage: usage.wall_s)
 
 
-def _require_success(cost: ResourceUsage) -> ResourceUsage:
-    if cost.status:
-        sys.exit(f"a tagger exited with status {cost.status}:\n{cost.output[-3000:]}")
-    return cost
+def _require_success(usage: ResourceUsage) -> ResourceUsage:
+    if usage.status:
+        sys.exit(f"a tagger exited with status {usage.status}:\n{usage.output[-3000:]}")
+    return usage
 
 
 def _timed(work: Callable[[], Result]) -> tuple[float, Result]:

@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from aggregator.people import Gazetteer
 from benchmarks import labelled
 
-GOSSIP = ("headlines", "stories")
-GENERAL = ("el_news-fair", "el_oke-2015-train", "el_oke-2016-train", "el_rss-500", "el_derczynski")
+GOSSIP_SETS = ("headlines", "stories")
+GENERAL_SETS = ("el_news-fair", "el_oke-2015-train", "el_oke-2016-train", "el_rss-500", "el_derczynski")
 KINDS: Mapping[str, tuple[str, ...]] = {
     "closed": ("--closed",),
     "open": (),
@@ -32,7 +32,7 @@ class Scores(NamedTuple):
         return " ".join(f"{value:.3f}" for value in self)
 
 
-class Labelled:
+class LabelledSets:
     """Combines several sets into one tagger input, and scores the tagger's output.
 
     folder: where answers are written. gazetteer: required for the "known" scores.
@@ -51,7 +51,7 @@ class Labelled:
             row = json.loads(line)
             yield {"id": f"{name}:{row['id']}", "title": row["title"], "text": row["text"]}
 
-    def scores(self, answers: str) -> dict[tuple[str, str], Scores]:
+    def score_answers(self, answers: str) -> dict[tuple[str, str], Scores]:
         """Score a tagger's answers to `lines` (JSON Lines {id, celebrities}), by set and kind of scoring."""
         by_set: dict[str, list[dict[str, Any]]] = defaultdict(list)
         for answer in map(json.loads, answers.splitlines()):
@@ -61,7 +61,7 @@ class Labelled:
             (name, kind): self._score(name, kind, by_set[name])
             for name in self.sets
             for kind in KINDS
-            if (kind != "about" or name in GOSSIP)
+            if (kind != "about" or name in GOSSIP_SETS)
             and (kind != "known" or self._reference_list)  # general sets have no roles
         }
 
@@ -89,7 +89,7 @@ def _write_reference_list(gazetteer: Gazetteer, path: Path) -> Path:
     return labelled.write_jsonl(path, rows)
 
 
-def figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:
+def scores_to_figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:
     """The scores under the names that floors.toml uses, such as "stories_f1_closed", for `Results`."""
     return {
         f"{name.replace('-', '_')}_{measure}_{kind}": value

@@ -1,7 +1,7 @@
-"""Measure threads and happenings: `python -m benchmarks.threads [--year]`.
+"""Quality and cost of threads and happenings: `python -m benchmarks.threads [--year]`.
 
 Runs the scorers that come with the labelled newsroom and headlines, and compares the CPU time of threading with that of
-grouping the same stories into events. Exits with 1 if a figure misses its floor.
+grouping the same stories into events. Exits with status 1 if a result misses its floor.
 """
 
 import argparse
@@ -34,14 +34,14 @@ ROUNDS_IN_A_YEAR = 7
 
 
 def score_threads(results: Results) -> None:
-    """The scorer's last line has its figures as NAME VALUE."""
+    """Run the scorer of threads. Its last line has the figures as NAME VALUE."""
     report = labelled.run_scorer(labelled.locate("newsroom", "evaluate.py"))
     words = report.splitlines()[-1].split()
     results.record(report, **{name: float(value) for name, value in zip(words[::2], words[1::2], strict=True)})
 
 
 def score_happenings(results: Results) -> None:
-    """The scorer's last line is "questions NDCG kinds P R F1 core P R F1"."""
+    """Run the scorer of happenings. Its last line is "questions NDCG kinds P R F1 core P R F1"."""
     report = labelled.run_scorer(labelled.locate("happenings", "evaluate.py"))
     words = report.splitlines()[-1].split()
     results.record(report, questions=float(words[1]), core_p=float(words[-3]), core_f1=float(words[-1]))
@@ -52,14 +52,16 @@ def read_stories() -> Iterator[Story]:
     tagger = Tagger(load())
     with gzip.open(labelled.locate("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as lines:
         for row in map(json.loads, lines):
-            at = datetime.fromisoformat(row["published"])
-            story = Story(row["id"], row["url"], row["url"], row["site"], at, at, row["title"], published=at)
+            published = datetime.fromisoformat(row["published"])
+            story = Story(
+                row["id"], row["url"], row["url"], row["site"], published, published, row["title"], published=published
+            )
             story = replace(story, body=row["text"], people=tagger.tag(row["title"], row["text"]).people)
             yield label_story(replace(story, profile=profile(story.title, story.body, story.people)))
 
 
 def measure_cost(results: Results, stories: Sequence[Story]) -> None:
-    """The CPU time for each story, of threading and of grouping into events."""
+    """Compare the CPU time per story of threading with that of grouping into events."""
     profiled = [(story, story.profile) for story in stories if story.profile]
     started_s = time.process_time()
     events = assign_events(ClusterInput(story.id, terms, story.published) for story, terms in profiled)
@@ -67,33 +69,43 @@ def measure_cost(results: Results, stories: Sequence[Story]) -> None:
     grouper = ThreadGrouper()
     for story, terms in profiled:
         about = StoryLabels.from_story(story).about
-        compared = ThreadStory.build(story.id, story.first_seen, terms, about, story.happenings)
-        grouper.load(story.id, events[story.id], None, compared)
+        thread_story = ThreadStory.build(story.id, story.first_seen, terms, about, story.happenings)
+        grouper.load(story.id, events[story.id], None, thread_story)
         grouper.link(story.id)
         grouper.collect_changes()
     threads_ms = (time.process_time() - grouped_s) * 1000 / len(profiled)
     events_ms = (grouped_s - started_s) * 1000 / len(profiled)
     ratio = threads_ms / events_ms
-    results.record(f"threading: {threads_ms:.2f} ms a story, {ratio:.2f} x grouping into events", cost_ratio=ratio)
+    results.record(f"threading: {threads_ms:.2f} ms per story, {ratio:.2f} x grouping into events", cost_ratio=ratio)
 
 
 def measure_memory(results: Results, stories: Sequence[Story]) -> None:
-    """The memory that a clusterer holds after each repetition of the newsroom, over a year."""
-    held_mib = []
+    """Report the peak memory of clustering in each repetition of the newsroom's stories, over a year."""
+    peaks_mib = []
     with TemporaryDirectory() as folder, closing(open_index(f"embedded:{folder}")) as index:
         for number in range(ROUNDS_IN_A_YEAR):
-            index.put([_shifted(story, number) for story in stories])
+            index.put([_shift_story(story, number) for story in stories])
             tracemalloc.start()
             index.cluster_pending()
-            held_mib.append(tracemalloc.get_traced_memory()[1] / 2**20)
+            peaks_mib.append(tracemalloc.get_traced_memory()[1] / 2**20)
             tracemalloc.stop()
-    growth = held_mib[-1] / held_mib[1]
-    results.record(f"peak MiB in each eight weeks: {', '.join(f'{mib:.0f}' for mib in held_mib)}", memory_growth=growth)
+    growth = peaks_mib[-1] / peaks_mib[1]
+    results.record(
+        f"peak MiB in each eight weeks: {', '.join(f'{mib:.0f}' for mib in peaks_mib)}", memory_growth=growth
+    )
 
 
-def _shifted(story: Story, number: int) -> Story:
-    at, url = story.first_seen + number * NEWSROOM_SPAN, f"{story.url}?{number}"
-    return replace(story, id=f"{story.id}{number}", url=url, canonical_url=url, fetched=at, first_seen=at, published=at)
+def _shift_story(story: Story, number: int) -> Story:
+    published, url = story.first_seen + number * NEWSROOM_SPAN, f"{story.url}?{number}"
+    return replace(
+        story,
+        id=f"{story.id}{number}",
+        url=url,
+        canonical_url=url,
+        fetched=published,
+        first_seen=published,
+        published=published,
+    )
 
 
 def main() -> None:

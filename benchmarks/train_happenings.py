@@ -89,11 +89,11 @@ def cross_validate(
 ) -> Iterator[Proposal]:
     """Score each proposal with a classifier that has seen no headline in which its person is labelled."""
     for fold in range(FOLDS):
-        tested = [proposal for proposal in proposals if int(proposal.unit.person, 16) % FOLDS == fold]
-        headlines = {proposal.unit.headline for proposal in tested}
-        others = [proposal for proposal in proposals if proposal.unit.headline not in headlines]
-        classifier = train([*others, *invented], vocabulary)
-        for proposal in tested:
+        test_set = [proposal for proposal in proposals if int(proposal.unit.person, 16) % FOLDS == fold]
+        headlines = {proposal.unit.headline for proposal in test_set}
+        training_set = [proposal for proposal in proposals if proposal.unit.headline not in headlines]
+        classifier = train([*training_set, *invented], vocabulary)
+        for proposal in test_set:
             own, news = classifier.score(proposal.features)
             yield replace(proposal, own=own, news=news)
 
@@ -107,9 +107,9 @@ def choose_thresholds(scored: Sequence[Proposal]) -> dict[str, float]:
 
 
 def _lowest_threshold(answers: Sequence[tuple[float, bool]], precision: float) -> float:
-    """answers: each probability, and whether yes is the right answer."""
+    """Return the lowest threshold with this precision. answers: each probability with its true label."""
     for threshold in (step / 100 for step in range(1, 100)):
-        accepted = [is_right for probability, is_right in answers if probability >= threshold]
+        accepted = [is_correct for probability, is_correct in answers if probability >= threshold]
         if accepted and sum(accepted) >= precision * len(accepted):
             return threshold
     raise SystemExit(f"No threshold reaches a precision of {precision}. Check the labels and the features.")
@@ -123,7 +123,7 @@ def format_weights(classifier: HappeningClassifier) -> str:
 
 
 def is_news_by_rules(proposal: Proposal) -> bool:
-    """The answer of the grammar, which other languages get."""
+    """Return the answer of the grammar rules, which are used for languages other than English."""
     headline = Headline.parse(proposal.unit.headline, proposal.unit.mentions)
     mentions = read_by_rules(headline, proposal.kind, frozenset())
     return any(proposal.unit.person in mention.people and mention.is_stated for mention in mentions)
@@ -132,15 +132,20 @@ def is_news_by_rules(proposal: Proposal) -> bool:
 def print_figures(
     name: str, accepts: Callable[[Proposal], bool], scored: Sequence[Proposal], units: Sequence[LabelledUnit]
 ) -> None:
-    """Recall also counts the news that the patterns don't propose. wrong: it is not even a follow-up or a rumour."""
+    """Print precision and recall by kind. Recall also counts the news that the patterns don't propose.
+
+    An answer counts as wrong if the headline is not even a follow-up or a rumour of that happening.
+    """
     print(f"{name:22} answers  precision  recall  wrong")
     for kinds in (GRAVE_KINDS, *((kind,) for kind in CLASSIFIED_KINDS)):
         accepted = [proposal for proposal in scored if proposal.kind in kinds and accepts(proposal)]
-        right = sum(proposal.is_news for proposal in accepted)
-        wanted = sum(unit.is_news(kind) for unit in units for kind in kinds)
+        correct = sum(proposal.is_news for proposal in accepted)
+        expected_count = sum(unit.is_news(kind) for unit in units for kind in kinds)
         wrong = sum(not proposal.unit.is_current(proposal.kind) for proposal in accepted)
         title = "the four grave kinds" if kinds == GRAVE_KINDS else kinds[0]
-        print(f"  {title:20} {len(accepted):7} {right / max(len(accepted), 1):10.2f} {right / wanted:7.2f} {wrong:6}")
+        print(
+            f"  {title:20} {len(accepted):7} {correct / max(len(accepted), 1):10.2f} {correct / expected_count:7.2f} {wrong:6}"
+        )
 
 
 def main() -> None:
@@ -162,9 +167,9 @@ def main() -> None:
     print_figures("grammar", is_news_by_rules, scored, units)
     print_figures("classifier", lambda proposal: verdict(proposal) == "news", scored, units)
     own = [proposal.is_own for proposal in scored if verdict(proposal) != "none"]
-    wanted = sum(proposal.is_own for proposal in scored)
+    expected_count = sum(proposal.is_own for proposal in scored)
     print(
-        f"own: precision {sum(own) / len(own):.2f} ({wanted / len(scored):.2f} before), recall {sum(own) / wanted:.2f}"
+        f"own: precision {sum(own) / len(own):.2f} ({expected_count / len(scored):.2f} before), recall {sum(own) / expected_count:.2f}"
     )
     for proposal in scored if options.errors else ():
         if proposal.kind in GRAVE_KINDS and verdict(proposal) == "news" and not proposal.is_news:

@@ -1,4 +1,4 @@
-"""Replays two weeks of real news past watches for 200 people, and prints each urgent alert, for somebody to judge.
+"""Prints the urgent alerts that watches for 200 people send in two weeks of real news, for review.
 
 Run `python -m benchmarks.urgent_alerts`. The classifier is not trained on these weeks.
 """
@@ -28,7 +28,7 @@ PEOPLE, PEOPLE_PER_WATCH = 200, 10
 
 
 def read_stories(config: Config) -> Iterator[Story]:
-    """Each is first seen when it was published."""
+    """Yield the stories, as if each had been found when it was published."""
     pipeline = ReadPipeline.of(config)
     with gzip.open(labelled.locate("stream") / "stories.jsonl.gz", "rt", encoding="utf-8") as file:
         for row in map(json.loads, file):
@@ -37,7 +37,7 @@ def read_stories(config: Config) -> Iterator[Story]:
 
 
 def plan_watches(stories: Sequence[Story], folder: Path) -> Iterator[Watch]:
-    """Watches for the people whom most stories are about."""
+    """Yield watches for the most covered people."""
     counts = Counter(person for story in stories for person in story.subject_ids)
     people = sorted(counts, key=lambda person: (-counts[person], person))[:PEOPLE]
     for first in range(0, len(people), PEOPLE_PER_WATCH):

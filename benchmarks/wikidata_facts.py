@@ -81,7 +81,10 @@ def match_items(gazetteer: Gazetteer, extracts: Extracts, outcomes: Counter[str]
 
 
 def _compare(gazetteer: Gazetteer, person: Person, item: Row, extracts: Extracts, is_unique: bool) -> str:
-    """is_unique: no other item has this name, so the rows that have only a name are about it."""
+    """Return the evidence for or against this item being the person.
+
+    is_unique: no other item has this name, so the rows that have only a name are about it.
+    """
     name, qid = key(item["name"]), item["qid"]
     if person.qid:
         return "id agrees" if person.qid == qid else "id differs"
@@ -100,33 +103,33 @@ def _compare(gazetteer: Gazetteer, person: Person, item: Row, extracts: Extracts
     relatives = extracts.relatives.get(qid, []) + (extracts.relatives.get(name, []) if is_unique else [])
     for kind, relative in relatives:
         kinds = ROMANTIC_KINDS if kind == "spouse" else (kind,)
-        if any(gazetteer.relation(person.id, other.id) in kinds for other in gazetteer.find(relative)):
+        if any(gazetteer.relation(person.id, candidate.id) in kinds for candidate in gazetteer.find(relative)):
             return "relative agrees"
     occupations = set(normalize_occupations([extracts.occupations_by_qid.get(qid, "")])) - {OTHER}
     return "name only" if occupations.isdisjoint(person.occupations) else "occupation agrees"
 
 
-def find_ends(gazetteer: Gazetteer, marriages: list[Row]) -> Iterator[tuple[str, Relationship]]:
+def find_ended_relationships(gazetteer: Gazetteer, marriages: list[Row]) -> Iterator[tuple[str, Relationship]]:
     """The ended relationships of couples that the list has too, each with the id of one of the two."""
     rows_by_couple = defaultdict(list)
     for row in marriages:
         for person in gazetteer.find(row["person"]):
-            for other in gazetteer.find(row["spouse"]):
-                if gazetteer.relation(person.id, other.id) in ROMANTIC_KINDS:
-                    rows_by_couple[min(person.id, other.id), max(person.id, other.id)].append(row)
+            for spouse in gazetteer.find(row["spouse"]):
+                if gazetteer.relation(person.id, spouse.id) in ROMANTIC_KINDS:
+                    rows_by_couple[min(person.id, spouse.id), max(person.id, spouse.id)].append(row)
     for (slug, other_id), rows in sorted(rows_by_couple.items()):
-        listed = gazetteer.link(slug, other_id)
+        existing_link = gazetteer.link(slug, other_id)
         last_start = max(row["since"] for row in rows)
         latest = [row for row in rows if row["since"] == last_start]
         ends = {row["until"] for row in latest if row["until"] or row["end_cause"]}
-        if listed is None or not ends:
+        if existing_link is None or not ends:
             continue
         since = int(last_start) if last_start.isdecimal() else None
         until = int(min(ends)) if len(ends) == 1 and min(ends).isdecimal() else None
-        if listed.until not in (None, until) or (until and max(since or 0, listed.since or 0) > until):
-            continue  # a difference is a reason to look, not a correction
-        link = Relationship(listed.kind, other_id, since or listed.since, until, ended=until is None)
-        if link.until or not listed.is_over:
+        if existing_link.until not in (None, until) or (until and max(since or 0, existing_link.since or 0) > until):
+            continue  # conflicting years need a review, so the list is left unchanged
+        link = Relationship(existing_link.kind, other_id, since or existing_link.since, until, ended=until is None)
+        if link.until or not existing_link.is_over:
             yield slug, link
 
 
@@ -155,7 +158,7 @@ def main() -> None:
     extracts, outcomes = read_extracts(arguments.folder), Counter[str]()
     items = match_items(gazetteer, extracts, outcomes)
     links = defaultdict(list)
-    for slug, link in find_ends(gazetteer, extracts.marriages):
+    for slug, link in find_ended_relationships(gazetteer, extracts.marriages):
         links[slug].append(link)
 
     identified = [entry for slug, entry in gazetteer.entries.items() if slug in items or entry.person.qid]

@@ -23,13 +23,8 @@ from tests.index.stories import day, wire
 
 STORIES = 12  # per case; every third is a duplicate of the previous one
 BATCH = 3
-WORKS = ("crawl", "desk", "digest", "backup", "upgrade")
+JOBS = ("crawl", "clustering", "digest", "backup", "upgrade")
 Progress = Callable[[str], None]
-
-
-def works(backend: str) -> tuple[str, ...]:
-    """The jobs that can be tested on a backend."""
-    return WORKS
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,13 +34,13 @@ class Case:
     number: int
     seed: int
     backend: str
-    work: str
+    job: str
     fault: str
     address: str
     folder: Path
 
 
-class Work:
+class Workload:
     """The job of one case. Each case's stories have their own site and day."""
 
     def __init__(self, case: Case) -> None:
@@ -60,8 +55,8 @@ class Work:
             }
         )
 
-    def stories(self) -> list[Story]:
-        """All stories of the case."""
+    def make_stories(self) -> list[Story]:
+        """Return all stories of the case."""
         return [
             wire(
                 f"{self._site}-{n}",
@@ -76,26 +71,26 @@ class Work:
     def prepare(self) -> None:
         """Store the initial stories: a third of them for jobs that store stories, otherwise all."""
         self._case.folder.mkdir()
-        stories = self.stories()
+        stories = self.make_stories()
         with closing(open_index(self._case.address)) as index:
-            index.put(stories[: STORIES // 3] if self._case.work in ("crawl", "desk") else stories)
+            index.put(stories[: STORIES // 3] if self._case.job in ("crawl", "clustering") else stories)
             index.refresh()
-        if self._case.work == "upgrade" and self._case.backend == "embedded":
+        if self._case.job == "upgrade" and self._case.backend == "embedded":
             _downgrade(Path(self._case.address.removeprefix("embedded:")))
 
     def run(self, address: str, report: Progress) -> None:
         """Run the job, which may be interrupted anywhere. It reports progress and stored ids through the callback."""
-        stories = self.stories()
+        stories = self.make_stories()
         report("")
-        if self._case.work == "upgrade" and self._case.backend == "elasticsearch":
+        if self._case.job == "upgrade" and self._case.backend == "elasticsearch":
             migration(address).run(1, None)
         with closing(open_index(address)) as index:
             report("")
-            match self._case.work:
-                case "crawl" | "desk":
+            match self._case.job:
+                case "crawl" | "clustering":
                     self._store(index, stories, report)
                 case "digest":
-                    self._digest(index)
+                    self._compose_digest(index)
                 case "backup":
                     create_backup(
                         index, self._config, self._case.folder / "backups", day(self._start + 3 + self._attempt)
@@ -108,19 +103,19 @@ class Work:
             batch = stories[start : start + BATCH]
             index.put(batch)
             report(" ".join(story.id for story in batch))
-            if self._case.work == "desk":
+            if self._case.job == "clustering":
                 index.cluster_pending()
 
-    def _digest(self, index: Index) -> None:
-        shelf, date = DigestStore(self._config.digest_dir, "UTC"), day(self._start).date()
+    def _compose_digest(self, index: Index) -> None:
+        store, date = DigestStore(self._config.digest_dir, "UTC"), day(self._start).date()
         load_or_compose(
-            shelf, date, self._clock.now, lambda: compose_day(index, shelf, date, self._clock, per_person=5), save=True
+            store, date, self._clock.now, lambda: compose_day(index, store, date, self._clock, per_person=5), save=True
         )
 
-    def wrong(self, acknowledged: Sequence[str]) -> Iterator[str]:
+    def find_problems(self, acknowledged: Sequence[str]) -> Iterator[str]:
         """Describe lost, duplicated or silently missing data, both now and after running the job again."""
-        initial_count = STORIES // 3 if self._case.work in ("crawl", "desk") else STORIES
-        initial_ids = {story.id for story in self.stories()[:initial_count]}
+        initial_count = STORIES // 3 if self._case.job in ("crawl", "clustering") else STORIES
+        initial_ids = {story.id for story in self.make_stories()[:initial_count]}
         with closing(open_index(self._case.address)) as index:
             yield from self._check_missing(index, initial_ids | {*acknowledged})
         yield from self._check_digest()
@@ -128,16 +123,16 @@ class Work:
         self.run(self._case.address, lambda _: None)
         with closing(open_index(self._case.address)) as index:
             index.refresh()
-            yield from self._check_missing(index, {story.id for story in self.stories()}, is_done=True)
+            yield from self._check_missing(index, {story.id for story in self.make_stories()}, is_done=True)
             yield from self._check_duplicates(index)
-        yield from self._check_digest(is_done=self._case.work == "digest")
+        yield from self._check_digest(is_done=self._case.job == "digest")
         yield from self._check_backup()
 
     def _check_missing(self, index: Index, expected_ids: set[str], *, is_done: bool = False) -> Iterator[str]:
         try:
             index.refresh()
             stored_ids = {story.id for story in index.scan(Exact("site", self._site))}
-            answer = index.search(
+            response = index.search(
                 Search(And((Words("zora"), Exact("site", self._site))), deduplicated=False, limit=100)
             )
         except AggregatorError as error:  # an explicit error is acceptable until the job has run again
@@ -146,19 +141,19 @@ class Work:
             return
         if missing := expected_ids - stored_ids:
             yield f"{len(missing)} of {len(expected_ids)} stories are lost"
-        if missing := expected_ids - {hit.story.id for hit in answer.hits}:
+        if missing := expected_ids - {hit.story.id for hit in response.hits}:
             yield f"{len(missing)} of {len(expected_ids)} stories are missing from search results without an error"
 
     def _check_duplicates(self, index: Index) -> Iterator[str]:
         ids = [story.id for story in index.scan(Exact("site", self._site))]
         if len(ids) != len({*ids}):
             yield f"{len(ids) - len({*ids})} stories are stored twice"
-        stored = [story for story in index.get([story.id for story in self.stories()]) if story]
+        stored = [story for story in index.get([story.id for story in self.make_stories()]) if story]
         if any(story.revision != 1 for story in stored):
             yield "a story has a second revision of the same text"
-        copies = {story.id for story in stored if story.duplicate_of}
-        if len(copies) != STORIES // 3:
-            yield f"{len(copies)} duplicates were detected instead of {STORIES // 3}"
+        duplicate_ids = {story.id for story in stored if story.duplicate_of}
+        if len(duplicate_ids) != STORIES // 3:
+            yield f"{len(duplicate_ids)} duplicates were detected instead of {STORIES // 3}"
 
     def _check_digest(self, *, is_done: bool = False) -> Iterator[str]:
         digest = DigestStore(self._config.digest_dir, "UTC").load(day(self._start).date())

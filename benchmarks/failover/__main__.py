@@ -21,7 +21,7 @@ from benchmarks.failover.clients import path_of
 from benchmarks.failover.machines import DELAY_S
 from benchmarks.failover.news import Article, invent_articles
 from benchmarks.failover.nodes import ElasticCluster
-from benchmarks.failover.run import Newsroom, Observations
+from benchmarks.failover.run import FailoverRun, Observations
 from benchmarks.results import Results
 
 JITTER_S = DELAY_S / 4  # the times are taken at the outlets, on a busy machine
@@ -30,31 +30,31 @@ JITTER_S = DELAY_S / 4  # the times are taken at the outlets, on a busy machine
 def observe(folder: Path, cluster: ElasticCluster, articles: Sequence[Article], *, with_failures: bool) -> Observations:
     print("with failures:" if with_failures else "undisturbed:", flush=True)
     with ExitStack() as stack:
-        return Newsroom(stack, folder, cluster, articles).run(with_failures=with_failures)
+        return FailoverRun(stack, folder, cluster, articles).run(with_failures=with_failures)
 
 
-def events_of(run: Observations) -> checks.Groups:
+def group_by_event(run: Observations) -> checks.Groups:
     return checks.group((path_of(story.url), story.cluster) for story in run.stories)
 
 
-def threads_of(run: Observations) -> checks.Groups:
+def group_by_thread(run: Observations) -> checks.Groups:
     return checks.group((path_of(story.url), story.thread) for story in run.stories)
 
 
-def find_problems(articles: Sequence[Article], calm: Observations, run: Observations) -> dict[str, list[str]]:
+def find_problems(articles: Sequence[Article], undisturbed: Observations, run: Observations) -> dict[str, list[str]]:
     """The problems of *run*, by the name of their floor. calm: the undisturbed run."""
     event_numbers = {article.path: article.event for article in articles}
     invented_events = checks.group(event_numbers.items())
     invented_threads = checks.group((article.path, article.couple) for article in articles)
     return {
-        "timeouts": [*calm.timeouts, *run.timeouts],
+        "timeouts": [*undisturbed.timeouts, *run.timeouts],
         "not_indexed_once": checks.not_indexed_once(event_numbers, (path_of(story.url) for story in run.stories)),
         "not_as_invented": [  # two runs would also agree if neither had any thread
-            *checks.different_groups(invented_events, events_of(calm)),
-            *checks.different_groups(invented_threads, threads_of(calm)),
+            *checks.different_groups(invented_events, group_by_event(undisturbed)),
+            *checks.different_groups(invented_threads, group_by_thread(undisturbed)),
         ],
-        "different_events": checks.different_groups(events_of(calm), events_of(run)),
-        "different_threads": checks.different_groups(threads_of(calm), threads_of(run)),
+        "different_events": checks.different_groups(group_by_event(undisturbed), group_by_event(run)),
+        "different_threads": checks.different_groups(group_by_thread(undisturbed), group_by_thread(run)),
         "early_requests": [
             f"{outlet}: {problem}"
             for outlet, arrivals_s in run.arrivals_s.items()
@@ -71,34 +71,34 @@ def find_problems(articles: Sequence[Article], calm: Observations, run: Observat
 def describe(results: Results, run: Observations) -> None:
     """Print how much there was to check."""
     results.record(
-        f"{len(run.stories)} stories in {len(events_of(run))} events and {len(threads_of(run))} threads, "
-        f"in {run.took_s:.0f} s"
+        f"{len(run.stories)} stories in {len(group_by_event(run))} events and {len(group_by_thread(run))} threads, "
+        f"in {run.elapsed_s:.0f} s"
     )
     gaps_s = [later - earlier for times in run.arrivals_s.values() for earlier, later in pairwise(sorted(times))]
     requests = sum(map(len, run.arrivals_s.values()))
     results.record(f"{requests} requests, at least {min(gaps_s, default=0):.2f} s apart; the delay is {DELAY_S} s")
     results.record(
         f"{len(set(run.alerts))} alerts in {len({alert.message for alert in run.alerts})} messages; "
-        f"{len(run.alerts) - len(set(run.alerts))} came again with the same id"
+        f"{len(run.alerts) - len(set(run.alerts))} were repeated with the same id"
     )
     errors = Counter(search.error for search in run.searches if search.error)
     results.record(
         f"{len(run.searches)} searches, {errors.total()} errors; "
-        f"the slowest took {max(search.took_s for search in run.searches):.1f} s",
+        f"the slowest took {max(search.elapsed_s for search in run.searches):.1f} s",
         answered_share=1 - errors.total() / len(run.searches),
     )
     for error, count in errors.most_common():
         print(f"  {count} x {error}")
 
 
-def report(articles: Sequence[Article], calm: Observations, run: Observations) -> Results:
+def report(articles: Sequence[Article], undisturbed: Observations, run: Observations) -> Results:
     """Print and return the results."""
     results = Results()
-    for title, observations in (("undisturbed", calm), ("with failures", run)):
+    for title, observations in (("undisturbed", undisturbed), ("with failures", run)):
         print(f"\n{title}:")
         describe(results, observations)
     print()
-    for name, problems in find_problems(articles, calm, run).items():
+    for name, problems in find_problems(articles, undisturbed, run).items():
         results.record("\n  ".join((f"{name.replace('_', ' ')}: {len(problems)}", *problems)), **{name: len(problems)})
     return results
 
@@ -113,12 +113,12 @@ def main() -> None:
         folder.chmod(0o755)  # under root, the nodes run as another user
         try:
             cluster.start()
-            calm = observe(folder / "undisturbed", cluster, articles, with_failures=False)
+            undisturbed = observe(folder / "undisturbed", cluster, articles, with_failures=False)
             run = observe(folder / "failures", cluster, articles, with_failures=True)
         finally:
             if options.logs:
                 copy_logs(folder, options.logs)
-    report(articles, calm, run).check_floors("failover")
+    report(articles, undisturbed, run).check_floors("failover")
 
 
 def copy_logs(source: Path, target: Path) -> None:

@@ -1,4 +1,4 @@
-"""What must hold after a run. Each check returns one line for each problem. Articles are named by their paths."""
+"""The checks of a run. Each check returns one line for each problem. Articles are named by their paths."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
@@ -14,7 +14,7 @@ class SearchOutcome:
 
     paths: tuple[str, ...]
     error: str = ""
-    took_s: float = 0.0
+    elapsed_s: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,13 +26,13 @@ class ReceivedAlert:
     is_update: bool = False
 
 
-def not_indexed_once(offered: Collection[str], indexed: Iterable[str]) -> list[str]:
-    """Stories that are missing, repeated, or were never offered."""
+def not_indexed_once(published: Collection[str], indexed: Iterable[str]) -> list[str]:
+    """List the stories that are missing, repeated, or were never published."""
     counts = Counter(indexed)
     return [
         f"{path} is in the index {counts[path]} times"
-        for path in sorted({*offered, *counts})
-        if counts[path] != (path in offered)
+        for path in sorted({*published, *counts})
+        if counts[path] != (path in published)
     ]
 
 
@@ -45,9 +45,9 @@ def group(labels: Iterable[tuple[str, Hashable]]) -> Groups:
     return frozenset(map(frozenset, groups.values()))
 
 
-def different_groups(expected: Groups, found: Groups) -> list[str]:
+def different_groups(expected: Groups, actual: Groups) -> list[str]:
     """The groups that only one side has."""
-    sides = (("missing", expected - found), ("unexpected", found - expected))
+    sides = (("missing", expected - actual), ("unexpected", actual - expected))
     return sorted(f"{side}: {' '.join(sorted(paths))}" for side, groups in sides for paths in groups)
 
 
@@ -64,7 +64,7 @@ def early_requests(arrivals_s: Iterable[float], delay_s: float, jitter_s: float)
 
 
 def repeated_alerts(alerts: Iterable[ReceivedAlert], events: Mapping[str, int]) -> list[str]:
-    """Events that were announced, or updates that were sent, under several message ids. events: by path."""
+    """List the events and updates that were sent under several message ids. events: by path."""
     messages = defaultdict(set)
     for alert in alerts:
         subject = f"the update {alert.path}" if alert.is_update else f"event {events[alert.path]}"
@@ -73,13 +73,13 @@ def repeated_alerts(alerts: Iterable[ReceivedAlert], events: Mapping[str, int]) 
 
 
 def unreported_threads(alerts: Iterable[ReceivedAlert], threads: Groups) -> list[str]:
-    """Threads without any alert. A watch that sends nothing would pass `repeated_alerts`."""
+    """List the threads without any alert. A watch that sends nothing would pass `repeated_alerts`."""
     reported = {alert.path for alert in alerts}
     return sorted(f"no alert for the thread of {min(paths)}" for paths in threads if reported.isdisjoint(paths))
 
 
 def partial_results(outcomes: Sequence[SearchOutcome], expected: Collection[str]) -> list[str]:
-    """Searches that gave no error, and did not find each expected story once."""
+    """List the searches that gave no error, and did not find each expected story once."""
     return [
         f"search {number} found {len(outcome.paths)} stories, which are not the {len(expected)} that match"
         for number, outcome in enumerate(outcomes)

@@ -1,4 +1,4 @@
-"""What users do while the cluster fails: one keeps searching, and one receives the alerts of a watch."""
+"""The clients during a run: a thread that keeps searching, and a webhook that receives the alerts of a watch."""
 
 import json
 import time
@@ -22,18 +22,18 @@ PAGE_SIZE = 12
 
 
 def path_of(url: str) -> str:
-    """What identifies an article in every run; the port does not."""
+    """Return the path of a URL. Unlike the port, it is the same in every run."""
     return urlsplit(url).path
 
 
 @contextmanager
 def keep_searching(address: str, query: Node) -> Iterator[list[SearchOutcome]]:
-    """Search in a thread, in three ways by turns. Yields the list that the outcomes are added to."""
+    """Search in a thread, alternating between three methods. Yields the list that the outcomes are added to."""
     outcomes: list[SearchOutcome] = []
     stopping = Event()
 
     def run(index: Index) -> None:
-        for search in cycle((_ranked, _page_by_page, _export)):
+        for search in cycle((_search_ranked, _search_page_by_page, _export)):
             started_s = time.monotonic()
             try:
                 paths, error = tuple(path_of(story.url) for story in search(index, query)), ""
@@ -44,19 +44,19 @@ def keep_searching(address: str, query: Node) -> Iterator[list[SearchOutcome]]:
                 return
 
     with closing(open_index(address)) as index, ThreadPoolExecutor(1) as pool:
-        searching = pool.submit(run, index)
+        future = pool.submit(run, index)
         try:
             yield outcomes
         finally:
             stopping.set()
-            searching.result()  # any other exception is a fault
+            future.result()  # any other exception is a fault
 
 
-def _ranked(index: Index, query: Node) -> Iterator[Story]:
+def _search_ranked(index: Index, query: Node) -> Iterator[Story]:
     return (hit.story for hit in index.search(Search(query, limit=100, deduplicated=False)).hits)
 
 
-def _page_by_page(index: Index, query: Node) -> Iterator[Story]:
+def _search_page_by_page(index: Index, query: Node) -> Iterator[Story]:
     search = Search(query, "newest", PAGE_SIZE, deduplicated=False)
     while True:
         response = index.search(search)
@@ -71,13 +71,13 @@ def _export(index: Index, query: Node) -> Iterator[Story]:
 
 
 class AlertReceiver(ThreadingHTTPServer):
-    """A webhook. before_answer: called once, when the next message has arrived and its sender is still waiting."""
+    """A webhook. before_response: called once, when the next message has arrived and its sender is still waiting."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _WebhookHandler)
         self.address = f"127.0.0.1:{self.server_port}"
         self.alerts: list[ReceivedAlert] = []
-        self.before_answer: Callable[[], None] | None = None
+        self.before_response: Callable[[], None] | None = None
 
 
 class _WebhookHandler(BaseHTTPRequestHandler):
@@ -88,9 +88,9 @@ class _WebhookHandler(BaseHTTPRequestHandler):
         for alert in message["alerts"]:
             received = ReceivedAlert(self.headers["webhook-id"], path_of(alert["url"]), alert["update"])
             self.server.alerts.append(received)
-        if self.server.before_answer:
-            self.server.before_answer()
-            self.server.before_answer = None
+        if self.server.before_response:
+            self.server.before_response()
+            self.server.before_response = None
         self.send_response(204)
         self.end_headers()
 

@@ -42,9 +42,9 @@ class Spider(NewsSpider):
 
 
 class Machines:
-    """folder: for the spiders, the archives and a log of each process. Call `close` to end the processes.
+    """Starts and kills the processes. Call `close` to end them all.
 
-    people: names for the gazetteer. settings: further ones, by name.
+    folder: for the spiders, the archives and the logs. people: names for the gazetteer. settings: extra settings.
     """
 
     def __init__(
@@ -70,7 +70,7 @@ class Machines:
         }
 
     def start(self) -> None:
-        """Start those that are not running."""
+        """Start the processes that are not running."""
         for name in {BEAT, *WORKERS} - self._running.keys():
             command = ["beat"] if name == BEAT else ["worker", "--name", f"{name}@%h"]
             environment = {**self._environment, "AGGREGATOR_ARCHIVE_DIR": str(self._folder / name)}
@@ -80,7 +80,7 @@ class Machines:
                     cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 )  # fmt: skip
 
-    def worker_crawling(self, site: str) -> str | None:
+    def find_crawling_worker(self, site: str) -> str | None:
         """The name of the worker that is running the crawl of a site."""
         for name, worker in self._running.items():
             with suppress(psutil.NoSuchProcess):

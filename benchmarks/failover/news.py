@@ -45,9 +45,9 @@ class Article:
 
 def invent_articles(now: datetime) -> list[Article]:
     """The same texts at every call, oldest first."""
-    chance = random.Random(1)
-    events = invented.events(chance)
-    names = (event.who for event in invented.events(chance))  # other people than those in the texts
+    rng = random.Random(1)
+    events = invented.events(rng)
+    names = (event.who for event in invented.events(rng))  # other people than those in the texts
     couples = {letter: (next(names), next(names)) for letter in sorted(set("".join(WAVES)))}
     plan = [(wave, couples[letter]) for wave, letters in enumerate(WAVES) for letter in letters]
     articles = []
@@ -55,9 +55,9 @@ def invent_articles(now: datetime) -> list[Article]:
         start = now.replace(microsecond=0) - (len(plan) - number) * EVENT_INTERVAL
         for position, outlet in enumerate(OUTLETS * STORIES_PER_EVENT):
             path = f"/story/lawsuit-{number}-report-{position}"
-            title = f"{couple[0]} sues {couple[1]} over {event.title(chance)}"
+            title = f"{couple[0]} sues {couple[1]} over {event.title(rng)}"
             published = start + timedelta(minutes=10 * position)
-            articles.append(Article(outlet, path, wave, number, couple, published, title, event.paragraphs(chance)))
+            articles.append(Article(outlet, path, wave, number, couple, published, title, event.paragraphs(rng)))
     return articles
 
 
@@ -74,13 +74,13 @@ class InventedOutlet(Site):
         self.serves_articles.set()
 
     def publish(self, articles: Sequence[Article]) -> None:
-        """Add those of the articles that are this outlet's."""
+        """Add the articles that belong to this outlet."""
         own = [article for article in articles if article.outlet == self.name]
         self._pages |= {article.path: article.html.encode() for article in own}
         self.stories += [Printed(article.path, article.published) for article in own]
 
-    def unfetched(self) -> int:
-        """How many of its articles nobody has asked for yet."""
+    def count_unfetched(self) -> int:
+        """Return the number of its articles that have not been requested yet."""
         return len(self._pages.keys() - {visit.path for visit in self.visits})
 
     def answer(self, path: str) -> tuple[int, bytes]:

@@ -36,11 +36,11 @@ class Observations:
     alerts: Sequence[ReceivedAlert]
     searches: Sequence[SearchOutcome]
     timeouts: Sequence[str]
-    took_s: float
+    elapsed_s: float
 
 
-class Newsroom:
-    """Everything but Elasticsearch is new for a run, and ends with *stack*. The index has the name of *folder*."""
+class FailoverRun:
+    """Starts all services except Elasticsearch, and registers them on *stack*. The index has the name of *folder*."""
 
     def __init__(self, stack: ExitStack, folder: Path, cluster: ElasticCluster, articles: Sequence[Article]) -> None:
         folder.mkdir()
@@ -79,8 +79,8 @@ class Newsroom:
             self._wait_until_processed()
         arrivals_s = {outlet.name: [visit.came_s for visit in outlet.visits] for outlet in self._outlets}
         stories = list(self._index.scan(Everything()))
-        took_s = time.monotonic() - self._started_s
-        return Observations(stories, arrivals_s, self._receiver.alerts, searches, self._timeouts, took_s)
+        elapsed_s = time.monotonic() - self._started_s
+        return Observations(stories, arrivals_s, self._receiver.alerts, searches, self._timeouts, elapsed_s)
 
     def _publish(self, wave: int) -> None:
         for outlet in self._outlets:
@@ -88,24 +88,30 @@ class Newsroom:
         self._log(f"wave {wave} is published")
 
     def _kill_master(self) -> None:
-        """At the worst time: a watch has yet to record that its message has arrived, and a crawl to store stories."""
+        """Kill the master before a watch has recorded its delivery, and before a crawl has stored its stories."""
         slow_outlet = self._outlets[-1]
         slow_outlet.serves_articles.clear()
 
         def kill() -> None:
             name = self._cluster.kill_master()
-            self._log(f"killed the master {name} during an alert, with {slow_outlet.unfetched()} pages left to fetch")
+            self._log(
+                f"killed the master {name} during an alert, with {slow_outlet.count_unfetched()} pages left to fetch"
+            )
             slow_outlet.serves_articles.set()
 
-        self._receiver.before_answer = kill
+        self._receiver.before_response = kill
         self._wait("an alert", slow_outlet.serves_articles.is_set)
 
     def _kill_worker(self) -> None:
         def try_to_kill() -> bool:
             for outlet in self._outlets:
-                if outlet.unfetched() in UNFETCHED_AT_KILL and (name := self._machines.worker_crawling(outlet.name)):
+                if outlet.count_unfetched() in UNFETCHED_AT_KILL and (
+                    name := self._machines.find_crawling_worker(outlet.name)
+                ):
                     self._machines.kill(name)
-                    self._log(f"killed {name}, which had {outlet.unfetched()} pages of {outlet.name} left to fetch")
+                    self._log(
+                        f"killed {name}, which had {outlet.count_unfetched()} pages of {outlet.name} left to fetch"
+                    )
                     return True
             return False
 
@@ -117,13 +123,13 @@ class Newsroom:
         self._log("the worker and the node are back, and the cluster is green")
 
     def _wait_until_indexed(self) -> None:
-        offered = sum(len(outlet.stories) for outlet in self._outlets)
+        published = sum(len(outlet.stories) for outlet in self._outlets)
         everything = Search(limit=0, deduplicated=False)
-        if self._wait(f"{offered} stories", lambda: self._index.search(everything).total >= offered):
-            self._log(f"{offered} stories are indexed")
+        if self._wait(f"{published} stories", lambda: self._index.search(everything).total >= published):
+            self._log(f"{published} stories are indexed")
 
     def _wait_until_processed(self) -> None:
-        """Until a check of the watch has seen all stories. It starts by clustering them and refreshing the index."""
+        """Wait until a check of the watch has seen all stories. A check starts by clustering them and refreshing the index."""
         self._wait_until_indexed()
         indexed_at = datetime.now(UTC)
 
@@ -134,10 +140,10 @@ class Newsroom:
 
         self._wait("a check of the watch", is_checked)
 
-    def _wait(self, subject: str, has_come: Callable[[], bool]) -> bool:
+    def _wait(self, subject: str, condition: Callable[[], bool]) -> bool:
         while time.monotonic() - self._started_s < RUN_LIMIT_S:
             with suppress(IndexUnavailable):
-                if has_come():
+                if condition():
                     return True
             time.sleep(POLL_S)
         self._timeouts.append(f"gave up waiting for {subject}")

@@ -18,28 +18,28 @@ from trafilatura.settings import Document
 POOL = ProcessPoolExecutor(2)
 
 
-def read(html: bytes, url: str) -> dict[str, Any]:
-    """Title, author, date and text of a page."""
+def extract(html: bytes, url: str) -> dict[str, Any]:
+    """Return the title, author, date and text of a page."""
     document = bare_extraction(html, url=url, with_metadata=True)
     fields = document.as_dict() if isinstance(document, Document) else {}
     return {"url": url, **{name: fields.get(name) for name in ("title", "author", "date", "text")}}
 
 
-class Yardstick(scrapy.Spider):
+class BaselineSpider(scrapy.Spider):
     """Follows the links in the feeds and extracts each page."""
 
-    name = "yardstick"
+    name = "baseline"
 
     async def start(self) -> AsyncIterator[scrapy.Request]:
         for feed in sys.argv[2:]:
-            yield scrapy.Request(feed, self.feed)
+            yield scrapy.Request(feed, self.parse_feed)
 
-    async def feed(self, response: Response) -> AsyncIterator[scrapy.Request]:
+    async def parse_feed(self, response: Response) -> AsyncIterator[scrapy.Request]:
         for link in response.xpath("//item/link/text()").getall():
-            yield scrapy.Request(link, self.story)
+            yield scrapy.Request(link, self.parse_story)
 
-    async def story(self, response: Response) -> dict[str, Any]:
-        return await asyncio.get_running_loop().run_in_executor(POOL, read, response.body, response.url)
+    async def parse_story(self, response: Response) -> dict[str, Any]:
+        return await asyncio.get_running_loop().run_in_executor(POOL, extract, response.body, response.url)
 
 
 if __name__ == "__main__":
@@ -55,6 +55,6 @@ if __name__ == "__main__":
             "LOG_LEVEL": "WARNING",
         }
     )
-    process.crawl(Yardstick)
+    process.crawl(BaselineSpider)
     process.start()
     POOL.shutdown()

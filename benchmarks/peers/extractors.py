@@ -1,4 +1,4 @@
-"""Runs one extractor as a process: `PYTHON extractors.py READER`.
+"""Runs one extractor as a process: `PYTHON extractors.py NAME`.
 
 Reads JSON Lines {id, url, file} from standard input, where file is a gzipped page. Answers each with
 {id, title, authors, published, updated, body, cpu_s, peak_kib}, omitting fields that the extractor lacks. After an
@@ -15,11 +15,11 @@ from pathlib import Path
 from typing import Any
 
 Fields = Mapping[str, Any]
-Reader = Callable[[bytes, str], Fields]
+Extractor = Callable[[bytes, str], Fields]
 META_CHARSET = re.compile(rb"""<meta[^>]{0,200}charset=["']?([\w-]+)""", re.I)
 
 
-def ours() -> Reader:
+def ours() -> Extractor:
     """This project's extraction, date parsing and page classification."""
     from datetime import UTC, datetime
 
@@ -30,7 +30,7 @@ def ours() -> Reader:
     from aggregator.reading.extract import extract
     from aggregator.reading.kind import kinds
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         try:
             reading = Reading.open(Page(url=url, body=html, site="benchmark", fetched=datetime.now(UTC)))
         except Drop as drop:
@@ -52,10 +52,10 @@ def ours() -> Reader:
             "updated": updated, "body": story.body,
         }  # fmt: skip
 
-    return read
+    return extract_fields
 
 
-def trafilatura(**options: Any) -> Reader:
+def trafilatura(**options: Any) -> Extractor:
     """trafilatura with metadata extraction, to match the fields that we extract."""
     import logging
 
@@ -63,7 +63,7 @@ def trafilatura(**options: Any) -> Reader:
 
     logging.disable(logging.CRITICAL)
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         document = bare_extraction(html, url=url, with_metadata=True, include_comments=False, **options)
         fields = document.as_dict() if document is not None and not isinstance(document, dict) else {}
         authors = [name.strip() for name in (fields.get("author") or "").split(";") if name.strip()]
@@ -72,42 +72,42 @@ def trafilatura(**options: Any) -> Reader:
             "body": fields.get("text"),
         }  # fmt: skip
 
-    return read
+    return extract_fields
 
 
-def newspaper4k() -> Reader:
+def newspaper4k() -> Extractor:
     """newspaper4k, without network access."""
     from newspaper import Article
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         article = Article(url, fetch_images=False)
         article.download(input_html=decode_html(html))
         article.parse()
         published = article.publish_date.isoformat() if article.publish_date else None
         return {"title": article.title, "authors": article.authors, "published": published, "body": article.text}
 
-    return read
+    return extract_fields
 
 
-def news_please() -> Reader:
+def news_please() -> Extractor:
     """news-please, which combines several extractors."""
     from newsplease import NewsPlease
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         article = NewsPlease.from_html(decode_html(html), url, fetch_images=False)
         published = article.date_publish.isoformat() if article.date_publish else None
         return {"title": article.title, "authors": article.authors, "published": published, "body": article.maintext}
 
-    return read
+    return extract_fields
 
 
-def goose3() -> Reader:
+def goose3() -> Extractor:
     """goose3, without fetching images."""
     from goose3 import Goose
 
     goose = Goose({"enable_image_fetching": False})
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         article = goose.extract(raw_html=decode_html(html))
         published = article.publish_datetime_utc
         return {
@@ -115,24 +115,24 @@ def goose3() -> Reader:
             "published": published.isoformat() if published else article.publish_date, "body": article.cleaned_text,
         }  # fmt: skip
 
-    return read
+    return extract_fields
 
 
-def readability() -> Reader:
+def readability() -> Extractor:
     """readability-lxml, which extracts only the title and body."""
     from lxml.html import fromstring
     from readability import Document
 
-    def read(html: bytes, url: str) -> Fields:
+    def extract_fields(html: bytes, url: str) -> Fields:
         document = Document(decode_html(html))
         tree: Any = fromstring(document.summary(html_partial=True))
         lines = (" ".join(line.split()) for line in tree.text_content().split("\n"))
         return {"title": document.short_title(), "body": "\n".join(line for line in lines if line)}
 
-    return read
+    return extract_fields
 
 
-READERS: Mapping[str, Callable[[], Reader]] = {
+EXTRACTORS: Mapping[str, Callable[[], Extractor]] = {
     "ours": ours,
     "trafilatura": trafilatura,
     "precision": lambda: trafilatura(favor_precision=True),
@@ -153,7 +153,7 @@ def decode_html(html: bytes) -> str:
         return html.decode("utf-8", "replace")
 
 
-def peak_kib() -> int:
+def read_peak_kib() -> int:
     """This program's peak memory. `getrusage` would include the process's memory before the exec."""
     lines = Path("/proc/self/status").read_text(encoding="utf-8").splitlines()
     return next(int(line.split()[1]) for line in lines if line.startswith("VmHWM"))
@@ -163,18 +163,18 @@ def main() -> None:
     """Answer requests until standard input is closed."""
     out = sys.stdout
     sys.stdout = sys.stderr  # keeps an extractor's own output out of the answers
-    read = READERS[sys.argv[1]]()
+    extract_fields = EXTRACTORS[sys.argv[1]]()
     for line in sys.stdin:
         task = json.loads(line)
         html = gzip.decompress(Path(task["file"]).read_bytes())
         started_s = time.process_time()
         try:
-            fields = read(html, task["url"])
+            fields = extract_fields(html, task["url"])
         except Exception as error:  # noqa: BLE001 - its failures are counted as empty pages
             fields = {"error": repr(error)[:200]}
         cost = {
             "cpu_s": time.process_time() - started_s,
-            "peak_kib": peak_kib(),
+            "peak_kib": read_peak_kib(),
         }
         out.write(json.dumps({"id": task["id"], **fields, **cost}, default=str) + "\n")
         out.flush()

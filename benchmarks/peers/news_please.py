@@ -8,7 +8,7 @@ from pathlib import Path
 from newsplease import NewsPlease
 
 
-def read(url: str) -> str:
+def fetch_and_extract(url: str) -> str:
     """Fetch and extract one page, and return it as a JSON line."""
     try:
         article = NewsPlease.from_url(url, fetch_images=False)  # the images are on external hosts
@@ -19,4 +19,6 @@ def read(url: str) -> str:
 
 if __name__ == "__main__":
     with ProcessPoolExecutor(2) as pool, Path(sys.argv[1]).open("w") as out:
-        out.writelines(line + "\n" for line in pool.map(read, json.loads(Path(sys.argv[2]).read_text()), chunksize=4))
+        out.writelines(
+            line + "\n" for line in pool.map(fetch_and_extract, json.loads(Path(sys.argv[2]).read_text()), chunksize=4)
+        )

@@ -1,4 +1,4 @@
-"""spaCy's small English model: PYTHON_OF_ITS_ENVIRONMENT spacy_names.py IN.jsonl OUT.jsonl.
+"""Finds names with spaCy's small English model, in a separate environment: `python spacy_names.py IN.jsonl OUT.jsonl`.
 
 Writes {id, title: [name], text: [name]} for each story, and prints {build_s, tag_s} in CPU seconds.
 """

@@ -1,4 +1,4 @@
-"""A logistic regression of scikit-learn: PYTHON_OF_ITS_ENVIRONMENT weights.py ROWS.json OUT.json.
+"""Fits a logistic regression with scikit-learn, in a separate environment: `python weights.py ROWS.json OUT.json`.
 
 ROWS: {names, rows: [[number]], stories: [bool], weights: [number], folds: [int]}. Writes {bias, weights: {name:
 number}, held_out: [score]}, the last in log odds, from a model fitted without the row's fold.

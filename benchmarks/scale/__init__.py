@@ -1,1 +1,1 @@
-"""What a large index costs: `python -m benchmarks.scale`."""
+"""The cost of a large index: `python -m benchmarks.scale`."""

@@ -1,4 +1,4 @@
-"""What a large index costs: `python -m benchmarks.scale [--sizes 100000 1000000] [--backend NAME] [--keep DIR]`.
+"""The cost of a large index: `python -m benchmarks.scale [--sizes 100000 1000000] [--backend NAME] [--keep DIR]`.
 
 Fills an index of each size with invented stories (`benchmarks/corpus.py`). Then it times searches, pages, adding
 stories and a backup, and measures disk and memory. Each index has its own process, and these take turns, so that a busy
@@ -60,12 +60,12 @@ class ScaleBenchmark:
             indexes = [stack.enter_context(closing(open_index(address))) for address in self._addresses]
             for reader in readers:
                 for request in chain(*reader.requests(turn=1).values()):
-                    reader.answer(request)
-            for kind, costs in _answer_in_turns(readers, indexes).items():
-                elapsed = [[cost.elapsed_ms for cost in of_size] for of_size in costs]
+                    reader.time_request(request)
+            for kind, costs in _time_requests_in_turns(readers, indexes).items():
+                elapsed = [[cost.elapsed_ms for cost in size_costs] for size_costs in costs]
                 self.report(f"{kind}, median", "ms", [median(times) for times in elapsed])
                 self.report(f"{kind}, p95", "ms", [p95(times) for times in elapsed])
-                self.report(f"{kind}, CPU", "ms", [median(cost.cpu_ms for cost in of_size) for of_size in costs])
+                self.report(f"{kind}, CPU", "ms", [median(cost.cpu_ms for cost in size_costs) for size_costs in costs])
             self._report_memory("reading", readers)
 
     def write(self) -> None:
@@ -106,15 +106,17 @@ class ScaleBenchmark:
         self.report(f"{activity}, mapped files", "MB", mapped)
 
 
-def _answer_in_turns(readers: Sequence[ReadingWorkload], indexes: Sequence[Index]) -> Mapping[str, list[list[Cost]]]:
-    """For each kind of request, its costs in each index."""
+def _time_requests_in_turns(
+    readers: Sequence[ReadingWorkload], indexes: Sequence[Index]
+) -> Mapping[str, list[list[Cost]]]:
+    """Return the costs of each kind of request in each index."""
     requests = [reader.requests(turn=0) for reader in readers]
     costs: dict[str, list[list[Cost]]] = {kind: [[] for _ in readers] for kind in requests[0]}
     for kind, by_index in costs.items():
-        for one_each in zip(*(of_reader[kind] for of_reader in requests), strict=True):
-            for reader, index, request, of_index in zip(readers, indexes, one_each, by_index, strict=True):
+        for turn_requests in zip(*(reader_requests[kind] for reader_requests in requests), strict=True):
+            for reader, index, request, index_costs in zip(readers, indexes, turn_requests, by_index, strict=True):
                 rewrite_newest_story(index)
-                of_index.append(reader.answer(request))
+                index_costs.append(reader.time_request(request))
     return costs
 
 
@@ -124,13 +126,13 @@ def _take_snapshot(address: str) -> float:
     with Elasticsearch(url, request_timeout=SNAPSHOT_TIMEOUT_S) as client:
         client.snapshot.create_repository(name=name, body={"type": "fs", "settings": {"location": name}})
         try:
-            answer = client.snapshot.create(
+            response = client.snapshot.create(
                 repository=name, snapshot="first", indices=f"{name}-*", wait_for_completion=True
             )
             client.snapshot.delete(repository=name, snapshot="first")
         finally:
             client.snapshot.delete_repository(name=name)
-    return float(answer["snapshot"]["duration_in_millis"]) / 1000
+    return float(response["snapshot"]["duration_in_millis"]) / 1000
 
 
 def measure(results: Results, backend: str, addresses: Mapping[int, str], parts: Sequence[str]) -> None:

@@ -1,4 +1,4 @@
-"""What readers and crawls do with an index of invented stories. Each workload runs in a process of its own."""
+"""Searches, writes and backups on an index of invented stories. Each workload runs in a process of its own."""
 
 import gc
 import random
@@ -26,9 +26,9 @@ from aggregator.search import Searcher, SearchRequest, lookup
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
-from benchmarks.corpus import SITES, Corpus, Query, misspelt, page_record, person_id, time_of
+from benchmarks.corpus import SITES, Corpus, Query, make_page_record, misspell, person_id, time_of
 
-NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed of each kind
+NAMES, OTHER_QUERIES, PAGES = 100, 240, 20  # timed requests of each kind
 NAME_KINDS = ("name", "nickname", "misspelt name", "news")
 REPORT_PEOPLE = 3
 LONG_WORD_CHARS = 8  # a search corrects two mistakes in such a word, which is the slowest kind
@@ -55,7 +55,7 @@ class Workload:
         self._peak_mb = 0.0, 0.0
 
     def peak_mb(self) -> tuple[float, float]:
-        """The most memory after any step: the process's own, and that of mapped files, which the system can reclaim."""
+        """The peak memory after any step: the process's own, and that of mapped files, which the system can reclaim."""
         return self._peak_mb
 
     def close(self) -> None:
@@ -104,7 +104,7 @@ class ReadingWorkload(Workload):
             "name search": [Query("name", name) for name in names],
             "word search": [query for query in queries if query.kind not in NAME_KINDS][:OTHER_QUERIES],
             "correct word": [Query("words", word) for word in long_words[(turn + 2) * PAGES :][:PAGES]],
-            "misspelt word": [Query("words", misspelt(word, rng)) for word in long_words[turn * PAGES :][:PAGES]],
+            "misspelt word": [Query("words", misspell(word, rng)) for word in long_words[turn * PAGES :][:PAGES]],
             "front page": [f"/?day={day}" for day in days[:PAGES]],
             "celebrity page": [f"/celebrities/{person}" for person in people[:PAGES]],
             "thread": [f"/threads/{thread.value}" for thread in threads],
@@ -114,7 +114,7 @@ class ReadingWorkload(Workload):
             ],
         }
 
-    def answer(self, request: Request) -> Cost:
+    def time_request(self, request: Request) -> Cost:
         """Answer a request with an empty cache."""
         self._context.cache.clear()
         self._start()
@@ -132,31 +132,31 @@ class WritingWorkload(Workload):
     def __init__(self, address: str) -> None:
         super().__init__(address)
         self._stories = Corpus().stories((TIMED_BATCHES + 1) * BATCH_SIZE, self._size)
-        self._inventing_s = 0.0
+        self._generating_s = 0.0
         self.add_batch()  # loads the stories of the last weeks for comparison
         self._index.refresh()
-        self._first_cpu_s = time.process_time() - self._inventing_s
+        self._first_cpu_s = time.process_time() - self._generating_s
 
     def add_batch(self) -> Cost:
         """Add BATCH_SIZE stories. A background thread makes them searchable later."""
         started_s = time.thread_time()
         batch = list(islice(self._stories, BATCH_SIZE))
-        self._inventing_s += time.thread_time() - started_s
+        self._generating_s += time.thread_time() - started_s
         self._start()
         self._index.get_pages([story.url for story in batch])
         self._index.put(batch)
-        self._index.put_pages([page_record(story) for story in batch])
+        self._index.put_pages([make_page_record(story) for story in batch])
         self._index.cluster_pending()
         return self._stop()
 
     def finish(self) -> float:
         """Make the timed stories searchable, and return the CPU time of all threads for each, in ms."""
         self._index.refresh()
-        return 1000 * (time.process_time() - self._first_cpu_s - self._inventing_s) / (TIMED_BATCHES * BATCH_SIZE)
+        return 1000 * (time.process_time() - self._first_cpu_s - self._generating_s) / (TIMED_BATCHES * BATCH_SIZE)
 
 
 class BackupWorkload(Workload):
-    """What `aggregator backup` does."""
+    """Creates a backup, as `aggregator backup` does."""
 
     def back_up(self, folder: Path) -> Cost:
         """Add a backup to a folder."""

@@ -9,7 +9,7 @@ from benchmarks.failover.checks import ReceivedAlert, SearchOutcome
 from benchmarks.failover.news import invent_articles
 
 
-def test_missing_repeated_and_unknown_stories_are_found():
+def test_missing_repeated_and_unknown_stories_are_reported():
     assert checks.not_indexed_once({"a", "b"}, ["b", "a"]) == []
     assert checks.not_indexed_once({"a", "b", "c"}, ["b", "b", "c", "d"]) == [
         "a is in the index 0 times",
@@ -28,17 +28,17 @@ def test_groups_are_compared_by_their_stories_and_not_by_their_ids():
     ("arrivals_s", "count"),
     [
         ([0, 1, 2, 30], 0),
-        ([0, 1.2, 2, 3], 0),  # one was late
+        ([0, 1.2, 2, 3], 0),  # the second request was late
         ([30, 0, 30.5], 1),
         ([0, 0.9, 1.8, 2.7], 1),  # always a little too fast
         ([0, 0.5, 1, 1.5], 3),  # two crawlers
     ],
 )
-def test_early_requests(arrivals_s, count):
+def test_requests_that_arrive_before_the_delay_are_reported(arrivals_s, count):
     assert len(checks.early_requests(arrivals_s, delay_s=1, jitter_s=0.25)) == count
 
 
-def test_an_alert_may_come_again_only_with_the_same_id():
+def test_an_alert_may_be_repeated_only_with_the_same_message_id():
     events = {"a": 1, "b": 1}
     first, update = ReceivedAlert("m1", "a"), ReceivedAlert("m2", "b", is_update=True)
     assert checks.repeated_alerts([first, first, update], events) == []
@@ -46,15 +46,15 @@ def test_an_alert_may_come_again_only_with_the_same_id():
     assert checks.repeated_alerts([update, ReceivedAlert("m3", "b", is_update=True)], events)
 
 
-def test_a_thread_without_an_alert_is_found():
+def test_a_thread_without_an_alert_is_reported():
     threads = checks.group([("a", 1), ("b", 1), ("c", 2)])
     assert checks.unreported_threads([ReceivedAlert("m1", "b")], threads) == ["no alert for the thread of c"]
 
 
-def test_a_search_must_find_everything_once_or_fail():
+def test_a_search_must_return_each_story_once_or_fail():
     assert checks.partial_results([SearchOutcome(("b", "a")), SearchOutcome((), "unavailable")], {"a", "b"}) == []
-    wrong = [SearchOutcome(()), SearchOutcome(("a",)), SearchOutcome(("a", "a")), SearchOutcome(("a", "b", "b"))]
-    assert len(checks.partial_results(wrong, {"a", "b"})) == len(wrong)
+    bad_outcomes = [SearchOutcome(()), SearchOutcome(("a",)), SearchOutcome(("a", "a")), SearchOutcome(("a", "b", "b"))]
+    assert len(checks.partial_results(bad_outcomes, {"a", "b"})) == len(bad_outcomes)
 
 
 def test_each_invented_thread_has_several_events():
