@@ -21,7 +21,7 @@ from aggregator.attribution import Attributor, Outlets, load
 from benchmarks import labelled
 from benchmarks.resources import measure_command
 from benchmarks.results import Results
-from tests.attribution.passages import passages, scored
+from tests.support.attribution_passages import load_passages, score_passages
 
 ROOT = Path(__file__).parent.parent
 PASSES = 3  # over all stories when timing our attributor; the fastest counts
@@ -39,12 +39,12 @@ class SystemOutput:
 
 
 def is_held_out(row: Row) -> bool:
-    """Whether a story is in the half whose errors were never looked at."""
+    """Return whether a story is in the half whose errors were never looked at."""
     return int(sha256(str(row["id"]).encode()).hexdigest(), 16) % 2 == 1
 
 
 def count_words(rows: Iterable[Row]) -> int:
-    """The number of words in all titles and texts."""
+    """Return the number of words in all titles and texts."""
     return sum(len(f"{row['title']} {row['text']}".split()) for row in rows)
 
 
@@ -88,7 +88,7 @@ def run_cue_patterns(rows: Sequence[Row], stories: Path, outlets: Outlets) -> Sy
 
 
 def score_stories(rows: Sequence[Row], system_output: SystemOutput, folder: Path) -> dict[str, float]:
-    """The figures of the scorer that comes with the labels."""
+    """Return the figures of the scorer that comes with the labels."""
     gold = labelled.write_jsonl(folder / "gold.jsonl", rows)
     answers = ({"id": row["id"], "attributions": system_output.attributions[row["id"]]} for row in rows)
     predictions = labelled.write_jsonl(folder / "answers.jsonl", answers)
@@ -104,22 +104,22 @@ def score_stories(rows: Sequence[Row], system_output: SystemOutput, folder: Path
 
 
 def score_test_passages(system_output: SystemOutput, outlets: Outlets) -> dict[str, float]:
-    """The scores on the invented passages."""
+    """Return the scores on the invented passages."""
     ids = {item.name: item.id for item in outlets.entries.values()}
     credits: dict[str, dict[str, tuple[str, str | None]]] = {}
-    for passage in passages():
+    for passage in load_passages():
         passage_credits = credits.setdefault(passage.id, {})
         for item in system_output.attributions[passage.id]:
             name: str = item["outlet"]
             passage_credits.setdefault(ids.get(name, name), (item["kind"], item.get("stance")))
-    scores = scored(passages(), credits)
+    scores = score_passages(load_passages(), credits)
     return {"p": scores.precision, "r": scores.recall, "kind": scores.kinds, "stance": scores.stances}
 
 
 def collect_figures(
     rows: Sequence[Row], system_output: SystemOutput, outlets: Outlets, folder: Path
 ) -> dict[str, float]:
-    """All scores of one system by name."""
+    """Return all scores of one system by name."""
     scores = {f"passages_{name}": score for name, score in score_test_passages(system_output, outlets).items()}
     if rows:
         halves = {"stories": rows, "unread": [row for row in rows if is_held_out(row)]}
@@ -151,7 +151,7 @@ def main() -> None:
     parser.add_argument("--no-peers", action="store_true", help="without cue patterns")
     options = parser.parse_args()
     outlets, rows, results = load(), read_labelled_rows(), Results()
-    invented = [{"id": passage.id, "title": passage.title, "text": passage.text} for passage in passages()]
+    invented = [{"id": passage.id, "title": passage.title, "text": passage.text} for passage in load_passages()]
     unlabelled = [{name: row[name] for name in ("id", "title", "text")} for row in rows]
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)

@@ -25,20 +25,20 @@ Row = Mapping[str, Any]
 
 
 def read_rows(name: str) -> list[Row]:
-    """The labelled stories of one file."""
+    """Return the labelled stories of one file."""
     with labelled.locate("basis", f"{name}.jsonl").open(encoding="utf-8") as lines:
         return [json.loads(line) for line in lines]
 
 
 def predict(row: Row) -> Row:
-    """A prediction for the scorer. It skips an allegation, which has a label but no status."""
+    """Return a prediction for the scorer. It skips an allegation, which has a label but no status."""
     evidence, claim = label_text(row["title"], row["text"])
     label = evidence.label if evidence else None
     return {"id": row["id"], "status": claim.status, "basis": claim.basis, "denied": claim.denied, "label": label}
 
 
 def run_scorer(name: str, predictions: Sequence[Row]) -> str:
-    """The scorer's report, with a line for each mistake."""
+    """Return the scorer's report, with a line for each mistake."""
     with tempfile.TemporaryDirectory() as folder:
         file = labelled.write_jsonl(Path(folder, "predictions.jsonl"), predictions)
         gold = labelled.locate("basis", f"{name}.jsonl")
@@ -46,7 +46,7 @@ def run_scorer(name: str, predictions: Sequence[Row]) -> str:
 
 
 def parse_report(report: str) -> dict[str, float]:
-    """The figures of a report. Denials are counts, so that they can be added up over files."""
+    """Return the figures of a report. Denials are counts, so that they can be added up over files."""
     shown = re.findall(r"^shown ([\d.]+)", report, re.M)
     precision = re.findall(r"^precision ([\d.]+)", report, re.M)
     denial_line = next(line for line in report.splitlines() if line.startswith("  denied"))

@@ -88,7 +88,7 @@ def _measure_backend(results: Results, name: str, source: Index, address: str, s
 
 
 def _make_page_record(story: Story) -> PageRecord:
-    """The record that a crawl would store for the story's page."""
+    """Return the record that a crawl would store for the story's page."""
     etag = f'"{story.text_hash:>032}"'
     return PageRecord(
         url=story.canonical_url,

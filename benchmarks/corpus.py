@@ -63,7 +63,7 @@ class Corpus:
         self._fame = list(accumulate(1 / (10 + rank) for rank in range(PEOPLE)))
 
     def gazetteer(self) -> Gazetteer:
-        """All people. The most famous quarter have a nickname, and the first 200 form couples."""
+        """Return all people. The most famous quarter have a nickname, and the first 200 form couples."""
         people = [Entry.of(person_id(name), name, self._aliases(rank), fame=2) for rank, name in enumerate(self.names)]
         couples = [
             Couple(f"{first[:4]}{second[-4:]}".title(), (person_id(first), person_id(second)))
@@ -78,7 +78,7 @@ class Corpus:
         return ((self.names[rank], self.names[rank + 1]) for rank in range(0, 200, 2))
 
     def stories(self, count: int, first: int = 0) -> Iterator[Story]:
-        """Yield stories in date order, with their duplicates, events and threads. first: how many an index already has."""
+        """Yield stories in date order, with their duplicates, events and threads. first: the first story's number."""
         rng = random.Random(self._seed + 1 + first)
         events: list[_Event] = []
         for number in range(first, first + count):
@@ -199,7 +199,7 @@ def make_page_record(story: Story) -> PageRecord:
 
 
 def mark_as_threaded(index: Index) -> None:
-    """Mark the threads as complete. Otherwise the index would build them for the loaded stories, as after an upgrade."""
+    """Mark the threads as complete, or the index would build them for the loaded stories, as after an upgrade."""
     update_entry(index, PROGRESS, PROGRESS, lambda _: {})
 
 
@@ -208,12 +208,12 @@ def _tag_person(name: str, position: int) -> TaggedPerson:
 
 
 def person_id(name: str) -> str:
-    """The id of an invented person."""
+    """Return the id of an invented person."""
     return name.lower().replace(" ", "-")
 
 
 def misspell(name: str, rng: random.Random) -> str:
-    """A name or word with two adjacent letters of its last word swapped."""
+    """Return a name or word with two adjacent letters of its last word swapped."""
     index = rng.randrange(name.find(" ") + 2, len(name) - 1)
     return f"{name[:index]}{name[index + 1]}{name[index]}{name[index + 2 :]}"
 

@@ -60,7 +60,7 @@ def run_crawls(
 
 
 def read_p99_stall_ms(environment: Mapping[str, str]) -> float:
-    """The 99th percentile of the event loop's delays."""
+    """Return the 99th percentile of the event loop's delays."""
     delays_ms = sorted(json.loads(Path(environment[FILE_VARIABLE]).read_text()))
     return float(delays_ms[int(len(delays_ms) * 0.99)])
 
@@ -126,9 +126,8 @@ def main() -> None:
         report_extraction_scores(setup, setup.run_command(environments[0], "export", "--format", "jsonl"))
         stories = LabelledSets(GOSSIP_SETS, setup.folder)
         scores = stories.score_answers(setup.run_command(environments[0], "people", "tag", stdin=stories.lines))
-        results.record(
-            f"people, P R F1: {', '.join(f'{n} {k} {s}' for (n, k), s in scores.items())}", **scores_to_figures(scores)
-        )
+        summary = ", ".join(f"{name} {kind} {value}" for (name, kind), value in scores.items())
+        results.record(f"people, P R F1: {summary}", **scores_to_figures(scores))
         report_speeds(setup, costs)
     results.check_floors("line")
 

@@ -63,7 +63,7 @@ class CrawlSetup:
             )
 
     def make_environment(self, outlets: OutletServer, name: str, index: str) -> dict[str, str]:
-        """The environment variables for one crawl."""
+        """Return the environment variables for one crawl."""
         return {
             "PYTHONPATH": f"{self.folder}{os.pathsep}{ROOT}",
             "AGGREGATOR_SPIDER_MODULES": "bench_sites",

@@ -24,7 +24,7 @@ import psutil
 
 from aggregator.index import open_index
 from benchmarks.results import Results
-from tests.schedule.town import Printed, Town
+from tests.support.publishing_sites import PublishingSites, ScheduledStory
 
 ROOT = Path(__file__).parent.parent
 SITES = 10
@@ -33,7 +33,7 @@ STORY_INTERVAL_S = 6
 DRAIN_S = 30
 
 
-def write_project(folder: Path, publisher: Town) -> dict[str, str]:
+def write_project(folder: Path, publisher: PublishingSites) -> dict[str, str]:
     """Write spiders for the local sites, and return the environment of a project that uses them."""
     package = folder / "daemon_sites"
     package.mkdir()
@@ -72,7 +72,7 @@ def read_memory_mib(process: psutil.Process) -> tuple[float, float]:
 
 
 def count_metrics(port: int) -> int:
-    """The number of metric samples that the daemon serves; 0 if it is not up yet."""
+    """Return the number of metric samples that the daemon serves; 0 if it is not up yet."""
     try:
         with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=10) as response:
             lines = response.read().decode().splitlines()
@@ -82,7 +82,7 @@ def count_metrics(port: int) -> int:
 
 
 def sample_memory(process: psutil.Process, port: int, minutes: float) -> list[tuple[float, float]]:
-    """The memory at each sample. Prints a line every minute."""
+    """Return the memory at each sample. Prints a line every minute."""
     readings, start, minute = [], time.monotonic(), 0
     while (elapsed_s := time.monotonic() - start) < 60 * minutes:
         time.sleep(SAMPLE_INTERVAL_S)
@@ -99,7 +99,7 @@ def sample_memory(process: psutil.Process, port: int, minutes: float) -> list[tu
 
 
 def compute_growth(readings: Sequence[float]) -> float:
-    """The peak of the last quarter divided by that of the second."""
+    """Return the peak of the last quarter divided by that of the second."""
     quarter = len(readings) // 4
     return max(readings[-quarter:]) / max(readings[quarter : 2 * quarter])
 
@@ -111,12 +111,13 @@ def main() -> None:
     results, start = Results(), datetime.now(UTC) - timedelta(minutes=1)
     with (
         tempfile.TemporaryDirectory() as name,
-        Town(SITES, 1, 1, start, lambda: datetime.now(UTC)) as publisher,
+        PublishingSites(SITES, 1, 1, start, lambda: datetime.now(UTC)) as publisher,
     ):
         for site in publisher.sites:
             numbers = range(int(60 * (options.minutes + 2) / STORY_INTERVAL_S))
             site.stories = [
-                Printed(f"/story/{n}-of-the-site", start + timedelta(seconds=STORY_INTERVAL_S * n)) for n in numbers
+                ScheduledStory(f"/story/{n}-of-the-site", start + timedelta(seconds=STORY_INTERVAL_S * n))
+                for n in numbers
             ]
         folder, port = Path(name), _find_free_port()
         with (folder / "log").open("wb") as log:

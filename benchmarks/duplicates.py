@@ -41,11 +41,11 @@ class DocumentSet:
             self.window.put(ClusterInput(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
     def similarity(self, first: str, second: str) -> float:
-        """The cosine similarity of two documents, by id."""
+        """Return the cosine similarity of two documents, by id."""
         return cosine_similarity(self.window.stories[first], self.window.stories[second])
 
     def probability(self, first: str, second: str) -> float:
-        """The probability that they are duplicates; 0 if deduplication would not compare them."""
+        """Return the probability that they are duplicates; 0 if deduplication would not compare them."""
         similarity = self.similarity(first, second)
         return (
             duplicate_probability(self._texts[first], self._texts[second], similarity)

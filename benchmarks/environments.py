@@ -9,7 +9,7 @@ CACHE = Path(os.environ.get("AGGREGATOR_CACHE") or Path.home() / ".cache" / "cel
 
 
 def python_with(requirement: str) -> Path:
-    """The Python of a virtual environment with this requirement installed. Creates it on first use."""
+    """Return the Python of a virtual environment with this requirement installed. Creates it on first use."""
     folder = CACHE / requirement
     python = folder / "bin" / "python"
     if not python.exists():

@@ -7,7 +7,7 @@ all labels, and for those with a time); and title. They are printed for all page
 and for two groups of publishers: "fit" (three in four, whose errors may be studied) and "decide" (the rest).
 
 Also prints a paired bootstrap of the difference in body F1 from trafilatura, how well stories are distinguished from
-other pages, CPU time and memory. Without the labelled data it uses only the sample pages of the tests. Exits with status
+other pages, CPU time and memory. Without the labelled data it uses only the tests' sample pages. Exits with status
 1 if a result misses its floor.
 """
 
@@ -23,7 +23,7 @@ from benchmarks import labelled
 from benchmarks.extractor_runs import OURS, PEERS, ExtractorRun, run_extractors
 from benchmarks.labelled import LabelledPage
 from benchmarks.results import Results
-from tests.written.press import marks, outcome, written
+from tests.support.sample_pages import extract_page, load_sample_pages, score_extractions
 
 SETS: Mapping[str, tuple[str, ...]] = {
     "news": ("extraction",),
@@ -49,7 +49,7 @@ Score = Callable[[Sequence[Mapping[str, Any]], Mapping[str, Any]], Scored]
 
 
 def group_pages_by_name(pages: Sequence[LabelledPage]) -> dict[str, list[LabelledPage]]:
-    """The groups of pages that are scored separately, by name. Groups under `MIN_GROUP` pages are omitted."""
+    """Return the groups of pages that are scored separately, by name. Groups under `MIN_GROUP` pages are omitted."""
     by_name: dict[str, list[LabelledPage]] = {"all": list(pages)}
     for page in pages:
         language = page.truth.get("language")
@@ -102,7 +102,7 @@ def report_scores(results: Results, name: str, pages: Sequence[LabelledPage], ru
 def score_dates(
     score: Score, truth: Sequence[Mapping[str, Any]], answers: Mapping[str, Any]
 ) -> dict[str, float | None]:
-    """Return two measures that the scorer lacks: the day of publication or update, and the minute where it is labelled."""
+    """Return two measures that the scorer lacks: the day of publication or update, and the minute if labelled."""
     days = [{"id": row["id"], "published": row["published"]} for row in truth if row.get("published")]
     updates = {id: {"published": answer.get("updated")} for id, answer in answers.items()}
     by_published, by_updated = (score(days, predictions)[1] for predictions in (answers, updates))
@@ -126,18 +126,18 @@ def print_confidence_interval(name: str, ours: Mapping[str, Any], baseline: Mapp
     low, high = gains[int(DRAWS * 0.025)], gains[int(DRAWS * 0.975)]
     above = sum(difference > 0 for difference in gains) / DRAWS
     print(
-        f"{name}: body F1 {compute_f1_gain(pairs):+.4f} from trafilatura's; 95 % of {DRAWS} draws within {low:+.4f} and "
-        f"{high:+.4f}, {above:.1%} above"
+        f"{name}: body F1 {compute_f1_gain(pairs):+.4f} from trafilatura's; 95 % of {DRAWS} draws within "
+        f"{low:+.4f} and {high:+.4f}, {above:.1%} above"
     )
 
 
 def compute_f1_gain(pairs: Sequence[tuple[tuple[float, float], tuple[float, float]]]) -> float:
-    """The body F1 of the first extractor minus that of the second."""
+    """Return the body F1 of the first extractor minus that of the second."""
     return _body_f1([first for first, _ in pairs]) - _body_f1([second for _, second in pairs])
 
 
 def _body_f1(scores: Sequence[tuple[float, float]]) -> float:
-    """The F1 of the mean precision and mean recall, as the scorer computes it."""
+    """Return the F1 of the mean precision and mean recall, as the scorer computes it."""
     precision = fmean(score[0] for score in scores)
     recall = fmean(score[1] for score in scores)
     return 2 * precision * recall / (precision + recall) if precision + recall else 0.0
@@ -222,8 +222,8 @@ def main() -> None:
     results = Results()
 
     names = [OURS, BASELINE] if options.no_peers else [OURS, *PEERS]
-    outcomes = {sample.id: (sample, outcome(sample.page)) for sample in written()}
-    for name, share in marks(outcomes).items():
+    extractions = {sample.id: (sample, extract_page(sample.page)) for sample in load_sample_pages()}
+    for name, share in score_extractions(extractions).items():
         results.record(f"sample pages: {name} {share:.3f}", **{f"written_{name}": share})
     if missing_data := labelled.describe_missing("extraction"):
         print(f"skipping the labelled pages: {missing_data}")

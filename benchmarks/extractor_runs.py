@@ -89,7 +89,7 @@ class _ExtractorProcess:
         self._process = self._start()
 
     def extract(self, page: LabelledPage) -> Answer | None:
-        """The extractor's answer for a page; None after a timeout or a crash."""
+        """Return the extractor's answer for a page; None after a timeout or a crash."""
         assert self._process.stdin
         assert self._process.stdout
         try:

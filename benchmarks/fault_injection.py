@@ -12,13 +12,14 @@ from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import TracebackType
+from typing import Self
 
 import time_machine
 
 from aggregator.errors import AggregatorError
 from benchmarks.workloads import Case
-from tests.index.full_disk import fill
-from tests.index.middleman import Middleman
+from tests.support.fault_proxy import FaultProxy
+from tests.support.full_disk import fill_disk
 
 TIMEOUT_S = 60.0  # for one workload
 LOCK_HELD_S = 0.15  # a slow disk is simulated by holding the database's write lock
@@ -34,9 +35,9 @@ class FaultInjector:
         self._case, self._rng = case, random.Random(case.seed)
         self._fault_step = self._rng.randrange(STEPS)
         self._filler_file = case.folder.parent / "filler"
-        self._proxy = Middleman(case.address) if case.fault == "lost connections" else None
+        self._proxy = FaultProxy(case.address) if case.fault == "lost connections" else None
 
-    def __enter__(self) -> "Breaking":
+    def __enter__(self) -> Self:
         if self._proxy:
             self._proxy.__enter__()
         return self
@@ -55,7 +56,7 @@ class FaultInjector:
         address = self._case.address
         if self._proxy:
             address = self._proxy.address
-            self._proxy.spoilt = self._rng.choices(NETWORK_FAULTS, k=self._rng.randint(1, 3))
+            self._proxy.faults = self._rng.choices(NETWORK_FAULTS, k=self._rng.randint(1, 3))
         read_fd, write_fd = os.pipe()
         process = multiprocessing.get_context("fork").Process(
             target=self._run_child, args=(job, address, write_fd, read_fd)
@@ -96,7 +97,7 @@ class FaultInjector:
                 signal.signal(signal.SIGALRM, signal.SIG_DFL)  # which ends the process wherever it is
                 signal.setitimer(signal.ITIMER_REAL, max(1e-4, self._rng.random() * MAX_KILL_DELAY_S))
             case "full disk":
-                fill(self._filler_file)
+                fill_disk(self._filler_file)
             case "slow disk":
                 threading.Thread(target=self._hold_write_lock, daemon=True).start()
             case "clock steps":

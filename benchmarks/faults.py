@@ -23,7 +23,7 @@ from benchmarks.fault_injection import FaultInjector
 from benchmarks.results import Results
 from benchmarks.workloads import JOBS, Case, Workload
 from tests.elasticsearch_server.session import server
-from tests.index.full_disk import disk, is_possible
+from tests.support.full_disk import can_mount_disk, on_small_disk
 
 FAULTS = ("killed", "full disk", "slow disk", "clock steps", "damaged files")
 REMOTE_FAULTS = ("killed", "lost connections", "clock steps")
@@ -32,7 +32,7 @@ DISK_SIZE = "96m"
 
 
 def plan_cases(count: int, seed: int, backends: list[str], folder: Path, elastic: str) -> Iterator[Case]:
-    """The cases to run, each with its own seed."""
+    """Yield the cases to run, each with its own seed."""
     embedded = [("embedded", job, fault) for job in JOBS for fault in FAULTS]
     remote = [("elasticsearch", job, fault) for job in JOBS for fault in REMOTE_FAULTS]
     # A fault on Elasticsearch takes ten times as long, so there are fewer.
@@ -80,9 +80,9 @@ def main() -> None:
     parser.add_argument("--backend", choices=("embedded", "elasticsearch"), action="append")
     options = parser.parse_args()
     small_disk = os.environ.get(DISK_VARIABLE)
-    if small_disk is None and is_possible():
+    if small_disk is None and can_mount_disk():
         with tempfile.TemporaryDirectory() as folder:
-            command = disk(Path(folder), DISK_SIZE, sys.executable, "-m", "benchmarks.faults", *sys.argv[1:])
+            command = on_small_disk(Path(folder), DISK_SIZE, sys.executable, "-m", "benchmarks.faults", *sys.argv[1:])
             status = os.spawnvpe(os.P_WAIT, command[0], command, {**os.environ, DISK_VARIABLE: folder})
         sys.exit(status)
     results = Results()

@@ -34,7 +34,7 @@ from aggregator.model import Profile, Story
 from benchmarks.corpus import mark_as_threaded
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
-from tests.index.conftest import emptied
+from tests.support.backends import temporary_server_index
 
 SIZES = (2_000, 200_000)
 FILL_BATCH_SIZE = 1_000
@@ -81,7 +81,7 @@ def generate_stories(seed: int, number: int = 0) -> Iterator[Story]:
 
 
 def _make_event_terms(rng: random.Random) -> list[str]:
-    """The terms of an event: two people (low numbers are the most frequent) and thirty words."""
+    """Return the terms of an event: two people (low numbers are the most frequent) and thirty words."""
     people = [f"person{int(PEOPLE ** rng.random())}" for _ in range(2)]
     return people + [f"word{rng.randrange(WORDS)}" for _ in range(30)]
 
@@ -166,7 +166,7 @@ class Writer:
         return 1000 * (time.thread_time() - started_s) / BATCH_SIZE
 
     def totals(self) -> tuple[float, int]:
-        """The CPU time of the whole process per story in ms, and the memory for deduplication in MB."""
+        """Return the CPU time of the whole process per story in ms, and the memory for deduplication in MB."""
         return 1000 * (time.process_time() - self._started_s) / TIMED_BATCHES / BATCH_SIZE, self.dedupe_mb
 
     def _begin(self, stream: Iterator[Story]) -> None:
@@ -245,7 +245,7 @@ def main() -> None:
         with tempfile.TemporaryDirectory() as folder:
             measure_growth(results, "embedded", {size: f"embedded:{Path(folder) / str(size)}" for size in sizes})
     if "elasticsearch" in backends:
-        with server(lasting=True) as elastic, emptied(elastic, f"growth-{os.getpid()}") as address:
+        with server(lasting=True) as elastic, temporary_server_index(elastic, f"growth-{os.getpid()}") as address:
             measure_growth(results, "elasticsearch", {size: f"{address}-{size}" for size in sizes})
     results.check_floors("growth")
 

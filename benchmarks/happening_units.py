@@ -37,15 +37,15 @@ class LabelledUnit:
     background: tuple[str, ...] = ()
 
     def is_news(self, kind: str) -> bool:
-        """Whether the headline reports this happening as new about the person."""
+        """Return whether the headline reports this happening as new about the person."""
         return self.label == ("court" if kind == "law" else kind)
 
     def is_current(self, kind: str) -> bool:
-        """Whether the headline is about this happening of the person, as news, follow-up or rumour."""
+        """Return whether the headline is about this happening of the person, as news, follow-up or rumour."""
         return _broaden(kind) == _broaden(self.label.split()[0])
 
     def is_own(self, kind: str) -> bool:
-        """Whether the happening is the person's, even if it is only background."""
+        """Return whether the happening is the person's, even if it is only background."""
         return self.is_current(kind) or _broaden(kind) in self.background
 
 
@@ -77,7 +77,7 @@ def invent_units() -> Iterator[LabelledUnit]:
 
 
 def _read_older_units(additions: list[Row]) -> Iterator[LabelledUnit]:
-    """The units that come with the labelled data. additions: their `background`, which that data lacks."""
+    """Yield the units that come with the labelled data. additions: their `background`, which that data lacks."""
     backgrounds = {(row["id"], unit["person"]): unit["background"] for row in additions for unit in row["people"]}
     for row in _read_rows(labelled.locate("urgent", "train.jsonl.gz")):
         person = sha256(row["person_id"].encode()).hexdigest()[:8]

@@ -21,7 +21,7 @@ DATA_PATH = ("people", "languages")
 
 
 def add_gazetteer_names(headlines: Iterable[dict[str, Any]], gazetteer: Gazetteer) -> Iterator[dict[str, Any]]:
-    """The labels, with each person's name in the gazetteer added to their accepted names."""
+    """Yield the labels, with each person's name in the gazetteer added to their accepted names."""
     for headline in headlines:
         people = []
         for person in headline["celebrities"]:

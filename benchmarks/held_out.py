@@ -158,7 +158,7 @@ def _extract_body(reading: Reading) -> Story:
 
 
 def _make_row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | None:
-    """The classifier's input for a page; None if the page is dropped regardless of the classifier."""
+    """Return the classifier's input for a page; None if the page is dropped regardless of the classifier."""
     reading.story = dates.extract_dates(reading)
     with disable(Rule("", "", kinds, "story_probability", lambda *_: 1.0)):
         try:
@@ -175,7 +175,7 @@ def _make_row(name: str, page: LabelledPage, reading: Reading) -> weights.Row | 
 
 
 def mean(pages: Iterable[PageScores], measure: str, rule: str = ALL) -> float:
-    """The mean of a measure over pages. For bodies, the F1 of the mean precision and recall."""
+    """Return the mean of a measure over pages. For bodies, the F1 of the mean precision and recall."""
     scores = [page.scores[measure, rule] for page in pages if (measure, rule) in page.scores]
     if not scores:
         return 0.0
@@ -200,14 +200,14 @@ def find_publisher_specific_rules(pages: Sequence[PageScores]) -> dict[str, set[
 
 
 def without_specific_rules(page: PageScores, measure: str, excluded_rules: Mapping[str, set[str]]) -> PageScores:
-    """The page's score without the rules that help only its publisher. If there are several, the worst score."""
+    """Return the page's score without the rules that help only its publisher. If there are several, the worst score."""
     scores = [page.scores.get((measure, rule)) for rule in (ALL, *excluded_rules.get(page.publisher, ()))]
     worst = min((score for score in scores if score is not None), key=sum, default=None)
     return replace(page, scores={} if worst is None else {(measure, ALL): worst})
 
 
 def score_story_detection(pages: Sequence[PageScores]) -> float:
-    """The F1 of story detection, with weights that were fitted without each page's publisher."""
+    """Return the F1 of story detection, with weights that were fitted without each page's publisher."""
     rows = [page.row for page in pages if page.row]
     probabilities = weights.fit_model(rows)["held_out"]
     accepted = [

@@ -49,7 +49,7 @@ class Row:
 
 
 def load_rows() -> list[Row]:
-    """The features of all labelled pages that have enough text."""
+    """Return the features of all labelled pages that have enough text."""
     tasks = [(name, page) for name in SETS for page in labelled.read_pages("extraction", *filter(None, [name]))]
     with ProcessPoolExecutor(2) as pool:
         return [row for row in pool.map(_make_row, tasks, chunksize=16) if row]
@@ -70,7 +70,7 @@ def _make_row(task: tuple[str, LabelledPage]) -> Row | None:
 
 
 def assign_fold(publisher: str) -> int:
-    """The cross-validation fold of a publisher."""
+    """Return the cross-validation fold of a publisher."""
     return int.from_bytes(sha256(publisher.encode()).digest()[1:3], "big") % FOLDS
 
 
@@ -124,7 +124,7 @@ def format_scores(samples: list[Row], held_out: list[float]) -> Iterator[str]:
 
 
 def format_weights(model: dict[str, Any]) -> str:
-    """The contents of kinds.toml."""
+    """Return the contents of kinds.toml."""
     lines = [
         f'"{name}" = {weight:+.3f}' for name, weight in sorted(model["weights"].items(), key=lambda item: -item[1])
     ]

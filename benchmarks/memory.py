@@ -17,7 +17,7 @@ from tests.elasticsearch_server.session import server
 
 
 def measure_peak_mib(pages: int, copies: int, index: str) -> float:
-    """The peak memory of one crawl. index: its address; if empty, a temporary embedded index is used."""
+    """Return the peak memory of one crawl. index: its address; if empty, a temporary embedded index is used."""
     with tempfile.TemporaryDirectory() as folder:
         setup = CrawlSetup(Path(folder), pages, copies, Results())
         with OutletServer(setup.sites) as outlets:

@@ -40,7 +40,7 @@ class OutletServer:
         return self
 
     def feeds(self, site: str) -> list[str]:
-        """The URLs of an outlet's feeds."""
+        """Return the URLs of an outlet's feeds."""
         return [
             f"http://{self.addresses[site]}{FEED_PREFIX}{start}"
             for start in range(0, len(self._sites[site]), ENTRIES_PER_FEED)

@@ -2,7 +2,7 @@
 
 Tags the labelled headlines, stories and entity-linking sets with `aggregator people tag`, with exact matching of our
 canonical names, and with spaCy's small English model plus a lookup. Prints scores, speed, memory, and the gazetteer's
-coverage of a list of celebrities. Without the labelled data it uses only the passages of tests/people. Exits with
+coverage of a list of celebrities. Without the labelled data it uses only the test passages. Exits with
 status 1 if a result misses its floor.
 """
 
@@ -20,31 +20,32 @@ from benchmarks.languages import score_languages
 from benchmarks.results import Results
 from benchmarks.taggers import Row, TaggerRun, Taggers
 from benchmarks.tagging_scores import GENERAL_SETS, GOSSIP_SETS, LabelledSets, Scores, scores_to_figures
-from tests.people.hard import passages, scored
+from tests.support.people_passages import load_passages, score_passages
 
 PASSAGES_SET = "hard"  # the set of passages written for the tests
 OURS = "ours"
 
 
 def read_test_passages() -> list[Row]:
-    """The test passages as tagger input."""
+    """Return the test passages as tagger input."""
     return [
-        {"id": f"{PASSAGES_SET}:{passage.id}", "title": passage.title, "text": passage.text} for passage in passages()
+        {"id": f"{PASSAGES_SET}:{passage.id}", "title": passage.title, "text": passage.text}
+        for passage in load_passages()
     ]
 
 
 def score_test_passages(answers: Iterable[str]) -> Scores:
-    """The scores over all test passages."""
+    """Return the scores over all test passages."""
     rows = map(json.loads, answers)
     ids_by_row = ((row["id"], (person["id"] for person in row["celebrities"] if person["id"])) for row in rows)
     ids_by_passage = {name.partition(":")[2]: frozenset(ids) for name, ids in ids_by_row}
-    result = scored(passages(), ids_by_passage)
+    result = score_passages(load_passages(), ids_by_passage)
     p, r = result.precision, result.recall
     return Scores(p, r, 2 * p * r / (p + r) if p + r else 0.0)
 
 
 def score_tagger(answers: str, sets: LabelledSets | None) -> dict[tuple[str, str], Scores]:
-    """The scores of one tagger, by set and kind of scoring."""
+    """Return the scores of one tagger, by set and kind of scoring."""
     lines: dict[bool, list[str]] = {True: [], False: []}
     for line in answers.splitlines():
         lines[line.startswith(f'{{"id": "{PASSAGES_SET}:')].append(line)

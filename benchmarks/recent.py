@@ -38,13 +38,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--errors", action="store_true", help="print every wrong, lost and new tag")
     counts = count_tags(parser.parse_args().errors)
-    retained_share = 1 - counts["lost"] / counts["right"]
+    retained = 1 - counts["lost"] / counts["right"]
     results = Results()
     results.record(
-        f"wrong {counts['wrong']} grave {counts['grave']} kept {retained_share:.3f} new {counts['new']} of {counts['right']}",
+        f"wrong {counts['wrong']} grave {counts['grave']} kept {retained:.3f} new {counts['new']} of {counts['right']}",
         wrong=counts["wrong"],
         grave=counts["grave"],
-        kept=retained_share,
+        kept=retained,
     )
     results.check_floors("recent")
 

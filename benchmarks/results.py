@@ -7,7 +7,7 @@ from pathlib import Path
 from statistics import median
 from typing import NoReturn
 
-from tests.effort import unit_s
+from tests.support.effort import measure_unit_s
 
 FLOORS = Path(__file__).parent / "floors.toml"
 
@@ -25,7 +25,7 @@ class Results:
 
     def record_cpu_time(self, **seconds: float) -> None:
         """Record CPU times as `NAME_units`. A unit is the time this machine needs to count to a million."""
-        unit = median(unit_s() for _ in range(9))
+        unit = median(measure_unit_s() for _ in range(9))
         self.figures |= {f"{name}_units": value / unit for name, value in seconds.items()}
 
     def missed_floors(self, section: str) -> list[str]:

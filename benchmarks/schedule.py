@@ -37,7 +37,7 @@ class Site:
     crawl_times: list[datetime] = field(default_factory=list)
 
     def known_stories(self, now: datetime) -> Sequence[datetime]:
-        """The stories found by now: the last 20 before the first crawl, and all later ones."""
+        """Return the stories found by now: the last 20 before the first crawl, and all later ones."""
         first = bisect_right(self.published, self.crawl_times[0])
         return self.published[max(0, first - 20) : bisect_right(self.published, now)]
 
@@ -51,7 +51,7 @@ class Site:
         return estimate_rhythm(counts, start, now, self.crawl_times[0])
 
     def delays_s(self, start: datetime, end: datetime) -> list[float]:
-        """The delay of each story published in a period."""
+        """Return the delay of each story published in a period."""
         delays = []
         for published in self.published:
             next_crawl = bisect_right(self.crawl_times, published)
@@ -61,7 +61,7 @@ class Site:
 
 
 def make_random_site(rng: random.Random, days: int) -> Site:
-    """A site with its own working hours. An event brings several stories within an hour or two."""
+    """Return a site with its own working hours. An event brings several stories within an hour or two."""
     rate = min(120.0, max(2.0, rng.lognormvariate(3.0, 0.9)))
     begin, end = rng.choice(SHIFTS)
     begin += rng.randrange(-2, 3)

@@ -45,13 +45,13 @@ def _gain(grades: Sequence[int]) -> float:
 
 
 def read_judged_queries() -> tuple[JudgedQuery, ...]:
-    """The queries written for this project."""
+    """Return the queries written for this project."""
     rows = map(json.loads, QUERIES.read_text(encoding="utf-8").splitlines())
     return tuple(JudgedQuery(row["class"], row["query"], row["relevant"]) for row in rows)
 
 
 def read_stories() -> Iterator[dict[str, Any]]:
-    """The labelled stories and headlines, and English pages that are mostly on other subjects."""
+    """Yield the labelled stories and headlines, and English pages that are mostly on other subjects."""
     for name in ("stories", "headlines"):
         for row in map(json.loads, (labelled.locate("people") / f"{name}.jsonl").read_text().splitlines()):
             yield {"id": row["id"], "title": row["title"], "text": row["text"]}
@@ -61,11 +61,11 @@ def read_stories() -> Iterator[dict[str, Any]]:
 
 
 def run_ours(folder: Path, rows: Sequence[Mapping[str, Any]], queries: Sequence[JudgedQuery]) -> dict[int, list[str]]:
-    """The ids that the command returns, by the number of the query."""
+    """Return the ids that the command returns, by the number of the query."""
     stories_file = labelled.write_jsonl(folder / "stories.jsonl", rows)
     queries_file = labelled.write_jsonl(
         folder / "queries.jsonl",
-        ({"qid": number, "query": judged_query.query} for number, judged_query in enumerate(queries)),
+        ({"qid": number, "query": judged.query} for number, judged in enumerate(queries)),
     )
     command = [
         sys.executable,
@@ -86,8 +86,8 @@ def print_table(
 ) -> None:
     """Print one row for each class of query and one column for each system."""
     print(f"{'nDCG@10':12s}{'queries':>8s}" + "".join(f"{name:>20s}" for name in answers))
-    for group in dict.fromkeys(judged_query.group for judged_query in queries):
-        numbers = [number for number, judged_query in enumerate(queries) if judged_query.group == group]
+    for group in dict.fromkeys(judged.group for judged in queries):
+        numbers = [number for number, judged in enumerate(queries) if judged.group == group]
         means = {
             name: mean(queries[n].score(rankings.get(n, ())) for n in numbers) for name, rankings in answers.items()
         }
@@ -97,11 +97,11 @@ def print_table(
 
 def describe_errors(queries: Sequence[JudgedQuery], rankings: Mapping[int, Sequence[str]]) -> Iterator[str]:
     """Yield a line for each query whose ranking is not ideal, with its grades in order and the missing stories."""
-    for number, judged_query in enumerate(queries):
+    for number, judged in enumerate(queries):
         ids = rankings.get(number, [])
-        if (score := judged_query.score(ids)) < 0.999:
-            missing = sorted(judged_query.relevant.keys() - set(ids))
-            yield f"{score:.2f} {judged_query.query}: {[judged_query.relevant.get(key, 0) for key in ids]}, missing {missing}"
+        if (score := judged.score(ids)) < 0.999:
+            missing = sorted(judged.relevant.keys() - set(ids))
+            yield f"{score:.2f} {judged.query}: {[judged.relevant.get(key, 0) for key in ids]}, missing {missing}"
 
 
 def main() -> None:
@@ -124,7 +124,7 @@ def measure_ranking(results: Results, options: argparse.Namespace) -> None:
     queries, rows = read_judged_queries(), list(read_stories())
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        texts = [judged_query.query for judged_query in queries]
+        texts = [judged.query for judged in queries]
         answers = {
             "ours": run_ours(folder, rows, queries),
             "embedded BM25": plain_search.search_embedded(folder, rows, texts),

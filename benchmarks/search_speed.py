@@ -48,13 +48,13 @@ Times = dict[str, list[float]]  # kind → milliseconds
 
 
 def make_searcher(index: Index, corpus: Corpus) -> Searcher:
-    """A searcher that knows the people of the corpus."""
+    """Return a searcher that knows the people of the corpus."""
     gazetteer = corpus.gazetteer()
     return Searcher(index, lambda: gazetteer, Lookup(gazetteer.lookup_ids, gazetteer.nearest))
 
 
 def make_request(query: Query) -> SearchRequest:
-    """The query as the CLI and the web app send it, without the extras shown next to the results."""
+    """Return the query as the CLI and the web app send it, without the extras shown next to the results."""
     return SearchRequest(query.text, Search(sort="newest" if query.is_news else "relevance"))
 
 
@@ -69,12 +69,12 @@ def time_queries(queries: Iterable[Query], search: Callable[[Query], object]) ->
 
 
 def flatten(times: Times) -> list[float]:
-    """The times of all kinds of query in one list."""
+    """Return the times of all kinds of query in one list."""
     return [time_ms for kind_times in times.values() for time_ms in kind_times]
 
 
 def p95(times: Sequence[float]) -> float:
-    """The 95th percentile."""
+    """Return the 95th percentile."""
     return quantiles(times, n=20)[-1]
 
 
@@ -131,7 +131,7 @@ def _run_client(
 
 
 def measure_api_overhead(index: Index, corpus: Corpus) -> float:
-    """The overhead of the API over a direct search, in ms at p50."""
+    """Return the overhead of the API over a direct search, in ms at p50."""
     config = Config.load().model_copy(update={"web_rate": 1e9})
     service = AppContext(config, index, corpus.gazetteer(), partial(Clock.of, config.timezone))
     queries = [query for query in corpus.queries(QUERIES // 2) if not query.is_news]

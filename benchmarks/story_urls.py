@@ -26,9 +26,6 @@ def find_rejected(urls: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(url for url in urls if is_listing_like(url) or not is_story_like(url))
 
 
-others, refused = read_non_story_urls, find_rejected
-
-
 def _read_urls(file: Path) -> tuple[str, ...]:
     lines = (line for line in file.read_text(encoding="utf-8").splitlines() if not line.startswith("#"))
     return tuple(row["address"] for row in csv.DictReader(lines, delimiter="\t", quoting=csv.QUOTE_NONE))

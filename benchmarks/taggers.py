@@ -99,7 +99,7 @@ class Taggers:
 
     @staticmethod
     def _time_build(load: str) -> float:
-        """The shortest CPU time to build a tagger in a new process. load: the function that loads the gazetteer."""
+        """Return the shortest CPU time to build a tagger in a new process. load: the gazetteer's loader."""
         program = [sys.executable, "-c", BUILD_SCRIPT.format(load=load)]
         return min(float(_require_success(measure_command(program, ONE_CORE, ROOT)).output) for _ in range(STARTS))
 
@@ -121,7 +121,7 @@ class Taggers:
         return "".join(json.dumps(row) + "\n" for row in rows)
 
     def _celebrities(self, row: Row) -> list[Row]:
-        """The most famous person for each name. The story is about those in the title or, if it has none, everyone."""
+        """Return the most famous person for each name. The subjects are the title's people, or else everyone."""
         names_with_roles = [(name, "about") for name in row["title"]]
         names_with_roles += [(name, "mention" if row["title"] else "about") for name in row["text"]]
         people: dict[str, Row] = {}
@@ -131,7 +131,7 @@ class Taggers:
         return list(people.values())
 
     def _time_cold_start(self, command: Sequence[str | Path], input_file: Path | None = None) -> ResourceUsage:
-        """The fastest run of a process that tags one headline."""
+        """Return the fastest run of a process that tags one headline."""
         runs = (_require_success(measure_command(command, ONE_CORE, ROOT, input_file)) for _ in range(STARTS))
         return min(runs, key=lambda usage: usage.wall_s)
 
@@ -143,7 +143,7 @@ def _require_success(usage: ResourceUsage) -> ResourceUsage:
 
 
 def _timed(work: Callable[[], Result]) -> tuple[float, Result]:
-    """The CPU seconds that *work* takes, and its result."""
+    """Return the CPU seconds that *work* takes, and its result."""
     started_s = time.process_time()
     result = work()
     return time.process_time() - started_s, result

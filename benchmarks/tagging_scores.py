@@ -77,7 +77,7 @@ class LabelledSets:
 
 
 def _keep_qids(answer: dict[str, Any], known_qids: set[str]) -> dict[str, Any]:
-    """The answer without other Wikidata ids. The scorer would count a right name as wrong if only we have its id."""
+    """Remove the Wikidata ids that the scorer lacks. It would count a correct name with such an id as wrong."""
     people = [person if person.get("qid") in known_qids else person | {"qid": None} for person in answer["celebrities"]]
     return answer | {"celebrities": people}
 
@@ -90,7 +90,7 @@ def _write_reference_list(gazetteer: Gazetteer, path: Path) -> Path:
 
 
 def scores_to_figures(scores: Mapping[tuple[str, str], Scores]) -> dict[str, float]:
-    """The scores under the names that floors.toml uses, such as "stories_f1_closed", for `Results`."""
+    """Return the scores under the names that floors.toml uses, such as "stories_f1_closed", for `Results`."""
     return {
         f"{name.replace('-', '_')}_{measure}_{kind}": value
         for (name, kind), set_scores in scores.items()

@@ -48,7 +48,7 @@ def score_happenings(results: Results) -> None:
 
 
 def read_stories() -> Iterator[Story]:
-    """The stories of the newsroom, tagged and labelled."""
+    """Yield the stories of the newsroom, tagged and labelled."""
     tagger = Tagger(load())
     with gzip.open(labelled.locate("newsroom", "stories.jsonl.gz"), "rt", encoding="utf-8") as lines:
         for row in map(json.loads, lines):

@@ -50,7 +50,7 @@ class Proposal:
 
 
 def build_vocabulary(units: Sequence[LabelledUnit]) -> frozenset[str]:
-    """The words that are written in lower case in the headlines of several people, and so are not names."""
+    """Return the words that are written in lower case in the headlines of several people, and so are not names."""
     people = defaultdict(set)
     for unit in units:
         for word in re.findall(r"\b[a-z]+\b", unit.headline):
@@ -67,7 +67,7 @@ def propose(units: Sequence[LabelledUnit], vocabulary: Collection[str]) -> Itera
 
 
 def train(proposals: Sequence[Proposal], vocabulary: frozenset[str]) -> HappeningClassifier:
-    """A classifier without thresholds. Its weights are rounded as in the file."""
+    """Return a classifier without thresholds. Its weights are rounded as in the file."""
     pairs = {(feature, proposal.unit.person) for proposal in proposals for feature in proposal.features}
     people = Counter(feature for feature, _ in pairs)
     vectorizer = DictVectorizer()
@@ -139,13 +139,11 @@ def print_figures(
     print(f"{name:22} answers  precision  recall  wrong")
     for kinds in (GRAVE_KINDS, *((kind,) for kind in CLASSIFIED_KINDS)):
         accepted = [proposal for proposal in scored if proposal.kind in kinds and accepts(proposal)]
-        correct = sum(proposal.is_news for proposal in accepted)
-        expected_count = sum(unit.is_news(kind) for unit in units for kind in kinds)
+        right = sum(proposal.is_news for proposal in accepted)
+        expected = sum(unit.is_news(kind) for unit in units for kind in kinds)
         wrong = sum(not proposal.unit.is_current(proposal.kind) for proposal in accepted)
         title = "the four grave kinds" if kinds == GRAVE_KINDS else kinds[0]
-        print(
-            f"  {title:20} {len(accepted):7} {correct / max(len(accepted), 1):10.2f} {correct / expected_count:7.2f} {wrong:6}"
-        )
+        print(f"  {title:20} {len(accepted):7} {right / max(len(accepted), 1):10.2f} {right / expected:7.2f} {wrong:6}")
 
 
 def main() -> None:
@@ -167,10 +165,9 @@ def main() -> None:
     print_figures("grammar", is_news_by_rules, scored, units)
     print_figures("classifier", lambda proposal: verdict(proposal) == "news", scored, units)
     own = [proposal.is_own for proposal in scored if verdict(proposal) != "none"]
-    expected_count = sum(proposal.is_own for proposal in scored)
-    print(
-        f"own: precision {sum(own) / len(own):.2f} ({expected_count / len(scored):.2f} before), recall {sum(own) / expected_count:.2f}"
-    )
+    expected = sum(proposal.is_own for proposal in scored)
+    precision, recall = sum(own) / len(own), sum(own) / expected
+    print(f"own: precision {precision:.2f} ({expected / len(scored):.2f} before), recall {recall:.2f}")
     for proposal in scored if options.errors else ():
         if proposal.kind in GRAVE_KINDS and verdict(proposal) == "news" and not proposal.is_news:
             print(f"{proposal.news:.2f} {proposal.kind}, labelled {proposal.unit.label}: {proposal.unit.headline}")

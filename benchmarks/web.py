@@ -89,7 +89,7 @@ def measure_page_cpu(results: Results, folder: Path, size: int) -> None:
 
 
 def list_requests(corpus: Corpus, day: date) -> list[tuple[str, str]]:
-    """The kind and path of each request. day: that of the digest."""
+    """Return the kind and path of each request. day: that of the digest."""
     people = [person_id(name) for name in corpus.names[:20]]
     queries = [quote_plus(query.text) for query in corpus.queries(40)]
     return [

@@ -64,7 +64,7 @@ def read_extracts(folder: Path) -> Extracts:
 
 
 def match_items(gazetteer: Gazetteer, extracts: Extracts, outcomes: Counter[str]) -> dict[str, Row]:
-    """The item of each person who has exactly one that agrees. outcomes: counts the evidence."""
+    """Return the item of each person who has exactly one that agrees. outcomes: counts the evidence."""
     name_counts = Counter(key(item["name"]) for item in extracts.items)
     matches = defaultdict(list)
     for item in extracts.items:
@@ -110,7 +110,7 @@ def _compare(gazetteer: Gazetteer, person: Person, item: Row, extracts: Extracts
 
 
 def find_ended_relationships(gazetteer: Gazetteer, marriages: list[Row]) -> Iterator[tuple[str, Relationship]]:
-    """The ended relationships of couples that the list has too, each with the id of one of the two."""
+    """Yield the ended relationships of couples that the list has too, each with the id of one of the two."""
     rows_by_couple = defaultdict(list)
     for row in marriages:
         for person in gazetteer.find(row["person"]):

@@ -18,8 +18,8 @@ from aggregator.operations.backup import create_backup, verify_backup
 from aggregator.operations.backup.creating import list_backups
 from aggregator.query.nodes import And, Exact, Words
 from aggregator.text.days import Clock
-from tests.index.migrators import migration
-from tests.index.stories import day, wire
+from tests.support.migration import make_migration
+from tests.support.stories import day, make_wire_story
 
 STORIES = 12  # per case; every third is a duplicate of the previous one
 BATCH = 3
@@ -58,7 +58,7 @@ class Workload:
     def make_stories(self) -> list[Story]:
         """Return all stories of the case."""
         return [
-            wire(
+            make_wire_story(
                 f"{self._site}-{n}",
                 f"{self._site}text{n - (n % 3 == 2)}of",
                 at=self._start + n / 100,
@@ -83,7 +83,7 @@ class Workload:
         stories = self.make_stories()
         report("")
         if self._case.job == "upgrade" and self._case.backend == "elasticsearch":
-            migration(address).run(1, None)
+            make_migration(address).run(1, None)
         with closing(open_index(address)) as index:
             report("")
             match self._case.job:

@@ -42,7 +42,7 @@ def group_by_thread(run: Observations) -> checks.Groups:
 
 
 def find_problems(articles: Sequence[Article], undisturbed: Observations, run: Observations) -> dict[str, list[str]]:
-    """The problems of *run*, by the name of their floor. calm: the undisturbed run."""
+    """Return the problems of *run*, by the name of their floor. calm: the undisturbed run."""
     event_numbers = {article.path: article.event for article in articles}
     invented_events = checks.group(event_numbers.items())
     invented_threads = checks.group((article.path, article.couple) for article in articles)

@@ -37,7 +37,7 @@ def not_indexed_once(published: Collection[str], indexed: Iterable[str]) -> list
 
 
 def group(labels: Iterable[tuple[str, Hashable]]) -> Groups:
-    """The sets of stories with the same label, such as an event id. Those with the label None are left out."""
+    """Return the sets of stories with the same label, such as an event id. Those with the label None are left out."""
     groups = defaultdict(set)
     for path, label in labels:
         if label is not None:
@@ -46,13 +46,13 @@ def group(labels: Iterable[tuple[str, Hashable]]) -> Groups:
 
 
 def different_groups(expected: Groups, actual: Groups) -> list[str]:
-    """The groups that only one side has."""
+    """Return the groups that only one side has."""
     sides = (("missing", expected - actual), ("unexpected", actual - expected))
     return sorted(f"{side}: {' '.join(sorted(paths))}" for side, groups in sides for paths in groups)
 
 
 def early_requests(arrivals_s: Iterable[float], delay_s: float, jitter_s: float) -> list[str]:
-    """The requests to one site that came too soon after any earlier one.
+    """Return the requests to one site that came too soon after any earlier one.
 
     jitter_s: how late a request may arrive, which makes the next seem early. It does not add up over many requests.
     """

@@ -81,7 +81,7 @@ class Machines:
                 )  # fmt: skip
 
     def find_crawling_worker(self, site: str) -> str | None:
-        """The name of the worker that is running the crawl of a site."""
+        """Return the name of the worker that is running the crawl of a site."""
         for name, worker in self._running.items():
             with suppress(psutil.NoSuchProcess):
                 if any(site in job.cmdline() for job in worker.children()):

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from threading import Event, Thread
 
-from tests import invented
-from tests.schedule.town import Printed, Site
+from tests.support.invented_events import make_events
+from tests.support.publishing_sites import PublishingSite, ScheduledStory
 
 OUTLETS = ("tattle", "whisper", "harbourpost")
 WAVES = ("abcab", "deadc", "fgfeb", "hhgdf")  # a letter is an event of that couple; each wave has new and old couples
@@ -44,10 +44,10 @@ class Article:
 
 
 def invent_articles(now: datetime) -> list[Article]:
-    """The same texts at every call, oldest first."""
+    """Return the same texts at every call, oldest first."""
     rng = random.Random(1)
-    events = invented.events(rng)
-    names = (event.who for event in invented.events(rng))  # other people than those in the texts
+    events = make_events(rng)
+    names = (event.who for event in make_events(rng))  # other people than those in the texts
     couples = {letter: (next(names), next(names)) for letter in sorted(set("".join(WAVES)))}
     plan = [(wave, couples[letter]) for wave, letters in enumerate(WAVES) for letter in letters]
     articles = []
@@ -55,13 +55,13 @@ def invent_articles(now: datetime) -> list[Article]:
         start = now.replace(microsecond=0) - (len(plan) - number) * EVENT_INTERVAL
         for position, outlet in enumerate(OUTLETS * STORIES_PER_EVENT):
             path = f"/story/lawsuit-{number}-report-{position}"
-            title = f"{couple[0]} sues {couple[1]} over {event.title(rng)}"
+            title = f"{couple[0]} sues {couple[1]} over {event.make_title(rng)}"
             published = start + timedelta(minutes=10 * position)
-            articles.append(Article(outlet, path, wave, number, couple, published, title, event.paragraphs(rng)))
+            articles.append(Article(outlet, path, wave, number, couple, published, title, event.make_paragraphs(rng)))
     return articles
 
 
-class InventedOutlet(Site):
+class InventedOutlet(PublishingSite):
     """Has a feed of the articles that were published so far, and logs all requests.
 
     serves_articles: while it is cleared, requests for articles wait.
@@ -77,16 +77,16 @@ class InventedOutlet(Site):
         """Add the articles that belong to this outlet."""
         own = [article for article in articles if article.outlet == self.name]
         self._pages |= {article.path: article.html.encode() for article in own}
-        self.stories += [Printed(article.path, article.published) for article in own]
+        self.stories += [ScheduledStory(article.path, article.published) for article in own]
 
     def count_unfetched(self) -> int:
         """Return the number of its articles that have not been requested yet."""
-        return len(self._pages.keys() - {visit.path for visit in self.visits})
+        return len(self._pages.keys() - {request.path for request in self.requests})
 
-    def answer(self, path: str) -> tuple[int, bytes]:
-        """The status and the body."""
+    def respond(self, path: str) -> tuple[int, bytes]:
+        """Return the status and body of the response."""
         if path not in self._pages:
-            return super().answer(path)
+            return super().respond(path)
         self.serves_articles.wait()
         return 200, self._pages[path]
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from elasticsearch import Elasticsearch
 
 from tests.elasticsearch_server import Node, start
-from tests.ports import free_ports
+from tests.support.ports import find_free_ports
 
 NAMES = ("node0", "node1", "node2")
 HEAP_MB = 384
@@ -19,12 +19,12 @@ class ElasticCluster:
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
-        first_port = free_ports(2 * len(NAMES))
+        first_port = find_free_ports(2 * len(NAMES))
         self._ports = {name: first_port + 2 * number for number, name in enumerate(NAMES)}  # the next is for transport
         self._running: dict[str, Node] = {}
 
     def address(self, index: str) -> str:
-        """The INDEX setting that names all nodes."""
+        """Return the INDEX setting that names all nodes."""
         return f"http://{','.join(f'127.0.0.1:{port}' for port in self._ports.values())}/{index}"
 
     def start(self) -> None:

@@ -63,7 +63,7 @@ class FailoverRun:
         self._started_s = time.monotonic()
 
     def run(self, *, with_failures: bool) -> Observations:
-        """A client searches for the stories of the first wave while the others are crawled."""
+        """Return a client searches for the stories of the first wave while the others are crawled."""
         webhook = f"http://{self._receiver.address}/alerts"
         add_watch(self._index, Watch(WATCH, "sues", (webhook,), datetime.now(UTC), pace="urgent"))
         self._publish(0)
@@ -77,7 +77,7 @@ class FailoverRun:
                     disturb()
                 self._wait_until_indexed()
             self._wait_until_processed()
-        arrivals_s = {outlet.name: [visit.came_s for visit in outlet.visits] for outlet in self._outlets}
+        arrivals_s = {outlet.name: [request.started_s for request in outlet.requests] for outlet in self._outlets}
         stories = list(self._index.scan(Everything()))
         elapsed_s = time.monotonic() - self._started_s
         return Observations(stories, arrivals_s, self._receiver.alerts, searches, self._timeouts, elapsed_s)
@@ -129,7 +129,7 @@ class FailoverRun:
             self._log(f"{published} stories are indexed")
 
     def _wait_until_processed(self) -> None:
-        """Wait until a check of the watch has seen all stories. A check starts by clustering them and refreshing the index."""
+        """Wait until a check of the watch has seen all stories. It first clusters them and refreshes the index."""
         self._wait_until_indexed()
         indexed_at = datetime.now(UTC)
 

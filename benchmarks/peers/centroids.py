@@ -27,7 +27,7 @@ def main() -> None:
 
 
 def assign_clusters(similarities: np.ndarray, threshold: float) -> list[int]:
-    """The cluster of each story. Similarity to a centroid is derived from the pairwise cosine similarities."""
+    """Return the cluster of each story. Similarity to a centroid is derived from the pairwise cosine similarities."""
     sums = np.zeros_like(similarities)  # per cluster: the summed similarity of its stories to each story
     squared_norms = np.zeros(len(similarities))  # of the sum of each cluster's vectors
     clusters: list[int] = []

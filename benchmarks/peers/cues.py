@@ -20,13 +20,13 @@ INSIDER = re.compile(r"\b(?:source|insider|pal|friend)s?\b[^.]{0,60}$")
 
 
 def compile_cues(names: Mapping[str, str]) -> re.Pattern[str]:
-    """A pattern for any outlet name after or before a cue."""
+    """Return a pattern for any outlet name after or before a cue."""
     alternatives = "|".join(re.escape(name) for name in sorted(names, key=len, reverse=True))
     return re.compile(rf"{BEFORE}(?P<after_cue>{alternatives})\b|\b(?P<before_cue>{alternatives}){AFTER}")
 
 
 def find_attributions(cues: re.Pattern[str], names: Mapping[str, str], text: str) -> Iterator[dict[str, Any]]:
-    """The attributions in a text."""
+    """Yield the attributions in a text."""
     for match in cues.finditer(text):
         group = "after_cue" if match["after_cue"] else "before_cue"
         is_insider = group == "after_cue" and INSIDER.search(text, max(0, match.start() - 80), match.start())

@@ -16,7 +16,7 @@ PASSES = 3  # the fastest counts
 
 
 def find_names(automaton: AhoCorasick, names: list[str], text: str) -> Iterator[str]:
-    """The names in a text; the longest one at each position."""
+    """Yield the names in a text; the longest one at each position."""
     for number, start, end in automaton.find_matches_as_indexes(text):
         if not text[start - 1 : start].isalnum() and not text[end : end + 1].isalnum():
             yield names[number]

@@ -21,7 +21,7 @@ class Fts5:
             self._db.executemany("INSERT INTO stories VALUES (?, ?, ?)", rows)
 
     def find(self, text: str, limit: int = 10) -> list[str]:
-        """The ids of the best matches."""
+        """Return the ids of the best matches."""
         words = " OR ".join(f'"{word}"' for word in re.findall(r"\w+", text))
         return [key for (key,) in self._db.execute(_SEARCH_SQL, (words, limit))]
 

@@ -17,13 +17,13 @@ PERMUTATIONS = 128
 
 
 def shingles(text: str) -> list[str]:
-    """All pairs of consecutive words."""
+    """Return all pairs of consecutive words."""
     words = WORD.findall(text.lower())
     return [" ".join(pair) for pair in pairwise(words)] or words
 
 
 def rensa(text: str) -> Any:
-    """A MinHash in Rust."""
+    """Return a MinHash in Rust."""
     from rensa import RMinHash
 
     sketch = RMinHash(num_perm=PERMUTATIONS, seed=1)
@@ -32,7 +32,7 @@ def rensa(text: str) -> Any:
 
 
 def datasketch(text: str) -> Any:
-    """A MinHash in numpy."""
+    """Return a MinHash in numpy."""
     from datasketch import MinHash
 
     sketch = MinHash(num_perm=PERMUTATIONS)
@@ -41,19 +41,19 @@ def datasketch(text: str) -> Any:
 
 
 def simhash(text: str) -> Any:
-    """A SimHash."""
+    """Return a SimHash."""
     from simhash import Simhash
 
     return Simhash(shingles(text))
 
 
 def jaccard(first: Any, second: Any) -> float:
-    """The estimated Jaccard similarity of two MinHashes."""
+    """Return the estimated Jaccard similarity of two MinHashes."""
     return float(first.jaccard(second))
 
 
 def bit_similarity(first: Any, second: Any) -> float:
-    """The share of equal bits."""
+    """Return the share of equal bits."""
     return 1 - float(first.distance(second)) / 64
 
 

@@ -36,9 +36,9 @@ from benchmarks.scale.workloads import (
     rewrite_newest_story,
 )
 from benchmarks.search_speed import BACKENDS, p95
-from tests.effort import unit_s
 from tests.elasticsearch_server.session import server
-from tests.index.conftest import emptied
+from tests.support.backends import temporary_server_index
+from tests.support.effort import measure_unit_s
 
 SIZES = (100_000, 1_000_000)
 PARTS = ("read", "backup", "write")  # writing comes last, because it changes the index
@@ -121,7 +121,7 @@ def _time_requests_in_turns(
 
 
 def _take_snapshot(address: str) -> float:
-    """The seconds that a snapshot into an empty repository takes."""
+    """Return the seconds that a snapshot into an empty repository takes."""
     url, _, name = address.rpartition("/")
     with Elasticsearch(url, request_timeout=SNAPSHOT_TIMEOUT_S) as client:
         client.snapshot.create_repository(name=name, body={"type": "fs", "settings": {"location": name}})
@@ -149,7 +149,7 @@ def measure(results: Results, backend: str, addresses: Mapping[int, str], parts:
     for part, run in zip(PARTS, (benchmark.read, benchmark.backup, benchmark.write), strict=True):
         if part in parts:
             run()
-    print(f"  this machine counts to a million in {1000 * median(unit_s() for _ in range(9)):.0f} ms")
+    print(f"  this machine counts to a million in {1000 * median(measure_unit_s() for _ in range(9)):.0f} ms")
 
 
 def main() -> None:
@@ -168,7 +168,9 @@ def main() -> None:
             elif options.keep:
                 prefix = f"{stack.enter_context(server(lasting=True))}/scale-"
             else:
-                prefix = stack.enter_context(emptied(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-"))
+                prefix = stack.enter_context(
+                    temporary_server_index(stack.enter_context(server(lasting=True)), f"{uuid4().hex}-")
+                )
             addresses = {size: f"{prefix}{size}" for size in sorted(options.sizes)}
             measure(results, backend, addresses, options.part or PARTS)
     results.check_floors("scale")

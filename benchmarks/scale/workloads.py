@@ -55,7 +55,7 @@ class Workload:
         self._peak_mb = 0.0, 0.0
 
     def peak_mb(self) -> tuple[float, float]:
-        """The peak memory after any step: the process's own, and that of mapped files, which the system can reclaim."""
+        """Return the peak memory of the process itself, and of its mapped files, which the system can reclaim."""
         return self._peak_mb
 
     def close(self) -> None:
@@ -91,7 +91,7 @@ class ReadingWorkload(Workload):
         gc.freeze()  # as `aggregator serve` does
 
     def requests(self, turn: int) -> dict[str, Sequence[Request]]:
-        """The requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
+        """Return the requests of each kind. All differ. Turn 0 has the most covered people and the latest days."""
         names = self._corpus.names[turn * NAMES :][:NAMES]
         people = [person_id(name) for name in self._corpus.names[turn * NAMES :]]
         queries = dict.fromkeys(self._corpus.queries(2 * OTHER_QUERIES, turn))
@@ -182,7 +182,7 @@ for _workload in (ReadingWorkload, WritingWorkload, BackupWorkload):
 
 @contextmanager
 def in_own_process(kind: type[W], address: str) -> Iterator[W]:
-    """A proxy for a workload in a new process."""
+    """Yield a proxy for a workload in a new process."""
     with _Processes(ctx=get_context("spawn")) as process:
         workload: W = getattr(process, kind.__name__)(address)
         try:
