@@ -32,6 +32,9 @@ PEOPLE = (
     make_entry("Quay Zorbles", needs=MUSIC, occupations=("band",)),
     make_entry("John Walker", occupations=SINGER),
     make_entry("Mary Brown", occupations=SINGER, fame=2),
+    make_entry("Paul Smith", occupations=("other",)),
+    make_entry("Hal Ostrand", needs=frozenset({"sport"}), occupations=("chef",)),
+    make_entry("Ida Jedro", Alias("Jedro", STORY), occupations=SINGER, links=(Relationship("sibling", "cy-dunmore"),)),
     make_entry("Kitt Brasher", Alias("Kitt", TITLE)),
     make_entry("Otto Brandiger", Alias("Brandiger", TITLE), fame=3),
     make_entry(
@@ -169,6 +172,9 @@ def test_a_name_that_needs_the_story_is_accepted_only_with_a_relative(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_body(f"They met *John Walker* there. {FILLER} It was a movie."),
+        in_body(f"They met Paul Smith there. {FILLER}"),
+        in_body("They met *Paul Smith* there."),
         in_body("They met *John Walker* there."),
         in_body(f"They met John Walker there. {FILLER}"),
         in_body(f"They met *Mary Brown* there. {FILLER}"),
@@ -188,6 +194,8 @@ def test_a_common_name_needs_evidence_in_a_civic_or_off_topic_story(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("Town cheers *Kitt* For the win"),
+        in_title("Town cheers paul Kitt again"),
         in_title("Town cheers *Kitt* again"),
         in_title("Town cheers Sir Kitt again"),
         in_title("Town cheers the *Kitt* look again"),
@@ -265,6 +273,8 @@ def test_an_alias_after_a_kinship_word_needs_a_relative_in_the_story(example):
     ("example", "expected"),
     [
         (in_body(f"They met John Walker there. {FILLER}"), "a common name: needs music"),
+        (in_body(f"They met Paul Smith there. {FILLER}"), "a common name: needs somebody known"),
+        (in_body("They met vesk there."), "not capitalised"),
         (in_body("They met Vesk there."), "ambiguous: needs music"),
     ],
     ids=str,
@@ -272,3 +282,30 @@ def test_an_alias_after_a_kinship_word_needs_a_relative_in_the_story(example):
 def test_an_unresolved_name_is_rejected_with_the_context_that_it_needs(example, expected):
     (rejected,) = TAGGER.tag(example.title, example.body, example.language).rejected
     assert rejected.why == expected
+
+
+@pytest.mark.parametrize(
+    "example", [in_body("They met chef *Hal Ostrand* there."), in_body("They met Hal Ostrand there.")], ids=str
+)
+def test_the_persons_occupation_before_the_name_is_enough(example):
+    assert mark_mentions(TAGGER, example) == example
+
+
+@pytest.mark.parametrize("example", [in_body(f"They met *Vesk* with the album. {FILLER} Then *Vesk* left.")], ids=str)
+def test_a_name_that_was_resolved_once_is_tagged_everywhere(example):
+    assert mark_mentions(TAGGER, example) == example
+
+
+def test_a_later_name_can_resolve_an_earlier_one():
+    tagging = TAGGER.tag("", f"They met Vesk there. {FILLER} They met Vesk with the album.")
+    assert [mention.rule for mention in tagging.mentions] == ["full name", "full name"]
+    assert tagging.rejected == ()
+
+
+def test_an_alias_for_the_storys_language_wins_over_the_same_alias_of_somebody_else():
+    spanish, other = (
+        make_entry("Zelda Quarrymoor", Alias("Zeq", SPANISH)),
+        make_entry("Orlo Brelk", Alias("Zeq", TITLE)),
+    )
+    (person,) = Tagger(Gazetteer.of([spanish, other])).tag("Ayer llegó Zeq a casa", "", "es").people
+    assert person.id == "zelda-quarrymoor"

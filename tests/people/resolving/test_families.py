@@ -23,7 +23,7 @@ CHILDREN = tuple(
     )
 )
 PEOPLE = (
-    make_entry("Zelda Quarrymoor", fame=3, links=(Relationship("spouse", "orlo-vantongeren"),)),
+    make_entry("Zelda Quarrymoor", "Zeq", fame=3, links=(Relationship("spouse", "orlo-vantongeren"),)),
     make_entry(
         "Orlo Vantongeren",
         Alias("Big Orly", frozenset({"story"})),
@@ -55,6 +55,9 @@ PEOPLE = (
     make_entry("Sam Twinner", slug="sam-1", needs=frozenset({"film"})),
     make_entry("Sam Twinner", slug="sam-2", needs=frozenset({"music"})),
     make_entry("The Zorbles"),
+    make_entry("Quay Zorbles", occupations=("band",)),
+    make_entry("Al Tarnow", needs=frozenset({"music"})),
+    make_entry("Orlo Swan"),
 )
 TAGGER = Tagger(Gazetteer.of(PEOPLE))
 TEASER = "It rained.\n\nRead more:"
@@ -103,6 +106,7 @@ def test_a_relative_is_tagged_by_a_rare_first_name_or_a_nickname(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_body("They saw *Jorla Quorn* but Peter thanked *Jorla Quorn* later."),
         in_body("*Jorla Quorn* came with Peter today."),
         in_body("*Jorla Quorn* came with Thimble today."),
         in_body("*Jorla Quorn* came on Tuesday again."),
@@ -156,6 +160,7 @@ def test_a_possessive_decides_whose_relative_is_meant(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("*Zelda Quarrymoor* and *Kayo Vantree* meet brother Brelk again"),
         in_title("*Zelda Quarrymoor* and her brother *Tavish* go home"),
         in_title("*Zelda Quarrymoor* and her brother, *Tavish*, go home"),
         in_title("*Zelda Quarrymoor* sees her brother: Tavish goes home"),
@@ -173,6 +178,7 @@ def test_a_headline_may_leave_out_the_surname_of_a_relative_who_is_not_linked(ex
 @pytest.mark.parametrize(
     "example",
     [
+        in_body("They met *Zelda Quarrymoor*, *Kayo* and *Kimbra Vantree* there."),
         in_body("They met *Kayo*, *Koko* and *Kimbra Vantree* there."),
         in_body("They met *Kayo*, *Koko*, and *Kimbra Vantree* there."),
         in_body("They met *Kayo* & *Kimbra Vantree* there."),
@@ -197,6 +203,7 @@ def test_a_relative_with_another_surname_is_found_in_a_family_list():
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("Town cheers Sir Zelda and Orlo again"),
         in_title("*Zelda and Orlo* go home"),
         in_title("*Zelda & Orlo* go home"),
         in_title("Zelda and Orlo Hoggestan go home"),
@@ -314,6 +321,10 @@ def test_a_hashtag_or_handle_is_tagged_once(example):
 @pytest.mark.parametrize(
     ("example", "path", "expected"),
     [
+        (in_title("Zorbles buy a farm"), "quay-zorbles", []),
+        (in_title("Tarnow buys a farm"), "al-tarnow", []),
+        (in_title("Zelda buys a farm"), "zeq", []),
+        (in_title("Swan buys a farm"), "orlo-swan", []),
         (in_title("Quarrymoor buys a farm"), "zelda-quarrymoor", ["Quarrymoor"]),
         (in_title("Aldous buys a farm"), "prince-aldous", ["Aldous"]),
         (in_title("Twinner buys a farm"), "sam-twinner", []),
@@ -325,3 +336,18 @@ def test_a_hashtag_or_handle_is_tagged_once(example):
 def test_a_single_name_in_a_headline_is_confirmed_by_the_url(example, path, expected):
     story = make_story(title=example.title, url=f"https://news.example/{path}")
     assert [mention.text for mention in TAGGER.tag_story(story).mentions] == expected
+
+
+@pytest.mark.parametrize(
+    ("example", "expected"),
+    [
+        (in_title("Zelda sings while Orlo waits for Orlo"), ["Zelda", "Orlo"]),
+        (in_title("Zelda sings so Zelda waits for Orlo"), ["Zelda", "Orlo"]),
+        (in_title("Zelda Quarrymoor sees her brother Tavish Quarrymoor"), ["Zelda Quarrymoor", "Tavish Quarrymoor"]),
+        (in_title("Orlo Vantongeren and brother Ulmo go home"), ["Orlo Vantongeren", "Ulmo"]),
+        (in_body("They met Zelda and Orlo Vantongeren there."), ["Zelda", "Orlo Vantongeren"]),
+    ],
+    ids=str,
+)
+def test_a_name_is_not_tagged_twice(example, expected):
+    assert [mention.text for mention in TAGGER.tag(example.title, example.body).mentions] == expected

@@ -80,6 +80,7 @@ def test_only_an_unknown_word_extends_a_rare_name(example, expected):
 @pytest.mark.parametrize(
     ("example", "expected"),
     [
+        (in_title("Critics Say '*Zeq* - Is Back'"), False),
         (in_title("Critics Love '*Zeq*' Again"), True),
         (in_title("Critics Say '*Zeq* Is Back'"), False),
         (in_title("Critics Say 'We Love *Zeq*' Again"), False),
@@ -133,6 +134,7 @@ def test_the_full_name_in_the_url_is_enough_in_a_crime_headline():
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("*Thimble* llena otro estadio", "es"),
         in_title("Town Finds Thimble Again"),
         in_title("Town Finds Thimble Stolen Goods"),
         in_title("Thimble Factory Closes Down"),
@@ -177,6 +179,8 @@ def test_the_nickname_of_a_couple_must_be_a_coined_word_or_follow_one_of_their_n
 @pytest.mark.parametrize(
     ("example", "name", "expected"),
     [
+        (in_title("Silver, S and M sizes sell out"), "silver", False),
+        (in_title("Silver’ll rise again soon"), "silver", False),
         (in_title("Silver sang all night"), "silver", True),
         (in_title("Fans cheer as Silver sang all night"), "silver", True),
         (in_title("Made of Silver, sang the choir"), "silver", False),

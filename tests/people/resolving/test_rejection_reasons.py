@@ -49,6 +49,7 @@ def test_a_name_must_be_capitalised(example, expected):
 @pytest.mark.parametrize(
     ("example", "expected"),
     [
+        (in_body("They saw *The Big band* there."), True),
         (in_body("They saw *the Quarrymoors* there."), True),
         (in_body("They saw *The Quarrymoors* there."), True),
         (in_body("They saw *queen Ibbie* there."), True),
@@ -181,6 +182,7 @@ def test_a_word_used_as_a_common_noun_is_rejected(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("Fans thank *Zeq* for the music"),
         in_body("*Zeq*: I love my fans."),
         in_body("*Swan* came late."),
         in_body("They heard a *Zeq* record there."),

@@ -84,6 +84,7 @@ def test_a_surname_is_checked_against_its_neighbours(example, expected):
 @pytest.mark.parametrize(
     "example",
     [
+        in_body("*Zelda Quarrymoor* came. They met *Zelda* and Walter yesterday."),
         in_body("*Zelda Quarrymoor* came. They met Zelda and Walter Marsh there."),
         in_body("*Zelda Quarrymoor* came. They met *Zelda* and Walter there."),
         in_body("*Zelda Quarrymoor* came. They met *Zelda* and old Marsh there."),
@@ -102,6 +103,7 @@ def test_a_first_name_is_not_tagged_if_it_shares_a_strangers_surname(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_body("*Kim Walker* sang. They went to Walker Hospital. Then *Walker* left."),
         in_body("*Kim Walker* sang. They met Mary Walker there. Then Walker left."),
         in_body("They met Mary Walker there. *Kim Walker* sang. Then *Walker* left."),
         in_body("*Kim Walker* sang. Then *Walker* left. They met Mary Walker there."),
