@@ -24,8 +24,6 @@ def find_incidental_bands(story: StoryState, gazetteer: Gazetteer) -> frozenset[
     for mention, _ in mentions:
         if BAND in gazetteer.person(mention.person).occupations:
             mentions_by_band[mention.person].append(mention)
-    if not mentions_by_band:
-        return frozenset()
     starts = {(mention.field, start) for mention, start in mentions}
     return frozenset(
         band_id

@@ -187,10 +187,10 @@ def _iter_name_pairs(passage: StoryPassage) -> Iterator[tuple[NameHit, NameHit]]
     conjunctions = "|".join(sorted(passage.rules.AND))
     # In folded text, " & " has become three spaces.
     for match in re.finditer(rf" (?:(?:{conjunctions}) |  )(?=\w)", passage.text.words):
-        if not passage.is_capital(match.end()):  # rules out most matches cheaply
+        if not passage.is_capital(match.end()):
             continue
         if match[0].isspace() and passage.gap(match.start(), match.end()) != " & ":
             continue
         first, second = passage.name_before(match.start() + 1), passage.name_after(match.end() - 1)
-        if passage.is_name(first) and passage.is_name(second):
+        if passage.is_name(first):
             yield first, second

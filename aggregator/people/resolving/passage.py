@@ -74,7 +74,7 @@ class StoryPassage:
         """Like `word_before`, but a hyphenated pair ("Mary-Kate") counts as one word."""
         name_start, name_end = self.word_before(start)
         prev_start, prev_end = self.word_before(name_start)
-        if prev_start < prev_end and self.gap(prev_end, name_start) == "-":
+        if self.gap(prev_end, name_start) == "-":
             name_start = prev_start
         return NameHit(name_start, name_end, self.text.words[name_start:name_end])
 
@@ -82,7 +82,7 @@ class StoryPassage:
         """Like `word_after`, but a hyphenated pair counts as one word."""
         name_start, name_end = self.word_after(end)
         next_start, next_end = self.word_after(name_end)
-        if next_start < next_end and self.gap(name_end, next_start) == "-":
+        if self.gap(name_end, next_start) == "-":
             name_end = next_end
         return NameHit(name_start, name_end, self.text.words[name_start:name_end])
 

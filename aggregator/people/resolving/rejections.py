@@ -84,7 +84,7 @@ def is_capitalised(passage: StoryPassage, hit: NameHit) -> bool:
     if passage.style == "lower":
         return len(starts) > 1
     capitals = [passage.is_capital(start) for start in starts]
-    if len(starts) > 1 and capitals[-1] and hit.name.partition(" ")[0] in passage.rules.HONORIFICS:
+    if capitals[-1] and hit.name.partition(" ")[0] in passage.rules.HONORIFICS:
         return True  # "la reina Letizia"
     return (capitals[0] and capitals[-1]) or sum(capitals) > 1 or hit.name in _LOWERCASE_NAMES
 
@@ -106,7 +106,7 @@ def _word_starts(passage: StoryPassage, hit: NameHit) -> list[int]:
 def word_after_hyphen(passage: StoryPassage, hit: NameHit) -> str:
     """Return the name that is hyphenated to the end of the hit ("jones" in "Will Smith-Jones"), or an empty string."""
     next_start, next_end = passage.word_after(hit.end)
-    if next_start == next_end or passage.gap(hit.end, next_start) != "-" or not passage.is_capital(next_start):
+    if passage.gap(hit.end, next_start) != "-" or not passage.is_capital(next_start):
         return ""
     next_word = passage.text.words[next_start:next_end]
     return "" if next_word in passage.rules.COMMON_WORDS else next_word
@@ -156,7 +156,7 @@ def _continues_into_longer_name(passage: StoryPassage, hit: NameHit) -> bool:
     next_word, gap = passage.text.words[next_start:next_end], passage.gap(hit.end, next_start)
     if next_word in rules.FIRM_SUFFIXES and gap in (" & ", " and "):
         return True
-    if not next_word or passage.style != "sentence" or gap != " " or not passage.is_capital(next_start):
+    if passage.style != "sentence" or gap != " " or not passage.is_capital(next_start):
         return False
     if passage.is_heading(next_start):
         return False
@@ -173,7 +173,7 @@ def _is_common_noun(passage: StoryPassage, hit: NameHit, prev_word: str) -> bool
         return True  # "Example: ..."
     if prev_word in rules.DEFINITE_ARTICLES:  # "la Madonna di Raffaello", "el Messi de los Andes", but not "la Loren"
         return is_common_word or next_word in PARTICLES
-    ends_phrase = not next_word or gap != " " or next_word in rules.FUNCTION_WORDS
+    ends_phrase = gap != " " or next_word in rules.FUNCTION_WORDS
     if prev_word in rules.ARTICLES:
         return is_common_word or ends_phrase
     return prev_word == "the" and ends_phrase
@@ -190,7 +190,7 @@ def names_institution(passage: StoryPassage, hit: NameHit) -> bool:
     end = hit.end
     for distance in range(MAX_WORDS_BEFORE_INSTITUTION + 1):
         next_start, next_end = passage.word_after(end)
-        if next_start == next_end or passage.gap(end, next_start) != " " or not passage.is_capital(next_start):
+        if passage.gap(end, next_start) != " " or not passage.is_capital(next_start):
             return False
         suffixes = rules.PLACE_SUFFIXES if distance == 0 and passage.style == "sentence" else rules.INSTITUTIONS
         if words[next_start:next_end] in suffixes:
@@ -230,7 +230,7 @@ def _is_quoted_work(passage: StoryPassage, hit: NameHit) -> bool:
     """Whether the name is alone in quotation marks, near a word such as "song" or "film"."""
     start, end = passage.text.span(hit.start, hit.end)
     original = passage.text.original
-    is_quoted = start > 0 and original[start - 1 : start] in _QUOTES and original[end : end + 1] in (*_QUOTES, ",")
+    is_quoted = original[start - 1 : start] in _QUOTES and original[end : end + 1] in (*_QUOTES, ",")
     return is_quoted and bool(passage.rules.WORKS & passage.words_near(hit.start, hit.end, WORK_KIND_CHARS))
 
 

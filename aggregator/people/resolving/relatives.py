@@ -100,7 +100,7 @@ def _is_public_figure(entry: Entry, latest_birth_year: int) -> bool:
 def _first_name_and_nicknames(entry: Entry, rules: Rules) -> tuple[str, ...]:
     nicknames = [key(alias.text) for alias in entry.aliases if IN_STORY in alias.needs]
     names = (given_name(entry.person.name), *nicknames)
-    return tuple(name for name in names if name and name not in rules.FUNCTION_WORDS)
+    return tuple(name for name in names if name not in rules.FUNCTION_WORDS)
 
 
 def find_owners(story: StoryState, passage: StoryPassage, hit: NameHit) -> Set[str]:

@@ -14,8 +14,6 @@ TITLE_WEIGHT, LEAD_WEIGHT, SHARE_WEIGHT = 0.5, 0.2, 0.3  # the parts of salience
 def assign_roles(mentions: Iterable[Mention], has_body: bool) -> dict[str, tuple[Role, float]]:
     """Return the role and the salience (0 to 1) of each person. In a story without a body, everyone is a subject."""
     mentions = tuple(mentions)
-    if not mentions:
-        return {}
     body_counts = Counter(mention.person for mention in mentions if mention.field == "body")
     max_count = max(body_counts.values(), default=0)
     in_title = {mention.person for mention in mentions if mention.field == "title"}

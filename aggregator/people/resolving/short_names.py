@@ -110,7 +110,7 @@ def _check_previous_word(passage: StoryPassage, hit: NameHit, kind: str, meaning
         return "a character"
     if kind == "first name" and prev_word in rules.OTHER_OCCUPATIONS and gap in (" ", ", "):
         return STRANGERS_NAME
-    if not prev_word or gap not in (" ", "-"):
+    if gap not in (" ", "-"):
         return None
     if prev_word in rules.FUNCTION_WORDS:
         may_be_word = hit.name in rules.COMMON_WORDS and passage.style != "sentence"
@@ -127,7 +127,7 @@ def _check_previous_word(passage: StoryPassage, hit: NameHit, kind: str, meaning
 def _is_followed_by_surname(passage: StoryPassage, hit: NameHit, meanings: Meanings) -> bool:
     next_start, next_end = passage.word_after(hit.end)
     next_word = passage.text.words[next_start:next_end]
-    if not next_word or not passage.is_capital(next_start) or next_word in passage.rules.FUNCTION_WORDS:
+    if not passage.is_capital(next_start) or next_word in passage.rules.FUNCTION_WORDS:
         return False
     if passage.gap(hit.end, next_start) not in (" ", "-"):
         return False

@@ -59,4 +59,4 @@ def _is_personal_subject(passage: StoryPassage, hit: NameHit) -> bool:
 
 def _next_word(passage: StoryPassage, hit: NameHit) -> tuple[str, str]:
     start, end = passage.word_after(hit.end)
-    return passage.text.words[start:end], passage.gap(hit.end, start) if start < end else "\n"
+    return passage.text.words[start:end], passage.gap(hit.end, start)

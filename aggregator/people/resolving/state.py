@@ -235,7 +235,7 @@ class StoryState:
         if starts_name and passage.gap(prev_end, hit.start) == " ":
             return False
         next_start, next_end = passage.word_after(hit.end)
-        if next_start == next_end or passage.gap(hit.end, next_start) != " " or passage.style != "sentence":
+        if passage.gap(hit.end, next_start) != " " or passage.style != "sentence":
             return True
         next_word = passage.text.words[next_start:next_end]
         return not passage.is_capital(next_start) or next_word in self.rules.FUNCTION_WORDS
