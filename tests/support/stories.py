@@ -44,7 +44,7 @@ def make_clusterable_story(id: str, title: str, body: str, **fields: Any) -> Sto
 def make_wire_story(id: str, seed: str, **fields: Any) -> Story:
     """Return a story that is a duplicate of all stories with the same seed, and unrelated to any other."""
     body = unique_body(seed)
-    defaults = {"keys": text_keys(body), "profile": profile("", body), "text_hash": seed}
+    defaults: dict[str, Any] = {"keys": text_keys(body), "profile": profile("", body), "text_hash": seed}
     return make_story(id, body=body, **(defaults | fields))
 
 
