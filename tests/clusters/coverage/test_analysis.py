@@ -78,8 +78,13 @@ def test_a_copy_with_a_clearly_earlier_date_is_the_original(outlets: Outlets) ->
 
 def test_an_excerpt_repeats_and_an_update_follows_if_it_adds_something(outlets: Outlets) -> None:
     first = make_people_com_story()
-    more = "The boat was made from the roof of a bus shelter. It leaked at two of its eleven seams until a plumber of "
-    texts = {"excerpt": BODY, "update": f"{BODY} {more}Lindholm closed them with tar and a hymn. It is for sale now."}
+    added_text = (
+        "The boat was made from the roof of a bus shelter. It leaked at two of its eleven seams until a plumber of "
+    )
+    texts = {
+        "excerpt": BODY,
+        "update": f"{BODY} {added_text}Lindholm closed them with tar and a hymn. It is for sale now.",
+    }
     copies = [
         replace(
             make_follow_up(n, body=texts.get(kind, BODY), fetched_min=60 + n),

@@ -175,7 +175,7 @@ def test_a_publication_time_outweighs_the_fetch_time_of_an_undated_story(find_or
     ).reason.startswith("Earliest we saw: gab")
 
 
-def test_publication_times_alone_make_nobody_first(find_origin: FindOrigin) -> None:
+def test_publication_times_alone_do_not_establish_an_origin(find_origin: FindOrigin) -> None:
     early = make_dated_story("gab", 0)
     origin = find_origin(early, make_dated_story("quay", 30))
     assert origin.story is None

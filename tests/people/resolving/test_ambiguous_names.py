@@ -303,9 +303,9 @@ def test_a_later_name_can_resolve_an_earlier_one():
 
 
 def test_an_alias_for_the_storys_language_wins_over_the_same_alias_of_somebody_else():
-    spanish, other = (
+    spanish, english = (
         make_entry("Zelda Quarrymoor", Alias("Zeq", SPANISH)),
         make_entry("Orlo Brelk", Alias("Zeq", TITLE)),
     )
-    (person,) = Tagger(Gazetteer.of([spanish, other])).tag("Ayer llegó Zeq a casa", "", "es").people
+    (person,) = Tagger(Gazetteer.of([spanish, english])).tag("Ayer llegó Zeq a casa", "", "es").people
     assert person.id == "zelda-quarrymoor"

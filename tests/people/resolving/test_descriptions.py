@@ -9,7 +9,7 @@ from tests.support.marked_names import in_body, in_title, locate_name, make_stat
 ATHLETE = make_entry("Al Fenn", occupations=("athlete",), born=1980)
 
 
-def contradicts(example, entry=ATHLETE, year=2026):
+def is_contradicted(example, entry=ATHLETE, year=2026):
     return contradicts_entry(make_state(example, year), *locate_name(example), entry)
 
 
@@ -72,18 +72,18 @@ def test_a_description_must_fit_the_occupation(example, occupation, expected):
     ids=str,
 )
 def test_a_stated_age_may_differ_by_four_years(example, expected):
-    assert contradicts(example) is expected
+    assert is_contradicted(example) is expected
 
 
 def test_any_age_fits_an_unknown_year_of_birth():
-    assert not contradicts(in_title("*Al Fenn*, 19, wins"), make_entry("Al Fenn"))
+    assert not is_contradicted(in_title("*Al Fenn*, 19, wins"), make_entry("Al Fenn"))
 
 
 def test_the_age_is_compared_with_the_date_of_the_story():
     example = in_title("*Al Fenn*, 20, wins")
-    assert not contradicts(example, year=2000)
-    assert contradicts(example, year=2010)
-    assert contradicts(in_title("*Al Fenn*, 40, wins"), year=2000)
+    assert not is_contradicted(example, year=2000)
+    assert is_contradicted(example, year=2010)
+    assert is_contradicted(in_title("*Al Fenn*, 40, wins"), year=2000)
 
 
 @pytest.mark.parametrize(
@@ -100,7 +100,7 @@ def test_the_age_is_compared_with_the_date_of_the_story():
     ids=str,
 )
 def test_a_stated_occupation_must_be_in_one_of_the_persons_fields(example, occupations, fame, expected):
-    assert contradicts(example, make_entry("Al Fenn", occupations=occupations, fame=fame)) is expected
+    assert is_contradicted(example, make_entry("Al Fenn", occupations=occupations, fame=fame)) is expected
 
 
 @pytest.mark.parametrize(

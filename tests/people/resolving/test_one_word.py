@@ -146,7 +146,7 @@ def test_tag_story_uses_the_tag_method_of_a_subclass() -> None:
         ("Pell Anvers died at 60, and left a fortune", {"pell-anvers"}),
     ],
 )
-def test_an_age_that_contradicts_the_year_of_birth_means_a_namesake(title: str, expected: set[str]) -> None:
+def test_an_age_that_contradicts_the_year_of_birth_marks_a_namesake(title: str, expected: set[str]) -> None:
     assert tag_story_ids(title) == expected
 
 
@@ -158,7 +158,7 @@ def test_a_younger_age_is_accepted_in_an_undated_story() -> None:
     ("title", "expected"),
     [("Novelist Orlo Vantongeren Has Died", set()), ("Goalkeeper Orlo Vantongeren Has Died", {"orlo-vantongeren"})],
 )
-def test_an_occupation_in_another_field_means_a_namesake(title: str, expected: set[str]) -> None:
+def test_an_occupation_in_another_field_marks_a_namesake(title: str, expected: set[str]) -> None:
     assert tag_ids(title) == expected
 
 

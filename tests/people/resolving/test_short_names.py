@@ -23,7 +23,7 @@ GAZETTEER = Gazetteer.of(
 TAGGER = Tagger(GAZETTEER)
 
 
-def check(example, kind):
+def find_reason(example, kind):
     return check_short_name(*locate_name(example), kind, Meanings(GAZETTEER))
 
 
@@ -48,7 +48,7 @@ def check(example, kind):
     ids=str,
 )
 def test_a_first_name_is_checked_against_its_neighbours(example, expected):
-    assert check(example, "first name") == expected
+    assert find_reason(example, "first name") == expected
 
 
 @pytest.mark.parametrize(
@@ -78,7 +78,7 @@ def test_a_first_name_is_checked_against_its_neighbours(example, expected):
     ids=str,
 )
 def test_a_surname_is_checked_against_its_neighbours(example, expected):
-    assert check(example, "surname") == expected
+    assert find_reason(example, "surname") == expected
 
 
 @pytest.mark.parametrize(
