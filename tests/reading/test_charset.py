@@ -2,7 +2,7 @@ import pytest
 
 from aggregator.reading import Reading
 from aggregator.reading.charset import DecodedText, decode, decode_page, repair_mojibake
-from tests.pages import article, page
+from tests.support.pages import make_article, make_page
 
 WORDS = "Zoë Müller trägt Prada – „schön“, sagt sie. "
 
@@ -20,7 +20,7 @@ WORDS = "Zoë Müller trägt Prada – „schön“, sagt sie. "
         (WORDS.encode("utf-16"), {}),
     ],
 )
-def test_the_charset_is_found_though_the_page_may_lie(body: bytes, headers: dict[str, str]) -> None:
+def test_a_page_is_decoded_even_if_its_declared_charset_is_wrong(body: bytes, headers: dict[str, str]) -> None:
     assert WORDS.strip() in decode(body * 5 if not body.startswith((b"\xff", b"\xef")) else body, headers)
 
 
@@ -47,55 +47,55 @@ def test_a_few_broken_bytes_do_not_change_the_declared_charset() -> None:
         (("Певица купила маяк на северном берегу. " * 9).encode("cp1251"), {}, "cp1251", "detection"),
     ],
 )
-def test_it_is_told_who_said_the_charset(body: bytes, headers: dict[str, str], charset: str, source: str) -> None:
-    found = decode_page(body, headers)
-    assert found.charset == charset
-    assert found.source == source
-    assert found.broken == 0
+def test_the_source_of_the_charset_is_recorded(body: bytes, headers: dict[str, str], charset: str, source: str) -> None:
+    decoded = decode_page(body, headers)
+    assert decoded.charset == charset
+    assert decoded.source == source
+    assert decoded.broken == 0
 
 
-def test_broken_bytes_and_mended_lines_are_counted() -> None:
+def test_broken_bytes_and_repaired_lines_are_counted() -> None:
     body = (WORDS * 40).encode() + b"\x81" + (WORDS * 40).encode()
     assert decode_page(body, {"content-type": "text/html; charset=utf-8"}).broken == 1
-    spoilt = WORDS.encode("utf-8").decode("cp1252")
-    assert repair_mojibake(DecodedText(f"{spoilt}\nwhole\n{spoilt}", "utf-8", "header")).repaired_lines == 2
+    mojibake = WORDS.encode("utf-8").decode("cp1252")
+    assert repair_mojibake(DecodedText(f"{mojibake}\nwhole\n{mojibake}", "utf-8", "header")).repaired_lines == 2
 
 
-def test_a_reading_notes_its_charset() -> None:
+def test_opening_a_page_records_its_charset() -> None:
     reading = Reading.open(
-        page(article().encode("cp1252", "replace"), headers={"content-type": "text/html; charset=cp1252"})
+        make_page(make_article().encode("cp1252", "replace"), headers={"content-type": "text/html; charset=cp1252"})
     )
     assert [(note.value, note.source) for note in reading.notes if note.field == "charset"] == [("cp1252", "header")]
 
 
-def mend(text: str) -> str:
+def repair_text(text: str) -> str:
     return repair_mojibake(DecodedText(text, "utf-8", "header")).text
 
 
-def test_evident_mojibake_is_undone_and_nothing_else_is_touched() -> None:
-    spoilt = WORDS.encode("utf-8").decode("cp1252")
-    assert "Zoë Müller" in mend(f"{spoilt}\n{spoilt}\n&quot;kept&quot; ﬁne ‘quotes’")
-    assert mend("&quot;kept&quot; ﬁne ‘quotes’") == "&quot;kept&quot; ﬁne ‘quotes’"
+def test_mojibake_is_repaired_and_other_text_is_unchanged() -> None:
+    mojibake = WORDS.encode("utf-8").decode("cp1252")
+    assert "Zoë Müller" in repair_text(f"{mojibake}\n{mojibake}\n&quot;kept&quot; ﬁne ‘quotes’")
+    assert repair_text("&quot;kept&quot; ﬁne ‘quotes’") == "&quot;kept&quot; ﬁne ‘quotes’"
 
 
-def test_a_single_odd_word_is_left_as_it_is() -> None:
-    assert mend("the Ã© sign") == "the Ã© sign"
+def test_a_single_suspicious_word_is_not_repaired() -> None:
+    assert repair_text("the Ã© sign") == "the Ã© sign"
 
 
-def test_mending_is_bounded_and_the_rest_is_kept() -> None:
-    spoilt = "Zoë Müller ".encode().decode("cp1252")
-    text = mend(spoilt * 40_000)
+def test_only_the_start_of_a_very_long_text_is_repaired() -> None:
+    mojibake = "Zoë Müller ".encode().decode("cp1252")
+    text = repair_text(mojibake * 40_000)
     assert text.startswith("Zoë Müller")
-    assert text.endswith(spoilt)
+    assert text.endswith(mojibake)
 
 
 @pytest.mark.parametrize("charset", ["iso-8859-1", "windows-1251"])
-def test_one_letter_cut_in_two_does_not_make_a_page_in_utf_8_another(charset: str) -> None:
+def test_a_truncated_character_does_not_prevent_detecting_utf_8(charset: str) -> None:
     body = "Певица купила маяк".encode()
     headers = {"content-type": f"text/html; charset={charset}"}
     assert decode(body + b" \xd0", headers).startswith("Певица купила маяк ")
 
 
-def test_a_byte_that_was_pasted_from_windows_is_read_as_its_letter() -> None:
+def test_windows_1252_bytes_in_a_utf_8_page_are_decoded() -> None:
     body = (WORDS * 40).encode() + "Fjällräven – é".encode("cp1252") + (WORDS * 40).encode()
     assert "Fjällräven – é" in decode(body, {"content-type": "text/html; charset=utf-8"})

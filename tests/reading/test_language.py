@@ -7,7 +7,7 @@ import pytest
 from aggregator.model import Headline
 from aggregator.reading.headline import reading_from_headline
 from aggregator.reading.language import CODES, SCRIPTS, choose_language
-from tests.pages import TITLE, article, at, page, read
+from tests.support.pages import TITLE, extract_story, make_article, make_page, utc
 
 TEXTS = {
     "en": "The singer has bought an old boat and lives on it with her two dogs, as she said on Monday in a show that "
@@ -30,7 +30,7 @@ def test_the_text_decides_if_the_declaration_is_missing_or_wrong(language: str, 
     assert choose_language(declared, TEXTS[language]) == language
 
 
-def test_a_declared_language_without_a_list_of_words_is_kept() -> None:
+def test_a_declared_language_without_a_word_list_is_kept() -> None:
     assert choose_language("gl", TEXTS["es"]) == "gl"
 
 
@@ -45,23 +45,23 @@ def test_a_text_without_ordinary_words_has_no_language(text: str) -> None:
 
 def test_a_page_in_an_english_template_has_the_language_of_its_story() -> None:
     body = "".join(f"<p>{TEXTS['es']} {number}</p>" for number in range(4))
-    assert read(article(body).replace(TITLE, "Una cantante se muda al mar")).language == "es"
+    assert extract_story(make_article(body).replace(TITLE, "Una cantante se muda al mar")).language == "es"
 
 
-def test_a_date_is_still_read_in_the_language_of_the_template() -> None:
-    story = read(article(before="<span class='date'>5 augusti 2026</span>", language="sv"))
+def test_a_date_is_parsed_in_the_language_of_the_template() -> None:
+    story = extract_story(make_article(before="<span class='date'>5 augusti 2026</span>", language="sv"))
     assert story.language == "en"
-    assert story.published == at(2026, 8, 5)
+    assert story.published == utc(2026, 8, 5)
 
 
 def test_a_headline_story_without_a_declaration_has_a_language() -> None:
     headline = Headline("Odalys Merrowick Buys an Old Boat and Moves to the Sea")
-    assert reading_from_headline(page(""), headline).story.language == "en"
+    assert reading_from_headline(make_page(""), headline).story.language == "en"
 
 
 def test_any_mixture_of_words_gives_a_known_code_or_none() -> None:
-    generator = random.Random(0)
+    rng = random.Random(0)
     words = [*" ".join(TEXTS.values()).split(), "\0", "\ud800", "İ", "42"]
     for _ in range(100):
-        text = " ".join(generator.choices(words, k=generator.randrange(60)))
-        assert choose_language(generator.choice([None, *CODES]), text) in {None, *CODES, *SCRIPTS}
+        text = " ".join(rng.choices(words, k=rng.randrange(60)))
+        assert choose_language(rng.choice([None, *CODES]), text) in {None, *CODES, *SCRIPTS}

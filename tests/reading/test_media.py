@@ -5,32 +5,33 @@ import pytest
 from aggregator.model import Media
 from aggregator.reading import Reading
 from aggregator.reading.media import MAX_MEDIA, extract_media
-from tests.pages import PARAGRAPHS, article, page, read
+from tests.support.pages import PARAGRAPHS, extract_story, make_article, make_page
 
 TEXT = ("Odalys Merrowick opened a bakery.", "It is in the harbour.")
-SAIL = "<figure><img src='/sail.jpg'><figcaption>The sail in the wind.</figcaption></figure>"
-STAND = "https://glitterpost.example"
+FIGURE = "<figure><img src='/sail.jpg'><figcaption>The sail in the wind.</figcaption></figure>"
+SITE_URL = "https://glitterpost.example"
+WWW_URL = "https://www.glitterpost.example"
 
 
-def shown(inside: str, before: str = "", after: str = "", lines: Sequence[str] = TEXT) -> tuple[Media, ...]:
+def find_media(inside: str, before: str = "", after: str = "", lines: Sequence[str] = TEXT) -> tuple[Media, ...]:
     story = f"<h1>A bakery</h1>{before}<p>{TEXT[0]}</p>{inside}<p>{TEXT[1]}</p>{after}"
-    reading = Reading.open(page(f"<body><article>{story}</article></body>", url=f"{STAND}/bakery"))
+    reading = Reading.open(make_page(f"<body><article>{story}</article></body>", url=f"{SITE_URL}/bakery"))
     return extract_media(reading, lines)
 
 
-def test_what_stands_between_headline_and_last_paragraph_is_of_the_story_in_its_order() -> None:
-    found = shown(SAIL, before=SAIL.replace("sail", "loaf"), after=SAIL.replace("sail", "next"))
-    assert [one.url for one in found] == [f"{STAND}/loaf.jpg", f"{STAND}/sail.jpg"]
-    assert found[0] == Media("image", f"{STAND}/loaf.jpg", "The loaf in the wind.", "")
+def test_images_between_headline_and_last_paragraph_are_returned_in_order() -> None:
+    media = find_media(FIGURE, before=FIGURE.replace("sail", "loaf"), after=FIGURE.replace("sail", "next"))
+    assert [item.url for item in media] == [f"{SITE_URL}/loaf.jpg", f"{SITE_URL}/sail.jpg"]
+    assert media[0] == Media("image", f"{SITE_URL}/loaf.jpg", "The loaf in the wind.", "")
 
 
-def test_pictures_of_teasers_and_of_the_frame_are_not_the_storys() -> None:
-    assert shown(f"<aside>{SAIL}</aside><div class='related-posts'>{SAIL}</div>") == ()
-    assert shown(SAIL, lines=()) == ()
+def test_images_in_asides_and_teasers_are_ignored() -> None:
+    assert find_media(f"<aside>{FIGURE}</aside><div class='related-posts'>{FIGURE}</div>") == ()
+    assert find_media(FIGURE, lines=()) == ()
 
 
 @pytest.mark.parametrize(
-    ("caption", "told", "credit"),
+    ("caption", "expected_caption", "credit"),
     [
         ("The sail. <span class='credit'>Ilo Marr/Quay Street</span>", "The sail.", "Ilo Marr/Quay Street"),
         ("The sail. (Photo by Ilo Marr/Getty Images)", "The sail.", "Ilo Marr/Getty Images"),
@@ -46,32 +47,32 @@ def test_pictures_of_teasers_and_of_the_frame_are_not_the_storys() -> None:
         ("", "", ""),
     ],
 )
-def test_a_caption_is_parted_from_its_credit(caption: str, told: str, credit: str | None) -> None:
-    (found,) = shown(f"<figure><img src='a.jpg'><figcaption>{caption}</figcaption></figure>")
+def test_the_credit_is_separated_from_the_caption(caption: str, expected_caption: str, credit: str | None) -> None:
+    (media,) = find_media(f"<figure><img src='a.jpg'><figcaption>{caption}</figcaption></figure>")
     if credit is None:
         return
-    assert found.caption == told
-    assert found.credit == credit
+    assert media.caption == expected_caption
+    assert media.credit == credit
 
 
 @pytest.mark.parametrize(
     ("markup", "kind", "url"),
     [
-        ("<img src='data:image/gif;base64,AA' data-src='/a.jpg'>", "image", f"{STAND}/a.jpg"),
-        ("<img srcset='/s.jpg 300w, /l.jpg 900w'>", "image", f"{STAND}/l.jpg"),
-        ("<div class='hero lazy' data-bg='/a.jpg'></div>", "image", f"{STAND}/a.jpg"),
-        ("<img src='/tiny.jpg' data-hi-res-src='/a.jpg'>", "image", f"{STAND}/a.jpg"),
-        ("<img src='/a.jpg' data-src='/{width}/a.jpg'>", "image", f"{STAND}/a.jpg"),
-        ("<img src='/img/blank.png' srcset='/s.jpg 1x,/l.jpg 2x'>", "image", f"{STAND}/l.jpg"),
-        ("<img src='/1x1.gif'><noscript><img src='/a.jpg'></noscript>", "image", f"{STAND}/a.jpg"),
-        ("<noscript><img src='/a.jpg'></noscript>", "image", f"{STAND}/a.jpg"),
-        ("<picture><source srcset='/a.webp'><img src='data:,'></picture>", "image", f"{STAND}/a.webp"),
-        ("<video><source src='/a.mp4'></video>", "video", f"{STAND}/a.mp4"),
+        ("<img src='data:image/gif;base64,AA' data-src='/a.jpg'>", "image", f"{SITE_URL}/a.jpg"),
+        ("<img srcset='/s.jpg 300w, /l.jpg 900w'>", "image", f"{SITE_URL}/l.jpg"),
+        ("<div class='hero lazy' data-bg='/a.jpg'></div>", "image", f"{SITE_URL}/a.jpg"),
+        ("<img src='/tiny.jpg' data-hi-res-src='/a.jpg'>", "image", f"{SITE_URL}/a.jpg"),
+        ("<img src='/a.jpg' data-src='/{width}/a.jpg'>", "image", f"{SITE_URL}/a.jpg"),
+        ("<img src='/img/blank.png' srcset='/s.jpg 1x,/l.jpg 2x'>", "image", f"{SITE_URL}/l.jpg"),
+        ("<img src='/1x1.gif'><noscript><img src='/a.jpg'></noscript>", "image", f"{SITE_URL}/a.jpg"),
+        ("<noscript><img src='/a.jpg'></noscript>", "image", f"{SITE_URL}/a.jpg"),
+        ("<picture><source srcset='/a.webp'><img src='data:,'></picture>", "image", f"{SITE_URL}/a.webp"),
+        ("<video><source src='/a.mp4'></video>", "video", f"{SITE_URL}/a.mp4"),
         ("<iframe src='https://www.youtube.com/embed/x'></iframe>", "video", "https://www.youtube.com/embed/x"),
     ],
 )
-def test_addresses_are_found_wherever_a_page_has_them(markup: str, kind: str, url: str) -> None:
-    assert shown(f"<figure>{markup}</figure>") == (Media(kind, url),)  # type: ignore[arg-type]
+def test_media_urls_are_found_in_lazy_loading_and_responsive_markup(markup: str, kind: str, url: str) -> None:
+    assert find_media(f"<figure>{markup}</figure>") == (Media(kind, url),)  # type: ignore[arg-type]
 
 
 @pytest.mark.parametrize(
@@ -82,37 +83,37 @@ def test_addresses_are_found_wherever_a_page_has_them(markup: str, kind: str, ur
         "<p><img src='/a.jpg'><span><span class='js-caption'>The sail.</span></span></p>",
     ],
 )
-def test_a_picture_with_a_caption_is_shown_whatever_holds_them(markup: str) -> None:
-    (found,) = shown(f"<div>{markup}</div>")
-    assert found.url == f"{STAND}/a.jpg"
-    assert found.caption == "The sail."
+def test_a_caption_is_found_without_a_figure_element(markup: str) -> None:
+    (media,) = find_media(f"<div>{markup}</div>")
+    assert media.url == f"{SITE_URL}/a.jpg"
+    assert media.caption == "The sail."
 
 
-def test_a_page_that_declares_no_picture_has_the_first_of_its_story() -> None:
+def test_the_image_falls_back_to_the_first_in_the_story() -> None:
     head = "<meta property='og:image' content='/declared.jpg'>"
-    assert read(article(before=SAIL)).image == f"{STAND.replace('://', '://www.')}/sail.jpg"
-    assert read(article(before=SAIL, head=head)).image == f"{STAND.replace('://', '://www.')}/declared.jpg"
+    assert extract_story(make_article(before=FIGURE)).image == f"{WWW_URL}/sail.jpg"
+    assert extract_story(make_article(before=FIGURE, head=head)).image == f"{WWW_URL}/declared.jpg"
 
 
 @pytest.mark.parametrize(
     "markup",
     ["<img src='javascript:alert(1)'>", "<img>", "<iframe src='https://ads.example/x'></iframe>", "<img src='//[x'>"],
 )
-def test_what_has_no_address_on_the_web_is_left_out(markup: str) -> None:
-    assert shown(f"<figure>{markup}</figure>") == ()
+def test_media_without_a_usable_url_is_ignored(markup: str) -> None:
+    assert find_media(f"<figure>{markup}</figure>") == ()
 
 
-def test_a_page_of_a_thousand_pictures_gives_as_many_as_a_gallery_has() -> None:
-    found = shown("".join(f"<figure><img src='{n}.jpg'></figure>" for n in range(1000)))
-    assert len(found) == MAX_MEDIA
+def test_the_number_of_images_is_limited() -> None:
+    media = find_media("".join(f"<figure><img src='{n}.jpg'></figure>" for n in range(1000)))
+    assert len(media) == MAX_MEDIA
 
 
-def test_a_figure_in_another_is_shown_once() -> None:
-    assert len(shown(f"<figure>{SAIL}<figcaption>Both</figcaption></figure>")) == 1
+def test_an_image_in_nested_figures_is_returned_once() -> None:
+    assert len(find_media(f"<figure>{FIGURE}<figcaption>Both</figcaption></figure>")) == 1
 
 
 @pytest.mark.parametrize(
-    "declared",
+    "path",
     [
         "/static/logo-social.png",
         "/logos/post.jpg",
@@ -125,23 +126,23 @@ def test_a_figure_in_another_is_shown_once() -> None:
         "/",
     ],
 )
-def test_the_mark_of_a_site_is_not_the_picture_of_its_story(declared: str) -> None:
-    head = f"<meta property='og:image' content='https://www.glitterpost.example{declared}'>"
-    assert read(article(before=SAIL, head=head)).image == f"{STAND.replace('://', '://www.')}/sail.jpg"
-    assert read(article(head=head)).image is None
+def test_a_site_logo_or_default_image_is_not_used(path: str) -> None:
+    head = f"<meta property='og:image' content='https://www.glitterpost.example{path}'>"
+    assert extract_story(make_article(before=FIGURE, head=head)).image == f"{WWW_URL}/sail.jpg"
+    assert extract_story(make_article(head=head)).image is None
 
 
 @pytest.mark.parametrize("name", ["the-new-logo-of-the-quay-street-bakery.jpg", "vi/x/default.jpg", "social.png"])
-def test_a_picture_of_a_logo_or_with_a_common_name_may_be_the_storys(name: str) -> None:
-    address = f"https://cdn.example/{name}"
-    assert read(article(head=f"<meta property='og:image' content='{address}'>")).image == address
+def test_an_image_with_logo_or_a_generic_word_in_its_name_may_be_used(name: str) -> None:
+    url = f"https://cdn.example/{name}"
+    assert extract_story(make_article(head=f"<meta property='og:image' content='{url}'>")).image == url
 
 
-def test_a_page_without_figures_and_captions_shows_its_pictures_but_for_the_small_ones() -> None:
+def test_images_without_figures_are_returned_unless_they_are_small() -> None:
     small = "<img src='/p.gif' width='1' height='1'><img class='avatar' src='/ida.jpg'><img src='/x.png' width='24'>"
     small += "<img class='h-8 rounded-full' src='/bo.jpg'>"
-    found = shown(f"{small}<p><img src='/a.jpg' width='900'></p><amp-img src='/b.jpg'></amp-img>")
-    assert [one.url for one in found] == [f"{STAND}/a.jpg", f"{STAND}/b.jpg"]
+    media = find_media(f"{small}<p><img src='/a.jpg' width='900'></p><amp-img src='/b.jpg'></amp-img>")
+    assert [item.url for item in media] == [f"{SITE_URL}/a.jpg", f"{SITE_URL}/b.jpg"]
 
 
 @pytest.mark.parametrize(
@@ -154,19 +155,21 @@ def test_a_page_without_figures_and_captions_shows_its_pictures_but_for_the_smal
         "<div data-picture='/img/a.jpg'></div>",
     ],
 )
-def test_a_picture_is_found_in_whatever_attribute_a_script_looks_for_it(markup: str) -> None:
-    assert [one.url for one in shown(f"<figure>{markup}</figure>")] == [f"{STAND}/img/a.jpg"]
+def test_an_image_url_is_found_in_any_lazy_loading_attribute(markup: str) -> None:
+    assert [item.url for item in find_media(f"<figure>{markup}</figure>")] == [f"{SITE_URL}/img/a.jpg"]
 
 
-def test_a_picture_that_is_written_into_the_page_costs_no_time() -> None:
-    written = f"<figure><img src='data:image/png;base64,{'A' * 400_000}'></figure>"  # took minutes, letter by letter
-    assert [one.url for one in shown(written + SAIL)] == [f"{STAND}/sail.jpg"]
+def test_a_large_data_uri_is_skipped() -> None:
+    inline_image = (
+        f"<figure><img src='data:image/png;base64,{'A' * 400_000}'></figure>"  # a quadratic scan would take minutes
+    )
+    assert [item.url for item in find_media(inline_image + FIGURE)] == [f"{SITE_URL}/sail.jpg"]
 
 
-def test_addresses_start_where_the_page_says() -> None:
-    start, declared = "<base href='https://cdn.example/2026/'>", "<meta property='og:image' content='the sail.jpg'>"
-    assert read(article(head=start + declared)).image == "https://cdn.example/2026/the%20sail.jpg"
-    assert read(article(head=start, before="<img src='a.jpg'>")).image == "https://cdn.example/2026/a.jpg"
+def test_relative_urls_are_resolved_against_the_base_element() -> None:
+    base, image_meta = "<base href='https://cdn.example/2026/'>", "<meta property='og:image' content='the sail.jpg'>"
+    assert extract_story(make_article(head=base + image_meta)).image == "https://cdn.example/2026/the%20sail.jpg"
+    assert extract_story(make_article(head=base, before="<img src='a.jpg'>")).image == "https://cdn.example/2026/a.jpg"
 
 
 @pytest.mark.parametrize(
@@ -178,16 +181,16 @@ def test_addresses_start_where_the_page_says() -> None:
         "<article><h1>A bakery</h1><video poster='/a.jpg' src='/a.mp4'></video>",
     ],
 )
-def test_the_picture_at_the_top_is_the_story_s_whatever_shows_it(opening: str) -> None:
+def test_the_lead_image_is_found_in_any_markup(opening: str) -> None:
     story = f"<html><body>{opening}{''.join(f'<p>{text}</p>' for text in PARAGRAPHS)}</article></body></html>"
-    assert read(story).image == f"{STAND.replace('://', '://www.')}/a.jpg"
+    assert extract_story(story).image == f"{WWW_URL}/a.jpg"
 
 
-def test_a_picture_of_a_story_without_paragraphs_is_found() -> None:
-    page = f"<h1>A bakery</h1><img src='/a.jpg'><div>{'<br><br>'.join(PARAGRAPHS)}</div>"
-    assert read(f"<html><body>{page}</body></html>").image == f"{STAND.replace('://', '://www.')}/a.jpg"
+def test_the_image_of_a_story_without_p_tags_is_found() -> None:
+    markup = f"<h1>A bakery</h1><img src='/a.jpg'><div>{'<br><br>'.join(PARAGRAPHS)}</div>"
+    assert extract_story(f"<html><body>{markup}</body></html>").image == f"{WWW_URL}/a.jpg"
 
 
-def test_a_drawing_in_a_figure_is_the_storys_and_one_by_itself_is_an_icon() -> None:
-    assert [one.url for one in shown(SAIL.replace("jpg", "svg"))] == [f"{STAND}/sail.svg"]
-    assert shown("<img src='/sail.svg'>") == ()
+def test_an_svg_is_kept_only_inside_a_figure() -> None:
+    assert [item.url for item in find_media(FIGURE.replace("jpg", "svg"))] == [f"{SITE_URL}/sail.svg"]
+    assert find_media("<img src='/sail.svg'>") == ()

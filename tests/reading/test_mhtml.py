@@ -10,35 +10,34 @@ URL = "https://www.quaystreet.example/celebrity/zoe-umber"
 PAGE = "<!doctype html><title>Zoë Ümber bakes</title>"
 
 
-def file(charset: str = "utf-8", where: str = "Snapshot-Content-Location") -> bytes:
-    """As a browser writes it: the type is on several lines, and a picture follows the page."""
+def make_mhtml(charset: str = "utf-8", url_header: str = "Snapshot-Content-Location") -> bytes:
+    """Return an MHTML file as browsers write it, with a folded Content-Type header and an image after the page."""
     message = MIMEMultipart("related", type="text/html", boundary="----MultipartBoundary--abcdefghijklmnopqrstuvwxyz")
     page, picture = MIMEText(PAGE, "html", charset), MIMEImage(b"\x89PNG", "png")
-    (message if where == "Snapshot-Content-Location" else page)[where] = URL
+    (message if url_header == "Snapshot-Content-Location" else page)[url_header] = URL
     message.attach(page)
     message.attach(picture)
     return b"From: <Saved by a browser>\r\n" + message.as_bytes()
 
 
 @pytest.mark.parametrize("charset", ["utf-8", "iso-8859-1"])
-@pytest.mark.parametrize("where", ["Snapshot-Content-Location", "Content-Location"])
-def test_the_page_of_a_single_file_is_found_with_its_address(charset: str, where: str) -> None:
-    found = parse_mhtml(file(charset, where))
-    assert found is not None
-    assert found.body == PAGE.encode(charset)
-    assert found.url == URL
-    assert charset in found.content_type
+@pytest.mark.parametrize("url_header", ["Snapshot-Content-Location", "Content-Location"])
+def test_the_page_and_its_url_are_extracted(charset: str, url_header: str) -> None:
+    page = parse_mhtml(make_mhtml(charset, url_header))
+    assert page is not None
+    assert page.body == PAGE.encode(charset)
+    assert page.url == URL
+    assert charset in page.content_type
 
 
 @pytest.mark.parametrize(
-    "other", [b"", PAGE.encode(), b"<pre>\nContent-Type: multipart/related\n</pre>", b"Content-Type: text/html\n\n<p>x"]
+    "content",
+    [b"", PAGE.encode(), b"<pre>\nContent-Type: multipart/related\n</pre>", b"Content-Type: text/html\n\n<p>x"],
 )
-def test_other_files_are_none(other: bytes) -> None:
-    assert parse_mhtml(other) is None
+def test_other_formats_return_none(content: bytes) -> None:
+    assert parse_mhtml(content) is None
 
 
-def test_a_message_without_a_page_is_none() -> None:
-    assert (
-        parse_mhtml(b"Content-Type: multipart/related; boundary=x\n\n--x\nContent-Type: image/png\n\nx\n--x--\n")
-        is None
-    )
+def test_a_message_without_html_returns_none() -> None:
+    page = parse_mhtml(b"Content-Type: multipart/related; boundary=x\n\n--x\nContent-Type: image/png\n\nx\n--x--\n")
+    assert page is None

@@ -1,11 +1,11 @@
-"""What a page says of changes of its own text."""
+"""Notices of corrections, updates and retractions."""
 
 import pytest
 
 from aggregator.model import Notice, NoticeKind
 from aggregator.reading.notices import MAX_NOTICE_CHARS, MAX_NOTICES, find_notices
 
-SAID: tuple[tuple[NoticeKind, str], ...] = (
+NOTICES: tuple[tuple[NoticeKind, str], ...] = (
     ("correction", "Correction: The bakery opened on Friday, not on Thursday."),
     ("correction", "CORRECTION (Nov. 24, 2026): It was Friday."),
     ("correction", "Correction, Nov. 24, 2026: It was Friday."),
@@ -33,7 +33,7 @@ SAID: tuple[tuple[NoticeKind, str], ...] = (
     ("retraction", "Retraction: We were wrong."),
     ("retraction", "We have retracted this story, as its source cannot be found."),
 )
-NOT_SAID = (
+NON_NOTICES = (
     "Editor's note: This story discusses grief.",
     "An earlier version of the song was sadder.",
     "Correction facilities are full: a list",
@@ -50,22 +50,22 @@ NOT_SAID = (
 )
 
 
-@pytest.mark.parametrize(("kind", "line"), SAID)
+@pytest.mark.parametrize(("kind", "line"), NOTICES)
 def test_a_notice_is_found_with_its_kind(kind: NoticeKind, line: str) -> None:
     assert find_notices(["She sang.", f"  {line} "]) == (Notice(kind, line),)
 
 
-@pytest.mark.parametrize("line", NOT_SAID)
-def test_what_only_sounds_like_a_notice_is_none(line: str) -> None:
+@pytest.mark.parametrize("line", NON_NOTICES)
+def test_a_line_that_only_resembles_a_notice_is_ignored(line: str) -> None:
     assert find_notices([line]) == ()
 
 
-def test_a_notice_counts_once_and_a_page_has_no_more_than_so_many() -> None:
+def test_notices_are_deduplicated_and_limited_in_number() -> None:
     assert len(find_notices(["Correction: It was Friday."] * 3)) == 1
     assert len(find_notices(f"Update: {number} came." for number in range(MAX_NOTICES + 5))) == MAX_NOTICES
 
 
-def test_only_the_beginning_of_a_line_is_looked_at() -> None:
+def test_only_the_start_of_a_line_is_examined() -> None:
     (notice,) = find_notices(["Correction: " + "x" * 1_000_000])
     assert len(notice.text) == MAX_NOTICE_CHARS
     assert find_notices(["word " * MAX_NOTICE_CHARS + "This article has been retracted."]) == ()

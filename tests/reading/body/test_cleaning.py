@@ -1,9 +1,7 @@
 import pytest
 
 from aggregator.reading.body.cleaning import clean_lines
-from tests.pages import PARAGRAPHS, TITLE
-
-WHOLE = "\n\n".join(PARAGRAPHS)
+from tests.support.pages import PARAGRAPHS, TITLE
 
 
 @pytest.mark.parametrize(
@@ -65,7 +63,7 @@ WHOLE = "\n\n".join(PARAGRAPHS)
         "The boat in the harbour. (Photo by Ilo Marr/Quayside)",
     ],
 )
-def test_furniture_pointers_appeals_and_credits_are_not_the_story(line: str) -> None:
+def test_boilerplate_teasers_calls_to_action_and_credits_are_removed(line: str) -> None:
     lines = [*PARAGRAPHS[:3], line, *PARAGRAPHS[3:]]
     assert clean_lines(lines, TITLE) == list(PARAGRAPHS)
 
@@ -98,7 +96,7 @@ def test_furniture_pointers_appeals_and_credits_are_not_the_story(line: str) -> 
         "An app by a friend of hers",
     ],
 )
-def test_sentences_with_the_same_words_stay(line: str) -> None:
+def test_a_sentence_that_resembles_boilerplate_is_kept(line: str) -> None:
     lines = [*PARAGRAPHS[:3], line, *PARAGRAPHS[3:]]
     assert line in clean_lines(lines, TITLE)
 
@@ -107,44 +105,44 @@ def test_sentences_with_the_same_words_stay(line: str) -> None:
     "date",
     ["November 5, 2026", "Aktualisiert am 5.11.2026 um sechs Uhr früh", "quinta-feira, 5 de novembro de 2026 às 06:00"],
 )
-def test_title_byline_and_date_are_not_repeated_at_the_top(date: str) -> None:
-    head = [TITLE, "By Ida Falk", date, "5 min read"]
-    assert clean_lines([*head, *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
+def test_title_byline_and_date_are_removed_from_the_top(date: str) -> None:
+    header = [TITLE, "By Ida Falk", date, "5 min read"]
+    assert clean_lines([*header, *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
 
 
-def test_a_first_sentence_with_a_date_and_a_time_stays() -> None:
+def test_a_first_sentence_with_a_date_and_a_time_is_kept() -> None:
     first = "It was 5 November 2026 at 06:00 when she left the house."
     assert clean_lines([first, *PARAGRAPHS], TITLE)[0] == first
 
 
-def test_a_label_before_the_first_sentence_is_not_the_story() -> None:
+def test_a_label_before_the_first_sentence_is_removed() -> None:
     assert clean_lines(["Harbour news", *PARAGRAPHS], TITLE) == list(PARAGRAPHS)
     assert clean_lines(["She has done it.", *PARAGRAPHS], TITLE)[0] == "She has done it."
 
 
-def test_a_label_before_the_first_sentence_is_a_heading_if_others_follow() -> None:
+def test_a_label_before_the_first_sentence_is_kept_if_more_headings_follow() -> None:
     lines = ["The house", *PARAGRAPHS[:2], "The boat", *PARAGRAPHS[2:]]
     assert clean_lines(lines, TITLE) == lines
 
 
 @pytest.mark.parametrize(
-    "life",
+    "bio",
     [
         "Ida Falk is a professor of music at the university of the northern coast.",
         "Ida Falk ist Redakteurin im Ressort Musik und schreibt über das Meer.",
     ],
 )
-def test_an_author_s_life_leaves_the_end_in_other_words(life: str) -> None:
-    assert clean_lines([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+def test_an_author_bio_is_removed_from_the_end_in_other_wordings(bio: str) -> None:
+    assert clean_lines([*PARAGRAPHS, bio], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
-def test_a_byline_with_a_shortened_month_is_not_the_story() -> None:
-    head = "By Ida Falk, Showbiz Reporter | Nov. 5, 2026 3:45 PM EST | 35 comments"
-    assert clean_lines([head, *PARAGRAPHS], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+def test_a_byline_with_an_abbreviated_month_is_removed() -> None:
+    header = "By Ida Falk, Showbiz Reporter | Nov. 5, 2026 3:45 PM EST | 35 comments"
+    assert clean_lines([header, *PARAGRAPHS], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize(
-    "end",
+    "heading",
     [
         "Check Also",
         "Leave a Reply",
@@ -159,18 +157,18 @@ def test_a_byline_with_a_shortened_month_is_not_the_story() -> None:
         "Read this next",
     ],
 )
-def test_what_stands_after_the_story_is_cut_from_its_heading_on(end: str) -> None:
+def test_everything_after_an_end_of_story_heading_is_removed(heading: str) -> None:
     teaser = "Somebody else entirely has been seen in another town with a very long name and a dog."
-    assert clean_lines([*PARAGRAPHS, end, "Another title", teaser], TITLE) == list(PARAGRAPHS)
+    assert clean_lines([*PARAGRAPHS, heading, "Another title", teaser], TITLE) == list(PARAGRAPHS)
 
 
-def test_the_author_s_name_on_a_line_of_its_own_ends_the_story() -> None:
+def test_the_author_name_on_its_own_line_ends_the_story() -> None:
     lines = [*PARAGRAPHS, "Ida Falk", "Reporter", "She lives in a lighthouse with two dogs and a boat."]
     assert clean_lines(lines, TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
     assert "Reporter" in clean_lines(lines, TITLE, ["Ann Example"])
 
 
-def test_a_story_that_goes_on_after_a_list_of_others_is_not_cut_there() -> None:
+def test_a_story_that_continues_after_a_teaser_list_is_not_truncated() -> None:
     lines = [
         *PARAGRAPHS,
         *(f"{line} Again." for line in PARAGRAPHS[:2]),
@@ -178,21 +176,21 @@ def test_a_story_that_goes_on_after_a_list_of_others_is_not_cut_there() -> None:
         "Another title",
         *PARAGRAPHS[2:],
     ]
-    more = [f"{line} And so on." for line in PARAGRAPHS[:4]]
-    assert clean_lines([*lines, *more], TITLE)[-4:] == more
+    continuation = [f"{line} And so on." for line in PARAGRAPHS[:4]]
+    assert clean_lines([*lines, *continuation], TITLE)[-4:] == continuation
 
 
-def test_an_end_word_at_the_beginning_ends_nothing() -> None:
+def test_an_end_of_story_heading_at_the_top_is_ignored() -> None:
     assert clean_lines(["Related articles", *PARAGRAPHS], TITLE)[-1] == PARAGRAPHS[-1]
 
 
-def test_the_author_s_life_leaves_the_end() -> None:
-    life = "Ida Falk is a senior reporter at Glitter Post, where she covers music and the sea."
-    assert clean_lines([*PARAGRAPHS, life], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
+def test_an_author_bio_is_removed_from_the_end() -> None:
+    bio = "Ida Falk is a senior reporter at Glitter Post, where she covers music and the sea."
+    assert clean_lines([*PARAGRAPHS, bio], TITLE, ["Ida Falk"]) == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize(
-    "last",
+    "sentence",
     [
         "Teo Brandt is a director and writer as well, and lives in the village.",
         "She was last seen with the editor of a magazine.",
@@ -202,20 +200,20 @@ def test_the_author_s_life_leaves_the_end() -> None:
         "They follow each other on Instagram again.",
     ],
 )
-def test_a_last_sentence_about_somebody_else_than_the_author_or_the_reader_stays(last: str) -> None:
-    assert clean_lines([*PARAGRAPHS, last], TITLE, ["Ida Falk"])[-1] == last
+def test_a_last_sentence_that_resembles_a_bio_or_a_call_to_action_is_kept(sentence: str) -> None:
+    assert clean_lines([*PARAGRAPHS, sentence], TITLE, ["Ida Falk"])[-1] == sentence
 
 
-def test_a_part_that_the_page_has_twice_is_kept_once_with_its_labels_and_lists() -> None:
-    part = [PARAGRAPHS[1], "What to bring", "- A lamp", "- Warm clothes", PARAGRAPHS[2]]
-    assert clean_lines([PARAGRAPHS[0], *part, PARAGRAPHS[3], *part, PARAGRAPHS[4]], TITLE) == [
+def test_a_repeated_section_is_kept_once_with_its_labels_and_lists() -> None:
+    section = [PARAGRAPHS[1], "What to bring", "- A lamp", "- Warm clothes", PARAGRAPHS[2]]
+    assert clean_lines([PARAGRAPHS[0], *section, PARAGRAPHS[3], *section, PARAGRAPHS[4]], TITLE) == [
         PARAGRAPHS[0],
-        *part,
+        *section,
         *PARAGRAPHS[3:5],
     ]
 
 
-def test_a_long_line_said_twice_is_kept_once_and_a_label_twice() -> None:
+def test_a_repeated_paragraph_is_removed_but_a_repeated_label_is_kept() -> None:
     lines = [
         PARAGRAPHS[0],
         "Where to see it and what to bring",
@@ -224,12 +222,12 @@ def test_a_long_line_said_twice_is_kept_once_and_a_label_twice() -> None:
         "Where to see it and what to bring",
         "The end of it all came soon.",
     ]
-    kept = clean_lines(lines, TITLE)
-    assert kept.count(PARAGRAPHS[0]) == 1
-    assert kept.count("Where to see it and what to bring") == 2
+    cleaned = clean_lines(lines, TITLE)
+    assert cleaned.count(PARAGRAPHS[0]) == 1
+    assert cleaned.count("Where to see it and what to bring") == 2
 
 
-def test_a_script_without_spaces_is_measured_by_its_letters() -> None:
+def test_paragraphs_in_a_language_without_spaces_are_kept() -> None:
     line = "歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。" * 3
     lines = [f"{line}一", f"{line}続き", f"{line}さらに"]
     assert clean_lines(lines, "灯台") == lines
@@ -246,7 +244,7 @@ def test_a_script_without_spaces_is_measured_by_its_letters() -> None:
         "She sends a free newsletter to forty thousand readers.",
     ],
 )
-def test_a_sentence_of_the_story_stays_though_it_begins_like_something_else(line: str) -> None:
+def test_a_first_sentence_that_starts_like_boilerplate_is_kept(line: str) -> None:
     rest = [
         "She sings in the village hall on Friday.",
         "The gulls were heard by all who came.",

@@ -1,6 +1,6 @@
 import pytest
 
-from tests.pages import BODY, PARAGRAPHS, article, read
+from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
 
 POST = "After six years we have decided to part as friends, and we ask you to leave the gulls in peace."
 TWEET = (
@@ -18,24 +18,24 @@ CAPTIONS = (
 )
 
 
-def figures(caption: str = "<figcaption>{} Photo: Pim Aalders</figcaption>") -> str:
+def make_figures(caption: str = "<figcaption>{} Photo: Pim Aalders</figcaption>") -> str:
     return "".join(f"<figure><img src='/{n}.jpg'>{caption.format(text)}</figure>" for n, text in enumerate(CAPTIONS))
 
 
 @pytest.mark.parametrize("embed", [f"<div class='social-embed'>{TWEET}</div>", INSTAGRAM])
 def test_an_embedded_post_is_kept_with_its_author(embed: str) -> None:
-    story = read(article(body=BODY + embed))
+    story = extract_story(make_article(body=BODY + embed))
     assert story.body == "\n\n".join(PARAGRAPHS)
     assert story.extra_text == f"{POST}\n\nMira Solano (@mira)"
 
 
 def test_a_post_in_the_body_is_not_stored_twice() -> None:
-    story = read(article(body=BODY + TWEET))
+    story = extract_story(make_article(body=BODY + TWEET))
     assert f"{story.body}{story.extra_text}".count(POST) == 1
 
 
-def test_a_post_in_the_sidebar_is_not_the_storys() -> None:
-    assert read(article(after=f"<div class='sidebar'>{INSTAGRAM}</div>")).extra_text == ""
+def test_a_post_in_the_sidebar_is_ignored() -> None:
+    assert extract_story(make_article(after=f"<div class='sidebar'>{INSTAGRAM}</div>")).extra_text == ""
 
 
 @pytest.mark.parametrize(
@@ -48,21 +48,23 @@ def test_a_post_in_the_sidebar_is_not_the_storys() -> None:
 )
 @pytest.mark.parametrize("name", ["gallery", "carousel"])
 def test_the_captions_of_a_gallery_are_kept_without_credits(caption: str, name: str) -> None:
-    story = read(article(after=f"<div class='{name}'>{figures(caption)}</div>"))
+    story = extract_story(make_article(after=f"<div class='{name}'>{make_figures(caption)}</div>"))
     assert story.extra_text == "\n\n".join(CAPTIONS)
 
 
-def test_a_story_that_is_told_in_captions_is_not_dropped() -> None:
-    story = read(article(body=f"<p>The island rolled out its only carpet on Saturday.</p>{figures()}"))
+def test_a_story_that_consists_of_captions_is_not_dropped() -> None:
+    story = extract_story(
+        make_article(body=f"<p>The island rolled out its only carpet on Saturday.</p>{make_figures()}")
+    )
     assert story.extra_text == "\n\n".join(CAPTIONS)
 
 
 def test_the_captions_of_an_ordinary_story_are_left_out() -> None:
-    assert read(article(body=BODY + figures())).extra_text == ""
+    assert extract_story(make_article(body=BODY + make_figures())).extra_text == ""
 
 
-def test_a_promoted_gallery_with_its_own_title_is_another_story() -> None:
-    gallery = f"<div class='gallery'><h2 class='gallery-title'>Ten best coats</h2><p>{POST}</p>{figures()}</div>"
-    story = read(article(body=BODY + gallery))
+def test_a_promoted_gallery_with_its_own_title_is_ignored() -> None:
+    gallery = f"<div class='gallery'><h2 class='gallery-title'>Ten best coats</h2><p>{POST}</p>{make_figures()}</div>"
+    story = extract_story(make_article(body=BODY + gallery))
     assert story.body == "\n\n".join(PARAGRAPHS)
     assert story.extra_text == ""

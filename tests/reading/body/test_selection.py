@@ -1,4 +1,4 @@
-"""trafilatura chooses the body, and the region is only a second opinion."""
+"""trafilatura chooses the body. Our own detection of the content region only checks its result."""
 
 import pytest
 import trafilatura
@@ -7,29 +7,29 @@ from aggregator.config import Config, project
 from aggregator.model import Story
 from aggregator.reading import Reading, trafilatura_adapter
 from aggregator.reading.body import selection
-from tests.pages import BODY, PARAGRAPHS, TITLE, article, page, read
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story, make_article, make_page
 
 
 def run_default_stages(markup: str) -> Story:
-    config, reading = Config.load(), Reading.open(page(markup))
+    config, reading = Config.load(), Reading.open(make_page(markup))
     for path in config.read_stages:
         reading.story = project.load(path, "READ_STAGES")(config).process(reading)
     return reading.story
 
 
-def extract_only(monkeypatch: pytest.MonkeyPatch, paragraphs: tuple[str, ...]) -> None:
+def mock_trafilatura(monkeypatch: pytest.MonkeyPatch, paragraphs: tuple[str, ...]) -> None:
     document = trafilatura.settings.Document(text="\n".join(paragraphs))
     monkeypatch.setattr(trafilatura, "bare_extraction", lambda *_, **__: document)
 
 
 def test_the_default_pipeline_takes_the_body_from_trafilatura(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert run_default_stages(article()).body == "\n\n".join(PARAGRAPHS)
-    extract_only(monkeypatch, PARAGRAPHS[:4])
-    assert run_default_stages(article()).body == "\n\n".join(PARAGRAPHS[:4])
+    assert run_default_stages(make_article()).body == "\n\n".join(PARAGRAPHS)
+    mock_trafilatura(monkeypatch, PARAGRAPHS[:4])
+    assert run_default_stages(make_article()).body == "\n\n".join(PARAGRAPHS[:4])
 
 
 def test_the_default_pipeline_takes_the_author_from_trafilatura(monkeypatch: pytest.MonkeyPatch) -> None:
-    markup = article(head="<meta name='author' content='Ida Falk'>")
+    markup = make_article(head="<meta name='author' content='Ida Falk'>")
     assert run_default_stages(markup).authors == ("Ida Falk",)
     monkeypatch.setattr(
         trafilatura, "extract_metadata", lambda *_, **__: trafilatura.settings.Document(author="Ann Lind")
@@ -37,20 +37,20 @@ def test_the_default_pipeline_takes_the_author_from_trafilatura(monkeypatch: pyt
     assert run_default_stages(markup).authors == ("Ann Lind",)
 
 
-def test_there_is_no_doubt_when_both_opinions_agree() -> None:
-    assert read(article()).body_doubt == ""
+def test_body_doubt_is_empty_when_trafilatura_and_the_region_agree() -> None:
+    assert extract_story(make_article()).body_doubt == ""
 
 
 def test_a_disagreement_is_stored_with_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
-    extract_only(monkeypatch, PARAGRAPHS[:3])
-    story = read(article())
+    mock_trafilatura(monkeypatch, PARAGRAPHS[:3])
+    story = extract_story(make_article())
     assert story.body == "\n\n".join(PARAGRAPHS[:3])
     assert story.body_doubt == selection.SHORTER
 
 
 def test_the_region_is_used_when_trafilatura_misses_most_of_the_story(monkeypatch: pytest.MonkeyPatch) -> None:
-    extract_only(monkeypatch, PARAGRAPHS[:1])
-    story = read(article())
+    mock_trafilatura(monkeypatch, PARAGRAPHS[:1])
+    story = extract_story(make_article())
     assert story.body == "\n\n".join(PARAGRAPHS)
     assert story.body_doubt == selection.OVERRULED
 
@@ -63,11 +63,11 @@ def test_trafilatura_gets_a_tree_of_bounded_depth(monkeypatch: pytest.MonkeyPatc
         return original(tree, **options)
 
     monkeypatch.setattr(trafilatura, "bare_extraction", measure)
-    assert read(article(body="<div class='box'>" * 1500 + BODY)).body == "\n\n".join(PARAGRAPHS)
+    assert extract_story(make_article(body="<div class='box'>" * 1500 + BODY)).body == "\n\n".join(PARAGRAPHS)
     assert 0 < max(depths) <= trafilatura_adapter.MAX_DEPTH + 4
 
 
-def test_a_list_of_teasers_is_dropped_even_if_it_outweighs_the_story() -> None:
+def test_a_list_of_teasers_is_removed_even_if_it_is_longer_than_the_story() -> None:
     excerpt = (
         "Teo Brandt has painted wall {0} of the harbour, and says that the gulls on it were no help to him at all."
     )
@@ -75,10 +75,10 @@ def test_a_list_of_teasers_is_dropped_even_if_it_outweighs_the_story() -> None:
     teasers = "".join(card.format(number) for number in range(12))
     story = f"<title>{TITLE}</title><div><h1>{TITLE}</h1>{BODY}</div>"
     markup = f"{story}<section class='more-from'><ul>{teasers}</ul></section>"
-    assert read(markup).body == "\n\n".join(PARAGRAPHS)
+    assert extract_story(markup).body == "\n\n".join(PARAGRAPHS)
 
 
-def test_a_story_that_only_the_slower_fallbacks_of_trafilatura_find_is_read() -> None:
+def test_the_fallbacks_of_trafilatura_are_enabled() -> None:
     """With `fast=True`, trafilatura returns the promotion."""
     promotion = (
         "Sign up for our newsletter today, and get the best stories of the week in your inbox every single Friday "
@@ -86,4 +86,4 @@ def test_a_story_that_only_the_slower_fallbacks_of_trafilatura_find_is_read() ->
     )
     story = "".join(f"<div>{paragraph}</div>" for paragraph in PARAGRAPHS)
     markup = f"<title>{TITLE}</title><h1>{TITLE}</h1><article><p>{promotion}</p></article><nav>{story}</nav>"
-    assert PARAGRAPHS[1] in read(markup).body
+    assert PARAGRAPHS[1] in extract_story(markup).body

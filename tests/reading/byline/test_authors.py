@@ -115,7 +115,7 @@ from aggregator.reading.byline.authors import normalise_case, parse_names
         ("\u200fشهد الأحمد", ("شهد الأحمد",)),
     ],
 )
-def test_an_author_line_becomes_names(line: str, names: tuple[str, ...]) -> None:
+def test_names_are_parsed_from_a_byline(line: str, names: tuple[str, ...]) -> None:
     assert parse_names(line) == names
 
 
@@ -145,11 +145,11 @@ def test_an_author_line_becomes_names(line: str, names: tuple[str, ...]) -> None
         "x" * 1000,
     ],
 )
-def test_a_line_that_names_no_author_gives_none(line: str) -> None:
+def test_a_line_without_an_author_gives_no_names(line: str) -> None:
     assert parse_names(line) == ()
 
 
-def test_a_name_in_capitals_is_written_as_a_person_would_and_others_are_kept() -> None:
+def test_upper_and_lower_case_names_are_capitalised_and_others_are_unchanged() -> None:
     assert normalise_case("ANN O'DAY") == "Ann O'Day"
     assert normalise_case("bo lind") == "Bo Lind"
     assert normalise_case("RaquelX") == "RaquelX"

@@ -2,45 +2,46 @@ from collections.abc import Mapping
 
 from aggregator.reading import Reading
 from aggregator.reading.byline.profiles import find_profile_urls
-from tests.pages import article, page
+from tests.support.pages import make_article, make_page
 
 NAMES = ("Ida Falk", "Bo Lind")
-STAND = "https://glitterpost.example"
+SITE_URL = "https://glitterpost.example"
 
 
-def found(before: str = "", head: str = "", url: str = f"{STAND}/bakery") -> Mapping[str, str]:
-    return find_profile_urls(Reading.open(page(article(head=head, before=before), url=url)), NAMES)
+def extract_profile_urls(before: str = "", head: str = "", url: str = f"{SITE_URL}/bakery") -> Mapping[str, str]:
+    return find_profile_urls(Reading.open(make_page(make_article(head=head, before=before), url=url)), NAMES)
 
 
-def declared(url: str) -> str:
+def make_json_ld(url: str) -> str:
     person = f'{{"@type": "Person", "name": "Ida Falk", "url": "{url}"}}'
     return (
         f'<script type="application/ld+json">{{"@type": "NewsArticle", "headline": "H", "author": {person}}}</script>'
     )
 
 
-def test_the_page_of_an_author_is_declared_or_linked_from_the_name() -> None:
+def test_a_profile_url_comes_from_json_ld_or_from_a_link_on_the_name() -> None:
     link = "<a href='/author/bo-lind'>Bo Lind</a>"
-    assert found(link, declared("/people/ida")) == {
-        "Ida Falk": f"{STAND}/people/ida",
-        "Bo Lind": f"{STAND}/author/bo-lind",
+    urls = extract_profile_urls(link, make_json_ld("/people/ida"))
+    assert urls == {
+        "Ida Falk": f"{SITE_URL}/people/ida",
+        "Bo Lind": f"{SITE_URL}/author/bo-lind",
     }
-    assert found("<a rel='author' href='/u/7'>Ida <b>Falk</b></a>") == {"Ida Falk": f"{STAND}/u/7"}
+    assert extract_profile_urls("<a rel='author' href='/u/7'>Ida <b>Falk</b></a>") == {"Ida Falk": f"{SITE_URL}/u/7"}
 
 
-def test_links_to_other_sites_and_to_the_page_itself_are_no_pages_of_an_author() -> None:
+def test_external_invalid_and_self_links_are_ignored() -> None:
     for url in ("https://social.example/ida", "#ida", "javascript:alert(1)", "/", "//[x"):
-        assert found("", declared(url)) == {}
+        assert extract_profile_urls("", make_json_ld(url)) == {}
 
 
-def test_a_link_with_another_text_or_to_another_place_is_left() -> None:
-    assert found("<a href='/author/ida-falk'>More stories</a><a href='/tag/ida-falk'>Ida Falk</a>") == {}
+def test_a_link_with_other_text_or_to_a_tag_page_is_ignored() -> None:
+    assert extract_profile_urls("<a href='/author/ida-falk'>More stories</a><a href='/tag/ida-falk'>Ida Falk</a>") == {}
 
 
-def test_a_page_without_an_address_has_none() -> None:
-    assert found("<a href='/author/ida-falk'>Ida Falk</a>", url="") == {}
+def test_a_page_without_a_url_has_no_profile_urls() -> None:
+    assert extract_profile_urls("<a href='/author/ida-falk'>Ida Falk</a>", url="") == {}
 
 
-def test_a_page_of_an_author_may_be_called_by_one_name_or_a_login() -> None:
-    assert found("<a href='/author/ida7'>Ida Falk</a>") == {"Ida Falk": f"{STAND}/author/ida7"}
-    assert found("<a class='byline-link' href='/u/bo'>Bo Lind</a>") == {"Bo Lind": f"{STAND}/u/bo"}
+def test_a_profile_url_may_contain_only_a_first_name_or_a_username() -> None:
+    assert extract_profile_urls("<a href='/author/ida7'>Ida Falk</a>") == {"Ida Falk": f"{SITE_URL}/author/ida7"}
+    assert extract_profile_urls("<a class='byline-link' href='/u/bo'>Bo Lind</a>") == {"Bo Lind": f"{SITE_URL}/u/bo"}

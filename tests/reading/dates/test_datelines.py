@@ -2,11 +2,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from tests.pages import BODY, article, at, read
+from tests.support.pages import BODY, extract_story, make_article, utc
 
 DAY = datetime(2026, 11, 5, tzinfo=UTC)
-SILENT = "https://www.glitterpost.example/mira-solano-buys-a-lighthouse"  # an address without a day
-DECLARED = "<meta property='article:published_time' content='2026-11-05T00:00:00Z'>"
+UNDATED_URL = "https://www.glitterpost.example/mira-solano-buys-a-lighthouse"
+PUBLISHED_META = "<meta property='article:published_time' content='2026-11-05T00:00:00Z'>"
 
 
 @pytest.mark.parametrize(
@@ -24,8 +24,8 @@ DECLARED = "<meta property='article:published_time' content='2026-11-05T00:00:00
         "<table><tr><td>June 3, 2026</td><td>Lund</td></tr><tr><td>June 4, 2026</td><td>Visby</td></tr></table>",
     ],
 )
-def test_a_page_is_not_dated_by_what_speaks_of_something_else(line: str) -> None:
-    assert read(article(after=f"<div>{line}</div>"), SILENT).published is None
+def test_unrelated_dates_below_the_story_are_ignored(line: str) -> None:
+    assert extract_story(make_article(after=f"<div>{line}</div>"), UNDATED_URL).published is None
 
 
 @pytest.mark.parametrize(
@@ -47,8 +47,8 @@ def test_a_page_is_not_dated_by_what_speaks_of_something_else(line: str) -> None
         "Reading time: 4 minutes in all. Published on November 5, 2026",
     ],
 )
-def test_a_date_may_have_a_label_or_a_word_beside_it(line: str) -> None:
-    assert read(article(before=f"<p>{line}</p>"), SILENT).published == DAY
+def test_a_date_is_found_next_to_a_label_or_other_words(line: str) -> None:
+    assert extract_story(make_article(before=f"<p>{line}</p>"), UNDATED_URL).published == DAY
 
 
 @pytest.mark.parametrize(
@@ -66,8 +66,8 @@ def test_a_date_may_have_a_label_or_a_word_beside_it(line: str) -> None:
         "Harbour Festival, 23-26 March 2024",
     ],
 )
-def test_an_earlier_day_of_something_else_below_the_headline_does_not_beat_the_declared_one(line: str) -> None:
-    assert read(article(head=DECLARED, before=f"<p>{line}</p>"), SILENT).published == DAY
+def test_an_earlier_unrelated_date_does_not_override_the_declared_date(line: str) -> None:
+    assert extract_story(make_article(head=PUBLISHED_META, before=f"<p>{line}</p>"), UNDATED_URL).published == DAY
 
 
 @pytest.mark.parametrize(
@@ -83,27 +83,29 @@ def test_an_earlier_day_of_something_else_below_the_headline_does_not_beat_the_d
         ("tr", "Giriş Tarihi: 5.11.2026 15:45 Güncelleme Tarihi: 6.11.2026 16:20"),
     ],
 )
-def test_the_publication_and_the_last_change_are_told_apart_in_one_line(language: str, line: str) -> None:
-    story = read(article(before=f"<p>{line}</p>", language=language), SILENT)
+def test_published_and_updated_dates_in_one_line_are_distinguished(language: str, line: str) -> None:
+    story = extract_story(make_article(before=f"<p>{line}</p>", language=language), UNDATED_URL)
     assert story.published == DAY.replace(hour=15, minute=45)
     assert story.updated == datetime(2026, 11, 6, 16, 20, tzinfo=UTC)
 
 
-def test_a_date_that_is_not_marked_is_doubted_where_the_text_has_begun() -> None:
+def test_an_unmarked_date_after_the_body_has_low_confidence() -> None:
     short = "".join(f"<p>{paragraph}</p>" for paragraph in BODY.split("</p>")[:2])
-    near = read(article(body=short, before="<p>November 5, 2026</p>"), SILENT)
-    far = read(article(body=short, after="<p>November 5, 2026</p>"), SILENT)
-    assert near.published == far.published == DAY
-    assert near.published_confidence > 0.5 > far.published_confidence
+    date_before_body = extract_story(make_article(body=short, before="<p>November 5, 2026</p>"), UNDATED_URL)
+    date_after_body = extract_story(make_article(body=short, after="<p>November 5, 2026</p>"), UNDATED_URL)
+    assert date_before_body.published == DAY
+    assert date_after_body.published == DAY
+    assert date_before_body.published_confidence > 0.5
+    assert date_after_body.published_confidence < 0.5
 
 
 @pytest.mark.parametrize("path", ["2026/11/5/mira", "2026/11/05", "a/20261105/mira"])
-def test_the_day_of_an_address_may_have_one_figure_and_stand_at_its_end(path: str) -> None:
-    assert read(article(), f"https://www.glitterpost.example/{path}").published == DAY
+def test_a_date_in_the_url_is_found_in_several_formats(path: str) -> None:
+    assert extract_story(make_article(), f"https://www.glitterpost.example/{path}").published == DAY
 
 
-def test_figures_in_an_address_that_are_one_number_are_no_day() -> None:
-    assert read(article(), "https://www.glitterpost.example/2026115-mira").published is None
+def test_a_seven_digit_number_in_the_url_is_not_a_date() -> None:
+    assert extract_story(make_article(), "https://www.glitterpost.example/2026115-mira").published is None
 
 
 @pytest.mark.parametrize(
@@ -121,108 +123,120 @@ def test_figures_in_an_address_that_are_one_number_are_no_day() -> None:
         ("uk", "18 днів тому"),
     ],
 )
-def test_a_day_is_read_as_the_country_prints_it(language: str, line: str) -> None:
-    published = read(article(before=f"<p class='date'>{line}</p>", language=language), SILENT).published
+def test_local_date_formats_are_parsed(language: str, line: str) -> None:
+    published = extract_story(
+        make_article(before=f"<p class='date'>{line}</p>", language=language), UNDATED_URL
+    ).published
     assert published
     assert published.date() == DAY.date()
 
 
-def test_the_url_dates_a_page_without_any_other_sign() -> None:
-    story = read(article(), url="https://www.glitterpost.example/2026/11/05/mira-solano-buys-a-lighthouse-up-north")
-    assert story.published == at(2026, 11, 5)
+def test_the_date_falls_back_to_the_url() -> None:
+    story = extract_story(
+        make_article(), url="https://www.glitterpost.example/2026/11/05/mira-solano-buys-a-lighthouse-up-north"
+    )
+    assert story.published == utc(2026, 11, 5)
     assert story.published_source == "url"
 
 
-@pytest.mark.parametrize("printed", ["2026-11-04T20:00:00Z", "2026-11-05T15:45:00Z", "2026-11-06T07:30:00Z"])
-def test_the_day_of_the_url_takes_the_time_that_is_printed_for_that_day_in_any_zone(printed: str) -> None:
-    lines = f"<time datetime='2026-10-01T08:00:00Z'>1 October</time><time datetime='{printed}'>today</time>"
+@pytest.mark.parametrize("timestamp", ["2026-11-04T20:00:00Z", "2026-11-05T15:45:00Z", "2026-11-06T07:30:00Z"])
+def test_the_url_date_takes_a_printed_time_of_that_day_in_any_time_zone(timestamp: str) -> None:
+    lines = f"<time datetime='2026-10-01T08:00:00Z'>1 October</time><time datetime='{timestamp}'>today</time>"
     url = "https://www.glitterpost.example/2026/11/05/mira-solano-buys-a-lighthouse-up-north"
-    assert read(article(before=lines), url=url).published == datetime.fromisoformat(printed)
+    assert extract_story(make_article(before=lines), url=url).published == datetime.fromisoformat(timestamp)
 
 
-def test_a_month_of_the_url_may_be_a_name_and_tells_which_number_is_the_day() -> None:
+def test_a_month_name_in_the_url_decides_the_order_of_day_and_month() -> None:
     url = "https://www.glitterpost.example/2026/{}/05/mira-solano-buys-a-lighthouse-up-north"
     for month in ("november", "nov"):
-        assert read(article(before="<p>05/11/2026</p>"), url=url.format(month)).published == at(2026, 11, 5)
-    assert read(article(), url=url.format("maynard")).published_source != "url"
+        story = extract_story(make_article(before="<p>05/11/2026</p>"), url=url.format(month))
+        assert story.published == utc(2026, 11, 5)
+    assert extract_story(make_article(), url=url.format("maynard")).published_source != "url"
 
 
 @pytest.mark.parametrize("path", ["2026/11/mira-buys-a-lighthouse", "20261105123456/mira", "2026/13/45/mira"])
-def test_what_is_no_day_in_a_url_dates_nothing(path: str) -> None:
-    assert read(article(), url=f"https://www.glitterpost.example/{path}").published_source != "url"
+def test_an_incomplete_or_invalid_date_in_the_url_is_ignored(path: str) -> None:
+    assert extract_story(make_article(), url=f"https://www.glitterpost.example/{path}").published_source != "url"
 
 
-def test_the_day_of_the_visit_above_the_headline_is_not_the_storys() -> None:
+def test_the_current_date_in_the_masthead_is_used_only_as_a_last_resort() -> None:
     masthead = "<div class='top'><span class='date-today'>Monday, November 23, 2026</span></div>"
     story = f"<div><div><div><h1>Mira Sails</h1><p>November 5, 2026</p>{BODY}</div></div></div>"
-    assert read(f"<body>{masthead}{story}</body>").published == at(2026, 11, 5)
-    alone = f"<div><div><div><h1>Mira Sails</h1>{BODY}</div></div></div>"
-    assert read(f"<body>{masthead}{alone}</body>").published == at(2026, 11, 23)
+    assert extract_story(f"<body>{masthead}{story}</body>").published == utc(2026, 11, 5)
+    undated_story = f"<div><div><div><h1>Mira Sails</h1>{BODY}</div></div></div>"
+    assert extract_story(f"<body>{masthead}{undated_story}</body>").published == utc(2026, 11, 23)
 
 
-@pytest.mark.parametrize("frame", ["aside class='facts'", "ul class='nav meta'"])
-def test_a_date_right_below_the_headline_is_the_storys_whatever_holds_it(frame: str) -> None:
-    line = f"<{frame}><li>November 5, 2026 3:45 PM EST</li></{frame.split()[0]}>"
-    assert read(f"<body><div><h1>Mira Sails</h1></div>{line}{BODY}</body>").published == at(2026, 11, 5, 20, 45)
+@pytest.mark.parametrize("container", ["aside class='facts'", "ul class='nav meta'"])
+def test_a_date_directly_below_the_headline_is_found_even_in_an_aside_or_a_nav(container: str) -> None:
+    line = f"<{container}><li>November 5, 2026 3:45 PM EST</li></{container.split()[0]}>"
+    story = extract_story(f"<body><div><h1>Mira Sails</h1></div>{line}{BODY}</body>")
+    assert story.published == utc(2026, 11, 5, 20, 45)
 
 
 @pytest.mark.parametrize("quote", ['"', '\\"'])
-def test_a_page_made_in_the_browser_is_dated_by_its_script(quote: str) -> None:
+def test_the_date_of_a_client_rendered_page_comes_from_its_script(quote: str) -> None:
     state = '{"firstPublishedAt": "2026-13-45", "title": "Mira Sails", "publishedAt": "2026-11-05T15:45:00Z"}'
     markup = f"<body><h1>Mira Sails</h1>{BODY}<script>window.state = '{state.replace(chr(34), quote)}'</script></body>"
-    story = read(markup, url="https://www.glitterpost.example/mira-solano-buys-a-lighthouse")
-    assert story.published == at(2026, 11, 5, 15, 45)
+    story = extract_story(markup, url="https://www.glitterpost.example/mira-solano-buys-a-lighthouse")
+    assert story.published == utc(2026, 11, 5, 15, 45)
     assert story.published_source == "script"
 
 
-def test_a_day_that_a_sentence_of_the_story_ends_with_is_not_the_storys() -> None:
+def test_a_date_at_the_end_of_a_paragraph_is_ignored() -> None:
     body = BODY.replace("</p>", " and it is hers, by the deed that both signed on November 2, 2026</p>", 1)
-    story = read(article(body=body), url="https://www.glitterpost.example/mira-solano-buys-a-lighthouse-up-north")
+    story = extract_story(
+        make_article(body=body), url="https://www.glitterpost.example/mira-solano-buys-a-lighthouse-up-north"
+    )
     assert story.published_source != "text"
 
 
-def test_a_date_in_what_holds_the_headline_is_the_story_s_whatever_that_is_called() -> None:
+def test_a_date_in_a_layout_wrapper_is_found_but_one_in_the_sidebar_has_low_confidence() -> None:
     line = "<p class='date'>November 5, 2026</p>"
-    assert read(f"<body><div class='with-sidebar'><h1>Sails</h1>{line}{BODY}</div></body>").published == at(2026, 11, 5)
+    story = extract_story(f"<body><div class='with-sidebar'><h1>Sails</h1>{line}{BODY}</div></body>")
+    assert story.published == utc(2026, 11, 5)
     widget = f"<div class='elementor-widget-container'>{line}</div>"
-    assert read(f"<body><h1>Sails</h1>{widget}{BODY}</body>").published == at(2026, 11, 5)
-    assert read(f"<body><h1>Sails</h1>{BODY}<div class='sidebar'>{line}</div></body>").published_confidence < 0.5
+    assert extract_story(f"<body><h1>Sails</h1>{widget}{BODY}</body>").published == utc(2026, 11, 5)
+    story = extract_story(f"<body><h1>Sails</h1>{BODY}<div class='sidebar'>{line}</div></body>")
+    assert story.published_confidence < 0.5
 
 
-def test_a_date_right_above_the_headline_is_the_storys() -> None:
+def test_a_date_directly_above_the_headline_is_found() -> None:
     story = f"<div><h5>November 5, 2026</h5><h1>Mira Sails</h1></div>{BODY}"
-    assert read(f"<body><div><p>November 23, 2026</p></div><div>{story}</div></body>").published == at(2026, 11, 5)
+    assert extract_story(f"<body><div><p>November 23, 2026</p></div><div>{story}</div></body>").published == utc(
+        2026, 11, 5
+    )
 
 
-def test_the_day_in_the_address_of_the_picture_dates_a_page_without_any_other() -> None:
+def test_the_date_falls_back_to_the_image_url() -> None:
     head = "<meta property='og:image' content='https://img.glitterpost.example/2026/11/05/mira.jpg'>"
-    assert read(article(head=head)).published == at(2026, 11, 5)
-    assert read(article(head=head, before="<p>November 7, 2026</p>")).published == at(2026, 11, 7)
+    assert extract_story(make_article(head=head)).published == utc(2026, 11, 5)
+    assert extract_story(make_article(head=head, before="<p>November 7, 2026</p>")).published == utc(2026, 11, 7)
 
 
 @pytest.mark.parametrize(
     "attribute",
     ["data-timestamp='1793836800'", "data-date='2026-11-05'", "property='dc:date dc:created' content='2026-11-05'"],
 )
-def test_the_name_of_an_attribute_may_say_that_it_is_a_date(attribute: str) -> None:
-    assert read(article(before=f"<span class='ts' {attribute}></span>"), SILENT).published == DAY
+def test_a_date_is_found_in_an_attribute_with_a_date_name(attribute: str) -> None:
+    assert extract_story(make_article(before=f"<span class='ts' {attribute}></span>"), UNDATED_URL).published == DAY
 
 
-def test_a_week_is_no_day() -> None:
-    assert read(article(before="<p class='date'>2 weeks ago</p>"), SILENT).published is None
+def test_a_relative_date_in_weeks_is_ignored() -> None:
+    assert extract_story(make_article(before="<p class='date'>2 weeks ago</p>"), UNDATED_URL).published is None
 
 
-@pytest.mark.parametrize(("other", "published"), [("20261105T000000", DAY), ("20261119T000000", None)])
-def test_scripts_date_a_page_if_all_of_them_name_one_day(other: str, published: datetime | None) -> None:
-    script = f"<script>var page = {{'pubDate': '20261105T000000'}}, more = {{'publishedAt': '{other}'}}</script>"
-    assert read(article(after=script), SILENT).published == published
+@pytest.mark.parametrize(("second_date", "published"), [("20261105T000000", DAY), ("20261119T000000", None)])
+def test_dates_in_scripts_are_used_only_if_they_agree(second_date: str, published: datetime | None) -> None:
+    script = f"<script>var page = {{'pubDate': '20261105T000000'}}, more = {{'publishedAt': '{second_date}'}}</script>"
+    assert extract_story(make_article(after=script), UNDATED_URL).published == published
 
 
-def test_a_date_below_the_link_of_its_author_is_no_other_story_s() -> None:
+def test_a_date_next_to_an_author_link_is_used_but_not_next_to_a_teaser_link() -> None:
     box = "<div class='meta'><a href='/ida'>Ida Maria Falk Lindgarth</a><p class='date'>November 5, 2026</p></div>"
-    assert read(article(after=box), SILENT).published == DAY
-    other = box.replace("Ida Maria Falk Lindgarth", "Bo Lind sails to Gotland")
-    assert read(article(after=other), SILENT).published is None
+    assert extract_story(make_article(after=box), UNDATED_URL).published == DAY
+    teaser = box.replace("Ida Maria Falk Lindgarth", "Bo Lind sails to Gotland")
+    assert extract_story(make_article(after=teaser), UNDATED_URL).published is None
 
 
 @pytest.mark.parametrize(
@@ -232,40 +246,41 @@ def test_a_date_below_the_link_of_its_author_is_no_other_story_s() -> None:
         "<time class='published-date' datetime='2026-11-05'><span>Updated November 5, 2026</span></time>",
     ],
 )
-def test_a_label_of_the_last_change_is_found_before_the_date_and_in_its_element(line: str) -> None:
-    story = read(article(before=line), SILENT)
+def test_an_update_label_is_found_before_the_date_or_inside_its_element(line: str) -> None:
+    story = extract_story(make_article(before=line), UNDATED_URL)
     assert story.updated == DAY
     assert story.published_confidence <= 0.5
 
 
-def test_the_last_label_before_a_date_counts() -> None:
+def test_each_date_takes_the_nearest_preceding_label() -> None:
     line = "<p><b>Updated:</b> Nov 6, 2026, 09:20 GMT | First Published: Nov 5, 2026, 15:45 GMT</p>"
-    story = read(article(before=line), SILENT)
-    assert story.published == at(2026, 11, 5, 15, 45)
-    assert story.updated == at(2026, 11, 6, 9, 20)
+    story = extract_story(make_article(before=line), UNDATED_URL)
+    assert story.published == utc(2026, 11, 5, 15, 45)
+    assert story.updated == utc(2026, 11, 6, 9, 20)
 
 
-def test_the_minutes_that_a_text_takes_are_no_date() -> None:
+def test_the_reading_time_is_not_a_date() -> None:
     line = "<time datetime='PT4M'>4 min read</time> <time datetime='2026-11-05T15:45:00Z'>Nov 5</time>"
-    assert read(article(before=f"<p class='date'>{line}</p>"), SILENT).published == at(2026, 11, 5, 15, 45)
+    story = extract_story(make_article(before=f"<p class='date'>{line}</p>"), UNDATED_URL)
+    assert story.published == utc(2026, 11, 5, 15, 45)
 
 
-def test_the_day_of_the_visit_above_the_headline_gives_way_to_a_date_below_it() -> None:
+def test_a_date_below_the_headline_is_preferred_to_the_current_date_above_it() -> None:
     top = "<div id='top'><a href='/'>Glitter Post</a> <span>Monday, 23 November 2026</span></div>"
     story = f"<div id='middle'><h1>Mira Sails</h1><p>By Ida Falk, 5 November 2026</p>{BODY}</div>"
-    assert read(f"<body><div id='wrapper'>{top}{story}</div></body>", SILENT).published == DAY
+    assert extract_story(f"<body><div id='wrapper'>{top}{story}</div></body>", UNDATED_URL).published == DAY
 
 
-def test_a_text_that_the_markup_calls_updated_gives_way_to_another() -> None:
+def test_a_date_with_the_class_updated_is_not_the_publication_date() -> None:
     line = "<span class='updated hidden'>2026-11-19T08:00:00+00:00</span><span>November 5th, 2026</span>"
-    story = read(article(before=f"<div>{line}</div>"), SILENT)
+    story = extract_story(make_article(before=f"<div>{line}</div>"), UNDATED_URL)
     assert story.published == DAY
-    assert story.updated == at(2026, 11, 19, 8)
+    assert story.updated == utc(2026, 11, 19, 8)
 
 
-def test_a_printed_day_that_is_that_of_the_visit_is_a_guess_if_no_time_is_beside_it() -> None:
-    assert read(article(before="<p>November 23, 2026</p>"), SILENT).published_confidence <= 0.5
-    assert read(article(before="<p>November 23, 2026, 8:00</p>"), SILENT).published_confidence == 0.6
+def test_the_current_date_without_a_time_has_low_confidence() -> None:
+    assert extract_story(make_article(before="<p>November 23, 2026</p>"), UNDATED_URL).published_confidence <= 0.5
+    assert extract_story(make_article(before="<p>November 23, 2026, 8:00</p>"), UNDATED_URL).published_confidence == 0.6
 
 
 @pytest.mark.parametrize(
@@ -276,12 +291,13 @@ def test_a_printed_day_that_is_that_of_the_visit_is_a_guess_if_no_time_is_beside
         "<img src='/ida.jpg' class='avatar'><p>Ida Falk, November 5, 2026</p>",
     ],
 )
-def test_a_date_alone_or_a_byline_below_a_picture_is_no_caption(line: str) -> None:
-    assert read(article(before=f"<div>{line}</div>"), SILENT).published == DAY
+def test_a_date_or_a_byline_below_an_image_is_not_a_caption(line: str) -> None:
+    assert extract_story(make_article(before=f"<div>{line}</div>"), UNDATED_URL).published == DAY
 
 
-def test_a_day_in_the_headline_is_that_of_what_it_tells() -> None:
+def test_a_date_that_is_part_of_the_headline_is_ignored() -> None:
     title, line = "Mira Solano Plays Lund on October 10, 2026", "<p>November 5, 2026</p>"
-    assert read(f"<body><h1>{title}</h1>{BODY}</body>", SILENT).published is None
-    assert read(f"<body><h1>{title}</h1>{line}{BODY}</body>", SILENT).published == DAY
-    assert read(f"<body><h1>Mira Sails <small>November 5, 2026</small></h1>{BODY}</body>", SILENT).published == DAY
+    assert extract_story(f"<body><h1>{title}</h1>{BODY}</body>", UNDATED_URL).published is None
+    assert extract_story(f"<body><h1>{title}</h1>{line}{BODY}</body>", UNDATED_URL).published == DAY
+    story = extract_story(f"<body><h1>Mira Sails <small>November 5, 2026</small></h1>{BODY}</body>", UNDATED_URL)
+    assert story.published == DAY

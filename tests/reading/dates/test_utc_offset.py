@@ -8,26 +8,26 @@ from aggregator.text.date_parsing import ParsedDate
 NIGHT = ParsedDate(datetime(2026, 11, 6, 2, 24, tzinfo=UTC), True, True)
 
 
-def at(hours: float, *, has_time: bool = True, offset: float | None = None) -> ParsedDate:
-    ahead = None if offset is None else timedelta(hours=offset)
-    return ParsedDate(NIGHT.when + timedelta(hours=hours), has_time, ahead is not None, ahead)
+def make_shifted_date(hours: float, *, has_time: bool = True, offset: float | None = None) -> ParsedDate:
+    delta = None if offset is None else timedelta(hours=offset)
+    return ParsedDate(NIGHT.when + timedelta(hours=hours), has_time, delta is not None, delta)
 
 
 @pytest.mark.parametrize(
-    ("other", "hours"),
+    ("other_date", "hours"),
     [
-        (at(0, offset=-5), -5),
-        (at(-5), -5),
-        (at(5.75), 5.75),
-        (at(-5.1), None),
-        (at(-15), None),
-        (at(1, offset=-5), None),
-        (at(-5, has_time=False), None),
+        (make_shifted_date(0, offset=-5), -5),
+        (make_shifted_date(-5), -5),
+        (make_shifted_date(5.75), 5.75),
+        (make_shifted_date(-5.1), None),
+        (make_shifted_date(-15), None),
+        (make_shifted_date(1, offset=-5), None),
+        (make_shifted_date(-5, has_time=False), None),
     ],
 )
-def test_the_same_moment_by_another_clock_tells_that_clock(other: ParsedDate, hours: float | None) -> None:
-    found = utc_offset.infer_offset(NIGHT, [other])
-    assert found == (None if hours is None else timedelta(hours=hours))
+def test_the_offset_is_inferred_from_the_same_moment_in_local_time(other_date: ParsedDate, hours: float | None) -> None:
+    offset = utc_offset.infer_offset(NIGHT, [other_date])
+    assert offset == (None if hours is None else timedelta(hours=hours))
 
 
 @pytest.mark.parametrize(
@@ -40,11 +40,11 @@ def test_the_same_moment_by_another_clock_tells_that_clock(other: ParsedDate, ho
         ("", None),
     ],
 )
-def test_a_clock_is_read_from_the_same_moment_in_a_script(markup: str, hours: int | None) -> None:
-    found = utc_offset.find_offset_in_markup(NIGHT, markup)
-    assert found == (None if hours is None else timedelta(hours=hours))
+def test_the_offset_is_found_in_a_script_with_the_same_moment(markup: str, hours: int | None) -> None:
+    offset = utc_offset.find_offset_in_markup(NIGHT, markup)
+    assert offset == (None if hours is None else timedelta(hours=hours))
 
 
-def test_a_moment_is_told_by_a_clock() -> None:
+def test_to_local_time_applies_the_offset() -> None:
     assert utc_offset.to_local_time(NIGHT.when, -300).isoformat() == "2026-11-05T21:24:00-05:00"
     assert utc_offset.to_local_time(NIGHT.when, None).isoformat() == "2026-11-06T02:24:00+00:00"

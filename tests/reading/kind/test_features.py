@@ -3,16 +3,16 @@ import pytest
 from aggregator.reading import Reading
 from aggregator.reading.kind.features import non_story_markers, page_features, visible_text
 from aggregator.reading.markup.blocks import count_words
-from tests.pages import PARAGRAPHS, TITLE, article, page
+from tests.support.pages import PARAGRAPHS, TITLE, make_article, make_page
 
 TEXT = "\n\n".join(PARAGRAPHS)
 
 
-def found(
+def extract_features(
     markup: str = "", url: str = "https://www.glitterpost.example/a", title: str = TITLE, body: str = TEXT
 ) -> dict[str, float]:
-    """The signs of a page that has not the value 0."""
-    reading = Reading.open(page(markup or article(), url=url))
+    """Return the page's non-zero features."""
+    reading = Reading.open(make_page(markup or make_article(), url=url))
     return {
         name: value for name, value in page_features(reading, title, body, visible_text(reading.tree)).items() if value
     }
@@ -31,16 +31,18 @@ def found(
         ("/about-us/", "service path"),
     ],
 )
-def test_an_address_says_what_its_page_is(path: str, name: str) -> None:
-    assert non_story_markers(Reading.open(page(article(), url=f"https://www.glitterpost.example{path}"))) == [name]
+def test_the_url_path_marks_a_non_story(path: str, name: str) -> None:
+    assert non_story_markers(Reading.open(make_page(make_article(), url=f"https://www.glitterpost.example{path}"))) == [
+        name
+    ]
 
 
-def test_the_name_of_a_story_has_several_words_or_a_number() -> None:
-    assert found(url="https://www.glitterpost.example/2026/11/a")["story path"] == 1.0
+def test_a_slug_is_short_unless_it_has_several_words_or_a_number() -> None:
+    assert extract_features(url="https://www.glitterpost.example/2026/11/a")["story path"] == 1.0
     for path in ("/showbiz/", "/showbiz?from=home"):
-        assert found(url=f"https://www.glitterpost.example{path}")["short slug"] == 1.0
+        assert extract_features(url=f"https://www.glitterpost.example{path}")["short slug"] == 1.0
     for path in ("/mira-solano-buys-a-lighthouse", "/p/88123", "/view.php?id=88123"):
-        assert "short slug" not in found(url=f"https://www.glitterpost.example{path}")
+        assert "short slug" not in extract_features(url=f"https://www.glitterpost.example{path}")
 
 
 @pytest.mark.parametrize(
@@ -52,34 +54,36 @@ def test_the_name_of_a_story_has_several_words_or_a_number() -> None:
         "/rubrik/88123",
     ],
 )
-def test_a_story_below_a_section_is_no_listing(path: str) -> None:
-    assert "another kind" not in found(url=f"https://www.glitterpost.example{path}")
+def test_a_story_under_a_section_path_is_not_a_listing(path: str) -> None:
+    assert "another kind" not in extract_features(url=f"https://www.glitterpost.example{path}")
 
 
-def test_a_file_has_no_address() -> None:
-    assert not {"short slug", "other path", "other host"} & set(found(url="index.html"))
+def test_a_local_file_has_no_url_features() -> None:
+    assert not {"short slug", "other path", "other host"} & set(extract_features(url="index.html"))
 
 
-def test_what_a_page_calls_itself_is_read() -> None:
-    linked = '<script type="application/ld+json">{"@type": "Product"}</script>'
-    head = f"<meta property='og:type' content='website'>{linked}"
-    assert {"website type", "another kind"} <= set(found(article(head=head)))
+def test_declared_page_types_become_features() -> None:
+    json_ld = '<script type="application/ld+json">{"@type": "Product"}</script>'
+    head = f"<meta property='og:type' content='website'>{json_ld}"
+    assert {"website type", "another kind"} <= set(extract_features(make_article(head=head)))
 
 
-def test_who_speaks_is_counted() -> None:
-    told = found(body="I think that you should see our boats. " * 20)
-    assert told["addresses the reader"] == 1.0
-    assert told["first person"] == 0.3
-    assert not {"addresses the reader", "first person"} & set(found(body="The boat was seen again. " * 20))
+def test_first_and_second_person_pronouns_are_counted() -> None:
+    features = extract_features(body="I think that you should see our boats. " * 20)
+    assert features["addresses the reader"] == 1.0
+    assert features["first person"] == 0.3
+    assert not {"addresses the reader", "first person"} & set(extract_features(body="The boat was seen again. " * 20))
 
 
-def test_a_text_without_spaces_has_a_size() -> None:
+def test_words_are_counted_with_and_without_spaces() -> None:
     assert count_words("歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。") == 18
     assert count_words("four words are here") == 4
 
 
-def test_a_list_of_stories_is_known_though_each_link_holds_a_headline_and_its_summary() -> None:
+def test_linked_headlines_are_detected_when_the_link_includes_the_summary() -> None:
     titles = [f"The gulls of quay {n} are back" for n in range(4)]
     summary = "It took a ladder and all the patience of the village."
     links = "".join(f"<a href='/{n}'><h2>{title}</h2><p>{summary}</p></a>" for n, title in enumerate(titles))
-    assert "linked headlines" in found(article(links), body="\n\n".join(f"{title}\n\n{summary}" for title in titles))
+    assert "linked headlines" in extract_features(
+        make_article(links), body="\n\n".join(f"{title}\n\n{summary}" for title in titles)
+    )

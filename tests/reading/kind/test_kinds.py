@@ -24,9 +24,9 @@ from aggregator.reading.extract import extract
 from aggregator.reading.kind.features import page_features
 from aggregator.reading.kind.kinds import FIXED_WEIGHTS, STORY_THRESHOLD, WEIGHTS_FILE, classify_page, story_probability
 from aggregator.reading.kind.stubs import NOT_FOUND, SERVER_ERROR, TAKEN_DOWN
-from tests.pages import BODY, FETCHED, PARAGRAPHS, TITLE, article, page, read
+from tests.support.pages import BODY, FETCHED, PARAGRAPHS, TITLE, extract_story, make_article, make_page
 
-WEIGHED = tomllib.loads(WEIGHTS_FILE.read_text(encoding="utf-8"))["weights"]
+WEIGHTS = tomllib.loads(WEIGHTS_FILE.read_text(encoding="utf-8"))["weights"]
 HOST = "https://www.glitterpost.example"
 TEASERS = "".join(
     f"<div><h2><a href='/{n}'>Teaser number {n} about a singer and her {n} boats in the harbour</a></h2>"
@@ -35,11 +35,11 @@ TEASERS = "".join(
 )
 
 
-def typed(name: str) -> str:
+def make_json_ld(name: str) -> str:
     return f'<script type="application/ld+json">{{"@type": "{name}", "name": "A thing of the sea"}}</script>'
 
 
-def bare(title: str, body: str, head: str = "") -> str:
+def make_simple_page(title: str, body: str, head: str = "") -> str:
     return f"<html><head><title>{title}</title>{head}</head><body><h1>{title}</h1>{body}</body></html>"
 
 
@@ -48,102 +48,111 @@ HEADLINES = "".join(
     f"<p>She was seen with a friend from the village, and {n} people wondered why nobody said a word.</p></div>"
     for n in range(6)
 )
-LINKED = "".join(
+LINKED_HEADLINES = "".join(
     f"<a href='/{n}'><h2>The gulls of quay {n} are back</h2><p>It took a ladder and the patience of {n} men.</p></a>"
     for n in range(6)
 )
-SAID = "".join(f"<p>I was on quay {n} last summer, and I still hear the gulls.</p>" for n in range(9))
+GUEST_BOOK = "".join(f"<p>I was on quay {n} last summer, and I still hear the gulls.</p>" for n in range(9))
 SHOP = "<p>A lamp of brass that you will love</p><div class='price'>9</div><button>Add to cart</button>" * 9
 TICKETS = (
     "<p>The singer comes home to the hall at the quay, and you can buy your tickets here until Friday at noon.</p>" * 3
 )
-LOST = "<p>Sorry, the page you are looking for could not be found. Try the search.</p>"
-GULLS = "<p>Nothing here but gulls, we are afraid. Go back to the start of the site.</p>"
-TAKEN = "<p>This article has been removed at the request of the harbour master.</p>"
-ROBOT = "<p>Enable JavaScript and cookies to continue to the site that you want.</p>"
-WALL = "<p>Subscribe to continue reading this story. Already a subscriber? Sign in.</p>"
+NOT_FOUND_TEXT = "<p>Sorry, the page you are looking for could not be found. Try the search.</p>"
+SHORT_TEXT = "<p>Nothing here but gulls, we are afraid. Go back to the start of the site.</p>"
+TAKEDOWN_TEXT = "<p>This article has been removed at the request of the harbour master.</p>"
+BOT_CHECK = "<p>Enable JavaScript and cookies to continue to the site that you want.</p>"
+PAYWALL = "<p>Subscribe to continue reading this story. Already a subscriber? Sign in.</p>"
 CONSENT = "<p>We and our partners use cookies and other means. Accept all to go on.</p>"
 FIGURES = "<figure><img src='1.jpg'><figcaption>One</figcaption></figure>" * 8
-FILM = "<p>Watch the film of the boat.</p><video src='b.mp4'></video>"
+VIDEO = "<p>Watch the film of the boat.</p><video src='b.mp4'></video>"
 
-DROPPED = [
-    (NotFound, bare("Page not found", LOST), "/x-y"),
-    (NotFound, bare("Boats", LOST), "/category/boats"),
-    (NotFound, bare("404", GULLS), "/lost"),
-    (NotFound, bare("Page not found", f"<p>We can’t find the page you’re after.</p>{HEADLINES}"), "/music/a-b-c-2231"),
-    (TakenDown, bare(TITLE, TAKEN), "/2026/11/watch-the-boat-of-mira-solano"),
-    (TakenDown, bare(TITLE, f"{TAKEN}{GULLS * 3}"), "/2026/11/watch-the-boat-of-mira-solano"),
-    (SoftError, bare("Just a moment...", ROBOT), "/a"),
-    (LoginWall, bare(TITLE, WALL), "/a-b-c-d-e"),
+NON_STORIES = [
+    (NotFound, make_simple_page("Page not found", NOT_FOUND_TEXT), "/x-y"),
+    (NotFound, make_simple_page("Boats", NOT_FOUND_TEXT), "/category/boats"),
+    (NotFound, make_simple_page("404", SHORT_TEXT), "/lost"),
+    (
+        NotFound,
+        make_simple_page("Page not found", f"<p>We can’t find the page you’re after.</p>{HEADLINES}"),
+        "/music/a-b-c-2231",
+    ),
+    (TakenDown, make_simple_page(TITLE, TAKEDOWN_TEXT), "/2026/11/watch-the-boat-of-mira-solano"),
+    (TakenDown, make_simple_page(TITLE, f"{TAKEDOWN_TEXT}{SHORT_TEXT * 3}"), "/2026/11/watch-the-boat-of-mira-solano"),
+    (SoftError, make_simple_page("Just a moment...", BOT_CHECK), "/a"),
+    (LoginWall, make_simple_page(TITLE, PAYWALL), "/a-b-c-d-e"),
     (
         LoginWall,
-        article(f"<p>{PARAGRAPHS[0]}</p><p>Her neighbours, however, say...</p><aside>{WALL}</aside>"),
+        make_article(f"<p>{PARAGRAPHS[0]}</p><p>Her neighbours, however, say...</p><aside>{PAYWALL}</aside>"),
         "/a-b-c-d",
     ),
-    (Consent, bare("Before you go on", CONSENT), "/a"),
-    (Listing, bare("Music", TEASERS), "/category/music"),
-    (Listing, bare("Glitter Post", TEASERS), "/"),
-    (Listing, bare("Celebrity", HEADLINES), "/celebrity"),
-    (Listing, bare("Celebrity", LINKED), "/celebrity"),
-    (Listing, bare("Celebrity", HEADLINES), "/celebrity?page=2"),
-    (Listing, bare("Celebrity", HEADLINES), "/?page=2"),
-    (Listing, bare("Famosos", GULLS), "/famosos/pagina/2/"),
-    (NotAStory, bare("About us", GULLS), "/about/"),
-    (Gallery, bare(TITLE, FIGURES), "/pictures-of-the-week-and-more"),
-    (Video, bare(TITLE, FILM), "/2026/11/watch-the-boat-of-mira-solano"),
-    (NoText, bare(TITLE, GULLS), "/2026/11/the-gulls-that-mira-solano-feeds"),
-    (Product, bare("A brass lamp", BODY, typed("ProductGroup")), "/products/lamp"),
-    (Product, bare("A brass lamp", SHOP), "/products/lamp"),
-    (NotAStory, bare("Our lamps", SHOP), "/lamps"),
-    (NotAStory, bare("Mira Solano at the Quay", TICKETS, typed("MusicEvent")), "/p/88123"),
-    (Forum, bare("How do I tie a knot?", BODY, typed("DiscussionForumPosting")), "/forums/knots"),
-    (Forum, bare("Guest book", SAID), "/guestbook"),
-    (Documentation, bare("Knots", BODY + "<pre><code>knot()</code></pre>" * 9, typed("TechArticle")), "/docs/knots"),
+    (Consent, make_simple_page("Before you go on", CONSENT), "/a"),
+    (Listing, make_simple_page("Music", TEASERS), "/category/music"),
+    (Listing, make_simple_page("Glitter Post", TEASERS), "/"),
+    (Listing, make_simple_page("Celebrity", HEADLINES), "/celebrity"),
+    (Listing, make_simple_page("Celebrity", LINKED_HEADLINES), "/celebrity"),
+    (Listing, make_simple_page("Celebrity", HEADLINES), "/celebrity?page=2"),
+    (Listing, make_simple_page("Celebrity", HEADLINES), "/?page=2"),
+    (Listing, make_simple_page("Famosos", SHORT_TEXT), "/famosos/pagina/2/"),
+    (NotAStory, make_simple_page("About us", SHORT_TEXT), "/about/"),
+    (Gallery, make_simple_page(TITLE, FIGURES), "/pictures-of-the-week-and-more"),
+    (Video, make_simple_page(TITLE, VIDEO), "/2026/11/watch-the-boat-of-mira-solano"),
+    (NoText, make_simple_page(TITLE, SHORT_TEXT), "/2026/11/the-gulls-that-mira-solano-feeds"),
+    (Product, make_simple_page("A brass lamp", BODY, make_json_ld("ProductGroup")), "/products/lamp"),
+    (Product, make_simple_page("A brass lamp", SHOP), "/products/lamp"),
+    (NotAStory, make_simple_page("Our lamps", SHOP), "/lamps"),
+    (NotAStory, make_simple_page("Mira Solano at the Quay", TICKETS, make_json_ld("MusicEvent")), "/p/88123"),
+    (Forum, make_simple_page("How do I tie a knot?", BODY, make_json_ld("DiscussionForumPosting")), "/forums/knots"),
+    (Forum, make_simple_page("Guest book", GUEST_BOOK), "/guestbook"),
+    (
+        Documentation,
+        make_simple_page("Knots", BODY + "<pre><code>knot()</code></pre>" * 9, make_json_ld("TechArticle")),
+        "/docs/knots",
+    ),
 ]
 
 
-@pytest.mark.parametrize(("drop", "markup", "path"), DROPPED, ids=lambda value: getattr(value, "__name__", "")[:12])
-def test_a_page_that_is_no_story_is_dropped_by_name(drop: type[Drop], markup: str, path: str) -> None:
+@pytest.mark.parametrize(("drop", "markup", "path"), NON_STORIES, ids=lambda value: getattr(value, "__name__", "")[:12])
+def test_a_non_story_is_dropped_with_the_matching_reason(drop: type[Drop], markup: str, path: str) -> None:
     with pytest.raises(drop, match="glitterpost"):
-        read(markup, url=HOST + path)
+        extract_story(markup, url=HOST + path)
 
 
-def test_a_story_that_links_to_some_others_is_no_listing() -> None:
+def test_a_story_with_a_few_links_is_not_a_listing() -> None:
     links = "".join(f"<p><a href='/{n}'>Teo Brandt sails with {n} gulls</a></p>" for n in range(4))
-    assert read(bare("Mira Sails", BODY + links), url=f"{HOST}/celebrity").kind == "story"
+    assert extract_story(make_simple_page("Mira Sails", BODY + links), url=f"{HOST}/celebrity").kind == "story"
 
 
 def test_a_list_of_headlines_with_an_author_is_a_story() -> None:
     head = "<meta name='author' content='Ida Falk'><meta property='og:type' content='article'>"
-    assert read(bare("Six Singers With Boats", HEADLINES, head), url=f"{HOST}/p/six-singers-with-boats").kind == "story"
+    story = extract_story(
+        make_simple_page("Six Singers With Boats", HEADLINES, head), url=f"{HOST}/p/six-singers-with-boats"
+    )
+    assert story.kind == "story"
 
 
-def test_a_story_that_answers_questions_is_no_forum() -> None:
-    head = typed("FAQPage") + typed("Question")
-    assert read(bare("Mira Sails", BODY, head), url=f"{HOST}/p/how-to-sail").kind == "story"
+def test_a_story_with_faq_markup_is_not_a_forum() -> None:
+    head = make_json_ld("FAQPage") + make_json_ld("Question")
+    assert extract_story(make_simple_page("Mira Sails", BODY, head), url=f"{HOST}/p/how-to-sail").kind == "story"
 
 
 def test_a_story_without_any_metadata_is_kept() -> None:
-    assert read(bare("Mira Sails", BODY), url=f"{HOST}/p/1").kind == "story"
+    assert extract_story(make_simple_page("Mira Sails", BODY), url=f"{HOST}/p/1").kind == "story"
 
 
-def test_a_story_at_the_root_of_a_host_is_kept_if_it_says_that_it_is_one() -> None:
+def test_a_declared_article_at_the_site_root_is_kept() -> None:
     head = '<script type="application/ld+json">{"@type": "NewsArticle", "headline": "H"}</script>'
-    assert read(article(head=head), url=HOST + "/").kind == "story"
+    assert extract_story(make_article(head=head), url=HOST + "/").kind == "story"
 
 
-def test_a_file_is_not_judged_by_its_path() -> None:
-    assert read(bare("Mira Sails", BODY), url="index.html").kind == "story"
+def test_a_local_file_is_not_classified_by_its_path() -> None:
+    assert extract_story(make_simple_page("Mira Sails", BODY), url="index.html").kind == "story"
 
 
-def test_a_story_about_errors_is_no_error_page() -> None:
-    assert read(bare("404: The Song That Nobody Could Find", BODY * 2)).kind == "story"
+def test_a_story_with_404_in_its_title_is_not_an_error_page() -> None:
+    assert extract_story(make_simple_page("404: The Song That Nobody Could Find", BODY * 2)).kind == "story"
 
 
-NOTE = (
+SHORT_STORY = (
     "<p>The singer said so on Sunday in the harbour, where her boat lies beside that of the film's director, and where "
-)
-NOTE += (
     "she and her band had to sign in and get a key before they could sail, as all who go to the island must do now.</p>"
 )
 
@@ -151,9 +160,12 @@ NOTE += (
 @pytest.mark.parametrize(
     "title", ["Sorry, Says Mira Solano", "Forbidden Songs Return", "Oops! The Lamp Fell Down", "503 Days on a Boat"]
 )
-def test_a_short_story_that_is_signed_is_no_error_page(title: str) -> None:
-    signed = "<p class='byline'>By Ida Falk</p><time datetime='2026-11-05T10:00:00Z'>5 Nov</time>"
-    assert read(bare(title, signed + NOTE), url=f"{HOST}/2026/11/what-mira-solano-says-now").kind == "story"
+def test_a_short_story_with_a_byline_is_not_an_error_page(title: str) -> None:
+    byline = "<p class='byline'>By Ida Falk</p><time datetime='2026-11-05T10:00:00Z'>5 Nov</time>"
+    story = extract_story(
+        make_simple_page(title, byline + SHORT_STORY), url=f"{HOST}/2026/11/what-mira-solano-says-now"
+    )
+    assert story.kind == "story"
 
 
 @pytest.mark.parametrize(
@@ -165,57 +177,61 @@ def test_a_short_story_that_is_signed_is_no_error_page(title: str) -> None:
         ("Mira Solano Loses a Pub Quiz", "/quiz-night/mira-solano-loses-a-pub-quiz"),
     ],
 )
-def test_a_story_on_what_is_live_or_a_quiz_is_neither(title: str, path: str) -> None:
-    assert read(bare(title, BODY), url=HOST + path).kind == "story"
+def test_a_story_with_live_or_quiz_in_its_title_is_an_ordinary_story(title: str, path: str) -> None:
+    assert extract_story(make_simple_page(title, BODY), url=HOST + path).kind == "story"
 
 
-def test_a_live_blog_and_a_gallery_with_text_are_stories_of_their_kind() -> None:
-    assert read(article(head=typed("LiveBlogPosting"))).kind == "live"
-    assert read(article(), url=f"{HOST}/music/live-updates/mira-solano-sails-to-the-lighthouse").kind == "live"
-    assert read(article(head=typed("ImageGallery"))).kind == "gallery"
+def test_live_blogs_and_galleries_get_their_own_kind() -> None:
+    assert extract_story(make_article(head=make_json_ld("LiveBlogPosting"))).kind == "live"
+    story = extract_story(make_article(), url=f"{HOST}/music/live-updates/mira-solano-sails-to-the-lighthouse")
+    assert story.kind == "live"
+    assert extract_story(make_article(head=make_json_ld("ImageGallery"))).kind == "gallery"
 
 
-@pytest.mark.parametrize("stamp", ["<time>{}:15</time>", "<span class='when'>{}.15 pm</span>", "<p>{}:15 GMT</p>"])
-def test_a_story_whose_paragraphs_have_each_their_time_is_a_live_blog(stamp: str) -> None:
-    entries = "".join(f"<div>{stamp.format(n)}<p>{text}</p></div>" for n, text in enumerate(PARAGRAPHS, 2))
-    assert read(article(body=entries)).kind == "live"
+@pytest.mark.parametrize("timestamp", ["<time>{}:15</time>", "<span class='when'>{}.15 pm</span>", "<p>{}:15 GMT</p>"])
+def test_a_story_with_a_timestamp_on_each_paragraph_is_a_live_blog(timestamp: str) -> None:
+    entries = "".join(f"<div>{timestamp.format(n)}<p>{text}</p></div>" for n, text in enumerate(PARAGRAPHS, 2))
+    assert extract_story(make_article(body=entries)).kind == "live"
     prices = "".join(f"<div><span>${n}.15</span><p>{text}</p></div>" for n, text in enumerate(PARAGRAPHS, 2))
-    assert read(article(body=prices)).kind == "story"
+    assert extract_story(make_article(body=prices)).kind == "story"
     latest = "".join(f"<div><time>{9 + n}:15</time><p>The gulls of quay {n} are back.</p></div>" for n in range(6))
-    assert read(article(after=f"<aside>{latest}</aside>")).kind == "story"
+    assert extract_story(make_article(after=f"<aside>{latest}</aside>")).kind == "story"
 
 
-@pytest.mark.parametrize("head", ["", typed("Person")])
-def test_the_profile_of_a_star_is_no_story_but_a_signed_portrait_is(head: str) -> None:
-    life = f"<p>Mira Solano was born in a lighthouse and has not been quiet since.</p>{BODY}"
+@pytest.mark.parametrize("head", ["", make_json_ld("Person")])
+def test_a_celebrity_profile_is_dropped_unless_it_has_an_author(head: str) -> None:
+    biography = f"<p>Mira Solano was born in a lighthouse and has not been quiet since.</p>{BODY}"
     with pytest.raises(NotAStory):
-        read(bare("Mira Solano", life, head), url=f"{HOST}/stars/mira-solano-2231")
-    signed = "<meta name='author' content='Ida Falk'>"
-    assert read(bare("Mira Solano", life, head + signed), url=f"{HOST}/stars/mira-solano-2231").kind == "story"
+        extract_story(make_simple_page("Mira Solano", biography, head), url=f"{HOST}/stars/mira-solano-2231")
+    byline = "<meta name='author' content='Ida Falk'>"
+    story = extract_story(
+        make_simple_page("Mira Solano", biography, head + byline), url=f"{HOST}/stars/mira-solano-2231"
+    )
+    assert story.kind == "story"
 
 
-def test_noindex_is_honoured_by_switch_only() -> None:
-    reading = Reading.open(page(article(head="<meta name='robots' content='noindex'>")))
+def test_noindex_is_honoured_only_when_enabled() -> None:
+    reading = Reading.open(make_page(make_article(head="<meta name='robots' content='noindex'>")))
     assert extract(reading).title == TITLE
     with pytest.raises(NoIndex):
         extract(reading, honours_noindex=True)
 
 
-def test_a_text_without_spaces_is_long_enough() -> None:
+def test_a_story_in_a_language_without_spaces_is_long_enough() -> None:
     line = "歌手は北の海岸にある灯台を買い、冬が終わる前に船の操り方を学ぶと語った。港の人々は驚いている。"
-    markup = bare("灯台を買った歌手", "".join(f"<p>{line}{n}</p>" for n in range(6)))
-    assert read(markup, url=f"{HOST}/news/2026/11/23/article").kind == "story"
+    markup = make_simple_page("灯台を買った歌手", "".join(f"<p>{line}{n}</p>" for n in range(6)))
+    assert extract_story(markup, url=f"{HOST}/news/2026/11/23/article").kind == "story"
 
 
-def test_a_quiz_and_a_horoscope_are_stories_of_their_kind() -> None:
-    quiz = bare("Quiz: Which Lighthouse Are You?", BODY)
-    assert read(quiz, url=f"{HOST}/quiz/which-lighthouse-are-you-really").kind == "quiz"
-    stars = bare("Your Weekly Horoscope for All Who Sail", BODY)
-    assert read(stars, url=f"{HOST}/2026/11/your-weekly-horoscope-for-all").kind == "horoscope"
+def test_quizzes_and_horoscopes_get_their_own_kind() -> None:
+    quiz = make_simple_page("Quiz: Which Lighthouse Are You?", BODY)
+    assert extract_story(quiz, url=f"{HOST}/quiz/which-lighthouse-are-you-really").kind == "quiz"
+    horoscope = make_simple_page("Your Weekly Horoscope for All Who Sail", BODY)
+    assert extract_story(horoscope, url=f"{HOST}/2026/11/your-weekly-horoscope-for-all").kind == "horoscope"
 
 
-def test_the_signs_that_weigh_most_are_noted() -> None:
-    reading = Reading.open(page(article()))
+def test_the_strongest_features_are_recorded() -> None:
+    reading = Reading.open(make_page(make_article()))
     reading.story = extract(reading)
     classify_page(reading)
     note = next(note for note in reading.notes if note.field == "kind")
@@ -224,23 +240,23 @@ def test_the_signs_that_weigh_most_are_noted() -> None:
     assert "story path +" in note.value
 
 
-def test_a_page_that_a_feed_lists_is_a_story_in_doubt() -> None:
-    found = dict.fromkeys(("other path", "short slug", "website type"), 1.0)
-    unlisted, listed = (Reading.open(page(article(), listed=when)) for when in (None, FETCHED))
-    assert story_probability(found, listed) > story_probability(found, unlisted)
+def test_being_listed_in_a_feed_raises_the_story_probability() -> None:
+    features = dict.fromkeys(("other path", "short slug", "website type"), 1.0)
+    unlisted, listed = (Reading.open(make_page(make_article(), listed=feed_date)) for feed_date in (None, FETCHED))
+    assert story_probability(features, listed) > story_probability(features, unlisted)
 
 
-def test_every_sign_has_a_weight_and_every_weight_a_sign() -> None:
-    reading = Reading.open(page(article()))
-    assert set(page_features(reading, TITLE, BODY, "")) == set(WEIGHED) | (set(FIXED_WEIGHTS) - {"in a feed"})
+def test_features_and_weights_have_the_same_names() -> None:
+    reading = Reading.open(make_page(make_article()))
+    assert set(page_features(reading, TITLE, BODY, "")) == set(WEIGHTS) | (set(FIXED_WEIGHTS) - {"in a feed"})
 
 
-def test_a_brief_is_a_story_if_the_page_declares_it_with_its_day() -> None:
+def test_a_very_short_story_is_kept_if_it_is_declared_with_a_date() -> None:
     brief = "<p>Mira Solano has bought a lighthouse, her manager told the Glitter Post on Thursday evening.</p>"
     head = '<script type="application/ld+json">{"@type": "NewsArticle", "datePublished": "2026-11-20"}</script>'
-    assert read(article(body=brief, head=head)).kind == "story"
+    assert extract_story(make_article(body=brief, head=head)).kind == "story"
     with pytest.raises(NoText):
-        read(article(body=brief))
+        extract_story(make_article(body=brief))
 
 
 @pytest.mark.parametrize(
@@ -254,7 +270,7 @@ def test_a_brief_is_a_story_if_the_page_declares_it_with_its_day() -> None:
         ("This page could not be found.", False),
     ],
 )
-def test_a_story_taken_away_on_purpose_is_told_from_a_page_that_is_lost(text: str, expected: bool) -> None:
+def test_a_takedown_notice_is_distinguished_from_a_missing_page(text: str, expected: bool) -> None:
     assert bool(TAKEN_DOWN.search(text)) is expected
 
 
@@ -269,10 +285,13 @@ def test_a_story_taken_away_on_purpose_is_told_from_a_page_that_is_lost(text: st
         ("Service unavailable", False),
     ],
 )
-def test_a_page_that_is_lost_is_told_from_a_site_that_will_not_answer(text: str, expected: bool) -> None:
+def test_a_missing_page_is_distinguished_from_a_server_error(text: str, expected: bool) -> None:
     assert bool(NOT_FOUND.search(text)) is expected
     assert expected or SERVER_ERROR.search(text)
 
 
-def test_the_review_of_a_film_is_a_story_though_the_page_is_marked_as_the_film() -> None:
-    assert read(bare("The Quiet Ferry", BODY, typed("Movie")), url=f"{HOST}/film/the-quiet-ferry").kind == "story"
+def test_a_film_review_with_movie_markup_is_a_story() -> None:
+    story = extract_story(
+        make_simple_page("The Quiet Ferry", BODY, make_json_ld("Movie")), url=f"{HOST}/film/the-quiet-ferry"
+    )
+    assert story.kind == "story"

@@ -1,65 +1,66 @@
-"""Shop posts are promotions, and news with the same notes or links is not."""
+"""Shop posts are labelled as promotions, but news with similar disclosures or links is not."""
 
 from dataclasses import replace
 
 import pytest
 
 from aggregator.happenings.labels import label_story
-from tests.index.stories import story
-from tests.pages import BODY, article, read
+from tests.support.pages import BODY, extract_story, make_article
+from tests.support.stories import make_story
 
-NOTE = "Glitter Post has affiliate partners, and we receive compensation when you use a link to order."
+DISCLOSURE = "Glitter Post has affiliate partners, and we receive compensation when you use a link to order."
 
 
-def offers(count: int, price: str = "$20", attributes: str = "href='https://amzn.to/{}'") -> str:
+def make_offers(count: int, price: str = "$20", attributes: str = "href='https://amzn.to/{}'") -> str:
     line = "<p>We would take <a {}>the lamp number {}</a> on any boat, and it costs {} in most of the shops.</p>"
     return "".join(line.format(attributes.format(number), number, price) for number in range(count))
 
 
 @pytest.mark.parametrize("attributes", ["href='https://amzn.to/{}'", "rel='sponsored' href='https://shop.example/{}'"])
 def test_a_story_with_prices_and_many_affiliate_links_is_shopping(attributes: str) -> None:
-    assert label_story(read(article(BODY + offers(4, attributes=attributes)))).promotion == "shopping"
+    story = label_story(extract_story(make_article(BODY + make_offers(4, attributes=attributes))))
+    assert story.promotion == "shopping"
 
 
 @pytest.mark.parametrize(
     "markup",
     [
-        article(BODY + offers(2)),
-        article(BODY + offers(4, price="$2 million")),
-        article(BODY + offers(4, attributes="href='/news/{}'")),
-        article(BODY + "<p>She paid $20 for the flag of the boat and $30 for its bell.</p>").replace(
-            "<footer>", f"<footer>{offers(4)}"
+        make_article(BODY + make_offers(2)),
+        make_article(BODY + make_offers(4, price="$2 million")),
+        make_article(BODY + make_offers(4, attributes="href='/news/{}'")),
+        make_article(BODY + "<p>She paid $20 for the flag of the boat and $30 for its bell.</p>").replace(
+            "<footer>", f"<footer>{make_offers(4)}"
         ),
     ],
-    ids=["few links", "no prices of goods", "ordinary links", "links outside the story"],
+    ids=["few links", "prices too high for products", "ordinary links", "links outside the story"],
 )
-def test_other_links_leave_a_story_news(markup: str) -> None:
-    assert label_story(read(markup)).promotion is None
+def test_a_story_with_other_links_is_not_a_promotion(markup: str) -> None:
+    assert label_story(extract_story(markup)).promotion is None
 
 
 @pytest.mark.parametrize(
     "fields",
     [
-        {"body": f"{NOTE}\n\nWe love this lamp."},
+        {"body": f"{DISCLOSURE}\n\nWe love this lamp."},
         {"url": "https://news.example/shop-with-glitter/news/lamp"},
         {"section": "Product Recommendations"},
         {"title": "Odalys Merrowick's Lamp Is Just $9"},
     ],
 )
-def test_the_note_the_section_or_a_price_marks_a_shop_post(fields: dict[str, str]) -> None:
-    assert label_story(replace(story("a", "A lamp for a boat", ""), **fields)).promotion == "shopping"
+def test_an_affiliate_disclosure_a_section_or_a_price_marks_a_shop_post(fields: dict[str, str]) -> None:
+    assert label_story(replace(make_story("a", "A lamp for a boat", ""), **fields)).promotion == "shopping"
 
 
 @pytest.mark.parametrize(
     "fields",
     [
-        {"title": "Bram Quillfeather dies at 93", "body": NOTE},
+        {"title": "Bram Quillfeather dies at 93", "body": DISCLOSURE},
         {"title": "Bram Quillfeather dies at 93", "promotion": "shopping"},
         {"body": "The singer will receive compensation from a paper that invented her links to a gang."},
-        {"body": f"She has bought a lamp.\n\n{NOTE}"},
+        {"body": f"She has bought a lamp.\n\n{DISCLOSURE}"},
         {"title": "Odalys Merrowick's fortune is now $900 million"},
         {"url": "https://news.example/news/shop-with-a-view"},
     ],
 )
-def test_news_is_not_taken_for_a_shop_post(fields: dict[str, str]) -> None:
-    assert label_story(replace(story("a", "A lamp for a boat", ""), **fields)).promotion is None
+def test_news_is_not_labelled_as_a_shop_post(fields: dict[str, str]) -> None:
+    assert label_story(replace(make_story("a", "A lamp for a boat", ""), **fields)).promotion is None

@@ -2,12 +2,12 @@ import pytest
 from lxml import html
 
 from aggregator.reading.markup.layout import MAX_PARAGRAPHS, repair_unclosed_frames, split_preformatted
-from tests.pages import BODY, PARAGRAPHS, TITLE, read
+from tests.support.pages import BODY, PARAGRAPHS, TITLE, extract_story
 
 LINES = (TITLE, *PARAGRAPHS, "About MiraWatcher", "Check Also", "Teo Brandt and the ladder", "Leave a Reply")
 
 
-def flat(markup: str) -> html.HtmlElement:
+def parse_and_split(markup: str) -> html.HtmlElement:
     tree = html.document_fromstring(markup)
     split_preformatted(tree)
     return tree
@@ -22,10 +22,10 @@ def flat(markup: str) -> html.HtmlElement:
         + "</table></td></tr></table>",
         "<pre>" + "\n".join(LINES) + "</pre>",
     ],
-    ids=["table", "nested tables", "fixed text"],
+    ids=["table", "nested tables", "preformatted"],
 )
-def test_a_story_without_marks_is_read_out_of_whatever_lays_it_out(markup: str) -> None:
-    story = read(f"<html><body>{markup}</body></html>")
+def test_a_story_is_extracted_from_layout_tables_and_preformatted_text(markup: str) -> None:
+    story = extract_story(f"<html><body>{markup}</body></html>")
     assert story.title == TITLE
     assert story.authors == ("MiraWatcher",)
     assert story.body.split("\n\n") == list(PARAGRAPHS)
@@ -39,44 +39,46 @@ def test_a_story_without_marks_is_read_out_of_whatever_lays_it_out(markup: str) 
         "<table><caption>Halls</caption><tr><td>Twenty</td></tr></table>",
     ],
 )
-def test_a_table_that_says_something_by_its_cells_stays_one(markup: str) -> None:
-    assert flat(markup).find(".//td") is not None
+def test_a_data_table_is_kept(markup: str) -> None:
+    assert parse_and_split(markup).find(".//td") is not None
 
 
-def test_fixed_text_within_a_page_stays_as_it_is() -> None:
-    tree = flat(f"<p>{PARAGRAPHS[0]}</p><pre>one\ntwo</pre>")
+def test_preformatted_text_next_to_paragraphs_is_unchanged() -> None:
+    tree = parse_and_split(f"<p>{PARAGRAPHS[0]}</p><pre>one\ntwo</pre>")
     assert tree.findtext(".//pre") == "one\ntwo"
 
 
-def test_a_fixed_text_without_end_is_cut() -> None:
-    assert len(flat("<pre>" + "a\n" * (MAX_PARAGRAPHS + 10) + "</pre>").findall(".//p")) == MAX_PARAGRAPHS
+def test_very_long_preformatted_text_is_truncated() -> None:
+    assert len(parse_and_split("<pre>" + "a\n" * (MAX_PARAGRAPHS + 10) + "</pre>").findall(".//p")) == MAX_PARAGRAPHS
 
 
-def test_a_part_of_the_frame_that_was_never_closed_does_not_take_the_story_with_it() -> None:
-    story = read(f"<html><body><aside class='Popup-Overlay'><div><h1>{TITLE}</h1>{BODY}</div></body></html>")
+def test_a_story_inside_an_unclosed_aside_is_extracted() -> None:
+    story = extract_story(f"<html><body><aside class='Popup-Overlay'><div><h1>{TITLE}</h1>{BODY}</div></body></html>")
     assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
-def test_a_frame_with_a_headline_of_its_own_stays_one() -> None:
-    tree = flat(f"<nav><h1>MiraWatcher</h1></nav><p>{PARAGRAPHS[0]}</p>")
+def test_a_nav_with_its_own_heading_is_not_unwrapped() -> None:
+    tree = parse_and_split(f"<nav><h1>MiraWatcher</h1></nav><p>{PARAGRAPHS[0]}</p>")
     repair_unclosed_frames(tree)
     assert tree.find(".//nav") is not None
 
 
-def test_a_story_after_the_end_of_its_page_is_read() -> None:
-    story = read(f"<html><body><p>News</p></body></html><article><h1>{TITLE}</h1>{BODY}</article></body></html>")
+def test_a_story_after_the_closing_html_tag_is_extracted() -> None:
+    story = extract_story(
+        f"<html><body><p>News</p></body></html><article><h1>{TITLE}</h1>{BODY}</article></body></html>"
+    )
     assert story.title == TITLE
     assert story.body.split("\n\n") == list(PARAGRAPHS)
 
 
 @pytest.mark.parametrize("body", [BODY, f"<p>{PARAGRAPHS[0]}</p><p>She will sing there again in June.</p>"])
-def test_a_story_in_a_page_without_a_body_tag_is_read_however_short(body: str) -> None:
-    story = read(f"<html><title>{TITLE}</title><article><h1>{TITLE}</h1>{body}</article></html>")
+def test_a_story_without_a_body_tag_is_extracted_even_if_it_is_short(body: str) -> None:
+    story = extract_story(f"<html><title>{TITLE}</title><article><h1>{TITLE}</h1>{body}</article></html>")
     assert PARAGRAPHS[0] in story.body
 
 
 @pytest.mark.parametrize("tag", ["aside", "fieldset"])
-def test_a_story_in_an_aside_is_read_and_other_asides_are_not(tag: str) -> None:
+def test_a_story_in_an_aside_is_extracted_without_other_asides(tag: str) -> None:
     aside = f"<{tag}><p>{PARAGRAPHS[0].replace('Solano', 'Brandt')}</p></{tag}>"
-    story = read(f"<html><body><h1>{TITLE}</h1><{tag} class='col-8'>{BODY}</{tag}>{aside}</body></html>")
+    story = extract_story(f"<html><body><h1>{TITLE}</h1><{tag} class='col-8'>{BODY}</{tag}>{aside}</body></html>")
     assert story.body.split("\n\n") == list(PARAGRAPHS)

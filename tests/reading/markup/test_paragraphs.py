@@ -11,7 +11,7 @@ with a pot of paint on the gallery.
 """
 
 
-def test_a_line_is_a_paragraph() -> None:
+def test_each_line_becomes_a_paragraph() -> None:
     assert split_paragraphs("One line.\nAnother  line.\n\n\nA third.\r\nA fourth.") == [
         "One line.",
         "Another line.",
@@ -20,7 +20,7 @@ def test_a_line_is_a_paragraph() -> None:
     ]
 
 
-def test_lines_broken_by_hand_are_joined_between_blank_lines() -> None:
+def test_hard_wrapped_lines_are_joined() -> None:
     first, second = split_paragraphs(WRAPPED)
     assert first.endswith("before the winter is over.")
     assert second.startswith("Friends say")
@@ -30,14 +30,14 @@ def test_lines_broken_by_hand_are_joined_between_blank_lines() -> None:
 @pytest.mark.parametrize(
     "text", [WRAPPED.replace("\n\n", "\n"), WRAPPED.replace("coast,", "coast, " + "and so on " * 9)]
 )
-def test_lines_that_nobody_broke_by_hand_are_not_joined(text: str) -> None:
+def test_lines_that_are_not_hard_wrapped_are_not_joined(text: str) -> None:
     assert len(split_paragraphs(text)) == 5
 
 
-def test_nothing_in_a_text_is_markup() -> None:
+def test_html_in_plain_text_is_escaped() -> None:
     assert text_to_html("a <b>bold</b> & brave line") == "<p>a &lt;b&gt;bold&lt;/b&gt; &amp; brave line</p>\n"
 
 
 @pytest.mark.parametrize("text", ["", "\n \n\t\n"])
-def test_no_text_has_no_paragraphs(text: str) -> None:
+def test_blank_text_has_no_paragraphs(text: str) -> None:
     assert split_paragraphs(text) == []

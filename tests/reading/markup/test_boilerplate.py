@@ -1,8 +1,8 @@
 import pytest
 
-from tests.pages import BODY, PARAGRAPHS, article, read
+from tests.support.pages import BODY, PARAGRAPHS, extract_story, make_article
 
-WHOLE = "\n\n".join(PARAGRAPHS)
+EXPECTED_BODY = "\n\n".join(PARAGRAPHS)
 REPLIES = "".join(
     f"<p>Reply {n}: I was on that coast last summer, and the gulls there never stop.</p>" for n in range(40)
 )
@@ -27,24 +27,24 @@ REPLIES = "".join(
         "<div aria-hidden='true'><p>What nobody sees is not a part of the story that everybody reads here.</p></div>",
     ],
 )
-def test_blocks_that_their_markup_calls_something_else_are_cut(block: str) -> None:
-    middle = BODY.replace("</p>\n", f"</p>\n{block}", 1)
-    assert read(article(body=middle)).body == WHOLE
+def test_blocks_marked_as_boilerplate_are_removed(block: str) -> None:
+    body = BODY.replace("</p>\n", f"</p>\n{block}", 1)
+    assert extract_story(make_article(body=body)).body == EXPECTED_BODY
 
 
-@pytest.mark.parametrize("hidden", ["class='hidden'", "aria-hidden='true'", "style='display:none'"])
-def test_the_rest_of_a_story_that_a_click_shows_is_a_part_of_it(hidden: str) -> None:
+@pytest.mark.parametrize("attribute", ["class='hidden'", "aria-hidden='true'", "style='display:none'"])
+def test_hidden_text_behind_a_read_more_button_is_kept(attribute: str) -> None:
     paragraphs = [f"<p>{paragraph}</p>" for paragraph in PARAGRAPHS]
-    body = f"{''.join(paragraphs[:3])}<div {hidden}>{''.join(paragraphs[3:])}</div><button>Read more</button>"
-    assert read(article(body=body)).body == WHOLE
+    body = f"{''.join(paragraphs[:3])}<div {attribute}>{''.join(paragraphs[3:])}</div><button>Read more</button>"
+    assert extract_story(make_article(body=body)).body == EXPECTED_BODY
 
 
-@pytest.mark.parametrize("words", [PARAGRAPHS[2], "We bet she will."])
-def test_a_paragraph_in_a_div_between_paragraphs_is_a_part_of_the_story(words: str) -> None:
+@pytest.mark.parametrize("text_in_div", [PARAGRAPHS[2], "We bet she will."])
+def test_a_div_between_paragraphs_is_kept(text_in_div: str) -> None:
     paragraphs = [f"<p>{paragraph}" for paragraph in PARAGRAPHS]
-    paragraphs[2] = f"<div class='txt'>{words}<br><br></div>"
+    paragraphs[2] = f"<div class='txt'>{text_in_div}<br><br></div>"
     body = "\n".join(paragraphs)
-    assert read(article(body=body)).body.split("\n\n") == [*PARAGRAPHS[:2], words, *PARAGRAPHS[3:]]
+    assert extract_story(make_article(body=body)).body.split("\n\n") == [*PARAGRAPHS[:2], text_in_div, *PARAGRAPHS[3:]]
 
 
 @pytest.mark.parametrize(
@@ -56,8 +56,8 @@ def test_a_paragraph_in_a_div_between_paragraphs_is_a_part_of_the_story(words: s
         "<p class='rm'><b>MORE ON TEO BRANDT:</b> <a href='/x'>Actor paints a gallery in one night</a></p>",
     ],
 )
-def test_a_teaser_between_paragraphs_is_not_the_story(teaser: str) -> None:
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{teaser}", 1))).body == WHOLE
+def test_a_teaser_between_paragraphs_is_removed(teaser: str) -> None:
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{teaser}", 1))).body == EXPECTED_BODY
 
 
 @pytest.mark.parametrize(
@@ -67,33 +67,33 @@ def test_a_teaser_between_paragraphs_is_not_the_story(teaser: str) -> None:
         "<a href='/x'>The old lighthouse is haunted, say the neighbours.</a>",
     ],
 )
-def test_a_paragraph_that_links_is_a_part_of_the_story(line: str) -> None:
+def test_a_sentence_with_a_link_is_kept(line: str) -> None:
     body = BODY.replace("</p>\n", f"</p>\n<p>{line}</p>", 1)
-    assert "LIGHTHOUSE IS HAUNTED" in read(article(body=body)).body.upper()
+    assert "LIGHTHOUSE IS HAUNTED" in extract_story(make_article(body=body)).body.upper()
 
 
 @pytest.mark.parametrize(
     "initial",
     ["<span class='sr-only'>M</span>", "<span aria-hidden='true'>M</span><span class='visually-hidden'>M</span>"],
 )
-def test_a_first_letter_that_is_set_apart_is_read_once(initial: str) -> None:
-    assert read(article(body=BODY.replace("Mira", f"{initial}ira", 1))).body == WHOLE
+def test_a_drop_cap_appears_once(initial: str) -> None:
+    assert extract_story(make_article(body=BODY.replace("Mira", f"{initial}ira", 1))).body == EXPECTED_BODY
 
 
-def test_a_name_that_holds_the_whole_story_is_not_believed() -> None:
-    assert read(article(body=f"<div class='share-container social'>{BODY}</div>")).body == WHOLE
+def test_a_boilerplate_class_around_the_whole_story_is_ignored() -> None:
+    assert extract_story(make_article(body=f"<div class='share-container social'>{BODY}</div>")).body == EXPECTED_BODY
 
 
-def test_the_name_of_the_whole_page_does_not_speak_for_a_part_of_it() -> None:
+def test_a_boilerplate_block_is_removed_even_if_the_page_wrapper_has_a_similar_class() -> None:
     block = "<div class='disclaimer'><p>The paper may be paid by a boatyard if you buy a boat today.</p></div>"
-    page = article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))
-    assert read(page.replace("<body>", "<body><div class='with-disclaimer'>")).body == WHOLE
+    markup = make_article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))
+    assert extract_story(markup.replace("<body>", "<body><div class='with-disclaimer'>")).body == EXPECTED_BODY
 
 
-def test_what_stands_within_a_block_of_the_same_name_is_counted_once() -> None:
+def test_nested_boilerplate_blocks_are_counted_once_and_removed() -> None:
     text = "<p>The paper may be paid by a boatyard if you buy a boat today.</p>"
     block = "<div class='disclaimer'>" + "<div class='disclaimer-part'>" * 3 + text + "</div>" * 4
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == WHOLE
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == EXPECTED_BODY
 
 
 @pytest.mark.parametrize(
@@ -107,47 +107,49 @@ def test_what_stands_within_a_block_of_the_same_name_is_counted_once() -> None:
         "<div id='cookie-consent'>",
     ],
 )
-def test_comments_further_stories_and_boxes_are_cut_however_long_they_are(block: str) -> None:
-    assert read(article(after=f"{block}{REPLIES}</div></ol></glitter-post>")).body == WHOLE
+def test_long_comments_further_stories_and_boxes_are_removed(block: str) -> None:
+    assert extract_story(make_article(after=f"{block}{REPLIES}</div></ol></glitter-post>")).body == EXPECTED_BODY
 
 
-def test_a_container_that_holds_the_headline_is_not_cut() -> None:
-    page = (
-        article().replace("<article>", "<div class='infinite-scroll'><article>").replace("<footer>", "</div><footer>")
+def test_a_container_with_the_headline_is_kept() -> None:
+    markup = (
+        make_article()
+        .replace("<article>", "<div class='infinite-scroll'><article>")
+        .replace("<footer>", "</div><footer>")
     )
-    assert read(page).body == WHOLE
+    assert extract_story(markup).body == EXPECTED_BODY
 
 
 @pytest.mark.parametrize("element", ["nav", "footer", "aside", "button", "label", "script", "select"])
-def test_the_frame_and_its_controls_are_not_the_story(element: str) -> None:
+def test_navigation_and_controls_are_removed(element: str) -> None:
     block = f"<{element}>Somebody else was seen in a town with a dog last week, friends say.</{element}>"
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == WHOLE
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == EXPECTED_BODY
 
 
-@pytest.mark.parametrize("key", ["social-media-reacts", "comments_of_the_neighbours", "the-related-boats"])
-def test_an_id_that_repeats_a_heading_does_not_name_its_part(key: str) -> None:
-    heading = key.replace("-", " ").replace("_", " ").capitalize()
-    part = f"<section id='{key}'><h2 id='{key}-2'>{heading}</h2><p>{PARAGRAPHS[1]}</p></section>"
+@pytest.mark.parametrize("element_id", ["social-media-reacts", "comments_of_the_neighbours", "the-related-boats"])
+def test_an_id_generated_from_a_heading_does_not_mark_boilerplate(element_id: str) -> None:
+    heading = element_id.replace("-", " ").replace("_", " ").capitalize()
+    part = f"<section id='{element_id}'><h2 id='{element_id}-2'>{heading}</h2><p>{PARAGRAPHS[1]}</p></section>"
     body = f"<p>{PARAGRAPHS[0]}</p>{part}" + "".join(f"<p>{text}</p>" for text in PARAGRAPHS[2:])
-    assert read(article(body=body)).body.split("\n\n") == [PARAGRAPHS[0], heading, *PARAGRAPHS[1:]]
+    assert extract_story(make_article(body=body)).body.split("\n\n") == [PARAGRAPHS[0], heading, *PARAGRAPHS[1:]]
 
 
 @pytest.mark.parametrize("role", ["complementary", "navigation", "toolbar", "search"])
-def test_what_a_page_tells_screen_readers_of_a_part_is_believed(role: str) -> None:
+def test_blocks_with_a_boilerplate_aria_role_are_removed(role: str) -> None:
     block = f"<div role='{role}'><p>Somebody else was seen in a town with a dog last week, friends say.</p></div>"
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == WHOLE
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == EXPECTED_BODY
 
 
-def test_a_dialog_is_never_the_story_however_long_it_is() -> None:
+def test_a_long_dialog_is_removed() -> None:
     dialog = f"<div role='dialog'><h2>Your choice</h2>{REPLIES}</div>"
-    assert read(article().replace("<body>", f"<body>{dialog}")).body == WHOLE
+    assert extract_story(make_article().replace("<body>", f"<body>{dialog}")).body == EXPECTED_BODY
 
 
-def test_what_a_style_hides_is_no_part_of_the_story_unless_it_is_much_of_it() -> None:
+def test_hidden_text_is_removed_unless_it_is_most_of_the_story() -> None:
     block = "<div style='display: none'><p>What nobody sees is not a part of the story.</p></div>"
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == WHOLE
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{block}", 1))).body == EXPECTED_BODY
     first, rest = BODY.split("\n", 1)
-    assert read(article(body=f"{first}<div style='display:none'>{rest}</div>")).body == WHOLE
+    assert extract_story(make_article(body=f"{first}<div style='display:none'>{rest}</div>")).body == EXPECTED_BODY
 
 
 @pytest.mark.parametrize(
@@ -160,28 +162,28 @@ def test_what_a_style_hides_is_no_part_of_the_story_unless_it_is_much_of_it() ->
         "<p>{}<sup><a href='#note1'>1</a></sup></p>",
     ],
 )
-def test_a_first_paragraph_is_read_without_what_is_hidden_in_it(part: str) -> None:
-    first, rest = BODY.split("\n", 1)
-    assert read(article(body=part.format(PARAGRAPHS[0]) + rest)).body == WHOLE
-    assert first
+def test_the_first_paragraph_is_kept_without_tooltips_and_footnote_marks(part: str) -> None:
+    _, rest = BODY.split("\n", 1)
+    assert extract_story(make_article(body=part.format(PARAGRAPHS[0]) + rest)).body == EXPECTED_BODY
 
 
-def test_the_rest_of_a_story_is_read_though_it_is_called_what_subscribers_read() -> None:
+def test_paragraphs_with_a_subscriber_class_are_kept() -> None:
     first, second, rest = BODY.split("\n", 2)
-    assert read(article(body=f"<div class='subscribe-content'>{first}{second}</div>{rest}")).body == WHOLE
+    story = extract_story(make_article(body=f"<div class='subscribe-content'>{first}{second}</div>{rest}"))
+    assert story.body == EXPECTED_BODY
 
 
 @pytest.mark.parametrize(
-    "around", ["<noscript>{}</noscript>", "<x-story><template shadowrootmode='open'>{}</template></x-story>"]
+    "wrapper", ["<noscript>{}</noscript>", "<x-story><template shadowrootmode='open'>{}</template></x-story>"]
 )
-def test_a_story_for_browsers_without_scripts_or_in_the_shadow_of_an_element_is_read(around: str) -> None:
-    assert read(article(body=around.format(BODY))).body == WHOLE
+def test_a_story_in_noscript_or_in_a_shadow_dom_is_extracted(wrapper: str) -> None:
+    assert extract_story(make_article(body=wrapper.format(BODY))).body == EXPECTED_BODY
 
 
-def test_a_heading_may_be_a_button() -> None:
+def test_a_heading_that_contains_a_button_is_kept() -> None:
     part = f"<h2><button aria-expanded='false'>Why a lighthouse</button></h2><div><p>{PARAGRAPHS[1]}</p></div>"
     body = f"<p>{PARAGRAPHS[0]}</p>{part}" + "".join(f"<p>{text}</p>" for text in PARAGRAPHS[2:])
-    assert "Why a lighthouse" in read(article(body=body)).body.split("\n\n")
+    assert "Why a lighthouse" in extract_story(make_article(body=body)).body.split("\n\n")
 
 
 @pytest.mark.parametrize(
@@ -191,5 +193,5 @@ def test_a_heading_may_be_a_button() -> None:
         "<p><strong>PLUS: </strong><a href='/x'>Teo Brandt paints a gallery in one long night</a></p>",
     ],
 )
-def test_a_card_or_a_label_with_a_headline_to_click_on_is_not_the_story(card: str) -> None:
-    assert read(article(body=BODY.replace("</p>\n", f"</p>\n{card}", 1))).body == WHOLE
+def test_a_teaser_card_or_a_labelled_link_is_removed(card: str) -> None:
+    assert extract_story(make_article(body=BODY.replace("</p>\n", f"</p>\n{card}", 1))).body == EXPECTED_BODY
