@@ -48,7 +48,7 @@ VIDEO_PLAYER_URL = re.compile(r"youtube|youtu\.be|vimeo|dailymotion|jwplayer|jwp
 TRAILING_CREDIT = re.compile(
     r"(?:^|(?<=[\s.)”\"]))[(|]?\s*(?:©|\b(?:source|quelle|fuente|fonte)\s*:|"
     r"\b(?:cr[ée]dits?\s+)?(?:photo(?:graph)?|image|picture|pic|video|foto|bild|crédit|credit|courtesy)s?"
-    r"(?:\s+(?:credit|courtesy|supplied))?(?:\s*[:/|]\s*|\s+(?:by|of|from|via)\s+)).{2,120}$|"
+    r"(?:\s+(?:credit|courtesy|supplied))?(?:\s*[:/|]\s*|\s+(?:by|from|via)\s+|(?<=courtesy)\s+of\s+)).{2,120}$|"
     r"(?:^|(?<=[.!?”\"] ))[^.!?]{0,80}\b(?:getty(?: images)?|shutterstock|instagram|backgrid|splash(?: ?news)?|alamy|"
     r"wireimage|filmmagic|reuters|rex|mega|ap|afp|dpa)(?:[/ ][\w /-]{0,60})?\W*$",
     re.I,

@@ -43,16 +43,20 @@ def test_images_in_asides_and_teasers_are_ignored() -> None:
         ("Odalys at sea. Ilo Marr/Shutterstock", "Odalys at sea.", "Ilo Marr/Shutterstock"),
         ("(Ilo Marr/Getty Images)", "", "Ilo Marr/Getty Images"),
         ("<span class='copyright'>© Ilo Marr</span> The sail", "© Ilo Marr The sail", "Ilo Marr"),
-        ("A photo of Ilo Marr's sail is on the wall of the bakery", "A photo of Ilo Marr's sail is on the wall", None),
+        (
+            "A photo of Ilo Marr's sail is on the wall of the bakery",
+            "A photo of Ilo Marr's sail is on the wall of the bakery",
+            "",
+        ),
+        ("The sail. Photo courtesy of Ilo Marr", "The sail.", "Ilo Marr"),
+        ("The sail. Courtesy of Ilo Marr", "The sail.", "Ilo Marr"),
         ("", "", ""),
     ],
 )
-def test_the_credit_is_separated_from_the_caption(caption: str, expected_caption: str, credit: str | None) -> None:
-    (media,) = find_media(f"<figure><img src='a.jpg'><figcaption>{caption}</figcaption></figure>")
-    if credit is None:
-        return
-    assert media.caption == expected_caption
-    assert media.credit == credit
+def test_the_credit_is_separated_from_the_caption(caption: str, expected_caption: str, credit: str) -> None:
+    (item,) = find_media(f"<figure><img src='a.jpg'><figcaption>{caption}</figcaption></figure>")
+    assert item.caption == expected_caption
+    assert item.credit == credit
 
 
 @pytest.mark.parametrize(
@@ -84,9 +88,9 @@ def test_media_urls_are_found_in_lazy_loading_and_responsive_markup(markup: str,
     ],
 )
 def test_a_caption_is_found_without_a_figure_element(markup: str) -> None:
-    (media,) = find_media(f"<div>{markup}</div>")
-    assert media.url == f"{SITE_URL}/a.jpg"
-    assert media.caption == "The sail."
+    (item,) = find_media(f"<div>{markup}</div>")
+    assert item.url == f"{SITE_URL}/a.jpg"
+    assert item.caption == "The sail."
 
 
 def test_the_image_falls_back_to_the_first_in_the_story() -> None:
