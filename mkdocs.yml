@@ -11,12 +11,16 @@ theme:
   icon:
     logo: material/newspaper-variant-outline
   palette:
+    - media: "(prefers-color-scheme)"
+      toggle: {icon: material/brightness-auto, name: Switch to light mode}
     - media: "(prefers-color-scheme: light)"
       scheme: default
       primary: black
+      toggle: {icon: material/brightness-7, name: Switch to dark mode}
     - media: "(prefers-color-scheme: dark)"
       scheme: slate
       primary: black
+      toggle: {icon: material/brightness-4, name: Follow the system}
   features:
     - navigation.tabs
     - navigation.sections
