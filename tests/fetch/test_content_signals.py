@@ -34,8 +34,8 @@ def test_only_signals_for_our_user_agent_are_parsed(text: str, expected: list[st
 def test_the_longest_matching_path_wins_and_a_tie_is_a_denial() -> None:
     lines = "search=yes", "search=no, ai-input=yes", "/news/ search=yes", "/news/*.pdf$ search=no"
     signals = parse_signals("User-agent: *\n" + "\n".join(f"Content-Signal: {line}" for line in lines))
-    paths = "", "/news/a", "/news/a.pdf", "/news/a.pdf?x"
-    assert [allows(signals, f"https://quay.example{path}", SEARCH) for path in paths] == [False, True, False, True]
+    expected = {"": False, "/news/a": True, "/news/a.pdf": False, "/news/a.pdf?x": True}
+    assert {path: allows(signals, f"https://quay.example{path}", SEARCH) for path in expected} == expected
     assert allows(signals, "https://quay.example/", "ai-train")
 
 

@@ -10,6 +10,7 @@ import pytest
 
 from tests.support.hang_timeouts import SHORT_HANG_TIMEOUTS
 from tests.support.hostile_server import HostileServer
+from tests.support.memory_monitor import MemoryMonitor
 from tests.support.mock_site import MockSite
 from tests.support.project import CommandResult, Project
 
@@ -64,6 +65,7 @@ class FinishedCrawl:
     project: Project
     server: HostileServer
     result: CommandResult
+    peak_memory_bytes: int
     forbidden_hits: int
 
 
@@ -81,8 +83,12 @@ def crawl(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FinishedCrawl]:
             allowed_domains=(server.address,),
             custom_settings=SHORT_HANG_TIMEOUTS,
         )
-        result = project.crawl("bad", DOWNLOAD_TIMEOUT="10", CONCURRENT_REQUESTS_PER_DOMAIN="16")
-        yield FinishedCrawl(project, server, result, len(forbidden_server.requests()))
+        command = project.start(
+            "crawl", "--format", "json", "bad", DOWNLOAD_TIMEOUT="10", CONCURRENT_REQUESTS_PER_DOMAIN="16"
+        )
+        with MemoryMonitor(command.process.pid) as memory:
+            result = command.wait()
+        yield FinishedCrawl(project, server, result, memory.peak_bytes, len(forbidden_server.requests()))
 
 
 def test_every_page_is_accounted_for(crawl: FinishedCrawl) -> None:
@@ -144,4 +150,4 @@ def test_a_redirect_to_a_forbidden_server_is_not_followed(crawl: FinishedCrawl) 
 
 def test_bombs_and_huge_pages_take_bounded_memory(crawl: FinishedCrawl) -> None:
     assert crawl.server.hits("/bomb/gzip") == 1
-    assert 0 < crawl.result.peak_bytes < MAX_MEMORY_BYTES
+    assert 0 < crawl.peak_memory_bytes < MAX_MEMORY_BYTES

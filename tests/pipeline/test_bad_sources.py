@@ -9,6 +9,7 @@ import pytest
 from tests.support.exchange import STORY_HTML
 from tests.support.hang_timeouts import SHORT_HANG_TIMEOUTS
 from tests.support.hostile_server import HostileServer
+from tests.support.memory_monitor import MemoryMonitor
 from tests.support.mock_site import MockSite
 from tests.support.project import CommandResult, Project
 
@@ -32,6 +33,7 @@ class FinishedCrawl:
     robots_error_server: HostileServer
     other_site: MockSite
     result: CommandResult
+    peak_memory_bytes: int
 
     def stats(self, name: str) -> Mapping[str, Any]:
         """Return the counts of one site."""
@@ -62,8 +64,12 @@ def crawl(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FinishedCrawl]:
         other_site.put("/not-asked-for", STORY_HTML)
         project.add_site("good", feeds=(good_site.add_feed("/feed", "/here", other_site.url("/not-asked-for")),))
         project.add_site("other", feeds=(other_site.add_feed("/feed", "/here"),))
-        result = project.crawl(DOWNLOAD_TIMEOUT="10", RETRY_TIMES="1", MAX_STORIES_PER_CRAWL="40")
-        yield FinishedCrawl(project, server, robots_error_server, other_site, result)
+        command = project.start(
+            "crawl", "--format", "json", DOWNLOAD_TIMEOUT="10", RETRY_TIMES="1", MAX_STORIES_PER_CRAWL="40"
+        )
+        with MemoryMonitor(command.process.pid) as memory:
+            result = command.wait()
+        yield FinishedCrawl(project, server, robots_error_server, other_site, result, memory.peak_bytes)
 
 
 def test_a_failing_site_gives_exit_status_3_and_does_not_stop_the_others(crawl: FinishedCrawl) -> None:
@@ -84,7 +90,7 @@ def test_entities_are_not_resolved_and_a_huge_feed_takes_bounded_memory(crawl: F
     assert {crawl.stats(name)["discovered"] for name in ENTITIES} == {1}
     assert crawl.server.hits("/feed/huge") == 1
     assert crawl.server.hits("/entity") == 0
-    assert 0 < crawl.result.peak_bytes < MAX_MEMORY_BYTES
+    assert 0 < crawl.peak_memory_bytes < MAX_MEMORY_BYTES
 
 
 def test_a_robots_txt_that_fails_forbids_the_whole_site(crawl: FinishedCrawl) -> None:

@@ -21,8 +21,10 @@ def test_a_crawl_stores_its_counts_and_timings_and_a_replay_does_not(project: Pr
     assert history.total.counts == {name: stats[name] for name in history.total.counts}
     assert history.total.counts["fetched"] == 2
     assert history.total.counts["new"] == 1
-    assert history.total.dropped == stats["dropped"] == {}
-    assert history.total.headlines == stats["headlines"] == {"no text": 1}  # the empty page gets its feed title
+    assert stats["dropped"] == {}
+    assert history.total.dropped == {}
+    assert stats["headlines"] == {"no text": 1}  # the page with too little text gets its feed title
+    assert history.total.headlines == {"no text": 1}
     assert history.total.discovery_failed == {"http 404": 1}
     assert {name: timing.calls for name, timing in timings.stages.items()} == {"archive": 2, "read": 2, "index": 2}
     assert timings.index["put"].calls in (1, 2)  # the two stories may share a batch

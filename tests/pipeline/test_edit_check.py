@@ -107,7 +107,7 @@ def test_a_changed_extraction_replaces_the_text_without_an_edit(scenario: Scenar
     assert stored.edits == ()
 
 
-def test_a_real_edit_during_an_upgrade_shows_only_what_the_outlet_changed(scenario: Scenario) -> None:
+def test_a_real_edit_during_an_upgrade_shows_only_the_outlets_changes(scenario: Scenario) -> None:
     scenario.crawl(SOLD, with_footer)
     stored = scenario.crawl(BOUGHT)
     assert list_texts(stored) == [SOLD, BOUGHT]

@@ -17,10 +17,9 @@ from aggregator.archive.runs import DONE, INCOMING
 from aggregator.model import to_dict
 from tests.support.invented_events import make_events
 from tests.support.mock_site import MockSite
-from tests.support.project import COMMAND_TIMEOUT_S, LONG_AGO, Project, RunningCommand
+from tests.support.project import COMMAND_TIMEOUT_S, LONG_AGO, Project, RunningCommand, wait_until
 
 STORIES = 20
-POLL_S = 0.01
 
 
 class RequestLog(list[tuple[str, int]]):
@@ -64,7 +63,7 @@ def site() -> Iterator[MockSite]:
 @pytest.fixture(scope="module")
 def reference(tmp_path_factory: pytest.TempPathFactory, site: MockSite) -> Project:
     """A project after an uninterrupted crawl."""
-    project = make_project(tmp_path_factory.mktemp("undisturbed") / "project", site)
+    project = make_project(tmp_path_factory.mktemp("reference") / "project", site)
     assert project.crawl().stats["daily"]["new"] == STORIES
     return project
 
@@ -102,15 +101,6 @@ def dump_without_times(project: Project) -> dict[str, dict[str, object]]:
     """Return all stories as dictionaries, without their fetch times."""
     fixed_times: dict[str, Any] = {"fetched": LONG_AGO, "first_seen": LONG_AGO, "revised": LONG_AGO, "fetches": ()}
     return {url: to_dict(replace(story, **fixed_times)) for url, story in project.stories().items()}
-
-
-def wait_until(condition: Callable[[], bool]) -> None:
-    timer = Event()
-    for _ in range(int(COMMAND_TIMEOUT_S / POLL_S)):
-        if condition():
-            return
-        timer.wait(POLL_S)
-    raise AssertionError("timed out waiting for the condition")
 
 
 def kill(command: RunningCommand) -> None:
@@ -188,7 +178,7 @@ def test_a_second_ctrl_c_exits_at_once_and_loses_no_page(
         project.start, READ_STAGES="tests.support.faulty_stages.FaultyStage", READ_TIMEOUT_S=str(2 * COMMAND_TIMEOUT_S)
     )
     command = request_log.wait_for(STORIES, lambda: start_with_faulty_stage("crawl", "--format", "json"))
-    wait_until(lambda: len(project.incoming_urls()) == STORIES + 1)  # wait until every page is archived
+    wait_until(lambda: len(project.incoming_urls()) == STORIES + 1)  # every page is archived
     wait_until(command.interrupt_and_poll)
     result = command.wait()
     stats = result.stats["daily"]

@@ -1,6 +1,6 @@
 """Only one process crawls a site at a time, and every crawl is recorded in the job history."""
 
-import time
+from contextlib import closing
 from datetime import UTC, datetime
 
 from aggregator.index import open_index
@@ -8,15 +8,12 @@ from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.schedule.work.summary import summarise_output
 from aggregator.store.lease import active_leases
 from tests.support.mock_site import MockSite
-from tests.support.project import COMMAND_TIMEOUT_S, Project, RunningCommand
+from tests.support.project import COMMAND_TIMEOUT_S, Project, RunningCommand, wait_until
 
 
 def get_job_record(project: Project, job: str) -> JobRecord:
-    index = open_index(project.index)
-    try:
+    with closing(open_index(project.index)) as index:
         record = JobHistory(index).get(job)
-    finally:
-        index.close()
     assert record is not None
     return record
 
@@ -25,11 +22,11 @@ def start_blocked_crawl(project: Project, site: MockSite) -> RunningCommand:
     """Start a crawl that blocks on its first story until `site.stories_released` is set."""
     project.add_site("isle", feeds=(site.add_feed("/feed", *(f"/story/{number}" for number in range(30))),))
     site.stories_released.clear()
-    first = project.start("crawl", "isle", CONCURRENT_REQUESTS_PER_DOMAIN="1", DOWNLOAD_TIMEOUT=str(COMMAND_TIMEOUT_S))
-    deadline = time.monotonic() + COMMAND_TIMEOUT_S
-    while not site.statuses("/story/0"):
-        assert time.monotonic() < deadline
-    return first
+    command = project.start(
+        "crawl", "isle", CONCURRENT_REQUESTS_PER_DOMAIN="1", DOWNLOAD_TIMEOUT=str(COMMAND_TIMEOUT_S)
+    )
+    wait_until(lambda: site.statuses("/story/0"))
+    return command
 
 
 def test_a_second_crawl_reports_who_holds_the_lease_and_makes_no_request(project: Project, site: MockSite) -> None:
@@ -55,11 +52,8 @@ def test_a_finished_crawl_is_recorded_and_releases_its_lease(project: Project, s
     assert job_record.failures == 0
     assert "2 fetched" in job_record.account
     assert job_record.rhythm is not None
-    index = open_index(project.index)
-    try:
+    with closing(open_index(project.index)) as index:
         assert not active_leases(index, datetime.now(UTC))
-    finally:
-        index.close()
 
 
 def test_a_crawl_without_a_readable_source_is_recorded_as_failed(project: Project, site: MockSite) -> None:
@@ -82,10 +76,10 @@ def test_the_due_option_crawls_only_sites_that_are_due(project: Project, site: M
     project.crawl("bay")
     result = project.crawl("--due")
     assert list(result.stats) == ["cove"]
-    again = project.crawl("--due")
-    assert again.status == 0
-    assert again.stats == {}
-    assert "nothing is due; the next is bay, at " in again.err
+    second_result = project.crawl("--due")
+    assert second_result.status == 0
+    assert second_result.stats == {}
+    assert "nothing is due; the next is bay, at " in second_result.err
 
 
 def test_a_forgotten_site_is_not_due_again_immediately(project: Project, site: MockSite) -> None:

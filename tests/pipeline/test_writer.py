@@ -30,8 +30,8 @@ def test_a_date_in_the_future_is_replaced_by_the_first_fetch() -> None:
     new = PageRecord("https://news.example/a", "tattle", day(0))
     first = clamp_future_date(make_story("a", at=0, published=day(0.8)), new)
     assert first.published == day(0)
-    again = clamp_future_date(
+    second = clamp_future_date(
         make_story("a", at=0.5, published=day(0.8)), replace(new, story="a", published=first.published)
     )
-    assert again.published == day(0)
+    assert second.published == day(0)
     assert clamp_future_date(make_story("a", at=0, published=day(-1)), new).published == day(-1)

@@ -371,7 +371,7 @@ async def _start_with_failing_index(spider: NewsSpider):  # type: ignore[no-unty
 @pytest.mark.parametrize(
     ("spider", "stories"),
     [(Glimmer, 14), (Dispatch, 17), (Scoopster, 15), (Farandula, 8)],
-    ids=lambda value: str(value),
+    ids=["glimmer", "dispatch", "scoopster", "farandula"],
 )
 def test_a_demo_spider_finds_all_stories_and_does_not_fetch_them_again(
     runner: CrawlRunner, spider: type[NewsSpider], stories: int

@@ -21,19 +21,10 @@ def add_sitemap(site: MockSite, path: str, *links: str) -> str:
     return site.url(path)
 
 
-def load_state(runner: CrawlRunner, *feeds: str) -> DiscoveryState:
-    """Return the stored discovery state of the site with these feeds."""
-    index = open_index(runner.index)
-    try:
-        return DiscoveryState.load(index, "site", [Source("feed", url) for url in feeds])
-    finally:
-        index.close()
-
-
 def age_state(runner: CrawlRunner, *feeds: str) -> None:
     """Rewrite the discovery state as if the last crawl had been two days ago."""
-    state = load_state(runner, *feeds)
     index = open_index(runner.index)
+    state = DiscoveryState.load(index, "site", [Source("feed", url) for url in feeds])
     two_days_ago = NOW - timedelta(days=2)
     DiscoveryState(
         state.spec,

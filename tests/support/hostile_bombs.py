@@ -30,9 +30,10 @@ def generate_zlib_bomb(size_bytes: int, wbits: int) -> Iterator[bytes]:
         checksum = update_checksum(BLOCK, checksum)
         yield compressed_block
     end = zlib.compressobj(9, wbits=-zlib.MAX_WBITS).flush()
-    yield end + (
-        struct.pack("<II", checksum, block_count * len(BLOCK) % 2**32) if wbits == GZIP else struct.pack(">I", checksum)
-    )
+    if wbits == GZIP:
+        yield end + struct.pack("<II", checksum, block_count * len(BLOCK) % 2**32)
+    else:
+        yield end + struct.pack(">I", checksum)
 
 
 def generate_brotli_bomb(size_bytes: int) -> Iterator[bytes]:

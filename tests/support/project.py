@@ -4,7 +4,8 @@ import json
 import os
 import signal
 import subprocess
-from collections.abc import Mapping, Sequence
+import time
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
@@ -18,22 +19,21 @@ from aggregator.model import PageRecord, Story
 from aggregator.query.nodes import Everything
 from aggregator.text.urls import canonical
 from tests.support.forked import ForkedProcess
-from tests.support.memory_monitor import MemoryMonitor
 
 ROOT = Path(__file__).parents[2]
 COMMAND_TIMEOUT_S = 280.0
+POLL_S = 0.01
 LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
 SITES_PACKAGE = "project_sites"
 
 
 @dataclass(frozen=True, slots=True)
 class CommandResult:
-    """The result of a finished command. peak_bytes: the peak memory use of all its processes together."""
+    """The exit status and the output of a finished command."""
 
     status: int
     out: str
     err: str
-    peak_bytes: int
 
     @property
     def stats(self) -> Mapping[str, Mapping[str, Any]]:
@@ -68,16 +68,15 @@ class RunningCommand:
 
     def wait(self) -> CommandResult:
         """Wait until the command exits. Fail if it printed a traceback."""
-        with MemoryMonitor(self.process.pid) as memory:
-            try:
-                status = self.process.wait(COMMAND_TIMEOUT_S)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-                self.process.wait()
-                raise
+        try:
+            status = self.process.wait(COMMAND_TIMEOUT_S)
+        except subprocess.TimeoutExpired:
+            self.process.kill()
+            self.process.wait()
+            raise
         err = self.read_stderr()
         assert "Traceback" not in err, err
-        return CommandResult(status, self._out_path.read_text(encoding="utf-8"), err, memory.peak_bytes)
+        return CommandResult(status, self._out_path.read_text(encoding="utf-8"), err)
 
 
 class Project:
@@ -150,3 +149,11 @@ class Project:
     def incoming_urls(self) -> list[str]:
         """Return the URLs of the pages that are archived but not yet indexed."""
         return [page.url for path in runs.list_files(self.archive, INCOMING) for page in runs.read_pages(path)]
+
+
+def wait_until(condition: Callable[[], object]) -> None:
+    """Poll until a running command has made the condition true."""
+    deadline = time.monotonic() + COMMAND_TIMEOUT_S
+    while not condition():
+        assert time.monotonic() < deadline, "timed out waiting for the condition"
+        time.sleep(POLL_S)

@@ -51,9 +51,7 @@ def test_a_period_lists_its_files_newest_first(
     assert list_remaining_days(config, mirror_url, store, period) == days
 
 
-def test_a_longer_period_skips_what_days_and_earlier_releases_imported(
-    config: Config, mirror_url: str, store: Index
-) -> None:
+def test_a_longer_period_skips_files_that_are_already_imported(config: Config, mirror_url: str, store: Index) -> None:
     month = CcNewsMonth(config, "2026-11", (), mirror_url)
     first, _, last = month.list_files()
     month.mark_imported(store, first)

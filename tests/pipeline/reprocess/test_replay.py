@@ -123,16 +123,16 @@ def test_short_texts_are_not_duplicates(config: Config) -> None:
 
 
 def test_a_story_is_marked_as_removed_in_any_replay_order(config: Config) -> None:
-    text = write_unfinished_file(
+    stories_file = write_unfinished_file(
         config, make_archived_page("a", "one two three"), make_archived_page("b", "four five six")
     )
-    gone = write_unfinished_file(
+    gone_file = write_unfinished_file(
         config,
         make_archived_page("a", "lost", minutes=90, status=404),
         make_archived_page("b", "lost", minutes=90, status=404),
     )
-    again = write_unfinished_file(config, make_archived_page("a", "lost", minutes=150, status=404))
-    for path in (again, text, gone):
+    gone_again_file = write_unfinished_file(config, make_archived_page("a", "lost", minutes=150, status=404))
+    for path in (gone_again_file, stories_file, gone_file):
         counts = replay_files(config, path)["news"]
         assert counts.pending == 0
     assert counts.dropped == {"gone": 2}
@@ -163,8 +163,8 @@ def test_a_page_that_crashes_is_quarantined_and_can_be_replayed(config: Config) 
     (quarantine_file,) = runs.unlocked_files(config.archive_dir, QUARANTINE)
     assert [page.url for page in runs.read_pages(quarantine_file)] == ["https://news.example/bad"]
     fixed_config = config.model_copy(update={"read_stages": ("pipelines.extract.Extract",), "obey_noindex": False})
-    again = replay_files(fixed_config, quarantine_file)["news"]
-    assert again.dropped.total() + again.new == 1
+    second_replay = replay_files(fixed_config, quarantine_file)["news"]
+    assert second_replay.dropped.total() + second_replay.new == 1
     assert runs.list_files(config.archive_dir, QUARANTINE) == ()
 
 

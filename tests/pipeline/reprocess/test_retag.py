@@ -33,7 +33,7 @@ STALE = (
 def config(
     request: pytest.FixtureRequest, tmp_path: Path, small_gazetteer_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[Config]:
-    """A project with two invented people and three stories that are tagged with nobody."""
+    """A project with two invented people and three untagged stories."""
     people = tmp_path / "people.toml"
     people.write_text(PEOPLE, encoding="utf-8")
     monkeypatch.setattr(loading, "DATA", shutil.copytree(small_gazetteer_dir, get_gazetteer_dir(people)))

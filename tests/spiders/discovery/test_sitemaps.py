@@ -126,7 +126,8 @@ def test_lastmod_is_ignored_if_too_many_pages_share_one_day() -> None:
 def test_a_very_long_undated_sitemap_is_read_alternately_from_both_ends() -> None:
     entries = "".join(f"<url><loc>/{n}</loc></url>" for n in range(6_000))
     urls = [link.url for link in parse_sitemap(f"<urlset {NAMESPACE}>{entries}</urlset>".encode(), URL, LIMIT).links]
-    assert len(urls) == len(set(urls)) == MAX_LINKS
+    assert len(urls) == MAX_LINKS
+    assert len(set(urls)) == MAX_LINKS
     assert urls[:4] == [f"https://www.example.com/{n}" for n in (0, 5_999, 1, 5_998)]
 
 
