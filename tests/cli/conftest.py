@@ -1,52 +1,20 @@
-"""A terminal in which the commands run as `aggregator` does, and an index with invented stories behind it."""
+"""Fixtures for the tests of the `aggregator` command."""
 
-import io
-import json
 import logging
-import os
 import shutil
-import subprocess
-import sys
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
-from datetime import timedelta
+from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from aggregator.cli import main
-from aggregator.model import Story
-from aggregator.people.gazetteer import loading
-from tests import forked, newsroom
-from tests.newsroom import NOON, ODALYS, story, tagged
-
-
-@dataclass(frozen=True, slots=True)
-class Ended:
-    """How a command ended, and what it wrote."""
-
-    status: int
-    out: str
-    err: str
-
-    @property
-    def json(self) -> Any:
-        """What stdout holds, as one JSON value."""
-        return json.loads(self.out)
-
-    @property
-    def records(self) -> list[Any]:
-        """What stdout holds, as JSON Lines."""
-        return [json.loads(line) for line in self.out.splitlines()]
-
-
-Command = Callable[..., Ended]
+from tests import newsroom
+from tests.support.cli import CliRunner
+from tests.support.cli_stories import make_cli_stories
 
 
 @pytest.fixture(autouse=True)
-def _log_as_before() -> Iterator[None]:
-    """A command that starts the log in this process leaves it as it was for the tests after it."""
+def _restore_logging() -> Iterator[None]:
+    """Undo the changes that a command makes to the root logger."""
     root = logging.getLogger()
     handlers, level = root.handlers[:], root.level
     yield
@@ -54,20 +22,13 @@ def _log_as_before() -> Iterator[None]:
 
 
 @pytest.fixture(autouse=True)
-def _few_people(small_gazetteer_dir: Path, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The commands that run in this process know few people, unless the test wants all of them."""
-    if "everybody" not in request.fixturenames:
-        monkeypatch.setattr(loading, "DATA", small_gazetteer_dir)
+def _use_small_gazetteer(small_gazetteer: None) -> None:
+    """Commands that run in this process load the small gazetteer."""
 
 
 @pytest.fixture
-def everybody() -> None:
-    """Everybody who is shipped is known."""
-
-
-@pytest.fixture
-def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder for everything that the commands keep, with invented people and an empty index."""
+def data_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The folder of an empty index, the archive, the digests and a people file with invented celebrities."""
     people = tmp_path / "people.toml"
     people.write_text(newsroom.PEOPLE, encoding="utf-8")
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'index'}")
@@ -79,84 +40,35 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.fixture
-def run(home: Path, monkeypatch: pytest.MonkeyPatch) -> Command:
-    """Run a command as the console script does; never on a terminal."""
-
-    def ended(*arguments: str, stdin: bytes = b"") -> Ended:
-        out, err = io.BytesIO(), io.BytesIO()
-        monkeypatch.setattr(sys, "argv", ["aggregator", *arguments])
-        monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(stdin), encoding="utf-8"))
-        monkeypatch.setattr(sys, "stdout", io.TextIOWrapper(out, encoding="utf-8"))
-        monkeypatch.setattr(sys, "stderr", io.TextIOWrapper(err, encoding="utf-8"))
-        status = 0
-        try:
-            main()
-        except SystemExit as exit:
-            status = int(exit.code or 0)
-        sys.stdout.flush()
-        sys.stderr.flush()
-        return Ended(status, out.getvalue().decode(), err.getvalue().decode())
-
-    return ended
-
-
-def stories() -> Sequence[Story]:
-    """Three stories of their own, one copy, one without a date, and one whose text is hostile."""
-    return (
-        story(),
-        story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
-        story(
-            "divorce",
-            site="harbourpost",
-            title="Tavian Brightwater files for divorce",
-            body="Tavian Brightwater filed for divorce in the town hall. He came by boat. Nobody came with him at all.",
-            published=NOON - timedelta(days=10),
-            people=[tagged("Tavian Brightwater", "about", 0.8)],
-            authors=["Ottoline Fennimore"],
-        ),
-        story("undated", title="A guest at the lighthouse", body="Somebody lit the lamp. It shone.", published=None),
-        story(
-            "hostile",
-            title='=HYPERLINK("x") \x1b[31mred\x07 \u202ereversed <script>alert(1)</script>',
-            body="The lighthouse keeper wrote <b>bold</b> letters. He wrote many of them. None of them came back.",
-            people=[ODALYS],
-            published=NOON + timedelta(hours=3),
-        ),
-    )
+def run(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> CliRunner:
+    """Runs a command in this process."""
+    return CliRunner(monkeypatch)
 
 
 @pytest.fixture(scope="session")
-def stocked(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of an index that holds the stories; nobody writes to it."""
-    folder = tmp_path_factory.mktemp("stocked")
-    newsroom.fill(folder, stories())
+def sample_index_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The folder of an index with the sample stories. Tests must copy it before they write to it."""
+    folder = tmp_path_factory.mktemp("sample-index")
+    newsroom.fill(folder, make_cli_stories())
     return folder
 
 
 @pytest.fixture
-def filled(
-    home: Path, stocked: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
+def populated_dir(
+    data_dir: Path, sample_index_dir: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
 ) -> Path:
-    """The same folder, with the stories in an index that the test may change."""
-    folder = shutil.copytree(stocked, tmp_path_factory.mktemp("filled"), dirs_exist_ok=True)
+    """`data_dir`, with INDEX set to a writable copy of the sample index."""
+    folder = shutil.copytree(sample_index_dir, tmp_path_factory.mktemp("index"), dirs_exist_ok=True)
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{folder}")
-    return home
-
-
-def aggregator(folder: Path, *arguments: str, **settings: str) -> "subprocess.CompletedProcess[str]":
-    """A command in a folder and a process of its own, with no other setting from the environment."""
-    environment = {name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))}
-    environment["PYTHONPATH"] = str(Path(__file__).parents[2])
-    environment.update({f"AGGREGATOR_{name}": value for name, value in settings.items()})
-    return forked.run(arguments, folder, environment)
+    return data_dir
 
 
 @pytest.fixture
-def project(run: Command, tmp_path: Path) -> Path:
-    """A project as `init` writes it."""
-    folder = tmp_path / "own"
-    ended = run("init", str(folder))
-    assert ended.status == 0
-    assert f"{folder / 'scrapy.cfg'}\n" in ended.out
-    assert "next: cd" in ended.err
+def project(run: CliRunner, tmp_path: Path) -> Path:
+    """The folder of a new project, created by `aggregator init`."""
+    folder = tmp_path / "project"
+    result = run("init", str(folder))
+    assert result.returncode == 0
+    assert f"{folder / 'scrapy.cfg'}\n" in result.stdout
+    assert "next: cd" in result.stderr
     return folder

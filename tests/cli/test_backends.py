@@ -1,4 +1,4 @@
-"""The commands say the same whichever backend stores the stories."""
+"""Commands print the same output with either index backend."""
 
 from pathlib import Path
 from secrets import token_hex
@@ -6,7 +6,8 @@ from secrets import token_hex
 import pytest
 
 from aggregator.index import open_index
-from tests.cli.conftest import Command, stories
+from tests.support.cli import CliRunner
+from tests.support.cli_stories import make_cli_stories
 
 COMMANDS = (
     ("export",),
@@ -16,20 +17,20 @@ COMMANDS = (
     ("search", "lighthouse OR bakery", "--facets"),
     ("search", "--celebrity", "The Merrow", "--all-copies", "--sort", "newest"),
     ("search", '"first loaf"', "--since", "2026-11-20"),
-    ("story", stories()[0].url, "--format", "json"),
+    ("story", make_cli_stories()[0].url, "--format", "json"),
 )
 
 
 @pytest.mark.elasticsearch
-def test_both_backends_give_the_same_answers(
-    run: Command, filled: Path, elasticsearch: str, monkeypatch: pytest.MonkeyPatch
+def test_both_backends_give_the_same_output(
+    run: CliRunner, populated_dir: Path, elasticsearch: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     address = f"{elasticsearch}/cli-{token_hex(4)}"
     index = open_index(address)
-    index.put(stories())
+    index.put(make_cli_stories())
     index.refresh()
     index.close()
     embedded = [run(*command) for command in COMMANDS]
     monkeypatch.setenv("AGGREGATOR_INDEX", address)
     assert [run(*command) for command in COMMANDS] == embedded
-    assert all(ended.status == 0 and ended.out for ended in embedded)
+    assert all(result.returncode == 0 and result.stdout for result in embedded)

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.cli.commands import COMMANDS, LazyCommands, command_summary
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
-IMPORTED = """
+PRINT_MODULES_SCRIPT = """
 import sys
 from aggregator.cli import main
 try:
@@ -18,72 +18,75 @@ finally:
 """
 
 
-def imported(*arguments: str) -> set[str]:
-    """The modules that a command has imported when it ends."""
-    unwatched = {name: value for name, value in os.environ.items() if not name.startswith("COV")}  # which imports, too
-    command = [sys.executable, "-c", IMPORTED, *arguments]
-    ran = subprocess.run(command, capture_output=True, text=True, input="", env=unwatched)
-    return set(ran.stderr.splitlines()[-1].split())
+def list_imported_modules(*arguments: str) -> set[str]:
+    """Run a command in a new interpreter and return the modules that it imported."""
+    # Turn off coverage, which imports modules too.
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("COV")}
+    command = [sys.executable, "-c", PRINT_MODULES_SCRIPT, *arguments]
+    result = subprocess.run(command, capture_output=True, text=True, input="", env=environment)
+    return set(result.stderr.splitlines()[-1].split())
 
 
-def test_a_command_does_not_wait_for_the_others() -> None:
-    names = imported("people", "tag")
-    assert "aggregator.people.tagger" in names
+def test_a_command_does_not_import_other_commands() -> None:
+    modules = list_imported_modules("people", "tag")
+    assert "aggregator.people.tagger" in modules
     command_modules = {f"aggregator.cli.{path.partition(':')[0]}" for path, _ in COMMANDS.values()}
-    assert names & command_modules == {"aggregator.cli.gazetteer.people"}
-    assert not names & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
+    assert modules & command_modules == {"aggregator.cli.gazetteer.people"}
+    assert not modules & {"scrapy", "elasticsearch", "trafilatura", "dateparser", "fastapi"}
 
 
 def test_the_version_is_reported_before_anything_is_imported() -> None:
-    assert not imported("--version") & {"pydantic", "aggregator.config.settings", "aggregator.people"}
+    assert not list_imported_modules("--version") & {"pydantic", "aggregator.config.settings", "aggregator.people"}
 
 
 def test_the_garbage_collector_is_on_again_after_a_command_is_imported() -> None:
     script = "import atexit, gc, aggregator.cli; atexit.register(lambda: print(gc.isenabled())); aggregator.cli.main()"
-    ran = subprocess.run([sys.executable, "-c", script, "urls", "--help"], capture_output=True, text=True, check=True)
-    assert ran.stdout.endswith("True\n")
+    result = subprocess.run(
+        [sys.executable, "-c", script, "urls", "--help"], capture_output=True, text=True, check=True
+    )
+    assert result.stdout.endswith("True\n")
 
 
-def test_a_name_is_its_command() -> None:
+def test_each_command_is_registered_under_its_name() -> None:
     assert [command.name for command in LazyCommands().values()] == list(COMMANDS)
 
 
-def test_a_search_imports_nothing_that_reads_pages_or_writes_workbooks(filled: Path) -> None:
-    names = imported("search", "bakery", "--literal")
-    assert "aggregator.search.searcher" in names
-    assert not names & {"scrapy", "openpyxl", "trafilatura", "dateparser"}
+def test_search_does_not_import_crawling_or_excel_libraries(populated_dir: Path) -> None:
+    modules = list_imported_modules("search", "bakery", "--literal")
+    assert "aggregator.search.searcher" in modules
+    assert not modules & {"scrapy", "openpyxl", "trafilatura", "dateparser"}
 
 
 def test_the_help_imports_no_command() -> None:
-    assert not imported("--help") & {"aggregator.index", "aggregator.model", "scrapy", "lxml"}
+    assert not list_imported_modules("--help") & {"aggregator.index", "aggregator.model", "scrapy", "lxml"}
 
 
-def test_the_help_says_of_each_command_what_the_command_says_of_itself() -> None:
-    itself = {name: command.help.partition("\n\n")[0] for name, command in LazyCommands().items()}
-    assert {name: command_summary(name) for name in COMMANDS} == itself
+def test_the_summaries_in_the_help_match_the_docstrings_of_the_commands() -> None:
+    summaries = {name: command.help.partition("\n\n")[0] for name, command in LazyCommands().items()}
+    assert {name: command_summary(name) for name in COMMANDS} == summaries
 
 
-def test_options_and_commands_may_be_called_as_elsewhere(run: Command, filled: Path) -> None:
-    usual = run("search", "--celebrity", "Tavi B", "--since", "2026-11-01", "--limit", "1")
-    assert run("search", "--person", "Tavi B", "--from", "2026-11-01", "--max", "1") == usual
+def test_options_and_commands_have_aliases(run: CliRunner, populated_dir: Path) -> None:
+    expected = run("search", "--celebrity", "Tavi B", "--since", "2026-11-01", "--limit", "1")
+    assert run("search", "--person", "Tavi B", "--from", "2026-11-01", "--max", "1") == expected
     assert run("people", "show", "Tavi B") == run("people", "find", "Tavi B")
-    assert "there is no watch 'harbour'" in run("watch", "delete", "harbour").err
-    assert "there is no watch 'harbour'" in run("watch", "show", "harbour").err
+    assert "there is no watch 'harbour'" in run("watch", "delete", "harbour").stderr
+    assert "there is no watch 'harbour'" in run("watch", "show", "harbour").stderr
     assert run("people", "search", "Tavi B") == run("people", "find", "Tavi B")
     assert run("events", "list") == run("clusters", "list")
 
 
-def test_a_command_may_be_written_in_capitals(run: Command, filled: Path) -> None:
+def test_command_names_are_case_insensitive(run: CliRunner, populated_dir: Path) -> None:
     assert run("Search", "bakery") == run("search", "bakery")
-    assert "cluster 'x' is not in the index" in run("CLUSTERS", "Show", "x").err
+    assert "cluster 'x' is not in the index" in run("CLUSTERS", "Show", "x").stderr
 
 
-def test_an_option_before_its_command_is_answered_with_its_place(run: Command) -> None:
-    ended = run("--limit", "5", "search", "bakery")
-    assert ended.status == 2
-    assert ended.out == ""
-    assert "--limit must come after the command: aggregator search" in " ".join(ended.err.replace("│", " ").split())
-    assert "No such option: --limit" in run("--limit").err
+def test_an_option_before_the_command_gives_a_hint(run: CliRunner) -> None:
+    result = run("--limit", "5", "search", "bakery")
+    assert result.returncode == 2
+    assert result.stdout == ""
+    assert "--limit must come after the command: aggregator search" in " ".join(result.stderr.replace("│", " ").split())
+    assert "No such option: --limit" in run("--limit").stderr
 
 
 @pytest.mark.parametrize(
@@ -92,10 +95,10 @@ def test_an_option_before_its_command_is_answered_with_its_place(run: Command) -
      "people newcomers", "people words odalys-merrowick", "people with odalys-merrowick", "sites list", "clusters list",
      "search", "export"],
 )  # fmt: skip
-def test_what_is_listed_for_programs_may_be_asked_for_as_json_and_as_jsonl(
-    run: Command, filled: Path, command: str
-) -> None:
-    for form in ("json", "jsonl"):
-        ended = run(*command.split(), "--format", form)
-        assert ended.status != 2, ended.err
-        assert ended.json if form == "json" and command in ("search", "export") else ended.records is not None
+def test_listing_commands_accept_json_and_jsonl(run: CliRunner, populated_dir: Path, command: str) -> None:
+    for output_format in ("json", "jsonl"):
+        result = run(*command.split(), "--format", output_format)
+        assert result.returncode != 2, result.stderr
+        assert (
+            result.json if output_format == "json" and command in ("search", "export") else result.records is not None
+        )

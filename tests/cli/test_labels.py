@@ -10,8 +10,8 @@ import pytest
 from aggregator.claims.stage import label_story
 from aggregator.index import open_index
 from aggregator.model import Claim, Story
-from tests.cli.conftest import Command
 from tests.newsroom import story
+from tests.support.cli import CliRunner
 
 TITLE = "Odalys Merrowick Is Engaged to Tavian Brightwater"
 SENTENCE = "Odalys Merrowick is engaged to Tavian Brightwater, a source tells Us Weekly."
@@ -32,33 +32,33 @@ LABELLED = replace(
 )
 
 
-def store(home: Path, stored: Story) -> None:
-    with closing(open_index(f"embedded:{home / 'index'}")) as index:
-        index.put([stored])
+def store_story(data_dir: Path, new_story: Story) -> None:
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        index.put([new_story])
 
 
-def commands(story_id: str) -> list[tuple[str, ...]]:
+def list_commands(story_id: str) -> list[tuple[str, ...]]:
     return [("story", story_id), ("search",), ("clusters", "list"), ("clusters", "show", story_id)]
 
 
-@pytest.mark.parametrize("arguments", commands(LABELLED.id))
-def test_a_label_comes_with_its_outlet_and_sentence(run: Command, home: Path, arguments: tuple[str, ...]) -> None:
-    store(home, LABELLED)
-    out = run(*arguments).out
-    assert f"Unnamed source · quaystreet: “{SENTENCE}”" in out
-    assert out.count("Unnamed source") == 1
+@pytest.mark.parametrize("arguments", list_commands(LABELLED.id))
+def test_a_label_comes_with_its_outlet_and_sentence(run: CliRunner, data_dir: Path, arguments: tuple[str, ...]) -> None:
+    store_story(data_dir, LABELLED)
+    output = run(*arguments).stdout
+    assert f"Unnamed source · quaystreet: “{SENTENCE}”" in output
+    assert output.count("Unnamed source") == 1
 
 
-@pytest.mark.parametrize("arguments", commands(story().id))
-def test_an_old_verdict_is_never_shown(run: Command, home: Path, arguments: tuple[str, ...]) -> None:
-    store(home, replace(story(), main_claim=Claim("confirmed", "seen")))
-    out = run(*arguments).out.lower()
-    assert "opens a bakery" in out
-    assert not [words for words in ("confirmed", "seen in public", "on the record", "had it first") if words in out]
+@pytest.mark.parametrize("arguments", list_commands(story().id))
+def test_an_old_verdict_is_never_shown(run: CliRunner, data_dir: Path, arguments: tuple[str, ...]) -> None:
+    store_story(data_dir, replace(story(), main_claim=Claim("confirmed", "seen")))
+    output = run(*arguments).stdout.lower()
+    assert "opens a bakery" in output
+    assert not [words for words in ("confirmed", "seen in public", "on the record", "had it first") if words in output]
 
 
-def test_json_has_the_label_with_its_sentence_and_speaker(run: Command, home: Path) -> None:
-    store(home, LABELLED)
+def test_json_has_the_label_with_its_sentence_and_speaker(run: CliRunner, data_dir: Path) -> None:
+    store_story(data_dir, LABELLED)
     line = json.dumps({"id": 1, "title": TITLE, "text": LABELLED.body}).encode()
     records = [
         run("story", LABELLED.id, "-f", "json").json,
@@ -73,23 +73,23 @@ def test_json_has_the_label_with_its_sentence_and_speaker(run: Command, home: Pa
         assert record["speaker"] is None
 
 
-def test_a_bare_accusation_has_no_status(run: Command) -> None:
+def test_a_bare_accusation_has_no_status(run: CliRunner) -> None:
     line = {"id": 1, "title": "Otto Vane Murdered His Gardener", "text": "Otto Vane murdered his gardener last spring."}
     record = run("attributions", stdin=json.dumps(line).encode()).json
     assert record["status"] is None
     assert record["label"] in (None, "allegation")
 
 
-def test_story_shows_extra_text_and_doubt(run: Command, home: Path) -> None:
-    store(home, LABELLED)
-    out = run("story", LABELLED.id).out
-    assert f"doubtful body {LABELLED.body_doubt}" in " ".join(out.split())
-    assert POST in out.partition("embedded posts and captions")[2]
+def test_story_shows_extra_text_and_doubt(run: CliRunner, data_dir: Path) -> None:
+    store_story(data_dir, LABELLED)
+    output = run("story", LABELLED.id).stdout
+    assert f"doubtful body {LABELLED.body_doubt}" in " ".join(output.split())
+    assert POST in output.partition("embedded posts and captions")[2]
 
 
-def test_read_shows_the_label_and_extra_text(run: Command, home: Path) -> None:
-    page = home / "page.html"
+def test_read_shows_the_label_and_extra_text(run: CliRunner, data_dir: Path) -> None:
+    page = data_dir / "page.html"
     page.write_text(PAGE, encoding="utf-8")
-    out = run("read", str(page)).out
-    assert f"Unnamed source · Quay Street: “{SENTENCE}”" in out
-    assert POST in out.partition("embedded posts and captions")[2]
+    output = run("read", str(page)).stdout
+    assert f"Unnamed source · Quay Street: “{SENTENCE}”" in output
+    assert POST in output.partition("embedded posts and captions")[2]

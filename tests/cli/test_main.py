@@ -12,18 +12,16 @@ from aggregator import __version__
 from aggregator.cli import main
 from aggregator.cli.stories import search
 from aggregator.errors import BadInput
-from tests.cli.conftest import Command, aggregator
-
-COMMAND = [sys.executable, "-m", "aggregator"]
+from tests.support.cli import MODULE_COMMAND, CliRunner, run_in_subprocess
 
 
-def test_the_version_is_reported(run: Command) -> None:
-    assert run("--version").out == f"aggregator {__version__}\n"
+def test_the_version_is_reported(run: CliRunner) -> None:
+    assert run("--version").stdout == f"aggregator {__version__}\n"
 
 
-def test_bad_usage_is_status_2(run: Command) -> None:
+def test_a_usage_error_exits_with_status_2(run: CliRunner) -> None:
     for arguments in (["nosuch"], ["search", "--limit", "0"], ["search", "--format", "xml"], ["story"], []):
-        assert run(*arguments).status == 2
+        assert run(*arguments).returncode == 2
 
 
 @pytest.mark.parametrize(
@@ -37,67 +35,67 @@ def test_bad_usage_is_status_2(run: Command) -> None:
         ("ALLOWED_PRIVATE_HOSTS", "localhost", "ALLOWED_PRIVATE_HOSTS: 'localhost' is not host:port"),
     ],
 )
-def test_a_malformed_setting_is_named_in_a_sentence(
-    run: Command, monkeypatch: pytest.MonkeyPatch, name: str, value: str, message: str
+def test_the_error_names_a_malformed_setting(
+    run: CliRunner, monkeypatch: pytest.MonkeyPatch, name: str, value: str, message: str
 ) -> None:
     monkeypatch.setenv(f"AGGREGATOR_{name}", value)
-    ended = run("search", "x")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert message in ended.err
-    assert "Traceback" not in ended.err
+    result = run("search", "x")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert message in result.stderr
+    assert "Traceback" not in result.stderr
 
 
-def test_an_index_folder_that_is_a_file_is_one_sentence(
-    run: Command, home: Path, monkeypatch: pytest.MonkeyPatch
+def test_an_index_path_that_is_a_file_is_an_error(
+    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    (home / "file").write_text("x", encoding="utf-8")
-    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{home / 'file'}")
-    ended = run("stats")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert str(home / "file") in ended.err
+    (data_dir / "file").write_text("x", encoding="utf-8")
+    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{data_dir / 'file'}")
+    result = run("stats")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert str(data_dir / "file") in result.stderr
 
 
-def test_an_index_of_another_version_says_what_to_do(run: Command, home: Path) -> None:
+def test_an_index_with_an_unknown_schema_version_is_an_error(run: CliRunner, data_dir: Path) -> None:
     run("stats")
-    with closing(sqlite3.connect(home / "index" / "record.sqlite")) as database:
+    with closing(sqlite3.connect(data_dir / "index" / "record.sqlite")) as database:
         database.execute("PRAGMA user_version = 999")
-    ended = run("search", "bakery")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert "999" in ended.err
-    assert "Traceback" not in ended.err
+    result = run("search", "bakery")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "999" in result.stderr
+    assert "Traceback" not in result.stderr
 
 
-def test_a_setting_that_is_missing_is_named_in_a_sentence(project: Path) -> None:
+def test_the_error_names_a_missing_setting(project: Path) -> None:
     settings = project / "settings" / "crawl.py"
     text = settings.read_text(encoding="utf-8")
     settings.write_text(text.replace("MAX_FAILURES =", "FORGOTTEN ="), encoding="utf-8")
-    ended = aggregator(project, "search", "x")
-    assert ended.returncode == 1
-    assert ended.stdout == ""
-    assert "MAX_FAILURES is not set" in ended.stderr
+    result = run_in_subprocess(project, "search", "x")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "MAX_FAILURES is not set" in result.stderr
 
 
-def test_settings_that_are_no_python_are_one_sentence(project: Path) -> None:
+def test_a_syntax_error_in_the_settings_prints_no_traceback(project: Path) -> None:
     (project / "settings" / "crawl.py").write_text("CONTACT = (\n", encoding="utf-8")
-    ended = aggregator(project, "doctor")
-    assert ended.returncode == 1
-    assert "cannot be imported" in ended.stdout
-    assert "Traceback" not in ended.stdout + ended.stderr
+    result = run_in_subprocess(project, "doctor")
+    assert result.returncode == 1
+    assert "cannot be imported" in result.stdout
+    assert "Traceback" not in result.stdout + result.stderr
 
 
-def test_an_unexpected_error_is_a_sentence_that_says_where_to_look(
-    run: Command, monkeypatch: pytest.MonkeyPatch
+def test_an_unexpected_error_prints_a_traceback_only_in_debug_mode(
+    run: CliRunner, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def broken(*_: object, **__: object) -> None:
+    def raise_unexpected_error(*_: object, **__: object) -> None:
         raise ZeroDivisionError("\x1b[31mno")
 
-    monkeypatch.setattr(search, "Searcher", broken)
-    ended = run("search", "x")
-    assert ended.status == 1
-    assert ended.err == (
+    monkeypatch.setattr(search, "Searcher", raise_unexpected_error)
+    result = run("search", "x")
+    assert result.returncode == 1
+    assert result.stderr == (
         "aggregator: unexpected error (ZeroDivisionError: no); "
         "run with AGGREGATOR_DEBUG=1 for a traceback, and please report it\n"
     )
@@ -106,73 +104,82 @@ def test_an_unexpected_error_is_a_sentence_that_says_where_to_look(
         run("search", "x")
 
 
-def test_a_file_that_may_not_be_touched_is_named_in_a_sentence(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
-    def refused(*_: object, **__: object) -> None:
+def test_a_permission_error_names_the_file(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
+    def raise_permission_error(*_: object, **__: object) -> None:
         raise PermissionError(errno.EACCES, "Permission denied", "/var/gossip/index")
 
-    monkeypatch.setattr(search, "Searcher", refused)
-    ended = run("search", "x")
+    monkeypatch.setattr(search, "Searcher", raise_permission_error)
+    result = run("search", "x")
     message = "aggregator: '/var/gossip/index': Permission denied; check the path and its permissions\n"
-    assert ended.status == 1
-    assert ended.err == message
+    assert result.returncode == 1
+    assert result.stderr == message
 
 
-def test_an_endless_name_is_not_repeated_whole(run: Command) -> None:
-    assert len(run("search", "--celebrity", "x" * 5000).err) < 300
+def test_a_very_long_name_is_truncated_in_the_error(run: CliRunner) -> None:
+    assert len(run("search", "--celebrity", "x" * 5000).stderr) < 300
 
 
-def test_a_reader_that_goes_away_is_no_error(filled: Path) -> None:
+def test_a_broken_pipe_prints_no_error(populated_dir: Path) -> None:
     for arguments in (["export"], ["search"], ["search", "--format", "jsonl"], ["people", "find", "Tavi B"]):
-        read, write = os.pipe()
-        os.close(read)
-        ended = subprocess.run([*COMMAND, *arguments], stdout=write, stderr=subprocess.PIPE, timeout=60, check=False)
-        os.close(write)
-        assert ended.stderr == b"", arguments
+        read_fd, write_fd = os.pipe()
+        os.close(read_fd)
+        result = subprocess.run(
+            [*MODULE_COMMAND, *arguments], stdout=write_fd, stderr=subprocess.PIPE, timeout=60, check=False
+        )
+        os.close(write_fd)
+        assert result.stderr == b"", arguments
 
 
-@pytest.mark.skipif(not Path("/dev/full").exists(), reason="no device that is always full")
+@pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs /dev/full")
 @pytest.mark.parametrize("unbuffered", ["", "1"])
 @pytest.mark.parametrize("arguments", [["export"], ["search"], ["--version"]])
-def test_a_full_disk_is_reported_in_a_sentence(filled: Path, arguments: list[str], unbuffered: str) -> None:
+def test_a_full_disk_is_reported(populated_dir: Path, arguments: list[str], unbuffered: str) -> None:
     environment = os.environ | {"PYTHONUNBUFFERED": unbuffered}
-    with open("/dev/full", "w") as full:
-        ended = subprocess.run(
-            [*COMMAND, *arguments], env=environment, stdout=full, stderr=subprocess.PIPE, text=True, check=False
+    with open("/dev/full", "w") as full_disk:
+        result = subprocess.run(
+            [*MODULE_COMMAND, *arguments],
+            env=environment,
+            stdout=full_disk,
+            stderr=subprocess.PIPE,
+            text=True,
+            check=False,
         )
     message = "aggregator: the output cannot be written (No space left on device); free some disk space\n"
-    assert ended.returncode == 1
-    assert ended.stderr == message
+    assert result.returncode == 1
+    assert result.stderr == message
 
 
-def test_the_module_runs_as_the_script_does(filled: Path) -> None:
-    ended = subprocess.run([*COMMAND, "search", "bakery"], capture_output=True, text=True, timeout=60, check=False)
-    assert ended.returncode == 0
-    assert ended.stdout.startswith("Odalys Merrowick opens a bakery\n")
+def test_python_m_aggregator_runs_a_command(populated_dir: Path) -> None:
+    result = subprocess.run(
+        [*MODULE_COMMAND, "search", "bakery"], capture_output=True, text=True, timeout=60, check=False
+    )
+    assert result.returncode == 0
+    assert result.stdout.startswith("Odalys Merrowick opens a bakery\n")
     assert callable(main)
 
 
-def test_there_is_no_colour_where_there_is_no_terminal(run: Command, filled: Path) -> None:
+def test_output_has_no_colour_without_a_terminal(run: CliRunner, populated_dir: Path) -> None:
     for arguments in (["search"], ["story", "x"], ["stats"], ["digest", "--out", "-"], ["sites", "list"]):
-        assert "\x1b" not in run(*arguments).out
+        assert "\x1b" not in run(*arguments).stdout
 
 
-def test_the_help_names_every_command(run: Command) -> None:
-    out = run("--help").out
+def test_the_help_names_every_command(run: CliRunner) -> None:
+    output = run("--help").stdout
     for name in ("crawl", "replay", "search", "read", "story", "digest", "export", "people", "sites", "init", "doctor"):
-        assert f" {name} " in out
+        assert f" {name} " in output
 
 
-def test_help_is_a_command_too(run: Command) -> None:
-    assert run("help", "search").out == run("search", "--help").out
+def test_help_is_a_command_too(run: CliRunner) -> None:
+    assert run("help", "search").stdout == run("search", "--help").stdout
 
 
-def test_debug_mode_raises_expected_errors_too(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_debug_mode_raises_expected_errors_too(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGGREGATOR_DEBUG", "1")
     with pytest.raises(BadInput, match="not in the index"):
         run("story", "nothing")
 
 
-def test_windows_gets_one_sentence_instead_of_an_import_error() -> None:
+def test_windows_gets_a_clear_message_instead_of_an_import_error() -> None:
     code = (
         "import os, sys, typer, rich.console\n"
         "sys.modules['fcntl'] = sys.modules['resource'] = None\n"
@@ -180,6 +187,6 @@ def test_windows_gets_one_sentence_instead_of_an_import_error() -> None:
         "os.name = 'nt'\n"
         "main()"
     )
-    ended = subprocess.run([sys.executable, "-c", code, "stats"], capture_output=True, text=True, check=False)
-    assert ended.returncode == 1
-    assert ended.stderr == "aggregator: Windows is not supported; use Linux, for example in WSL or a container\n"
+    result = subprocess.run([sys.executable, "-c", code, "stats"], capture_output=True, text=True, check=False)
+    assert result.returncode == 1
+    assert result.stderr == "aggregator: Windows is not supported; use Linux, for example in WSL or a container\n"

@@ -2,22 +2,22 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
-NOTE = "is not in a project"
+WARNING = "is not in a project"
 
 
 @pytest.mark.parametrize("command", ["watch check", "job digest", "export", "search ferry", "crawl no-such-site"])
-def test_a_command_outside_a_project_says_so_once(
-    run: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, command: str
+def test_a_command_outside_a_project_warns_once(
+    run: CliRunner, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, command: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / command}")  # a process says it once for each index
-    assert run(*command.split()).err.count(NOTE) == 1
+    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / command}")  # a process warns once per index
+    assert run(*command.split()).stderr.count(WARNING) == 1
 
 
 def test_a_job_with_stories_in_its_index_needs_no_project(
-    run: Command, filled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    run: CliRunner, populated_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    assert NOTE not in run("watch", "check").err
+    assert WARNING not in run("watch", "check").stderr

@@ -14,6 +14,8 @@ import pytest
 from aggregator.cli import main
 from tests.support import forked
 
+MODULE_COMMAND = [sys.executable, "-m", "aggregator"]
+
 
 @dataclass(frozen=True, slots=True)
 class CliResult:
@@ -62,3 +64,8 @@ def run_in_subprocess(folder: Path, *arguments: str, **settings: str) -> "subpro
     environment["PYTHONPATH"] = str(forked.ROOT)
     environment.update({f"AGGREGATOR_{name}": value for name, value in settings.items()})
     return forked.run(arguments, folder, environment)
+
+
+def parse_slugs(output: str) -> list[str]:
+    """Return the last path segment of each URL that `aggregator search` printed."""
+    return [line.strip().rpartition("/")[2] for line in output.splitlines() if line.strip().startswith("https://")]

@@ -4,18 +4,25 @@ from typing import Any
 
 import pytest
 
-from tests.cli.conftest import Command
 from tests.clusters.events import BAKERY, TRIAL, told
 from tests.newsroom import story
+from tests.support.cli import CliRunner
 
 
-def line(id: object, event: Any, seed: int, **more: object) -> bytes:
+def make_input_line(id: object, event: Any, seed: int, **fields: object) -> bytes:
     title, text = told(event, seed)
-    return json.dumps({"id": id, "title": title, "text": text, **more}).encode()
+    return json.dumps({"id": id, "title": title, "text": text, **fields}).encode()
 
 
-def test_stories_are_answered_with_their_clusters_in_order(run: Command) -> None:
-    stdin = b"\n".join([line("a", BAKERY, 1), line(7, TRIAL, 2), line("c", BAKERY, 3), line("7", TRIAL, 4)])
+def test_assign_returns_the_cluster_of_each_story_in_order(run: CliRunner) -> None:
+    stdin = b"\n".join(
+        [
+            make_input_line("a", BAKERY, 1),
+            make_input_line(7, TRIAL, 2),
+            make_input_line("c", BAKERY, 3),
+            make_input_line("7", TRIAL, 4),
+        ]
+    )
     assert run("clusters", "assign", stdin=stdin).records == [
         {"id": "a", "cluster": "a"},
         {"id": 7, "cluster": 7},
@@ -24,38 +31,48 @@ def test_stories_are_answered_with_their_clusters_in_order(run: Command) -> None
     ]
 
 
-def test_stories_long_after_an_event_are_another(run: Command, tmp_path: Path) -> None:
+def test_a_much_later_story_starts_a_new_cluster(run: CliRunner, tmp_path: Path) -> None:
     file = tmp_path / "stories.jsonl"
     dates = ("2026-11-05T10:00:00Z", "2026-11-05T14:00", "2026-11-19")
-    file.write_bytes(b"\n".join(line(number, TRIAL, number, published=date) for number, date in enumerate(dates)))
+    file.write_bytes(
+        b"\n".join(make_input_line(number, TRIAL, number, published=date) for number, date in enumerate(dates))
+    )
     assert [record["cluster"] for record in run("clusters", "assign", str(file)).records] == [0, 0, 2]
 
 
-def test_a_bad_line_stops_nothing(run: Command) -> None:
-    bad = (b"{broken", line(None, BAKERY, 1), line("a", BAKERY, 2), b'{"id": "x", "title": 1}')
-    stdin = b"\n".join((line("a", BAKERY, 1), *bad, line("y", BAKERY, 2, published="soon"), line("b", BAKERY, 3)))
-    first, broken, nameless, twice, odd, undated, last = run("clusters", "assign", stdin=stdin).records
+def test_an_invalid_line_does_not_stop_the_others(run: CliRunner) -> None:
+    bad = (b"{broken", make_input_line(None, BAKERY, 1), make_input_line("a", BAKERY, 2), b'{"id": "x", "title": 1}')
+    stdin = b"\n".join(
+        (
+            make_input_line("a", BAKERY, 1),
+            *bad,
+            make_input_line("y", BAKERY, 2, published="soon"),
+            make_input_line("b", BAKERY, 3),
+        )
+    )
+    first, broken, without_id, repeated_id, bad_title, bad_date, last = run("clusters", "assign", stdin=stdin).records
     assert first["cluster"] == "a"
     assert last["cluster"] == "a"
-    assert [broken["line"], nameless["line"]] == [2, 3]
-    assert "earlier line" in twice["error"]
-    assert "title: 1 is not text" in odd["error"]
-    assert "'soon' is not a timestamp" in undated["error"]
+    assert broken["line"] == 2
+    assert without_id["line"] == 3
+    assert "earlier line" in repeated_id["error"]
+    assert "title: 1 is not text" in bad_title["error"]
+    assert "'soon' is not a timestamp" in bad_date["error"]
 
 
-def test_a_file_that_cannot_be_read_is_one_sentence(run: Command, tmp_path: Path) -> None:
-    ended = run("clusters", "assign", str(tmp_path / "nowhere.jsonl"))
-    assert ended.status == 1
-    assert ended.out == ""
-    assert "nowhere.jsonl" in ended.err
-    assert ended.err.count("\n") == 1
+def test_a_missing_file_gives_a_one_line_error(run: CliRunner, tmp_path: Path) -> None:
+    result = run("clusters", "assign", str(tmp_path / "nowhere.jsonl"))
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "nowhere.jsonl" in result.stderr
+    assert result.stderr.count("\n") == 1
 
 
-def test_a_cluster_is_listed_with_its_id_whole_on_any_terminal(
-    run: Command, filled: Path, monkeypatch: pytest.MonkeyPatch
+def test_cluster_ids_are_not_truncated_on_a_narrow_terminal(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("TTY_COMPATIBLE", "1")  # as on a terminal
     monkeypatch.setenv("COLUMNS", "60")
-    out = run("clusters", "list").out
-    assert "Odalys Merrowick opens a bakery" in out
-    assert story().id in out
+    output = run("clusters", "list").stdout
+    assert "Odalys Merrowick opens a bakery" in output
+    assert story().id in output

@@ -11,41 +11,41 @@ from tests.threads.saga import DIVORCE, saga, threads_of
 
 
 @pytest.fixture
-def threads(home):
+def threads(data_dir):
     with closing(open_configured_index(Config.load())) as index:
         return threads_of(index, grouped(index, saga(-400)))
 
 
 def test_threads_are_listed_shown_searched_and_exported(run, threads):
     divorce = threads["divorce0"]
-    assert f"aggregator threads show {divorce}" in run("threads", "list").out
+    assert f"aggregator threads show {divorce}" in run("threads", "list").stdout
     assert [thread["size"] for thread in run("threads", "list", "--format", "jsonl").records] == [8, 2]
     assert run("threads", "show", divorce, "--format", "json").json["title"] == DIVORCE[0][1]
-    assert run("threads", "show", divorce, "--all").out.count("https://news.example/") == len(DIVORCE)
-    found = run("search", f"thread:{threads['lawsuit0']}", "--format", "jsonl").records
-    assert {story["id"] for story in found} == {"lawsuit0", "lawsuit1"}
+    assert run("threads", "show", divorce, "--all").stdout.count("https://news.example/") == len(DIVORCE)
+    records = run("search", f"thread:{threads['lawsuit0']}", "--format", "jsonl").records
+    assert {story["id"] for story in records} == {"lawsuit0", "lawsuit1"}
     assert {story["id"]: story["thread"] for story in run("export").records} == threads
 
 
 def test_an_editor_corrects_threads(run, threads):
     divorce = threads["divorce0"]
-    assert run("threads", "remove", "divorce5").status == 0
-    assert run("threads", "move", "alone0", divorce).status == 0
-    assert divorce in run("threads", "merge", threads["lawsuit0"], divorce).err
-    stored = {story["id"]: story["thread"] for story in run("export").records}
-    assert stored["divorce5"] is None
-    assert stored["alone0"] == divorce
-    assert stored["lawsuit1"] == divorce
+    assert run("threads", "remove", "divorce5").returncode == 0
+    assert run("threads", "move", "alone0", divorce).returncode == 0
+    assert divorce in run("threads", "merge", threads["lawsuit0"], divorce).stderr
+    thread_by_story = {story["id"]: story["thread"] for story in run("export").records}
+    assert thread_by_story["divorce5"] is None
+    assert thread_by_story["alone0"] == divorce
+    assert thread_by_story["lawsuit1"] == divorce
 
 
 @pytest.mark.parametrize("arguments", [("show", "nowhere"), ("remove", "nowhere"), ("move", "alone0", "nowhere")])
 def test_an_unknown_id_is_an_error_that_says_where_to_find_ids(run, threads, arguments):
-    ended = run("threads", *arguments)
-    assert ended.status == 1
-    assert "'nowhere'; `aggregator threads" in ended.err
+    result = run("threads", *arguments)
+    assert result.returncode == 1
+    assert "'nowhere'; `aggregator threads" in result.stderr
 
 
-def test_programs_and_assistants_read_threads(threads):
+def test_the_python_api_and_assistant_tools_return_threads(threads):
     with aggregator.open() as index:
         assert [thread.id for thread in index.threads(limit=1)] == [threads["divorce0"]]
         assert index.thread(threads["lawsuit0"]).events == 2

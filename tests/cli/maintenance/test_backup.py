@@ -1,4 +1,4 @@
-"""`aggregator backup` and `aggregator restore`, in processes of their own."""
+"""`aggregator backup` and `aggregator restore`."""
 
 import json
 from pathlib import Path
@@ -6,61 +6,60 @@ from pathlib import Path
 import pytest
 
 from tests import newsroom
-from tests.cli.conftest import Command, aggregator, stories
+from tests.support.cli import CliRunner, run_in_subprocess
+from tests.support.cli_stories import make_cli_stories
 
 
 def test_a_project_is_backed_up_and_restored_in_an_empty_folder(project: Path, tmp_path: Path) -> None:
-    newsroom.fill(project / "var" / "index", stories())
-    backed = aggregator(project, "backup", str(tmp_path / "backups"))
-    assert backed.returncode == 0, backed.stderr
-    path = Path(backed.stdout.strip())
+    newsroom.fill(project / "var" / "index", make_cli_stories())
+    backup_result = run_in_subprocess(project, "backup", str(tmp_path / "backups"))
+    assert backup_result.returncode == 0, backup_result.stderr
+    path = Path(backup_result.stdout.strip())
     assert path.parent == tmp_path / "backups"
 
-    empty = tmp_path / "empty"
-    empty.mkdir()
-    restored = aggregator(empty, "restore", str(tmp_path / "backups"))
-    assert restored.returncode == 0, restored.stderr
-    assert "is intact" in restored.stderr
-    found = aggregator(empty, "export").stdout
-    assert len([json.loads(line) for line in found.splitlines()]) == 5
-    assert (empty / "var" / "index" / "record.sqlite").exists()
+    empty_dir = tmp_path / "empty"
+    empty_dir.mkdir()
+    restore_result = run_in_subprocess(empty_dir, "restore", str(tmp_path / "backups"))
+    assert restore_result.returncode == 0, restore_result.stderr
+    assert "is intact" in restore_result.stderr
+    exported = run_in_subprocess(empty_dir, "export").stdout
+    assert len([json.loads(line) for line in exported.splitlines()]) == 5
+    assert (empty_dir / "var" / "index" / "record.sqlite").exists()
 
-    again = aggregator(empty, "restore", str(path))
-    assert again.returncode == 1
-    assert "already exists" in again.stderr
+    second_restore = run_in_subprocess(empty_dir, "restore", str(path))
+    assert second_restore.returncode == 1
+    assert "already exists" in second_restore.stderr
 
 
 def test_a_restored_project_has_its_corrections(project: Path, tmp_path: Path) -> None:
-    newsroom.fill(project / "var" / "index", stories())
+    newsroom.fill(project / "var" / "index", make_cli_stories())
     url = "https://www.harbourpost.example/celebrity/divorce"
-    aggregator(project, "correct", url, "--hide")
-    aggregator(project, "backup", str(tmp_path / "backups"))
-    empty = tmp_path / "empty"
-    empty.mkdir()
-    aggregator(empty, "restore", str(tmp_path / "backups"))
-    assert len(aggregator(empty, "export").stdout.splitlines()) == 4
-    assert "undone: Hid a story" in aggregator(empty, "correct", url, "--show").stdout
+    run_in_subprocess(project, "correct", url, "--hide")
+    run_in_subprocess(project, "backup", str(tmp_path / "backups"))
+    empty_dir = tmp_path / "empty"
+    empty_dir.mkdir()
+    run_in_subprocess(empty_dir, "restore", str(tmp_path / "backups"))
+    assert len(run_in_subprocess(empty_dir, "export").stdout.splitlines()) == 4
+    assert "undone: Hid a story" in run_in_subprocess(empty_dir, "correct", url, "--show").stdout
 
 
-def test_a_damaged_backup_is_one_sentence(run: Command, filled: Path, tmp_path: Path) -> None:
-    assert run("backup", str(tmp_path / "backups")).status == 0
-    assert run("restore", str(tmp_path / "backups"), "--check").status == 0
+def test_the_check_option_detects_a_damaged_backup(run: CliRunner, populated_dir: Path, tmp_path: Path) -> None:
+    assert run("backup", str(tmp_path / "backups")).returncode == 0
+    assert run("restore", str(tmp_path / "backups"), "--check").returncode == 0
     (damaged,) = (tmp_path / "backups").glob("*/project/scrapy.cfg")
     damaged.write_text("else", encoding="utf-8")
-    ended = run("restore", str(tmp_path / "backups"), "--check")
-    assert ended.status == 1
-    assert "is damaged: project/scrapy.cfg has 4 bytes instead of" in ended.err
+    result = run("restore", str(tmp_path / "backups"), "--check")
+    assert result.returncode == 1
+    assert "is damaged: project/scrapy.cfg has 4 bytes instead of" in result.stderr
 
 
-def test_what_is_no_backup_is_one_sentence(run: Command, tmp_path: Path) -> None:
-    ended = run("restore", str(tmp_path))
-    assert ended.status == 1
-    assert "no backup found in" in ended.err
+def test_restoring_from_a_folder_without_backups_is_an_error(run: CliRunner, tmp_path: Path) -> None:
+    result = run("restore", str(tmp_path))
+    assert result.returncode == 1
+    assert "no backup found in" in result.stderr
 
 
-def test_a_backup_made_in_another_folder_than_that_of_the_project_says_so(
-    run: Command, home: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.chdir(home)
-    ended = run("backup", str(home / "backups"))
-    assert "is not in a project" in ended.err
+def test_a_backup_outside_a_project_warns(run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(data_dir)
+    result = run("backup", str(data_dir / "backups"))
+    assert "is not in a project" in result.stderr

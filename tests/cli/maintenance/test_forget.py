@@ -4,82 +4,75 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
-from tests.cli.conftest import Command, stories
+from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/bakery/amp?utm_source=mail"
 
 
-@pytest.fixture
-def kept(home: Path) -> Path:
-    newsroom.fill(home / "index", stories())
-    return home
-
-
-def ids(run: Command) -> set[str]:
+def list_stored_slugs(run: CliRunner) -> set[str]:
     return {row["url"].rpartition("/")[2] for row in run("export").records}
 
 
-def test_a_story_is_forgotten_by_any_of_its_addresses(run: Command, kept: Path) -> None:
-    ended = run("forget", URL, "--reason", "asked\x1b[31m to", "--yes")
-    assert ended.status == 0
-    assert ended.out == ""
-    assert "deleted: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in ended.err
-    assert "1 duplicates at other URLs remain" in ended.err
-    assert ids(run) == {"copy", "divorce", "undated", "hostile"}
-    (line,) = run("forget", "--list").out.splitlines()
+def test_a_story_is_deleted_by_a_variant_of_its_url(run: CliRunner, populated_dir: Path) -> None:
+    result = run("forget", URL, "--reason", "asked\x1b[31m to", "--yes")
+    assert result.returncode == 0
+    assert result.stdout == ""
+    assert "deleted: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in result.stderr
+    assert "1 duplicates at other URLs remain" in result.stderr
+    assert list_stored_slugs(run) == {"copy", "divorce", "undated", "hostile"}
+    (line,) = run("forget", "--list").stdout.splitlines()
     assert "quaystreet.example/celebrity/bakery  asked to" in line
 
 
-def test_an_address_of_no_story_is_reported(run: Command, kept: Path) -> None:
-    assert "nothing is stored for http://www.quay.example/a" in run("forget", "www.quay.example/a", "--dry-run").err
-    assert "is stored" not in run("forget", URL, "--dry-run").err
+def test_a_url_without_a_story_is_reported(run: CliRunner, populated_dir: Path) -> None:
+    assert "nothing is stored for http://www.quay.example/a" in run("forget", "www.quay.example/a", "--dry-run").stderr
+    assert "is stored" not in run("forget", URL, "--dry-run").stderr
 
 
-def test_all_stories_of_a_site_that_was_never_crawled_here_are_forgotten(run: Command, kept: Path) -> None:
-    assert "deleted: 2 stories" in run("forget", "harbourpost", "--yes").err
-    assert ids(run) == {"bakery", "undated", "hostile"}
+def test_all_stories_of_a_site_without_a_spider_are_deleted(run: CliRunner, populated_dir: Path) -> None:
+    assert "deleted: 2 stories" in run("forget", "harbourpost", "--yes").stderr
+    assert list_stored_slugs(run) == {"bakery", "undated", "hostile"}
 
 
-def test_a_dry_run_changes_nothing_and_asks_nothing(run: Command, kept: Path) -> None:
-    assert "would delete: 1 stories" in run("forget", URL, "--dry-run").err
-    assert "bakery" in ids(run)
-    assert run("forget", "--list").out == ""
+def test_a_dry_run_changes_nothing_and_needs_no_confirmation(run: CliRunner, populated_dir: Path) -> None:
+    assert "would delete: 1 stories" in run("forget", URL, "--dry-run").stderr
+    assert "bakery" in list_stored_slugs(run)
+    assert run("forget", "--list").stdout == ""
 
 
-def test_without_a_terminal_it_needs_a_yes(run: Command, kept: Path) -> None:
-    ended = run("forget", URL)
-    assert ended.status == 1
-    assert "pass --yes" in ended.err
-    assert "bakery" in ids(run)
+def test_the_yes_option_is_required_without_a_terminal(run: CliRunner, populated_dir: Path) -> None:
+    result = run("forget", URL)
+    assert result.returncode == 1
+    assert "pass --yes" in result.stderr
+    assert "bakery" in list_stored_slugs(run)
 
 
-def test_it_can_be_undone(run: Command, kept: Path) -> None:
+def test_a_takedown_can_be_undone(run: CliRunner, populated_dir: Path) -> None:
     run("forget", URL, "--yes")
-    assert "may be crawled again" in run("forget", URL, "--undo", "--reason", "wrong one").err
-    assert "(lifted" in run("forget", "--list").out
-    assert run("forget", URL, "--undo").status == 1
+    assert "may be crawled again" in run("forget", URL, "--undo", "--reason", "wrong one").stderr
+    assert "(lifted" in run("forget", "--list").stdout
+    assert run("forget", URL, "--undo").returncode == 1
 
 
-def test_a_written_digest_is_redacted(run: Command, kept: Path) -> None:
+def test_a_written_digest_is_redacted(run: CliRunner, populated_dir: Path) -> None:
     run("digest", "--date", "2026-11-20")
-    before = (kept / "digests" / "digest-2026-11-20.html").read_text()
+    before = (populated_dir / "digests" / "digest-2026-11-20.html").read_text()
     assert "opens a bakery" in before
-    ended = run("forget", URL, "--yes")
-    assert "1 digests" in ended.err
-    after = (kept / "digests" / "digest-2026-11-20.html").read_text()
+    result = run("forget", URL, "--yes")
+    assert "1 digests" in result.stderr
+    after = (populated_dir / "digests" / "digest-2026-11-20.html").read_text()
     assert "removed on request" in after
     assert "quaystreet.example/celebrity/bakery" not in after
 
 
 @pytest.mark.parametrize(
-    ("what", "message"), [("tattler", "is neither a site nor a URL"), ("ftp://x/y", "not the URL of a web page")]
+    ("target", "message"), [("tattler", "is neither a site nor a URL"), ("ftp://x/y", "not the URL of a web page")]
 )
-def test_what_is_nothing_is_one_sentence(run: Command, kept: Path, what: str, message: str) -> None:
-    ended = run("forget", what, "--yes")
-    assert ended.status == 1, ended.err
-    assert message in ended.err, ended.err
+def test_an_invalid_target_is_rejected(run: CliRunner, populated_dir: Path, target: str, message: str) -> None:
+    result = run("forget", target, "--yes")
+    assert result.returncode == 1, result.stderr
+    assert message in result.stderr, result.stderr
 
 
-def test_nothing_to_forget_is_one_sentence(run: Command, kept: Path) -> None:
-    assert "nothing to forget" in run("forget").err
+def test_a_missing_target_is_an_error(run: CliRunner, populated_dir: Path) -> None:
+    assert "nothing to forget" in run("forget").stderr

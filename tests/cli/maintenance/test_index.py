@@ -1,4 +1,4 @@
-"""What an operator does to the index."""
+"""`aggregator index check`, `rebuild`, `compact`, `copy` and `migrate`."""
 
 import re
 import shutil
@@ -9,81 +9,84 @@ from secrets import token_hex
 
 import pytest
 
-from tests.cli.conftest import Command, Ended, stories
+from tests.support.cli import CliResult, CliRunner
+from tests.support.cli_stories import make_cli_stories
 
 
 @pytest.fixture
-def own(home: Path, stocked: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The folder of an index that a test may do anything to; it is that of the settings."""
-    folder = tmp_path / "own"
-    shutil.copytree(stocked, folder)
+def index_dir(data_dir: Path, sample_index_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The folder of a writable copy of the sample index. INDEX points to it."""
+    folder = tmp_path / "copy"
+    shutil.copytree(sample_index_dir, folder)
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{folder}")
     return folder
 
 
-def test_a_sound_index_is_said_to_be_well_and_a_broken_one_what_to_do(run: Command, own: Path) -> None:
-    assert run("index", "check") == Ended(0, "no problems found\n", "")
-    with closing(sqlite3.connect(own / "record.sqlite")) as db:
+def test_check_passes_on_an_intact_index_and_gives_advice_on_a_damaged_one(run: CliRunner, index_dir: Path) -> None:
+    assert run("index", "check") == CliResult(0, "no problems found\n", "")
+    with closing(sqlite3.connect(index_dir / "record.sqlite")) as db:
         db.execute("UPDATE stories SET cluster = '' WHERE row = 1")
         db.commit()
-    ended = run("index", "check")
-    assert ended.status == 1
-    assert "stories in no cluster: " in ended.out
-    assert ended.out.endswith("; stop all crawls, and fill a new folder with `aggregator replay --all`\n")
+    result = run("index", "check")
+    assert result.returncode == 1
+    assert "stories in no cluster: " in result.stdout
+    assert result.stdout.endswith("; stop all crawls, and fill a new folder with `aggregator replay --all`\n")
 
 
-def test_rebuilding_and_compacting_tell_what_they_did(run: Command, own: Path) -> None:
-    assert run("index", "rebuild").out == f"rebuilt the full-text index with {len(stories())} stories\n"
-    ended = run("index", "compact")
-    assert ended.status == 0
-    assert [line.split()[0] for line in ended.out.splitlines()] == ["database", "full-text"]
-    assert run("index", "check").status == 0
+def test_rebuild_and_compact_print_a_summary(run: CliRunner, index_dir: Path) -> None:
+    assert run("index", "rebuild").stdout == f"rebuilt the full-text index with {len(make_cli_stories())} stories\n"
+    result = run("index", "compact")
+    assert result.returncode == 0
+    assert [line.split()[0] for line in result.stdout.splitlines()] == ["database", "full-text"]
+    assert run("index", "check").returncode == 0
 
 
-def test_a_copy_answers_as_its_source_does(
-    run: Command, own: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_a_copy_returns_the_same_results_as_its_source(
+    run: CliRunner, index_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    before = run("search", "lighthouse OR bakery", "--format", "jsonl").out
-    ended = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}")
-    assert re.fullmatch(rf"copied {len(stories())} stories, 0 pages and \d+ key-value entries\n", ended.out)
+    before = run("search", "lighthouse OR bakery", "--format", "jsonl").stdout
+    result = run("index", "copy", f"embedded:{index_dir}", f"embedded:{tmp_path / 'other'}")
+    assert re.fullmatch(
+        rf"copied {len(make_cli_stories())} stories, 0 pages and \d+ key-value entries\n", result.stdout
+    )
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'other'}")
-    assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
-    refused = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}")
-    assert refused.status == 1
-    assert refused.out == ""
-    assert "choose an empty index, or add --into-existing" in refused.err
-    merged = run("index", "copy", f"embedded:{own}", f"embedded:{tmp_path / 'other'}", "--into-existing")
-    assert merged.status == 0
-    assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
+    assert run("search", "lighthouse OR bakery", "--format", "jsonl").stdout == before
+    second_copy = run("index", "copy", f"embedded:{index_dir}", f"embedded:{tmp_path / 'other'}")
+    assert second_copy.returncode == 1
+    assert second_copy.stdout == ""
+    assert "choose an empty index, or add --into-existing" in second_copy.stderr
+    merge_result = run("index", "copy", f"embedded:{index_dir}", f"embedded:{tmp_path / 'other'}", "--into-existing")
+    assert merge_result.returncode == 0
+    assert run("search", "lighthouse OR bakery", "--format", "jsonl").stdout == before
 
 
-def test_what_makes_no_sense_is_rejected_in_a_sentence(run: Command, own: Path, tmp_path: Path) -> None:
-    here, nowhere = f"embedded:{own}", f"embedded:{tmp_path / 'nowhere'}"
+def test_invalid_arguments_are_rejected(run: CliRunner, index_dir: Path, tmp_path: Path) -> None:
+    existing, missing = f"embedded:{index_dir}", f"embedded:{tmp_path / 'nowhere'}"
     for arguments, message in (
         (("migrate",), "is embedded and needs no migration"),
-        (("copy", here, here), "is both the source and the target"),
-        (("copy", nowhere, here), "there is no index in"),
+        (("copy", existing, existing), "is both the source and the target"),
+        (("copy", missing, existing), "there is no index in"),
     ):
-        ended = run("index", *arguments)
-        assert ended.status == 1
-        assert ended.out == ""
-        assert message in ended.err
+        result = run("index", *arguments)
+        assert result.returncode == 1
+        assert result.stdout == ""
+        assert message in result.stderr
     assert not (tmp_path / "nowhere").exists()
 
 
 @pytest.mark.elasticsearch
-def test_an_index_on_elasticsearch_is_migrated_and_the_old_one_dropped_when_asked(
-    run: Command, own: Path, elasticsearch: str, monkeypatch: pytest.MonkeyPatch
+def test_migrate_keeps_the_old_elasticsearch_indexes_until_drop_old(
+    run: CliRunner, index_dir: Path, elasticsearch: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     address = f"{elasticsearch}/cli-{token_hex(4)}"
-    assert run("index", "copy", f"embedded:{own}", address).status == 0
+    assert run("index", "copy", f"embedded:{index_dir}", address).returncode == 0
     monkeypatch.setenv("AGGREGATOR_INDEX", address)
-    before = run("search", "lighthouse OR bakery", "--format", "jsonl").out
-    ended = run("index", "migrate")
-    assert ended.status == 0
-    assert [line.split()[0] for line in ended.out.splitlines()] == [*["in"] * 3, *["kept"] * 3]
-    assert run("search", "lighthouse OR bakery", "--format", "jsonl").out == before
-    dropped = run("index", "migrate", "--drop-old")
-    assert [line.split()[0] for line in dropped.out.splitlines()] == ["deleted"] * 3
-    assert run("index", "check").out == "no problems found\n"
-    assert "a server, which compacts itself" in run("index", "compact").err
+    before = run("search", "lighthouse OR bakery", "--format", "jsonl").stdout
+    result = run("index", "migrate")
+    assert result.returncode == 0
+    assert [line.split()[0] for line in result.stdout.splitlines()] == [*["in"] * 3, *["kept"] * 3]
+    assert run("search", "lighthouse OR bakery", "--format", "jsonl").stdout == before
+    drop_result = run("index", "migrate", "--drop-old")
+    assert [line.split()[0] for line in drop_result.stdout.splitlines()] == ["deleted"] * 3
+    assert run("index", "check").stdout == "no problems found\n"
+    assert "a server, which compacts itself" in run("index", "compact").stderr

@@ -1,4 +1,4 @@
-"""Stories of files come into the index with their people."""
+"""`aggregator index add` imports stories from files and tags their people."""
 
 import json
 from pathlib import Path
@@ -7,32 +7,34 @@ import pytest
 
 from aggregator.people.spelling.language import detect_language
 from aggregator.pipeline.exports import EXPORT_FIELDS
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
-OTHERS = (  # as other programs write them
+FOREIGN_RECORD = (  # with field names that other programs use
     '{"headline": "Odalys Merrowick sells a loaf", "link": "https://quay.example/loaf", "date": "2026-11-05", '
     '"author": "Perpetua Lindgarth; Ada Marsh", "content": "Tavian Brightwater bought it."}'
 )
 
 
 @pytest.mark.parametrize("name", ["a.jsonl", "a.json", "a.csv", "a.tsv", "a.xlsx", "a.jsonl.gz", "a.csv.gz"])
-def test_an_export_is_read_back(run: Command, filled: Path, monkeypatch: pytest.MonkeyPatch, name: str) -> None:
-    before = {one["url"]: (one["authors"], one["published"]) for one in run("export").records}
-    run("export", "--out", str(filled / name))
-    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{filled / 'index'}")
-    added = run("index", "add", str(filled / name))
-    assert added.status == 0
-    assert added.out == f"{len(before)} stories added\n"
-    assert {one["url"]: (one["authors"], one["published"]) for one in run("export").records} == before
+def test_an_export_is_read_back(
+    run: CliRunner, populated_dir: Path, monkeypatch: pytest.MonkeyPatch, name: str
+) -> None:
+    before = {record["url"]: (record["authors"], record["published"]) for record in run("export").records}
+    run("export", "--out", str(populated_dir / name))
+    monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{populated_dir / 'index'}")
+    result = run("index", "add", str(populated_dir / name))
+    assert result.returncode == 0
+    assert result.stdout == f"{len(before)} stories added\n"
+    assert {record["url"]: (record["authors"], record["published"]) for record in run("export").records} == before
 
 
-def test_records_of_another_program_are_stories(run: Command, home: Path) -> None:
-    (home / "others.jsonl").write_text(f"{OTHERS}\n\n{{}}\nnonsense\n", encoding="utf-8")
-    added = run("index", "add", str(home / "others.jsonl"), "--site", "quay")
-    assert added.status == 3
-    assert added.out == "1 stories added\n"
-    assert "record 3: it has no url" in added.err
-    assert "record 4: line 4 is not JSON" in added.err
+def test_records_with_other_field_names_are_imported(run: CliRunner, data_dir: Path) -> None:
+    (data_dir / "others.jsonl").write_text(f"{FOREIGN_RECORD}\n\n{{}}\nnonsense\n", encoding="utf-8")
+    result = run("index", "add", str(data_dir / "others.jsonl"), "--site", "quay")
+    assert result.returncode == 3
+    assert result.stdout == "1 stories added\n"
+    assert "record 3: it has no url" in result.stderr
+    assert "record 4: line 4 is not JSON" in result.stderr
     (record,) = run("export").records
     assert tuple(record) == EXPORT_FIELDS
     assert record["site"] == "quay"
@@ -41,46 +43,46 @@ def test_records_of_another_program_are_stories(run: Command, home: Path) -> Non
     assert {person["name"] for person in record["people"]} == {"Odalys Merrowick", "Tavian Brightwater"}
 
 
-def test_a_table_with_semicolons_from_windows_is_read(run: Command, home: Path) -> None:
+def test_a_utf16_csv_with_semicolons_is_read(run: CliRunner, data_dir: Path) -> None:
     table = "Title;URL;Text\r\nCafé Été opens;https://quay.example/cafe;A quiet place.\r\n"
-    (home / "table.csv").write_bytes(table.encode("utf-16"))
-    assert run("index", "add", str(home / "table.csv")).out == "1 stories added\n"
+    (data_dir / "table.csv").write_bytes(table.encode("utf-16"))
+    assert run("index", "add", str(data_dir / "table.csv")).stdout == "1 stories added\n"
     assert run("export").records[0]["title"] == "Café Été opens"
 
 
-def test_a_file_that_is_not_there_is_one_sentence(run: Command, home: Path) -> None:
-    ended = run("index", "add", str(home / "nowhere.jsonl"))
-    assert ended.status == 1
-    assert "cannot be read" in ended.err
+def test_a_missing_file_is_an_error(run: CliRunner, data_dir: Path) -> None:
+    result = run("index", "add", str(data_dir / "nowhere.jsonl"))
+    assert result.returncode == 1
+    assert "cannot be read" in result.stderr
 
 
-def test_days_of_the_country_are_read_by_a_date_that_allows_one_reading(run: Command, home: Path) -> None:
-    table = home / "table.csv"
+def test_the_date_format_is_inferred_from_an_unambiguous_date(run: CliRunner, data_dir: Path) -> None:
+    table = data_dir / "table.csv"
     rows = "{}Title,URL,Date\nThe quay opens,https://quay.example/{},{}\nThe lamp is lit,https://quay.example/{},{}\n"
     table.write_text(rows.format("Our stories\n\n", 1, "05/11/2026", 2, "25/11/2026"))
-    assert run("index", "add", str(table)).out == "2 stories added\n"
-    assert {one["published"] for one in run("export").records} == {"2026-11-05T00:00:00Z", "2026-11-25T00:00:00Z"}
+    assert run("index", "add", str(table)).stdout == "2 stories added\n"
+    assert {record["published"] for record in run("export").records} == {"2026-11-05T00:00:00Z", "2026-11-25T00:00:00Z"}
     table.write_text(rows.format("", 5, "46331", 6, "46331.5"))
     run("index", "add", str(table))
-    days = {one["url"]: one["published"] for one in run("export").records}
-    assert days["https://quay.example/5"] == "2026-11-05T00:00:00Z"
-    assert days["https://quay.example/6"] == "2026-11-05T12:00:00Z"
+    date_by_url = {record["url"]: record["published"] for record in run("export").records}
+    assert date_by_url["https://quay.example/5"] == "2026-11-05T00:00:00Z"
+    assert date_by_url["https://quay.example/6"] == "2026-11-05T12:00:00Z"
     table.write_text(rows.format("", 3, "05/11/2026", 4, "06/11/2026"))
-    ended = run("index", "add", str(table))
-    assert ended.status == 3
-    assert "line 2: published: '05/11/2026' may be one of two days; write it as 2026-11-05" in ended.err
+    result = run("index", "add", str(table))
+    assert result.returncode == 3
+    assert "line 2: published: '05/11/2026' may be one of two days; write it as 2026-11-05" in result.stderr
 
 
-def test_the_answer_of_a_programming_interface_has_stories(run: Command, home: Path) -> None:
-    told = {
+def test_stories_are_imported_from_a_nested_api_response(run: CliRunner, data_dir: Path) -> None:
+    article = {
         "title": {"rendered": "The quay &amp; <i>the</i>\u0000 lamp"},
         "link": "https://quay.example/story.php?id=1&section=lamp",
         "publishedAt": "2026-11-05T10:00:00Z",
         "author": {"name": "Ada Marsh"},
         "content": "<p>The lamp is <b>lit</b>.</p><p>It is new.</p>",
     }
-    (home / "answer.json").write_text(json.dumps({"status": "ok", "articles": [told]}, indent=2))
-    assert run("index", "add", str(home / "answer.json")).out == "1 stories added\n"
+    (data_dir / "answer.json").write_text(json.dumps({"status": "ok", "articles": [article]}, indent=2))
+    assert run("index", "add", str(data_dir / "answer.json")).stdout == "1 stories added\n"
     (record,) = run("export").records
     assert record["title"] == "The quay & the lamp"
     assert record["authors"] == ["Ada Marsh"]
@@ -88,11 +90,11 @@ def test_the_answer_of_a_programming_interface_has_stories(run: Command, home: P
     assert record["url"] == "https://quay.example/story.php?id=1&section=lamp"
 
 
-def test_a_word_is_no_address(run: Command, home: Path) -> None:
-    (home / "table.csv").write_text("Title,Link\nThe quay opens,open\n")
-    ended = run("index", "add", str(home / "table.csv"))
-    assert ended.status == 3
-    assert "line 2: url: 'open' is not a URL" in ended.err
+def test_a_record_with_an_invalid_url_is_rejected(run: CliRunner, data_dir: Path) -> None:
+    (data_dir / "table.csv").write_text("Title,Link\nThe quay opens,open\n")
+    result = run("index", "add", str(data_dir / "table.csv"))
+    assert result.returncode == 3
+    assert "line 2: url: 'open' is not a URL" in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -104,5 +106,5 @@ def test_a_word_is_no_address(run: Command, home: Path) -> None:
         ("", None),
     ],
 )
-def test_the_language_of_a_record_is_found_if_its_words_are_clear(text: str, language: str | None) -> None:
+def test_the_language_is_detected_only_if_it_is_clear(text: str, language: str | None) -> None:
     assert detect_language(text) == language

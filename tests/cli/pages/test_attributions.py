@@ -1,7 +1,7 @@
 import json
 from pathlib import Path
 
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
 TEXT = "“It is warm,” a source told Us Weekly. Odalys Merrowick wrote on Instagram that the ovens are lit."
 PAGE = """<!doctype html><html lang="en"><head><title>Odalys Merrowick opens a bakery</title></head>
@@ -12,33 +12,33 @@ to see it, and her neighbours queued around the block for two hours in the rain.
 </article></body></html>"""
 
 
-def test_a_text_is_answered_with_whom_it_credits(run: Command) -> None:
+def test_the_credits_of_a_text_are_returned(run: CliRunner) -> None:
     line = json.dumps({"id": "a", "title": "", "text": TEXT})
-    (answer,) = run("attributions", stdin=line.encode()).records
-    assert [(one["outlet"], one["kind"]) for one in answer["attributions"]] == [
+    (record,) = run("attributions", stdin=line.encode()).records
+    assert [(credit["outlet"], credit["kind"]) for credit in record["attributions"]] == [
         ("Us Weekly", "insider"),
         ("Instagram", "social_post"),
     ]
 
 
-def test_nothing_and_binary_on_stdin_end_well(run: Command) -> None:
-    nothing = run("attributions", stdin=b"")
-    assert nothing.status == 0
-    assert nothing.out == ""
-    assert nothing.err == ""
+def test_empty_and_binary_stdin_exit_with_status_0(run: CliRunner) -> None:
+    empty = run("attributions", stdin=b"")
+    assert empty.returncode == 0
+    assert empty.stdout == ""
+    assert empty.stderr == ""
     binary = run("attributions", stdin=bytes(range(256)))
-    assert binary.status == 0
+    assert binary.returncode == 0
     assert all("error" in record for record in binary.records)
 
 
-def test_a_page_that_is_read_says_whom_it_credits(run: Command, home: Path) -> None:
-    page = home / "page.html"
+def test_read_shows_the_credits_of_a_page(run: CliRunner, data_dir: Path) -> None:
+    page = data_dir / "page.html"
     page.write_text(PAGE, encoding="utf-8")
-    (read,) = run("read", "--format", "jsonl", str(page)).records
-    (one,) = read["attributions"]
-    assert one["outlet"] == "Us Weekly"
-    assert one["field"] == "body"
-    assert read["body"][one["start"] : one["end"]] == "Us Weekly"
-    out = run("read", str(page)).out
-    assert "credits" in out
-    assert "Us Weekly" in out.partition("credits")[2].partition("opened a small bakery in the")[0]
+    (record,) = run("read", "--format", "jsonl", str(page)).records
+    (credit,) = record["attributions"]
+    assert credit["outlet"] == "Us Weekly"
+    assert credit["field"] == "body"
+    assert record["body"][credit["start"] : credit["end"]] == "Us Weekly"
+    output = run("read", str(page)).stdout
+    assert "credits" in output
+    assert "Us Weekly" in output.partition("credits")[2].partition("opened a small bakery in the")[0]

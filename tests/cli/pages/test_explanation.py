@@ -3,7 +3,7 @@ from aggregator.cli.pages.explanation import diff_bodies
 BODY = "Odalys Merrowick opened a bakery.\n\nThe singer baked eleven loaves."
 
 
-def test_lines_left_out_are_red_and_lines_found_besides_are_green() -> None:
+def test_removed_lines_are_red_and_added_lines_are_green() -> None:
     text = diff_bodies(BODY, ["Odalys Merrowick opened a bakery.", "Read more: a boat"])
     assert text.plain.splitlines()[-3:] == [
         "  Odalys Merrowick opened a bakery.",
@@ -13,5 +13,5 @@ def test_lines_left_out_are_red_and_lines_found_besides_are_green() -> None:
     assert [span.style for span in text.spans][-3:] == ["dim", "red", "green"]
 
 
-def test_what_a_terminal_would_obey_is_taken_out_of_both() -> None:
+def test_escape_sequences_are_removed_from_both_texts() -> None:
     assert "\x1b" not in diff_bodies("\x1b[31mred", ["\x1b]8;;http://evil.example\x07link"]).plain

@@ -6,10 +6,10 @@ import pytest
 
 from aggregator.pipeline.exports import READ_FIELDS
 from aggregator.spiders import visit
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/odalys-merrowick-opens-a-bakery"
-STORY = """<!doctype html><html lang="en"><head>
+STORY_HTML = """<!doctype html><html lang="en"><head>
 <title>Odalys Merrowick opens a bakery - Quay Street</title>
 <meta name="author" content="Perpetua Lindgarth">
 <meta property="article:published_time" content="2026-11-20T12:00:00Z">
@@ -23,91 +23,94 @@ van around the corner.</p></article></body></html>"""
 
 
 @pytest.fixture(scope="session")
-def bomb() -> bytes:
-    """Twenty megabytes of nothing, compressed."""
+def gzip_bomb() -> bytes:
+    """20 MiB of zeros, compressed."""
     return gzip.compress(bytes(20 * 1024 * 1024))
 
 
 @pytest.fixture
-def pages(home: Path, bomb: bytes, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with a story, the same compressed, and pages that are none."""
+def pages_dir(data_dir: Path, gzip_bomb: bytes, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A folder with a story page, a compressed copy of it, and several invalid files."""
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
-    folder = home / "pages"
+    folder = data_dir / "pages"
     folder.mkdir()
-    (folder / "story.html").write_text(STORY, encoding="utf-8")
-    (folder / "story.html.gz").write_bytes(gzip.compress(STORY.encode()))
+    (folder / "story.html").write_text(STORY_HTML, encoding="utf-8")
+    (folder / "story.html.gz").write_bytes(gzip.compress(STORY_HTML.encode()))
     (folder / "empty.html").write_bytes(b"")
     (folder / "binary.html").write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(range(256)) * 10)
-    (folder / "bomb.html.gz").write_bytes(bomb)
-    (folder / "broken.html.gz").write_bytes(gzip.compress(STORY.encode())[:12] + b"\xff" * 40)
+    (folder / "bomb.html.gz").write_bytes(gzip_bomb)
+    (folder / "broken.html.gz").write_bytes(gzip.compress(STORY_HTML.encode())[:12] + b"\xff" * 40)
     return folder
 
 
-def manifest(*lines: object) -> bytes:
+def make_manifest(*lines: object) -> bytes:
     return "\n".join(line if isinstance(line, str) else json.dumps(line) for line in lines).encode()
 
 
-def test_a_file_gives_one_line_with_the_fields_of_the_contract(run: Command, pages: Path) -> None:
-    name = str(pages / "story.html")
-    (read,) = run("read", "--format", "jsonl", "--url", URL, name).records
-    assert tuple(read) == READ_FIELDS
-    assert read["id"] == name
-    assert read["url"] == URL
-    assert read["canonical_url"] == URL
-    assert read["kind"] == "story"
-    assert read["dropped"] is None
-    assert read["error"] is None
-    assert read["title"] == "Odalys Merrowick opens a bakery"
-    assert read["authors"] == ["Perpetua Lindgarth"]
-    assert read["language"] == "en"
-    assert read["published"] == "2026-11-20T12:00:00Z"
-    assert read["body"].startswith("Odalys Merrowick opened a small bakery")
-    assert [person["id"] for person in read["people"]] == ["odalys-merrowick", "tavian-brightwater"]
+def test_a_file_gives_one_record_with_the_documented_fields(run: CliRunner, pages_dir: Path) -> None:
+    name = str(pages_dir / "story.html")
+    (record,) = run("read", "--format", "jsonl", "--url", URL, name).records
+    assert tuple(record) == READ_FIELDS
+    assert record["id"] == name
+    assert record["url"] == URL
+    assert record["canonical_url"] == URL
+    assert record["kind"] == "story"
+    assert record["dropped"] is None
+    assert record["error"] is None
+    assert record["title"] == "Odalys Merrowick opens a bakery"
+    assert record["authors"] == ["Perpetua Lindgarth"]
+    assert record["language"] == "en"
+    assert record["published"] == "2026-11-20T12:00:00Z"
+    assert record["body"].startswith("Odalys Merrowick opened a small bakery")
+    assert [person["id"] for person in record["people"]] == ["odalys-merrowick", "tavian-brightwater"]
 
 
-def test_people_whom_nobody_knows_are_reported_with_the_reasons_and_authors_are_not(run: Command, pages: Path) -> None:
-    met = (
+def test_names_outside_the_gazetteer_are_reported_except_the_author(run: CliRunner, pages_dir: Path) -> None:
+    paragraph = (
         "<p>Perpetua Lindgarth met the baker Harriet Blumquist, 34, who was waiting in a van around the corner, and "
         "asked her how many loaves the film crew had bought.</p>"
     )
-    file = pages / "met.html"
-    file.write_text(STORY.replace("<p>Tavian", f"{met}<p>Tavian"), encoding="utf-8")
-    (read,) = run("read", "--format", "jsonl", "--url", URL, str(file)).records
-    assert [person["name"] for person in read["people"] if person["id"] is None] == ["Harriet Blumquist"]
-    assert "age, a given name" in run("read", str(file)).out
+    file = pages_dir / "met.html"
+    file.write_text(STORY_HTML.replace("<p>Tavian", f"{paragraph}<p>Tavian"), encoding="utf-8")
+    (record,) = run("read", "--format", "jsonl", "--url", URL, str(file)).records
+    assert [person["name"] for person in record["people"] if person["id"] is None] == ["Harriet Blumquist"]
+    assert "age, a given name" in run("read", str(file)).stdout
 
 
-def test_pages_come_out_in_the_order_they_went_in(run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_output_keeps_the_order_of_the_manifest(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "3")
     lines = [{"id": i, "url": f"{URL}-{i}", "path": f"story.html{'.gz' * (i % 2)}"} for i in range(40)]
-    (pages / "pages.jsonl").write_bytes(manifest(*lines))
-    records = run("read", "--manifest", str(pages / "pages.jsonl"), "--format", "jsonl").records
+    (pages_dir / "pages.jsonl").write_bytes(make_manifest(*lines))
+    records = run("read", "--manifest", str(pages_dir / "pages.jsonl"), "--format", "jsonl").records
     assert [record["id"] for record in records] == list(range(40))
     assert {record["title"] for record in records} == {"Odalys Merrowick opens a bakery"}
     assert [record["url"] for record in records] == [line["url"] for line in lines]
 
 
-def test_a_bad_line_in_the_middle_reports_its_error_and_the_rest_goes_on(run: Command, pages: Path) -> None:
-    lines = manifest(
-        {"id": "a", "url": URL, "path": str(pages / "story.html")},
+def test_an_invalid_manifest_line_is_reported_and_does_not_stop_the_others(run: CliRunner, pages_dir: Path) -> None:
+    lines = make_manifest(
+        {"id": "a", "url": URL, "path": str(pages_dir / "story.html")},
         "{broken",
-        {"id": "b", "url": URL, "path": str(pages / "missing.html")},
+        {"id": "b", "url": URL, "path": str(pages_dir / "missing.html")},
         {"id": "c", "url": URL},
-        {"id": "d", "url": URL, "path": str(pages)},
-        {"id": "e", "url": URL, "path": str(pages / "story.html"), "fetched": "soon"},
-        {"id": "f", "url": URL, "path": str(pages / "story.html"), "headers": ["x"]},
+        {"id": "d", "url": URL, "path": str(pages_dir)},
+        {"id": "e", "url": URL, "path": str(pages_dir / "story.html"), "fetched": "soon"},
+        {"id": "f", "url": URL, "path": str(pages_dir / "story.html"), "headers": ["x"]},
         {"id": "g", "url": 7, "path": "a\x00b"},
-        {"id": "h", "url": URL, "path": str(pages / "bomb.html.gz")},
-        {"id": "i", "url": URL, "path": str(pages / "broken.html.gz")},
+        {"id": "h", "url": URL, "path": str(pages_dir / "bomb.html.gz")},
+        {"id": "i", "url": URL, "path": str(pages_dir / "broken.html.gz")},
         [1, 2],
-        {"id": "z", "url": URL, "path": str(pages / "story.html.gz"), "fetched": "2026-11-21T00:00:00+01:00"},
+        {"id": "z", "url": URL, "path": str(pages_dir / "story.html.gz"), "fetched": "2026-11-21T00:00:00+01:00"},
     )
-    ended = run("read", "--manifest", "-", "--format", "jsonl", stdin=lines)
-    errors = {record["id"] or "none": record["error"] for record in ended.records}
-    assert ended.status == 0
-    assert [record["id"] for record in ended.records] == ["a", None, "b", "c", "d", "e", "f", "g", "h", "i", None, "z"]
-    assert errors["a"] is errors["z"] is None
-    assert "line 2 is not JSON" in ended.records[1]["error"]
+    result = run("read", "--manifest", "-", "--format", "jsonl", stdin=lines)
+    errors = {record["id"] or "none": record["error"] for record in result.records}
+    assert result.returncode == 0
+    assert [record["id"] for record in result.records] == ["a", None, "b", "c", "d", "e", "f", "g", "h", "i", None, "z"]
+    assert errors["a"] is None
+    assert errors["z"] is None
+    assert "line 2 is not JSON" in result.records[1]["error"]
     assert "missing.html" in errors["b"]
     assert "line 4: path is missing" in errors["c"]
     assert "Is a directory" in errors["d"]
@@ -116,81 +119,81 @@ def test_a_bad_line_in_the_middle_reports_its_error_and_the_rest_goes_on(run: Co
     assert "url: 7 is not text" in errors["g"] or "not a valid path" in errors["g"]
     assert "more than" in errors["h"]
     assert errors["i"]
-    assert "line 11 is not a JSON object" in ended.records[10]["error"]
+    assert "line 11 is not a JSON object" in result.records[10]["error"]
 
 
-def test_a_page_that_is_no_story_is_dropped_with_a_named_reason(run: Command, pages: Path) -> None:
-    records = run("read", "--format", "jsonl", str(pages / "empty.html"), str(pages / "binary.html")).records
+def test_empty_and_binary_pages_are_dropped_with_a_reason(run: CliRunner, pages_dir: Path) -> None:
+    records = run("read", "--format", "jsonl", str(pages_dir / "empty.html"), str(pages_dir / "binary.html")).records
     assert [(record["dropped"], record["kind"], record["error"]) for record in records] == [
         ("empty", "empty", None),
         ("not_html", "binary", None),
     ]
 
 
-def test_stdin_is_a_page(run: Command, pages: Path) -> None:
-    (read,) = run("read", "-", "--format", "jsonl", "--url", URL, stdin=gzip.compress(STORY.encode())).records
-    assert read["id"] == "-"
-    assert read["url"] == URL
-    assert read["title"] == "Odalys Merrowick opens a bakery"
+def test_a_page_is_read_from_stdin(run: CliRunner, pages_dir: Path) -> None:
+    (record,) = run("read", "-", "--format", "jsonl", "--url", URL, stdin=gzip.compress(STORY_HTML.encode())).records
+    assert record["id"] == "-"
+    assert record["url"] == URL
+    assert record["title"] == "Odalys Merrowick opens a bakery"
 
 
-def test_a_page_that_a_browser_saved_as_a_single_file_is_read(run: Command, pages: Path) -> None:
+def test_an_mhtml_file_is_read(run: CliRunner, pages_dir: Path) -> None:
     head = f'Snapshot-Content-Location: {URL}\nContent-Type: multipart/related;\n\tboundary="x"\n\n--x\n'
-    (pages / "story.mhtml").write_text(f"{head}Content-Type: text/html\n\n{STORY}\n--x--\n", encoding="utf-8")
-    (read,) = run("read", "--format", "jsonl", str(pages / "story.mhtml")).records
-    assert read["canonical_url"] == URL
-    assert read["title"] == "Odalys Merrowick opens a bakery"
-    assert "multipart" not in read["body"]
+    (pages_dir / "story.mhtml").write_text(f"{head}Content-Type: text/html\n\n{STORY_HTML}\n--x--\n", encoding="utf-8")
+    (record,) = run("read", "--format", "jsonl", str(pages_dir / "story.mhtml")).records
+    assert record["canonical_url"] == URL
+    assert record["title"] == "Odalys Merrowick opens a bakery"
+    assert "multipart" not in record["body"]
 
 
 @pytest.mark.parametrize(("comment", "url"), [(f"(0077){URL}", URL), ("(0014)about:internet", "saved.html")])
-def test_a_page_that_a_browser_saved_has_the_address_that_it_wrote_into_it(
-    run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch, comment: str, url: str
+def test_the_url_is_taken_from_a_saved_from_comment(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch, comment: str, url: str
 ) -> None:
-    monkeypatch.chdir(pages)
-    html = STORY.replace("<html", f"\n<!-- saved from url={comment} -->\n<html", 1)
-    (pages / "saved.html").write_text(html, encoding="utf-8")
-    (read,) = run("read", "--format", "jsonl", "saved.html").records
-    assert read["canonical_url"] == url
+    monkeypatch.chdir(pages_dir)
+    html = STORY_HTML.replace("<html", f"\n<!-- saved from url={comment} -->\n<html", 1)
+    (pages_dir / "saved.html").write_text(html, encoding="utf-8")
+    (record,) = run("read", "--format", "jsonl", "saved.html").records
+    assert record["canonical_url"] == url
 
 
-def test_nothing_on_stdin_is_an_empty_page_and_an_empty_manifest(run: Command, pages: Path) -> None:
+def test_empty_stdin_is_an_empty_page_or_an_empty_manifest(run: CliRunner, pages_dir: Path) -> None:
     assert run("read", "-", "--format", "jsonl").records[0]["dropped"] == "empty"
-    assert run("read", "--manifest", "-", "--format", "jsonl").out == ""
+    assert run("read", "--manifest", "-", "--format", "jsonl").stdout == ""
 
 
-def test_a_page_is_explained_stage_by_stage(run: Command, pages: Path) -> None:
-    ended = run("read", str(pages / "story.html"), "--url", URL)
-    assert ended.status == 0
-    assert f"canonical  {URL}" in ended.out
-    assert "candidates and decisions" in ended.out
-    assert "chosen" in ended.out
-    assert "Odalys Merrowick about 1.00 title 0-16 Odalys Merrowick full name 1.00" in " ".join(ended.out.split())
-    assert "Her neighbours queued around the block" in ended.out
+def test_a_page_is_explained_stage_by_stage(run: CliRunner, pages_dir: Path) -> None:
+    result = run("read", str(pages_dir / "story.html"), "--url", URL)
+    assert result.returncode == 0
+    assert f"canonical  {URL}" in result.stdout
+    assert "candidates and decisions" in result.stdout
+    assert "chosen" in result.stdout
+    assert "Odalys Merrowick about 1.00 title 0-16 Odalys Merrowick full name 1.00" in " ".join(result.stdout.split())
+    assert "Her neighbours queued around the block" in result.stdout
 
 
-def test_a_dropped_page_is_explained_and_is_no_failure(run: Command, pages: Path) -> None:
-    ended = run("read", str(pages / "empty.html"))
-    assert ended.status == 0
-    assert "dropped: empty" in ended.out
+def test_a_dropped_page_is_explained_and_exits_with_status_0(run: CliRunner, pages_dir: Path) -> None:
+    result = run("read", str(pages_dir / "empty.html"))
+    assert result.returncode == 0
+    assert "dropped: empty" in result.stdout
 
 
-def test_a_file_that_cannot_be_read_ends_with_status_1(run: Command, pages: Path) -> None:
-    ended = run("read", str(pages / "missing.html"))
-    assert ended.status == 1
-    assert "error: " in ended.out
-    assert "Traceback" not in ended.out + ended.err
+def test_a_missing_file_exits_with_status_1(run: CliRunner, pages_dir: Path) -> None:
+    result = run("read", str(pages_dir / "missing.html"))
+    assert result.returncode == 1
+    assert "error: " in result.stdout
+    assert "Traceback" not in result.stdout + result.stderr
 
 
-def test_an_address_without_its_beginning_is_reported_what_it_lacks(run: Command) -> None:
-    assert "a URL that starts with https://" in run("read", "quaystreet.example").out
+def test_a_url_without_a_scheme_gets_a_hint(run: CliRunner) -> None:
+    assert "a URL that starts with https://" in run("read", "quaystreet.example").stdout
 
 
-def test_hostile_markup_does_not_reach_the_terminal(run: Command, pages: Path) -> None:
-    hostile = STORY.replace("opens a bakery", "opens \x1b[31m\x9b a \u202ebakery&#27;[2J&#155;5m")
-    (pages / "hostile.html").write_text(hostile, encoding="utf-8")
-    shown = run("read", str(pages / "hostile.html"), "--url", URL).out
-    assert not set(shown) & {"\x1b", "\x9b", "\u202e", "\x07"}
+def test_hostile_markup_does_not_reach_the_terminal(run: CliRunner, pages_dir: Path) -> None:
+    hostile = STORY_HTML.replace("opens a bakery", "opens \x1b[31m\x9b a \u202ebakery&#27;[2J&#155;5m")
+    (pages_dir / "hostile.html").write_text(hostile, encoding="utf-8")
+    output = run("read", str(pages_dir / "hostile.html"), "--url", URL).stdout
+    assert not set(output) & {"\x1b", "\x9b", "\u202e", "\x07"}
 
 
 @pytest.mark.parametrize(
@@ -203,32 +206,32 @@ def test_hostile_markup_does_not_reach_the_terminal(run: Command, pages: Path) -
         ["--manifest", "/nonexistent/pages.jsonl"],
     ],
 )
-def test_what_makes_no_sense_is_one_sentence(run: Command, arguments: list[str]) -> None:
-    ended = run("read", *arguments, "--format", "jsonl")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert ended.err.count("\n") == 1
+def test_invalid_arguments_give_a_one_line_error(run: CliRunner, arguments: list[str]) -> None:
+    result = run("read", *arguments, "--format", "jsonl")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert result.stderr.count("\n") == 1
 
 
-@pytest.mark.parametrize("form", ["text", "jsonl"])
-def test_a_stage_that_is_not_there_is_one_sentence(
-    run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch, form: str
+@pytest.mark.parametrize("output_format", ["text", "jsonl"])
+def test_an_unknown_stage_is_an_error(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch, output_format: str
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "nowhere.Nothing")
-    ended = run("read", str(pages / "story.html"), "--format", form)
-    assert ended.status == 1
-    assert ended.out == ""
-    assert "READ_STAGES: 'nowhere.Nothing' cannot be imported" in ended.err
+    result = run("read", str(pages_dir / "story.html"), "--format", output_format)
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "READ_STAGES: 'nowhere.Nothing' cannot be imported" in result.stderr
 
 
-def test_a_page_that_hangs_crashes_or_fails_costs_only_itself(
-    run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch
+def test_an_error_crash_or_timeout_affects_only_one_record(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
     monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "1.5")
     for word in ("FAIL", "CRASH", "HANG", "well"):
-        (pages / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
-    names = [str(pages / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")]
+        (pages_dir / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
+    names = [str(pages_dir / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")]
     records = run("read", *names, "--format", "jsonl").records
     assert [record["id"] for record in records] == names
     assert "ZeroDivisionError: as asked" in records[0]["error"]
@@ -238,34 +241,34 @@ def test_a_page_that_hangs_crashes_or_fails_costs_only_itself(
     assert records[3]["body"] == "well"
 
 
-def test_a_page_that_fails_crashes_or_hangs_is_explained_and_the_next_one_is_read(
-    run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch
+def test_an_error_crash_or_timeout_is_explained_and_the_next_page_is_read(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
     monkeypatch.setenv("AGGREGATOR_READ_TIMEOUT_S", "1.5")
     for word in ("FAIL", "CRASH", "HANG", "well"):
-        (pages / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
-    ended = run("read", *(str(pages / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")))
-    assert ended.status == 0
-    assert "error: reading failed (ZeroDivisionError: as asked)" in ended.out
-    assert "error: reading crashed its process (exit code 7)" in ended.out
-    assert "error: reading took longer than READ_TIMEOUT_S = 1.5 s" in ended.out
-    assert "nobody from the gazetteer" in ended.out
+        (pages_dir / f"{word}.html").write_text(f"<p>{word}</p>", encoding="utf-8")
+    result = run("read", *(str(pages_dir / f"{word}.html") for word in ("FAIL", "CRASH", "HANG", "well")))
+    assert result.returncode == 0
+    assert "error: reading failed (ZeroDivisionError: as asked)" in result.stdout
+    assert "error: reading crashed its process (exit code 7)" in result.stdout
+    assert "error: reading took longer than READ_TIMEOUT_S = 1.5 s" in result.stdout
+    assert "nobody from the gazetteer" in result.stdout
 
 
 @pytest.mark.parametrize("address", ["ftp://x.example/story", "https://", "javascript://x", "file:///etc/passwd"])
-def test_an_address_that_is_none_of_the_web_is_no_file_either_and_is_not_asked_for(
-    run: Command, pages: Path, monkeypatch: pytest.MonkeyPatch, address: str
+def test_a_non_http_url_is_rejected_without_a_request(
+    run: CliRunner, pages_dir: Path, monkeypatch: pytest.MonkeyPatch, address: str
 ) -> None:
-    def asked(config: object, visits: object) -> None:
+    def fail_on_request(config: object, visits: object) -> None:
         raise AssertionError(address)
 
-    monkeypatch.setattr(visit, "run_visits", asked)
-    ended = run("read", address, "--format", "jsonl")
-    assert f"{address!r} is not the URL of a web page" in ended.records[0]["error"]
+    monkeypatch.setattr(visit, "run_visits", fail_on_request)
+    result = run("read", address, "--format", "jsonl")
+    assert f"{address!r} is not the URL of a web page" in result.records[0]["error"]
 
 
-def test_plain_text_is_read_whatever_it_holds(run: Command, pages: Path) -> None:
+def test_the_text_option_reads_plain_text_that_contains_markup(run: CliRunner, pages_dir: Path) -> None:
     paragraphs = [
         "Odalys Merrowick opens a bakery",
         "Odalys Merrowick opened a small bakery in the harbour on Friday, and <div> is what she called the cake.",
@@ -276,26 +279,28 @@ def test_plain_text_is_read_whatever_it_holds(run: Command, pages: Path) -> None
         "A Mayor Paints a Bridge",
         "Leave a Reply",
     ]
-    file = pages / "pasted.txt"
+    file = pages_dir / "pasted.txt"
     file.write_text("\n\n".join(paragraphs), encoding="utf-8")
-    (read,) = run("read", "--text", "--format", "jsonl", str(file)).records
-    assert read["body"].split("\n\n") == paragraphs[1:4]
-    assert read["title"] == paragraphs[0]
-    assert read["authors"] == ["PerpetuaWrites"]
+    (record,) = run("read", "--text", "--format", "jsonl", str(file)).records
+    assert record["body"].split("\n\n") == paragraphs[1:4]
+    assert record["title"] == paragraphs[0]
+    assert record["authors"] == ["PerpetuaWrites"]
 
 
-def test_our_text_is_shown_beside_bare_trafilatura_s(run: Command, pages: Path) -> None:
-    file = pages / "teased.html"
-    file.write_text(STORY.replace("<p>Tavian", "<p>Read more: A Mayor Paints a Bridge</p><p>Tavian"), encoding="utf-8")
-    out = run("read", "--compare", str(file)).out
-    assert "- Read more: A Mayor Paints a Bridge" in out
-    assert "compared with plain trafilatura" not in run("read", str(file)).out
+def test_the_compare_option_shows_a_diff_with_trafilatura(run: CliRunner, pages_dir: Path) -> None:
+    file = pages_dir / "teased.html"
+    file.write_text(
+        STORY_HTML.replace("<p>Tavian", "<p>Read more: A Mayor Paints a Bridge</p><p>Tavian"), encoding="utf-8"
+    )
+    output = run("read", "--compare", str(file)).stdout
+    assert "- Read more: A Mayor Paints a Bridge" in output
+    assert "compared with plain trafilatura" not in run("read", str(file)).stdout
 
 
 @pytest.mark.parametrize(
     "arguments", [("--text", URL), ("--text", "--manifest", "x"), ("--compare", "--format", "jsonl", "x.html")]
 )
-def test_options_that_do_not_go_together_are_named(run: Command, pages: Path, arguments: tuple[str, ...]) -> None:
-    done = run("read", *arguments)
-    assert done.status == 1
-    assert arguments[0] in done.err
+def test_the_error_names_incompatible_options(run: CliRunner, pages_dir: Path, arguments: tuple[str, ...]) -> None:
+    result = run("read", *arguments)
+    assert result.returncode == 1
+    assert arguments[0] in result.stderr

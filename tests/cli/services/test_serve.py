@@ -8,44 +8,44 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.conftest import Command
 from tests.ports import free_ports
+from tests.support.cli import CliRunner
 
 
-def test_it_serves_the_index_until_it_is_stopped(filled: Path) -> None:
+def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
     command = [sys.executable, "-m", "aggregator", "serve", "--port", f"{free_ports(1)}"]
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as process:
         try:
             assert process.stderr
-            told = process.stderr.readline()
-            address = re.search(r"http://127\.0\.0\.1:\d+/", told)
-            assert address, told
-            with urllib.request.urlopen(f"{address[0]}search?q=bakery", timeout=30) as page:
-                assert "Odalys Merrowick opens a" in page.read().decode()
+            first_line = process.stderr.readline()
+            address = re.search(r"http://127\.0\.0\.1:\d+/", first_line)
+            assert address, first_line
+            with urllib.request.urlopen(f"{address[0]}search?q=bakery", timeout=30) as response:
+                assert "Odalys Merrowick opens a" in response.read().decode()
         finally:
             process.send_signal(signal.SIGINT)
         assert process.wait(30) == 0
 
 
-def test_a_port_that_is_taken_is_one_sentence(run: Command) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as taken:
-        ended = run("serve", "--port", f"{taken.getsockname()[1]}")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert "cannot listen on" in ended.err
+def test_a_port_in_use_is_an_error(run: CliRunner) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        result = run("serve", "--port", f"{listener.getsockname()[1]}")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "cannot listen on" in result.stderr
 
 
-def test_a_port_that_is_no_port_is_rejected(run: Command) -> None:
-    assert run("serve", "--port", "70000").status == 2
+def test_a_port_out_of_range_is_rejected(run: CliRunner) -> None:
+    assert run("serve", "--port", "70000").returncode == 2
 
 
 @pytest.mark.parametrize("command", ["search", "stats", "--version"])
-def test_no_other_command_loads_the_web(filled: Path, command: str) -> None:
+def test_other_commands_do_not_import_the_web_framework(populated_dir: Path, command: str) -> None:
     code = (
         f"import sys; sys.argv = ['aggregator', {command!r}]\n"
         "from aggregator.cli import main\n"
         "try: main()\nexcept SystemExit: pass\n"
         "assert not {'fastapi', 'starlette', 'uvicorn'} & set(sys.modules), sorted(sys.modules)"
     )
-    ended = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
-    assert ended.returncode == 0, ended.stderr
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
+    assert result.returncode == 0, result.stderr

@@ -6,56 +6,57 @@ from pathlib import Path
 import pytest
 
 from tests import newsroom
-from tests.cli.conftest import Command, stories
+from tests.support.cli import CliRunner
+from tests.support.cli_stories import make_cli_stories
 
-URL = "https://www.quaystreet.example/celebrity/bakery?utm_source=mail"
-DIVORCE = "www.harbourpost.example/celebrity/divorce"
+BAKERY_URL = "https://www.quaystreet.example/celebrity/bakery?utm_source=mail"
+DIVORCE_URL = "www.harbourpost.example/celebrity/divorce"
 
 
 @pytest.fixture(autouse=True)
-def _stories(home: Path) -> None:
-    newsroom.fill(home / "index", stories())
+def _store_stories(data_dir: Path) -> None:
+    newsroom.fill(data_dir / "index", make_cli_stories())
 
 
-def test_a_correction_is_listed_and_undone(run: Command) -> None:
+def test_a_correction_is_listed_and_undone(run: CliRunner) -> None:
     def is_found() -> bool:
-        return "bakery" in run("search", "about:odalys-merrowick").out
+        return "bakery" in run("search", "about:odalys-merrowick").stdout
 
-    change_id = run("correct", URL, "--remove-person", "the merrow").out.split()[0]
+    change_id = run("correct", BAKERY_URL, "--remove-person", "the merrow").stdout.split()[0]
     assert not is_found()
-    (line,) = run("correct", "--list").out.splitlines()
+    (line,) = run("correct", "--list").stdout.splitlines()
     assert f"{getpass.getuser()}  Removed Odalys Merrowick from a story  https://www.quaystreet.example/" in line
-    assert "no corrections" in run("correct", DIVORCE, "--list").err
-    assert run("correct", "--undo", change_id).status == 0
+    assert "no corrections" in run("correct", DIVORCE_URL, "--list").stderr
+    assert run("correct", "--undo", change_id).returncode == 0
     assert is_found()
 
 
-def test_a_hidden_story_is_not_exported_until_it_is_shown_again(run: Command) -> None:
-    run("correct", DIVORCE, "--hide")
-    assert "divorce" not in run("export").out
-    assert "undone: Hid a story" in run("correct", DIVORCE, "--show").out
-    assert "divorce" in run("export").out
+def test_a_hidden_story_is_not_exported_until_it_is_shown_again(run: CliRunner) -> None:
+    run("correct", DIVORCE_URL, "--hide")
+    assert "divorce" not in run("export").stdout
+    assert "undone: Hid a story" in run("correct", DIVORCE_URL, "--show").stdout
+    assert "divorce" in run("export").stdout
 
 
-def test_the_events_of_two_stories_are_merged(run: Command) -> None:
-    assert "Merged an event of 1 story" in run("correct", DIVORCE, "--merge-event", URL).out
-    assert "Took a story out" in run("correct", DIVORCE, "--leave-event").out
+def test_the_events_of_two_stories_are_merged(run: CliRunner) -> None:
+    assert "Merged an event of 1 story" in run("correct", DIVORCE_URL, "--merge-event", BAKERY_URL).stdout
+    assert "Took a story out" in run("correct", DIVORCE_URL, "--leave-event").stdout
 
 
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        ((URL,), "give a story's URL with a correction"),
+        ((BAKERY_URL,), "give a story's URL with a correction"),
         (("--hide",), "give a story's URL with a correction"),
-        ((URL, "--hide", "--list"), "give a story's URL with a correction"),
-        ((URL, "--hide", "--show"), "contradict each other"),
+        ((BAKERY_URL, "--hide", "--list"), "give a story's URL with a correction"),
+        ((BAKERY_URL, "--hide", "--show"), "contradict each other"),
         (("https://quay.example/unknown", "--hide"), "is not in the index"),
-        ((URL, "--merge-thread", DIVORCE), "is in no thread"),
+        ((BAKERY_URL, "--merge-thread", DIVORCE_URL), "is in no thread"),
         (("--undo", "7"), "no correction '7'"),
     ],
 )
-def test_a_wrong_request_says_what_to_do(run: Command, arguments: tuple[str, ...], message: str) -> None:
-    ended = run("correct", *arguments)
-    assert ended.status != 0
-    assert ended.out == ""
-    assert message in " ".join(ended.err.split())
+def test_invalid_arguments_are_rejected(run: CliRunner, arguments: tuple[str, ...], message: str) -> None:
+    result = run("correct", *arguments)
+    assert result.returncode != 0
+    assert result.stdout == ""
+    assert message in " ".join(result.stderr.split())

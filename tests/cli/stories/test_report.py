@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 
 NOVEMBER = ("--since", "2026-11-01", "--until", "2026-11-30")
 
 
-def test_each_person_has_the_count_of_their_search(run: Command, filled: Path) -> None:
+def test_the_story_count_of_each_person_matches_a_search(run: CliRunner, populated_dir: Path) -> None:
     report = run("report", "Odalys Merrowick", "-c", "tavi b", *NOVEMBER, "--format", "json").json
     assert [person["name"] for person in report["people"]] == ["Odalys Merrowick", "Tavian Brightwater"]
     for person in report["people"]:
@@ -18,9 +18,9 @@ def test_each_person_has_the_count_of_their_search(run: Command, filled: Path) -
 
 
 @pytest.mark.parametrize(("name", "start"), [("r.xlsx", b"PK"), ("r.html", b"<!doctype"), ("r.txt", b"Coverage of O")])
-def test_the_extension_chooses_the_format(run: Command, filled: Path, name: str, start: bytes) -> None:
-    assert run("report", "odalys", "merrowick", *NOVEMBER, "--out", str(filled / name)).status == 0
-    assert (filled / name).read_bytes().startswith(start)
+def test_the_extension_chooses_the_format(run: CliRunner, populated_dir: Path, name: str, start: bytes) -> None:
+    assert run("report", "odalys", "merrowick", *NOVEMBER, "--out", str(populated_dir / name)).returncode == 0
+    assert (populated_dir / name).read_bytes().startswith(start)
 
 
 @pytest.mark.parametrize(
@@ -33,5 +33,7 @@ def test_the_extension_chooses_the_format(run: Command, filled: Path, name: str,
         (["digest", "--date", "last week", "-c", "tavi b"], "run: aggregator report 'tavi b' --period 'last week'"),
     ],
 )
-def test_what_cannot_be_answered_is_explained(run: Command, filled: Path, arguments: list[str], message: str) -> None:
-    assert message in run(*arguments).err
+def test_an_invalid_or_empty_report_is_explained(
+    run: CliRunner, populated_dir: Path, arguments: list[str], message: str
+) -> None:
+    assert message in run(*arguments).stderr

@@ -10,74 +10,73 @@ import pytest
 
 from aggregator.index import open_index
 from tests import newsroom
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner, parse_slugs
 
 
-def slugs(text: str) -> list[str]:
-    return [line.strip().rpartition("/")[2] for line in text.splitlines() if line.strip().startswith("https://")]
+def test_an_empty_index_says_how_to_fill_it(run: CliRunner) -> None:
+    result = run("search", "bakery")
+    assert result.returncode == 0
+    assert result.stdout == "0 stories\n"
+    assert "is empty; fill it with `aggregator crawl`" in result.stderr
 
 
-def test_an_empty_index_says_how_to_fill_it(run: Command) -> None:
-    ended = run("search", "bakery")
-    assert ended.status == 0
-    assert ended.out == "0 stories\n"
-    assert "is empty; fill it with `aggregator crawl`" in ended.err
+def test_duplicates_are_hidden_without_all_copies(run: CliRunner, populated_dir: Path) -> None:
+    assert parse_slugs(run("search", "bakery").stdout) == ["bakery"]
+    assert sorted(parse_slugs(run("search", "bakery", "--all-copies").stdout)) == ["bakery", "copy"]
 
 
-def test_a_copy_is_folded_unless_all_copies_are_asked_for(run: Command, filled: Path) -> None:
-    assert slugs(run("search", "bakery").out) == ["bakery"]
-    assert sorted(slugs(run("search", "bakery", "--all-copies").out)) == ["bakery", "copy"]
+def test_the_site_option_is_case_insensitive(run: CliRunner, populated_dir: Path) -> None:
+    assert parse_slugs(run("search", "bakery", "--site", "QuayStreet").stdout) == ["bakery"]
 
 
-def test_a_site_is_found_in_any_case(run: Command, filled: Path) -> None:
-    assert slugs(run("search", "bakery", "--site", "QuayStreet").out) == ["bakery"]
-
-
-def test_words_need_no_quotes(run: Command, filled: Path) -> None:
-    assert slugs(run("search", "odalys", "merrowick", "bakery", "--limit", "1").out) == ["bakery"]
+def test_words_need_no_quotes(run: CliRunner, populated_dir: Path) -> None:
+    assert parse_slugs(run("search", "odalys", "merrowick", "bakery", "--limit", "1").stdout) == ["bakery"]
     for command in ("find", "words", "with"):
-        assert run("people", command, "tavi", "b").err == run("people", command, "tavi b").err
-        assert run("people", command, "tavi", "b").status == 0
+        assert run("people", command, "tavi", "b").stderr == run("people", command, "tavi b").stderr
+        assert run("people", command, "tavi", "b").returncode == 0
 
 
-def test_of_an_event_one_story_is_shown_that_says_who_else_has_it(run: Command, home: Path) -> None:
-    first, again = newsroom.story(), newsroom.story("again", title="A bakery", body=newsroom.told_otherwise("again"))
+def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunner, data_dir: Path) -> None:
+    first, follow_up = (
+        newsroom.story(),
+        newsroom.story("again", title="A bakery", body=newsroom.told_otherwise("again")),
+    )
     copy = newsroom.story("copy", site="harbourpost", fetched=newsroom.NOON + timedelta(hours=1))
-    newsroom.fill(home / "index", [first, copy, again])
-    regrouped(home / "index", {again.id: first.id})
-    shown = run("search", "bakery").out
-    assert slugs(shown) == ["bakery"]
-    assert f"\n    and 1 more outlet: aggregator search cluster:{first.id}\n" in shown
-    assert shown.endswith("\n2 stories, showing one per event\n")
-    (found,) = run("search", "bakery", "--format", "json").json["stories"]
-    assert found["event"] == {"stories": 3, "sites": 2}
+    newsroom.fill(data_dir / "index", [first, copy, follow_up])
+    assign_clusters(data_dir / "index", {follow_up.id: first.id})
+    output = run("search", "bakery").stdout
+    assert parse_slugs(output) == ["bakery"]
+    assert f"\n    and 1 more outlet: aggregator search cluster:{first.id}\n" in output
+    assert output.endswith("\n2 stories, showing one per event\n")
+    (hit,) = run("search", "bakery", "--format", "json").json["stories"]
+    assert hit["event"] == {"stories": 3, "sites": 2}
     for arguments in (["bakery", "--all-stories"], [f"cluster:{first.id}"]):
-        assert sorted(slugs(run("search", *arguments).out)) == ["again", "bakery"]
+        assert sorted(parse_slugs(run("search", *arguments).stdout)) == ["again", "bakery"]
     assert len(run("search", "bakery", "--format", "jsonl").records) == 2
-    explained = run("search", "bakery", "--explain").out
-    assert slugs(explained) == ["bakery"]
-    assert "    score " in explained
+    explanation = run("search", "bakery", "--explain").stdout
+    assert parse_slugs(explanation) == ["bakery"]
+    assert "    score " in explanation
 
 
-def test_the_stories_of_a_search_are_counted_over_time(run: Command, filled: Path) -> None:
-    asked = ["search", "--celebrity", "The Merrow", "--since", "2026-11-19", "--until", "2026-11-20", "--over"]
-    assert run(*asked, "day").out.splitlines() == ["2026-11-19      0", f"2026-11-20      2 {'█' * 40}"]
-    assert [one["stories"] for one in run(*asked, "week", "--format", "json").records] == [2]
-    hours = run(*asked, "hour", "--format", "jsonl").records
-    assert [one["stories"] for one in hours if one["start"].startswith("2026-11-20T12:")] == [1]
-    assert run(*asked, "day", "-f", "csv").out.splitlines() == [
+def test_the_stories_of_a_search_are_counted_over_time(run: CliRunner, populated_dir: Path) -> None:
+    arguments = ["search", "--celebrity", "The Merrow", "--since", "2026-11-19", "--until", "2026-11-20", "--over"]
+    assert run(*arguments, "day").stdout.splitlines() == ["2026-11-19      0", f"2026-11-20      2 {'█' * 40}"]
+    assert [bucket["stories"] for bucket in run(*arguments, "week", "--format", "json").records] == [2]
+    hours = run(*arguments, "hour", "--format", "jsonl").records
+    assert [bucket["stories"] for bucket in hours if bucket["start"].startswith("2026-11-20T12:")] == [1]
+    assert run(*arguments, "day", "-f", "csv").stdout.splitlines() == [
         "start,stories",
         "2026-11-19T00:00:00+00:00,0",
         "2026-11-20T00:00:00+00:00,2",
     ]
-    ended = run("search", "--since", "2000-01-01", "--over", "hour")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert "ask for a shorter one" in ended.err
+    result = run("search", "--since", "2000-01-01", "--over", "hour")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert "ask for a shorter one" in result.stderr
 
 
-def regrouped(folder: Path, clusters: dict[str, str]) -> None:
-    """Put stories into clusters."""
+def assign_clusters(folder: Path, clusters: dict[str, str]) -> None:
+    """Move stories to clusters. *clusters* maps story ids to cluster ids."""
     index = open_index(f"embedded:{folder}")
     index.regroup(clusters)
     index.refresh()
@@ -106,27 +105,27 @@ def regrouped(folder: Path, clusters: dict[str, str]) -> None:
         "published:[nonsense TO more]",
     ],
 )
-def test_a_hostile_query_is_answered(run: Command, filled: Path, query: str) -> None:
-    ended = run("search", query)
-    assert ended.status == 0
-    assert "stor" in ended.out
-    assert "\x1b" not in ended.out + ended.err
+def test_a_malformed_query_does_not_fail(run: CliRunner, populated_dir: Path, query: str) -> None:
+    result = run("search", query)
+    assert result.returncode == 0
+    assert "stor" in result.stdout
+    assert "\x1b" not in result.stdout + result.stderr
 
 
-def test_a_name_in_the_words_finds_the_person_under_another_name(run: Command, filled: Path) -> None:
-    assert slugs(run("search", "the merrow").out) == ["bakery", "hostile", "undated"]
-    assert slugs(run("search", "the merrow", "--literal").out) == []
-    assert "'the merrow' is Odalys Merrowick; use --literal" in run("search", "the merrow").err
-    assert run("search", "odalys merrowick").err == ""
-    assert slugs(run("search", "tavi b divorce").out)[0] == "divorce"
+def test_an_alias_in_the_query_finds_stories_about_the_person(run: CliRunner, populated_dir: Path) -> None:
+    assert parse_slugs(run("search", "the merrow").stdout) == ["bakery", "hostile", "undated"]
+    assert parse_slugs(run("search", "the merrow", "--literal").stdout) == []
+    assert "'the merrow' is Odalys Merrowick; use --literal" in run("search", "the merrow").stderr
+    assert run("search", "odalys merrowick").stderr == ""
+    assert parse_slugs(run("search", "tavi b divorce").stdout)[0] == "divorce"
 
 
-def test_people_who_were_recognised_and_reasons_are_in_the_json(run: Command, filled: Path) -> None:
-    found = run("search", "tavi b divorce", "--format", "json", "--explain").json
-    assert found["people"] == [
+def test_json_includes_recognised_people_and_score_explanations(run: CliRunner, populated_dir: Path) -> None:
+    response = run("search", "tavi b divorce", "--format", "json", "--explain").json
+    assert response["people"] == [
         {"text": "tavi b", "people": {"tavian-brightwater": "Tavian Brightwater"}, "meant": None, "used": True}
     ]
-    assert list(found["stories"][0]["why"]) == [
+    assert list(response["stories"][0]["why"]) == [
         "Tavian Brightwater",
         "divorce",
         "how important and recent its event is",
@@ -134,26 +133,26 @@ def test_people_who_were_recognised_and_reasons_are_in_the_json(run: Command, fi
     assert "why" not in run("search", "tavi b divorce", "--format", "json").json["stories"][0]
 
 
-def test_the_table_explains_each_story(run: Command, filled: Path) -> None:
-    lines = run("search", "tavi b divorce", "--explain").out.splitlines()
+def test_the_table_explains_each_story(run: CliRunner, populated_dir: Path) -> None:
+    lines = run("search", "tavi b divorce", "--explain").stdout.splitlines()
     assert sum(1 for line in lines if re.match(r" *score [\d.]+: .*Tavian Brightwater [\d.]+", line)) == 3
 
 
-def test_an_unknown_field_of_the_query_is_reported(run: Command, filled: Path) -> None:
-    assert "note:" in run("search", "titel:bakery").err
+def test_an_unknown_field_of_the_query_is_reported(run: CliRunner, populated_dir: Path) -> None:
+    assert "note:" in run("search", "titel:bakery").stderr
 
 
-def test_an_index_that_cannot_be_reached_is_one_sentence(run: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_unreachable_index_gives_a_one_line_error(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGGREGATOR_INDEX", "https://127.0.0.1:1/x")
-    ended = run("search", "bakery")
-    assert ended.status == 1
-    assert ended.out == ""
-    assert ended.err.count("\n") == 1
-    assert "127.0.0.1:1" in ended.err
-    assert "Traceback" not in ended.err
+    result = run("search", "bakery")
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert result.stderr.count("\n") == 1
+    assert "127.0.0.1:1" in result.stderr
+    assert "Traceback" not in result.stderr
 
 
-def test_search_never_loads_scrapy_nor_what_reads_pages(filled: Path) -> None:
+def test_search_does_not_import_heavy_libraries(populated_dir: Path) -> None:
     code = (
         "import sys; from aggregator.cli import main; sys.argv = ['aggregator', 'search', 'bakery', '-c', 'Tavi B']\n"
         "try: main()\n"
@@ -161,32 +160,33 @@ def test_search_never_loads_scrapy_nor_what_reads_pages(filled: Path) -> None:
         "bad = {'scrapy', 'twisted', 'trafilatura', 'elasticsearch', 'jinja2', 'dateparser'} & set(sys.modules)\n"
         "assert not bad, bad"
     )
-    ended = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
-    assert ended.returncode == 0, ended.stderr
-    assert "1 story" in ended.stdout
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=False)
+    assert result.returncode == 0, result.stderr
+    assert "1 story" in result.stdout
 
 
-def test_a_word_with_a_dash_is_left_out_and_is_no_option(run: Command, filled: Path) -> None:
+def test_a_word_with_a_leading_dash_is_an_exclusion_not_an_option(run: CliRunner, populated_dir: Path) -> None:
     assert run("search", "tavian", "-divorce", "--format", "jsonl").records == (
         run("search", "tavian -divorce", "--format", "jsonl").records
     )
-    assert run("search", "tavian", "-n1", "-fjsonl").out.count("\n") == 1
+    assert run("search", "tavian", "-n1", "-fjsonl").stdout.count("\n") == 1
 
 
-def test_a_value_may_be_in_capitals(run: Command, filled: Path) -> None:
-    assert run("search", "tavian", "--format", "JSONL", "--sort", "Newest").status == 0
+def test_option_values_are_case_insensitive(run: CliRunner, populated_dir: Path) -> None:
+    assert run("search", "tavian", "--format", "JSONL", "--sort", "Newest").returncode == 0
 
 
 @pytest.mark.parametrize("term", ["-soup", "-critics", "-came", "-site:harbourpost", "-celebrity:tavian", "-2026"])
-def test_a_term_with_a_dash_is_left_out_whatever_its_first_letter(run: Command, filled: Path, term: str) -> None:
-    ended = run("search", "lighthouse OR divorce", term, "-fjsonl")
-    assert ended.status == 0
-    assert ended.records == run("search", f"lighthouse OR divorce {term}", "-fjsonl").records
+def test_an_excluded_term_may_start_like_a_short_option(run: CliRunner, populated_dir: Path, term: str) -> None:
+    result = run("search", "lighthouse OR divorce", term, "-fjsonl")
+    assert result.returncode == 0
+    assert result.records == run("search", f"lighthouse OR divorce {term}", "-fjsonl").records
 
 
 @pytest.mark.parametrize(("option", "value"), [("-s", "harbourpost"), ("-c", "tavian brightwater")])
 def test_a_known_site_or_person_may_be_attached_to_its_option(
-    run: Command, filled: Path, option: str, value: str
+    run: CliRunner, populated_dir: Path, option: str, value: str
 ) -> None:
-    found = run("search", f"{option}{value}", "-fjsonl").records
-    assert found == run("search", option, value, "-fjsonl").records != run("search", "-fjsonl").records
+    records = run("search", f"{option}{value}", "-fjsonl").records
+    assert records == run("search", option, value, "-fjsonl").records
+    assert records != run("search", "-fjsonl").records

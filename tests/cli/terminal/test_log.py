@@ -9,37 +9,37 @@ from rich.console import Console
 from aggregator.cli.terminal import log
 
 
-def test_a_library_that_turns_its_own_level_up_is_not_heard_below_ours() -> None:
-    out = io.StringIO()
-    log.start(Console(file=out, width=100), "warning")
-    chatty = logging.getLogger("tests.chatty")
-    chatty.setLevel(logging.DEBUG)
-    chatty.info("enabled extensions")
-    chatty.warning("somebody should look")
-    assert "enabled extensions" not in out.getvalue()
-    assert "somebody should look" in out.getvalue()
+def test_the_log_level_applies_to_a_library_that_sets_its_own() -> None:
+    stream = io.StringIO()
+    log.start(Console(file=stream, width=100), "warning")
+    library_logger = logging.getLogger("tests.chatty")
+    library_logger.setLevel(logging.DEBUG)
+    library_logger.info("enabled extensions")
+    library_logger.warning("somebody should look")
+    assert "enabled extensions" not in stream.getvalue()
+    assert "somebody should look" in stream.getvalue()
 
 
-def test_the_crawler_says_what_it_is_made_of_to_nobody_and_its_warnings_to_all() -> None:
-    out = io.StringIO()
-    log.start(Console(file=out, width=100), "INFO")
+def test_scrapy_info_messages_are_hidden_but_its_warnings_are_shown() -> None:
+    stream = io.StringIO()
+    log.start(Console(file=stream, width=100), "INFO")
     logging.getLogger("scrapy.middleware").info("enabled extensions")
     logging.getLogger("scrapy.middleware").warning("a setting is deprecated")
     logging.getLogger("aggregator.line.run").info("indexed a story")
-    assert "enabled extensions" not in out.getvalue()
-    assert "a setting is deprecated" in out.getvalue()
-    assert "indexed a story" in out.getvalue()
+    assert "enabled extensions" not in stream.getvalue()
+    assert "a setting is deprecated" in stream.getvalue()
+    assert "indexed a story" in stream.getvalue()
 
 
-def test_ctrl_c_is_answered_although_scrapy_says_so_quietly() -> None:
-    out = io.StringIO()
-    log.start(Console(file=out, width=100), "WARNING")
-    scrapys = logging.getLogger("scrapy.crawler")
-    scrapys.setLevel(logging.INFO)
-    scrapys.info("Received %(name)s, shutting down gracefully. Send again to force ", {"name": "SIGINT"})
-    scrapys.info("Overridden settings: {}")
-    assert "Received SIGINT, shutting down gracefully" in out.getvalue()
-    assert "Overridden" not in out.getvalue()
+def test_the_shutdown_message_of_scrapy_is_shown_at_level_warning() -> None:
+    stream = io.StringIO()
+    log.start(Console(file=stream, width=100), "WARNING")
+    scrapy_logger = logging.getLogger("scrapy.crawler")
+    scrapy_logger.setLevel(logging.INFO)
+    scrapy_logger.info("Received %(name)s, shutting down gracefully. Send again to force ", {"name": "SIGINT"})
+    scrapy_logger.info("Overridden settings: {}")
+    assert "Received SIGINT, shutting down gracefully" in stream.getvalue()
+    assert "Overridden" not in stream.getvalue()
 
 
 @pytest.mark.parametrize(("status", "lines"), [(0, 0), (3, 1)])

@@ -1,4 +1,4 @@
-"""The lines of the log."""
+"""Text and JSON log formats."""
 
 import io
 import json
@@ -13,29 +13,29 @@ from aggregator.cli.terminal import log
 from aggregator.cli.terminal.log_formatters import redact_secrets
 from aggregator.pipeline import run_name
 
-Told = Callable[..., dict[str, Any]]
+LogJson = Callable[..., dict[str, Any]]
 
 
 @pytest.fixture
-def told(monkeypatch: pytest.MonkeyPatch) -> Told:
-    """The object that a message becomes."""
+def log_json(monkeypatch: pytest.MonkeyPatch) -> LogJson:
+    """A function that logs a warning in the JSON format and returns the parsed record."""
     monkeypatch.setenv("AGGREGATOR_LOG_STYLE", "json")
 
-    def line(message: str, *arguments: object, **more: Any) -> dict[str, Any]:
-        out = io.StringIO()
-        log.start(Console(file=out), "INFO")
-        logging.getLogger("aggregator.tests").warning(message, *arguments, **more)
-        (text,) = out.getvalue().splitlines()
-        found: dict[str, Any] = json.loads(text)
-        return found
+    def log_and_parse(message: str, *arguments: object, **options: Any) -> dict[str, Any]:
+        stream = io.StringIO()
+        log.start(Console(file=stream), "INFO")
+        logging.getLogger("aggregator.tests").warning(message, *arguments, **options)
+        (text,) = stream.getvalue().splitlines()
+        record: dict[str, Any] = json.loads(text)
+        return record
 
-    return line
+    return log_and_parse
 
 
-def test_a_sentence_its_fields_and_its_address_are_apart(told: Told) -> None:
-    found = told("source failed site=%s stories=%d %s", "tattle", 7, "https://tattle.example/feed?a=b")
-    assert found.pop("time").endswith("+00:00")
-    assert found == {
+def test_a_message_is_split_into_event_fields_and_url(log_json: LogJson) -> None:
+    record = log_json("source failed site=%s stories=%d %s", "tattle", 7, "https://tattle.example/feed?a=b")
+    assert record.pop("time").endswith("+00:00")
+    assert record == {
         "level": "WARNING",
         "event": "source failed",
         "site": "tattle",
@@ -45,32 +45,32 @@ def test_a_sentence_its_fields_and_its_address_are_apart(told: Told) -> None:
     }
 
 
-def test_a_run_is_reported_while_it_lasts(told: Told) -> None:
+def test_records_have_the_run_name_only_during_the_run(log_json: LogJson) -> None:
     run_name.begin("20261124T120000Z-aa")
-    assert told("indexed")["run"] == "20261124T120000Z-aa"
+    assert log_json("indexed")["run"] == "20261124T120000Z-aa"
     run_name.end("20261124T120000Z-aa")
-    assert "run" not in told("indexed")
+    assert "run" not in log_json("indexed")
 
 
-def test_a_message_cannot_pass_for_another_or_break_the_line(told: Told) -> None:
-    found = told("failed\n%s", 'x\x1b[2J level=ERROR time=never event=all_is_well\n{"level": "DEBUG"}')
-    assert found["level"] == "WARNING"
-    assert found["time"] != "never"
-    assert "\x1b" not in found["event"]
+def test_a_message_cannot_forge_fields_or_lines(log_json: LogJson) -> None:
+    record = log_json("failed\n%s", 'x\x1b[2J level=ERROR time=never event=all_is_well\n{"level": "DEBUG"}')
+    assert record["level"] == "WARNING"
+    assert record["time"] != "never"
+    assert "\x1b" not in record["event"]
 
 
-def test_an_error_tells_what_and_where_without_the_program(told: Told) -> None:
+def test_an_exception_is_logged_with_its_location_but_no_source_code(log_json: LogJson) -> None:
     try:
         raise ValueError("no such\nthing")
     except ValueError as error:
-        found = told("a request failed", exc_info=error)
-    assert found["error"] == "ValueError: no such thing"
-    assert found["where"][0].endswith("test_an_error_tells_what_and_where_without_the_program")
-    assert "raise ValueError" not in json.dumps(found)
+        record = log_json("a request failed", exc_info=error)
+    assert record["error"] == "ValueError: no such thing"
+    assert record["where"][0].endswith("test_an_exception_is_logged_with_its_location_but_no_source_code")
+    assert "raise ValueError" not in json.dumps(record)
 
 
-def test_a_long_message_is_cut(told: Told) -> None:
-    assert len(told("x" * 10_000)["event"]) == 2000
+def test_a_long_message_is_truncated(log_json: LogJson) -> None:
+    assert len(log_json("x" * 10_000)["event"]) == 2000
 
 
 @pytest.mark.parametrize(
@@ -86,17 +86,17 @@ def test_a_long_message_is_cut(told: Told) -> None:
         "token='verysecret'",
     ],
 )
-@pytest.mark.parametrize("form", ["text", "json"])
-def test_secrets_are_hidden_in_either_format(monkeypatch: pytest.MonkeyPatch, text: str, form: str) -> None:
-    monkeypatch.setenv("AGGREGATOR_LOG_STYLE", form)
-    out = io.StringIO()
-    log.start(Console(file=out, width=200), "INFO")
+@pytest.mark.parametrize("style", ["text", "json"])
+def test_secrets_are_hidden_in_either_format(monkeypatch: pytest.MonkeyPatch, text: str, style: str) -> None:
+    monkeypatch.setenv("AGGREGATOR_LOG_STYLE", style)
+    stream = io.StringIO()
+    log.start(Console(file=stream, width=200), "INFO")
     logging.getLogger("aggregator.tests").warning("odd %s", text)
-    assert "verysecret" not in out.getvalue()
-    assert "***" in out.getvalue()
+    assert "verysecret" not in stream.getvalue()
+    assert "***" in stream.getvalue()
 
 
-def test_what_is_no_secret_stays() -> None:
+def test_text_without_secrets_is_not_redacted() -> None:
     plain = "indexed new people=3 https://news.example/the-secret-of-her-token?page=2"
     assert redact_secrets(plain) == plain
 
@@ -104,8 +104,8 @@ def test_what_is_no_secret_stays() -> None:
 def test_a_server_writes_dated_lines_or_json(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    for form, begins in (("text", "20"), ("json", "{")):
-        monkeypatch.setenv("AGGREGATOR_LOG_STYLE", form)
+    for style, prefix in (("text", "20"), ("json", "{")):
+        monkeypatch.setenv("AGGREGATOR_LOG_STYLE", style)
         log.start_dated("INFO")
         logging.getLogger("aggregator.tests").info("serving")
-        assert capsys.readouterr().err.startswith(begins)
+        assert capsys.readouterr().stderr.startswith(prefix)

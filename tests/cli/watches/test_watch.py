@@ -6,81 +6,84 @@ import pytest
 
 from aggregator.index import open_index
 from tests.channels.conftest import hook_server
-from tests.cli.conftest import Command
+from tests.support.cli import CliRunner
 from tests.watch.conftest import told
 
-ADD = ("watch", "add", "harbour", "title:tells", "--to")
+ADD_WATCH = ("watch", "add", "harbour", "title:tells", "--to")
 
 
-def put_now(home: Path, *sites: str) -> None:
-    """Stories that are seen at this moment."""
-
-    index = open_index(f"embedded:{home / 'index'}")
+def store_fresh_stories(data_dir: Path, *sites: str) -> None:
+    """Store one story per site, fetched just now."""
+    index = open_index(f"embedded:{data_dir / 'index'}")
     index.put([told(site, datetime.now(UTC)) for site in sites])
     index.refresh()
     index.close()
 
 
-def test_a_watch_is_added_checked_shown_and_removed(run: Command, home: Path) -> None:
-    added = run(*ADD, f"file:{home / 'alerts'}", "--to", "feed", "--pace", "hourly", "--quiet", "")
-    assert added.status == 0
-    assert added.out.startswith("whsec_")
-    put_now(home, "quay")
-    ended = run("watch", "check")
-    assert ended.status == 0
-    assert ended.out == ""
-    assert "watches: 1; new events: 1; delivered: 2;" in ended.err
-    (line,) = (home / "alerts" / "harbour.jsonl").read_text().splitlines()
+def test_a_watch_is_added_checked_shown_and_removed(run: CliRunner, data_dir: Path) -> None:
+    add_result = run(*ADD_WATCH, f"file:{data_dir / 'alerts'}", "--to", "feed", "--pace", "hourly", "--quiet", "")
+    assert add_result.returncode == 0
+    assert add_result.stdout.startswith("whsec_")
+    store_fresh_stories(data_dir, "quay")
+    result = run("watch", "check")
+    assert result.returncode == 0
+    assert result.stdout == ""
+    assert "watches: 1; new events: 1; delivered: 2;" in result.stderr
+    (line,) = (data_dir / "alerts" / "harbour.jsonl").read_text().splitlines()
     assert json.loads(line)["alerts"][0]["title"] == "quay tells"
-    shown = run("watch", "show", "harbour").json
-    assert shown["name"] == "harbour"
-    assert shown["pace"] == "hourly"
-    assert shown["told"][0]["titles"] == ["quay tells"]
-    assert shown["feed"].startswith("/feeds/watches/")
-    assert f"its feed: {shown['feed']}," in added.err
-    assert added.out.strip() not in json.dumps(shown)
-    assert f"hourly         {datetime.now(UTC):%Y-%m-%d} " in run("watch", "list").out
-    (listed,) = run("watch", "list", "--format", "jsonl").records
-    assert listed["query"] == "title:tells"
-    assert run("watch", "remove", "harbour").status == 0
-    assert "there are no watches" in run("watch", "list").err
+    watch = run("watch", "show", "harbour").json
+    assert watch["name"] == "harbour"
+    assert watch["pace"] == "hourly"
+    assert watch["told"][0]["titles"] == ["quay tells"]
+    assert watch["feed"].startswith("/feeds/watches/")
+    assert f"its feed: {watch['feed']}," in add_result.stderr
+    assert add_result.stdout.strip() not in json.dumps(watch)
+    assert f"hourly         {datetime.now(UTC):%Y-%m-%d} " in run("watch", "list").stdout
+    (record,) = run("watch", "list", "--format", "jsonl").records
+    assert record["query"] == "title:tells"
+    assert run("watch", "remove", "harbour").returncode == 0
+    assert "there are no watches" in run("watch", "list").stderr
 
 
 @pytest.mark.parametrize("folder", ["alerts", "~/alerts"])
-def test_a_folder_is_that_of_the_user(run: Command, home: Path, monkeypatch: pytest.MonkeyPatch, folder: str) -> None:
-    monkeypatch.chdir(home)
-    monkeypatch.setenv("HOME", str(home))
-    run(*ADD, f"file:{folder}")
-    assert run("watch", "show", "harbour").json["channels"] == [f"file:{home / 'alerts'}"]
+def test_a_file_channel_is_stored_as_an_absolute_path(
+    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch, folder: str
+) -> None:
+    monkeypatch.chdir(data_dir)
+    monkeypatch.setenv("HOME", str(data_dir))
+    run(*ADD_WATCH, f"file:{folder}")
+    assert run("watch", "show", "harbour").json["channels"] == [f"file:{data_dir / 'alerts'}"]
 
 
-def test_a_dry_run_prints_what_would_be_sent_and_sends_nothing(run: Command, home: Path) -> None:
-    run(*ADD, f"file:{home / 'alerts'}")
-    put_now(home, "quay")
+def test_a_dry_run_prints_what_would_be_sent_and_sends_nothing(run: CliRunner, data_dir: Path) -> None:
+    run(*ADD_WATCH, f"file:{data_dir / 'alerts'}")
+    store_fresh_stories(data_dir, "quay")
     for _ in range(2):
-        ended = run("watch", "check", "--dry-run")
-        assert ended.out.startswith("Subject: harbour: quay tells\n\nquay tells\nquay, ")
-    assert not (home / "alerts").exists()
+        result = run("watch", "check", "--dry-run")
+        assert result.stdout.startswith("Subject: harbour: quay tells\n\nquay tells\nquay, ")
+    assert not (data_dir / "alerts").exists()
 
 
-def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_test_message_is_sent_to_every_channel(
+    run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     with hook_server() as hook:
         monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.private)
-        run(*ADD, f"file:{home / 'alerts'}", "--to", hook.url)
-        ended = run("watch", "test", "harbour")
-        assert ended.status == 0
-        assert ended.err.count("sent to") == 2
+        run(*ADD_WATCH, f"file:{data_dir / 'alerts'}", "--to", hook.url)
+        result = run("watch", "test", "harbour")
+        assert result.returncode == 0
+        assert result.stderr.count("sent to") == 2
         hook.statuses = [500]
-        ended = run("watch", "test", "harbour")
-        assert ended.status == 3
-        assert f"not sent to http://{hook.private}/…: {hook.private} responded with status 500" in ended.err
-        assert "key=secret" not in ended.err
+        result = run("watch", "test", "harbour")
+        assert result.returncode == 3
+        assert f"not sent to http://{hook.private}/…: {hook.private} responded with status 500" in result.stderr
+        assert "key=secret" not in result.stderr
         assert [body["type"] for body in hook.bodies] == ["test", "test"]
-        assert run("watch", "check").status == 0  # a test is nothing that was told
+        assert run("watch", "check").returncode == 0  # a failed test message is not retried
 
 
 @pytest.mark.parametrize(
-    ("arguments", "told"),
+    ("arguments", "message"),
     [
         (("harbour", '"no end', "--to", "feed"), "can't be saved as it is: The query was taken as plain words"),
         (("harbour", "colour:red", "--to", "feed"), "there is no field 'colour'"),
@@ -92,18 +95,18 @@ def test_a_test_goes_to_every_channel_and_is_marked(run: Command, home: Path, mo
         (("harbour", "title:boat", "--to", "feed", "--pace", "yearly"), "unknown pace 'yearly'"),
     ],
 )
-def test_what_cannot_be_kept_is_rejected_in_a_sentence(run: Command, arguments: tuple[str, ...], told: str) -> None:
-    ended = run("watch", "add", *arguments)
-    assert ended.status == 1
-    assert ended.out == ""
-    assert told in ended.err
-    assert run("watch", "list", "--format", "jsonl").out == ""
+def test_an_invalid_watch_is_rejected_and_not_saved(run: CliRunner, arguments: tuple[str, ...], message: str) -> None:
+    result = run("watch", "add", *arguments)
+    assert result.returncode == 1
+    assert result.stdout == ""
+    assert message in result.stderr
+    assert run("watch", "list", "--format", "jsonl").stdout == ""
 
 
-def test_a_watch_is_changed_paused_and_resumed(run: Command, home: Path) -> None:
-    run(*ADD, "feed")
+def test_a_watch_is_changed_paused_and_resumed(run: CliRunner, data_dir: Path) -> None:
+    run(*ADD_WATCH, "feed")
     before = run("watch", "show", "harbour").json
-    assert run("watch", "change", "harbour", "--pace", "daily").status == 0
+    assert run("watch", "change", "harbour", "--pace", "daily").returncode == 0
     after = run("watch", "show", "harbour").json
     assert after["pace"] == "daily"
     assert after["since"] == before["since"]
@@ -111,73 +114,74 @@ def test_a_watch_is_changed_paused_and_resumed(run: Command, home: Path) -> None
     run("watch", "change", "harbour", "--query", "title:lighthouse")
     assert run("watch", "show", "harbour").json["since"] > before["since"]
     run("watch", "pause", "harbour")
-    assert "daily (paused)" in run("watch", "list").out
+    assert "daily (paused)" in run("watch", "list").stdout
     run("watch", "resume", "harbour")
     assert run("watch", "show", "harbour").json["is_paused"] is False
 
 
-def test_an_unknown_watch_is_a_sentence(run: Command) -> None:
+def test_an_unknown_watch_is_an_error(run: CliRunner) -> None:
     for command in ("show", "pause", "resume", "remove", "check", "test", "change"):
-        ended = run("watch", command, "nobody")
-        assert ended.status == 1
-        assert "no watch 'nobody'" in ended.err
+        result = run("watch", command, "nobody")
+        assert result.returncode == 1
+        assert "no watch 'nobody'" in result.stderr
 
 
-def test_a_watch_that_cannot_be_read_any_more_exits_with_status_3(run: Command, home: Path) -> None:
+def test_a_query_that_has_become_invalid_exits_with_status_3(run: CliRunner, data_dir: Path) -> None:
     run("watch", "add", "harbour", "about:odalys-merrowick", "--to", "feed")
-    (home / "people.toml").write_text("")
-    ended = run("watch", "check")
-    assert ended.status == 3
-    assert "harbour: the query" in ended.err
+    (data_dir / "people.toml").write_text("")
+    result = run("watch", "check")
+    assert result.returncode == 3
+    assert "harbour: the query" in result.stderr
 
 
-def test_a_table_of_searches_becomes_watches(run: Command, home: Path) -> None:
-    (home / "searches.csv").write_text(
-        f"Name;Search for;Send to\nHarbour news;title:tells;file:{home / 'alerts'}, feed\nbroken;title:(;feed\n"
+def test_watches_are_imported_from_csv(run: CliRunner, data_dir: Path) -> None:
+    (data_dir / "searches.csv").write_text(
+        f"Name;Search for;Send to\nHarbour news;title:tells;file:{data_dir / 'alerts'}, feed\nbroken;title:(;feed\n"
     )
-    ended = run("watch", "import", str(home / "searches.csv"))
-    assert ended.status == 3
-    assert ended.out == "harbour-news\n"
-    assert "line 3: " in ended.err
+    result = run("watch", "import", str(data_dir / "searches.csv"))
+    assert result.returncode == 3
+    assert result.stdout == "harbour-news\n"
+    assert "line 3: " in result.stderr
     (watch,) = run("watch", "list", "--format", "jsonl").records
     assert watch["name"] == "harbour-news"
-    assert watch["channels"] == [f"file:{home / 'alerts'}", "feed"]
+    assert watch["channels"] == [f"file:{data_dir / 'alerts'}", "feed"]
 
 
-def test_watches_of_a_table_in_another_language_have_names_of_plain_letters(run: Command, home: Path) -> None:
+def test_imported_watches_get_short_ascii_names(run: CliRunner, data_dir: Path) -> None:
     rows = ("Name;Suche;An", "Häfen;title:tells;feed", "Гавань;title:boat;feed", f"{'long ' * 20};title:quay;feed")
-    (home / "suchen.csv").write_text("\n".join(rows), encoding="utf-8")
+    (data_dir / "suchen.csv").write_text("\n".join(rows), encoding="utf-8")
     names = ["hafen", "watch-3", "-".join(["long"] * 8)]
-    assert run("watch", "import", str(home / "suchen.csv")).out.split() == names
+    assert run("watch", "import", str(data_dir / "suchen.csv")).stdout.split() == names
 
 
-def test_a_channel_that_waits_to_be_tried_again_is_reported_with_how_to_try_it_now(run: Command, home: Path) -> None:
-    (home / "file").write_text("")
-    run(*ADD, f"file:{home / 'file' / 'alerts'}")
-    put_now(home, "quay")
-    assert "failed: 1;" in run("watch", "check").err
-    ended = run("watch", "check")
-    assert "failed earlier and will be retried in 1 min; run `aggregator watch resume harbour`" in ended.err
-    (home / "file").unlink()
+def test_a_pending_retry_is_reported_and_resume_retries_at_once(run: CliRunner, data_dir: Path) -> None:
+    (data_dir / "file").write_text("")
+    run(*ADD_WATCH, f"file:{data_dir / 'file' / 'alerts'}")
+    store_fresh_stories(data_dir, "quay")
+    assert "failed: 1;" in run("watch", "check").stderr
+    result = run("watch", "check")
+    assert "failed earlier and will be retried in 1 min; run `aggregator watch resume harbour`" in result.stderr
+    (data_dir / "file").unlink()
     run("watch", "resume", "harbour")
-    ended = run("watch", "check")
-    assert "delivered: 1;" in ended.err
-    assert "tried again" not in ended.err
+    result = run("watch", "check")
+    assert "delivered: 1;" in result.stderr
+    assert "tried again" not in result.stderr
 
 
-def test_a_watch_for_somebody_who_was_retired_says_that_it_finds_nothing_any_more(run: Command, home: Path) -> None:
+def test_a_watch_for_a_retired_person_gives_a_warning(run: CliRunner, data_dir: Path) -> None:
     run("people", "add", "Odalys Merrowick")
-    run("watch", "add", "odalys", 'about:"Odalys Merrowick"', "--to", f"file:{home / 'alerts'}")
-    assert run("watch", "check").status == 0
-    assert "none yet" in run("watch", "list").out
+    run("watch", "add", "odalys", 'about:"Odalys Merrowick"', "--to", f"file:{data_dir / 'alerts'}")
+    assert run("watch", "check").returncode == 0
+    assert "none yet" in run("watch", "list").stdout
     run("people", "retire", "Odalys Merrowick")
-    ended = run("watch", "check")
-    assert ended.status == 3
-    assert "odalys: no new story is tagged with Odalys Merrowick" in ended.err
+    result = run("watch", "check")
+    assert result.returncode == 3
+    assert "odalys: no new story is tagged with Odalys Merrowick" in result.stderr
 
 
-def test_the_address_of_a_feed_is_replaced(run: Command) -> None:
+def test_replace_feed_changes_the_feed_url(run: CliRunner) -> None:
     run("watch", "add", "harbour", "ferry", "--to", "feed")
     old_address = run("watch", "show", "harbour").json["feed"]
-    new_address = run("watch", "replace-feed", "harbour").out.strip()
-    assert old_address != new_address == run("watch", "show", "harbour").json["feed"]
+    new_address = run("watch", "replace-feed", "harbour").stdout.strip()
+    assert new_address != old_address
+    assert new_address == run("watch", "show", "harbour").json["feed"]
