@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
+from tests.support.newsroom import PEOPLE
 
 
 @pytest.fixture(autouse=True)
@@ -30,7 +31,7 @@ def _use_small_gazetteer(small_gazetteer: None) -> None:
 def data_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The folder of an empty index, the archive, the digests and a people file with invented celebrities."""
     people = tmp_path / "people.toml"
-    people.write_text(newsroom.PEOPLE, encoding="utf-8")
+    people.write_text(PEOPLE, encoding="utf-8")
     monkeypatch.setenv("AGGREGATOR_INDEX", f"embedded:{tmp_path / 'index'}")
     monkeypatch.setenv("AGGREGATOR_ARCHIVE_DIR", str(tmp_path / "archive"))
     monkeypatch.setenv("AGGREGATOR_DIGEST_DIR", str(tmp_path / "digests"))
@@ -49,7 +50,7 @@ def run(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> CliRunner:
 def sample_index_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of an index with the sample stories. Tests must copy it before they write to it."""
     folder = tmp_path_factory.mktemp("sample-index")
-    newsroom.fill(folder, make_cli_stories())
+    fill_index(folder, make_cli_stories())
     return folder
 
 

@@ -10,8 +10,8 @@ import pytest
 from aggregator.claims.stage import label_story
 from aggregator.index import open_index
 from aggregator.model import Claim, Story
-from tests.newsroom import story
 from tests.support.cli import CliRunner
+from tests.support.newsroom import make_full_story
 
 TITLE = "Odalys Merrowick Is Engaged to Tavian Brightwater"
 SENTENCE = "Odalys Merrowick is engaged to Tavian Brightwater, a source tells Us Weekly."
@@ -26,15 +26,15 @@ PAGE = f"""<!doctype html><html lang="en"><head><title>{TITLE}</title>
 <blockquote class="instagram-media"><p><a href="https://www.instagram.com/p/1/">{POST}</a></p>
 <p>A post shared by Odalys Merrowick (@odalys)</p></blockquote></article></body></html>"""
 LABELLED = replace(
-    label_story(story("engaged", title=TITLE, body=f"{SENTENCE}\n\n{BACKGROUND}")),
+    label_story(make_full_story("engaged", title=TITLE, body=f"{SENTENCE}\n\n{BACKGROUND}")),
     extra_text=POST,
     body_doubt="much shorter than the second opinion",
 )
 
 
-def store_story(data_dir: Path, new_story: Story) -> None:
+def store_story(data_dir: Path, story: Story) -> None:
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
-        index.put([new_story])
+        index.put([story])
 
 
 def list_commands(story_id: str) -> list[tuple[str, ...]]:
@@ -49,9 +49,9 @@ def test_a_label_comes_with_its_outlet_and_sentence(run: CliRunner, data_dir: Pa
     assert output.count("Unnamed source") == 1
 
 
-@pytest.mark.parametrize("arguments", list_commands(story().id))
+@pytest.mark.parametrize("arguments", list_commands(make_full_story().id))
 def test_an_old_verdict_is_never_shown(run: CliRunner, data_dir: Path, arguments: tuple[str, ...]) -> None:
-    store_story(data_dir, replace(story(), main_claim=Claim("confirmed", "seen")))
+    store_story(data_dir, replace(make_full_story(), main_claim=Claim("confirmed", "seen")))
     output = run(*arguments).stdout.lower()
     assert "opens a bakery" in output
     assert not [words for words in ("confirmed", "seen in public", "on the record", "had it first") if words in output]

@@ -1,4 +1,4 @@
-"""The manifests: as Kubernetes wants them, hardened, and of one mind."""
+"""The Kubernetes manifests are valid, hardened and consistent."""
 
 import re
 import shlex
@@ -17,34 +17,38 @@ from aggregator.config import Config
 from aggregator.web import monitor
 
 FOLDER = Path(__file__).parents[2] / "deploy" / "kubernetes"
-OLDEST, NEWEST = "1.30", "1.36"
+OLDEST_VERSION, NEWEST_VERSION = "1.30", "1.36"
 FILES = sorted(FOLDER.glob("*.yaml"))
-DOCUMENTS: list[dict[str, Any]] = [one for path in FILES for one in yaml.safe_load_all(path.read_text())]
-NAMED = [pytest.param(one, id=f"{one['kind']}-{one['metadata']['name']}") for one in DOCUMENTS]
+DOCUMENTS: list[dict[str, Any]] = [document for path in FILES for document in yaml.safe_load_all(path.read_text())]
+DOCUMENT_PARAMS = [
+    pytest.param(document, id=f"{document['kind']}-{document['metadata']['name']}") for document in DOCUMENTS
+]
 
 
-def pods() -> Iterator[Any]:
-    """The templates of pods, by what makes them."""
-    for one in DOCUMENTS:
-        spec = one.get("spec", {})
+def list_pod_templates() -> Iterator[Any]:
+    """Yield each pod template as a test parameter, named after its workload."""
+    for document in DOCUMENTS:
+        spec = document.get("spec", {})
         template = spec.get("jobTemplate", {}).get("spec", spec).get("template")
         if template:
-            yield pytest.param(template, id=one["metadata"]["name"])
+            yield pytest.param(template, id=document["metadata"]["name"])
 
 
-PODS = [*pods()]
+PODS = [*list_pod_templates()]
 
 
-@pytest.mark.parametrize("version", [OLDEST, NEWEST])
-@pytest.mark.parametrize("document", NAMED)
-def test_kubernetes_takes_it(document: dict[str, Any], version: str) -> None:
+@pytest.mark.parametrize("version", [OLDEST_VERSION, NEWEST_VERSION])
+@pytest.mark.parametrize("document", DOCUMENT_PARAMS)
+def test_the_manifest_matches_the_kubernetes_schema(document: dict[str, Any], version: str) -> None:
     kubernetes_validate.validate(document, version, strict=True)
 
 
-def test_all_but_the_namespace_are_in_it() -> None:
-    (space,) = (one["metadata"]["name"] for one in DOCUMENTS if one["kind"] == "Namespace")
-    assert {one["metadata"]["namespace"] for one in DOCUMENTS if one["kind"] != "Namespace"} == {space}
-    assert len({(one["kind"], one["metadata"]["name"]) for one in DOCUMENTS}) == len(DOCUMENTS)
+def test_all_resources_are_in_one_namespace_and_have_unique_names() -> None:
+    (namespace,) = (document["metadata"]["name"] for document in DOCUMENTS if document["kind"] == "Namespace")
+    assert {document["metadata"]["namespace"] for document in DOCUMENTS if document["kind"] != "Namespace"} == {
+        namespace
+    }
+    assert len({(document["kind"], document["metadata"]["name"]) for document in DOCUMENTS}) == len(DOCUMENTS)
 
 
 @pytest.mark.parametrize("template", PODS)
@@ -65,45 +69,50 @@ def test_a_pod_is_hardened(template: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("template", PODS)
-def test_what_a_pod_names_there_is(template: dict[str, Any]) -> None:
-    names = {(one["kind"], one["metadata"]["name"]) for one in DOCUMENTS}
+def test_the_config_maps_and_volume_claims_of_a_pod_exist(template: dict[str, Any]) -> None:
+    names = {(document["kind"], document["metadata"]["name"]) for document in DOCUMENTS}
     for container in template["spec"]["containers"]:
-        configs = [one["configMapRef"]["name"] for one in container["envFrom"] if "configMapRef" in one]
+        configs = [source["configMapRef"]["name"] for source in container["envFrom"] if "configMapRef" in source]
         assert {("ConfigMap", name) for name in configs} <= names
-        assert "env" not in container  # what is secret comes from a Secret, what is not from the ConfigMap
-    claims = [one["persistentVolumeClaim"]["claimName"] for one in template["spec"]["volumes"] if len(one) > 1
-              and "persistentVolumeClaim" in one]  # fmt: skip
+        assert "env" not in container  # values come from the Secret or the ConfigMap
+    claims = [
+        volume["persistentVolumeClaim"]["claimName"]
+        for volume in template["spec"]["volumes"]
+        if "persistentVolumeClaim" in volume
+    ]
     assert {("PersistentVolumeClaim", name) for name in claims} <= names
 
 
-def test_no_secret_is_written_down() -> None:
-    assert not [one for one in DOCUMENTS if one["kind"] == "Secret"]
-    (config,) = (one["data"] for one in DOCUMENTS if one["kind"] == "ConfigMap")
+def test_the_manifests_contain_no_secrets() -> None:
+    assert not [document for document in DOCUMENTS if document["kind"] == "Secret"]
+    (config,) = (document["data"] for document in DOCUMENTS if document["kind"] == "ConfigMap")
     known = {f"AGGREGATOR_{name.upper()}" for name in Config.model_fields}
     assert set(config) <= known
     assert not [name for name in config if re.search("KEY|PASSWORD|BROKER|INDEX$", name)]
 
 
-def test_what_selects_pods_selects_some() -> None:
+def test_every_selector_matches_a_pod() -> None:
     labels = [template.values[0]["metadata"]["labels"] for template in PODS]
-    for one in DOCUMENTS:
-        selector = one.get("spec", {}).get("selector") or {}
-        wanted = selector.get("matchLabels", selector if one["kind"] == "Service" else {})
-        if wanted:
-            assert [some for some in labels if wanted.items() <= some.items()], one["metadata"]["name"]
+    for document in DOCUMENTS:
+        selector = document.get("spec", {}).get("selector") or {}
+        required_labels = selector.get("matchLabels", selector if document["kind"] == "Service" else {})
+        if required_labels:
+            assert [pod_labels for pod_labels in labels if required_labels.items() <= pod_labels.items()], document[
+                "metadata"
+            ]["name"]
 
 
-def test_the_probes_ask_what_serve_answers() -> None:
+def test_the_probes_use_existing_routes() -> None:
     (serve,) = (template.values[0] for template in PODS if template.id == "serve")
     (container,) = serve["spec"]["containers"]
     paths = {container[probe]["httpGet"]["path"] for probe in ("startupProbe", "readinessProbe", "livenessProbe")}
     assert paths == {"/readyz", "/healthz"}
-    assert container["startupProbe"]["httpGet"]["path"] == "/healthz"  # an index that is away restarts no pod
+    assert container["startupProbe"]["httpGet"]["path"] == "/healthz"  # an index outage must not restart pods
     assert paths <= {route.path for route in monitor.router.routes}  # type: ignore[attr-defined]
 
 
 @pytest.mark.parametrize("template", PODS)
-def test_a_pod_runs_a_command_that_there_is(template: dict[str, Any]) -> None:
+def test_a_pod_runs_an_existing_command_with_valid_options(template: dict[str, Any]) -> None:
     commands: Any = typer.main.get_command(app)
     for container in template["spec"]["containers"]:
         name, *options = (
@@ -115,15 +124,17 @@ def test_a_pod_runs_a_command_that_there_is(template: dict[str, Any]) -> None:
         assert {option for option in options if option.startswith("-")} <= known
 
 
-def test_nobody_may_talk_to_anybody_unless_it_is_said() -> None:
-    policies = {one["metadata"]["name"]: one["spec"] for one in DOCUMENTS if one["kind"] == "NetworkPolicy"}
+def test_network_traffic_is_denied_by_default() -> None:
+    policies = {
+        document["metadata"]["name"]: document["spec"] for document in DOCUMENTS if document["kind"] == "NetworkPolicy"
+    }
     assert policies["nobody"] == {"podSelector": {}, "policyTypes": ["Ingress", "Egress"]}
     outside = policies["outside"]["egress"][0]["to"][0]["ipBlock"]
     assert {"10.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.168.0.0/16"} <= set(outside["except"])
 
 
 def test_serve_may_fetch_pictures_from_public_addresses() -> None:
-    (outside,) = (one["spec"] for one in DOCUMENTS if one["metadata"]["name"] == "outside")
+    (outside,) = (document["spec"] for document in DOCUMENTS if document["metadata"]["name"] == "outside")
     selector = {rule["key"]: rule["values"] for rule in outside["podSelector"]["matchExpressions"]}
     assert "serve" in selector["app.kubernetes.io/component"]
     assert {80, 443} <= {port["port"] for port in outside["egress"][0]["ports"]}
@@ -131,7 +142,7 @@ def test_serve_may_fetch_pictures_from_public_addresses() -> None:
 
 @pytest.mark.parametrize("template", PODS)
 def test_every_pod_may_reach_a_hosted_index(template: dict[str, Any]) -> None:
-    (outside,) = (one["spec"] for one in DOCUMENTS if one["metadata"]["name"] == "outside")
+    (outside,) = (document["spec"] for document in DOCUMENTS if document["metadata"]["name"] == "outside")
     labels = template["metadata"]["labels"]
     assert all(labels[rule["key"]] in rule["values"] for rule in outside["podSelector"]["matchExpressions"])
 
@@ -145,13 +156,15 @@ def test_the_documented_commands_apply_every_file_and_the_two_schedulers_separat
     assert {"crawl.yaml"} in commands
 
 
-@pytest.mark.parametrize(("statuses", "ended"), [("0 0", 0), ("3 3", 0), ("1 0", 1), ("3 1", 1)])
-def test_a_site_that_failed_does_not_fail_the_job(tmp_path: Path, statuses: str, ended: int) -> None:
+@pytest.mark.parametrize(("statuses", "expected"), [("0 0", 0), ("3 3", 0), ("1 0", 1), ("3 1", 1)])
+def test_a_site_that_failed_does_not_fail_the_job(tmp_path: Path, statuses: str, expected: int) -> None:
     (crawl,) = (template.values[0] for template in PODS if template.id == "crawl")
     (container,) = crawl["spec"]["containers"]
-    crawled, jobs = statuses.split()
+    crawl_status, job_status = statuses.split()
     program = tmp_path / "aggregator"
-    program.write_text(f'#!/bin/sh\ntest "$2" = --due || exit 9\ntest $1 = crawl && exit {crawled}\nexit {jobs}\n')
+    program.write_text(
+        f'#!/bin/sh\ntest "$2" = --due || exit 9\ntest $1 = crawl && exit {crawl_status}\nexit {job_status}\n'
+    )
     program.chmod(0o755)
     path = {"PATH": f"{tmp_path}:/usr/bin:/bin"}
-    assert subprocess.run([*container["command"], *container["args"]], env=path).returncode == ended
+    assert subprocess.run([*container["command"], *container["args"]], env=path).returncode == expected

@@ -1,4 +1,4 @@
-"""Corrections reach what was composed before them, and survive the retag job."""
+"""Corrections update existing digests, alerts and feeds, and survive the retag job."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -19,14 +19,15 @@ from aggregator.watch import feed
 from aggregator.watch.digests import DigestService
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.store import get_secret
-from tests import newsroom
-from tests.index.test_contract_corrections import LAWSUIT, stored
-from tests.newsroom import NOON, ODALYS, TAVIAN, story, told_otherwise
-from tests.watch.conftest import DAY, HOUR, Subscriber
+from tests.support.durations import DAY, HOUR
+from tests.support.lawsuit_story import LAWSUIT, load_story
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN, make_full_story
+from tests.support.stories import unique_body
+from tests.support.watches import Subscriber
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
-FERRY = story(
-    "ferry", site="port", title="Odalys Merrowick christens a ferry", body=told_otherwise("ferry"), people=[ODALYS]
+FERRY = make_full_story(
+    "ferry", site="port", title="Odalys Merrowick christens a ferry", body=unique_body("ferry"), people=[ODALYS]
 )
 REMOVALS = [("hide", ""), ("promotion", ""), ("remove-person", ODALYS.id)]
 
@@ -36,7 +37,7 @@ def corrector(index: Index, tmp_path: Path) -> Corrector:
     index.put([LAWSUIT, FERRY])
     index.refresh()
     people_file = tmp_path / "people.toml"
-    people_file.write_text(newsroom.PEOPLE, encoding="utf-8")
+    people_file.write_text(PEOPLE, encoding="utf-8")
     folders = {"digest_dir": tmp_path / "digests", "archive_dir": tmp_path / "archive"}
     config = Config.load().model_copy(update={"people_file": people_file, "timezone": "UTC", **folders})
     return Corrector(config, index, lambda: load(people_file), "ada", NOON + DAY)
@@ -117,7 +118,7 @@ def test_the_feed_of_a_watch_loses_a_story_that_no_longer_matches(corrector: Cor
     assert LAWSUIT.title not in feed.get_feed(corrector.index, path, "", "", parser)
 
 
-def test_the_retag_job_keeps_corrections_and_updates_what_undoing_them_gives(corrector: Corrector) -> None:
+def test_the_retag_job_keeps_corrections_and_undo_restores_the_new_tags(corrector: Corrector) -> None:
     index = corrector.index
     index.retag([replace(FERRY, people=())])  # as if the tagger had missed her
     changes = [
@@ -127,9 +128,9 @@ def test_the_retag_job_keeps_corrections_and_updates_what_undoing_them_gives(cor
     ]
     add_task(index, "all", RetagTask())
     QueueRetagger(index, corrector.config).run_batch(corrector.now)
-    assert ODALYS.id not in [person.id for person in stored(index).people]
-    assert stored(index, FERRY.id).subject_ids == [TAVIAN.id, ODALYS.id]
+    assert ODALYS.id not in [person.id for person in load_story(index).people]
+    assert load_story(index, FERRY.id).subject_ids == [TAVIAN.id, ODALYS.id]
     for change in changes:
         corrector.undo(change.id)
-    assert ODALYS.id in stored(index).subject_ids
-    assert stored(index, FERRY.id).subject_ids == [ODALYS.id]
+    assert ODALYS.id in load_story(index).subject_ids
+    assert load_story(index, FERRY.id).subject_ids == [ODALYS.id]

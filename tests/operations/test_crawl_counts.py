@@ -1,4 +1,4 @@
-"""The account of a crawl adds up."""
+"""The counters of a crawl."""
 
 import json
 from collections import Counter
@@ -8,18 +8,18 @@ import pytest
 from aggregator.operations.crawl_counts import CrawlCounts
 
 
-def test_what_is_fetched_and_not_ended_is_pending() -> None:
-    tally = CrawlCounts(discovered=20, not_due=5, skipped=1, fetched=10, new=3, changed=1, unchanged=2, quarantined=1)
-    tally.dropped["listing"] += 2
-    tally.failed["timeout"] += 3
-    assert tally.pending == 1
-    assert tally.unasked == 1
-    assert json.loads(json.dumps(tally.to_dict()))["failed"] == {"timeout": 3}
-    assert tally.to_dict()["pending"] == 1
+def test_fetched_pages_without_an_outcome_are_pending() -> None:
+    counts = CrawlCounts(discovered=20, not_due=5, skipped=1, fetched=10, new=3, changed=1, unchanged=2, quarantined=1)
+    counts.dropped["listing"] += 2
+    counts.failed["timeout"] += 3
+    assert counts.pending == 1
+    assert counts.unasked == 1
+    assert json.loads(json.dumps(counts.to_dict()))["failed"] == {"timeout": 3}
+    assert counts.to_dict()["pending"] == 1
 
 
 @pytest.mark.parametrize(
-    ("tally", "is_failed"),
+    ("counts", "is_failed"),
     [
         (CrawlCounts(), False),
         (CrawlCounts(sources=1, discovery_failed=Counter(timeout=1)), False),
@@ -30,21 +30,21 @@ def test_what_is_fetched_and_not_ended_is_pending() -> None:
         (CrawlCounts(sources=1, failed=Counter({"too large": 1, "timeout": 3})), True),
     ],
 )
-def test_a_site_is_failed_if_nothing_of_it_can_be_had(tally: CrawlCounts, is_failed: bool) -> None:
-    assert tally.is_failed is is_failed
+def test_a_site_has_failed_if_nothing_could_be_fetched(counts: CrawlCounts, is_failed: bool) -> None:
+    assert counts.is_failed is is_failed
 
 
-def test_a_site_of_which_nothing_was_asked_is_empty() -> None:
+def test_counts_are_empty_only_if_nothing_was_attempted() -> None:
     assert CrawlCounts().is_empty
-    for tally in (
+    for counts in (
         CrawlCounts(sources=1),
         CrawlCounts(held="crawl quay: by another"),
         CrawlCounts(discovery_failed=Counter(timeout=1)),
     ):
-        assert not tally.is_empty
+        assert not counts.is_empty
 
 
-def test_accounts_are_added_up() -> None:
+def test_counts_are_added_up() -> None:
     total = CrawlCounts(discovered=1, new=1, dropped=Counter(listing=1))
     total.add(CrawlCounts(discovered=2, new=1, dropped=Counter(listing=1, gallery=1), failed=Counter(dns=1)))
     assert total == CrawlCounts(discovered=3, new=2, dropped=Counter(listing=2, gallery=1), failed=Counter(dns=1))

@@ -1,15 +1,13 @@
-"""What crawls came to is kept, summed and bounded."""
+"""The statistics of crawls are stored, summed and limited in size."""
 
 from collections import Counter
-from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
-from pathlib import Path
 from threading import Thread
 
 import pytest
 
 from aggregator.errors import IndexUnavailable
-from aggregator.index import Index, open_index
+from aggregator.index import Index
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import (
     MAX_REASONS,
@@ -25,54 +23,49 @@ from aggregator.operations.crawl_history import (
     record_timings,
 )
 
-AT = datetime(2026, 11, 24, 12, tzinfo=UTC)
+NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 
 
-@pytest.fixture
-def index(tmp_path: Path) -> Iterator[Index]:
-    opened = open_index(f"embedded:{tmp_path}")
-    yield opened
-    opened.close()
+def get_history(index: Index, site: str = "tattle") -> CrawlHistory:
+    return next(history for history in load_histories(index) if history.site == site)
 
 
-def of(index: Index, site: str = "tattle") -> CrawlHistory:
-    return next(one for one in load_histories(index) if one.site == site)
-
-
-def test_crawls_are_summed_and_the_latest_kept_one_by_one(index: Index) -> None:
+def test_crawls_are_summed_and_the_latest_are_stored_individually(index: Index) -> None:
     for number in range(RECENT_CRAWLS + 3):
-        tally = CrawlCounts(discovered=2, new=number, dropped=Counter(listing=1), failed=Counter({"http 404": 1}))
-        record_crawl(index, "tattle", tally, AT + timedelta(hours=number))
-    account = of(index)
-    assert account.crawls == RECENT_CRAWLS + 3
-    assert account.total.counts["discovered"] == 2 * (RECENT_CRAWLS + 3)
-    assert account.total.dropped == {"listing": RECENT_CRAWLS + 3}
-    assert account.total.at == account.recent[-1].at == AT + timedelta(hours=RECENT_CRAWLS + 2)
-    assert [crawl.counts["new"] for crawl in account.recent] == list(range(3, RECENT_CRAWLS + 3))
+        counts = CrawlCounts(discovered=2, new=number, dropped=Counter(listing=1), failed=Counter({"http 404": 1}))
+        record_crawl(index, "tattle", counts, NOW + timedelta(hours=number))
+    history = get_history(index)
+    assert history.crawls == RECENT_CRAWLS + 3
+    assert history.total.counts["discovered"] == 2 * (RECENT_CRAWLS + 3)
+    assert history.total.dropped == {"listing": RECENT_CRAWLS + 3}
+    assert history.total.at == history.recent[-1].at == NOW + timedelta(hours=RECENT_CRAWLS + 2)
+    assert [crawl.counts["new"] for crawl in history.recent] == list(range(3, RECENT_CRAWLS + 3))
 
 
-def test_reasons_are_bounded_and_unforeseen_errors_are_one(index: Index) -> None:
-    many = Counter({f"http {n}": 1 for n in range(300)}) + Counter({"error Odd": 2, "error Strange": 3})
-    record_crawl(index, "tattle", CrawlCounts(failed=many), AT)
-    failed = of(index).total.failed
+def test_failure_reasons_are_limited_and_unexpected_errors_are_merged(index: Index) -> None:
+    failures = Counter({f"http {n}": 1 for n in range(300)}) + Counter({"error Odd": 2, "error Strange": 3})
+    record_crawl(index, "tattle", CrawlCounts(failed=failures), NOW)
+    failed = get_history(index).total.failed
     assert len(failed) <= MAX_REASONS + 1
     assert failed["error"] == 5
-    assert sum(failed.values()) == many.total()
+    assert sum(failed.values()) == failures.total()
     assert failed[OTHER] > 200
-    record_crawl(index, "tattle", CrawlCounts(failed=many), AT)
-    assert sum(of(index).total.failed.values()) == 2 * many.total()
+    record_crawl(index, "tattle", CrawlCounts(failed=failures), NOW)
+    assert sum(get_history(index).total.failed.values()) == 2 * failures.total()
 
 
-def test_crawls_that_end_at_once_are_all_counted(index: Index) -> None:
-    threads = [Thread(target=record_crawl, args=(index, "tattle", CrawlCounts(new=1), AT)) for _ in range(8)]
+def test_concurrent_crawls_are_all_counted(index: Index) -> None:
+    threads = [Thread(target=record_crawl, args=(index, "tattle", CrawlCounts(new=1), NOW)) for _ in range(8)]
     for thread in threads:
         thread.start()
     for thread in threads:
         thread.join()
-    assert of(index).crawls == of(index).total.counts["new"] == 8
+    history = get_history(index)
+    assert history.crawls == 8
+    assert history.total.counts["new"] == 8
 
 
-def test_what_crawls_spent_is_summed(index: Index) -> None:
+def test_timings_are_summed(index: Index) -> None:
     record_timings(index, PipelineTimings({"read": CallStats(2, 1.5)}, {"put": CallStats(1, 0.1, 1)}))
     record_timings(index, PipelineTimings({"read": CallStats(1, 0.5), "index": CallStats(1, 1.0)}))
     assert load_timings(index) == PipelineTimings(
@@ -80,15 +73,15 @@ def test_what_crawls_spent_is_summed(index: Index) -> None:
     )
 
 
-def test_a_crawl_that_did_nothing_is_none(index: Index) -> None:
-    record_run(index, {"tattle": CrawlCounts(), "daily": CrawlCounts(sources=1)}, PipelineTimings(), AT)
-    assert [one.site for one in load_histories(index)] == ["daily"]
+def test_an_empty_crawl_is_not_recorded(index: Index) -> None:
+    record_run(index, {"tattle": CrawlCounts(), "daily": CrawlCounts(sources=1)}, PipelineTimings(), NOW)
+    assert [history.site for history in load_histories(index)] == ["daily"]
 
 
-def test_an_index_that_is_away_stops_no_crawl(index: Index, caplog: pytest.LogCaptureFixture) -> None:
-    class Away:
+def test_an_unavailable_index_is_logged_and_does_not_raise(index: Index, caplog: pytest.LogCaptureFixture) -> None:
+    class UnavailableIndex:
         def get_entry(self, kind: str, key: str) -> None:
             raise IndexUnavailable("away")
 
-    record_run(Away(), {"daily": CrawlCounts(sources=1)}, PipelineTimings(), AT)  # type: ignore[arg-type]
+    record_run(UnavailableIndex(), {"daily": CrawlCounts(sources=1)}, PipelineTimings(), NOW)  # type: ignore[arg-type]
     assert "could not store the statistics of this crawl: away" in caplog.text

@@ -1,4 +1,4 @@
-"""What a crawl showed of a site is told in words."""
+"""The status of a site is derived from its last crawl and described in words."""
 
 from collections import Counter
 from datetime import UTC, datetime, timedelta
@@ -13,16 +13,15 @@ from aggregator.operations.crawl_history import load_histories, record_crawl
 from aggregator.operations.site_status import ADVICE, STATUS_TEXTS, SiteStatus, format_status, site_status
 
 NOON = datetime(2026, 11, 20, 12, tzinfo=UTC)  # a Friday
-LONDON = ZoneInfo("Europe/London")
-SHUT = CrawlCounts(sources=1, discovered=4, fetched=4, headlines=Counter({"http 403": 3, "not asked": 1}))
+HEADLINES_ONLY = CrawlCounts(sources=1, discovered=4, fetched=4, headlines=Counter({"http 403": 3, "not asked": 1}))
 
 
 @pytest.mark.parametrize(
-    ("tally", "shown"),
+    ("counts", "expected"),
     [
         (CrawlCounts(sources=1, discovered=2, fetched=2, new=1, failed=Counter({"http 403": 1})), "works"),
         (CrawlCounts(sources=1, discovered=9, not_due=9), "works"),
-        (SHUT, "headlines"),
+        (HEADLINES_ONLY, "headlines"),
         (CrawlCounts(sources=1, discovered=2, failed=Counter({"http 403": 2})), "refuses"),
         (CrawlCounts(discovery_failed=Counter({"http 403": 2})), "refuses"),
         (CrawlCounts(discovery_failed=Counter({"dns": 2, "timeout": 1})), "unreachable"),
@@ -37,28 +36,32 @@ SHUT = CrawlCounts(sources=1, discovered=4, fetched=4, headlines=Counter({"http 
         (CrawlCounts(), None),
     ],
 )
-def test_a_crawl_shows_what_a_site_gives(tally: CrawlCounts, shown: SiteStatus | None) -> None:
-    assert site_status(tally) == shown
+def test_the_status_follows_from_the_crawl_counts(counts: CrawlCounts, expected: SiteStatus | None) -> None:
+    assert site_status(counts) == expected
 
 
 @pytest.mark.parametrize(
-    ("days", "words"),
+    ("days", "expected"),
     [(0, "12:00"), (1, "yesterday"), (3, "Tuesday"), (9, "11 November"), (400, "16 October 2025")],
 )
-def test_the_time_since_is_told_as_a_person_would(days: int, words: str) -> None:
+def test_the_start_time_is_formatted_relative_to_now(days: int, expected: str) -> None:
     since = NOON - timedelta(days=days)
-    assert format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"blocks crawlers since {words}: headlines only"
+    assert (
+        format_status("headlines", since, NOON, ZoneInfo("UTC")) == f"blocks crawlers since {expected}: headlines only"
+    )
 
 
-def test_each_kind_of_site_that_does_not_work_has_an_advice() -> None:
+def test_every_failing_status_has_advice() -> None:
     assert ADVICE.keys() | {"works"} == STATUS_TEXTS.keys()
 
 
-def test_an_account_knows_since_when_a_site_gives_what_it_gives(tmp_path: Path) -> None:
+def test_the_history_records_when_the_status_last_changed(tmp_path: Path) -> None:
     index = open_index(f"embedded:{tmp_path}")
-    for hours, tally in enumerate((CrawlCounts(sources=1, discovered=1, new=1), SHUT, SHUT, CrawlCounts())):
-        record_crawl(index, "quay", tally, NOON + timedelta(hours=hours))
-    (account,) = load_histories(index)
+    for hours, counts in enumerate(
+        (CrawlCounts(sources=1, discovered=1, new=1), HEADLINES_ONLY, HEADLINES_ONLY, CrawlCounts())
+    ):
+        record_crawl(index, "quay", counts, NOON + timedelta(hours=hours))
+    (history,) = load_histories(index)
     index.close()
-    assert account.standing == "headlines"
-    assert account.since == NOON + timedelta(hours=1)
+    assert history.standing == "headlines"
+    assert history.since == NOON + timedelta(hours=1)

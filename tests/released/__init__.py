@@ -1,4 +1,4 @@
-"""The two promises: programs written against a release keep working, and what its users stored opens whole.
+"""Backward compatibility: programs written against a release keep working, and its data opens without loss.
 
 `data/` has a folder for each released commit, created by that commit from the demo's invented outlets:
 

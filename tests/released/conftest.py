@@ -1,4 +1,4 @@
-"""What the users of each release have."""
+"""The recorded data of each release."""
 
 import json
 import lzma
@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-DATA = Path(__file__).parent / "data"
+from tests.support.releases import RELEASES_DIR
 
 
-@pytest.fixture(scope="session", params=sorted(folder.name for folder in DATA.iterdir()))
+@pytest.fixture(scope="session", params=sorted(folder.name for folder in RELEASES_DIR.iterdir()))
 def release(request: pytest.FixtureRequest) -> Path:
     """The data folder of one release."""
-    return DATA / request.param
+    return RELEASES_DIR / request.param
 
 
 @pytest.fixture
@@ -26,8 +26,8 @@ def project(release: Path, tmp_path: Path) -> Path:
 
 
 @pytest.fixture(scope="session")
-def stored(release: Path) -> dict[str, dict[str, Any]]:
-    """What was stored, by kind (story, page, entry) and key."""
+def expected_records(release: Path) -> dict[str, dict[str, Any]]:
+    """The records that the release stored, by kind (story, page, entry) and key."""
     records: dict[str, dict[str, Any]] = {"story": {}, "page": {}, "entry": {}}
     with lzma.open(release / "expected.jsonl.xz", "rt", encoding="utf-8") as lines:
         for line in lines:
@@ -38,5 +38,5 @@ def stored(release: Path) -> dict[str, dict[str, Any]]:
 
 @pytest.fixture(scope="session")
 def interface(release: Path) -> dict[str, Any]:
-    """What the release offered."""
+    """The commands, settings, modules and routes of the release."""
     return json.loads((release / "interface.json").read_text(encoding="utf-8"))

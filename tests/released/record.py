@@ -26,11 +26,10 @@ from aggregator.model import to_dict
 from aggregator.pipeline.exports import EXPORT_FIELDS
 from aggregator.query.nodes import Everything
 from docs.python_reference import NAMES, field_names, supported_members
-from tests.index.conftest import emptied
-from tests.released.conftest import DATA
-from tests.released.openapi import routes
-from tests.released.test_interface import walk_commands
-from tests.web.conftest import API, application, client_of
+from tests.support.backends import temporary_server_index
+from tests.support.openapi_routes import list_routes
+from tests.support.releases import RELEASES_DIR, walk_commands
+from tests.support.web import API, make_app, make_client
 
 MODULES = sorted({name.partition(":")[0] for name in NAMES})
 ELASTIC_NAME = "released0"  # the tests replace it with a name of their own
@@ -38,18 +37,18 @@ ELASTIC_SETTINGS = ("number_of_shards", "auto_expand_replicas", "merge", "analys
 
 
 def describe_parameters(function: Any) -> list[str]:
-    """In the notation that `test_python_names.check_parameters` reads."""
-    described = []
+    """Return the parameters in the notation that `test_python_names.check_parameters` reads."""
+    descriptions = []
     for parameter in inspect.signature(function).parameters.values():
         if parameter.name in ("self", "cls") or parameter.kind in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
             continue
         prefix = {parameter.KEYWORD_ONLY: "*", parameter.POSITIONAL_ONLY: "/"}.get(parameter.kind, "")
-        described.append(prefix + parameter.name + ("" if parameter.default is parameter.empty else "="))
-    return described
+        descriptions.append(prefix + parameter.name + ("" if parameter.default is parameter.empty else "="))
+    return descriptions
 
 
 def list_names() -> Iterator[tuple[str, list[str] | None]]:
-    """The supported names and their members, as "module:name", each with its parameters if it has any."""
+    """Yield the supported names and their members, as "module:name", each with its parameters if it has any."""
     for name in NAMES:
         value = resolve_name(name)
         yield name, describe_parameters(value) if inspect.isfunction(value) else None
@@ -59,14 +58,14 @@ def list_names() -> Iterator[tuple[str, list[str] | None]]:
 
 
 def describe_interface(index: Index) -> dict[str, Any]:
-    app = application(index)
+    app = make_app(index)
     commands = {path: command for name, top in LazyCommands().items() for path, command in walk_commands(top, name)}
     return {
         "commands": {path: _describe_command(command) for path, command in commands.items()},
         "export_fields": list(EXPORT_FIELDS),
         "modules": MODULES,
         "pages": sorted({route.path for route in iter_route_contexts(app.routes) if not route.path.startswith(API)}),
-        "routes": routes(client_of(app).get(f"{API}/openapi.json").json()),
+        "routes": list_routes(make_client(app).get(f"{API}/openapi.json").json()),
         "settings": sorted(name for name in vars(settings) if name.isupper()),
     }
 
@@ -106,18 +105,20 @@ def _get(url: str) -> Any:
         return json.load(response)
 
 
-def run(project: Path, *arguments: str) -> None:
+def run_command(project: Path, *arguments: str) -> None:
     subprocess.run([sys.executable, "-m", "aggregator", *arguments], cwd=project, check=True, stdout=subprocess.DEVNULL)
 
 
 def create_project(project: Path) -> None:
-    run(project.parent, "demo", project.name, "--port", "8901")
-    run(project, "people", "add", "Perpetua Lindqvist", "--alias", "The Lindqvist", "--occupation", "singer")
-    run(project, "watch", "add", "quill", 'about:"Odessa Quill"', "--to", "feed")
-    run(project, "forget", "https://news.example/taken-down", "--reason", "request", "--yes")
+    run_command(project.parent, "demo", project.name, "--port", "8901")
+    run_command(project, "people", "add", "Perpetua Lindqvist", "--alias", "The Lindqvist", "--occupation", "singer")
+    run_command(project, "watch", "add", "quill", 'about:"Odessa Quill"', "--to", "feed")
+    run_command(project, "forget", "https://news.example/taken-down", "--reason", "request", "--yes")
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
         moved, *others = index.scan(Everything())
-        index.regroup({moved.id: next(one.cluster for one in others if one.cluster != moved.cluster)}, by="editor")
+        index.regroup(
+            {moved.id: next(story.cluster for story in others if story.cluster != moved.cluster)}, by="editor"
+        )
 
 
 def _write_xz(path: Path, text: str) -> None:
@@ -131,8 +132,8 @@ def record(folder: Path, server: str, project: Path) -> None:
         _write_xz(folder / "expected.jsonl.xz", "".join(f"{json.dumps(row)}\n" for row in list_stored(index)))
         (folder / "interface.json").write_text(json.dumps(describe_interface(index), indent=1, sort_keys=True) + "\n")
     _write_xz(folder / "python.json.xz", json.dumps({"modules": MODULES, "names": dict(list_names())}, indent=0))
-    with emptied(server, ELASTIC_NAME) as address:
-        run(project, "index", "copy", "embedded:var/index", address)
+    with temporary_server_index(server, ELASTIC_NAME) as address:
+        run_command(project, "index", "copy", "embedded:var/index", address)
         _write_xz(folder / "elasticsearch.json.xz", json.dumps(dump_elasticsearch(server)))
     with tarfile.open(folder / "project.tar.xz", "w:xz") as archive:
         archive.add(project, ".", filter=lambda member: None if "__pycache__" in member.name else member)
@@ -140,4 +141,4 @@ def record(folder: Path, server: str, project: Path) -> None:
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as temporary:
-        record(DATA / sys.argv[1], sys.argv[2], Path(temporary) / "project")
+        record(RELEASES_DIR / sys.argv[1], sys.argv[2], Path(temporary) / "project")

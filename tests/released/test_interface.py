@@ -1,7 +1,6 @@
-"""Everything that a release offered is still there."""
+"""The commands, settings, modules and routes of every release still exist."""
 
 import warnings
-from collections.abc import Iterator
 from importlib import import_module
 from typing import Any
 
@@ -12,23 +11,17 @@ from aggregator.cli.commands import LazyCommands
 from aggregator.index import Index
 from aggregator.moved import REMOVED_NAMES
 from aggregator.pipeline.exports import EXPORT_FIELDS
-from tests.released.openapi import routes
-from tests.web.conftest import API, application, client_of
-
-
-def walk_commands(command: Any, path: str) -> Iterator[tuple[str, Any]]:
-    """A command and those below it, by the words that a user types."""
-    yield path, command
-    for name, inner in getattr(command, "commands", {}).items():
-        yield from walk_commands(inner, f"{path} {name}")
+from tests.support.openapi_routes import list_routes
+from tests.support.releases import walk_commands
+from tests.support.web import API, make_app, make_client
 
 
 def test_every_command_has_the_options_it_had(interface: dict[str, Any]) -> None:
-    now = {path: command for name, top in LazyCommands().items() for path, command in walk_commands(top, name)}
-    assert interface["commands"].keys() <= now.keys()
-    for path, before in interface["commands"].items():
-        options = {name for option in now[path].params for name in (*option.opts, *option.secondary_opts)}
-        assert set(before["options"]) <= options, path
+    current = {path: command for name, top in LazyCommands().items() for path, command in walk_commands(top, name)}
+    assert interface["commands"].keys() <= current.keys()
+    for path, released in interface["commands"].items():
+        options = {name for option in current[path].params for name in (*option.opts, *option.secondary_opts)}
+        assert set(released["options"]) <= options, path
 
 
 def test_every_setting_has_a_value(interface: dict[str, Any]) -> None:
@@ -48,12 +41,12 @@ def test_exports_start_with_the_columns_they_had(interface: dict[str, Any]) -> N
 
 
 def test_every_page_and_feed_has_its_url(index: Index, interface: dict[str, Any]) -> None:
-    assert set(interface["pages"]) <= {route.path for route in iter_route_contexts(application(index).routes)}
+    assert set(interface["pages"]) <= {route.path for route in iter_route_contexts(make_app(index).routes)}
 
 
 def test_every_route_of_the_api_has_its_parameters_and_fields(index: Index, interface: dict[str, Any]) -> None:
-    now = routes(client_of(application(index)).get(f"{API}/openapi.json").json())
-    assert interface["routes"].keys() <= now.keys()
-    for route, before in interface["routes"].items():
-        assert set(before["parameters"]) <= set(now[route]["parameters"]), route
-        assert set(before["fields"]) <= set(now[route]["fields"]), route
+    current = list_routes(make_client(make_app(index)).get(f"{API}/openapi.json").json())
+    assert interface["routes"].keys() <= current.keys()
+    for route, released in interface["routes"].items():
+        assert set(released["parameters"]) <= set(current[route]["parameters"]), route
+        assert set(released["fields"]) <= set(current[route]["fields"]), route

@@ -13,12 +13,12 @@ from aggregator.fetch.failures import Stopped
 from aggregator.index.base import Index
 from aggregator.spiders.base import NewsSpider
 from aggregator.spiders.discovery.links import Link
-from tests.exchange import STORY
-from tests.pipeline.house import House
-from tests.spiders.paper import Paper
+from tests.support.exchange import STORY_HTML
+from tests.support.mock_site import MockSite
+from tests.support.project import Project
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
-OLD, NEW = "https://old.example/story", "https://new.example/story"
+OLD_URL, NEW_URL = "https://old.example/story", "https://new.example/story"
 
 
 class Gazette(NewsSpider):
@@ -27,13 +27,15 @@ class Gazette(NewsSpider):
 
 
 def test_an_old_override_warns_where_the_class_is_defined() -> None:
-    with pytest.warns(DeprecationWarning, match="Spider overrides named, which is now called stable_url") as caught:
+    with pytest.warns(
+        DeprecationWarning, match="Spider overrides named, which is now called stable_url"
+    ) as recorded_warnings:
 
         class Spider(Gazette):
             def named(self, asked: str, answered: str) -> str:
                 return asked
 
-    assert [warning.filename for warning in caught] == [__file__]
+    assert [warning.filename for warning in recorded_warnings] == [__file__]
 
 
 def test_an_old_override_gets_its_old_keywords_and_can_call_super() -> None:
@@ -41,7 +43,7 @@ def test_an_old_override_gets_its_old_keywords_and_can_call_super() -> None:
         def named(self, asked: str, answered: str) -> str:
             return super().named(asked=asked, answered=answered) + "#old"
 
-    assert Spider().stable_url(requested_url=OLD, final_url=NEW) == f"{NEW}#old"
+    assert Spider().stable_url(requested_url=OLD_URL, final_url=NEW_URL) == f"{NEW_URL}#old"
 
 
 def test_an_old_property_can_be_overridden_by_a_property_or_a_value() -> None:
@@ -72,10 +74,10 @@ class NewMixin:
 )
 def test_old_and_new_overrides_in_one_hierarchy_run_once_each(inner: type, outer: type, expected: str) -> None:
     base = type("Base", (inner, Gazette), {})
-    assert type("Spider", (outer, base), {})().stable_url(OLD, NEW) == f"{NEW} {expected}"
+    assert type("Spider", (outer, base), {})().stable_url(OLD_URL, NEW_URL) == f"{NEW_URL} {expected}"
 
 
-def test_a_class_with_both_names_is_left_alone() -> None:
+def test_a_class_with_both_names_uses_the_new_one_without_a_warning() -> None:
     with warnings.catch_warnings(action="error"):
 
         class Spider(Gazette):
@@ -85,7 +87,7 @@ def test_a_class_with_both_names_is_left_alone() -> None:
             def named(self, asked: str, answered: str) -> str:
                 return "old"
 
-    assert Spider().stable_url(OLD, NEW) == "new"
+    assert Spider().stable_url(OLD_URL, NEW_URL) == "new"
 
 
 def test_an_unrelated_member_with_an_old_name_is_not_an_override() -> None:
@@ -95,8 +97,8 @@ def test_an_unrelated_member_with_an_old_name_is_not_an_override() -> None:
         def named(self) -> Iterator[str]:
             yield from self.names
 
-    assert list(Spider().alternative_urls(OLD)) == []
-    assert Spider().stable_url(OLD, NEW) == NEW
+    assert list(Spider().alternative_urls(OLD_URL)) == []
+    assert Spider().stable_url(OLD_URL, NEW_URL) == NEW_URL
 
 
 def test_an_old_override_works_on_other_classes_than_spiders() -> None:
@@ -129,13 +131,13 @@ class Daily(NewsSpider):
 
 
 def test_a_crawl_obeys_the_overrides_of_an_old_spider(tmp_path: Path) -> None:
-    with Paper() as outlet:
-        project = House(tmp_path, outlet.address)
+    with MockSite() as outlet:
+        project = Project(tmp_path, outlet.address)
         paths = ("/story/2026/boat-is-sold", "/story/2026/sponsored-face-cream", "/style/2026/wedding-in-the-hills")
         for path in paths:
-            outlet.put(path, STORY.replace("opens a bakery", f"opens bakery {path}"))
-        spider = SPIDER.format(feed=outlet.url("/missing"), home=outlet.listing("/celebrity", *paths))
-        (tmp_path / "line_sites/daily.py").write_text(spider)
+            outlet.put(path, STORY_HTML.replace("opens a bakery", f"opens bakery {path}"))
+        spider = SPIDER.format(feed=outlet.url("/missing"), home=outlet.add_listing("/celebrity", *paths))
+        (project.sites_dir / "daily.py").write_text(spider)
         project.crawl()
         expected = {f"{outlet.url(path)}?edition=old" for path in (paths[0], paths[2])}
     assert {story.url for story in project.stories().values()} == expected
@@ -146,7 +148,7 @@ def test_an_override_of_is_story_filters_links_to_other_outlets_too() -> None:
         def is_story(self, url: str) -> bool:
             return super().is_story(url) and "sponsored" not in url
 
-    links = [Link(url, is_external=True) for url in (NEW, f"{NEW}-sponsored")]
+    links = [Link(url, is_external=True) for url in (NEW_URL, f"{NEW_URL}-sponsored")]
     assert [Spider().accepts(link) for link in links] == [True, False]
 
 
@@ -157,16 +159,16 @@ def test_an_override_of_fail_may_await_it_as_in_the_first_release() -> None:
             return "done"
 
     failure = Failure(Stopped("the crawl was stopped"))
-    failure.request = Request(OLD, cb_kwargs={"known": None})
+    failure.request = Request(OLD_URL, cb_kwargs={"known": None})
     assert asyncio.run(Spider().fail(failure)) == "done"
 
 
-def test_the_page_that_an_override_of_front_names_is_read_whatever_section_the_feed_had(tmp_path: Path) -> None:
-    with Paper() as outlet:
-        project = House(tmp_path, outlet.address)
+def test_an_override_of_front_is_crawled_regardless_of_the_section_of_the_feed(tmp_path: Path) -> None:
+    with MockSite() as outlet:
+        project = Project(tmp_path, outlet.address)
         paths = [f"/2026/mara-quill-opens-bakery-{number}" for number in range(3)]
         for path in paths:
-            outlet.put(path, STORY.replace("opens a bakery", f"opens bakery {path}"))
-        project.site("daily", feeds=(outlet.url("/gossip/feed"),), front=outlet.listing("/celebrity", *paths))
+            outlet.put(path, STORY_HTML.replace("opens a bakery", f"opens bakery {path}"))
+        project.add_site("daily", feeds=(outlet.url("/gossip/feed"),), front=outlet.add_listing("/celebrity", *paths))
         project.crawl()
         assert set(project.stories()) == set(map(outlet.url, paths))

@@ -9,10 +9,12 @@ from pkgutil import resolve_name
 import pytest
 
 from aggregator.moved import REMOVED_NAMES, RENAMED
-from tests.released.conftest import DATA
+from tests.support.releases import RELEASES_DIR
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
-RELEASES = {path.parent.name: json.loads(lzma.decompress(path.read_bytes())) for path in DATA.glob("*/python.json.xz")}
+RELEASES = {
+    path.parent.name: json.loads(lzma.decompress(path.read_bytes())) for path in RELEASES_DIR.glob("*/python.json.xz")
+}
 
 
 def is_removed(name):
@@ -21,21 +23,24 @@ def is_removed(name):
 
 
 def check_parameters(name, function, released):
-    """released: "*" before a keyword-only parameter, "/" before a positional-only one, "=" after an optional one."""
+    """Raise TypeError unless the function still accepts the released parameters.
+
+    In *released*, "*" precedes a keyword-only parameter, "/" a positional-only one, and "=" follows an optional one.
+    """
     renamed = RENAMED[name].parameters if name.endswith(".__init__") and name in RENAMED else {}
     signature = inspect.signature(function)
     signature = signature.replace(
         parameters=[p for p in signature.parameters.values() if p.name not in ("self", "cls")]
     )
 
-    def keywords(parameters):
-        names = [one.strip("*=") for one in parameters if not one.startswith("/")]
-        return dict.fromkeys(renamed.get(one, one) for one in names)
+    def to_keywords(parameters):
+        names = [entry.strip("*=") for entry in parameters if not entry.startswith("/")]
+        return dict.fromkeys(renamed.get(entry, entry) for entry in names)
 
-    positional_only = [one for one in released if one.startswith("/")]
-    signature.bind(*positional_only, **keywords(released))
-    signature.bind(*positional_only, **keywords(one for one in released if not one.endswith("=")))
-    in_order = [*keywords(one for one in released if not one.startswith("*"))]
+    positional_only = [entry for entry in released if entry.startswith("/")]
+    signature.bind(*positional_only, **to_keywords(released))
+    signature.bind(*positional_only, **to_keywords(entry for entry in released if not entry.endswith("=")))
+    in_order = [*to_keywords(entry for entry in released if not entry.startswith("*"))]
     if [*signature.parameters][len(positional_only) :][: len(in_order)] != in_order:
         raise TypeError("the parameters are in another order")
 

@@ -1,4 +1,4 @@
-"""What a release stored opens whole."""
+"""The data that a release stored opens without loss."""
 
 import json
 import lzma
@@ -19,104 +19,112 @@ from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.index.retag_queue import list_tasks
 from aggregator.model import to_dict
 from aggregator.query.nodes import Everything
-from tests.index.conftest import emptied
-from tests.released.test_project import aggregator
+from tests.support.backends import temporary_server_index
+from tests.support.cli import run_in_subprocess
 
-Stored = dict[str, dict[str, Any]]
+Records = dict[str, dict[str, Any]]
 
 
-def assert_whole(index: Index, stored: Stored) -> None:
-    """Every story, page and entry is there, and its fields have the values that they had.
+def assert_nothing_lost(index: Index, expected_records: Records) -> None:
+    """Check that every story, page and entry exists and has its original values.
 
     The exception is the verdict on a claim, which is recomputed and needs a sentence of the story.
     """
     stories = {story.id: to_dict(story) for story in index.scan(Everything())}
-    assert stories.keys() == stored["story"].keys()
-    for id, before in stored["story"].items():
-        story = stories[id]
-        unchanged = {name: value for name, value in before.items() if name != "main_claim"}
-        assert {name: _stored(story.get(name), value) for name, value in unchanged.items()} == unchanged
+    assert stories.keys() == expected_records["story"].keys()
+    for story_id, original in expected_records["story"].items():
+        story = stories[story_id]
+        unchanged = {name: value for name, value in original.items() if name != "main_claim"}
+        assert {name: _without_new_keys(story.get(name), value) for name, value in unchanged.items()} == unchanged
         if story["main_claim"] and story["main_claim"]["status"] not in (None, "opinion"):
             assert story["evidence"]["sentence"] in story[story["evidence"]["field"]]
-    had_claims = any(before.get("main_claim") for before in stored["story"].values())
+    had_claims = any(original.get("main_claim") for original in expected_records["story"].values())
     assert any(story["evidence"] for story in stories.values()) or not had_claims
     pages = {record.url: to_dict(record) for record in index.scan_pages(None)}
-    assert pages.keys() == stored["page"].keys()
-    for url, before in stored["page"].items():
-        assert {name: pages[url].get(name) for name in before} == before
-    for before in stored["entry"].values():
-        entry = index.get_entry(before["kind"], before["key"])
+    assert pages.keys() == expected_records["page"].keys()
+    for url, original in expected_records["page"].items():
+        assert {name: pages[url].get(name) for name in original} == original
+    for original in expected_records["entry"].values():
+        entry = index.get_entry(original["kind"], original["key"])
         assert entry is not None
-        assert dict(entry.value) == before["value"]
+        assert dict(entry.value) == original["value"]
 
 
-def _stored(now: Any, before: Any) -> Any:
-    """A field as it is now, without the parts that later versions have added to it."""
-    return {name: now.get(name) for name in before} if isinstance(now, dict) and isinstance(before, dict) else now
+def _without_new_keys(current: Any, original: Any) -> Any:
+    """Return the current value of a field, without the keys that later versions added."""
+    return (
+        {name: current.get(name) for name in original}
+        if isinstance(current, dict) and isinstance(original, dict)
+        else current
+    )
 
 
-def test_an_embedded_index_opens_whole(project: Path, stored: Stored) -> None:
+def test_an_embedded_index_opens_without_loss(project: Path, expected_records: Records) -> None:
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
-        assert_whole(index, stored)
+        assert_nothing_lost(index, expected_records)
 
 
-def test_an_embedded_index_opens_whole_without_its_inverted_index(project: Path, stored: Stored) -> None:
+def test_an_embedded_index_opens_after_its_full_text_index_is_deleted(project: Path, expected_records: Records) -> None:
     for folder in (project / "var/index").glob("fulltext-*"):
         shutil.rmtree(folder)
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
-        assert_whole(index, stored)
+        assert_nothing_lost(index, expected_records)
 
 
-def test_the_first_command_tags_the_stories_again_and_changes_nothing_else(project: Path, stored: Stored) -> None:
-    assert "tagged again" in aggregator(project, "stats").stderr
+def test_the_first_command_tags_the_stories_again_and_changes_nothing_else(
+    project: Path, expected_records: Records
+) -> None:
+    assert "tagged again" in run_in_subprocess(project, "stats").stderr
     recomputed = {"people", "mentions", "names", "evidence", "happenings", "promotion"}
-    stories = {id: {name: story[name] for name in story.keys() - recomputed} for id, story in stored["story"].items()}
+    stories = {
+        story_id: {name: story[name] for name in story.keys() - recomputed}
+        for story_id, story in expected_records["story"].items()
+    }
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
-        assert_whole(index, {**stored, "story": stories})
+        assert_nothing_lost(index, {**expected_records, "story": stories})
         assert list_tasks(index) == []
         subjects = {story.id: set(story.subject_ids) for story in index.scan(Everything())}
-    for id, story in stored["story"].items():  # the project's own people, who are all named in full
-        assert subjects[id] >= {person["id"] for person in story["people"] if person["salience"] == 1}
+    for story_id, story in expected_records["story"].items():  # the project's own people, who are all named in full
+        assert subjects[story_id] >= {person["id"] for person in story["people"] if person["salience"] == 1}
 
 
 @pytest.fixture
-def on_elasticsearch(release: Path, elasticsearch: str) -> Iterator[str]:
-    """The INDEX on a real server, with the documents, mappings and aliases that the release created there."""
+def old_elasticsearch_index(release: Path, elasticsearch: str) -> Iterator[str]:
+    """The URL of an index with the documents, mappings and aliases that the release created."""
     name = f"released-{uuid4().hex[:8]}"
     with lzma.open(release / "elasticsearch.json.xz", "rt", encoding="utf-8") as file:
         indexes = json.loads(re.sub(r"released\d", name, file.read()))
-    with emptied(elasticsearch, name) as address:
-        for index, was in indexes.items():
-            _send(f"{elasticsearch}/{index}", {key: was[key] for key in ("settings", "mappings", "aliases")}, "PUT")
-            lines = "".join(
-                f"{json.dumps({'index': {'_id': one['id'], 'version': one['version'], 'version_type': 'external'}})}\n"
-                f"{json.dumps(one['source'])}\n"
-                for one in was["documents"]
-            )
-            answer = _send(f"{elasticsearch}/{index}/_bulk?refresh=true", lines, "POST")
-            assert not answer["errors"], answer
+    with temporary_server_index(elasticsearch, name) as address:
+        for index, dump in indexes.items():
+            _send(f"{elasticsearch}/{index}", {key: dump[key] for key in ("settings", "mappings", "aliases")}, "PUT")
+            lines = ""
+            for document in dump["documents"]:
+                action = {"_id": document["id"], "version": document["version"], "version_type": "external"}
+                lines += f"{json.dumps({'index': action})}\n{json.dumps(document['source'])}\n"
+            response = _send(f"{elasticsearch}/{index}/_bulk?refresh=true", lines, "POST")
+            assert not response["errors"], response
         yield address
 
 
 def _send(url: str, body: Any, method: str) -> Any:
     text = body if isinstance(body, str) else json.dumps(body)
     request = Request(url, text.encode(), {"Content-Type": "application/json"}, method=method)
-    with urlopen(request, timeout=60) as answer:
-        return json.load(answer)
+    with urlopen(request, timeout=60) as response:
+        return json.load(response)
 
 
 @pytest.mark.elasticsearch
-def test_an_index_on_elasticsearch_opens_whole(on_elasticsearch: str, stored: Stored) -> None:
-    with closing(open_index(on_elasticsearch)) as index:
-        assert_whole(index, stored)
+def test_an_elasticsearch_index_opens_without_loss(old_elasticsearch_index: str, expected_records: Records) -> None:
+    with closing(open_index(old_elasticsearch_index)) as index:
+        assert_nothing_lost(index, expected_records)
 
 
 @pytest.mark.elasticsearch
-def test_a_check_before_the_first_start_asks_for_no_migration(on_elasticsearch: str) -> None:
-    where = ElasticAddress.parse(on_elasticsearch)
-    with closing(ElasticServer(where, timeout_s=30)) as server:
-        before = [*ElasticChecker(server, where.name).run()]
-        assert len(before) in (0, 3)  # the schema of each section if it is older, and no field that is only missing
-        assert not any("migrate" in fault.advice for fault in before)
-        open_index(on_elasticsearch).close()
-        assert not [*ElasticChecker(server, where.name).run()]
+def test_checking_an_old_index_does_not_recommend_a_migration(old_elasticsearch_index: str) -> None:
+    address = ElasticAddress.parse(old_elasticsearch_index)
+    with closing(ElasticServer(address, timeout_s=30)) as server:
+        faults = [*ElasticChecker(server, address.name).run()]
+        assert len(faults) in (0, 3)  # one per section if the schema is older; a missing field is not a fault
+        assert not any("migrate" in fault.advice for fault in faults)
+        open_index(old_elasticsearch_index).close()
+        assert not [*ElasticChecker(server, address.name).run()]

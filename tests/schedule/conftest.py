@@ -1,40 +1,21 @@
-"""An index of one's own, a clock that the test sets, and settings."""
+"""Fixtures for the tests of the scheduler."""
 
-from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
 from aggregator.config import Config
-
-NOON = datetime(2026, 11, 25, 12, tzinfo=UTC)
-
-
-@dataclass
-class Hand:
-    """A clock that stands still until it is moved."""
-
-    moment: datetime = NOON
-
-    def __call__(self) -> datetime:
-        return self.moment
-
-    def pass_(self, **length: float) -> None:
-        """Move it on."""
-        self.moment += timedelta(**length)
+from tests.support.clock import FakeClock
 
 
 @pytest.fixture
-def clock() -> Hand:
-    """It is noon."""
-    return Hand()
+def clock() -> FakeClock:
+    return FakeClock()
 
 
 @pytest.fixture
 def config(tmp_path: Path) -> Config:
-    """As shipped, in a folder of one's own, without a job beside crawls."""
-    shipped = Config.load()
-    return shipped.model_copy(
+    """The default settings, with temporary folders and no jobs except crawls."""
+    return Config.load().model_copy(
         update={"jobs": {}, "digest_dir": tmp_path / "digests", "archive_dir": tmp_path / "archive"}
     )

@@ -1,8 +1,8 @@
-"""Two real workers and a beat on a real Redis, over several days: nothing twice at once, nothing lost."""
+"""Two workers and a beat on a real Redis crawl for several simulated days, without overlaps or lost stories."""
 
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from datetime import timedelta
 from pathlib import Path
 from uuid import uuid4
@@ -11,12 +11,18 @@ import pytest
 
 from aggregator.index import open_index
 from aggregator.query.nodes import Everything
-from tests.index.conftest import emptied
-from tests.index.middleman import Middleman
-from tests.redis_server import Missing, RedisServer
-from tests.schedule.cluster import DELAY_S, START, Cluster, SharedClock, gaps_s, overlaps
-from tests.schedule.town import Town
-from tests.support.skipping import skip_unless_ci
+from tests.support.backends import temporary_server_index
+from tests.support.fault_proxy import FaultProxy
+from tests.support.publishing_sites import PublishingSites
+from tests.support.redis_broker import start_redis
+from tests.support.worker_cluster import (
+    DELAY_S,
+    START,
+    SharedClock,
+    WorkerCluster,
+    find_overlapping_crawls,
+    list_request_gaps_s,
+)
 
 pytestmark = pytest.mark.timeout(1800)
 NOTHING_QUEUED = "cannot queue jobs"
@@ -24,100 +30,93 @@ NOTHING_QUEUED = "cannot queue jobs"
 
 @pytest.fixture
 def stack() -> Iterator[ExitStack]:
-    """What the test has started ends with it, the last first."""
-    with ExitStack() as opened:
-        yield opened
+    """Stops the servers and processes of a test, in reverse order."""
+    with ExitStack() as exit_stack:
+        yield exit_stack
 
 
-def redis(stack: ExitStack, folder: Path, *, persistent: bool = True) -> RedisServer:
-    """One of the test's own."""
-    try:
-        return stack.enter_context(RedisServer(folder / "redis", persistent=persistent))
-    except Missing as lack:
-        skip_unless_ci(str(lack))
-
-
-def cluster(stack: ExitStack, folder: Path, sites: int, days: int, broker: str, index: str = "") -> Cluster:
-    """Two workers and a beat, over a town."""
+def start_cluster(stack: ExitStack, folder: Path, sites: int, days: int, broker: str, index: str = "") -> WorkerCluster:
+    """Start the mock sites, two workers and a beat."""
     clock = SharedClock(folder / "clock")
-    town = stack.enter_context(Town(sites, days, 2.0, START, clock))
-    made = stack.enter_context(Cluster(folder, town, clock, index or f"embedded:{folder / 'index'}", broker))
+    mock_sites = stack.enter_context(PublishingSites(sites, days, 2.0, START, clock))
+    cluster = stack.enter_context(
+        WorkerCluster(folder, mock_sites, clock, index or f"embedded:{folder / 'index'}", broker)
+    )
     for name in ("beat", "ann", "bob"):
-        made.start(name)
-    return made
+        cluster.start(name)
+    return cluster
 
 
-def is_polite(made: Cluster) -> None:
-    """No site was crawled by two at once, or asked sooner than it may be."""
-    assert [overlaps(site) for site in made.town.sites] == [[] for _ in made.town.sites]
-    for site in made.town.sites:
-        gaps = gaps_s(site)
-        assert min(gaps, default=DELAY_S) > DELAY_S / 4  # a single request may have been late on its way
+def assert_crawls_were_polite(cluster: WorkerCluster) -> None:
+    """Check that no site had two crawls at once, and that the download delay was kept."""
+    assert [find_overlapping_crawls(site) for site in cluster.mock_sites.sites] == [
+        [] for _ in cluster.mock_sites.sites
+    ]
+    for site in cluster.mock_sites.sites:
+        gaps = list_request_gaps_s(site)
+        assert min(gaps, default=DELAY_S) > DELAY_S / 4  # a single request may have been delayed
         assert sum(gaps) > 0.9 * DELAY_S * len(gaps)
 
 
-def has_all_once(made: Cluster, index: str) -> None:
-    """Every story is in the index, once."""
-    opened = open_index(index)
-    try:
-        found = Counter(story.url for story in opened.scan(Everything()))
-    finally:
-        opened.close()
-    assert found == Counter({url: 1 for site in made.town.sites for url in site.urls()})
+def assert_each_story_indexed_once(cluster: WorkerCluster, address: str) -> None:
+    with closing(open_index(address)) as index:
+        url_counts = Counter(story.url for story in index.scan(Everything()))
+    assert url_counts == Counter({url: 1 for site in cluster.mock_sites.sites for url in site.urls()})
 
 
-def test_four_sites_over_two_days(stack: ExitStack, tmp_path: Path) -> None:
-    broker = redis(stack, tmp_path)
-    made = cluster(stack, tmp_path, 4, 2, broker.url)
-    made.live(START + timedelta(days=2))
-    is_polite(made)
-    has_all_once(made, f"embedded:{tmp_path / 'index'}")
-    for site in made.town.sites:
-        asked = Counter(visit.path for visit in site.visits)
-        assert {path for path, times in asked.items() if times > 1} <= {"/", "/feed", "/robots.txt"}
-        assert asked["/"] <= 3  # once a day, to notice a feed that has stopped
-        assert 2 <= asked["/feed"] <= 7
-    logs = made.logs()
+def test_two_workers_index_every_story_of_four_sites_once(stack: ExitStack, tmp_path: Path) -> None:
+    broker = start_redis(stack, tmp_path)
+    cluster = start_cluster(stack, tmp_path, 4, 2, broker.url)
+    cluster.run_until(START + timedelta(days=2))
+    assert_crawls_were_polite(cluster)
+    assert_each_story_indexed_once(cluster, f"embedded:{tmp_path / 'index'}")
+    for site in cluster.mock_sites.sites:
+        path_counts = Counter(request.path for request in site.requests)
+        assert {path for path, times in path_counts.items() if times > 1} <= {"/", "/feed", "/robots.txt"}
+        assert path_counts["/"] <= 3  # once a day, to notice a feed that has stopped
+        assert 2 <= path_counts["/feed"] <= 7
+    logs = cluster.read_logs()
     assert broker.password not in logs
     assert "Traceback" not in logs
-    assert all(f"crawl {site.name}: " in logs for site in made.town.sites)
+    assert all(f"crawl {site.name}: " in logs for site in cluster.mock_sites.sites)
 
 
-def test_workers_that_are_killed_and_a_queue_that_is_lost(stack: ExitStack, tmp_path: Path) -> None:
-    broker = redis(stack, tmp_path, persistent=False)
-    made = cluster(stack, tmp_path, 3, 2, broker.url)
-    done = [0]
+def test_no_story_is_lost_when_processes_are_killed_and_the_queue_is_lost(stack: ExitStack, tmp_path: Path) -> None:
+    broker = start_redis(stack, tmp_path, persistent=False)
+    cluster = start_cluster(stack, tmp_path, 3, 2, broker.url)
+    faults = 0
 
-    def disturb(visits: int) -> None:
-        if visits < 5 * (done[0] + 1) or done[0] >= 5:
+    def inject_fault(request_count: int) -> None:
+        nonlocal faults
+        if request_count < 5 * (faults + 1) or faults >= 5:
             return
-        done[0] += 1
-        if done[0] == 4:
+        faults += 1
+        if faults == 4:
             broker.kill()
             broker.start()
         else:
-            made.kill(("ann", "bob", "beat")[done[0] % 3])
+            cluster.kill_and_restart(("ann", "bob", "beat")[faults % 3])
 
-    made.live(START + timedelta(days=2), disturb)
-    assert made.kills >= 4
-    is_polite(made)
-    has_all_once(made, f"embedded:{tmp_path / 'index'}")
+    cluster.run_until(START + timedelta(days=2), inject_fault)
+    assert cluster.restarts >= 4
+    assert_crawls_were_polite(cluster)
+    assert_each_story_indexed_once(cluster, f"embedded:{tmp_path / 'index'}")
 
 
 @pytest.mark.elasticsearch
-def test_an_elasticsearch_that_is_away_for_a_while(stack: ExitStack, tmp_path: Path, elasticsearch: str) -> None:
-    place = stack.enter_context(emptied(elasticsearch, f"test-{uuid4().hex[:12]}"))
-    way = stack.enter_context(Middleman(place))
-    made = cluster(stack, tmp_path, 2, 2, redis(stack, tmp_path).url, way.address)
+def test_no_story_is_lost_during_an_elasticsearch_outage(stack: ExitStack, tmp_path: Path, elasticsearch: str) -> None:
+    address = stack.enter_context(temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}"))
+    proxy = stack.enter_context(FaultProxy(address))
+    cluster = start_cluster(stack, tmp_path, 2, 2, start_redis(stack, tmp_path).url, proxy.address)
 
-    def disturb(visits: int) -> None:
-        if visits >= 5 and not made.kills:
-            way.is_away = True
-            made.kill("ann")  # who comes up while it is away waits for it
-        if way.is_away and NOTHING_QUEUED in made.logs():
-            way.is_away = False
+    def inject_fault(request_count: int) -> None:
+        if request_count >= 5 and not cluster.restarts:
+            proxy.is_down = True
+            cluster.kill_and_restart("ann")  # a worker that starts during the outage must wait for the index
+        if proxy.is_down and NOTHING_QUEUED in cluster.read_logs():
+            proxy.is_down = False
 
-    made.live(START + timedelta(days=2), disturb)
-    assert NOTHING_QUEUED in made.logs()
-    is_polite(made)
-    has_all_once(made, place)
+    cluster.run_until(START + timedelta(days=2), inject_fault)
+    assert NOTHING_QUEUED in cluster.read_logs()
+    assert_crawls_were_polite(cluster)
+    assert_each_story_indexed_once(cluster, address)

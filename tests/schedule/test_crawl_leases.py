@@ -1,4 +1,4 @@
-"""The turns of the sites of one crawl."""
+"""What happens when a crawl starts and finishes a site."""
 
 from collections import Counter
 from dataclasses import replace
@@ -9,26 +9,28 @@ from aggregator.index import Index
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.schedule.crawl_leases import CrawlLeases
 from aggregator.schedule.timing.history import JobHistory
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 TEXT = " ".join(f"Zora Quill sailed past lighthouse number {number} on her way home." for number in range(12))
 
 
-@pytest.mark.parametrize(("group_s", "first"), [(0.0, "a"), (3600.0, None)])
+@pytest.mark.parametrize(("group_s", "original_id"), [(0.0, "a"), (3600.0, None)])
 def test_a_long_crawl_groups_its_stories_when_a_site_ends(
-    index: Index, monkeypatch: pytest.MonkeyPatch, group_s: float, first: str | None
+    index: Index, monkeypatch: pytest.MonkeyPatch, group_s: float, original_id: str | None
 ) -> None:
     monkeypatch.setattr("aggregator.schedule.crawl_leases.GROUP_S", group_s)
-    turns = CrawlLeases(index, lambda lost: None)
-    turns.start_site("news")
-    index.put([replace(story(id, "Zora sails"), body=TEXT, keys=(1,)) for id in "ab"])
-    turns.finish_site("news", CrawlCounts(), is_complete=True)
-    turns.close()
-    assert [one and one.duplicate_of for one in index.get(["a", "b"])] == [None, first]
+    leases = CrawlLeases(index, lambda lost: None)
+    leases.start_site("news")
+    index.put([replace(make_story(id, "Zora sails"), body=TEXT, keys=(1,)) for id in "ab"])
+    leases.finish_site("news", CrawlCounts(), is_complete=True)
+    leases.close()
+    assert [story and story.duplicate_of for story in index.get(["a", "b"])] == [None, original_id]
 
 
 @pytest.mark.parametrize(("reason", "was_unreachable"), [("dns", True), ("refused", True), ("http 503", False)])
-def test_a_crawl_without_any_answer_is_recorded_as_such(index: Index, reason: str, was_unreachable: bool) -> None:
+def test_a_crawl_without_any_response_is_recorded_as_unreachable(
+    index: Index, reason: str, was_unreachable: bool
+) -> None:
     leases = CrawlLeases(index, lambda lost: None)
     leases.start_site("news")
     counts = CrawlCounts(discovery_failed=Counter([reason]), failed=Counter(["robots unreachable"]))

@@ -1,4 +1,4 @@
-"""The daemon, with jobs that are done by the test."""
+"""The daemon, with a fake plan and a fake job runner."""
 
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
@@ -11,18 +11,17 @@ import pytest
 
 from aggregator.errors import BadSetting, IndexUnavailable
 from aggregator.index import Index
-from aggregator.schedule import daemon as daemons
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.job import Job
 from aggregator.schedule.runner import JobExit
-from tests.schedule.conftest import NOON
+from tests.support.clock import NOON
 
 WAIT_S = 20.0
 
 
 @dataclass
-class Due:
-    """A plan in which the same is always due."""
+class FakePlan:
+    """A plan whose jobs are always due."""
 
     names: list[str]
 
@@ -31,97 +30,100 @@ class Due:
 
 
 @dataclass
-class Doing:
-    """Children that do nothing; as many as `enough` are waited for, then the daemon is stopped."""
+class FakeRunner:
+    """Records jobs instead of running them. blocks: jobs don't finish until the runner is stopped."""
 
-    enough: int
+    expected_jobs: int
     status: int = 0
-    is_held: bool = False
-    done: list[str] = field(default_factory=list)
-    at_once: int = 0
-    most_at_once: int = 0
-    is_enough: Event = field(default_factory=Event)
-    go_on: Event = field(default_factory=Event)
+    blocks: bool = False
+    started_jobs: list[str] = field(default_factory=list)
+    running: int = 0
+    max_running: int = 0
+    all_started: Event = field(default_factory=Event)
+    stop_requested: Event = field(default_factory=Event)
 
     def run(self, job: str) -> JobExit:
-        self.at_once += 1
-        self.most_at_once = max(self.most_at_once, self.at_once)
-        self.done.append(job)
-        if len(self.done) >= self.enough:
-            self.is_enough.set()
-        if self.is_held:
-            self.go_on.wait(WAIT_S)
-        self.at_once -= 1
-        return JobExit(job, self.status, "told", 0.0)
+        self.running += 1
+        self.max_running = max(self.max_running, self.running)
+        self.started_jobs.append(job)
+        if len(self.started_jobs) >= self.expected_jobs:
+            self.all_started.set()
+        if self.blocks:
+            self.stop_requested.wait(WAIT_S)
+        self.running -= 1
+        return JobExit(job, self.status, "finished", 0.0)
 
     def stop(self) -> None:
-        self.go_on.set()
+        self.stop_requested.set()
 
 
 @pytest.fixture(autouse=True)
-def _quick(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(daemons, "POLL_S", 0.01)
+def _short_poll_interval(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("aggregator.schedule.daemon.POLL_S", 0.01)
 
 
-def run(
-    doing: Doing, *names: str, at_once: int = 2, opened: Callable[[], AbstractContextManager[Index]] | None = None
+def run_daemon(
+    runner: FakeRunner,
+    *names: str,
+    concurrency: int = 2,
+    open_index: Callable[[], AbstractContextManager[Index]] | None = None,
 ) -> None:
-    """Until enough is done."""
-    daemon = Daemon(opened or (lambda: nullcontext(None)), lambda: Due(list(names)), doing, at_once)  # type: ignore
+    """Run a daemon until the runner has started the expected number of jobs."""
+    daemon = Daemon(open_index or (lambda: nullcontext(None)), lambda: FakePlan(list(names)), runner, concurrency)  # type: ignore
     thread = Thread(target=daemon.run)
     thread.start()
-    assert doing.is_enough.wait(WAIT_S)
+    assert runner.all_started.wait(WAIT_S)
     daemon.stop()
     thread.join(WAIT_S)
     assert not thread.is_alive()
 
 
-def test_no_more_is_done_at_once_than_is_allowed_and_nothing_twice_at_once() -> None:
-    doing = Doing(2, is_held=True)
-    run(doing, "a", "b", "c")
-    assert doing.most_at_once == 2
-    assert sorted(doing.done) == ["a", "b"]
+def test_concurrency_is_limited_and_a_running_job_is_not_started_again() -> None:
+    runner = FakeRunner(2, blocks=True)
+    run_daemon(runner, "a", "b", "c")
+    assert runner.max_running == 2
+    assert sorted(runner.started_jobs) == ["a", "b"]
 
 
-def test_what_ends_makes_room_for_the_next() -> None:
-    doing = Doing(6)
-    run(doing, "a", "b", "c", at_once=1)
-    assert doing.most_at_once == 1
-    assert set(doing.done) == {"a"}
+def test_a_finished_job_frees_its_slot() -> None:
+    runner = FakeRunner(6)
+    run_daemon(runner, "a", "b", "c", concurrency=1)
+    assert runner.max_running == 1
+    assert set(runner.started_jobs) == {"a"}
 
 
-def test_a_job_that_fails_is_held_off_and_the_others_go_on() -> None:
-    doing = Doing(3, status=1)
-    run(doing, "a", "b", "c", at_once=1)
-    assert doing.done == ["a", "b", "c"]
+def test_a_failed_job_is_delayed_and_the_others_run() -> None:
+    runner = FakeRunner(3, status=1)
+    run_daemon(runner, "a", "b", "c", concurrency=1)
+    assert runner.started_jobs == ["a", "b", "c"]
 
 
-def test_an_index_that_is_away_is_waited_for() -> None:
-    tries = count()
+def test_an_unavailable_index_is_retried() -> None:
+    attempts = count()
 
-    def opened() -> AbstractContextManager[Index]:
-        if next(tries) < 3:
+    def open_index() -> AbstractContextManager[Index]:
+        if next(attempts) < 3:
             raise IndexUnavailable("away")
         return nullcontext(None)  # type: ignore[arg-type]
 
-    doing = Doing(1)
-    run(doing, "a", opened=opened)
-    assert doing.done
+    runner = FakeRunner(1)
+    run_daemon(runner, "a", open_index=open_index)
+    assert runner.started_jobs
 
 
-def test_a_trouble_that_lasts_is_told_once(caplog: pytest.LogCaptureFixture) -> None:
-    tries = count()
+def test_a_repeated_error_is_logged_once(caplog: pytest.LogCaptureFixture) -> None:
+    attempts = count()
 
-    def opened() -> AbstractContextManager[Index]:
-        if next(tries) < 5:
+    def open_index() -> AbstractContextManager[Index]:
+        if next(attempts) < 5:
             raise BadSetting("a spec is broken")
         return nullcontext(None)  # type: ignore[arg-type]
 
-    run(Doing(1), "a", opened=opened)
+    run_daemon(FakeRunner(1), "a", open_index=open_index)
     assert [message for message in caplog.messages if "broken" in message] == ["cannot start jobs: a spec is broken"]
 
 
-def test_each_job_is_a_line_of_the_log(caplog: pytest.LogCaptureFixture) -> None:
+def test_each_finished_job_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level("INFO")
-    run(Doing(1), "a")
-    assert "a: told, in 0 s" in caplog.messages
+    run_daemon(FakeRunner(1), "a")
+    assert "a: finished, in 0 s" in caplog.messages

@@ -1,4 +1,4 @@
-"""`aggregator run` and `serve --schedule` as a process: it ends when it is told to, and goes on where it was killed."""
+"""`aggregator run` and `serve --schedule` stop on SIGTERM, and resume after a crash."""
 
 import os
 import signal
@@ -15,9 +15,9 @@ import pytest
 
 from aggregator.index import open_index
 from aggregator.query.nodes import Everything
-from tests.ports import free_ports
-from tests.schedule.cluster import POLL_S, START, Cluster, SharedClock, overlaps
-from tests.schedule.town import Town
+from tests.support.ports import find_free_ports
+from tests.support.publishing_sites import PublishingSites
+from tests.support.worker_cluster import POLL_S, START, SharedClock, WorkerCluster, find_overlapping_crawls
 
 WAIT_S = 100.0  # on a busy machine
 DRAIN_S = 30.0
@@ -25,77 +25,77 @@ pytestmark = pytest.mark.timeout(600)
 
 
 @contextmanager
-def idle(folder: Path) -> Iterator[Cluster]:
-    """Two sites, each with some stories, and nobody at work yet."""
+def make_idle_cluster(folder: Path) -> Iterator[WorkerCluster]:
+    """Serve two sites that have a day of stories. No process is started."""
     clock = SharedClock(folder / "clock")
-    with Town(2, 1, 8.0, START, clock) as town:
+    with PublishingSites(2, 1, 8.0, START, clock) as mock_sites:
         clock.jump_to(START + timedelta(days=1))
-        with Cluster(folder, town, clock, f"embedded:{folder / 'index'}", "redis://nowhere") as cluster:
+        with WorkerCluster(folder, mock_sites, clock, f"embedded:{folder / 'index'}", "redis://nowhere") as cluster:
             yield cluster
 
 
-def until_visits(made: Cluster, count: int, name: str = "run") -> None:
-    end = time.monotonic() + WAIT_S
-    while made.visits() < count:
-        assert time.monotonic() < end, made.logs()
-        assert made.processes[name].poll() is None, made.logs()
+def wait_for_requests(cluster: WorkerCluster, count: int, name: str = "run") -> None:
+    deadline = time.monotonic() + WAIT_S
+    while cluster.count_requests() < count:
+        assert time.monotonic() < deadline, cluster.read_logs()
+        assert cluster.processes[name].poll() is None, cluster.read_logs()
         Event().wait(POLL_S)
 
 
 @dataclass(frozen=True, slots=True)
-class Stopped:
-    """A daemon that was told to end while it crawled. metrics: what it told before. left: its children that stayed."""
+class ShutdownResult:
+    """The result of sending SIGTERM during a crawl. metrics: scraped just before. survivors: children still alive."""
 
     metrics: str
-    status: int
+    returncode: int
     took_s: float
     children: list[int]
-    left: list[int]
+    survivors: list[int]
 
 
 @pytest.fixture(scope="module", params=["run --metrics", "serve --schedule --port"])
-def stopped(tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest) -> Stopped:
-    port = free_ports(1)
+def shutdown(tmp_path_factory: pytest.TempPathFactory, request: pytest.FixtureRequest) -> ShutdownResult:
+    port = find_free_ports(1)
     name, *options = request.param.split()
-    with idle(tmp_path_factory.mktemp("stopped")) as made:
-        made.start(name, *options, str(port))
-        until_visits(made, 5, name)
-        with urlopen(f"http://127.0.0.1:{port}/metrics") as answer:
-            metrics = answer.read().decode()
-        children = [*_children(made.processes[name].pid)]
-        began = time.monotonic()
-        made.processes[name].send_signal(signal.SIGTERM)
-        status = made.processes[name].wait(WAIT_S)
-        took_s = time.monotonic() - began
-        left = [pid for pid in children if Path(f"/proc/{pid}").exists()]
-    return Stopped(metrics, status, took_s, children, left)
+    with make_idle_cluster(tmp_path_factory.mktemp("stopped")) as cluster:
+        cluster.start(name, *options, str(port))
+        wait_for_requests(cluster, 5, name)
+        with urlopen(f"http://127.0.0.1:{port}/metrics") as response:
+            metrics = response.read().decode()
+        children = [*_list_child_pids(cluster.processes[name].pid)]
+        started_s = time.monotonic()
+        cluster.processes[name].send_signal(signal.SIGTERM)
+        returncode = cluster.processes[name].wait(WAIT_S)
+        took_s = time.monotonic() - started_s
+        survivors = [pid for pid in children if Path(f"/proc/{pid}").exists()]
+    return ShutdownResult(metrics, returncode, took_s, children, survivors)
 
 
-def test_it_ends_within_half_a_minute_and_leaves_nobody_behind(stopped: Stopped) -> None:
-    assert stopped.status == 0
-    assert stopped.took_s < DRAIN_S
-    assert stopped.children
-    assert not stopped.left
+def test_sigterm_stops_the_daemon_and_its_children_within_30_seconds(shutdown: ShutdownResult) -> None:
+    assert shutdown.returncode == 0
+    assert shutdown.took_s < DRAIN_S
+    assert shutdown.children
+    assert not shutdown.survivors
 
 
-def test_it_tells_a_monitor_how_far_it_is_behind(stopped: Stopped) -> None:
-    assert 'aggregator_schedule_lag_seconds{job="crawl site0",task="crawl site0"} 0.0' in stopped.metrics
+def test_the_daemon_exports_its_lag(shutdown: ShutdownResult) -> None:
+    assert 'aggregator_schedule_lag_seconds{job="crawl site0",task="crawl site0"} 0.0' in shutdown.metrics
 
 
-def test_killed_and_started_again_it_has_every_story_and_no_site_twice_at_once(tmp_path: Path) -> None:
-    with idle(tmp_path) as made:
-        made.start("run")
-        until_visits(made, 6)
-        made.kill("run")
-        made.live(START + timedelta(days=1))
+def test_a_restart_after_a_crash_loses_no_story_and_overlaps_no_crawl(tmp_path: Path) -> None:
+    with make_idle_cluster(tmp_path) as cluster:
+        cluster.start("run")
+        wait_for_requests(cluster, 6)
+        cluster.kill_and_restart("run")
+        cluster.run_until(START + timedelta(days=1))
     with closing(open_index(f"embedded:{tmp_path / 'index'}")) as index:
-        found = sorted(story.url for story in index.scan(Everything()))
-    assert found == sorted(url for site in made.town.sites for url in site.urls())
-    assert [overlaps(site) for site in made.town.sites] == [[], []]
-    assert "Traceback" not in made.logs()
+        urls = sorted(story.url for story in index.scan(Everything()))
+    assert urls == sorted(url for site in cluster.mock_sites.sites for url in site.urls())
+    assert [find_overlapping_crawls(site) for site in cluster.mock_sites.sites] == [[], []]
+    assert "Traceback" not in cluster.read_logs()
 
 
-def _children(pid: int) -> Iterator[int]:
+def _list_child_pids(pid: int) -> Iterator[int]:
     for name in os.listdir("/proc"):
         try:
             if name.isdigit() and f"PPid:\t{pid}\n" in Path(f"/proc/{name}/status").read_text():

@@ -15,9 +15,9 @@ import pytest
 from aggregator.demo import project
 from aggregator.demo.ports import first_port
 from aggregator.errors import BadInput
-from tests import forked
-from tests.ports import free_ports
+from tests.support import forked
 from tests.support.cli import aggregator
+from tests.support.ports import find_free_ports
 
 ROOT = Path(__file__).parents[3]
 
@@ -31,7 +31,7 @@ def run_demo(folder: Path, *arguments: str) -> "subprocess.CompletedProcess[str]
 
 
 def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) -> None:
-    folder, port = tmp_path / "demo", str(free_ports(4))
+    folder, port = tmp_path / "demo", str(find_free_ports(4))
     first = run_demo(folder, "--port", port)
     assert first.returncode == 0, first.stderr
     assert "Odessa Quill" in first.stdout
@@ -74,9 +74,9 @@ def test_the_demo_finds_free_ports_and_remembers_them(tmp_path: Path) -> None:
 
 
 def test_ctrl_c_during_the_crawl_skips_the_rest_of_the_demo(tmp_path: Path) -> None:
-    command = ["demo", str(tmp_path / "demo"), "--port", str(free_ports(4))]
+    command = ["demo", str(tmp_path / "demo"), "--port", str(find_free_ports(4))]
     with (tmp_path / "stdout").open("wb") as output, open(os.devnull, "wb") as devnull:
-        process = forked.Command(command, ROOT, os.environ, output, devnull)
+        process = forked.ForkedProcess(command, ROOT, os.environ, output, devnull)
     while not any(file.stat().st_size for file in tmp_path.glob("demo/var/archive/incoming/*")):
         assert process.poll() is None
         time.sleep(0.05)

@@ -6,8 +6,8 @@ import sys
 import time
 from pathlib import Path
 
-from tests.spiders.paper import Paper
 from tests.support.cli import aggregator
+from tests.support.mock_site import MockSite
 
 MAX_DURATION_S = 60
 # Runs a crawl in which every DNS lookup fails, so that no request can leave this machine.
@@ -48,7 +48,7 @@ def test_a_crawl_without_a_network_fails_quickly_with_a_short_message(project: P
 def test_refused_connections_are_summarised_in_one_message(project: Path) -> None:
     addresses = []
     for number in range(6):
-        with Paper() as closed_site:
+        with MockSite() as closed_site:
             addresses.append(closed_site.address)
         spec = f'class Site(NewsSpider):\n    name = "site{number}"\n    feeds = ("http://{addresses[-1]}/feed.xml",)\n'
         text = f"from aggregator.spiders.base import NewsSpider\n\n\n{spec}"

@@ -10,7 +10,7 @@ from aggregator.config import Config
 from aggregator.model import Page
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.journal import Journal
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
 
@@ -20,7 +20,7 @@ NOW = datetime(2026, 11, 23, 9, tzinfo=UTC)
 @pytest.fixture
 def unfinished_run(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The archive file of an interrupted run with one page. The configured stage accepts that page."""
-    monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
+    monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.support.faulty_stages.FaultyStage")
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
     writer = ArchiveWriter(data_dir / "archive")
     writer.write(
@@ -75,7 +75,7 @@ def test_an_empty_quarantine_has_nothing_to_replay(run: CliRunner, unfinished_ru
 def test_the_index_is_tagged_again_without_an_archive(
     run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    newsroom.fill(data_dir / "index", make_cli_stories())
+    fill_index(data_dir / "index", make_cli_stories())
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
     run("replay", "--only", "people")
     Journal(Config.load().people_file).write(Add("Dr. Quillfeather"))  # unlike `people add`, it updates no story

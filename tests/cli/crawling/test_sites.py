@@ -6,8 +6,8 @@ import pytest
 from lxml import etree
 
 from aggregator.demo.outlets import DemoOutlets
-from tests.spiders.paper import Paper
 from tests.support.cli import CliRunner, run_in_subprocess
+from tests.support.mock_site import MockSite
 
 OPML = """<opml version="2.0"><body>
 <outline type="rss" text="Quay &quot;Street&quot; \\" xmlUrl="https://quaystreet.example/feed"/>
@@ -198,7 +198,7 @@ def test_blogs_on_a_shared_platform_become_separate_sites(project: Path) -> None
 
 
 def test_feeds_that_robots_txt_forbids_are_skipped_and_named(project: Path) -> None:
-    with Paper() as platform, Paper() as outlet:
+    with MockSite() as platform, MockSite() as outlet:
         platform.put("/robots.txt", "User-agent: *\nDisallow: /feeds/")
         forbidden, allowed = platform.url("/feeds/videos.xml"), outlet.url("/feed")
         (project / "feeds.txt").write_text(f"{forbidden}\n{allowed}\n", encoding="utf-8")
@@ -207,12 +207,12 @@ def test_feeds_that_robots_txt_forbids_are_skipped_and_named(project: Path) -> N
     assert f"skipped {forbidden}: the host's robots.txt forbids it" in result.stderr
     (spider_file,) = (project / "spiders").glob("[a-z]*.py")
     assert allowed in spider_file.read_text(encoding="utf-8")
-    assert [path for path, _ in platform.asked + outlet.asked] == ["/robots.txt"] * 2
+    assert [path for path, _ in platform.requests + outlet.requests] == ["/robots.txt"] * 2
 
 
 def test_a_known_outlet_is_extended_and_a_known_feed_is_not_added_again(project: Path) -> None:
-    with Paper() as site:
-        film, music = site.feed("/film/feed", "/story/1"), site.feed("/music/feed", "/story/2")
+    with MockSite() as site:
+        film, music = site.add_feed("/film/feed", "/story/1"), site.add_feed("/music/feed", "/story/2")
         settings = {"ALLOWED_PRIVATE_HOSTS": site.address, "DOWNLOAD_DELAY": "0"}
         run_in_subprocess(project, "sites", "add", film, "--name", "quay", **settings)
         run_in_subprocess(project, "sites", "add", music, **settings)

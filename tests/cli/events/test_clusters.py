@@ -4,13 +4,13 @@ from typing import Any
 
 import pytest
 
-from tests.clusters.events import BAKERY, TRIAL, told
-from tests.newsroom import story
 from tests.support.cli import CliRunner
+from tests.support.cluster_inputs import BAKERY, TRIAL, make_title_and_body
+from tests.support.newsroom import make_full_story
 
 
 def make_input_line(id: object, event: Any, seed: int, **fields: object) -> bytes:
-    title, text = told(event, seed)
+    title, text = make_title_and_body(event, seed)
     return json.dumps({"id": id, "title": title, "text": text, **fields}).encode()
 
 
@@ -75,4 +75,4 @@ def test_cluster_ids_are_not_truncated_on_a_narrow_terminal(
     monkeypatch.setenv("COLUMNS", "60")
     output = run("clusters", "list").stdout
     assert "Odalys Merrowick opens a bakery" in output
-    assert story().id in output
+    assert make_full_story().id in output

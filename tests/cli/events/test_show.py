@@ -8,8 +8,8 @@ from aggregator.attribution import Attributor, load
 from aggregator.cli.events import show
 from aggregator.model import Story
 from aggregator.query.nodes import Exact
-from tests.clusters.coverage.clusters import story
 from tests.support.cli import CliRunner
+from tests.support.coverage import make_story_at_url
 
 ORIGINAL_BODY = (
     "Odalys Merrowick rowed across the lake of Ober in a tin boat. Nobody on the shore believed it at first."
@@ -28,23 +28,30 @@ class FakeIndex:
         self._stories = stories
 
     def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
-        return tuple(next((item for item in self._stories if item.id == key), None) for key in ids)
+        return tuple(next((story for story in self._stories if story.id == key), None) for key in ids)
 
     def scan(self, query: Exact) -> Iterator[Story]:
         assert query.field == "cluster"
-        return (item for item in self._stories if item.cluster == query.value)
+        return (story for story in self._stories if story.cluster == query.value)
 
 
 @pytest.fixture
 def stories(monkeypatch: pytest.MonkeyPatch) -> Sequence[Story]:
     """Two stories in one cluster, and a third without a cluster."""
     attributor = Attributor(load())
-    first = story("https://people.com/lake/", "Odalys Merrowick rows", ORIGINAL_BODY, attributor, seen=90, dated=0)
-    second = story(
-        "https://www.quaystreet.example/lake", "\x1b[31mRowing", CREDITING_BODY, attributor, seen=60, dated=50
+    first = make_story_at_url(
+        "https://people.com/lake/", "Odalys Merrowick rows", ORIGINAL_BODY, attributor, fetched_min=90, published_min=0
     )
-    clustered = [replace(item, cluster=first.id) for item in (first, second)]
-    unclustered = story("https://a.example/", "Alone", ORIGINAL_BODY)
+    second = make_story_at_url(
+        "https://www.quaystreet.example/lake",
+        "\x1b[31mRowing",
+        CREDITING_BODY,
+        attributor,
+        fetched_min=60,
+        published_min=50,
+    )
+    clustered = [replace(story, cluster=first.id) for story in (first, second)]
+    unclustered = make_story_at_url("https://a.example/", "Alone", ORIGINAL_BODY)
     monkeypatch.setattr(show, "open_project_index", lambda _: nullcontext(FakeIndex([*clustered, unclustered])))
     return [*clustered, unclustered]
 

@@ -6,14 +6,14 @@ import aggregator
 from aggregator.config import Config
 from aggregator.index import open_configured_index
 from aggregator.programs.assistants import AssistantTools
-from tests.index.stories import grouped
-from tests.threads.saga import DIVORCE, saga, threads_of
+from tests.support.backends import put_and_group
+from tests.support.threads import DIVORCE, get_threads, make_thread_stories
 
 
 @pytest.fixture
 def threads(data_dir):
     with closing(open_configured_index(Config.load())) as index:
-        return threads_of(index, grouped(index, saga(-400)))
+        return get_threads(index, put_and_group(index, make_thread_stories(-400)))
 
 
 def test_threads_are_listed_shown_searched_and_exported(run, threads):

@@ -3,9 +3,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
-from tests.newsroom import NOON, ODALYS, TAVIAN, story, tagged, told_otherwise
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
+from tests.support.stories import make_named_person, unique_body
 
 PERIOD = ("--since", "2026-11-01", "--until", "2026-11-20")
 
@@ -13,14 +14,19 @@ PERIOD = ("--since", "2026-11-01", "--until", "2026-11-20")
 @pytest.fixture
 def shared_stories(data_dir: Path) -> None:
     """Odalys is in three stories, with Tavian in two of them."""
-    newsroom.fill(
+    fill_index(
         data_dir / "index",
         [
-            story("a"),
-            story("b", title="Another day", body=told_otherwise("b"), published=NOON - timedelta(days=9)),
-            story("c", title="A third day", body=told_otherwise("c"), people=[ODALYS, tagged("Lost Since", "mention")]),
-            story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
-            story("d", title="A day without her", body=told_otherwise("d"), people=[TAVIAN]),
+            make_full_story("a"),
+            make_full_story("b", title="Another day", body=unique_body("b"), published=NOON - timedelta(days=9)),
+            make_full_story(
+                "c",
+                title="A third day",
+                body=unique_body("c"),
+                people=[ODALYS, make_named_person("Lost Since", "mention")],
+            ),
+            make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
+            make_full_story("d", title="A day without her", body=unique_body("d"), people=[TAVIAN]),
         ],
     )
 
@@ -63,9 +69,10 @@ def test_an_empty_index_has_no_companions(run: CliRunner) -> None:
 
 
 def test_the_note_option_records_frequent_companions_in_the_journal(run: CliRunner, data_dir: Path) -> None:
-    stories = [story(f"s{number}", body=told_otherwise(f"s{number}of")) for number in range(6)]
-    newsroom.fill(
-        data_dir / "index", [*stories, story("e", body=told_otherwise("e"), people=[ODALYS, tagged("Lost Since")])]
+    stories = [make_full_story(f"s{number}", body=unique_body(f"s{number}of")) for number in range(6)]
+    fill_index(
+        data_dir / "index",
+        [*stories, make_full_story("e", body=unique_body("e"), people=[ODALYS, make_named_person("Lost Since")])],
     )
     result = run("people", "with", "The Merrow", "--note")
     assert "1 odalys-merrowick is seen with tavian-brightwater\n" in result.stdout

@@ -7,9 +7,9 @@ import pytest
 
 from aggregator.cli.gazetteer import newcomers
 from aggregator.model import UnlinkedName
-from tests import newsroom
-from tests.newsroom import NOON, story
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, make_full_story
 
 BODY = "It rained. {} sang of the {}. It rained."
 
@@ -17,10 +17,10 @@ BODY = "It rained. {} sang of the {}. It rained."
 @pytest.fixture
 def newcomer_stories(data_dir: Path) -> None:
     """Three stories from two outlets mention Ida Umber. One of them also mentions Ole Fenn."""
-    newsroom.fill(
+    fill_index(
         data_dir / "index",
         [
-            story(
+            make_full_story(
                 key,
                 title=f"Of the {key}",
                 body=BODY.format("Ida Umber", key),

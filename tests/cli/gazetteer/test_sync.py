@@ -6,23 +6,24 @@ from pathlib import Path
 import pytest
 
 from aggregator.people.wikidata import client
-from tests.newsroom import fill, story
-from tests.people.wikidata.double import WikidataDouble, invent, serving
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import make_full_story
+from tests.support.wikidata import MockWikidata, make_entity, serve_wikidata
 
 
 @pytest.fixture
-def wikidata(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[WikidataDouble]:
-    with serving() as server:
-        server.add(invent("Q11", "Odalys Merrowick", 1991))
+def wikidata(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[MockWikidata]:
+    with serve_wikidata() as server:
+        server.add(make_entity("Q11", "Odalys Merrowick", 1991))
         monkeypatch.setenv("AGGREGATOR_ALLOWED_PRIVATE_HOSTS", server.host)
         monkeypatch.setattr(client, "API_URL", server.url)
         monkeypatch.setattr(client, "DELAY_S", 0.0)
-        fill(data_dir / "index", [story()])
+        fill_index(data_dir / "index", [make_full_story()])
         yield server
 
 
-def test_the_people_in_the_index_are_synced_and_it_can_be_undone(run: CliRunner, wikidata: WikidataDouble) -> None:
+def test_the_people_in_the_index_are_synced_and_it_can_be_undone(run: CliRunner, wikidata: MockWikidata) -> None:
     result = run("people", "sync", "--url", wikidata.url)
     assert result.returncode == 0
     assert result.stdout == "odalys-merrowick: qid Q11\n1 sync with Wikidata: 1 checked, 1 changed\n"
@@ -33,5 +34,5 @@ def test_the_people_in_the_index_are_synced_and_it_can_be_undone(run: CliRunner,
     assert "Q11" not in run("people", "find", "the merrow").stdout
 
 
-def test_the_job_syncs_the_people_in_the_index(run: CliRunner, wikidata: WikidataDouble) -> None:
+def test_the_job_syncs_the_people_in_the_index(run: CliRunner, wikidata: MockWikidata) -> None:
     assert run("job", "wikidata").stdout.startswith("1 checked, 1 changed")

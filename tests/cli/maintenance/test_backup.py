@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner, run_in_subprocess
 from tests.support.cli_stories import make_cli_stories
 
 
 def test_a_project_is_backed_up_and_restored_in_an_empty_folder(project: Path, tmp_path: Path) -> None:
-    newsroom.fill(project / "var" / "index", make_cli_stories())
+    fill_index(project / "var" / "index", make_cli_stories())
     backup_result = run_in_subprocess(project, "backup", str(tmp_path / "backups"))
     assert backup_result.returncode == 0, backup_result.stderr
     path = Path(backup_result.stdout.strip())
@@ -32,7 +32,7 @@ def test_a_project_is_backed_up_and_restored_in_an_empty_folder(project: Path, t
 
 
 def test_a_restored_project_has_its_corrections(project: Path, tmp_path: Path) -> None:
-    newsroom.fill(project / "var" / "index", make_cli_stories())
+    fill_index(project / "var" / "index", make_cli_stories())
     url = "https://www.harbourpost.example/celebrity/divorce"
     run_in_subprocess(project, "correct", url, "--hide")
     run_in_subprocess(project, "backup", str(tmp_path / "backups"))

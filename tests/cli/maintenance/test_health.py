@@ -12,9 +12,10 @@ from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.crawl_history import record_crawl
 from aggregator.operations.health import check_health
 from aggregator.spiders.discovery.state import DiscoveryState
-from tests.newsroom import fill, story
-from tests.operations.health.conftest import NOW, WELL, refused
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import make_full_story
+from tests.support.site_health import HEALTHY, NOW, make_failing_crawl
 
 
 @pytest.fixture
@@ -22,14 +23,14 @@ def unhealthy_dir(data_dir: Path) -> Path:
     """`data_dir` after two crawls in which robots.txt forbade most requests."""
     index = open_index(f"embedded:{data_dir / 'index'}")
     for _ in range(2):
-        record_crawl(index, "quaystreet\x1b[2J", refused("robots"), NOW)
+        record_crawl(index, "quaystreet\x1b[2J", make_failing_crawl("robots"), NOW)
     index.close()
     return data_dir
 
 
 def test_an_index_with_stories_and_no_incidents_is_healthy(run: CliRunner, data_dir: Path) -> None:
     assert "is empty" in run("health").stderr
-    fill(data_dir / "index", [story()])
+    fill_index(data_dir / "index", [make_full_story()])
     result = run("health")
     assert result.returncode == 0
     assert result.stdout == ""
@@ -59,7 +60,7 @@ def test_the_tell_option_sends_one_notification_per_incident(
 def test_the_all_option_shows_resolved_incidents(run: CliRunner, unhealthy_dir: Path) -> None:
     run("health")
     index = open_index(f"embedded:{unhealthy_dir / 'index'}")
-    record_crawl(index, "quaystreet\x1b[2J", WELL, NOW)
+    record_crawl(index, "quaystreet\x1b[2J", HEALTHY, NOW)
     index.close()
     assert run("health").returncode == 0
     (row,) = run("health", "--all", "--format", "json").records
@@ -82,7 +83,7 @@ def test_a_removed_or_closed_site_has_no_open_incident(run: CliRunner, data_dir:
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         DiscoveryState().save(index, site)
         for _ in range(2):
-            record_crawl(index, site, refused("robots"), datetime.now(UTC))
+            record_crawl(index, site, make_failing_crawl("robots"), datetime.now(UTC))
         assert check_health(index, datetime.now(UTC)).opened
     assert run("job", "health").stdout.endswith(f"{int(bool(status))} still open\n")
     result = run("health")

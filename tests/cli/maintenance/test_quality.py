@@ -8,15 +8,15 @@ import time_machine
 
 from aggregator.index import open_index
 from aggregator.model import Story
-from tests.newsroom import NOON, story
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, make_full_story
 
 
 def make_old_and_new_stories(authors: tuple[str, ...]) -> list[Story]:
     """Return 40 older stories of one site, and 8 from the last hour that have the given authors."""
-    old = [story(f"old{number}", fetched=NOON - timedelta(days=2 + number / 10)) for number in range(40)]
-    new = [story(f"new{number}", fetched=NOON - timedelta(hours=1)) for number in range(8)]
-    return [*old, *(replace(new_story, authors=authors) for new_story in new)]
+    old = [make_full_story(f"old{number}", fetched=NOON - timedelta(days=2 + number / 10)) for number in range(40)]
+    new = [make_full_story(f"new{number}", fetched=NOON - timedelta(hours=1)) for number in range(8)]
+    return [*old, *(replace(story, authors=authors) for story in new)]
 
 
 @pytest.fixture
@@ -71,9 +71,11 @@ def test_doctor_names_the_sites_whose_quality_dropped(run: CliRunner, missing_by
 
 def test_doubtful_bodies_are_counted_per_site(run: CliRunner, data_dir: Path) -> None:
     fetched = NOON - timedelta(hours=1)
-    doubtful = [replace(story(f"doubt{number}", fetched=fetched), body_doubt="much shorter") for number in range(3)]
+    doubtful = [
+        replace(make_full_story(f"doubt{number}", fetched=fetched), body_doubt="much shorter") for number in range(3)
+    ]
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
-        index.put([*doubtful, story(fetched=fetched), story(site="harbourpost", fetched=fetched)])
+        index.put([*doubtful, make_full_story(fetched=fetched), make_full_story(site="harbourpost", fetched=fetched)])
     with time_machine.travel(NOON, tick=False):
         heading, *rows = run("quality").stdout.splitlines()
     start = heading.index("doubtful bodies")

@@ -17,7 +17,7 @@ HOSTILE = b"<html><body><p>red \x1b[31m and \x07 loud</p></body></html>"
 @pytest.fixture
 def quarantine(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """`data_dir` with two quarantined pages. On a replay, "bad" fails again and "good" succeeds."""
-    monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.odd_stages.Odd")
+    monkeypatch.setenv("AGGREGATOR_READ_STAGES", "tests.support.faulty_stages.FaultyStage")
     monkeypatch.setenv("AGGREGATOR_READ_PROCESSES", "1")
     writer = ArchiveWriter(data_dir / "archive", QUARANTINE)
     writer.write(Page("https://news.example/bad", b"<p>FAIL</p>" + HOSTILE, "news", NOW), "reading failed \x1b[2J oh")

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
-from tests.newsroom import NOON, story
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, make_full_story
 
 
 def test_without_a_retention_period_the_settings_are_named(run: CliRunner) -> None:
@@ -21,7 +21,7 @@ def test_a_dry_run_reports_what_would_be_deleted(
 ) -> None:
     monkeypatch.setenv("AGGREGATOR_INDEX_MONTHS", "1")
     old = NOON - timedelta(days=1000)
-    newsroom.fill(data_dir / "index", [story(published=old, fetched=old)])
+    fill_index(data_dir / "index", [make_full_story(published=old, fetched=old)])
     assert run("retain", "--dry-run").stderr == "would delete: 0 archive runs (0 bytes), 1 stories\n"
     assert len(run("export").records) == 1
     assert run("retain").stderr.startswith("deleted: ")

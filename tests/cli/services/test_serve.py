@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.ports import free_ports
 from tests.support.cli import CliRunner
+from tests.support.ports import find_free_ports
 
 
 def test_serve_runs_until_it_is_interrupted(populated_dir: Path) -> None:
-    command = [sys.executable, "-m", "aggregator", "serve", "--port", f"{free_ports(1)}"]
+    command = [sys.executable, "-m", "aggregator", "serve", "--port", f"{find_free_ports(1)}"]
     with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as process:
         try:
             assert process.stderr

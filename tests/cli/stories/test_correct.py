@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
 
@@ -15,7 +15,7 @@ DIVORCE_URL = "www.harbourpost.example/celebrity/divorce"
 
 @pytest.fixture(autouse=True)
 def _store_stories(data_dir: Path) -> None:
-    newsroom.fill(data_dir / "index", make_cli_stories())
+    fill_index(data_dir / "index", make_cli_stories())
 
 
 def test_a_correction_is_listed_and_undone(run: CliRunner) -> None:

@@ -7,9 +7,11 @@ import pytest
 
 from aggregator.digest import FORMATS, composing
 from aggregator.index import open_index
-from tests.newsroom import NOON, fill, story, told_otherwise
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
 from tests.support.cli_stories import make_cli_stories
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import unique_body
 
 DAY = ("--date", "2026-11-20")
 
@@ -81,7 +83,7 @@ def test_a_late_story_appears_only_in_the_next_digest(run: CliRunner, data_dir: 
     index.refresh()
     path = Path(run("digest", *DAY, "--format", "markdown").stdout.strip())
     before = path.read_text(encoding="utf-8")
-    late = story("late", title="It came late", body=told_otherwise("late"), fetched=NOON + timedelta(days=1))
+    late = make_full_story("late", title="It came late", body=unique_body("late"), fetched=NOON + timedelta(days=1))
     index.put([late])
     index.refresh()
     index.close()
@@ -173,7 +175,7 @@ def test_a_digest_written_before_the_first_crawl_is_composed_again_after_it(run:
     result = run("digest", *DAY, "--format", "markdown")
     assert "is empty; fill it with `aggregator crawl`" in result.stderr
     assert "No story from this day (UTC) is in the index." in Path(result.stdout.strip()).read_text(encoding="utf-8")
-    fill(data_dir / "index", make_cli_stories())
+    fill_index(data_dir / "index", make_cli_stories())
     assert "lighthouse" in _write_markdown_digest(run, DAY[1])
     assert "using the existing digest" in run("digest", *DAY).stderr
 

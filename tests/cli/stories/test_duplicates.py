@@ -2,8 +2,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from tests.clusters.test_copies import EDITED, OTHER_WRITER, WIRE
 from tests.support.cli import CliRunner
+from tests.support.wire_texts import EDITED_WIRE_TEXT, INDEPENDENT_TEXT, WIRE_TEXT
 
 
 def write_jsonl(path: Path, *records: object) -> str:
@@ -12,7 +12,7 @@ def write_jsonl(path: Path, *records: object) -> str:
 
 
 def write_docs(folder: Path) -> str:
-    texts = {"wire": WIRE, "copy": EDITED, "other": OTHER_WRITER}
+    texts = {"wire": WIRE_TEXT, "copy": EDITED_WIRE_TEXT, "other": INDEPENDENT_TEXT}
     return write_jsonl(folder / "docs.jsonl", *({"id": key, "title": "t", "text": text} for key, text in texts.items()))
 
 

@@ -6,8 +6,9 @@ from pathlib import Path
 from openpyxl import load_workbook
 
 from aggregator.pipeline.exports import EXPORT_FIELDS
-from tests.newsroom import NOON, fill, story
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, make_full_story
 
 
 def test_all_stories_and_duplicates_are_exported_oldest_first(run: CliRunner, populated_dir: Path) -> None:
@@ -76,9 +77,13 @@ def test_an_empty_index_exports_only_the_csv_header(run: CliRunner) -> None:
 
 def test_a_workbook_has_no_formulas_and_truncates_long_cells(run: CliRunner, data_dir: Path) -> None:
     long_body = "A word. " * 5000
-    fill(
+    fill_index(
         data_dir / "index",
-        [story("sum", title="=1+1"), story("long", body=long_body), story("accents", title="Café Été")],
+        [
+            make_full_story("sum", title="=1+1"),
+            make_full_story("long", body=long_body),
+            make_full_story("accents", title="Café Été"),
+        ],
     )
     result = run("export", "--out", str(data_dir / "stories.xlsx"))
     assert "1 cells were truncated to Excel's limit of 32,767 characters" in result.stderr

@@ -9,8 +9,10 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner, parse_slugs
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import unique_body
 
 
 def test_an_empty_index_says_how_to_fill_it(run: CliRunner) -> None:
@@ -38,11 +40,11 @@ def test_words_need_no_quotes(run: CliRunner, populated_dir: Path) -> None:
 
 def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunner, data_dir: Path) -> None:
     first, follow_up = (
-        newsroom.story(),
-        newsroom.story("again", title="A bakery", body=newsroom.told_otherwise("again")),
+        make_full_story(),
+        make_full_story("again", title="A bakery", body=unique_body("again")),
     )
-    copy = newsroom.story("copy", site="harbourpost", fetched=newsroom.NOON + timedelta(hours=1))
-    newsroom.fill(data_dir / "index", [first, copy, follow_up])
+    copy = make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
+    fill_index(data_dir / "index", [first, copy, follow_up])
     assign_clusters(data_dir / "index", {follow_up.id: first.id})
     output = run("search", "bakery").stdout
     assert parse_slugs(output) == ["bakery"]

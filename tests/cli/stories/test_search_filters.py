@@ -5,8 +5,10 @@ from pathlib import Path
 import pytest
 
 from aggregator.model import UnlinkedName
-from tests import newsroom
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner, parse_slugs
+from tests.support.newsroom import make_full_story
+from tests.support.stories import unique_body
 
 
 def test_a_celebrity_is_found_by_any_alias_in_any_case(run: CliRunner, populated_dir: Path) -> None:
@@ -15,10 +17,8 @@ def test_a_celebrity_is_found_by_any_alias_in_any_case(run: CliRunner, populated
 
 @pytest.mark.parametrize("arguments", [["--celebrity", "ida umber"], ['name:"Ida Umber"'], ['celebrity:"Ida Umber"']])
 def test_a_person_outside_the_gazetteer_is_found_by_name(run: CliRunner, data_dir: Path, arguments: list[str]) -> None:
-    matching = newsroom.story("known", names=(UnlinkedName("Ida Umber", "mention", 0.2),))
-    newsroom.fill(
-        data_dir / "index", [matching, newsroom.story("other", title="Another day", body=newsroom.told_otherwise("b"))]
-    )
+    matching = make_full_story("known", names=(UnlinkedName("Ida Umber", "mention", 0.2),))
+    fill_index(data_dir / "index", [matching, make_full_story("other", title="Another day", body=unique_body("b"))])
     result = run("search", *arguments)
     assert parse_slugs(result.stdout) == ["known"]
     has_note = "not in the gazetteer" in result.stderr or "No celebrity called" in result.stderr

@@ -13,9 +13,9 @@ from aggregator.model import Absence, Notice, PageRecord, Story
 from aggregator.revisions.merge import merge_story
 from aggregator.text.days import Clock
 from aggregator.text.urls import canonical
-from tests import newsroom
-from tests.newsroom import BODY, NOON, story
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import BODY, NOON, make_full_story
 
 LATER = NOON + timedelta(hours=6)
 CORRECTION = Notice("correction", "Correction: It was \x1b[31mFriday.")
@@ -24,7 +24,7 @@ CORRECTION = Notice("correction", "Correction: It was \x1b[31mFriday.")
 @pytest.mark.parametrize(
     "id_or_url",
     [
-        story().id,
+        make_full_story().id,
         "https://www.quaystreet.example/celebrity/bakery",
         "www.quaystreet.example/celebrity/bakery",
         "https://www.quaystreet.example/celebrity/bakery/?utm_source=feed#top",
@@ -43,19 +43,23 @@ def test_a_story_is_found_by_its_id_and_by_any_variant_of_its_url(
 
 
 def test_a_story_is_found_by_a_non_canonical_url(run: CliRunner, data_dir: Path) -> None:
-    newsroom.fill(data_dir / "index", [story()])
+    fill_index(data_dir / "index", [make_full_story()])
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         alternate_url = canonical("https://www.quaystreet.example/?p=77")
         index.put_pages(
-            [PageRecord(url=alternate_url, site="quaystreet", first_seen=NOON, checked=NOON, story=story().id)]
+            [
+                PageRecord(
+                    url=alternate_url, site="quaystreet", first_seen=NOON, checked=NOON, story=make_full_story().id
+                )
+            ]
         )
     assert run("story", "https://www.quaystreet.example/?p=77").stdout.startswith("Odalys Merrowick opens a bakery\n")
     assert run("story", "https://www.quaystreet.example/?p=78").returncode == 1
 
 
 def test_a_duplicate_names_its_original(run: CliRunner, populated_dir: Path) -> None:
-    copy = run("story", story("copy", site="harbourpost").id, "--format", "json").json
-    assert copy["duplicate_of"] == story().id
+    copy = run("story", make_full_story("copy", site="harbourpost").id, "--format", "json").json
+    assert copy["duplicate_of"] == make_full_story().id
 
 
 def test_an_unknown_story_is_an_error(run: CliRunner, populated_dir: Path) -> None:
@@ -67,9 +71,9 @@ def test_an_unknown_story_is_an_error(run: CliRunner, populated_dir: Path) -> No
 
 
 def test_the_revisions_option_shows_earlier_texts(run: CliRunner, data_dir: Path) -> None:
-    first = story(body="The bakery is shut. So it was.")
-    newsroom.fill(data_dir / "index", [first])
-    newsroom.fill(data_dir / "index", [story(fetched=NOON + timedelta(hours=6))])
+    first = make_full_story(body="The bakery is shut. So it was.")
+    fill_index(data_dir / "index", [first])
+    fill_index(data_dir / "index", [make_full_story(fetched=NOON + timedelta(hours=6))])
     assert "The bakery is shut" not in run("story", first.id).stdout
     assert "2 (1 earlier stored; see --revisions)" in run("story", first.id).stdout
     output = run("story", first.id, "--revisions").stdout
@@ -82,9 +86,9 @@ def test_the_revisions_option_shows_earlier_texts(run: CliRunner, data_dir: Path
 
 def store_corrected_story(data_dir: Path) -> Story:
     """Store a story and a corrected revision of it. Return the first revision."""
-    first = story(body=BODY.replace("Friday", "Thursday"), title="Odalys Merrowick opens a shop")
-    newsroom.fill(data_dir / "index", [first])
-    newsroom.fill(data_dir / "index", [replace(story(fetched=LATER), notices=(CORRECTION,))])
+    first = make_full_story(body=BODY.replace("Friday", "Thursday"), title="Odalys Merrowick opens a shop")
+    fill_index(data_dir / "index", [first])
+    fill_index(data_dir / "index", [replace(make_full_story(fetched=LATER), notices=(CORRECTION,))])
     return first
 
 
@@ -98,8 +102,10 @@ def test_a_diff_marks_removed_and_added_words(run: CliRunner, data_dir: Path) ->
 
 
 def test_a_diff_uses_colours_on_a_terminal(data_dir: Path) -> None:
-    first = story(body="She sang on \x1b[31mThursday.\n\nAll of it.")
-    revised = merge_story(merge_story(None, first), story(body="She sang on Friday.\n\nAll of it.", fetched=LATER))
+    first = make_full_story(body="She sang on \x1b[31mThursday.\n\nAll of it.")
+    revised = merge_story(
+        merge_story(None, first), make_full_story(body="She sang on Friday.\n\nAll of it.", fetched=LATER)
+    )
     stream = io.StringIO()
     revisions.print_diffs(revised, Clock.of("UTC"), Console(file=stream, force_terminal=True, color_system="standard"))
     assert "\x1b[9;31m Thursday.\x1b[0m" in stream.getvalue()

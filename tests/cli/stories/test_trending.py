@@ -3,9 +3,10 @@ from pathlib import Path
 
 import pytest
 
-from tests import newsroom
-from tests.newsroom import NOON, ODALYS, TAVIAN, story, told_otherwise
+from tests.support.backends import fill_index
 from tests.support.cli import CliRunner
+from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
+from tests.support.stories import unique_body
 
 UNTIL = ("--until", "2026-11-20")
 
@@ -13,12 +14,14 @@ UNTIL = ("--until", "2026-11-20")
 @pytest.fixture
 def trending_stories(data_dir: Path) -> None:
     """Odalys is in seven stories today and in none before. Tavian is in one story a day."""
-    newsroom.fill(
+    fill_index(
         data_dir / "index",
         [
-            *(story(f"o{n}", body=told_otherwise(f"o{n}x"), people=[ODALYS]) for n in range(7)),
+            *(make_full_story(f"o{n}", body=unique_body(f"o{n}x"), people=[ODALYS]) for n in range(7)),
             *(
-                story(f"t{n}", body=told_otherwise(f"t{n}x"), people=[TAVIAN], published=NOON - timedelta(days=n))
+                make_full_story(
+                    f"t{n}", body=unique_body(f"t{n}x"), people=[TAVIAN], published=NOON - timedelta(days=n)
+                )
                 for n in range(1, 28)
             ),
         ],

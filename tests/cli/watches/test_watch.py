@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from aggregator.index import open_index
-from tests.channels.conftest import hook_server
 from tests.support.cli import CliRunner
-from tests.watch.conftest import told
+from tests.support.watches import make_outlet_story
+from tests.support.webhooks import run_webhook_server
 
 ADD_WATCH = ("watch", "add", "harbour", "title:tells", "--to")
 
@@ -15,7 +15,7 @@ ADD_WATCH = ("watch", "add", "harbour", "title:tells", "--to")
 def store_fresh_stories(data_dir: Path, *sites: str) -> None:
     """Store one story per site, fetched just now."""
     index = open_index(f"embedded:{data_dir / 'index'}")
-    index.put([told(site, datetime.now(UTC)) for site in sites])
+    index.put([make_outlet_story(site, datetime.now(UTC)) for site in sites])
     index.refresh()
     index.close()
 
@@ -67,8 +67,8 @@ def test_a_dry_run_prints_what_would_be_sent_and_sends_nothing(run: CliRunner, d
 def test_a_test_message_is_sent_to_every_channel(
     run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with hook_server() as hook:
-        monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.private)
+    with run_webhook_server() as hook:
+        monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.host)
         run(*ADD_WATCH, f"file:{data_dir / 'alerts'}", "--to", hook.url)
         result = run("watch", "test", "harbour")
         assert result.returncode == 0
@@ -76,7 +76,7 @@ def test_a_test_message_is_sent_to_every_channel(
         hook.statuses = [500]
         result = run("watch", "test", "harbour")
         assert result.returncode == 3
-        assert f"not sent to http://{hook.private}/…: {hook.private} responded with status 500" in result.stderr
+        assert f"not sent to http://{hook.host}/…: {hook.host} responded with status 500" in result.stderr
         assert "key=secret" not in result.stderr
         assert [body["type"] for body in hook.bodies] == ["test", "test"]
         assert run("watch", "check").returncode == 0  # a failed test message is not retried

@@ -4,16 +4,24 @@ from dataclasses import replace
 
 from aggregator.index import Index
 from aggregator.operations.health.quality import measure_quality
-from tests.index.stories import day, story
+from tests.support.stories import day, make_story
 
 
 def test_doubtful_bodies_are_counted_per_site_and_period(index: Index) -> None:
-    def doubtful(key: str, at: float):
-        return replace(story(key, f"Title {key}", f"Body {key}", at=at), body_doubt="shorter")
+    def make_doubtful_story(key: str, at: float):
+        return replace(make_story(key, f"Title {key}", f"Body {key}", at=at), body_doubt="shorter")
 
-    sure = story("sure", "Title", "Body", at=9.5)
-    elsewhere = replace(doubtful("elsewhere", 9.5), site="whisper")
-    index.put([sure, doubtful("a", 9.5), doubtful("b", 9.6), doubtful("old", 3), elsewhere])
+    reliable = make_story("sure", "Title", "Body", at=9.5)
+    other_site = replace(make_doubtful_story("elsewhere", 9.5), site="whisper")
+    index.put(
+        [
+            reliable,
+            make_doubtful_story("a", 9.5),
+            make_doubtful_story("b", 9.6),
+            make_doubtful_story("old", 3),
+            other_site,
+        ]
+    )
     index.refresh()
     counts = {
         site.site: (site.recent.doubtful_bodies, site.past.doubtful_bodies) for site in measure_quality(index, day(10))

@@ -1,8 +1,8 @@
-"""Imported by every Python process that the tests of the schedule start: its clock is real time and what a file adds.
+"""Shifts the clock of every Python process that the scheduler's tests start.
 
-The file is SHARED_CLOCK: seconds, as eight bytes. What tells the time of day is moved; waiting takes as long as ever.
-A crawl names its process to the sites, so that their log tells one from another. It is forked: a new process would
-need 2 s to import the program.
+The file that SHARED_CLOCK names holds the offset in seconds, as an 8-byte float. Only the wall clock is shifted, so
+timeouts are not affected. Each crawl gets a unique user agent, so that the mock sites can tell crawls apart. Crawls are
+forked, because a new interpreter needs 2 s to import the program.
 """
 
 import mmap
@@ -24,7 +24,7 @@ if "SHARED_CLOCK" in os.environ:
     time_machine.Traveller.time_ns = _time_ns  # type: ignore[assignment]
     time_machine.travel(0).start()
     if "aggregator.schedule.child_process" in sys.orig_argv:
-        from tests import forked
+        from tests.support import forked
 
         os.environ["AGGREGATOR_CONTACT"] = f"process-{os.getpid()}-{time.monotonic_ns()}"
-        runpy.run_module = forked.stand_in  # type: ignore[assignment]
+        runpy.run_module = forked.run_module_forked  # type: ignore[assignment]

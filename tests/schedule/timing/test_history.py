@@ -1,73 +1,73 @@
-"""What was done when."""
+"""The record of each job's last run."""
 
 from aggregator.index import Index
 from aggregator.schedule.timing.history import JobHistory, JobRecord
 from aggregator.schedule.timing.rhythm import Rhythm
-from tests.schedule.conftest import NOON, Hand
+from tests.support.clock import NOON, FakeClock
 
 
-def test_a_job_that_was_never_begun_has_no_past(index: Index) -> None:
+def test_a_job_that_never_ran_has_no_record(index: Index) -> None:
     assert JobHistory(index).get("digest") is None
 
 
-def test_a_turn_counts_as_cut_off_until_it_ends(index: Index, clock: Hand) -> None:
-    pasts = JobHistory(index)
-    pasts.record_start("digest", NOON, "me", 1)
-    assert pasts.get("digest") == JobRecord(NOON, NOON, "me", 1, failures=1)
-    clock.pass_(minutes=1)
-    pasts.record_end("digest", clock(), 1, "written", failed=False, rhythm=None)
-    assert pasts.all() == {"digest": JobRecord(NOON, NOON, "me", 1, clock(), "written")}
+def test_a_run_counts_as_failed_until_it_ends(index: Index, clock: FakeClock) -> None:
+    history = JobHistory(index)
+    history.record_start("digest", NOON, "me", 1)
+    assert history.get("digest") == JobRecord(NOON, NOON, "me", 1, failures=1)
+    clock.advance(minutes=1)
+    history.record_end("digest", clock(), 1, "written", failed=False, rhythm=None)
+    assert history.all() == {"digest": JobRecord(NOON, NOON, "me", 1, clock(), "written")}
 
 
-def test_failures_are_counted_until_one_succeeds(index: Index) -> None:
-    pasts = JobHistory(index)
-    counted = []
+def test_a_success_resets_the_failure_count(index: Index) -> None:
+    history = JobHistory(index)
+    failure_counts = []
     for token, failed in enumerate((True, True, False, True), 1):
-        pasts.record_start("a", NOON, "me", token)
-        pasts.record_end("a", NOON, token, "", failed=failed, rhythm=None)
-        past = pasts.get("a")
-        counted.append(past.failures if past else None)
-    assert counted == [1, 2, 0, 1]
+        history.record_start("a", NOON, "me", token)
+        history.record_end("a", NOON, token, "", failed=failed, rhythm=None)
+        record = history.get("a")
+        failure_counts.append(record.failures if record else None)
+    assert failure_counts == [1, 2, 0, 1]
 
 
-def test_who_has_lost_the_lease_writes_nothing_over_its_successor(index: Index) -> None:
-    pasts = JobHistory(index)
-    pasts.record_start("a", NOON, "slow", 1)
-    pasts.record_start("a", NOON, "successor", 2)
-    pasts.record_end("a", NOON, 1, "of the slow one", failed=False, rhythm=None)
-    past = pasts.get("a")
-    assert past is not None
-    assert past.by == "successor"
-    assert past.ended is None
-    assert past.account == ""
+def test_a_run_that_lost_its_lease_does_not_overwrite_the_next_run(index: Index) -> None:
+    history = JobHistory(index)
+    history.record_start("a", NOON, "slow", 1)
+    history.record_start("a", NOON, "successor", 2)
+    history.record_end("a", NOON, 1, "of the slow one", failed=False, rhythm=None)
+    record = history.get("a")
+    assert record is not None
+    assert record.by == "successor"
+    assert record.ended is None
+    assert record.account == ""
 
 
-def test_a_rhythm_is_kept_by_a_turn_that_learns_none(index: Index) -> None:
-    pasts = JobHistory(index)
+def test_a_run_without_a_rhythm_keeps_the_previous_one(index: Index) -> None:
+    history = JobHistory(index)
     for token, rhythm in ((1, Rhythm(33.0)), (2, None)):
-        pasts.record_start("crawl a", NOON, "me", token)
-        pasts.record_end("crawl a", NOON, token, "", failed=False, rhythm=rhythm)
-    past = pasts.get("crawl a")
-    assert past is not None
-    assert past.rhythm == Rhythm(33.0)
+        history.record_start("crawl a", NOON, "me", token)
+        history.record_end("crawl a", NOON, token, "", failed=False, rhythm=rhythm)
+    record = history.get("crawl a")
+    assert record is not None
+    assert record.rhythm == Rhythm(33.0)
 
 
-def test_a_rhythm_learnt_after_the_turn_is_kept_with_the_longest_pause(index: Index) -> None:
-    pasts = JobHistory(index)
-    pasts.record_start("crawl a", NOON, "one", 1)
-    pasts.record_end("crawl a", NOON, 1, "", failed=False, rhythm=Rhythm(longest_s=600.0))
-    pasts.record_rhythm("crawl a", 1, Rhythm(33.0))
-    past = pasts.get("crawl a")
-    assert past
-    assert past.rhythm == Rhythm(33.0, longest_s=600.0)
+def test_a_rhythm_recorded_after_the_run_keeps_the_longest_interval(index: Index) -> None:
+    history = JobHistory(index)
+    history.record_start("crawl a", NOON, "one", 1)
+    history.record_end("crawl a", NOON, 1, "", failed=False, rhythm=Rhythm(longest_s=600.0))
+    history.record_rhythm("crawl a", 1, Rhythm(33.0))
+    record = history.get("crawl a")
+    assert record
+    assert record.rhythm == Rhythm(33.0, longest_s=600.0)
 
 
-def test_a_rhythm_learnt_during_the_next_turn_is_left_to_that_turn(index: Index) -> None:
-    pasts = JobHistory(index)
-    pasts.record_start("crawl a", NOON, "one", 1)
-    pasts.record_end("crawl a", NOON, 1, "", failed=False, rhythm=Rhythm(8.0))
-    pasts.record_start("crawl a", NOON, "other", 2)
-    pasts.record_rhythm("crawl a", 1, Rhythm(33.0))
-    past = pasts.get("crawl a")
-    assert past
-    assert past.rhythm == Rhythm(8.0)
+def test_a_rhythm_is_ignored_once_the_next_run_has_started(index: Index) -> None:
+    history = JobHistory(index)
+    history.record_start("crawl a", NOON, "one", 1)
+    history.record_end("crawl a", NOON, 1, "", failed=False, rhythm=Rhythm(8.0))
+    history.record_start("crawl a", NOON, "other", 2)
+    history.record_rhythm("crawl a", 1, Rhythm(33.0))
+    record = history.get("crawl a")
+    assert record
+    assert record.rhythm == Rhythm(8.0)

@@ -1,4 +1,4 @@
-"""Jobs beside crawls, done once."""
+"""Maintenance jobs: the scheduled jobs other than crawls."""
 
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -13,81 +13,83 @@ from aggregator.schedule.timing.history import JobHistory
 from aggregator.schedule.work.maintenance import MAINTENANCE_JOBS, JobResult, run_job
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import LeaseHeld, LeaseManager, active_leases
-from tests.newsroom import story
-from tests.schedule.conftest import NOON, Hand
+from tests.support.clock import NOON, FakeClock
+from tests.support.newsroom import make_full_story
 
 
-def well(index: Index, config: Config, now: datetime) -> str:
+def succeeding_job(index: Index, config: Config, now: datetime) -> str:
     return f"done at {now:%H:%M}"
 
 
-def ill(index: Index, config: Config, now: datetime) -> str:
+def failing_job(index: Index, config: Config, now: datetime) -> str:
     raise BadInput("the letter box is full; empty it")
 
 
-def test_what_was_done_is_noted_with_who_and_when(index: Index, config: Config, clock: Hand) -> None:
-    queue.mark_queued(index, "well", clock())
-    assert run_job("well", index, config, clock, jobs={"well": well}) == JobResult("done at 12:00")
-    past = JobHistory(index).get("well")
-    assert past is not None
-    assert past.began == NOON
-    assert past.ended == NOON
-    assert past.account == "done at 12:00"
-    assert past.failures == 0
-    assert "process" in past.by
+def test_a_run_is_recorded_with_its_process_and_time(index: Index, config: Config, clock: FakeClock) -> None:
+    queue.mark_queued(index, "succeeding", clock())
+    assert run_job("succeeding", index, config, clock, jobs={"succeeding": succeeding_job}) == JobResult(
+        "done at 12:00"
+    )
+    record = JobHistory(index).get("succeeding")
+    assert record is not None
+    assert record.began == NOON
+    assert record.ended == NOON
+    assert record.account == "done at 12:00"
+    assert record.failures == 0
+    assert "process" in record.by
     assert not active_leases(index, clock())
     assert not queue.queued_jobs(index, clock())
 
 
-def test_a_chore_that_fails_is_noted_as_failed(index: Index, config: Config, clock: Hand) -> None:
-    assert run_job("ill", index, config, clock, jobs={"ill": ill}) == JobResult(
+def test_a_failed_run_is_recorded(index: Index, config: Config, clock: FakeClock) -> None:
+    assert run_job("failing", index, config, clock, jobs={"failing": failing_job}) == JobResult(
         "the letter box is full; empty it", True
     )
-    past = JobHistory(index).get("ill")
-    assert past is not None
-    assert past.failures == 1
+    record = JobHistory(index).get("failing")
+    assert record is not None
+    assert record.failures == 1
 
 
-def test_nobody_begins_what_somebody_is_at(index: Index, config: Config, clock: Hand) -> None:
-    LeaseManager(index, LeaseHolder("somebody"), clock).acquire("well")
+def test_a_leased_job_is_not_started(index: Index, config: Config, clock: FakeClock) -> None:
+    LeaseManager(index, LeaseHolder("somebody"), clock).acquire("succeeding")
     with pytest.raises(LeaseHeld, match="somebody"):
-        run_job("well", index, config, clock, jobs={"well": well})
+        run_job("succeeding", index, config, clock, jobs={"succeeding": succeeding_job})
 
 
-def test_what_somebody_else_has_done_meanwhile_is_not_done_again(index: Index, config: Config, clock: Hand) -> None:
-    assert run_job("ill", index, config, clock, lambda _: False, {"ill": ill}) == JobResult(
+def test_a_job_that_another_process_has_just_run_is_skipped(index: Index, config: Config, clock: FakeClock) -> None:
+    assert run_job("failing", index, config, clock, lambda _: False, {"failing": failing_job}) == JobResult(
         "already run by another process"
     )
-    assert JobHistory(index).get("ill") is None
+    assert JobHistory(index).get("failing") is None
 
 
 @pytest.mark.usefixtures("small_gazetteer")
-def test_every_chore_can_be_done_with_an_empty_index_and_with_stories(index: Index, config: Config) -> None:
-    for stories in ([], [story()]):
+def test_every_job_runs_with_an_empty_index_and_with_stories(index: Index, config: Config) -> None:
+    for stories in ([], [make_full_story()]):
         index.put(stories)
-        for chore in MAINTENANCE_JOBS.values():
-            assert chore(index, config, NOON)
+        for job in MAINTENANCE_JOBS.values():
+            assert job(index, config, NOON)
 
 
-def test_missing_digests_of_the_last_days_are_written_once(index: Index, config: Config, clock: Hand) -> None:
-    def files() -> list[str]:
+def test_missing_digests_of_the_last_days_are_written_once(index: Index, config: Config, clock: FakeClock) -> None:
+    def list_digest_files() -> list[str]:
         return sorted(path.name for path in Path(config.digest_dir).glob("*.html"))
 
     MAINTENANCE_JOBS["digest"](index, config, clock())
-    assert files() == ["digest-2026-11-24.html"]
-    clock.pass_(days=3)
+    assert list_digest_files() == ["digest-2026-11-24.html"]
+    clock.advance(days=3)
     MAINTENANCE_JOBS["digest"](index, config, clock())
-    assert files() == [f"digest-2026-11-{day}.html" for day in (24, 25, 26, 27)]
+    assert list_digest_files() == [f"digest-2026-11-{day}.html" for day in (24, 25, 26, 27)]
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"
 
 
 def test_an_empty_digest_is_written_again_when_stories_of_its_day_have_come(
-    index: Index, config: Config, clock: Hand
+    index: Index, config: Config, clock: FakeClock
 ) -> None:
     file = Path(config.digest_dir, "digest-2026-11-24.html")
     MAINTENANCE_JOBS["digest"](index, config, clock())
     assert "No story from this day" in file.read_text(encoding="utf-8")
-    index.put([story(published=clock() - timedelta(days=1), fetched=clock())])
+    index.put([make_full_story(published=clock() - timedelta(days=1), fetched=clock())])
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == file.name
     assert "No story from this day" not in file.read_text(encoding="utf-8")
     assert MAINTENANCE_JOBS["digest"](index, config, clock()) == "all are written and sent"

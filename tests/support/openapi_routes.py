@@ -1,4 +1,4 @@
-"""What an OpenAPI description says of each route."""
+"""Lists the parameters and response fields of each route in an OpenAPI description."""
 
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -6,8 +6,8 @@ from typing import Any
 MAX_DEPTH = 5  # of nested fields
 
 
-def routes(description: Mapping[str, Any]) -> dict[str, dict[str, list[str]]]:
-    """By "METHOD PATH": the names of its parameters, and the fields of its response as "outer.inner"."""
+def list_routes(description: Mapping[str, Any]) -> dict[str, dict[str, list[str]]]:
+    """Map "METHOD PATH" to the route's parameter names and response fields. Nested fields are "outer.inner"."""
     return {
         f"{method} {path}": {
             "parameters": sorted(parameter["name"] for parameter in operation.get("parameters", ())),
