@@ -16,7 +16,7 @@ from aggregator.demo import project
 from aggregator.demo.ports import first_port
 from aggregator.errors import BadInput
 from tests.support import forked
-from tests.support.cli import aggregator
+from tests.support.cli import run_in_subprocess
 from tests.support.ports import find_free_ports
 
 ROOT = Path(__file__).parents[3]
@@ -49,7 +49,7 @@ def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) ->
     assert digests[0] == digests[1]
     assert "](http://127.0.0.1:" in digests[0]
     assert_suggested_commands_work(first.stdout)
-    assert "aggregator threads show" in aggregator(folder, "threads", "list").stdout
+    assert "aggregator threads show" in run_in_subprocess(folder, "threads", "list").stdout
 
 
 def assert_suggested_commands_work(output: str) -> None:
@@ -88,7 +88,7 @@ def test_ctrl_c_during_the_crawl_skips_the_rest_of_the_demo(tmp_path: Path) -> N
 def test_the_demo_refuses_a_folder_that_it_did_not_create(tmp_path: Path) -> None:
     (tmp_path / "mine.txt").write_text("precious")
     for arguments in ((), ("--fresh",)):
-        result = aggregator(ROOT, "demo", str(tmp_path), *arguments)
+        result = run_in_subprocess(ROOT, "demo", str(tmp_path), *arguments)
         assert result.returncode == 1
         assert re.search("; (choose|name) (a new|another) ", result.stderr)
         assert "Traceback" not in result.stderr
@@ -96,7 +96,7 @@ def test_the_demo_refuses_a_folder_that_it_did_not_create(tmp_path: Path) -> Non
 
 
 def test_a_port_range_beyond_65535_is_rejected_before_anything_is_written(tmp_path: Path) -> None:
-    result = aggregator(ROOT, "demo", str(tmp_path / "demo"), "--port", "65533")
+    result = run_in_subprocess(ROOT, "demo", str(tmp_path / "demo"), "--port", "65533")
     assert result.returncode == 2
     assert "--port" in result.stderr
     assert not (tmp_path / "demo").exists()

@@ -6,7 +6,7 @@ import sys
 import time
 from pathlib import Path
 
-from tests.support.cli import aggregator
+from tests.support.cli import run_in_subprocess
 from tests.support.mock_site import MockSite
 
 MAX_DURATION_S = 60
@@ -53,7 +53,7 @@ def test_refused_connections_are_summarised_in_one_message(project: Path) -> Non
         spec = f'class Site(NewsSpider):\n    name = "site{number}"\n    feeds = ("http://{addresses[-1]}/feed.xml",)\n'
         text = f"from aggregator.spiders.base import NewsSpider\n\n\n{spec}"
         (project / "spiders" / f"site{number}.py").write_text(text, encoding="utf-8")
-    result = aggregator(
+    result = run_in_subprocess(
         project, "crawl", SPIDER_MODULES="spiders", ALLOWED_PRIVATE_HOSTS=",".join(addresses), DOWNLOAD_DELAY="0.1"
     )
     assert result.returncode == 3
@@ -61,11 +61,11 @@ def test_refused_connections_are_summarised_in_one_message(project: Path) -> Non
 
 
 def test_a_crawl_without_sites_or_sources_fails(project: Path) -> None:
-    without_sites = aggregator(project, "crawl", SPIDER_MODULES="spiders")
+    without_sites = run_in_subprocess(project, "crawl", SPIDER_MODULES="spiders")
     assert without_sites.returncode == 1
     assert "there is no site to crawl" in without_sites.stderr
     spec = "from aggregator.spiders.base import NewsSpider\n\n\nclass Quay(NewsSpider):\n    name = 'quay'\n"
     (project / "spiders" / "quay.py").write_text(spec, encoding="utf-8")
-    result = aggregator(project, "crawl", SPIDER_MODULES="spiders")
+    result = run_in_subprocess(project, "crawl", SPIDER_MODULES="spiders")
     assert result.returncode == 3
     assert "quay: has no feed, sitemap or listing" in result.stderr

@@ -31,7 +31,7 @@ def test_empty_and_binary_stdin_exit_with_status_0(run: CliRunner) -> None:
     assert all("error" in record for record in binary.records)
 
 
-def test_read_shows_the_credits_of_a_page(run: CliRunner, data_dir: Path) -> None:
+def test_read_shows_the_attributions_of_a_page(run: CliRunner, data_dir: Path) -> None:
     page = data_dir / "page.html"
     page.write_text(PAGE, encoding="utf-8")
     (record,) = run("read", "--format", "jsonl", str(page)).records

@@ -108,4 +108,4 @@ def test_a_server_writes_dated_lines_or_json(
         monkeypatch.setenv("AGGREGATOR_LOG_STYLE", style)
         log.start_dated("INFO")
         logging.getLogger("aggregator.tests").info("serving")
-        assert capsys.readouterr().stderr.startswith(prefix)
+        assert capsys.readouterr().err.startswith(prefix)
