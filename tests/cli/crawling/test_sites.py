@@ -29,6 +29,11 @@ occupations = ["actor"]
 """
 
 
+def make_settings(*hosts: str) -> dict[str, str]:
+    """Return settings that allow requests to these loopback hosts, without delays."""
+    return {"ALLOWED_PRIVATE_HOSTS": ",".join(hosts), "DOWNLOAD_DELAY": "0", "AUTOTHROTTLE_ENABLED": "false"}
+
+
 @pytest.fixture(scope="module")
 def outlets() -> Iterator[DemoOutlets]:
     """The demo's outlets on free ports. Their stories are from today, because old stories are not crawled."""
@@ -96,12 +101,7 @@ def test_an_existing_site_is_not_added_again(run: CliRunner) -> None:
 
 def test_a_new_site_is_previewed_added_checked_crawled_and_read(project: Path, outlets: DemoOutlets) -> None:
     """The steps are in one test because each depends on the previous one."""
-    settings = {
-        "ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()),
-        "DOWNLOAD_DELAY": "0",
-        "MAX_STORIES_PER_CRAWL": "4",
-        "READ_PROCESSES": "1",
-    }
+    settings = make_settings(*outlets.addresses.values()) | {"MAX_STORIES_PER_CRAWL": "4", "READ_PROCESSES": "1"}
     home = outlets.url("glimmer")
     dry_run = run_in_subprocess(project, "sites", "add", home, "--name", "glimmer", "--dry-run", **settings)
     assert dry_run.returncode == 0, dry_run.stderr
@@ -138,7 +138,7 @@ def test_a_new_site_is_previewed_added_checked_crawled_and_read(project: Path, o
 
 
 def test_the_language_of_a_new_site_is_detected_unless_it_is_given(project: Path, outlets: DemoOutlets) -> None:
-    settings = {"ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()), "DOWNLOAD_DELAY": "0"}
+    settings = make_settings(*outlets.addresses.values())
     arguments = ("sites", "add", outlets.url("farandula"), "--name", "farandula", "--dry-run")
     assert '    language = "es"\n' in run_in_subprocess(project, *arguments, **settings).stdout
     assert '    language = "pt"\n' in run_in_subprocess(project, *arguments, "--language", "pt", **settings).stdout
@@ -153,7 +153,7 @@ def test_a_malformed_option_is_rejected_before_anything_is_fetched(run: CliRunne
 
 
 def test_an_invalid_gazetteer_stops_a_crawl_before_it_requests_a_story(project: Path, outlets: DemoOutlets) -> None:
-    settings = {"ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()), "DOWNLOAD_DELAY": "0"}
+    settings = make_settings(*outlets.addresses.values())
     run_in_subprocess(project, "sites", "add", outlets.url("glimmer"), "--name", "glimmer", **settings)
     before = len(outlets.requests())
     (project / "settings" / "people.toml").write_text(PEOPLE_WITH_DUPLICATE_ALIAS, encoding="utf-8")
@@ -213,7 +213,7 @@ def test_feeds_that_robots_txt_forbids_are_skipped_and_named(project: Path) -> N
 def test_a_known_outlet_is_extended_and_a_known_feed_is_not_added_again(project: Path) -> None:
     with MockSite() as site:
         film, music = site.add_feed("/film/feed", "/story/1"), site.add_feed("/music/feed", "/story/2")
-        settings = {"ALLOWED_PRIVATE_HOSTS": site.address, "DOWNLOAD_DELAY": "0"}
+        settings = make_settings(site.address)
         run_in_subprocess(project, "sites", "add", film, "--name", "quay", **settings)
         run_in_subprocess(project, "sites", "add", music, **settings)
         second = run_in_subprocess(project, "sites", "add", music, "--name", "other", **settings)
