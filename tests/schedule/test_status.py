@@ -57,7 +57,7 @@ def test_a_failed_run_is_reported_until_one_succeeds(index: Index) -> None:
     assert get_status_at(index, NOON).digest.state == "ok"
 
 
-def test_a_run_in_progress_is_no_failure_unless_the_one_before_crashed(index: Index) -> None:
+def test_a_run_in_progress_is_ok_unless_the_previous_run_crashed(index: Index) -> None:
     JobHistory(index).record_start("alerts", NOON, "test", 1)
     assert get_status_at(index, NOON).alerts.state == "ok"
     JobHistory(index).record_start("alerts", NOON, "test", 2)

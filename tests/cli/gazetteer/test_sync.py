@@ -23,7 +23,7 @@ def wikidata(data_dir: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[MockWi
         yield server
 
 
-def test_the_people_in_the_index_are_synced_and_it_can_be_undone(run: CliRunner, wikidata: MockWikidata) -> None:
+def test_sync_updates_the_people_in_the_index_and_can_be_undone(run: CliRunner, wikidata: MockWikidata) -> None:
     result = run("people", "sync", "--url", wikidata.url)
     assert result.returncode == 0
     assert result.stdout == "odalys-merrowick: qid Q11\n1 sync with Wikidata: 1 checked, 1 changed\n"
