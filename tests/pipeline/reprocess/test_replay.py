@@ -243,8 +243,3 @@ def test_a_file_that_another_process_has_locked_is_skipped(config: Config) -> No
     assert replay_files(config, path)["news"].new == 1
     with runs.try_lock(path) as is_locked:
         assert not is_locked  # it is in done/ by now
-
-
-# For tests/operations/takedown/test_forget.py.
-left_behind, page, replayed = write_unfinished_file, make_archived_page, replay_files
-stored, told = list_stored_stories, make_long_text
