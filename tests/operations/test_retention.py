@@ -1,6 +1,7 @@
 """Retention deletes old archive runs and stories, and nothing else."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -27,9 +28,8 @@ def config(tmp_path: Path) -> Config:
 
 @pytest.fixture
 def index(config: Config) -> Iterator[Index]:
-    opened = open_index(config.index)
-    yield opened
-    opened.close()
+    with closing(open_index(config.index)) as index:
+        yield index
 
 
 def write_run_file(config: Config, part: str, name: str) -> Path:

@@ -52,11 +52,9 @@ def assert_nothing_lost(index: Index, expected_records: Records) -> None:
 
 def _without_new_keys(current: Any, original: Any) -> Any:
     """Return the current value of a field, without the keys that later versions added."""
-    return (
-        {name: current.get(name) for name in original}
-        if isinstance(current, dict) and isinstance(original, dict)
-        else current
-    )
+    if isinstance(current, dict) and isinstance(original, dict):
+        return {name: current.get(name) for name in original}
+    return current
 
 
 def test_an_embedded_index_opens_without_loss(project: Path, expected_records: Records) -> None:

@@ -49,10 +49,8 @@ def start_cluster(stack: ExitStack, folder: Path, sites: int, days: int, broker:
 
 def assert_crawls_were_polite(cluster: WorkerCluster) -> None:
     """Check that no site had two crawls at once, and that the download delay was kept."""
-    assert [find_overlapping_crawls(site) for site in cluster.mock_sites.sites] == [
-        [] for _ in cluster.mock_sites.sites
-    ]
     for site in cluster.mock_sites.sites:
+        assert find_overlapping_crawls(site) == []
         gaps = list_request_gaps_s(site)
         assert min(gaps, default=DELAY_S) > DELAY_S / 4  # a single request may have been delayed
         assert sum(gaps) > 0.9 * DELAY_S * len(gaps)

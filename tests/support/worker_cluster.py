@@ -109,9 +109,8 @@ class WorkerCluster:
 
     def find_missing_urls(self, index: Index) -> set[str]:
         """Return the URLs of the stories that are not in the index."""
-        return set.union(*(site.urls() for site in self.mock_sites.sites)) - {
-            story.url for story in index.scan(Everything())
-        }
+        expected = set.union(*(site.urls() for site in self.mock_sites.sites))
+        return expected - {story.url for story in index.scan(Everything())}
 
     def read_logs(self) -> str:
         """Return the output of all processes."""

@@ -71,9 +71,7 @@ def test_doctor_names_the_sites_whose_quality_dropped(run: CliRunner, missing_by
 
 def test_doubtful_bodies_are_counted_per_site(run: CliRunner, data_dir: Path) -> None:
     fetched = NOON - timedelta(hours=1)
-    doubtful = [
-        replace(make_full_story(f"doubt{number}", fetched=fetched), body_doubt="much shorter") for number in range(3)
-    ]
+    doubtful = [make_full_story(f"doubt{number}", fetched=fetched, body_doubt="much shorter") for number in range(3)]
     with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
         index.put([*doubtful, make_full_story(fetched=fetched), make_full_story(site="harbourpost", fetched=fetched)])
     with time_machine.travel(NOON, tick=False):

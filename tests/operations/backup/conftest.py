@@ -23,18 +23,18 @@ def config(tmp_path: Path) -> Config:
 @pytest.fixture
 def index(config: Config) -> Iterator[Index]:
     """An index with a revised story, its duplicate, a page record and a key-value entry."""
-    opened = open_index(config.index)
-    opened.put(
+    new_index = open_index(config.index)
+    new_index.put(
         [
             make_full_story(),
             make_full_story("copy", site="harbourpost"),
             replace(make_full_story(title="Another title"), text_hash="x"),
         ]
     )
-    opened.put_pages([PageRecord("u", "tattle", NOON, etag="x")])
-    opened.put_entry("watch", "mara", {"query": "mara quill"}, None)
-    yield opened
-    opened.close()
+    new_index.put_pages([PageRecord("u", "tattle", NOON, etag="x")])
+    new_index.put_entry("watch", "mara", {"query": "mara quill"}, None)
+    yield new_index
+    new_index.close()
 
 
 @pytest.fixture

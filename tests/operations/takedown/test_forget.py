@@ -1,7 +1,8 @@
 """A takedown deletes a story from all stored data, and keeps it from coming back."""
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -16,6 +17,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, open_index, takedowns
 from aggregator.index.takedowns import Takedown, TakedownCache
 from aggregator.model import Page, PageRecord, Story, to_dict
+from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.operations.takedown.forget import TakedownResult, take_down
 from aggregator.operations.takedown.target import unblock_pages
 from aggregator.pipeline.reprocess.replay import replay
@@ -47,9 +49,8 @@ def config(tmp_path: Path) -> Config:
 
 @pytest.fixture
 def index(config: Config) -> Iterator[Index]:
-    opened = open_index(config.index)
-    yield opened
-    opened.close()
+    with closing(open_index(config.index)) as index:
+        yield index
 
 
 def make_takedown(target: str = URL_A, *, is_site: bool = False) -> Takedown:
@@ -61,18 +62,18 @@ def list_archived_urls(config: Config, *parts: str) -> list[str]:
     return sorted(page.url for path in paths for page in runs.read_pages(path))
 
 
+def archive_and_replay(config: Config, *pages: Page) -> Mapping[str, CrawlCounts]:
+    """Write the pages to the archive and index them. Return the counts per site."""
+    return replay(config, [write_unfinished_file(config, *pages)])
+
+
 def populate_archive(config: Config) -> None:
     """Index stories a (two revisions) and b. Leave pages of a and c unfinished, and one of a in quarantine."""
-    replay(
+    archive_and_replay(
         config,
-        [
-            write_unfinished_file(
-                config,
-                make_archived_page("a", "one"),
-                make_archived_page("b", "two", minutes=1),
-                make_archived_page("a", "new", minutes=9),
-            )
-        ],
+        make_archived_page("a", "one"),
+        make_archived_page("b", "two", minutes=1),
+        make_archived_page("a", "new", minutes=9),
     )
     write_unfinished_file(
         config, make_archived_page("a?utm_source=x", "again", minutes=30), make_archived_page("c", "three", minutes=31)
@@ -118,15 +119,10 @@ def test_a_takedown_is_idempotent(config: Config, index: Index) -> None:
 
 
 def test_a_duplicate_of_the_deleted_story_becomes_the_original(config: Config, index: Index) -> None:
-    replay(
+    archive_and_replay(
         config,
-        [
-            write_unfinished_file(
-                config,
-                make_archived_page("a", make_long_text(1)),
-                make_archived_page("copy", make_long_text(1), minutes=5, site="post"),
-            )
-        ],
+        make_archived_page("a", make_long_text(1)),
+        make_archived_page("copy", make_long_text(1), minutes=5, site="post"),
     )
     assert take_down(config, index, make_takedown()).copies == 1
     (copy,) = list_stored_stories(config)
@@ -140,15 +136,8 @@ def make_page_with_canonical_link(name: str, minutes: int) -> Page:
 
 
 def test_urls_with_a_canonical_link_to_the_story_are_taken_down_too(config: Config, index: Index) -> None:
-    replay(
-        config,
-        [
-            write_unfinished_file(
-                config,
-                make_page_with_canonical_link("2026/short", 0),
-                make_archived_page("b", "links to /2026/a-long-story"),
-            )
-        ],
+    archive_and_replay(
+        config, make_page_with_canonical_link("2026/short", 0), make_archived_page("b", "links to /2026/a-long-story")
     )
     canonical_url = canonical("https://news.example/2026/a-long-story")
     write_unfinished_file(config, make_page_with_canonical_link("2026/other", 5))
@@ -156,35 +145,25 @@ def test_urls_with_a_canonical_link_to_the_story_are_taken_down_too(config: Conf
     assert list_archived_urls(config) == ["https://news.example/b"]
     (entry,) = takedowns.load_takedowns(index)
     assert entry.also == (canonical("https://news.example/2026/short"),)
-    counts = replay(
-        config,
-        [
-            write_unfinished_file(
-                config, make_page_with_canonical_link("2026/short", 9), make_page_with_canonical_link("2026/third", 9)
-            )
-        ],
+    counts = archive_and_replay(
+        config, make_page_with_canonical_link("2026/short", 9), make_page_with_canonical_link("2026/third", 9)
     )["news"]
     assert counts.dropped == {"forgotten": 2}
     assert list_archived_urls(config) == ["https://news.example/b"]
 
 
 def test_a_whole_site_can_be_taken_down(config: Config, index: Index) -> None:
-    replay(
+    archive_and_replay(
         config,
-        [
-            write_unfinished_file(
-                config,
-                make_archived_page("a", "one"),
-                make_archived_page("x", "DROP"),
-                make_archived_page("b", "two", site="post"),
-            )
-        ],
+        make_archived_page("a", "one"),
+        make_archived_page("x", "DROP"),
+        make_archived_page("b", "two", site="post"),
     )
     result = take_down(config, index, make_takedown("news", is_site=True))
     assert result == TakedownResult(stories=1, notes=2, pages=2)
     assert list_archived_urls(config) == ["https://post.example/b"]
     assert list(index.scan_pages("news")) == []
-    counts = replay(config, [write_unfinished_file(config, make_archived_page("new", "four"))])["news"]
+    counts = archive_and_replay(config, make_archived_page("new", "four"))["news"]
     assert counts.dropped == {"forgotten": 1}
     assert [story.title for story in list_stored_stories(config)] == ["b"]
 
@@ -192,9 +171,7 @@ def test_a_whole_site_can_be_taken_down(config: Config, index: Index) -> None:
 def test_a_replay_drops_a_page_that_was_taken_down(config: Config, index: Index) -> None:
     index.put_pages([PageRecord(URL_A, "news", NOW)])
     take_down(config, index, make_takedown())
-    counts = replay(
-        config, [write_unfinished_file(config, make_archived_page("a", "one"), make_archived_page("b", "two"))]
-    )["news"]
+    counts = archive_and_replay(config, make_archived_page("a", "one"), make_archived_page("b", "two"))["news"]
     assert counts.new == 1
     assert counts.dropped == {"forgotten": 1}
     assert counts.pending == 0
@@ -243,7 +220,7 @@ def test_a_replay_deletes_a_blocked_story_that_a_killed_crawl_stored(config: Con
     take_down(config, index, make_takedown())
     story = make_story_in_flight("a")
     index.put([story])
-    replay(config, [write_unfinished_file(config, make_archived_page("a", "one"))])
+    archive_and_replay(config, make_archived_page("a", "one"))
     assert index.get([story.id]) == (None,)
     assert list_archived_urls(config) == []
 
@@ -262,11 +239,11 @@ def test_the_takedown_cache_expires_and_reloads(index: Index, monkeypatch: pytes
 
 def test_a_lifted_takedown_allows_crawling_and_stays_listed(config: Config, index: Index) -> None:
     take_down(config, index, make_takedown())
-    replay(config, [write_unfinished_file(config, make_archived_page("a", "one"))])
+    archive_and_replay(config, make_archived_page("a", "one"))
     lifted = takedowns.lift_takedown(index, URL_A, NOW, "desk", "a mistake")
     unblock_pages(index, lifted)
     assert index.get_pages([URL_A]) == (None,)
-    assert replay(config, [write_unfinished_file(config, make_archived_page("a", "one"))])["news"].new == 1
+    assert archive_and_replay(config, make_archived_page("a", "one"))["news"].new == 1
     (entry,) = takedowns.load_takedowns(index)
     assert entry.lifted == NOW
     assert entry.lifted_why == "a mistake"
@@ -281,6 +258,6 @@ def test_a_very_long_url_can_be_taken_down(config: Config, index: Index) -> None
     assert TakedownCache(index).has("news", long_url)
 
 
-def test_a_page_without_a_valid_url_is_not_blocked(config: Config, index: Index, tmp_path: Path) -> None:
+def test_a_page_without_a_valid_url_is_not_blocked(index: Index) -> None:
     takedowns.save_takedown(index, make_takedown())
     assert not TakedownCache(index).has_page(Page("file.html", b"", "", NOW))
