@@ -9,8 +9,8 @@ from aggregator.channels import ChatItem, Message
 from aggregator.channels.chat import chat_payload, chat_payloads, endpoint
 from aggregator.channels.message import NotDelivered, Unsubscribed
 from aggregator.channels.webhook import WebhookClient
-from tests.channels.conftest import Hook
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
+from tests.support.webhooks import WebhookReceiver
 
 SLACK = "https://hooks.slack.com/services/T00000000/B00000000/invented"
 DISCORD = "https://discord.com/api/webhooks/100000000000000000/in-vented_"
@@ -46,7 +46,7 @@ def shown(url: str, message: Message = MESSAGE) -> str:
     return text
 
 
-def post(hook: Hook, url: str, message: Message = MESSAGE) -> None:
+def post(hook: WebhookReceiver, url: str, message: Message = MESSAGE) -> None:
     """Post to the test's receiver, at the path of a chat service."""
     WebhookClient((hook.private,)).post(message, f"http://{hook.private}/{url.split('/', 3)[3]}", "", NOON)
 
@@ -131,7 +131,7 @@ def test_an_item_that_is_longer_than_a_message_is_shortened_and_the_next_one_fol
 
 
 def test_the_parts_are_numbered_and_posted_in_order_despite_a_rate_limit(
-    hook: Hook, monkeypatch: pytest.MonkeyPatch
+    hook: WebhookReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("aggregator.channels.webhook.MIN_PAUSE_S", 0.0)
     hook.statuses = [204, 429, 204]
@@ -141,14 +141,14 @@ def test_the_parts_are_numbered_and_posted_in_order_despite_a_rate_limit(
     assert [headers["webhook-id"] for headers, _ in hook.got] == ["1f", "1f-2", "1f-2", "1f-3"]
 
 
-def test_a_message_is_not_delivered_until_its_last_part_is(hook: Hook) -> None:
+def test_a_message_is_not_delivered_until_its_last_part_is(hook: WebhookReceiver) -> None:
     hook.statuses = [204, 204, 500]
     with pytest.raises(NotDelivered, match="status 500 to part 3 of 3"):
         post(hook, DISCORD, replace(MESSAGE, headlines=(FERRY,) * 50))
 
 
 @pytest.mark.parametrize(("url", "is_gone"), [(DISCORD, True), ("https://hooks.example/path", False)])
-def test_only_from_discord_404_means_that_the_webhook_is_gone(hook: Hook, url: str, is_gone: bool) -> None:
+def test_only_from_discord_404_means_that_the_webhook_is_gone(hook: WebhookReceiver, url: str, is_gone: bool) -> None:
     hook.statuses = [404]
     with pytest.raises(NotDelivered) as caught:
         post(hook, url)
@@ -186,7 +186,7 @@ def test_whoever_is_no_chat_gets_all_values(url: str) -> None:
     assert chat_payload(url, MESSAGE) is None
 
 
-def test_a_chat_is_found_from_its_address(hook: Hook) -> None:
+def test_a_chat_is_found_from_its_address(hook: WebhookReceiver) -> None:
     for url in (SLACK, DISCORD, TEAMS, "https://hooks.example/path"):
         post(hook, url)
     assert [sorted(json.loads(told))[0] for _, told in hook.got] == ["text", "allowed_mentions", "attachments", "at"]

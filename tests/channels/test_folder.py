@@ -8,7 +8,7 @@ import pytest
 
 from aggregator.channels.folder import append
 from aggregator.channels.message import Message, NotDelivered
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON
 
 MESSAGE = Message("1f2e3d", NOON, "harbour", "Été", "text\n", "", {"alerts": []})
 

@@ -9,24 +9,14 @@ from typing import Any
 import pytest
 
 from aggregator.channels.mail import MailServer, build_email
-from aggregator.channels.message import MailUnavailable, Message, NotDelivered
+from aggregator.channels.message import MailUnavailable, NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadSetting
-from tests.channels.conftest import PASSWORD, USER, Mailbox, mail_server
-from tests.newsroom import NOON
-
-MESSAGE = Message(
-    "1f2e3d", NOON, "harbour", "harbour: Été à Paris ☀", "Text with a .\n.\nand Ünïcode\n", "<p>Été</p>\n", {"a": 1}
-)
-
-
-def config(box: Mailbox, scheme: str = "smtp", **changes: Any) -> Config:
-    given = {"mail_server": f"{scheme}://127.0.0.1:{box.port}", "mail_from": "news@example.org"}
-    return Config.load().model_copy(update={**given, "mail_ca_certs": str(box.ca), **changes})
+from tests.support.mail import MESSAGE, PASSWORD, USER, Mailbox, make_mail_config, run_mail_server
 
 
 def test_a_mail_arrives_over_tls_as_it_was_written(mailbox: Mailbox) -> None:
-    MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
+    MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
     (mail,) = mailbox.mails
     assert mailbox.recipients == [["ada@example.org"]]
     assert mailbox.secure == [True]
@@ -50,7 +40,7 @@ def _lines(part: Any) -> str:
 
 
 def test_the_same_message_is_the_same_bytes(mailbox: Mailbox) -> None:
-    office = MailServer.from_config(config(mailbox))
+    office = MailServer.from_config(make_mail_config(mailbox))
     office.send(MESSAGE, "ada@example.org")
     office.send(MESSAGE, "ada@example.org")
     first, second = mailbox.raw
@@ -59,8 +49,8 @@ def test_the_same_message_is_the_same_bytes(mailbox: Mailbox) -> None:
 
 
 def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
-    with mail_server(tmp_path, implicit=True) as box:
-        MailServer.from_config(config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
+    with run_mail_server(tmp_path, implicit=True) as box:
+        MailServer.from_config(make_mail_config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
             MESSAGE, "ada@example.org"
         )
         assert len(box.raw) == 1
@@ -69,7 +59,7 @@ def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
 
 def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
-    office = MailServer.from_config(config(mailbox, mail_user=USER, mail_password="hunter2"))
+    office = MailServer.from_config(make_mail_config(mailbox, mail_user=USER, mail_password="hunter2"))
     with pytest.raises(MailUnavailable, match="cannot connect or log in") as told:
         office.send(MESSAGE, "ada@example.org")
     assert "hunter2" not in f"{told.value} {caplog.text} {office!r}"
@@ -79,15 +69,15 @@ def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.Lo
 def test_a_certificate_that_nobody_vouches_for_is_refused(mailbox: Mailbox) -> None:
     for changes in ({"mail_ca_certs": ""}, {"mail_server": f"smtp://localhost:{mailbox.port}"}):  # another name
         with pytest.raises(NotDelivered, match="CERTIFICATE_VERIFY_FAILED"):
-            MailServer.from_config(config(mailbox, **changes)).send(MESSAGE, "ada@example.org")
+            MailServer.from_config(make_mail_config(mailbox, **changes)).send(MESSAGE, "ada@example.org")
     assert mailbox.raw == []
 
 
 def test_a_server_without_tls_gets_no_mail_unless_that_is_said(tmp_path: Path) -> None:
-    with mail_server(tmp_path, plain=True) as box:
+    with run_mail_server(tmp_path, plain=True) as box:
         with pytest.raises(NotDelivered, match="STARTTLS"):
-            MailServer.from_config(config(box)).send(MESSAGE, "ada@example.org")
-        MailServer.from_config(config(box, "plain")).send(MESSAGE, "ada@example.org")
+            MailServer.from_config(make_mail_config(box)).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(make_mail_config(box, "plain")).send(MESSAGE, "ada@example.org")
         assert len(box.raw) == 1
         assert box.secure == [False]
 
@@ -95,9 +85,11 @@ def test_a_server_without_tls_gets_no_mail_unless_that_is_said(tmp_path: Path) -
 def test_what_a_server_refuses_is_not_delivered(mailbox: Mailbox) -> None:
     mailbox.refusing = "552 too much"
     with pytest.raises(NotDelivered, match="too much"):
-        MailServer.from_config(config(mailbox)).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
     with pytest.raises(MailUnavailable, match="cannot connect or log in"):
-        MailServer.from_config(config(mailbox, mail_server="smtp://127.0.0.1:1")).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(make_mail_config(mailbox, mail_server="smtp://127.0.0.1:1")).send(
+            MESSAGE, "ada@example.org"
+        )
 
 
 @pytest.mark.parametrize("end", ["\r\n", "\n", "\r", "\x00", "\u2028"])
@@ -149,7 +141,7 @@ def test_a_server_that_says_no_goodbye_has_the_mail_and_gets_it_once(
         raise smtplib.SMTPResponseException(421, b"closing")
 
     monkeypatch.setattr(smtplib.SMTP, "quit", refused)
-    with mail_server(tmp_path, plain=True) as box:
+    with run_mail_server(tmp_path, plain=True) as box:
         MailServer("127.0.0.1", box.port, "none", "news@example.org").send(MESSAGE, "ada@example.org")
     assert len(box.raw) == 1
 

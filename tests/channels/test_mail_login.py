@@ -8,12 +8,11 @@ from aggregator.channels.mail import MailServer
 from aggregator.channels.mail_login import TokenSource
 from aggregator.channels.message import MailUnavailable
 from aggregator.errors import BadSetting
-from tests.channels.conftest import TOKEN, USER, Mailbox, mail_server
-from tests.channels.test_mail import MESSAGE, config
+from tests.support.mail import MESSAGE, TOKEN, USER, Mailbox, make_mail_config, run_mail_server
 
 
 def send(box: Mailbox, **settings: str) -> None:
-    MailServer.from_config(config(box, mail_user=USER, **settings)).send(MESSAGE, "ada@example.org")
+    MailServer.from_config(make_mail_config(box, mail_user=USER, **settings)).send(MESSAGE, "ada@example.org")
 
 
 def test_a_no_break_space_in_a_password_counts_as_a_space(mailbox: Mailbox) -> None:
@@ -23,7 +22,7 @@ def test_a_no_break_space_in_a_password_counts_as_a_space(mailbox: Mailbox) -> N
 
 @pytest.mark.parametrize("without", ["PLAIN", "LOGIN"])
 def test_a_password_outside_ascii_is_sent_as_utf8(tmp_path: Path, without: str) -> None:
-    with mail_server(tmp_path, without=[without]) as box, suppress(MailUnavailable):
+    with run_mail_server(tmp_path, without=[without]) as box, suppress(MailUnavailable):
         send(box, mail_password="Käse€")
     assert box.logins == [(USER, "Käse€")]
 
@@ -40,7 +39,7 @@ def test_a_token_from_a_command_logs_in(mailbox: Mailbox) -> None:
 
 def test_a_token_file_is_read_again_for_each_mail(mailbox: Mailbox, tmp_path: Path) -> None:
     path = tmp_path / "token"
-    server = MailServer.from_config(config(mailbox, mail_user=USER, mail_token_file=str(path)))
+    server = MailServer.from_config(make_mail_config(mailbox, mail_user=USER, mail_token_file=str(path)))
     path.write_text("expired\n")
     with pytest.raises(MailUnavailable, match=r"535.*that the token is current"):
         server.send(MESSAGE, "ada@example.org")
@@ -50,7 +49,7 @@ def test_a_token_file_is_read_again_for_each_mail(mailbox: Mailbox, tmp_path: Pa
 
 
 def test_a_server_without_oauth_gets_no_token(tmp_path: Path) -> None:
-    with mail_server(tmp_path, without=["XOAUTH2"]) as box, pytest.raises(MailUnavailable, match="does not offer"):
+    with run_mail_server(tmp_path, without=["XOAUTH2"]) as box, pytest.raises(MailUnavailable, match="does not offer"):
         send(box, mail_token_command=f"echo {TOKEN}")
 
 
@@ -80,4 +79,4 @@ def test_a_missing_token_is_explained_without_secrets(source: TokenSource, messa
 )
 def test_token_settings_that_cannot_work_are_rejected(settings: dict[str, str], message: str) -> None:
     with pytest.raises(BadSetting, match=message):
-        MailServer.from_config(config(Mailbox(587, Path()), mail_token_file="token", **settings))
+        MailServer.from_config(make_mail_config(Mailbox(587, Path()), mail_token_file="token", **settings))

@@ -10,15 +10,15 @@ import pytest
 
 from aggregator.channels.message import Message, NotDelivered
 from aggregator.channels.webhook import WebhookClient, new_secret, parse_retry_after
-from tests.certificate import authority
-from tests.channels.conftest import Hook, hook_server
-from tests.newsroom import NOON
+from tests.support.certificates import make_tls_context
+from tests.support.newsroom import NOON
+from tests.support.webhooks import WebhookReceiver, run_webhook_server
 
 MESSAGE = Message("1f2e3d", NOON, "harbour", "Été", "text\n", "", {"type": "alerts", "alerts": [{"title": "Été ☀"}]})
 SECRET = new_secret()
 
 
-def test_a_webhook_gets_json_that_is_signed(hook: Hook) -> None:
+def test_a_webhook_gets_json_that_is_signed(hook: WebhookReceiver) -> None:
     WebhookClient((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
     ((headers, body),) = hook.got
     assert json.loads(body) == {
@@ -34,8 +34,8 @@ def test_a_webhook_gets_json_that_is_signed(hook: Hook) -> None:
 
 
 def test_a_webhook_over_tls_is_verified() -> None:
-    server, public = authority()
-    with hook_server(server) as hook:
+    server, public = make_tls_context()
+    with run_webhook_server(server) as hook:
         url = hook.url.replace("http:", "https:")
         with pytest.raises(NotDelivered, match="Certificate"):
             WebhookClient((hook.private,)).post(MESSAGE, url, SECRET, NOON)
@@ -45,7 +45,7 @@ def test_a_webhook_over_tls_is_verified() -> None:
 
 
 @pytest.mark.parametrize("status", [301, 302, 307, 308, 400, 410, 429, 500, 503])
-def test_only_2xx_is_delivered_and_no_redirect_followed(hook: Hook, status: int) -> None:
+def test_only_2xx_is_delivered_and_no_redirect_followed(hook: WebhookReceiver, status: int) -> None:
     hook.statuses = [status]
     with pytest.raises(NotDelivered, match=f"responded with status {status}"):
         WebhookClient((hook.private,)).post(MESSAGE, hook.url, SECRET, NOON)
@@ -71,7 +71,7 @@ def test_where_no_webhook_may_be_is_told_before_anything_is_sent(url: str) -> No
 
 
 def test_a_name_that_leads_to_a_private_address_is_not_connected_to(
-    hook: Hook, monkeypatch: pytest.MonkeyPatch
+    hook: WebhookReceiver, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The address is checked where the connection is made, so that a name cannot change between."""
     private = [(socket.AF_INET, socket.SOCK_STREAM, 6, "", ("127.0.0.1", hook.port))]

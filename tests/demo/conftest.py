@@ -6,7 +6,7 @@ import pytest
 
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.demo.outlets import DemoOutlets
-from tests.demo.client import NOW
+from tests.support.demo_client import NOW
 
 
 @pytest.fixture(scope="session")

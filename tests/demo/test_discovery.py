@@ -13,7 +13,7 @@ from protego import Protego
 from aggregator.demo import dispatch, glimmer
 from aggregator.demo.drafts import Draft
 from aggregator.demo.outlets import DemoOutlets
-from tests.demo.client import STORY_PATHS, fetch, text, xpath_strings
+from tests.support.demo_client import STORY_PATHS, fetch, fetch_text, xpath_strings
 
 LISTINGS = {
     "glimmer": "/category/celebrity/",
@@ -35,7 +35,7 @@ def sitemap_urls(body: bytes) -> list[str]:
 def test_paginating_a_listing_finds_every_story(outlets: DemoOutlets, drafts: tuple[Draft, ...], outlet: str) -> None:
     path, seen, turned = LISTINGS[outlet], set(), 0
     while path:
-        page = text(outlets, outlet, path)
+        page = fetch_text(outlets, outlet, path)
         seen |= {urlsplit(urljoin(outlets.url(outlet, path), link)).path for link in xpath_strings(page, "//a/@href")}
         further = xpath_strings(page, "//a[contains(@class, 'next') or @rel='next']/@href")
         path = "".join(urljoin(path, link).removeprefix(outlets.url(outlet, "")) for link in further)
@@ -93,7 +93,7 @@ def test_the_news_sitemap_holds_two_days_and_the_archive_everything(
 
 
 def test_only_the_spanish_site_asks_for_a_delay(outlets: DemoOutlets) -> None:
-    robots = {name: Protego.parse(text(outlets, name, "/robots.txt")) for name in outlets.addresses}
+    robots = {name: Protego.parse(fetch_text(outlets, name, "/robots.txt")) for name in outlets.addresses}
     assert {name: rules.crawl_delay("any") for name, rules in robots.items()} == {
         "glimmer": None,
         "dispatch": None,
@@ -106,7 +106,7 @@ def test_only_the_spanish_site_asks_for_a_delay(outlets: DemoOutlets) -> None:
 
 def test_robots_txt_forbids_no_story(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
-        rules = Protego.parse(text(outlets, draft.outlet, "/robots.txt"))
+        rules = Protego.parse(fetch_text(outlets, draft.outlet, "/robots.txt"))
         assert rules.can_fetch(outlets.url(draft.outlet, STORY_PATHS[draft.outlet](draft)), "any")
 
 

@@ -10,7 +10,7 @@ import pytest
 from aggregator.demo import PEOPLE
 from aggregator.demo.drafts import Draft, read_drafts
 from aggregator.errors import BadInput
-from tests.demo.client import NOW
+from tests.support.demo_client import NOW
 
 GOOD = """+++
 title = "Wilma sings"

@@ -1,10 +1,8 @@
 """The outlets serve what is promised to spiders, as servers should."""
 
-import os
 import socket
 import struct
 from collections.abc import Iterator
-from contextlib import ExitStack
 from datetime import timedelta
 from email.utils import format_datetime
 
@@ -13,7 +11,8 @@ import pytest
 from aggregator.demo.outlets import SITE_RENDERERS, DemoOutlets
 from aggregator.demo.rendering import OutletRenderer, Resource
 from aggregator.errors import BadInput
-from tests.demo.client import NOW, fetch, text
+from tests.support.demo_client import NOW, fetch, fetch_text
+from tests.support.ports import find_free_ports
 
 
 def test_every_outlet_has_an_address_of_its_own(outlets: DemoOutlets) -> None:
@@ -22,21 +21,8 @@ def test_every_outlet_has_an_address_of_its_own(outlets: DemoOutlets) -> None:
     assert outlets.url("dispatch", "/celebrity") == f"http://{outlets.addresses['dispatch']}/celebrity"
 
 
-def free_ports(count: int) -> int:
-    """The first of *count* ports in a row that are free, below those that the system hands out by itself."""
-    for first in range(20_000 + os.getpid() % 97 * 100, 32_000, count):
-        with ExitStack() as probes:
-            try:
-                for port in range(first, first + count):
-                    probes.enter_context(socket.socket()).bind(("127.0.0.1", port))
-            except OSError:
-                continue
-        return first
-    raise AssertionError("no free ports between 20,000 and 32,000")
-
-
 def test_the_same_moment_on_the_same_ports_gives_the_same_bytes() -> None:
-    first = free_ports(4)
+    first = find_free_ports(4)
     rendered = []
     for _ in range(2):
         with DemoOutlets(NOW, first) as outlets:
@@ -46,7 +32,7 @@ def test_the_same_moment_on_the_same_ports_gives_the_same_bytes() -> None:
 
 
 def test_a_later_time_renders_other_pages() -> None:
-    first = free_ports(4)
+    first = find_free_ports(4)
     with DemoOutlets(NOW, first) as early:
         before = {page.path: page for page in early.resources("scoopster")}
     with DemoOutlets(NOW + timedelta(hours=1), first) as late:
@@ -57,7 +43,7 @@ def test_a_later_time_renders_other_pages() -> None:
 
 
 def test_a_taken_port_is_named_and_nothing_stays_open() -> None:
-    first = free_ports(4)
+    first = find_free_ports(4)
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", first + 1))
         taken.listen()
@@ -119,7 +105,7 @@ def test_a_revised_page_no_longer_matches_old_validators(outlet: str, path: str,
         for known in ({"If-None-Match": before["ETag"]}, {"If-Modified-Since": before["Last-Modified"]}):
             response, _ = fetch(outlets, outlet, path, known)
             assert response.status == 200
-        seen = text(outlets, outlet, path)
+        seen = fetch_text(outlets, outlet, path)
         assert new in seen
         assert old not in seen
         with pytest.raises(BadInput, match="does not contain"):

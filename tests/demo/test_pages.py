@@ -11,7 +11,7 @@ from aggregator.demo.drafts import Draft, DraftBlock
 from aggregator.demo.glimmer import story_path
 from aggregator.demo.outlets import SITE_RENDERERS, DemoOutlets
 from aggregator.demo.rendering import OutletRenderer
-from tests.demo.client import NOW, story_page, text, visible_text, xpath_strings
+from tests.support.demo_client import NOW, fetch_story_page, fetch_text, get_visible_text, xpath_strings
 
 KEY = "odessa-quill-endlessly-patient-marlo-vance-mayor"
 
@@ -31,7 +31,7 @@ def test_every_page_of_a_story_holds_its_title_and_all_of_its_text(
     outlets: DemoOutlets, drafts: tuple[Draft, ...]
 ) -> None:
     for draft in drafts:
-        page_text = visible_text(story_page(outlets, draft))
+        page_text = get_visible_text(fetch_story_page(outlets, draft))
         assert draft.title in page_text
         for block in draft.blocks:
             assert block.text.upper() in page_text.upper(), draft.slug
@@ -49,13 +49,13 @@ def test_no_page_loads_from_another_host(outlets: DemoOutlets, outlet: str) -> N
 
 def test_every_picture_that_a_story_shows_exists(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
-        paths = set(re.findall(r'src="([^"]+)"', story_page(outlets, draft)))
+        paths = set(re.findall(r'src="([^"]+)"', fetch_story_page(outlets, draft)))
         assert paths <= {page.path for page in outlets.resources(draft.outlet)}
 
 
 def test_the_magazine_surrounds_its_story_with_boilerplate(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    page = text(outlets, "glimmer", f"/celebrity/{KEY}/")
-    page_text = visible_text(page)
+    page = fetch_text(outlets, "glimmer", f"/celebrity/{KEY}/")
+    page_text = get_visible_text(page)
     for sign in ("About PollyHarrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
         assert sign in page_text
     (teaser,) = xpath_strings(page, "//*[@id='check-also-box']//h2/a/text()")
@@ -75,19 +75,19 @@ def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
     outlets: DemoOutlets, drafts: tuple[Draft, ...]
 ) -> None:
     for draft in drafts_of(drafts, "glimmer"):
-        amp = text(outlets, "glimmer", story_path(draft) + "amp/")
+        amp = fetch_text(outlets, "glimmer", story_path(draft) + "amp/")
         assert xpath_strings(amp, "//link[@rel='canonical']/@href") == [outlets.url("glimmer", story_path(draft))]
         assert [block.text for block in draft.blocks] == xpath_strings(
             amp, "//div[@class='amp-wp-article-content']//*[self::p or self::h2]/text()"
         )
-        assert xpath_strings(story_page(outlets, draft), "//link[@rel='amphtml']/@href") == [
+        assert xpath_strings(fetch_story_page(outlets, draft), "//link[@rel='amphtml']/@href") == [
             outlets.url("glimmer", story_path(draft) + "amp/")
         ]
 
 
 def test_the_news_site_has_date_and_author_in_json_ld(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("marlo-vance"))
-    story = graph(story_page(outlets, draft))
+    story = graph(fetch_story_page(outlets, draft))
     assert story["@type"] == "NewsArticle"
     assert story["datePublished"] == "2026-11-22T18:48:00-05:00"
     assert story["dateModified"] == "2026-11-22T23:54:00-05:00"
@@ -98,12 +98,12 @@ def test_the_news_site_has_date_and_author_in_json_ld(outlets: DemoOutlets, draf
 
 def test_a_wire_copy_is_by_its_agency(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("juniper-hale"))
-    assert graph(story_page(outlets, draft))["author"] == [{"@type": "Organization", "name": "Harbour Wire"}]
+    assert graph(fetch_story_page(outlets, draft))["author"] == [{"@type": "Organization", "name": "Harbour Wire"}]
 
 
 def test_the_live_blog_dates_every_entry(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     (draft,) = (draft for draft in drafts if draft.kind == "live")
-    story = graph(story_page(outlets, draft))
+    story = graph(fetch_story_page(outlets, draft))
     updates = story["liveBlogUpdate"]
     assert story["@type"] == "LiveBlogPosting"
     assert isinstance(updates, list)
@@ -139,7 +139,7 @@ def test_a_title_is_escaped(drafts: tuple[Draft, ...]) -> None:
 
 def test_the_tabloid_has_date_and_author_only_in_visible_text(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts_of(drafts, "scoopster"):
-        page = story_page(outlets, draft)
+        page = fetch_story_page(outlets, draft)
         assert not re.search(r"ld\+json|<meta property|<time|datetime=|itemprop", page)
         assert re.search(rf"By (?:<b>)?{draft.author or draft.agency}", page)
         assert re.search(r"\| (?:\d+ hours? ago|Nov\. \d+, 2026 \d+:\d\d [AP]M EST)", page)
@@ -171,4 +171,4 @@ def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(
     ],
 )
 def test_non_story_pages_have_status_200(outlets: DemoOutlets, outlet: str, path: str, sign: str) -> None:
-    assert sign in visible_text(text(outlets, outlet, path))
+    assert sign in get_visible_text(fetch_text(outlets, outlet, path))

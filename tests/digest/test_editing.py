@@ -13,9 +13,10 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Absence
 from aggregator.text.days import Clock
-from tests.digest.conftest import labelled
-from tests.newsroom import NOON
-from tests.watch.conftest import DAY, HOUR, MINUTE, together, told
+from tests.support.digests import with_evidence
+from tests.support.durations import DAY, HOUR, MINUTE
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story, store_as_event
 
 CLOCK = Clock(ZoneInfo("UTC"), NOON + 8 * HOUR)
 NONE = DigestEdits()
@@ -29,7 +30,7 @@ def composed(index: Index) -> Edition:
 @pytest.fixture
 def edition(index: Index) -> Edition:
     """Fifteen events, two of which are left out."""
-    index.put([told(f"site{number:02}", NOON - number * MINUTE) for number in range(15)])
+    index.put([make_outlet_story(f"site{number:02}", NOON - number * MINUTE) for number in range(15)])
     return composed(index)
 
 
@@ -62,9 +63,9 @@ def test_any_series_of_changes_does_what_each_button_says(index: Index, edition:
 def test_later_news_takes_its_place_but_pushes_out_nothing_that_was_edited(index: Index, edition: Edition) -> None:
     first, second, *_, noted, pinned = item_ids(edition)
     edits = NONE.move(second, -1, item_ids(edition)).pin(pinned).with_note(noted, "Look at this")
-    big = told("late", NOON + HOUR)
-    together(index, big, told("later", NOON + HOUR), told("latest", NOON + HOUR))
-    index.put([told("other", NOON + HOUR), told("another", NOON + HOUR)])
+    big = make_outlet_story("late", NOON + HOUR)
+    store_as_event(index, big, make_outlet_story("later", NOON + HOUR), make_outlet_story("latest", NOON + HOUR))
+    index.put([make_outlet_story("other", NOON + HOUR), make_outlet_story("another", NOON + HOUR)])
     edited = apply_edits(index, composed(index), edits, CLOCK)
     assert item_ids(edited)[:2] == (pinned, big.id)
     assert [id for id in item_ids(edited) if id in (first, second)] == [second, first]
@@ -72,30 +73,32 @@ def test_later_news_takes_its_place_but_pushes_out_nothing_that_was_edited(index
 
 
 def test_another_headline_brings_its_own_evidence_but_never_hides_a_denial(index: Index) -> None:
-    rumour = labelled(told("quay"), "unnamed_source", "A source says so.")
-    other = told("port", NOON + MINUTE)
-    together(index, rumour, other)
+    rumour = with_evidence(make_outlet_story("quay"), "unnamed_source", "A source says so.")
+    other = make_outlet_story("port", NOON + MINUTE)
+    store_as_event(index, rumour, other)
     edits = NONE.with_headline(rumour.id, other.id)
     (event,) = apply_edits(index, composed(index), edits, CLOCK).events
     assert event.lead.title == "port tells"
     assert event.quote is None
     assert [link.outlet for link in event.others] == ["quay"]
-    together(index, rumour, other, labelled(told("pier", NOON + HOUR), "denial", "She denied it."))
+    store_as_event(
+        index, rumour, other, with_evidence(make_outlet_story("pier", NOON + HOUR), "denial", "She denied it.")
+    )
     (event,) = apply_edits(index, composed(index), edits, CLOCK).events
     assert event.lead.title == "port tells"
     assert (event.quote and event.quote.sentence) == "She denied it."
 
 
 def test_an_event_of_another_day_can_be_added_until_it_is_removed(index: Index, edition: Edition) -> None:
-    old = told("attic", NOON - 3 * DAY)
-    together(index, old)
+    old = make_outlet_story("attic", NOON - 3 * DAY)
+    store_as_event(index, old)
     assert apply_edits(index, edition, NONE.add(old.id), CLOCK).events[-1].lead.title == "attic tells"
-    together(index, replace(old, absences=(Absence(NOON, "http 410"),)))
+    store_as_event(index, replace(old, absences=(Absence(NOON, "http 410"),)))
     assert old.id not in item_ids(apply_edits(index, edition, NONE.pin(old.id), CLOCK))
 
 
 def test_a_link_under_an_item_can_be_dropped_or_become_an_item(index: Index) -> None:
-    stories = [told(f"site{number}", NOON - number * MINUTE) for number in range(5)]
+    stories = [make_outlet_story(f"site{number}", NOON - number * MINUTE) for number in range(5)]
     index.load([replace(story, cluster=story.id, thread="ferry") for story in stories])
     edition = composed(index)
     first, second, *rest = edition.events[0].related
@@ -106,10 +109,10 @@ def test_a_link_under_an_item_can_be_dropped_or_become_an_item(index: Index) -> 
 
 
 def test_changes_follow_an_event_that_merges_into_another(index: Index) -> None:
-    first, second = told("quay"), told("port")
+    first, second = make_outlet_story("quay"), make_outlet_story("port")
     index.put([first, second])
     update_edits(index, NOON.date(), lambda edits: edits.pin(second.id).with_note(second.id, "Two\nlines"))
-    together(index, first, second)
+    store_as_event(index, first, second)
     assert load_edits(index, NOON.date()) == DigestEdits(pinned=(first.id,), notes={first.id: "Two lines"})
     with pytest.raises(BadInput, match="shorten"):
         NONE.with_intro("a" * (MAX_NOTE_CHARS + 1))

@@ -1,37 +1,20 @@
 from collections.abc import Iterable
-from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 import pytest
 
 from aggregator.digest import DigestEvent, events
 from aggregator.index import Index
-from aggregator.model import Absence, Attribution, Story
-from tests.digest.conftest import composed
-from tests.newsroom import NOON, ODALYS, story, tagged, told_otherwise
-
-HOUR = timedelta(hours=1)
-DAY = timedelta(days=1)
-
-
-def told(site: str, published: datetime = NOON, *, slug: str = "news", title: str = "", **fields: object) -> Story:
-    """A story that is like no other."""
-    made = story(
-        slug, site=site, title=title or f"{site} tells", body=told_otherwise(f"{site}{slug}"), published=published,
-        fetched=published,
-    )  # fmt: skip
-    return replace(made, **fields)  # type: ignore[arg-type]
-
-
-def together(index: Index, *stories: Story) -> None:
-    """Put stories into the cluster of the first."""
-    index.put(stories)
-    index.refresh()
-    index.regroup({one.id: stories[0].id for one in stories})
+from aggregator.model import Absence, Attribution
+from tests.support.digests import compose_digest
+from tests.support.durations import DAY, HOUR
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import make_named_person
+from tests.support.watches import make_outlet_story, store_as_event
 
 
 def day(index: Index) -> tuple[DigestEvent, ...]:
-    return composed(index).events
+    return compose_digest(index).events
 
 
 def outlets(links: Iterable[object]) -> list[str]:
@@ -39,7 +22,10 @@ def outlets(links: Iterable[object]) -> list[str]:
 
 
 def test_an_event_is_told_by_who_broke_it_with_the_others_to_be_followed(index: Index) -> None:
-    together(index, *(told(site, NOON + hours * HOUR) for hours, site in enumerate(("quay", "port", "pier", "dock"))))
+    store_as_event(
+        index,
+        *(make_outlet_story(site, NOON + hours * HOUR) for hours, site in enumerate(("quay", "port", "pier", "dock"))),
+    )
     (event,) = day(index)
     assert event.lead.title == "quay tells"
     assert event.lead.outlet == "quay"
@@ -51,16 +37,16 @@ def test_an_event_is_told_by_who_broke_it_with_the_others_to_be_followed(index: 
 
 
 def test_outlets_beyond_those_that_are_linked_to_are_counted_once_each(index: Index) -> None:
-    stories = [told(f"site{n}", NOON + n * timedelta(minutes=20)) for n in range(9)]
-    together(index, *stories, told("site8", NOON + 5 * HOUR, slug="again"))
+    stories = [make_outlet_story(f"site{n}", NOON + n * timedelta(minutes=20)) for n in range(9)]
+    store_as_event(index, *stories, make_outlet_story("site8", NOON + 5 * HOUR, slug="again"))
     (event,) = day(index)
     assert len(event.others) == 3
     assert event.more == 5
 
 
 def test_the_event_of_most_outlets_comes_first_whatever_the_hour(index: Index) -> None:
-    together(index, told("quay", NOON - 9 * HOUR), told("port", NOON - 8 * HOUR))
-    index.put([told("pier", NOON + 11 * HOUR)])
+    store_as_event(index, make_outlet_story("quay", NOON - 9 * HOUR), make_outlet_story("port", NOON - 8 * HOUR))
+    index.put([make_outlet_story("pier", NOON + 11 * HOUR)])
     index.refresh()
     assert [event.lead.outlet for event in day(index)] == ["quay", "pier"]
     assert [event.heat for event in day(index)] == [pytest.approx(1.944, abs=0.001), 1.0]
@@ -69,19 +55,27 @@ def test_the_event_of_most_outlets_comes_first_whatever_the_hour(index: Index) -
 def test_events_that_are_not_told_are_named_or_counted(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(events, "MAX_EVENTS", 2)
     monkeypatch.setattr(events, "MAX_BRIEFS", 3)
-    together(
+    store_as_event(
         index,
-        *(told(site, NOON - n * HOUR, slug="old", people=()) for n, site in ((9, "quay"), (8, "port"), (7, "pier"))),
+        *(
+            make_outlet_story(site, NOON - n * HOUR, slug="old", people=())
+            for n, site in ((9, "quay"), (8, "port"), (7, "pier"))
+        ),
     )
-    edition = composed(index, *(told(f"site{n}", NOON + n * HOUR) for n in range(8)))
+    edition = compose_digest(index, *(make_outlet_story(f"site{n}", NOON + n * HOUR) for n in range(8)))
     assert [event.lead.outlet for event in edition.events] == ["quay", "site7"]
     assert [(one.outlet, one.more) for one in edition.also] == [("site6", 0), ("site5", 0), ("site4", 0)]
     assert edition.left_out == 4
 
 
 def test_an_event_is_told_in_the_readers_language_if_an_outlet_does(index: Index) -> None:
-    together(index, told("muelle", language="es"), told("quay", NOON + HOUR))
-    edition = composed(index, told("port"), told("puerto", language="es", people=()), told("pier"))
+    store_as_event(index, make_outlet_story("muelle", language="es"), make_outlet_story("quay", NOON + HOUR))
+    edition = compose_digest(
+        index,
+        make_outlet_story("port"),
+        make_outlet_story("puerto", language="es", people=()),
+        make_outlet_story("pier"),
+    )
     assert [event.lead.outlet for event in edition.events] == ["quay", "pier", "port", "puerto"]
     assert edition.events[0].earliest == "muelle"
     assert edition.events[0].further == 1
@@ -89,15 +83,15 @@ def test_an_event_is_told_in_the_readers_language_if_an_outlet_does(index: Index
 
 def test_an_outlet_is_called_as_its_pages_call_it(index: Index) -> None:
     named = {"publisher": "The Quay Post"}
-    together(index, told("quaypost", **named), told("port", NOON + HOUR))
-    (event,) = composed(index).events
+    store_as_event(index, make_outlet_story("quaypost", **named), make_outlet_story("port", NOON + HOUR))
+    (event,) = compose_digest(index).events
     assert event.lead.outlet == "The Quay Post"
     assert event.earliest == "The Quay Post"
     assert event.credit == "The Quay Post"
 
 
 def test_who_broke_it_on_an_earlier_day_is_named_and_linked_to(index: Index) -> None:
-    together(index, told("quay", NOON - DAY, title="It began"), told("port", NOON))
+    store_as_event(index, make_outlet_story("quay", NOON - DAY, title="It began"), make_outlet_story("port", NOON))
     (event,) = day(index)
     assert event.lead.outlet == "port"
     assert event.broke.startswith("Earliest we saw: quay")
@@ -109,8 +103,8 @@ def test_who_broke_it_on_an_earlier_day_is_named_and_linked_to(index: Index) -> 
 
 
 def test_a_first_story_that_is_gone_is_not_linked_to(index: Index) -> None:
-    gone = told("quay", NOON - DAY, absences=(Absence(NOON, "http 410"),))
-    together(index, gone, told("port", NOON))
+    gone = make_outlet_story("quay", NOON - DAY, absences=(Absence(NOON, "http 410"),))
+    store_as_event(index, gone, make_outlet_story("port", NOON))
     (event,) = day(index)
     assert event.lead.outlet == "port"
     assert event.first is None
@@ -118,20 +112,23 @@ def test_a_first_story_that_is_gone_is_not_linked_to(index: Index) -> None:
 
 def test_an_outlet_that_is_credited_and_not_crawled_broke_it(index: Index) -> None:
     credit = Attribution("Harbour Post", "insider", 0, 5, "sourc", cue="told", outlet_id="harbour-post")
-    together(index, *(told(site, NOON + n * HOUR, attributions=(credit,)) for n, site in enumerate(("quay", "port"))))
+    store_as_event(
+        index,
+        *(make_outlet_story(site, NOON + n * HOUR, attributions=(credit,)) for n, site in enumerate(("quay", "port"))),
+    )
     (event,) = day(index)
     assert event.broke == "Harbour Post had it first; quay and port credit it"
     assert event.lead.outlet == "quay"
 
 
 def test_who_broke_it_may_be_undecided(index: Index) -> None:
-    together(index, told("quay"), told("port"))
+    store_as_event(index, make_outlet_story("quay"), make_outlet_story("port"))
     (event,) = day(index)
     assert event.broke.startswith("It is not clear who had it first: ")
 
 
 def test_what_only_one_outlet_has_was_broken_by_nobody(index: Index) -> None:
-    index.put([story()])
+    index.put([make_full_story()])
     index.refresh()
     (event,) = day(index)
     assert event.broke == ""
@@ -140,8 +137,8 @@ def test_what_only_one_outlet_has_was_broken_by_nobody(index: Index) -> None:
 
 
 def test_the_first_of_a_text_is_told_and_its_copy_linked_to(index: Index) -> None:
-    copy = story("copy", site="harbourpost", published=NOON + HOUR, fetched=NOON + HOUR)
-    index.put([copy, story()])
+    copy = make_full_story("copy", site="harbourpost", published=NOON + HOUR, fetched=NOON + HOUR)
+    index.put([copy, make_full_story()])
     index.refresh()
     (event,) = day(index)
     assert event.lead.outlet == "quaystreet"
@@ -149,15 +146,15 @@ def test_the_first_of_a_text_is_told_and_its_copy_linked_to(index: Index) -> Non
 
 
 def test_a_day_that_has_only_copies_of_an_event_does_not_tell_of_it_again(index: Index) -> None:
-    index.put([story(published=NOON - DAY, fetched=NOON - DAY), story("copy", site="harbourpost")])
+    index.put([make_full_story(published=NOON - DAY, fetched=NOON - DAY), make_full_story("copy", site="harbourpost")])
     index.refresh()
     assert day(index) == ()
 
 
 def test_a_story_is_told_once_though_it_names_several(index: Index) -> None:
-    index.put([told("quay", people=(ODALYS, tagged("Wrenna Foxglove")))])
+    index.put([make_outlet_story("quay", people=(ODALYS, make_named_person("Wrenna Foxglove")))])
     index.refresh()
-    edition = composed(index)
+    edition = compose_digest(index)
     assert len(edition.events) == 1
     assert len(edition.sections) == 2
 
@@ -167,8 +164,8 @@ def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
 ) -> None:
     monkeypatch.setattr(events, "MAX_DAY_STORIES", 2)
     monkeypatch.setattr(events, "MAX_EARLIER_STORIES", 1)
-    before = [told(f"old{n}", NOON - DAY + n * HOUR) for n in range(3)]
-    together(index, *before, *(told(f"new{n}", NOON + n * HOUR) for n in range(4)))
+    before = [make_outlet_story(f"old{n}", NOON - DAY + n * HOUR) for n in range(3)]
+    store_as_event(index, *before, *(make_outlet_story(f"new{n}", NOON + n * HOUR) for n in range(4)))
     (event,) = day(index)
     assert event.broke.startswith("Earliest we saw: old0")
     assert event.lead.outlet == "new0"
@@ -177,22 +174,22 @@ def test_an_event_of_many_stories_is_weighed_by_the_first_of_them(
 
 
 def test_the_order_in_which_stories_came_does_not_change_the_events(index: Index) -> None:
-    stories = [told(site) for site in ("quay", "port", "pier")]
-    assert composed(index, *stories).events == composed(index, *reversed(stories)).events
+    stories = [make_outlet_story(site) for site in ("quay", "port", "pier")]
+    assert compose_digest(index, *stories).events == compose_digest(index, *reversed(stories)).events
 
 
 def test_a_lead_whose_page_could_not_be_read_is_marked(index: Index) -> None:
-    together(index, told("quay", kind="headline"))
+    store_as_event(index, make_outlet_story("quay", kind="headline"))
     (event,) = day(index)
     assert event.credit.endswith("(headline only)")
 
 
 def test_two_sites_of_one_outlet_are_one_outlet(index: Index) -> None:
     stories = [
-        told(site, NOON + n * HOUR, publisher="The Quay", canonical_url=f"https://quay.example/{site}")
+        make_outlet_story(site, NOON + n * HOUR, publisher="The Quay", canonical_url=f"https://quay.example/{site}")
         for n, site in enumerate(("quay", "quay-style"))
     ]
-    together(index, *stories)
+    store_as_event(index, *stories)
     (event,) = day(index)
     assert event.lead.outlet == "The Quay"
     assert event.others == ()

@@ -2,7 +2,6 @@
 
 import random
 from dataclasses import replace
-from datetime import timedelta
 
 import pytest
 
@@ -14,12 +13,13 @@ from aggregator.model import Evidence, Story
 from aggregator.query.nodes import Exact, Not, all_of
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.ranking.variety import Slot, line_up
-from tests.digest.conftest import DAY, UTC_CLOCK, composed
-from tests.digest.test_events import together, told
-from tests.newsroom import NOON, ODALYS, tagged
-from tests.support.events import weighted
+from tests.support.digests import DAY, UTC_CLOCK, compose_digest
+from tests.support.durations import HOUR
+from tests.support.events import make_weighted_event
+from tests.support.newsroom import NOON, ODALYS
+from tests.support.stories import make_named_person
+from tests.support.watches import make_outlet_story, store_as_event
 
-HOUR = timedelta(hours=1)
 TITLE = "Odalys Merrowick opens a bakery in the harbour"
 SENTENCE = "The singer cut the ribbon of her harbour bakery on Friday morning."
 
@@ -31,25 +31,33 @@ def load(index: Index, *stories: Story) -> None:
 
 
 def test_a_thread_gets_two_slots_at_most_and_its_other_events_go_beneath_the_first() -> None:
-    events = [weighted(f"t{n}", 9 - n, "trial") for n in range(4)] + [weighted("a", 5), weighted("b", 1)]
+    events = [make_weighted_event(f"t{n}", 9 - n, "trial") for n in range(4)] + [
+        make_weighted_event("a", 5),
+        make_weighted_event("b", 1),
+    ]
     assert line_up(events, 5) == [Slot("t0", ("t2", "t3")), Slot("a"), Slot("t1"), Slot("b")]
     assert line_up(events, 2) == [Slot("t0", ("t1", "t2", "t3")), Slot("a"), Slot("b")]
 
 
 def test_a_second_event_about_a_person_yields_to_others() -> None:
-    events = [weighted(id, weight, None, frozenset(id[0])) for id, weight in (("a1", 4), ("a2", 3), ("b1", 2))]
+    events = [
+        make_weighted_event(id, weight, None, frozenset(id[0])) for id, weight in (("a1", 4), ("a2", 3), ("b1", 2))
+    ]
     assert [slot.id for slot in line_up(events, 3)] == ["a1", "b1", "a2"]
 
 
 def test_many_small_events_of_a_thread_outweigh_one_that_is_a_little_larger() -> None:
-    events = [weighted("a", 1.5), *(weighted(f"t{n}", 1, "trial") for n in range(5))]
+    events = [make_weighted_event("a", 1.5), *(make_weighted_event(f"t{n}", 1, "trial") for n in range(5))]
     assert line_up(events, 1)[0].id == "t0"
 
 
 def test_every_event_is_in_the_line_up_once() -> None:
     rng = random.Random(1)
     for _ in range(100):
-        events = [weighted(str(n), rng.randrange(4), rng.choice([None, "x", "y"])) for n in range(rng.randrange(20))]
+        events = [
+            make_weighted_event(str(n), rng.randrange(4), rng.choice([None, "x", "y"]))
+            for n in range(rng.randrange(20))
+        ]
         slots = line_up(events, rng.randrange(8))
         assert sorted(id for slot in slots for id in (slot.id, *slot.related)) == sorted(event.id for event in events)
         assert sum(events[int(slot.id)].thread == "x" for slot in slots) <= 2
@@ -59,48 +67,60 @@ def test_every_event_is_in_the_line_up_once() -> None:
 def test_a_digest_links_the_other_events_of_a_thread(index: Index, form: Format) -> None:
     load(
         index,
-        *(told(f"site{n}", NOON - n * HOUR, title=f"{ODALYS.name}: site{n} tells", thread="trial") for n in range(7)),
+        *(
+            make_outlet_story(f"site{n}", NOON - n * HOUR, title=f"{ODALYS.name}: site{n} tells", thread="trial")
+            for n in range(7)
+        ),
     )
-    edition = composed(index)
+    edition = compose_digest(index)
     assert [(event.thread, len(event.related)) for event in edition.events] == [("trial", 3), ("trial", 0)]
     assert edition.left_out == 2
     assert "site4 tells" in render(edition, form)
-    assert len(composed(index, people=[ODALYS.id]).events) == 7
+    assert len(compose_digest(index, people=[ODALYS.id]).events) == 7
 
 
 def test_watched_people_get_a_section_and_change_nothing_else(index: Index) -> None:
-    wrenna = tagged("Wrenna Foxglove")
-    load(index, *(told(f"site{n}", people=(tagged(f"Star {n}"),)) for n in range(13)))
+    wrenna = make_named_person("Wrenna Foxglove")
+    load(index, *(make_outlet_story(f"site{n}", people=(make_named_person(f"Star {n}"),)) for n in range(13)))
     load(
         index,
         *(
-            told(f"late{n}", NOON - (n + 1) * HOUR, title=f"{wrenna.name}: late{n} tells", people=(wrenna,))
+            make_outlet_story(
+                f"late{n}", NOON - (n + 1) * HOUR, title=f"{wrenna.name}: late{n} tells", people=(wrenna,)
+            )
             for n in range(3)
         ),
     )
-    edition = composed(index, reader=ReaderProfile(followed={wrenna.id}))
+    edition = compose_digest(index, reader=ReaderProfile(followed={wrenna.id}))
     assert [brief.outlet for brief in edition.watched] == ["late0", "late1"]
-    assert replace(edition, watched=()) == composed(index)
+    assert replace(edition, watched=()) == compose_digest(index)
     assert all("late1 tells" in render(edition, form) for form in ("html", "markdown", "text"))
 
 
 def test_a_wedding_comes_before_an_anecdote(index: Index) -> None:
-    wedding = told("quay", NOON - HOUR, title="Odalys Merrowick marries a baker in the harbour")
-    edition = composed(index, wedding, told("port", title="Odalys Merrowick recalls her first day at school"))
+    wedding = make_outlet_story("quay", NOON - HOUR, title="Odalys Merrowick marries a baker in the harbour")
+    edition = compose_digest(
+        index, wedding, make_outlet_story("port", title="Odalys Merrowick recalls her first day at school")
+    )
     assert [event.lead.outlet for event in edition.events] == ["quay", "port"]
 
 
 def test_promotions_are_left_out_unless_asked_for_and_history_always(index: Index) -> None:
-    load(index, told("quay"), told("shop", promotion="sponsored"), told("past", is_history=True))
-    assert [event.lead.outlet for event in composed(index).events] == ["quay"]
+    load(
+        index,
+        make_outlet_story("quay"),
+        make_outlet_story("shop", promotion="sponsored"),
+        make_outlet_story("past", is_history=True),
+    )
+    assert [event.lead.outlet for event in compose_digest(index).events] == ["quay"]
     for query, sites in ((all_of(Exact("about", ODALYS.id), PROMOTION), ["shop"]), (Not(PROMOTION), ["quay"])):
         assert [story.site for story in gather(index, DAY, UTC_CLOCK, query=query).stories] == sites
 
 
 def test_a_summary_from_another_outlet_is_credited_and_goes_when_its_story_is_taken_down(index: Index) -> None:
-    other = told("port", NOON + HOUR, title="Guess who opens a bakery?", body=SENTENCE)
-    together(index, told("quay", title=TITLE, body="Savage!"), other)
-    edition = composed(index)
+    other = make_outlet_story("port", NOON + HOUR, title="Guess who opens a bakery?", body=SENTENCE)
+    store_as_event(index, make_outlet_story("quay", title=TITLE, body="Savage!"), other)
+    edition = compose_digest(index)
     assert edition.events[0].lead.title == TITLE
     assert edition.events[0].lead.excerpt == ""
     assert f"{SENTENCE} (port)" in render(edition, "text")
@@ -109,14 +129,17 @@ def test_a_summary_from_another_outlet_is_credited_and_goes_when_its_story_is_ta
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
 def test_a_headline_that_is_its_own_evidence_is_not_repeated(index: Index, form: Format) -> None:
-    text = render(composed(index, told("quay", title=TITLE, evidence=Evidence("reportedly", TITLE, "title"))), form)
+    text = render(
+        compose_digest(index, make_outlet_story("quay", title=TITLE, evidence=Evidence("reportedly", TITLE, "title"))),
+        form,
+    )
     assert text.split("</head>")[-1].count(TITLE) == 1
     assert "in this headline" in text
 
 
 @pytest.mark.parametrize("form", FORMATS)
 def test_an_editors_notes_are_shown(index: Index, form: Format) -> None:
-    edition = composed(index, told("quay"))
+    edition = compose_digest(index, make_outlet_story("quay"))
     edition = replace(edition, editor_note="Good morning", events=(replace(edition.events[0], editor_note="See this"),))
     text = render(edition, form)
     assert "Good morning" in text

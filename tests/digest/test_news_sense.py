@@ -20,14 +20,15 @@ from aggregator.service.context import AppContext
 from aggregator.web.views.person_news import most_covered_people
 from aggregator.web.views.serializers import serialize_hit
 from aggregator.web.views.updates import recent_events
-from tests.clusters.test_headline import PLAIN, SENTENCE, event
-from tests.digest.conftest import composed
-from tests.happenings.test_news import headline
-from tests.newsroom import NOON, ODALYS, TAVIAN, tagged
-from tests.support.events import weighted
-from tests.web.conftest import NOW
+from tests.support.digests import compose_digest
+from tests.support.event_stories import PLAIN_HEADLINE, SUMMARY_SENTENCE, make_event_stories
+from tests.support.events import make_weighted_event
+from tests.support.happenings import make_labelled_story
+from tests.support.newsroom import NOON, ODALYS, TAVIAN
+from tests.support.stories import make_named_person
+from tests.support.web import NOW
 
-SENATOR, HOST = tagged("Corvin Ashgrove"), tagged("Wrenna Foxglove")
+SENATOR, HOST = make_named_person("Corvin Ashgrove"), make_named_person("Wrenna Foxglove")
 GAZETTEER = Gazetteer(
     {
         tag.id: Entry(Person(tag.id, tag.name, (), (occupation,)), ())
@@ -40,12 +41,14 @@ JOKE = "Odalys Merrowick bakes a cake to mock the winner"
 
 def weight(title: str, *people: str) -> float:
     """Relative to an everyday headline."""
-    return news_weight([headline(title)], people=people) / news_weight([headline("Odalys buys a boat in the harbour")])
+    return news_weight([make_labelled_story(title)], people=people) / news_weight(
+        [make_labelled_story("Odalys buys a boat in the harbour")]
+    )
 
 
 def reports(name: str, *titles: str, **fields: object) -> list[Story]:
     """An event of the thread "t", with an outlet for each title."""
-    stories = event(*titles, cluster=f"{name}0", thread="t", **fields)
+    stories = make_event_stories(*titles, cluster=f"{name}0", thread="t", **fields)
     return [replace(story, id=f"{name}{number}") for number, story in enumerate(stories)]
 
 
@@ -76,14 +79,18 @@ def test_an_event_weighs_less_for_somebody_who_only_introduces_another() -> None
 
 def test_a_host_on_politics_weighs_between_politics_and_a_singer() -> None:
     politics, host, singer = (
-        news_weight(event(RESULT, people=people), GAZETTEER)
+        news_weight(make_event_stories(RESULT, people=people), GAZETTEER)
         for people in ((SENATOR,), (SENATOR, HOST), (SENATOR, ODALYS))
     )
     assert politics < host < singer
 
 
 def test_widely_reported_politics_leads_its_thread_with_the_rank_of_the_celebrity_news() -> None:
-    events = [weighted("joke", 2, "t"), weighted("other", 1.5), weighted("result", 0.6, "t", discount=0.15)]
+    events = [
+        make_weighted_event("joke", 2, "t"),
+        make_weighted_event("other", 1.5),
+        make_weighted_event("result", 0.6, "t", discount=0.15),
+    ]
     assert line_up(events, 2) == [Slot("result", ("joke",)), Slot("other")]
 
 
@@ -92,21 +99,25 @@ def test_a_result_leads_its_thread_in_the_digest_unless_it_is_old_news(index: In
     result = reports("result", *[RESULT] * 4, people=(SENATOR,))
     before = [replace(story, id=f"old{story.id}", published=NOON - timedelta(days=1)) for story in result[:earlier]]
     load(index, *result, *before, *reports("joke", JOKE, JOKE))
-    assert composed(index, reader=ReaderProfile(gazetteer=GAZETTEER)).events[0].lead.title == lead
+    assert compose_digest(index, reader=ReaderProfile(gazetteer=GAZETTEER)).events[0].lead.title == lead
 
 
 def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
-    titles = {"a": [PLAIN] * 3, "b": [JOKE] * 2, "c": ["Guess what Odalys Merrowick did next?"], "d": [RESULT]}
+    titles = {"a": [PLAIN_HEADLINE] * 3, "b": [JOKE] * 2, "c": ["Guess what Odalys Merrowick did next?"], "d": [RESULT]}
     load(index, *(story for name in titles for story in reports(name, *titles[name])))
-    edition = composed(index)
+    edition = compose_digest(index)
     assert [link.title for link in edition.events[0].related] == [RESULT]
     assert edition.left_out == 1
 
 
 @pytest.mark.parametrize(("verb", "count"), [("reveals", 1), ("denies", 2)])
 def test_a_thread_does_not_tell_the_same_news_twice_but_reports_its_denial(index: Index, verb: str, count: int) -> None:
-    load(index, *reports("a", PLAIN, PLAIN), *reports("b", f"Odalys Merrowick {verb} she is expecting a child"))
-    edition = composed(index)
+    load(
+        index,
+        *reports("a", PLAIN_HEADLINE, PLAIN_HEADLINE),
+        *reports("b", f"Odalys Merrowick {verb} she is expecting a child"),
+    )
+    edition = compose_digest(index)
     assert len(edition.events) == count
     assert edition.left_out == 2 - count
 
@@ -119,15 +130,15 @@ def test_the_title_of_a_thread_is_from_an_event_that_many_outlets_report() -> No
 
 def test_a_second_event_with_the_same_news_yields_to_other_news() -> None:
     titles = ("Odalys sells her harbour bakery", "Odalys finds buyer for harbour bakery", "Odalys adopts a goat")
-    events = [WeightedEvent((headline(title),), 1 - number / 10) for number, title in enumerate(titles)]
+    events = [WeightedEvent((make_labelled_story(title),), 1 - number / 10) for number, title in enumerate(titles)]
     assert [event.lead.title for event in vary(events)] == [titles[0], titles[2], titles[1]]
 
 
 @pytest.mark.parametrize("note", ["[Warning: Potentially Upsetting Content]", "11:43 AM PT --"])
 def test_a_summary_starts_after_a_warning_or_the_time_of_an_update(note: str) -> None:
-    summary = choose_summary([], event(PLAIN, body=f"{note} {SENTENCE}")[0])
+    summary = choose_summary([], make_event_stories(PLAIN_HEADLINE, body=f"{note} {SUMMARY_SENTENCE}")[0])
     assert summary is not None
-    assert summary.sentence == SENTENCE
+    assert summary.sentence == SUMMARY_SENTENCE
 
 
 def test_politicians_come_last_on_the_page_of_people(index: Index) -> None:
@@ -137,7 +148,7 @@ def test_politicians_come_last_on_the_page_of_people(index: Index) -> None:
 
 
 def test_recent_events_are_those_that_started_in_the_last_day(index: Index) -> None:
-    new, (start, late) = reports("new", PLAIN), reports("old", JOKE, JOKE)
+    new, (start, late) = reports("new", PLAIN_HEADLINE), reports("old", JOKE, JOKE)
     load(index, *new, replace(start, published=NOON - timedelta(days=3)), late)
     context = AppContext(Config.load(), index, GAZETTEER, lambda: NOW)
     recent = recent_events(context, [serialize_hit(Hit(story, 0)) for story in (late, *new)])

@@ -13,21 +13,23 @@ from aggregator.index import Index
 from aggregator.model import Absence, Attribution, to_dict
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.watch.digests import digest_message
-from tests.digest.conftest import DAY, UTC_CLOCK, composed, labelled
-from tests.digest.test_render import EDITION
-from tests.newsroom import NOON
-from tests.watch.conftest import DAY as ONE_DAY
-from tests.watch.conftest import HOUR, together, told
+from tests.support.digests import DAY, UTC_CLOCK, compose_digest, with_evidence
+from tests.support.durations import HOUR
+from tests.support.editions import EDITION
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story, store_as_event
 
-RUMOUR = labelled(told("quay"), "unnamed_source", "A source says that Merrowick is selling the bakery.")
+RUMOUR = with_evidence(
+    make_outlet_story("quay"), "unnamed_source", "A source says that Merrowick is selling the bakery."
+)
 SENTENCE = "Her publicist said the bakery is <not> for sale."
-DENIAL = labelled(told("port", NOON + HOUR), "denial", SENTENCE, "Her publicist")
+DENIAL = with_evidence(make_outlet_story("port", NOON + HOUR), "denial", SENTENCE, "Her publicist")
 
 
 @pytest.fixture
 def denied(index: Index) -> Edition:
-    together(index, RUMOUR, DENIAL)
-    return composed(index)
+    store_as_event(index, RUMOUR, DENIAL)
+    return compose_digest(index)
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
@@ -56,24 +58,28 @@ def test_json_and_chat_messages_have_the_quotation(denied: Edition) -> None:
 
 
 def test_without_a_denial_only_the_linked_story_is_quoted(index: Index) -> None:
-    statement = labelled(told("port", NOON + HOUR), "on_record", '"I am selling," Merrowick said.')
-    together(index, RUMOUR, statement)
-    together(index, told("pier"), labelled(told("dock", NOON + HOUR), "reportedly", "He reportedly left."))
-    labels = {event.lead.outlet: event.quote and event.quote.label for event in composed(index).events}
+    statement = with_evidence(make_outlet_story("port", NOON + HOUR), "on_record", '"I am selling," Merrowick said.')
+    store_as_event(index, RUMOUR, statement)
+    store_as_event(
+        index,
+        make_outlet_story("pier"),
+        with_evidence(make_outlet_story("dock", NOON + HOUR), "reportedly", "He reportedly left."),
+    )
+    labels = {event.lead.outlet: event.quote and event.quote.label for event in compose_digest(index).events}
     assert labels == {"quay": "unnamed_source", "pier": None}
 
 
 def test_a_denial_counts_up_to_the_end_of_the_day_unless_it_was_removed(index: Index) -> None:
-    earlier = labelled(told("pier", NOON - ONE_DAY), "denial", "He denied it.")
-    later = labelled(told("dock", NOON + ONE_DAY), "denial", "She denied it too.")
-    together(index, earlier, RUMOUR, replace(DENIAL, absences=(Absence(NOON + 2 * HOUR, "http 410"),)), later)
-    (event,) = composed(index).events
+    earlier = with_evidence(make_outlet_story("pier", NOON - 24 * HOUR), "denial", "He denied it.")
+    later = with_evidence(make_outlet_story("dock", NOON + 24 * HOUR), "denial", "She denied it too.")
+    store_as_event(index, earlier, RUMOUR, replace(DENIAL, absences=(Absence(NOON + 2 * HOUR, "http 410"),)), later)
+    (event,) = compose_digest(index).events
     assert event.quote is not None
     assert event.quote.sentence == "He denied it."
 
 
 def test_a_denial_is_shown_even_if_its_story_does_not_match_the_digest(index: Index) -> None:
-    together(index, replace(RUMOUR, title=f"Odalys Merrowick: {RUMOUR.title}"), replace(DENIAL, people=()))
+    store_as_event(index, replace(RUMOUR, title=f"Odalys Merrowick: {RUMOUR.title}"), replace(DENIAL, people=()))
     index.refresh()
     (event,) = compose(index, gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]), per_person=5).events
     assert event.others == ()
@@ -83,33 +89,37 @@ def test_a_denial_is_shown_even_if_its_story_does_not_match_the_digest(index: In
 @pytest.mark.parametrize("form", ["html", "markdown", "text"])
 def test_a_headline_under_also_has_its_denial(index: Index, monkeypatch: pytest.MonkeyPatch, form: Format) -> None:
     monkeypatch.setattr(events, "MAX_EVENTS", 0)
-    together(index, RUMOUR, DENIAL)
-    assert "“Her publicist said" in render(composed(index), form)
+    store_as_event(index, RUMOUR, DENIAL)
+    assert "“Her publicist said" in render(compose_digest(index), form)
 
 
 def test_a_very_long_sentence_is_left_out_with_its_label(index: Index) -> None:
-    edition = composed(index, labelled(told("quay"), "denial", "He denied it " + "again and " * 200 + "again."))
+    edition = compose_digest(
+        index, with_evidence(make_outlet_story("quay"), "denial", "He denied it " + "again and " * 200 + "again.")
+    )
     assert "Denial" not in render(edition, "text")
 
 
 def test_an_excerpt_that_the_quotation_repeats_is_not_shown(index: Index) -> None:
     sentence = "A source says that Merrowick is selling the bakery."
-    edition = composed(index, replace(RUMOUR, title="Bakery for sale", body=sentence))
+    edition = compose_digest(index, replace(RUMOUR, title="Bakery for sale", body=sentence))
     assert edition.events[0].lead.excerpt == sentence
     assert render(edition, "text").count("A source says") == render(edition, "markdown").count("A source says") == 1
     assert f"\n> {sentence}\n\n**Unnamed source**, in this sentence" in render(edition, "markdown")
 
 
 def test_rumours_can_be_left_out(index: Index) -> None:
-    edition = composed(index, RUMOUR, DENIAL, told("pier"), reader=ReaderProfile(include_rumours=False))
+    edition = compose_digest(
+        index, RUMOUR, DENIAL, make_outlet_story("pier"), reader=ReaderProfile(include_rumours=False)
+    )
     assert {event.lead.outlet for event in edition.events} == {"port", "pier"}
 
 
 def test_first_needs_a_credit(index: Index) -> None:
     credit = Attribution("quay", "outlet_itself", 0, 5, "quay", cue="reports")
-    together(index, told("quay"), told("port", NOON + HOUR, attributions=(credit,)))
-    together(index, told("pier"), told("dock", NOON + HOUR))
-    assert {event.credit for event in composed(index).events} == {"First at quay", "pier"}
+    store_as_event(index, make_outlet_story("quay"), make_outlet_story("port", NOON + HOUR, attributions=(credit,)))
+    store_as_event(index, make_outlet_story("pier"), make_outlet_story("dock", NOON + HOUR))
+    assert {event.credit for event in compose_digest(index).events} == {"First at quay", "pier"}
 
 
 @pytest.mark.parametrize("form", FORMATS)

@@ -8,9 +8,8 @@ import pytest
 from aggregator.digest import FORMATS, DigestStore, file_name, render
 from aggregator.digest.redaction import redact_digests, redact_edition
 from aggregator.errors import BadInput
-from tests.digest.conftest import DAY
-from tests.digest.test_render import CHANGE, EDITION, ENTRY, LINK
-from tests.digest.test_storage import put
+from tests.support.digests import DAY, save_digest
+from tests.support.editions import CHANGE, EDITION, ENTRY, LINK
 
 
 def is_first(id: str, url: str) -> bool:
@@ -44,7 +43,7 @@ def test_a_digest_that_does_not_tell_of_it_stays_as_it_is() -> None:
 @pytest.mark.parametrize("form", FORMATS)
 def test_the_printed_digest_has_nothing_of_it(tmp_path: Path, form: str) -> None:
     edition = replace(EDITION, changes=(replace(CHANGE, title="Harbour scandal", note="Harbour scandal"),))
-    put(DigestStore(tmp_path, "UTC"), edition, "1")
+    save_digest(DigestStore(tmp_path, "UTC"), edition, "1")
     printed = tmp_path / file_name(edition, form)  # type: ignore[arg-type]
     printed.write_text(render(edition, form), encoding="utf-8")  # type: ignore[arg-type]
     assert redact_digests(tmp_path, is_first) == 1
@@ -59,14 +58,14 @@ def test_the_printed_digest_has_nothing_of_it(tmp_path: Path, form: str) -> None
 
 
 def test_a_dry_run_counts_and_changes_nothing(tmp_path: Path) -> None:
-    put(DigestStore(tmp_path, "UTC"), EDITION)
+    save_digest(DigestStore(tmp_path, "UTC"), EDITION)
     before = DigestStore(tmp_path, "UTC").path(DAY).read_bytes()
     assert redact_digests(tmp_path, is_first, dry_run=True) == 1
     assert DigestStore(tmp_path, "UTC").path(DAY).read_bytes() == before
 
 
 def test_a_digest_that_cannot_be_read_is_named(tmp_path: Path) -> None:
-    put(DigestStore(tmp_path, "UTC"), EDITION)
+    save_digest(DigestStore(tmp_path, "UTC"), EDITION)
     DigestStore(tmp_path, "UTC").path(DAY).write_text("{", encoding="utf-8")
     with pytest.raises(BadInput, match=r"2026-11-20.json' cannot be read as a digest"):
         redact_digests(tmp_path, is_first)

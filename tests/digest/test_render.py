@@ -1,97 +1,31 @@
 import json
 import re
 from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
-from lxml import etree, html
+from lxml import etree
 
 from aggregator.digest import (
     FORMATS,
-    BriefEvent,
-    Comeback,
-    DigestEntry,
-    DigestEvent,
     Edition,
     Format,
-    NewName,
     Section,
-    StoryChange,
     StoryLink,
-    Trend,
     file_name,
     render,
 )
 from aggregator.digest.render import headline
-
-UNTIL = datetime(2026, 11, 21, tzinfo=UTC)
-EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-ENTRY = DigestEntry(
-    id="1",
-    title='A <script>alert("1")</script> [title](javascript:x) *stars* & `code`',
-    url="https://news.example/a_(b)?q=1&r='2'\"<x>",
-    outlet="quay_street",
-    authors=("Perpetua Lindgarth",),
-    published=datetime(2026, 11, 20, 23, 5, tzinfo=UTC),
-    role="about",
-    excerpt="\x1b[31mShe\x1b[0m opened \u202ea bakery.\nIt smells.",
-)
-LINK = StoryLink("2", "Another <i>title</i>", "https://post.example/b", "Harbour_Post")
-EVENT = DigestEvent(
-    id="c1",
-    heat=1.9,
-    lead=ENTRY,
-    broke="quay_street had it <b>first</b>",
-    first=replace(LINK, id="3", url="https://pier.example/c"),
-    others=(LINK, replace(LINK, id="4", outlet="Pier", url="javascript:x")),
-    more=6,
-    people=("Odalys <b>Merrowick</b>",),
-    by="Harbour_Post",
-)
-BRIEF = BriefEvent("c9", "9", "A ferry <b>sails</b>", "https://pier.example/d", "Glimmer", 3, "en")
-EDITION = Edition(
-    day=date(2026, 11, 20),
-    timezone="UTC",
-    until=UNTIL,
-    stories=12,
-    duplicates=1,
-    sections=(
-        Section("odalys-merrowick", "Odalys <b>Merrowick</b>", 2, (ENTRY,)),
-        Section(
-            "tavian-brightwater", "Tavian Brightwater", 1, (replace(ENTRY, published=None, authors=(), excerpt=""),)
-        ),
-    ),
-    others=(("Wrenna Foxglove", 2), ("Bram Osterley", 1)),
-    events=(EVENT,),
-    trends=(Trend("odalys-merrowick", "Odalys <b>Merrowick</b>", 8, 1.25, (*(0,) * 12, 4, 8)),),
-    returns=(Comeback("tavian-brightwater", "Tavian *Brightwater*", 1, date(2026, 10, 2)),),
-    newcomers=(NewName("Ida <b>Umber</b>", 9, ("a", "b", "c", "d", "e")),),
-)
-CHOSEN = replace(EDITION, people=("odalys-merrowick", "tavian-brightwater"), events=())
-CHANGE = StoryChange(
-    "1",
-    "A <b>title</b>",
-    "https://news.example/a",
-    "quaystreet",
-    "corrected",
-    ENTRY.published or EPOCH,
-    "Correction: <i>Friday</i>\x1b[31m.",
-)
-EMPTY = Edition(date(2026, 11, 21), "UTC", UNTIL + timedelta(days=1), 0, 0)
-
-
-def found(text: str, path: str) -> Any:
-    """What an XPath finds in a page."""
-    return html.document_fromstring(text).xpath(path)
+from tests.support.editions import BRIEF, CHANGE, EDITION, EMPTY_EDITION, ENTRY, EVENT, LINK, PEOPLE_EDITION, xpath
 
 
 def test_html_shows_text_of_pages_as_text_and_links_only_to_the_web() -> None:
     text = render(replace(EDITION, also=(replace(BRIEF, url="javascript:x"),)), "html")
-    assert found(text, "//script | //b | //i | //img | //*[@onclick] | //link") == []
-    assert found(text, "string(//article/h2)") == 'A <script>alert("1")</script> [title](javascript:x) *stars* & `code`'
-    assert found(text, "//article/h2/a/@href") == ["https://news.example/a_%28b%29?q=1&r='2'%22%3Cx%3E"]
-    assert found(text, "//section[@id='also']//a/@href") == ["#"]  # not javascript:
+    assert xpath(text, "//script | //b | //i | //img | //*[@onclick] | //link") == []
+    assert xpath(text, "string(//article/h2)") == 'A <script>alert("1")</script> [title](javascript:x) *stars* & `code`'
+    assert xpath(text, "//article/h2/a/@href") == ["https://news.example/a_%28b%29?q=1&r='2'%22%3Cx%3E"]
+    assert xpath(text, "//section[@id='also']//a/@href") == ["#"]  # not javascript:
     assert "src=" not in text
     assert "url(" not in text
 
@@ -99,21 +33,21 @@ def test_html_shows_text_of_pages_as_text_and_links_only_to_the_web() -> None:
 def test_the_html_of_a_mail_is_fit_for_mail() -> None:
     """One block of styles, nothing that readers of mail do not know, nothing from another host."""
     text = render(EDITION, "html", is_mail=True)
-    assert len(found(text, "//style")) == 1
+    assert len(xpath(text, "//style")) == 1
     assert not re.search(r"var\(|--\w|display: (grid|flex)|@import|<svg|<form", text)
     assert "prefers-color-scheme: dark" in text
     assert len(text.encode()) < 100_000  # what is longer is cut by some
 
 
 def test_an_event_is_told_with_who_wrote_it_who_had_it_first_and_how_many_others_have_it() -> None:
-    lines = [" ".join(line.text_content().split()) for line in found(render(EDITION, "html"), "//article/p")]
+    lines = [" ".join(line.text_content().split()) for line in xpath(render(EDITION, "html"), "//article/p")]
     assert lines == ["She opened a bakery. It smells.", "quay_street, first at Harbour_Post +7 outlets"]
     assert "quay\\_street, first at Harbour\\_Post, +7 outlets\n" in render(EDITION, "markdown")
 
 
 def test_only_the_first_event_has_two_sentences() -> None:
     edition = replace(EDITION, events=(EVENT, replace(EVENT, id="c2")))
-    assert found(render(edition, "html"), "//p[@class='excerpt']/text()") == [
+    assert xpath(render(edition, "html"), "//p[@class='excerpt']/text()") == [
         "She opened a bakery. It smells.", "She opened a bakery."
     ]  # fmt: skip
     assert render(edition, "markdown").count("It smells.") == render(edition, "text").count("It smells.") == 1
@@ -122,14 +56,14 @@ def test_only_the_first_event_has_two_sentences() -> None:
 def test_only_the_first_event_has_a_picture_and_only_if_pictures_are_allowed() -> None:
     event = replace(EVENT, lead=replace(ENTRY, image="https://i.example/a.jpg"))
     edition = replace(EDITION, events=(event, replace(event, id="c2")))
-    assert found(render(edition, "html"), "//img") == []
-    assert found(render(edition, "html", images=True), "//img/@src") == ["https://i.example/a.jpg"]
+    assert xpath(render(edition, "html"), "//img") == []
+    assert xpath(render(edition, "html", images=True), "//img/@src") == ["https://i.example/a.jpg"]
 
 
 def test_the_other_outlets_are_linked_to_where_there_are_pages() -> None:
     page = render(EDITION, "html", web="https://news.example/")
-    assert found(page, "//p[@class='from']/a/@href") == ["https://news.example/clusters/c1"]
-    assert found(render(EDITION, "html"), "//p[@class='from']/a") == []
+    assert xpath(page, "//p[@class='from']/a/@href") == ["https://news.example/clusters/c1"]
+    assert xpath(render(EDITION, "html"), "//p[@class='from']/a") == []
 
 
 @pytest.mark.parametrize(
@@ -138,14 +72,14 @@ def test_the_other_outlets_are_linked_to_where_there_are_pages() -> None:
 def test_a_headline_stands_in_the_direction_of_its_language(language: str, turned: str) -> None:
     event = replace(EVENT, lead=replace(ENTRY, language=language))
     page = render(replace(EDITION, events=(event,), also=(replace(BRIEF, language=language),)), "html")
-    assert found(page, "//article/h2/@dir | //p[@class='excerpt']/@dir | //li/a/@dir") == [turned] * 3
-    assert found(page, "//article/h2/@lang") == [language]
+    assert xpath(page, "//article/h2/@dir | //p[@class='excerpt']/@dir | //li/a/@dir") == [turned] * 3
+    assert xpath(page, "//article/h2/@lang") == [language]
 
 
 def test_what_is_left_out_is_said() -> None:
     edition = replace(EDITION, also=(BRIEF,), left_out=29)
     page = render(edition, "html")
-    assert " ".join(found(page, "string(//section[@id='also'])").split()) == (
+    assert " ".join(xpath(page, "string(//section[@id='also'])").split()) == (
         "Also A ferry <b>sails</b> Glimmer, +3 outlets Not shown: 29 more events."
     )
     for form in ("markdown", "text"):
@@ -165,7 +99,9 @@ def test_what_is_left_out_is_said() -> None:
 def test_each_outlet_of_an_event_is_named_or_counted_once(
     by: str, others: tuple[StoryLink, ...], more: int, told: str
 ) -> None:
-    edition = replace(EMPTY, day=EDITION.day, events=(replace(EVENT, by=by, first=None, others=others, more=more),))
+    edition = replace(
+        EMPTY_EDITION, day=EDITION.day, events=(replace(EVENT, by=by, first=None, others=others, more=more),)
+    )
     assert render(edition, "text").splitlines()[-2] == told
 
 
@@ -178,7 +114,7 @@ def test_a_story_of_another_day_is_told_with_its_day() -> None:
 
 
 def test_who_trends_who_is_back_and_who_is_new_are_a_sentence_each() -> None:
-    assert found(render(EDITION, "html"), "//section[@id='people']/p/text()") == [
+    assert xpath(render(EDITION, "html"), "//section[@id='people']/p/text()") == [
         "In the news more than usual: Odalys <b>Merrowick</b> (8 stories).",
         "Back after a while: Tavian *Brightwater* (the last story was on 2 October 2026).",
         "New names: Ida <b>Umber</b> (5 outlets).",
@@ -187,21 +123,24 @@ def test_who_trends_who_is_back_and_who_is_new_are_a_sentence_each() -> None:
 
 
 def test_what_there_is_none_of_has_no_heading() -> None:
-    edition = replace(EMPTY, events=(EVENT,))
-    assert found(render(edition, "html"), "//h2[@class='section']") == []
+    edition = replace(EMPTY_EDITION, events=(EVENT,))
+    assert xpath(render(edition, "html"), "//h2[@class='section']") == []
     assert "\n## " not in render(edition, "markdown")
 
 
 def test_only_a_digest_for_some_celebrities_has_more_of_each() -> None:
     assert "More about" not in render(EDITION, "html")
-    page = render(CHOSEN, "html")
-    assert found(page, "//h2[@class='section']/text()")[:1] == ["More about Odalys <b>Merrowick</b>"]
-    assert len(found(page, "//section[@id='odalys-merrowick']//li")) == 1
+    page = render(PEOPLE_EDITION, "html")
+    assert xpath(page, "//h2[@class='section']/text()")[:1] == ["More about Odalys <b>Merrowick</b>"]
+    assert len(xpath(page, "//section[@id='odalys-merrowick']//li")) == 1
 
 
 def test_a_story_about_several_celebrities_is_told_once() -> None:
-    assert render(CHOSEN, "html").count(found(render(CHOSEN, "html"), "//li/a/@href")[0].partition("?")[0]) == 1
-    edition = replace(CHOSEN, events=(EVENT,))
+    assert (
+        render(PEOPLE_EDITION, "html").count(xpath(render(PEOPLE_EDITION, "html"), "//li/a/@href")[0].partition("?")[0])
+        == 1
+    )
+    edition = replace(PEOPLE_EDITION, events=(EVENT,))
     for form in ("html", "markdown", "text"):
         assert "more of" not in render(edition, form).lower()
 
@@ -209,7 +148,7 @@ def test_a_story_about_several_celebrities_is_told_once() -> None:
 def test_no_further_story_of_an_event_is_told_below_it() -> None:
     same = replace(ENTRY, id="77", event=EVENT.id)
     section = Section("odalys-merrowick", "Odalys Merrowick", 2, (same, replace(same, id="78", event="c9")))
-    edition = replace(CHOSEN, events=(EVENT,), sections=(section,))
+    edition = replace(PEOPLE_EDITION, events=(EVENT,), sections=(section,))
     assert [entry.id for (one,) in [edition.extra_sections] for entry in one.entries] == ["78"]
     assert replace(edition, also=(BRIEF,)).extra_sections == ()
 
@@ -221,7 +160,7 @@ def test_a_target_that_is_no_web_address_is_not_linked_to() -> None:
 
 
 def test_markdown_shows_every_sign_of_a_title_as_it_is() -> None:
-    text = render(CHOSEN, "markdown")
+    text = render(PEOPLE_EDITION, "markdown")
     assert "# Celebrity digest, Friday, 20 November 2026\n" in text
     assert "## More about Odalys \\<b\\>Merrowick\\</b\\>\n" in text
     assert (
@@ -258,13 +197,13 @@ def test_a_feed_has_an_entry_for_each_event_and_each_change() -> None:
 
 def test_the_text_of_a_feeds_entry_is_html_without_that_of_pages() -> None:
     content = atom(EDITION, "string(//a:content[@type='html'])")
-    assert found(content, "//b | //i | //script") == []
-    assert found(content, "//p/text()") == [
+    assert xpath(content, "//b | //i | //script") == []
+    assert xpath(content, "//p/text()") == [
         "She opened a bakery. It smells. (quay_street)",
         "Quay_street had it <b>first</b>.",
     ]
-    assert found(content, "//li")[-1].text == "and 6 more outlets"
-    assert found(content, "//a/@href") == ["https://pier.example/c", "https://post.example/b", "#"]
+    assert xpath(content, "//li")[-1].text == "and 6 more outlets"
+    assert xpath(content, "//a/@href") == ["https://pier.example/c", "https://post.example/b", "#"]
 
 
 def test_a_feed_is_xml_whatever_a_title_holds() -> None:
@@ -284,8 +223,8 @@ def test_json_holds_the_whole_edition() -> None:
 
 @pytest.mark.parametrize("form", ["html", "markdown", "atom"])
 def test_an_empty_day_says_so(form: Format) -> None:
-    assert "No story from this day" in render(EMPTY, form)
-    assert "names them in its headline." in render(replace(EMPTY, people=("odalys-merrowick",)), form)
+    assert "No story from this day" in render(EMPTY_EDITION, form)
+    assert "names them in its headline." in render(replace(EMPTY_EDITION, people=("odalys-merrowick",)), form)
 
 
 @pytest.mark.parametrize("form", FORMATS)
@@ -302,10 +241,10 @@ def test_the_file_is_named_by_the_day_and_whom_it_was_asked_for() -> None:
 def test_corrections_have_a_section_only_if_there_are_any() -> None:
     edition = replace(EDITION, changes=(CHANGE,))
     page = render(edition, "html")
-    assert " ".join(found(page, "string(//section[@id='changes']//li)").split()) == (
+    assert " ".join(xpath(page, "string(//section[@id='changes']//li)").split()) == (
         "A <b>title</b> corrected, quaystreetCorrection: <i>Friday</i>."
     )
-    assert found(page, "//i") == []
+    assert xpath(page, "//i") == []
     text = render(edition, "markdown")
     assert "## Corrections and removals\n" in text
     assert "(corrected, quaystreet): Correction: \\<i\\>Friday" in text
@@ -316,21 +255,21 @@ def test_corrections_have_a_section_only_if_there_are_any() -> None:
 
 def test_many_corrections_are_counted() -> None:
     edition = replace(EDITION, changes=(CHANGE,) * 8)
-    assert len(found(render(edition, "html"), "//section[@id='changes']//li")) == 5
+    assert len(xpath(render(edition, "html"), "//section[@id='changes']//li")) == 5
     for form in ("html", "markdown", "text"):
         assert "And 3 more." in render(edition, form)
 
 
 def test_html_and_text_begin_with_the_name_of_the_pages() -> None:
     page = render(EDITION, "html", name="The <Evening> Tell")
-    assert found(page, "//p[@class='name']//text()") == ["The <Evening> ", "Tell"]
-    assert found(page, "//mark/text()") == ["Tell"]
+    assert xpath(page, "//p[@class='name']//text()") == ["The <Evening> ", "Tell"]
+    assert xpath(page, "//mark/text()") == ["Tell"]
     assert render(EDITION, "text", name="Tell").startswith("TELL\nFriday")
     watched = replace(EDITION, watch="harbour")
-    assert found(render(watched, "html"), "//h1/text()") == ["harbour, Friday, 20 November 2026"]
+    assert xpath(render(watched, "html"), "//h1/text()") == ["harbour, Friday, 20 November 2026"]
     assert render(watched, "text").startswith("CELEBRITY DIGEST: HARBOUR\n")
 
 
 def test_a_headline_is_the_first_events_or_says_the_day() -> None:
     assert headline(EDITION).startswith("A <script>")
-    assert headline(EMPTY) == "Celebrity digest, Saturday, 21 November 2026"
+    assert headline(EMPTY_EDITION) == "Celebrity digest, Saturday, 21 November 2026"

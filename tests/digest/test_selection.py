@@ -10,8 +10,8 @@ from aggregator.digest.selection import LATE_DAYS
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
 from aggregator.text.days import Clock
-from tests.digest.conftest import DAY, UTC_CLOCK
-from tests.newsroom import NOON, TAVIAN, story
+from tests.support.digests import DAY, UTC_CLOCK
+from tests.support.newsroom import NOON, TAVIAN, make_full_story
 
 CHANGES = (  # the day on which the clocks of a zone change
     ("America/New_York", date(2026, 3, 8)),
@@ -37,7 +37,7 @@ def told(index: Index, *days: date, clock: Clock = UTC_CLOCK) -> Counter[str]:
 
 def at(slug: str, published: datetime | None, seen: datetime, **fields: object) -> Story:
     return replace(
-        story(slug, title=slug, body=f"The words of {slug}.", published=published, fetched=seen),
+        make_full_story(slug, title=slug, body=f"The words of {slug}.", published=published, fetched=seen),
         **fields,  # type: ignore[arg-type]
     )
 
@@ -107,7 +107,7 @@ def test_only_stories_that_name_those_asked_for_are_gathered(index: Index) -> No
 
 
 def test_a_copy_is_gathered_beside_the_stories(index: Index) -> None:
-    put(index, story(), story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
+    put(index, make_full_story(), make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
     gathered = gather(index, DAY, UTC_CLOCK)
     assert [one.site for one in gathered.stories] == ["quaystreet"]
     assert [one.site for one in gathered.duplicates] == ["harbourpost"]

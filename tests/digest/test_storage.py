@@ -5,25 +5,19 @@ from pathlib import Path
 
 import pytest
 
-from aggregator.digest import FORMATS, DigestStore, Edition, StoredDigest, gather, render
+from aggregator.digest import FORMATS, DigestStore, StoredDigest, gather, render
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Notice
-from tests.digest.conftest import DAY, UTC_CLOCK, composed
-from tests.digest.test_render import EDITION
-from tests.newsroom import NOON, story
-
-
-def put(shelf: DigestStore, edition: Edition, *told: str) -> None:
-    path = shelf.path(edition.day)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(StoredDigest(edition, told).to_json(), encoding="utf-8")
+from tests.support.digests import DAY, UTC_CLOCK, compose_digest, save_digest
+from tests.support.editions import EDITION
+from tests.support.newsroom import NOON, make_full_story
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "json", "atom"])
 def test_a_digest_that_is_read_again_is_rendered_as_it_was(tmp_path: Path, form: str) -> None:
     shelf = DigestStore(tmp_path, "UTC")
-    put(shelf, EDITION, "a", "b")
+    save_digest(shelf, EDITION, "a", "b")
     again = shelf.load(DAY)
     assert again is not None
     assert again.told == ("a", "b")
@@ -32,7 +26,7 @@ def test_a_digest_that_is_read_again_is_rendered_as_it_was(tmp_path: Path, form:
 
 def test_a_digest_of_an_earlier_version_is_still_read_and_rendered(tmp_path: Path) -> None:
     shelf = DigestStore(tmp_path, "UTC")
-    put(shelf, EDITION, "a")
+    save_digest(shelf, EDITION, "a")
     fields = json.loads(shelf.path(DAY).read_text(encoding="utf-8"))
     edition = fields["edition"]
     del edition["also"], edition["left_out"], edition["events"][0]["by"]
@@ -46,22 +40,25 @@ def test_a_digest_of_an_earlier_version_is_still_read_and_rendered(tmp_path: Pat
 
 
 def test_a_composed_digest_is_read_again_as_it_was(tmp_path: Path, index: Index) -> None:
-    edition = composed(index)
-    put(DigestStore(tmp_path, "UTC"), edition)
+    edition = compose_digest(index)
+    save_digest(DigestStore(tmp_path, "UTC"), edition)
     assert DigestStore(tmp_path, "UTC").load(DAY) == StoredDigest(edition, ())
 
 
 def test_what_is_kept_tells_of_stories_copies_and_changes(index: Index) -> None:
     fixed = Notice("correction", "Correction: It was Friday.")
-    stories = (replace(story(), notices=(fixed,)), story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
-    edition = composed(index, *stories)
+    stories = (
+        replace(make_full_story(), notices=(fixed,)),
+        make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
+    )
+    edition = compose_digest(index, *stories)
     (change,) = edition.changes
     told = StoredDigest.from_edition(edition, gather(index, DAY, UTC_CLOCK)).told
     assert set(told) == {*(one.id for one in stories), change.key}
 
 
 def test_each_zone_and_each_choice_of_celebrities_has_digests_of_its_own(tmp_path: Path) -> None:
-    put(DigestStore(tmp_path, "UTC"), EDITION)
+    save_digest(DigestStore(tmp_path, "UTC"), EDITION)
     assert DigestStore(tmp_path, "UTC").load(DAY)
     for other in (DigestStore(tmp_path, "Europe/London"), DigestStore(tmp_path, "UTC", ("odalys",))):
         assert other.load(DAY) is None
@@ -70,7 +67,7 @@ def test_each_zone_and_each_choice_of_celebrities_has_digests_of_its_own(tmp_pat
 
 def test_the_digests_around_a_day_say_what_they_told(tmp_path: Path) -> None:
     shelf = DigestStore(tmp_path, "UTC")
-    put(shelf, EDITION, "a")
+    save_digest(shelf, EDITION, "a")
     week = timedelta(days=7)
     for day in (DAY - week, DAY + week):
         assert shelf.reported_around(day) == {DAY: ("a",)}

@@ -9,8 +9,8 @@ from aggregator.index import Index
 from aggregator.ranking import candidates
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.text.days import Clock
-from tests.digest.test_events import together, told
-from tests.newsroom import NOON, ODALYS
+from tests.support.newsroom import NOON, ODALYS
+from tests.support.watches import make_outlet_story, store_as_event
 
 CLOCK = Clock(ZoneInfo("UTC"), NOON + timedelta(hours=6))
 
@@ -19,9 +19,14 @@ def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(candidates, "MAX_CANDIDATES", 2)
-    together(index, told("dock", people=()), told("pier", people=()), told("mole", people=()))
-    index.put([told(site, people=()) for site in ("quay", "port", "reef")])
-    index.put([told("cove", NOON - timedelta(hours=1), people=(ODALYS,))])
+    store_as_event(
+        index,
+        make_outlet_story("dock", people=()),
+        make_outlet_story("pier", people=()),
+        make_outlet_story("mole", people=()),
+    )
+    index.put([make_outlet_story(site, people=()) for site in ("quay", "port", "reef")])
+    index.put([make_outlet_story("cove", NOON - timedelta(hours=1), people=(ODALYS,))])
     index.refresh()
     reader = ReaderProfile(followed={ODALYS.id})
     best = found(index, NOON.date(), CLOCK, reader)

@@ -10,17 +10,16 @@ import pytest
 from aggregator.demo import PEOPLE
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
-from tests import forked
-from tests.ports import free_ports
+from tests.support import forked
+from tests.support.ports import find_free_ports
 
-ROOT = Path(__file__).parents[2]
 PLACES = {"INDEX": "embedded:var/index", "ARCHIVE_DIR": "var/archive", "DIGEST_DIR": "var/digests"}
 
 
 @pytest.fixture(scope="session")
 def crawled(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with what a crawl of the demo's outlets stores."""
-    folder, port = tmp_path_factory.mktemp("demo"), free_ports(4)
+    folder, port = tmp_path_factory.mktemp("demo"), find_free_ports(4)
     with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC), port) as outlets:
         settings = PLACES | {
             "SPIDER_MODULES": "aggregator.demo.spiders",
@@ -31,7 +30,7 @@ def crawled(tmp_path_factory: pytest.TempPathFactory) -> Path:
         }
         variables = {name: value for name, value in os.environ.items() if not name.startswith("AGGREGATOR_")}
         variables |= {f"AGGREGATOR_{name}": value.replace("var/", f"{folder}/var/") for name, value in settings.items()}
-        variables |= {"PYTHONPATH": str(ROOT), FIRST_PORT_VARIABLE: str(port)}
+        variables |= {"PYTHONPATH": str(forked.ROOT), FIRST_PORT_VARIABLE: str(port)}
         assert forked.run(["crawl"], folder, variables).returncode == 0
     return folder
 
@@ -41,7 +40,7 @@ def demo(crawled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path
     """A folder with the demo's stories, in which the test runs."""
     shutil.copytree(crawled / "var", tmp_path / "var")
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    monkeypatch.setenv("PYTHONPATH", str(forked.ROOT))
     monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(PEOPLE))
     for name, value in PLACES.items():
         monkeypatch.setenv(f"AGGREGATOR_{name}", value.replace("var/", f"{tmp_path}/var/"))

@@ -12,14 +12,16 @@ from aggregator.model import Evidence
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.programs.assistants import AssistantTools
 from aggregator.programs.news import NewsIndex
-from tests.newsroom import story
+from tests.support.newsroom import make_full_story
 
 SENTENCE = "Odalys Merrowick denied on Friday that she had bought the marzipan factory beside the old lighthouse."
 
 
 def test_no_tool_gives_their_text(tmp_path: Path, small_gazetteer: None) -> None:
     config = Config.load().model_copy(update={"index": f"embedded:{tmp_path / 'index'}", "digest_dir": tmp_path})
-    stored = replace(story(), body=SENTENCE, mentions=(), attributions=(), evidence=Evidence("denial", SENTENCE))
+    stored = replace(
+        make_full_story(), body=SENTENCE, mentions=(), attributions=(), evidence=Evidence("denial", SENTENCE)
+    )
     with closing(open_index(config.index)) as index:
         index.put([stored])
         index.refresh()

@@ -16,7 +16,7 @@ from aggregator.drops import Drop
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown, save_takedown
-from tests.programs.conftest import ROOT
+from tests.support.forked import ROOT
 
 PAGE = "news/marlo-vance-mayor"
 

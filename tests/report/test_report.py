@@ -19,9 +19,9 @@ from aggregator.report import CoverageReport, build_report, building, parse_repo
 from aggregator.report.periods import close_period, previous_period
 from aggregator.report.sections import CoverageTotals, ReportCount
 from aggregator.text.days import Clock
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, person, story
-from tests.search.conftest import GAZETTEER, MILO, ZORA
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import GAZETTEER, MILO, ZORA
+from tests.support.stories import day, make_person, make_story
 
 CLOCK = Clock(ZoneInfo("UTC"), day(15))  # Monday, 16 November 2026
 WEEK = parse_report_period(CLOCK)
@@ -31,7 +31,7 @@ DENIAL = "A spokesman for Quill denied it."
 
 
 def news(key: str, title: str, at: float, event: str = "", **fields: Any) -> Story:
-    return story(key, title, f"{DENIAL} {key}", at=at, cluster=event or key, **{"people": (ZORA,), **fields})
+    return make_story(key, title, f"{DENIAL} {key}", at=at, cluster=event or key, **{"people": (ZORA,), **fields})
 
 
 DENIED = {"evidence": Evidence("denial", DENIAL), "main_claim": Claim("denied", "spokesperson", "spokesperson")}
@@ -42,14 +42,14 @@ STORIES = (
     news("suit-3", "Zora Quill sued!", 9.2, "suit", site="quay", publisher="The Quay", thread="suit", **DENIED),
     news("copy", SUIT, 9.3, "suit", site="copycat", duplicate_of="suit", duplicate_kind="copy", thread="suit"),
     news("hostile", HOSTILE, 11, authors=("Ada Lind",)),
-    news("run", "Milo Vance runs a marathon in the rain", 12, people=(MILO, person("zora-quill", "mention"))),
+    news("run", "Milo Vance runs a marathon in the rain", 12, people=(MILO, make_person("zora-quill", "mention"))),
     news("today", "Zora Quill takes the ferry to Ober", 14.9),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def newsroom(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding((), request, tmp_path_factory) as index:
+    with open_filled_index((), request, tmp_path_factory) as index:
         index.load(STORIES)
         index.refresh()
         yield index

@@ -2,15 +2,16 @@
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from aggregator.digest import Edition, compose, gather
+from aggregator.digest import DigestStore, Edition, StoredDigest, compose, gather
 from aggregator.index import Index
-from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Story
+from aggregator.model import Claim, ClaimStatus, Evidence, EvidenceLabel, Story, UnlinkedName
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile
 from aggregator.text.days import Clock
-from tests.newsroom import NOON
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import make_named_person, unique_body
 
 STATUSES: dict[EvidenceLabel, ClaimStatus] = {
     "unnamed_source": "rumour",
@@ -45,3 +46,31 @@ def with_evidence(story: Story, label: EvidenceLabel, sentence: str, speaker: st
     claim = Claim(STATUSES.get(label), "none", "other" if label == "denial" else None)
     evidence = Evidence(label, sentence, "body", speaker)
     return replace(story, body=f"{story.body}.\n\n{sentence}", evidence=evidence, main_claim=claim)
+
+
+def make_story_about(
+    name: str, number: int, published: datetime = NOON, *, site: str = "quay", newcomer: str = ""
+) -> Story:
+    """Return a unique story that is about a known person, names a newcomer, or both."""
+    slug = f"{name or newcomer}-{published:%d}-{number}".replace(" ", "-").lower()
+    return make_full_story(
+        slug,
+        site=site,
+        title=slug,
+        body=unique_body(slug.replace("-", "x")),
+        published=published,
+        fetched=published,
+        people=[make_named_person(name)] if name else [],
+        names=[UnlinkedName(newcomer, "about", 0.5)] if newcomer else [],
+    )
+
+
+def make_daily_stories(name: str) -> list[Story]:
+    """Return a story about the person for each of the last 28 days."""
+    return [make_story_about(name, 0, NOON - timedelta(days=days)) for days in range(1, 29)]
+
+
+def save_digest(store: DigestStore, edition: Edition, *story_ids: str) -> None:
+    path = store.path(edition.day)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(StoredDigest(edition, story_ids).to_json(), encoding="utf-8")

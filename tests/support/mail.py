@@ -17,8 +17,8 @@ from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 
 from aggregator.channels.message import Message
 from aggregator.config import Config
-from tests.certificate import authority
-from tests.newsroom import NOON
+from tests.support.certificates import make_tls_context
+from tests.support.newsroom import NOON
 
 USER, PASSWORD = "ada", "correct horse"
 TOKEN = "eyJ0.eXAi-Oi_J"
@@ -88,7 +88,7 @@ def run_mail_server(
 
     implicit: use TLS from the first byte. plain: offer no TLS. without: login mechanisms to disable.
     """
-    context, certificate = authority()
+    context, certificate = make_tls_context()
     ca = folder / "ca.pem"
     ca.write_bytes(certificate)
     mailbox = Mailbox(_find_free_port(), ca)

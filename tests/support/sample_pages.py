@@ -18,7 +18,7 @@ from aggregator.reading.dates import dates
 from aggregator.reading.extract import extract
 from aggregator.reading.kind import kinds
 
-DATA_DIR = Path(__file__).parents[1] / "written"
+DATA_DIR = Path(__file__).parents[1] / "sample_pages"
 FETCHED = datetime(2026, 11, 20, 12, tzinfo=UTC)
 SHINGLE_SIZE = 4  # in words, or in characters for scripts without spaces
 

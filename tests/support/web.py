@@ -23,7 +23,8 @@ from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
-from tests.newsroom import BODY, NOON, ODALYS, TAVIAN, story, told_otherwise
+from tests.support.newsroom import BODY, NOON, ODALYS, TAVIAN, make_full_story
+from tests.support.stories import unique_body
 
 NOW = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 20, tzinfo=UTC))
 HOSTILE = '<script>alert("x")</script> & <img src=x onerror=alert(1)>'
@@ -55,14 +56,16 @@ def make_web_gazetteer() -> Gazetteer:
 
 def make_sample_stories() -> list[Story]:
     """Return a revised story with a credit, its duplicate, a story with markup, an undated story and 29 daily ones."""
-    bakery = story()
+    bakery = make_full_story()
     credit = Attribution("Harbour <Post>", "insider", 0, 5, "Odaly", cue="told", outlet_id="harbour-post")
-    earlier = story(title="Odalys to open a bakery", body=f"An earlier text. {BODY}", fetched=NOON - timedelta(hours=2))
+    earlier = make_full_story(
+        title="Odalys to open a bakery", body=f"An earlier text. {BODY}", fetched=NOON - timedelta(hours=2)
+    )
     return [
         earlier,
         replace(bakery, attributions=(credit,)),
-        story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
-        story(
+        make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)),
+        make_full_story(
             "hostile",
             title=HOSTILE,
             body=f"{HOSTILE} The lighthouse keeper wrote letters. Nobody answered. Nobody came.",
@@ -70,12 +73,14 @@ def make_sample_stories() -> list[Story]:
             authors=[HOSTILE],
             published=NOON + timedelta(hours=3),
         ),
-        story("undated", title="A guest at the lighthouse", body="Somebody lit the lamp.", published=None, people=[]),
+        make_full_story(
+            "undated", title="A guest at the lighthouse", body="Somebody lit the lamp.", published=None, people=[]
+        ),
         *(
-            story(
+            make_full_story(
                 f"day-{n}",
                 title=f"Day {n} of the boat race",
-                body=f"Boats went around the lightship. Few came back. {told_otherwise(f'wave{n}x')}",
+                body=f"Boats went around the lightship. Few came back. {unique_body(f'wave{n}x')}",
                 published=NOON - timedelta(days=n),
                 people=[TAVIAN],
             )

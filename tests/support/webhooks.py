@@ -49,7 +49,7 @@ def run_webhook_server(tls: ssl.SSLContext | None = None) -> Iterator[WebhookRec
             body = self.rfile.read(int(self.headers["Content-Length"]))
             status = receiver.handle({name.lower(): value for name, value in self.headers.items()}, body)
             self.send_response(status)
-            self.send_header("Location", "http://127.0.0.1:1/elsewhere")
+            self.send_header("Location", "/elsewhere")
             self.send_header("Content-Length", "0")
             self.end_headers()
 

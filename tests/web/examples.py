@@ -29,8 +29,8 @@ from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.web.api.responses import FILE
 from aggregator.web.requests import api_keys
-from tests.demo.client import NOW, STORY_PATHS
-from tests.web.conftest import create
+from tests.support.demo_client import NOW, STORY_PATHS
+from tests.support.web import make_app_from_context
 
 CLOCK = Clock(ZoneInfo("Europe/London"), NOW)
 LATER = timedelta(minutes=4)  # from when a story is published until it is fetched
@@ -77,7 +77,7 @@ def application(index: Index, folder: Path) -> FastAPI:
     for story in stories(config):
         index.put([story])
     index.refresh()
-    return create(AppContext(config, index, load(own), lambda: CLOCK))
+    return make_app_from_context(AppContext(config, index, load(own), lambda: CLOCK))
 
 
 def brief(value: Any) -> Any:

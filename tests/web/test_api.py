@@ -20,24 +20,25 @@ from aggregator.web.views.newcomers import NewcomerSummary, ReviewResult
 from aggregator.web.views.schemas import StoryDetail, StoryPage
 from aggregator.web.views.timelines import Timeline
 from aggregator.web.views.watchlists import WatchDetail
-from tests.newsroom import NOON, story, told_otherwise
-from tests.web.conftest import API, HOSTILE, SECRET, application, client_of, fill, got, titles
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import API, END_OF_BODY, HOSTILE, add_stories, get_json, list_titles, make_app, make_client
 
 
 def test_a_name_in_the_words_is_told_and_can_be_switched_off(client: TestClient) -> None:
-    found = got(client, "/search", q="the merrow bakery")
+    found = get_json(client, "/search", q="the merrow bakery")
     (one,) = found["people"]
     assert one["text"] == "the merrow"
     assert [who["id"] for who in one["people"]] == ["odalys-merrowick"]
     assert one["used"] is True
-    assert got(client, "/search", q="the merrow bakery", off="the merrow")["people"] == []
-    assert got(client, "/search", q="the merrow bakery", literal="true")["people"] == []
+    assert get_json(client, "/search", q="the merrow bakery", off="the merrow")["people"] == []
+    assert get_json(client, "/search", q="the merrow bakery", literal="true")["people"] == []
 
 
 def test_a_search_finds_by_words_and_says_where_they_stand(client: TestClient) -> None:
-    found = got(client, "/search", q="bakery")
+    found = get_json(client, "/search", q="bakery")
     assert found["total"] == 1
-    assert titles(found) == ["Odalys Merrowick opens a bakery"]
+    assert list_titles(found) == ["Odalys Merrowick opens a bakery"]
     title = found["stories"][0]["title"]
     assert [title["text"][start:end] for start, end in title["marks"]] == ["bakery"]
     (excerpt,) = found["stories"][0]["excerpts"][:1]
@@ -59,56 +60,58 @@ def test_a_search_finds_by_words_and_says_where_they_stand(client: TestClient) -
     ],
 )
 def test_a_search_is_narrowed(client: TestClient, asked: dict[str, Any], total: int) -> None:
-    assert got(client, "/search", **asked)["total"] == total
+    assert get_json(client, "/search", **asked)["total"] == total
 
 
 def test_facets_have_people_by_name(client: TestClient) -> None:
-    facets = got(client, "/search", q="bakery", facets="true")["facets"]
+    facets = get_json(client, "/search", q="bakery", facets="true")["facets"]
     assert {"value": "odalys-merrowick", "name": "Odalys Merrowick", "stories": 1} in facets["celebrity"]
     assert facets["site"] == [{"value": "quaystreet", "name": "quaystreet", "stories": 1}]
-    assert got(client, "/search", q="bakery")["facets"] is None
+    assert get_json(client, "/search", q="bakery")["facets"] is None
 
 
 def test_what_is_taken_otherwise_is_said(client: TestClient) -> None:
-    (note,) = got(client, "/search", q='"bakery')["notes"]
+    (note,) = get_json(client, "/search", q='"bakery')["notes"]
     assert "plain words" in note
 
 
 @pytest.mark.parametrize("asked", [{}, {"q": "day"}, {"q": "latest day", "sort": "relevance"}])
 def test_pages_stay_whole_while_stories_arrive(index: Index, asked: dict[str, Any]) -> None:
-    fill(
+    add_stories(
         index,
         [
-            story(f"s{n}", title=f"Day {n}", body=told_otherwise(f"s{n}x"), published=NOON - timedelta(hours=n))
+            make_full_story(f"s{n}", title=f"Day {n}", body=unique_body(f"s{n}x"), published=NOON - timedelta(hours=n))
             for n in range(9)
         ],
     )
-    client = client_of(application(index))
-    first = got(client, "/search", **asked, limit=4)
-    fill(
+    client = make_client(make_app(index))
+    first = get_json(client, "/search", **asked, limit=4)
+    add_stories(
         index,
         [
-            story(f"new{n}", title=f"New day {n}", body=told_otherwise(f"n{n}x"), published=NOON + timedelta(hours=n))
+            make_full_story(
+                f"new{n}", title=f"New day {n}", body=unique_body(f"n{n}x"), published=NOON + timedelta(hours=n)
+            )
             for n in range(5)
         ],
     )
-    second = got(client, "/search", **asked, limit=4, after=first["next"])
-    third = got(client, "/search", **asked, limit=4, after=second["next"])
-    assert sorted(titles(first) + titles(second) + titles(third)) == [f"Day {n}" for n in range(9)]
+    second = get_json(client, "/search", **asked, limit=4, after=first["next"])
+    third = get_json(client, "/search", **asked, limit=4, after=second["next"])
+    assert sorted(list_titles(first) + list_titles(second) + list_titles(third)) == [f"Day {n}" for n in range(9)]
     assert third["next"] is None
 
 
 def test_a_cursor_of_another_search_is_refused(client: TestClient) -> None:
-    cursor = got(client, "/search", limit=1)["next"]
-    assert "another search" in got(client, "/search", 400, q="race", after=cursor)["detail"]
-    assert "not a cursor" in got(client, "/search", 400, after="x")["detail"]
+    cursor = get_json(client, "/search", limit=1)["next"]
+    assert "another search" in get_json(client, "/search", 400, q="race", after=cursor)["detail"]
+    assert "not a cursor" in get_json(client, "/search", 400, after="x")["detail"]
 
 
 def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(client: TestClient) -> None:
-    key = got(client, "/search", q="bakery")["stories"][0]["id"]
+    key = get_json(client, "/search", q="bakery")["stories"][0]["id"]
     answer = client.get(f"{API}/stories/{key}")
     whole = answer.json()
-    assert SECRET not in answer.text
+    assert END_OF_BODY not in answer.text
     assert whole["body"] is None
     (earlier,) = whole["revisions"]
     assert earlier["number"] == 1
@@ -126,49 +129,49 @@ def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(cli
 
 
 def test_whole_texts_are_given_only_where_the_operator_says_so(stocked: Index) -> None:
-    client = client_of(application(stocked, web_full_text=True))
-    key = got(client, "/search", q="bakery")["stories"][0]["id"]
-    whole = got(client, f"/stories/{key}")
+    client = make_client(make_app(stocked, web_full_text=True))
+    key = get_json(client, "/search", q="bakery")["stories"][0]["id"]
+    whole = get_json(client, f"/stories/{key}")
     assert whole["body"].endswith("in another town.")
     assert whole["revisions"][0]["body"].startswith("An earlier text.")
-    assert SECRET not in client.get(f"{API}/search?q=bakery").text
+    assert END_OF_BODY not in client.get(f"{API}/search?q=bakery").text
 
 
 def test_a_site_that_falls_silent_is_quiet(index: Index) -> None:
     gone = [
-        story(f"g{n}", site="gone", body=told_otherwise(f"g{n}x"), published=NOON - timedelta(days=10 + n))
+        make_full_story(f"g{n}", site="gone", body=unique_body(f"g{n}x"), published=NOON - timedelta(days=10 + n))
         for n in range(20)
     ]
-    fill(index, [*gone, story(published=NOON)])
-    client = client_of(application(index))
-    assert [(one["name"], one["status"], one["last_day"], one["last_week"]) for one in got(client, "/sites")] == [
+    add_stories(index, [*gone, make_full_story(published=NOON)])
+    client = make_client(make_app(index))
+    assert [(one["name"], one["status"], one["last_day"], one["last_week"]) for one in get_json(client, "/sites")] == [
         ("gone", "quiet", 0, 0),
         ("quaystreet", "live", 1, 1),
     ]
-    health = got(client, "/health")
+    health = get_json(client, "/health")
     assert health["status"] == "ok"
     assert health["quiet_sites"] == 1
 
 
 def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
-    digest = got(client, "/digests/2026-11-20")
+    digest = get_json(client, "/digests/2026-11-20")
     assert digest["stories"] == 3
     assert digest["duplicates"] == 1
     assert digest["sections"][0]["name"] == "Odalys Merrowick"
-    assert got(client, "/digests/2026-13-01", 422)["title"] == "Invalid request"
-    assert "out of range" in got(client, "/digests/0001-01-01", 400)["detail"]
-    assert "out of range" in got(client, "/digests/9999-12-31", 400)["detail"]
+    assert get_json(client, "/digests/2026-13-01", 422)["title"] == "Invalid request"
+    assert "out of range" in get_json(client, "/digests/0001-01-01", 400)["detail"]
+    assert "out of range" in get_json(client, "/digests/9999-12-31", 400)["detail"]
 
 
 def test_names_are_completed(client: TestClient) -> None:
-    (person,) = got(client, "/suggest", q="bright")["suggestions"]
+    (person,) = get_json(client, "/suggest", q="bright")["suggestions"]
     assert person["kind"] == "celebrity"
     assert person["text"] == "Tavian Brightwater"
     assert person["value"] == "tavian-brightwater"
-    (event,) = got(client, "/suggest", q="baker odal")["suggestions"]
+    (event,) = get_json(client, "/suggest", q="baker odal")["suggestions"]
     headline = "Odalys Merrowick opens a bakery"
-    assert event == {"kind": "event", "text": headline, "value": story().id, "alias": ""}
-    (site,) = got(client, "/suggest", q="quay")["suggestions"]
+    assert event == {"kind": "event", "text": headline, "value": make_full_story().id, "alias": ""}
+    (site,) = get_json(client, "/suggest", q="quay")["suggestions"]
     assert site["kind"] == "site"
     assert site["value"] == "quaystreet"
 
@@ -205,7 +208,7 @@ def test_a_mistake_is_a_problem_in_a_sentence(
 
 @pytest.mark.parametrize("path", ["/search", "/search/timeline", "/clusters", "/celebrities/tavian-brightwater/with"])
 def test_a_parameter_that_does_not_exist_is_refused_not_ignored(client: TestClient, path: str) -> None:
-    detail = got(client, path, 422, query="bakery")["detail"]
+    detail = get_json(client, path, 422, query="bakery")["detail"]
     assert detail == "query: there is no such parameter; see /api/v1/openapi.json"
 
 
@@ -239,7 +242,7 @@ def test_an_index_that_does_not_answer_is_503_without_its_address(
 
     monkeypatch.setattr(stocked, "search", gone)
     for path in (f"{API}/search", "/search"):
-        answer = client_of(application(stocked)).get(path)
+        answer = make_client(make_app(stocked)).get(path)
         assert answer.status_code == 503
         assert answer.headers["retry-after"] == "30"
         assert "inside.example" not in answer.text
@@ -250,7 +253,7 @@ def test_what_nobody_foresaw_is_a_problem_that_tells_nothing(stocked: Index, mon
         raise ZeroDivisionError("a secret")
 
     monkeypatch.setattr(stocked, "search", broken)
-    answer = client_of(application(stocked)).get(f"{API}/search")
+    answer = make_client(make_app(stocked)).get(f"{API}/search")
     assert answer.status_code == 500
     assert answer.headers["content-type"] == "application/problem+json"
     assert "secret" not in answer.text
@@ -258,20 +261,20 @@ def test_what_nobody_foresaw_is_a_problem_that_tells_nothing(stocked: Index, mon
 
 
 def test_a_search_says_why_a_story_was_found_if_asked(client: TestClient) -> None:
-    best = got(client, "/search", q="the merrow bakery", explain=True)["stories"][0]
+    best = get_json(client, "/search", q="the merrow bakery", explain=True)["stories"][0]
     assert set(best["why"]) > {"Odalys Merrowick", "bakery"}
     assert min(best["why"].values()) > 0
-    assert got(client, "/search", q="bakery")["stories"][0]["why"] is None
+    assert get_json(client, "/search", q="bakery")["stories"][0]["why"] is None
 
 
 def test_a_search_is_counted_over_time(client: TestClient) -> None:
     asked: dict[str, Any] = {"q": "race", "since": "2026-11-10", "until": "2026-11-12", "timezone": "Asia/Tokyo"}
-    told = got(client, "/search/timeline", **asked)
+    told = get_json(client, "/search/timeline", **asked)
     assert told["unit"] == "day"
     assert told["timezone"] == "Asia/Tokyo"
     assert [one["stories"] for one in told["periods"]] == [1, 1, 1]
-    assert [one["stories"] for one in got(client, "/search/timeline", **asked, unit="week")["periods"]] == [3]
-    assert sum(one["stories"] for one in got(client, "/search/timeline", q="zeppelin")["periods"]) == 0
+    assert [one["stories"] for one in get_json(client, "/search/timeline", **asked, unit="week")["periods"]] == [3]
+    assert sum(one["stories"] for one in get_json(client, "/search/timeline", q="zeppelin")["periods"]) == 0
 
 
 def test_every_endpoint_is_described_with_an_example(client: TestClient) -> None:

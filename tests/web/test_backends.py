@@ -6,16 +6,16 @@ from uuid import uuid4
 import pytest
 
 from aggregator.index import Index, open_index
-from tests.index.conftest import emptied
-from tests.newsroom import story
-from tests.web.conftest import application, client_of, fill, stories
+from tests.support.backends import temporary_server_index
+from tests.support.newsroom import make_full_story
+from tests.support.web import add_stories, make_app, make_client, make_sample_stories
 
 PATHS = (
     "/api/v1/search?q=lighthouse&facets=true&copies=true",
     "/api/v1/search?q=boats+race&limit=5",
     "/api/v1/search?celebrity=Odavian&since=2026-11-10&limit=50",
     "/api/v1/clusters?site=harbourpost&site=quaystreet&since=2+weeks+ago",
-    f"/api/v1/clusters/{story().id}",
+    f"/api/v1/clusters/{make_full_story().id}",
     "/api/v1/celebrities?name=Odavian",
     "/api/v1/celebrities/trending",
     "/api/v1/celebrities/tavian-brightwater/timeline?unit=week&timezone=Asia/Tokyo",
@@ -26,7 +26,7 @@ PATHS = (
     "/api/v1/digests/2026-11-20",
     "/feeds/search.json?q=boats",
     "/",
-    f"/clusters/{story().id}",
+    f"/clusters/{make_full_story().id}",
     "/celebrities/tavian-brightwater",
     "/digests",
 )
@@ -39,10 +39,10 @@ def alike(text: str) -> str:
 
 @pytest.mark.elasticsearch
 def test_both_backends_answer_alike(stocked: Index, elasticsearch: str) -> None:
-    with emptied(elasticsearch, f"web-{uuid4().hex[:8]}") as address:
+    with temporary_server_index(elasticsearch, f"web-{uuid4().hex[:8]}") as address:
         index = open_index(address)
-        fill(index, stories())
-        here, there = (client_of(application(one)) for one in (stocked, index))
+        add_stories(index, make_sample_stories())
+        here, there = (make_client(make_app(one)) for one in (stocked, index))
         for path in PATHS:
             answer = here.get(path)
             assert answer.status_code == 200

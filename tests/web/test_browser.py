@@ -1,30 +1,29 @@
 """The pages in a real browser."""
 
 import re
-from collections.abc import Iterator
-from contextlib import contextmanager
 from dataclasses import replace
 from typing import Any
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
 from aggregator.model import Attribution, Story
 from aggregator.watch.digests import digest_message
 from aggregator.watch.rendering import render_bulletin
-from tests.digest.test_render import CHANGE, EDITION
-from tests.newsroom import story, told_otherwise
-from tests.watch.test_printed import BULLETIN
-from tests.web.conftest import HOSTILE, serving
-from tests.web.html.test_evidence import FIRST, put_denied, together
+from tests.support.browser import DESKTOP, PHONE, assert_accessible, open_page
+from tests.support.bulletins import BULLETIN
+from tests.support.denied_rumour import RUMOUR_STORY, store_denied_rumour
+from tests.support.editions import CHANGE, EDITION
+from tests.support.newsroom import make_full_story
+from tests.support.stories import unique_body
+from tests.support.watches import store_as_event
+from tests.support.web import HOSTILE, run_web_server
 
-PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1280, "height": 900}
 PATHS = (
     "/",
     "/search?q=lighthouse&site=quaystreet",
-    f"/clusters/{story().id}",
+    f"/clusters/{make_full_story().id}",
     "/celebrities/odalys-merrowick",
     "/celebrities/tavian-brightwater",
     "/sites",
@@ -34,10 +33,6 @@ PATHS = (
     "/celebrities",
     "/report?celebrity=Odavian&period=this+week",
 )
-RULES = {
-    "runOnly": {"type": "tag", "values": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]},
-    "resultTypes": ["violations"],  # what is right is not described
-}
 MOST_BYTES = 100_000  # of a page with all that it loads, uncompressed
 BYTES = """["navigation", "resource"].flatMap((kind) => performance.getEntriesByType(kind))
     .reduce((sum, entry) => sum + entry.decodedBodySize, 0)"""
@@ -48,36 +43,16 @@ SMALL = """[...document.querySelectorAll("a, button, summary, select, input")]
     .filter((one) => parseInt(one) < 44)"""  # too small for a finger; links in sentences may be
 
 
-@contextmanager
-def opened(browser: Browser, **options: Any) -> Iterator[Page]:
-    """A page of a new user, that may ask for nothing from another host, nor complain of anything."""
-    with browser.new_context(**options) as context:
-        page = context.new_page()
-        said: list[str] = []
-        page.on("console", lambda message: said.append(message.text) if message.type == "error" else None)
-        page.on("pageerror", lambda error: said.append(str(error)))
-        page.on("dialog", lambda dialog: said.append(dialog.message))
-        page.on("request", lambda asked: said.append(asked.url) if "//127.0.0.1:" not in asked.url else None)
-        yield page
-        assert [one for one in said if "404" not in one] == []
-
-
-def accessible(page: Page) -> None:
-    """Nothing on the page breaks a rule; checking one takes a second or two."""
-    found = Axe().run(page, options=RULES)
-    assert found.violations_count == 0, f"{page.url}\n{found.generate_report()}"
-
-
 @pytest.mark.parametrize(
     ("size", "scheme", "paths"),
     [(PHONE, "light", (*PATHS[1:7], *PATHS[-2:])), (DESKTOP, "dark", PATHS[:4])],
     ids=["phone", "desktop"],
 )
 def test_pages_are_accessible(chromium: Browser, address: str, size: Any, scheme: Any, paths: tuple[str, ...]) -> None:
-    with opened(chromium, viewport=size, color_scheme=scheme) as page:
+    with open_page(chromium, viewport=size, color_scheme=scheme) as page:
         for path in paths:
             page.goto(f"{address}{path}")
-            accessible(page)
+            assert_accessible(page)
 
 
 MAILS = {
@@ -92,27 +67,27 @@ MAILS = {
 def test_a_mail_is_accessible_and_no_wider_than_the_screen(
     chromium: Browser, mail: str, size: Any, scheme: Any
 ) -> None:
-    with opened(chromium, viewport=size, color_scheme=scheme, bypass_csp=True) as page:  # axe is a script
+    with open_page(chromium, viewport=size, color_scheme=scheme, bypass_csp=True) as page:  # axe is a script
         page.set_content(MAILS[mail])
-        accessible(page)
+        assert_accessible(page)
         assert page.evaluate("document.documentElement.scrollWidth") == size["width"]
         ground = page.evaluate("getComputedStyle(document.body).backgroundColor")
         assert ground == ("rgb(19, 20, 23)" if scheme == "dark" else "rgb(255, 255, 255)")
 
 
 def test_a_story_is_accessible_and_markup_in_it_is_text(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=PHONE) as page:
+    with open_page(chromium, viewport=PHONE) as page:
         page.goto(f"{address}/search?celebrity=hostile")
         page.get_by_role("link", name=HOSTILE, exact=True).first.click()
         expect(page.get_by_role("heading", level=1)).to_have_text(HOSTILE)
         page.goto(f"{address}/search?q=bakery")
         page.get_by_role("link", name="Odalys Merrowick opens a bakery", exact=True).click()
         expect(page.get_by_role("heading", name="Credits")).to_be_visible()
-        accessible(page)
+        assert_accessible(page)
 
 
 def test_a_search_goes_from_words_to_facet_to_celebrity_without_a_script(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP, java_script_enabled=False) as page:
+    with open_page(chromium, viewport=DESKTOP, java_script_enabled=False) as page:
         page.goto(address)
         page.get_by_role("searchbox").fill("race OR bakery")
         page.get_by_role("button", name="Search").click()
@@ -133,7 +108,7 @@ def test_a_search_goes_from_words_to_facet_to_celebrity_without_a_script(chromiu
 
 
 def test_the_keyboard_alone_is_enough(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP) as page:
+    with open_page(chromium, viewport=DESKTOP) as page:
         page.goto(address)
         page.keyboard.press("Tab")
         expect(page.get_by_text("Skip to the content")).to_be_focused()
@@ -152,7 +127,7 @@ def test_the_keyboard_alone_is_enough(chromium: Browser, address: str) -> None:
 
 
 def test_what_is_typed_is_completed_by_keyboard_and_said_to_a_screen_reader(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=PHONE) as page:
+    with open_page(chromium, viewport=PHONE) as page:
         page.goto(address)
         box = page.get_by_role("combobox", name="Search the stories")
         expect(box).to_have_attribute("aria-expanded", "false")
@@ -161,7 +136,7 @@ def test_what_is_typed_is_completed_by_keyboard_and_said_to_a_screen_reader(chro
         expect(options).to_have_text(["Odalys Merrowick celebrity", "Odalys Merrowick opens a bakery event"])
         expect(box).to_have_attribute("aria-expanded", "true")
         expect(page.get_by_role("status")).to_contain_text("2 suggestions")
-        accessible(page)
+        assert_accessible(page)
         assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
         for key, chosen in (("ArrowDown", [0]), ("ArrowDown", [1]), ("ArrowDown", []), ("ArrowUp", [1])):
             box.press(key)
@@ -169,7 +144,7 @@ def test_what_is_typed_is_completed_by_keyboard_and_said_to_a_screen_reader(chro
             assert [number for number, it_is in enumerate(is_chosen) if it_is] == chosen
         expect(box).to_have_attribute("aria-activedescendant", "suggestion-1")
         box.press("Enter")
-        expect(page).to_have_url(f"{address}/clusters/{story().id}")
+        expect(page).to_have_url(f"{address}/clusters/{make_full_story().id}")
         page.go_back()
         box.fill("quays")
         options.get_by_text("quaystreet").click()
@@ -177,7 +152,7 @@ def test_what_is_typed_is_completed_by_keyboard_and_said_to_a_screen_reader(chro
 
 
 def test_suggestions_go_away_and_leave_what_was_typed(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP) as page:
+    with open_page(chromium, viewport=DESKTOP) as page:
         page.goto(address)
         box = page.get_by_role("combobox", name="Search the stories")
         options = page.locator("#suggestions").get_by_role("option")
@@ -196,32 +171,32 @@ def test_suggestions_go_away_and_leave_what_was_typed(chromium: Browser, address
 
 
 def test_an_event_is_shown_once_and_leads_to_all_its_stories(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP) as page:
+    with open_page(chromium, viewport=DESKTOP) as page:
         page.goto(f"{address}/search?q=bakery")
         expect(page.locator("article.event")).to_have_count(1)
         page.get_by_role("link", name="Include duplicates").click()
         expect(page.locator("article.event")).to_have_count(2)
         page.get_by_role("link", name="One story per event").click()
         page.get_by_role("link", name="+1 outlet").click()
-        expect(page).to_have_url(f"{address}/clusters/{story().id}#timeline")
+        expect(page).to_have_url(f"{address}/clusters/{make_full_story().id}#timeline")
 
 
 def test_only_a_denial_is_red_and_quotations_are_serif(chromium: Browser, index: Index) -> None:
-    put_denied(index)
-    with serving(index) as address, opened(chromium, viewport=PHONE) as page:
-        page.goto(f"{address}/clusters/{FIRST.id}")
+    store_denied_rumour(index)
+    with run_web_server(index) as address, open_page(chromium, viewport=PHONE) as page:
+        page.goto(f"{address}/clusters/{RUMOUR_STORY.id}")
         rumour, denial = page.locator(".evidence").all()
         expect(denial.locator(".label")).to_have_css("color", "rgb(179, 18, 45)")
         expect(rumour.locator(".label")).to_have_css("color", "rgb(23, 24, 28)")
         expect(denial.locator("q")).to_have_css("font-family", re.compile(", serif$"))
         assert page.evaluate(SMALL) == []
-        accessible(page)
+        assert_accessible(page)
 
 
 def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium: Browser, index: Index) -> None:
     chain = [credited("site0x", "Velvet"), *(credited(f"site{n}x", f"site{n - 1}x") for n in range(1, 12))]
-    together(index, *chain, *(credited(f"site{n}x", "Velvet") for n in range(12, 40)))
-    with serving(index) as address, opened(chromium, viewport=PHONE) as page:
+    store_as_event(index, *chain, *(credited(f"site{n}x", "Velvet") for n in range(12, 40)))
+    with run_web_server(index) as address, open_page(chromium, viewport=PHONE) as page:
         page.goto(f"{address}/clusters/{chain[0].id}")
         tree = page.get_by_role("list", name="Who credits whom")
         expect(tree.get_by_text("site39x")).to_be_hidden()
@@ -229,7 +204,7 @@ def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium
         expect(tree.get_by_text("site39x")).to_be_visible()
         assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
         assert page.evaluate(SMALL) == []
-        accessible(page)
+        assert_accessible(page)
         tree.get_by_role("link", name="site3x").press("Enter")
         expect(page.locator(".timeline > :target b")).to_have_text("site3x")
 
@@ -237,11 +212,11 @@ def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium
 def credited(site: str, outlet: str) -> Story:
     """A story that has its news from an outlet."""
     credit = Attribution(outlet, "insider", 0, 4, "", cue="told")
-    return replace(story("sale", site=site, body=told_otherwise(site)), attributions=(credit,))
+    return replace(make_full_story("sale", site=site, body=unique_body(site)), attributions=(credit,))
 
 
 def test_events_are_reached_starred_and_opened_by_single_keys(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP) as page:
+    with open_page(chromium, viewport=DESKTOP) as page:
         page.goto(address)
         titles = page.locator("article.event h2 a")
         for key, place in (("j", 0), ("j", 1), ("k", 0)):
@@ -252,7 +227,7 @@ def test_events_are_reached_starred_and_opened_by_single_keys(chromium: Browser,
         expect(star).to_have_attribute("aria-pressed", "true")
         page.reload()
         expect(star).to_have_attribute("aria-pressed", "true")
-        accessible(page)
+        assert_accessible(page)
         page.keyboard.press("?")
         expect(page.get_by_role("dialog", name="Keyboard shortcuts")).to_be_visible()
         page.get_by_label("Enable shortcuts").uncheck()
@@ -262,7 +237,7 @@ def test_events_are_reached_starred_and_opened_by_single_keys(chromium: Browser,
 
 
 def test_a_menu_is_opened_and_left_by_keyboard(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=DESKTOP) as page:
+    with open_page(chromium, viewport=DESKTOP) as page:
         page.goto(address)
         menu = page.locator(".event .more").first
         menu.locator("summary").press("Enter")
@@ -277,7 +252,7 @@ def test_a_menu_is_opened_and_left_by_keyboard(chromium: Browser, address: str) 
 
 
 def test_pages_fit_a_phone_and_a_finger_and_are_small(chromium: Browser, address: str) -> None:
-    with opened(chromium, viewport=PHONE) as page:
+    with open_page(chromium, viewport=PHONE) as page:
         for path in PATHS:
             page.goto(f"{address}{path}")
             assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], path

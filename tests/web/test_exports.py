@@ -7,7 +7,7 @@ import pytest
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
 
-from tests.web.conftest import SECRET
+from tests.support.web import END_OF_BODY
 
 PATH = "/search.{}?q=bakery"
 
@@ -34,4 +34,4 @@ def test_programs_get_json_lines(client: TestClient) -> None:
 
 @pytest.mark.parametrize("form", ["csv", "jsonl"])
 def test_no_whole_text_leaves_the_server(client: TestClient, form: str) -> None:
-    assert SECRET not in client.get(PATH.format(form)).text
+    assert END_OF_BODY not in client.get(PATH.format(form)).text

@@ -7,8 +7,8 @@ import time_machine
 from starlette.testclient import TestClient
 
 from aggregator.index import Index
-from tests.newsroom import story
-from tests.web.conftest import HOSTILE, SECRET, application, client_of, fill
+from tests.support.newsroom import make_full_story
+from tests.support.web import END_OF_BODY, HOSTILE, add_stories, make_app, make_client
 
 
 @pytest.mark.parametrize("form", ["atom", "rss"])
@@ -26,7 +26,7 @@ def test_a_feed_has_the_newest_stories_with_an_excerpt_and_the_outlets_link(clie
     assert bakery.id.startswith("urn:celebrity-aggregator:story:")
     assert bakery.published_parsed[:5] == (2026, 11, 20, 12, 0)
     assert "<script>" not in answer.text
-    assert SECRET not in answer.text
+    assert END_OF_BODY not in answer.text
 
 
 def test_a_search_is_a_json_feed(client: TestClient) -> None:
@@ -55,14 +55,14 @@ def test_a_feed_that_is_newer_than_the_date_that_was_asked_for_is_sent(client: T
 
 @pytest.mark.parametrize("form", ["atom", "rss", "json"])
 def test_a_feed_names_the_outlet_and_links_to_the_picture(index: Index, form: str) -> None:
-    fill(index, [replace(story(), publisher="Quay & Street", image="https://cdn.example/boat.webp")])
-    text = client_of(application(index)).get(f"/feeds/search.{form}").text
+    add_stories(index, [replace(make_full_story(), publisher="Quay & Street", image="https://cdn.example/boat.webp")])
+    text = make_client(make_app(index)).get(f"/feeds/search.{form}").text
     assert ("Quay & Street" if form == "json" else "Quay &amp; Street") in text
     assert "https://cdn.example/boat.webp" in text
 
 
 def test_a_feed_links_to_the_outer_address_of_the_pages(stocked: Index) -> None:
-    client = client_of(application(stocked, web_address="https://news.example/stars/"))
+    client = make_client(make_app(stocked, web_address="https://news.example/stars/"))
     feed = client.get("/feeds/search.json?q=race").json()
     assert feed["home_page_url"] == "https://news.example/stars/search?q=race"
     assert feed["feed_url"] == "https://news.example/stars/feeds/search.json?q=race"
@@ -70,8 +70,11 @@ def test_a_feed_links_to_the_outer_address_of_the_pages(stocked: Index) -> None:
 
 @pytest.mark.parametrize("form", ["atom", "rss", "json"])
 def test_what_no_feed_may_hold_is_left_out(index: Index, form: str) -> None:
-    fill(index, [story("odd", title="A\x00 bell\x07 \u202eturned \ufffe", authors=["\x1b[31mRed"], published=None)])
-    answer = client_of(application(index)).get(f"/feeds/search.{form}")
+    add_stories(
+        index,
+        [make_full_story("odd", title="A\x00 bell\x07 \u202eturned \ufffe", authors=["\x1b[31mRed"], published=None)],
+    )
+    answer = make_client(make_app(index)).get(f"/feeds/search.{form}")
     assert answer.status_code == 200
     assert not set(answer.text) & {"\x00", "\x07", "\x1b", "\u202e"}
     if form != "json":

@@ -12,14 +12,14 @@ from aggregator.index import Index
 from aggregator.operations.metrics import MetricsExporter
 from aggregator.people import Gazetteer
 from aggregator.service.context import AppContext
-from tests.operations.metrics.conftest import numbers
-from tests.web.conftest import NOW, create, people
+from tests.support.prometheus import parse_metrics
+from tests.support.web import NOW, make_app_from_context, make_web_gazetteer
 
 
 @pytest.fixture
 def desk(stocked: Index) -> AppContext:
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
-    return AppContext(config, stocked, people(), lambda: NOW)
+    return AppContext(config, stocked, make_web_gazetteer(), lambda: NOW)
 
 
 class Away:
@@ -33,7 +33,7 @@ class Away:
 
 
 def test_the_process_lives_whatever_the_index_does(desk: AppContext) -> None:
-    client = TestClient(create(replace(desk, index=Away())))  # type: ignore[arg-type]
+    client = TestClient(make_app_from_context(replace(desk, index=Away())))  # type: ignore[arg-type]
     assert client.get("/healthz").status_code == 200
     assert client.get("/healthz").text == "ok\n"
     answer = client.get("/readyz")
@@ -42,22 +42,24 @@ def test_the_process_lives_whatever_the_index_does(desk: AppContext) -> None:
 
 
 def test_it_is_ready_when_the_index_answers_and_people_are_known(desk: AppContext) -> None:
-    answer = TestClient(create(desk)).get("/readyz")
+    answer = TestClient(make_app_from_context(desk)).get("/readyz")
     assert answer.status_code == 200
     assert answer.text == "ready: 3 celebrities\n"
     assert answer.headers["cache-control"] == "no-store"
-    nobody = TestClient(create(replace(desk, gazetteer=Gazetteer.of([]))))
+    nobody = TestClient(make_app_from_context(replace(desk, gazetteer=Gazetteer.of([]))))
     assert nobody.get("/readyz").status_code == 503
 
 
 def test_requests_are_counted_by_the_pattern_of_their_address(desk: AppContext, tmp_path: Path) -> None:
     exposed = MetricsExporter(desk.index, tmp_path)
-    client = TestClient(create(replace(desk, index=exposed.index), exposed), raise_server_exceptions=False)
+    client = TestClient(
+        make_app_from_context(replace(desk, index=exposed.index), exposed), raise_server_exceptions=False
+    )
     for number in range(3):
         client.get(f"/api/v1/celebrities/nobody-{number}")
         client.get(f"/{number}/nowhere")
     client.get("/api/v1/sites")
-    found = numbers(client.get("/metrics").content)
+    found = parse_metrics(client.get("/metrics").content)
     routes = {key[1]: value for key, value in found.items() if key[0] == "aggregator_http_seconds_count"}
     assert routes.get("/api/v1/celebrities/{slug}") == 3, routes
     assert routes["other"] == 3
@@ -66,6 +68,6 @@ def test_requests_are_counted_by_the_pattern_of_their_address(desk: AppContext, 
 
 
 def test_the_numbers_are_text_for_prometheus(desk: AppContext) -> None:
-    answer = TestClient(create(desk)).get("/metrics")
+    answer = TestClient(make_app_from_context(desk)).get("/metrics")
     assert answer.headers["content-type"].startswith("text/plain; version=")
     assert answer.headers["cache-control"] == "no-store"

@@ -12,8 +12,9 @@ import pytest
 
 from aggregator.fetch import pictures
 from aggregator.index import Index
-from tests.newsroom import NOON, ODALYS, TAVIAN, story, told_otherwise
-from tests.web.conftest import application, client_of, fill
+from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import add_stories, make_app, make_client
 
 PNG = b"\x89PNG\r\n\x1a\n" + b"a small picture"
 SVG = b'<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>'
@@ -69,11 +70,11 @@ def outlet() -> Iterator[Outlet]:
 def shown(index: Index, folder: Path, outlet: Outlet, path: str, *, is_allowed: bool = True) -> tuple[int, bytes, str]:
     """(status, body, media type) of the picture of a story that declares this one."""
     slot = f"127.0.0.1:{outlet.server_port}"
-    told = replace(story(), image=f"http://{slot}{path}")
-    fill(index, [told])
+    told = replace(make_full_story(), image=f"http://{slot}{path}")
+    add_stories(index, [told])
     allowed = (slot,) if is_allowed else ()
-    app = application(index, archive_dir=folder / "archive", allowed_private_hosts=allowed, download_delay=0.0)
-    answer = client_of(app).get(f"/pictures/{told.id}")
+    app = make_app(index, archive_dir=folder / "archive", allowed_private_hosts=allowed, download_delay=0.0)
+    answer = make_client(app).get(f"/pictures/{told.id}")
     return answer.status_code, answer.content, answer.headers["content-type"]
 
 
@@ -85,10 +86,10 @@ def test_a_picture_is_fetched_once_and_then_shown_from_the_folder(index: Index, 
 
 
 def test_pictures_and_their_robots_txt_go_through_the_proxy(index: Index, tmp_path: Path, outlet: Outlet) -> None:
-    fill(index, [replace(story(), image="http://pictures.example/a.png")])
+    add_stories(index, [replace(make_full_story(), image="http://pictures.example/a.png")])
     proxy = f"http://127.0.0.1:{outlet.server_port}"
-    app = application(index, archive_dir=tmp_path / "archive", proxy=proxy, download_delay=0.0)
-    assert client_of(app).get(f"/pictures/{story().id}").content == PNG
+    app = make_app(index, archive_dir=tmp_path / "archive", proxy=proxy, download_delay=0.0)
+    assert make_client(app).get(f"/pictures/{make_full_story().id}").content == PNG
     assert outlet.asked == ["http://pictures.example/robots.txt", "http://pictures.example/a.png"]
 
 
@@ -121,34 +122,34 @@ def test_an_address_that_is_not_public_is_not_asked(index: Index, tmp_path: Path
 
 def test_a_drawing_cannot_run_scripts(index: Index, tmp_path: Path, outlet: Outlet) -> None:
     assert shown(index, tmp_path, outlet, "/a.svg") == (200, SVG, "image/svg+xml")
-    app = application(index, archive_dir=tmp_path / "archive")
-    policy = client_of(app).get(f"/pictures/{story().id}").headers["content-security-policy"]
+    app = make_app(index, archive_dir=tmp_path / "archive")
+    policy = make_client(app).get(f"/pictures/{make_full_story().id}").headers["content-security-policy"]
     assert "default-src 'none'" in policy
     assert "sandbox" in policy
     assert "script-src" not in policy
 
 
 def test_a_story_without_a_picture_has_none(index: Index) -> None:
-    fill(index, [story()])
-    client = client_of(application(index))
-    assert client.get(f"/pictures/{story().id}").status_code == 404
+    add_stories(index, [make_full_story()])
+    client = make_client(make_app(index))
+    assert client.get(f"/pictures/{make_full_story().id}").status_code == 404
     assert "<img" not in client.get("/").text
 
 
 def test_an_event_is_shown_with_the_picture_of_another_outlet_if_its_own_story_has_none(index: Index) -> None:
-    copy = replace(story("copy", site="harbourpost"), image="https://cdn.example/a.jpg")
-    fill(index, [story(), copy])
-    client = client_of(application(index))
-    for path in ("/", f"/clusters/{story().id}"):
+    copy = replace(make_full_story("copy", site="harbourpost"), image="https://cdn.example/a.jpg")
+    add_stories(index, [make_full_story(), copy])
+    client = make_client(make_app(index))
+    for path in ("/", f"/clusters/{make_full_story().id}"):
         assert f'src="/pictures/{copy.id}"' in client.get(path).text
 
 
 def test_a_celebrity_has_the_picture_of_the_latest_story_that_they_lead(index: Index) -> None:
-    led = replace(story(people=[ODALYS, TAVIAN]), image="https://cdn.example/a.jpg")
+    led = replace(make_full_story(people=[ODALYS, TAVIAN]), image="https://cdn.example/a.jpg")
     other = replace(ODALYS, salience=0.3), replace(TAVIAN, role="about", salience=0.8)
-    later = story("race", body=told_otherwise("race"), published=NOON + timedelta(hours=1), people=other)
-    fill(index, [led, replace(later, image="https://cdn.example/b.jpg")])
-    client = client_of(application(index))
+    later = make_full_story("race", body=unique_body("race"), published=NOON + timedelta(hours=1), people=other)
+    add_stories(index, [led, replace(later, image="https://cdn.example/b.jpg")])
+    client = make_client(make_app(index))
     for person, shown_of in (("odalys-merrowick", led), ("tavian-brightwater", later)):
         assert f'src="/pictures/{shown_of.id}" alt="" width="400"' in client.get(f"/celebrities/{person}").text
 
@@ -157,20 +158,21 @@ def test_a_picture_that_could_not_be_had_has_no_place_on_the_next_page(
     index: Index, tmp_path: Path, outlet: Outlet
 ) -> None:
     slot = f"127.0.0.1:{outlet.server_port}"
-    fill(index, [replace(story(), image=f"http://{slot}/none.png")])
+    add_stories(index, [replace(make_full_story(), image=f"http://{slot}/none.png")])
     settings = {"archive_dir": tmp_path / "archive", "allowed_private_hosts": (slot,), "download_delay": 0.0}
-    client = client_of(application(index, **settings))
+    client = make_client(make_app(index, **settings))
     assert "<img" in client.get("/").text
-    assert client.get(f"/pictures/{story().id}").status_code == 404
-    assert "<img" not in client_of(application(index, **settings)).get("/").text
+    assert client.get(f"/pictures/{make_full_story().id}").status_code == 404
+    assert "<img" not in make_client(make_app(index, **settings)).get("/").text
 
 
 def test_lists_load_pictures_lazily_from_this_server_with_a_settled_size(index: Index) -> None:
     told = [
-        replace(story(f"s{n}", body=f"word{n} " * 40, people=[]), image="https://cdn.example/a.jpg") for n in (1, 2)
+        replace(make_full_story(f"s{n}", body=f"word{n} " * 40, people=[]), image="https://cdn.example/a.jpg")
+        for n in (1, 2)
     ]
-    fill(index, told)
-    text = client_of(application(index)).get("/").text
+    add_stories(index, told)
+    text = make_client(make_app(index)).get("/").text
     assert "cdn.example" not in text
     assert text.count('width="600" height="400"') == 2
     assert text.count('loading="lazy"') == 1  # the first picture is seen at once
@@ -186,5 +188,5 @@ def test_the_oldest_pictures_make_room(tmp_path: Path, monkeypatch: pytest.Monke
 
 
 def test_the_first_event_of_a_digest_has_its_picture(index: Index) -> None:
-    fill(index, [replace(story(), image="https://cdn.example/a.jpg")])
-    assert f'src="/pictures/{story().id}"' in client_of(application(index)).get("/digests/2026-11-20").text
+    add_stories(index, [replace(make_full_story(), image="https://cdn.example/a.jpg")])
+    assert f'src="/pictures/{make_full_story().id}"' in make_client(make_app(index)).get("/digests/2026-11-20").text

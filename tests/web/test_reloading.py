@@ -12,14 +12,14 @@ from aggregator.people.gazetteer.changes.operations import Reject
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.service.context import AppContext
 from aggregator.web.reloading import ContextReloader
-from tests.web.conftest import application, people
+from tests.support.web import make_app, make_web_gazetteer
 
 
 class Files:
     """Who is known, as if read from the files; how often they were read."""
 
     def __init__(self) -> None:
-        self.gazetteer = people()
+        self.gazetteer = make_web_gazetteer()
         self.reads = 0
         self.fault = ""
 
@@ -45,7 +45,7 @@ def own(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def desks(stocked: Index, own: Path, files: Files) -> ContextReloader:
-    desk: AppContext = application(stocked, people_file=own).state.reloader.current
+    desk: AppContext = make_app(stocked, people_file=own).state.reloader.current
     return ContextReloader(desk, files.load)
 
 
@@ -60,7 +60,7 @@ def test_the_desk_stays_while_nobody_changes_who_is_known(desks: ContextReloader
 def test_a_line_of_the_journal_makes_another_desk_once(desks: ContextReloader, own: Path, files: Files) -> None:
     first = desks.current
     assert first.cache.get_or_set("question", 60, lambda: "old") == "old"
-    files.gazetteer = replace(people(), rejected=frozenset({"beacon hill"}))
+    files.gazetteer = replace(make_web_gazetteer(), rejected=frozenset({"beacon hill"}))
     Journal(own).write(Reject("Beacon Hill"))
     assert desks.is_stale()
     second = desks.reload()

@@ -12,7 +12,7 @@ from schemathesis.specs.openapi.checks import positive_data_acceptance
 
 from aggregator.index import Index
 from aggregator.web.requests import api_keys
-from tests.web.conftest import NOW, application, fill, stories
+from tests.support.web import NOW, add_stories, make_app, make_sample_stories
 
 EXAMPLES = max(50, 3 * settings.default.max_examples // 2)
 
@@ -35,12 +35,12 @@ def ask(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
 
 
 def test_every_answer_is_as_described(stocked: Index) -> None:
-    assert {200, 401} <= ask(application(stocked))
+    assert {200, 401} <= ask(make_app(stocked))
 
 
 @pytest.mark.usefixtures("nobody_shipped")
 def test_every_answer_to_a_key_is_as_described(index: Index, tmp_path: Path) -> None:
-    fill(index, stories())
+    add_stories(index, make_sample_stories())
     text = api_keys.add(index, "newsdesk", api_keys.SCOPES, NOW.now.date())
-    app = application(index, people_file=tmp_path / "people.toml")
+    app = make_app(index, people_file=tmp_path / "people.toml")
     assert {200, 404} <= ask(app, {"Authorization": f"Bearer {text}"})

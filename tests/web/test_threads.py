@@ -4,53 +4,53 @@ import pytest
 
 from aggregator.index.thread_corrections import merge_threads
 from aggregator.web.requests import api_keys
-from tests.index.stories import grouped
-from tests.threads.saga import DIVORCE, headline, saga, threads_of
-from tests.web.conftest import API, HOSTILE, NOW, application, client_of, got, headlines, seen, text
+from tests.support.backends import put_and_group
+from tests.support.threads import DIVORCE, get_threads, make_thread_stories, make_thread_story
+from tests.support.web import API, HOSTILE, NOW, get_json, get_page, get_text, list_headlines, make_app, make_client
 
 SHIFT = -21  # the last story is on the day of NOW
 
 
 @pytest.fixture
 def threads(index):
-    return threads_of(index, grouped(index, saga(SHIFT)))
+    return get_threads(index, put_and_group(index, make_thread_stories(SHIFT)))
 
 
 @pytest.fixture
 def client(index, threads):
-    return client_of(application(index))
+    return make_client(make_app(index))
 
 
 def test_the_page_tells_the_story_in_credited_headlines(client, threads):
-    page = seen(client, f"/threads/{threads['divorce0']}")
-    assert text(page.cssselect("h1")[0]) == DIVORCE[0][1]
-    assert "Headline by tattle" in text(page)
+    page = get_page(client, f"/threads/{threads['divorce0']}")
+    assert get_text(page.cssselect("h1")[0]) == DIVORCE[0][1]
+    assert "Headline by tattle" in get_text(page)
     points = page.cssselect("ol.timeline > li")
-    assert [text(point.cssselect("h3")[0]) for point in (points[0], points[-1])] == [DIVORCE[5][1], DIVORCE[0][1]]
+    assert [get_text(point.cssselect("h3")[0]) for point in (points[0], points[-1])] == [DIVORCE[5][1], DIVORCE[0][1]]
     assert points[0].cssselect(".byline a")[0].get("href") == "https://news.example/divorce5"
     assert len(page.cssselect("details.collapsed li")) == 1
     assert page.cssselect("svg.bars rect")
     assert not page.cssselect("#corrections")
-    assert seen(client, "/clusters/divorce0").cssselect(f"a[href='/threads/{threads['divorce0']}']")
-    assert "no thread" in text(seen(client, "/threads/nowhere", 404))
+    assert get_page(client, "/clusters/divorce0").cssselect(f"a[href='/threads/{threads['divorce0']}']")
+    assert "no thread" in get_text(get_page(client, "/threads/nowhere", 404))
 
 
 def test_a_hostile_headline_stays_text(index):
-    index.load([headline(key, 0, HOSTILE, cluster=key, thread="t") for key in "ab"])
+    index.load([make_thread_story(key, 0, HOSTILE, cluster=key, thread="t") for key in "ab"])
     index.refresh()
-    page = seen(client_of(application(index)), "/threads/t")
-    assert text(page.cssselect("h1")[0]) == HOSTILE
+    page = get_page(make_client(make_app(index)), "/threads/t")
+    assert get_text(page.cssselect("h1")[0]) == HOSTILE
     assert not page.cssselect("main script, main img")
 
 
 def test_the_api_and_the_feed_follow_a_merge(index, threads):
     divorce, lawsuit = threads["divorce0"], threads["lawsuit0"]
-    assert [thread["id"] for thread in got(client_of(application(index)), "/threads")] == [divorce, lawsuit]
+    assert [thread["id"] for thread in get_json(make_client(make_app(index)), "/threads")] == [divorce, lawsuit]
     merge_threads(index, lawsuit, divorce)
-    client = client_of(application(index))
-    assert got(client, f"/threads/{lawsuit}")["size"] == 10
-    assert got(client, "/stories/lawsuit1")["story"]["thread"] == divorce
-    assert got(client, "/stories/lawsuit0")["story"]["happenings"] == ["law", "lawsuit"]
+    client = make_client(make_app(index))
+    assert get_json(client, f"/threads/{lawsuit}")["size"] == 10
+    assert get_json(client, "/stories/lawsuit1")["story"]["thread"] == divorce
+    assert get_json(client, "/stories/lawsuit0")["story"]["happenings"] == ["law", "lawsuit"]
     assert client.get(f"/threads/{lawsuit}").headers["location"] == f"/threads/{divorce}"
     assert len(client.get(f"/feeds/threads/{lawsuit}.json").json()["items"]) == 10
 
@@ -59,16 +59,16 @@ def test_a_reader_follows_and_mutes_a_thread(client, threads):
     path = f"/threads/{threads['divorce0']}"
 
     def press(label):
-        (button,) = [button for button in seen(client, path).cssselect("form button") if text(button) == label]
+        (button,) = [button for button in get_page(client, path).cssselect("form button") if get_text(button) == label]
         assert client.post("/reader", data={button.get("name"): button.get("value")}).status_code == 303
 
-    assert headlines(seen(client, "/")) == [DIVORCE[5][1]]
+    assert list_headlines(get_page(client, "/")) == [DIVORCE[5][1]]
     press("Follow on the front page")
-    assert seen(client, "/").cssselect(f"aside a[href='{path}']")
+    assert get_page(client, "/").cssselect(f"aside a[href='{path}']")
     press("Mute this story")
-    assert headlines(seen(client, "/")) == []
+    assert list_headlines(get_page(client, "/")) == []
     press("Unmute this story")
-    assert headlines(seen(client, "/")) == [DIVORCE[5][1]]
+    assert list_headlines(get_page(client, "/")) == [DIVORCE[5][1]]
 
 
 def test_only_a_reviewer_moves_events(index, client, threads):
@@ -86,7 +86,7 @@ def test_a_signed_in_editor_takes_an_event_out_on_the_page(index, client, thread
     path = f"/threads/{threads['divorce0']}"
     assert client.post(f"{path}/remove", data={"event": "divorce5"}).status_code == 403
     client.post("/sign-in", data={"key": api_keys.add(index, "desk", ("review",), NOW.now.date())})
-    token = seen(client, path).cssselect("#corrections input")[0].value
+    token = get_page(client, path).cssselect("#corrections input")[0].value
     assert client.post(f"{path}/remove", data={"event": "divorce5", "csrf_token": "other"}).status_code == 403
     assert client.post(f"{path}/remove", data={"event": "divorce5", "csrf_token": token}).status_code == 303
-    assert DIVORCE[5][1] not in text(seen(client, path))
+    assert DIVORCE[5][1] not in get_text(get_page(client, path))

@@ -8,18 +8,18 @@ from aggregator.index import open_index
 from aggregator.watch import Watch, add_watch, get_secret, remove_watch
 from aggregator.watch.checks import check_watches
 from aggregator.watch.feed import feed_path
-from tests.newsroom import NOON
-from tests.watch.conftest import told
-from tests.web.conftest import application, client_of, fill
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story
+from tests.support.web import add_stories, make_app, make_client
 
 
 def test_the_feed_of_a_watch_is_at_its_own_address_and_nowhere_else(tmp_path: Path) -> None:
     index = open_index(f"embedded:{tmp_path}")
     for name, channels in (("harbour", ("feed",)), ("quiet-one", ("file:/nowhere",))):
         add_watch(index, Watch(name, "title:tells", channels, NOON - timedelta(hours=1)))
-    fill(index, [told("quay")])
+    add_stories(index, [make_outlet_story("quay")])
     check_watches(index, Config.load(), NOON + timedelta(hours=1), ["harbour"])
-    client = client_of(application(index, web_address="https://news.example"))
+    client = make_client(make_app(index, web_address="https://news.example"))
     right = feed_path(get_secret(index, "harbour"))
     answer = client.get(right)
     assert answer.status_code == 200

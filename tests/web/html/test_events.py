@@ -10,8 +10,9 @@ from starlette.testclient import TestClient
 from aggregator.index import Index
 from aggregator.model import Evidence, Story
 from aggregator.web.views.languages import accepted_languages
-from tests.newsroom import NOON, ODALYS, TAVIAN, story, tagged
-from tests.web.conftest import NOW, application, client_of, headlines, seen, text
+from tests.support.newsroom import NOON, ODALYS, TAVIAN, make_full_story
+from tests.support.stories import make_named_person
+from tests.support.web import NOW, get_page, get_text, list_headlines, make_app, make_client
 
 HOUR = timedelta(hours=1)
 TITLE = "Odalys Merrowick opens a bakery in the harbour"
@@ -22,43 +23,43 @@ SENTENCE = "The singer cut the ribbon of her harbour bakery on Friday morning."
 def report(site: str, title: str = TITLE, hours: int = 0, **fields: Any) -> Story:
     """A story that is an event of its own, unless `cluster` is given."""
     at = NOON + hours * HOUR
-    made = story(site=site, title=title, body="Savage!", published=at, fetched=at, people=[ODALYS])
+    made = make_full_story(site=site, title=title, body="Savage!", published=at, fetched=at, people=[ODALYS])
     return replace(made, **{"cluster": made.id, **fields})
 
 
 def serve(index: Index, *stories: Story) -> TestClient:
     index.load(stories)
     index.refresh()
-    return client_of(application(index))
+    return make_client(make_app(index))
 
 
 def test_a_thread_has_two_cards_at_most_and_links_to_its_other_events(index: Index) -> None:
     trial = [report(f"site{n}", f"Witness number {n} speaks about the old bakery", -n, thread="t1") for n in range(7)]
     client = serve(index, *trial)
-    page = seen(client, "/")
-    assert headlines(page) == [trial[0].title, trial[1].title]
+    page = get_page(client, "/")
+    assert list_headlines(page) == [trial[0].title, trial[1].title]
     links = page.cssselect(".related li > a")
-    assert [text(link) for link in links] == [*(one.title for one in trial[2:5]), "2 more events in this story"]
+    assert [get_text(link) for link in links] == [*(one.title for one in trial[2:5]), "2 more events in this story"]
     assert page.cssselect("article a[href='/threads/t1']")
-    assert seen(client, f"/clusters/{trial[0].id}").cssselect("a[href='/threads/t1']")
-    assert len(headlines(seen(client, f"/?celebrity={ODALYS.id}"))) == 7
+    assert get_page(client, f"/clusters/{trial[0].id}").cssselect("a[href='/threads/t1']")
+    assert len(list_headlines(get_page(client, f"/?celebrity={ODALYS.id}"))) == 7
 
 
 def test_major_news_comes_first_and_can_be_filtered_by_happening(index: Index) -> None:
     wedding = report("port", "Odalys Merrowick marries a baker in the harbour", -1, happenings=("married",))
     client = serve(index, report("quay"), wedding)
-    page = seen(client, "/")
-    assert headlines(page) == [wedding.title, TITLE]
-    assert [text(option) for option in page.cssselect("[name=happening] option")] == ["All topics", "Wedding talk"]
-    assert headlines(seen(client, "/?happening=married&site=")) == [wedding.title]
-    assert "Unknown happening 'wed'" in text(seen(client, "/?happening=wed", 400))
+    page = get_page(client, "/")
+    assert list_headlines(page) == [wedding.title, TITLE]
+    assert [get_text(option) for option in page.cssselect("[name=happening] option")] == ["All topics", "Wedding talk"]
+    assert list_headlines(get_page(client, "/?happening=married&site=")) == [wedding.title]
+    assert "Unknown happening 'wed'" in get_text(get_page(client, "/?happening=wed", 400))
 
 
 def test_promotions_are_shown_only_on_request_and_history_never(index: Index) -> None:
     advert = report("shop", "A new oven for every home this winter", promotion="sponsored")
     client = serve(index, report("quay"), advert, report("past", "An old story", is_history=True))
-    assert headlines(seen(client, "/")) == [TITLE]
-    assert headlines(seen(client, "/?promotions=on")) == [TITLE, advert.title]
+    assert list_headlines(get_page(client, "/")) == [TITLE]
+    assert list_headlines(get_page(client, "/?promotions=on")) == [TITLE, advert.title]
 
 
 def test_a_card_credits_a_summary_from_another_outlet_and_shows_no_exclamation(index: Index) -> None:
@@ -66,29 +67,29 @@ def test_a_card_credits_a_summary_from_another_outlet_and_shows_no_exclamation(i
     other = report("port", "Guess who opens a bakery?", 1, body=SENTENCE, cluster=lead.id)
     client = serve(index, lead, other, report("pier", "Odalys Merrowick sings at a school on Monday"))
     for path in ("/", f"/clusters/{lead.id}"):
-        (excerpt,) = seen(client, path).cssselect(".excerpt")
-        assert text(excerpt) == f"{SENTENCE} port"
+        (excerpt,) = get_page(client, path).cssselect(".excerpt")
+        assert get_text(excerpt) == f"{SENTENCE} port"
         assert excerpt.find("a").get("href") == other.url
 
 
 def test_a_search_result_shows_the_matched_passage_unless_that_is_only_a_name(index: Index) -> None:
     rest = " ".join(f"Neighbour number {n} waited outside for a loaf." for n in range(30))
     client = serve(index, report("quay", body=f"{SENTENCE} {rest} Then Merrowick played a harmonium."))
-    assert "harmonium" in text(seen(client, "/search?q=harmonium").cssselect(".excerpt")[0])
-    assert text(seen(client, "/search?q=merrowick&literal=1").cssselect(".excerpt")[0]) == SENTENCE
+    assert "harmonium" in get_text(get_page(client, "/search?q=harmonium").cssselect(".excerpt")[0])
+    assert get_text(get_page(client, "/search?q=merrowick&literal=1").cssselect(".excerpt")[0]) == SENTENCE
 
 
 def test_a_headline_that_is_its_own_evidence_is_shown_once(index: Index) -> None:
-    page = seen(serve(index, report("quay", evidence=Evidence("reportedly", TITLE, "title"))), "/")
-    assert [text(label) for label in page.cssselect(".evidence")] == ["Reportedly in this headline by quay"]
+    page = get_page(serve(index, report("quay", evidence=Evidence("reportedly", TITLE, "title"))), "/")
+    assert [get_text(label) for label in page.cssselect(".evidence")] == ["Reportedly in this headline by quay"]
 
 
 def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
-    actor = (tagged(TAVIAN.name),)
+    actor = (make_named_person(TAVIAN.name),)
     old = report("port", "Tavian Brightwater buys a boat in the harbour", -72, people=actor)
     new = report("pier", "Tavian Brightwater sells his film studio to a friend", people=actor)
     client = serve(index, report("quay"), old, new)
-    assert not seen(client, "/").cssselect(".yours")
+    assert not get_page(client, "/").cssselect(".yours")
     assert not client.cookies
     client.post("/reader", data={"follows": f"+{TAVIAN.id}"})
 
@@ -96,7 +97,7 @@ def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
         if hours_away is not None:
             client.cookies.delete("visit")
             client.get("/", headers={"cookie": cookies(f"0-{int((NOW.now - hours_away * HOUR).timestamp())}")})
-        return [text(link) for link in seen(client, "/").cssselect(".yours li > a")]
+        return [get_text(link) for link in get_page(client, "/").cssselect(".yours li > a")]
 
     def cookies(visit: str) -> str:
         return f"reader={client.cookies['reader']}; visit={visit}"
@@ -116,10 +117,10 @@ def test_an_event_has_its_headline_in_the_readers_language_and_its_stories_by_la
         ("de", TITLE, ["English 2 stories", "French 1 story"]),
     ):
         client.headers["accept-language"] = header
-        page = seen(client, f"/clusters/{lead.id}")
-        assert text(page.cssselect("h1")[0]) == title
-        assert [text(heading) for heading in page.cssselect("h3.language")] == languages
-        assert headlines(seen(client, "/")) == [title]
+        page = get_page(client, f"/clusters/{lead.id}")
+        assert get_text(page.cssselect("h1")[0]) == title
+        assert [get_text(heading) for heading in page.cssselect("h3.language")] == languages
+        assert list_headlines(get_page(client, "/")) == [title]
     assert "Accept-Language" in client.get("/").headers["vary"]
 
 

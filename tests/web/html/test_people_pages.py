@@ -6,9 +6,19 @@ from datetime import timedelta
 from lxml import html
 
 from aggregator.index import Index
-from tests.index.stories import story as bare_story
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
-from tests.web.conftest import HOSTILE, application, client_of, fill, got, headlines, seen, text, titles
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import make_story, unique_body
+from tests.support.web import (
+    HOSTILE,
+    add_stories,
+    get_json,
+    get_page,
+    get_text,
+    list_headlines,
+    list_titles,
+    make_app,
+    make_client,
+)
 
 SUIT = "Odalys Merrowick is sued by her gardener over wages"
 
@@ -23,7 +33,7 @@ def load_lawsuit_and_trifles(index: Index, thread: str | None = None) -> None:
     rows = [(f"suit-{n}", "suit-0", SUIT, f"outlet-{n}", 20) for n in range(3)]
     rows += [(thing, thing, f"Odalys Merrowick and the {thing}", "tattle", n) for n, thing in enumerate(trifles)]
     stories = [
-        bare_story(key, title, site=site, cluster=event, published=NOON - timedelta(days=age), people=(ODALYS,))
+        make_story(key, title, site=site, cluster=event, published=NOON - timedelta(days=age), people=(ODALYS,))
         for key, event, title, site, age in rows
     ]
     index.load([replace(one, thread=thread) if one.title == SUIT else one for one in stories])
@@ -32,20 +42,20 @@ def load_lawsuit_and_trifles(index: Index, thread: str | None = None) -> None:
 
 def test_a_celebrity_page_begins_with_the_main_events_of_the_month(index: Index) -> None:
     load_lawsuit_and_trifles(index)
-    page = seen(client_of(application(index)), "/celebrities/odalys-merrowick")
+    page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
     events = page.cssselect("ol.dated > li")
     assert len(events) == 5
-    assert text(events[0]) == "8 hours ago Odalys Merrowick and the hat tattle"
-    assert text(events[-1]) == f"31 October {SUIT} outlet-0 and 2 more outlets"
+    assert get_text(events[0]) == "8 hours ago Odalys Merrowick and the hat tattle"
+    assert get_text(events[-1]) == f"31 October {SUIT} outlet-0 and 2 more outlets"
     assert events[-1].cssselect("a")[0].get("href") == "/clusters/suit-0"
 
 
 def test_a_running_thread_comes_first_with_its_outlet(index: Index) -> None:
     load_lawsuit_and_trifles(index, thread="suit-0")
-    first = seen(client_of(application(index)), "/celebrities/odalys-merrowick").cssselect(".dated > li")[0]
-    assert text(first) == f"31 October {SUIT} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
+    first = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick").cssselect(".dated > li")[0]
+    assert get_text(first) == f"31 October {SUIT} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
     assert first.cssselect("a")[0].get("href") == "/threads/suit-0"
-    assert text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(SUIT) == 0
+    assert get_text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(SUIT) == 0
 
 
 def test_the_latest_stories_go_on_to_the_last_page(index: Index) -> None:
@@ -53,54 +63,54 @@ def test_the_latest_stories_go_on_to_the_last_page(index: Index) -> None:
     title = "Odalys Merrowick sings song"
     index.load(
         [
-            bare_story(f"s{n}", f"{title} {n}", cluster=f"s{n}", published=at, people=(ODALYS,))
+            make_story(f"s{n}", f"{title} {n}", cluster=f"s{n}", published=at, people=(ODALYS,))
             for n, at in enumerate(times)
         ]
     )
     index.refresh()
-    client = client_of(application(index))
-    first = seen(client, "/celebrities/odalys-merrowick")
-    second = seen(client, first.cssselect("a[rel=next]")[0].get("href"))
-    assert len({text(heading) for page in (first, second) for heading in page.cssselect("main h3")}) == 30
+    client = make_client(make_app(index))
+    first = get_page(client, "/celebrities/odalys-merrowick")
+    second = get_page(client, first.cssselect("a[rel=next]")[0].get("href"))
+    assert len({get_text(heading) for page in (first, second) for heading in page.cssselect("main h3")}) == 30
     assert not second.cssselect("ol.dated, a[rel=next]")
 
 
 def test_the_page_of_people_has_the_most_covered_with_their_main_story(index: Index) -> None:
-    older = story("old", title="Odalys sings", body=told_otherwise("old"), published=NOON - timedelta(days=9))
-    fill(index, [story(), older])
-    client = client_of(application(index))
-    assert seen(client, "/").xpath("//nav//a[.='People']/@href") == ["/celebrities"]
-    page = seen(client, "/celebrities?name=+")
-    assert [text(row) for row in page.cssselect(".roster li")] == [
+    older = make_full_story("old", title="Odalys sings", body=unique_body("old"), published=NOON - timedelta(days=9))
+    add_stories(index, [make_full_story(), older])
+    client = make_client(make_app(index))
+    assert get_page(client, "/").xpath("//nav//a[.='People']/@href") == ["/celebrities"]
+    page = get_page(client, "/celebrities?name=+")
+    assert [get_text(row) for row in page.cssselect(".roster li")] == [
         "Odalys Merrowick 1 story Odalys Merrowick opens a bakery quaystreet, 8 hours ago"
     ]
-    assert [text(row) for row in page.cssselect(".names li")] == ["Tavian Brightwater 1 story"]
+    assert [get_text(row) for row in page.cssselect(".names li")] == ["Tavian Brightwater 1 story"]
 
 
 def test_the_page_of_people_says_when_nobody_is_in_the_news(index: Index) -> None:
-    assert "No story of the last seven days" in text(seen(client_of(application(index)), "/celebrities"))
+    assert "No story of the last seven days" in get_text(get_page(make_client(make_app(index)), "/celebrities"))
 
 
 def test_preview_tags_credit_the_outlet_and_have_an_absolute_picture(index: Index) -> None:
-    fill(index, [replace(story(title=HOSTILE), image="https://www.quaystreet.example/bakery.jpg")])
-    public = client_of(application(index, web_address="https://news.example"))
-    tags = preview(seen(public, f"/clusters/{story().id}"))
+    add_stories(index, [replace(make_full_story(title=HOSTILE), image="https://www.quaystreet.example/bakery.jpg")])
+    public = make_client(make_app(index, web_address="https://news.example"))
+    tags = preview(get_page(public, f"/clusters/{make_full_story().id}"))
     assert tags["og:title"] == HOSTILE
     assert tags["og:description"] == "Headline by quaystreet."
-    assert tags["og:image"] == f"https://news.example/pictures/{story().id}"
-    tags = preview(seen(client_of(application(index)), f"/stories/{story().id}"))
+    assert tags["og:image"] == f"https://news.example/pictures/{make_full_story().id}"
+    tags = preview(get_page(make_client(make_app(index)), f"/stories/{make_full_story().id}"))
     assert tags["og:description"] == "A story by quaystreet."
     assert "og:image" not in tags
 
 
 def test_a_happening_is_a_facet_and_a_filter(index: Index) -> None:
     load_lawsuit_and_trifles(index)
-    client = client_of(application(index))
-    (link,) = seen(client, "/search").xpath("//ul[@aria-labelledby='by-happening']//a[span='Lawsuits']")
-    narrowed = seen(client, link.get("href"))
-    assert headlines(narrowed) == [SUIT]
-    assert "topic Lawsuits" in text(narrowed.cssselect(".chips")[0])
-    answer = got(client, "/search", happening="lawsuit", facets=True)
-    assert titles(answer) == [SUIT]
+    client = make_client(make_app(index))
+    (link,) = get_page(client, "/search").xpath("//ul[@aria-labelledby='by-happening']//a[span='Lawsuits']")
+    narrowed = get_page(client, link.get("href"))
+    assert list_headlines(narrowed) == [SUIT]
+    assert "topic Lawsuits" in get_text(narrowed.cssselect(".chips")[0])
+    answer = get_json(client, "/search", happening="lawsuit", facets=True)
+    assert list_titles(answer) == [SUIT]
     assert {"value": "law", "name": "Legal matters", "stories": 3} in answer["facets"]["happening"]
-    assert "Unknown happening 'gossip'" in text(seen(client, "/search?happening=gossip", 400))
+    assert "Unknown happening 'gossip'" in get_text(get_page(client, "/search?happening=gossip", 400))

@@ -13,8 +13,9 @@ from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
 from aggregator.service.context import AppContext
 from aggregator.web.app import create_app
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
-from tests.web.conftest import NOW, application, client_of, seen, text
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import NOW, get_page, get_text, make_app, make_client
 
 TITLE = "Odalys Merrowick says that she loves bread"
 HER_PAGE = f"/celebrities/{ODALYS.id}"
@@ -23,43 +24,54 @@ HER_PAGE = f"/celebrities/{ODALYS.id}"
 def request(index: Index, path: str, *stories: Story) -> html.HtmlElement:
     index.load([replace(one, cluster=one.cluster or one.id) for one in stories])
     index.refresh()
-    return seen(client_of(application(index)), path)
+    return get_page(make_client(make_app(index)), path)
 
 
 def series(count: int, gap: timedelta) -> list[Story]:
     return [
-        story(f"s{n}", title=f"{TITLE} {n}", body=told_otherwise(f"s{n}"), published=NOON - n * gap)
+        make_full_story(f"s{n}", title=f"{TITLE} {n}", body=unique_body(f"s{n}"), published=NOON - n * gap)
         for n in range(count)
     ]
 
 
 def test_a_card_links_to_its_outlet(index: Index) -> None:
-    assert [link.get("href") for link in request(index, "/", story()).cssselect("a.outlet")] == [story().url]
+    assert [link.get("href") for link in request(index, "/", make_full_story()).cssselect("a.outlet")] == [
+        make_full_story().url
+    ]
 
 
 @pytest.mark.parametrize(
-    "path", ["/", HER_PAGE, f"/digests/{NOON:%Y-%m-%d}", f"/stories/{story().id}", f"/clusters/{story().id}"]
+    "path",
+    [
+        "/",
+        HER_PAGE,
+        f"/digests/{NOON:%Y-%m-%d}",
+        f"/stories/{make_full_story().id}",
+        f"/clusters/{make_full_story().id}",
+    ],
 )
 def test_a_headline_is_not_labelled_as_on_the_record(index: Index, path: str) -> None:
-    labelled = replace(story(title=TITLE), evidence=Evidence("on_record", TITLE, "title"))
+    labelled = replace(make_full_story(title=TITLE), evidence=Evidence("on_record", TITLE, "title"))
     assert not request(index, path, labelled).cssselect(".evidence")
 
 
 def test_a_card_has_no_chip_for_a_passing_mention(index: Index) -> None:
-    assert [text(chip) for chip in request(index, "/", story()).cssselect("article .people li")] == [ODALYS.name]
+    assert [get_text(chip) for chip in request(index, "/", make_full_story()).cssselect("article .people li")] == [
+        ODALYS.name
+    ]
 
 
 def test_a_card_has_no_chip_for_a_minor(index: Index) -> None:
     gazetteer = Gazetteer.of([Entry.of(ODALYS.id, ODALYS.name, (), born=NOON.year - 12)])
-    index.put([story()])
+    index.put([make_full_story()])
     index.refresh()
-    page = seen(client_of(create_app(AppContext(Config.load(), index, gazetteer, lambda: NOW))), "/")
+    page = get_page(make_client(create_app(AppContext(Config.load(), index, gazetteer, lambda: NOW))), "/")
     assert len(page.cssselect("article")) == 1
     assert page.cssselect("article .people") == []
 
 
 def test_a_card_has_no_chip_for_the_person_whose_page_it_is(index: Index) -> None:
-    assert not request(index, HER_PAGE, story()).cssselect("article .people")
+    assert not request(index, HER_PAGE, make_full_story()).cssselect("article .people")
 
 
 @pytest.mark.parametrize(("days", "charts"), [(2, 0), (3, 1)])
@@ -73,18 +85,22 @@ def test_a_short_list_of_stories_has_no_main_events(index: Index) -> None:
 
 @pytest.mark.parametrize(("count", "sections"), [(2, 0), (3, 1)])
 def test_trending_needs_three_stories(index: Index, count: int, sections: int) -> None:
-    past = [story(f"p{n}", body=f"Old {n}.", published=NOON - timedelta(days=5), people=()) for n in range(40)]
+    past = [
+        make_full_story(f"p{n}", body=f"Old {n}.", published=NOON - timedelta(days=5), people=()) for n in range(40)
+    ]
     assert len(request(index, "/", *past, *series(count, timedelta(hours=1))).cssselect("#trending")) == sections
 
 
 def test_partial_matches_stand_under_their_own_heading(index: Index) -> None:
-    both = story("both", title="A ferry hits the lighthouse", body=told_otherwise("both"))
-    one = story("one", title="A ferry is late", body=told_otherwise("one"))
+    both = make_full_story("both", title="A ferry hits the lighthouse", body=unique_body("both"))
+    one = make_full_story("one", title="A ferry is late", body=unique_body("one"))
     page = request(index, "/search?q=ferry+lighthouse", one, both)
-    headings = [text(heading) for heading in page.cssselect("article h2, article h3, h2.section")]
+    headings = [get_text(heading) for heading in page.cssselect("article h2, article h3, h2.section")]
     assert headings == [both.title, "Partial matches", one.title]
 
 
 def test_a_button_of_the_report_form_overrides_its_dates(index: Index) -> None:
-    page = request(index, f"/report?celebrity={ODALYS.id}&since=2026-01-01&until=2026-01-02&preset=last+month", story())
-    assert "1 to 31 October 2026" in text(page)
+    page = request(
+        index, f"/report?celebrity={ODALYS.id}&since=2026-01-01&until=2026-01-02&preset=last+month", make_full_story()
+    )
+    assert "1 to 31 October 2026" in get_text(page)

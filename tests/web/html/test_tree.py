@@ -5,7 +5,8 @@ from aggregator.attribution import Outlets
 from aggregator.clusters.coverage import Coverage, cover
 from aggregator.model import Attribution, Story
 from aggregator.web.html.tree import OutletBranch, credit_tree
-from tests.newsroom import NOON, story, told_otherwise
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import unique_body
 
 NOBODY_LISTED = Outlets.of([])
 
@@ -13,7 +14,7 @@ NOBODY_LISTED = Outlets.of([])
 def report(site: str, hour: int, *credited: str) -> Story:
     credits = tuple(Attribution(one, "outlet_itself", 0, 4, "", cue="told") for one in credited)
     when = NOON + timedelta(hours=hour)
-    one = story("news", site=site, title=site, body=told_otherwise(site), published=when, fetched=when)
+    one = make_full_story("news", site=site, title=site, body=unique_body(site), published=when, fetched=when)
     return replace(one, attributions=credits)
 
 

@@ -1,18 +1,23 @@
 """A site with a mail server, and a user who submits its forms as a browser would."""
 
-from dataclasses import dataclass
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
 import pytest
-from lxml import html
-from starlette.testclient import TestClient
+from playwright.sync_api import Browser
 
 from aggregator.index import Index
-from aggregator.watch import Watch, list_watches
-from aggregator.web.requests import api_keys
-from tests.channels.conftest import Mailbox, hook, mailbox
-from tests.web.conftest import NOW, application, client_of, text
+from aggregator.web.server import create_server, listen
+from tests.support.browser import PHONE, KeyboardUser, assert_accessible, open_page
+from tests.support.durations import MINUTE
+from tests.support.forms import FormUser
+from tests.support.mail import Mailbox, mailbox
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story, store_as_event
+from tests.support.web import add_stories, make_app, make_client
+from tests.support.webhooks import hook
 
 __all__ = ["hook", "mailbox"]  # fixtures from the channel tests
 
@@ -31,56 +36,45 @@ def settings(mailbox: Mailbox, tmp_path: Path) -> dict[str, Any]:
     }
 
 
-@dataclass
-class User:
-    client: TestClient
-    index: Index
-
-    def sign_in(self, *scopes: str, name: str = "ada") -> str:
-        """Create a key, sign in with it and return it."""
-        key = api_keys.add(self.index, name, scopes or api_keys.SCOPES, NOW.now.date())
-        assert self.client.post("/sign-in", data={"key": key}).status_code == 303
-        return key
-
-    def open(self, path: str) -> html.HtmlElement:
-        return _parse(self.client.get(path, follow_redirects=True), 200)
-
-    def press(self, page: html.HtmlElement, label: str, status: int = 200, **fields: Any) -> html.HtmlElement:
-        """Submit the form of the button whose text starts with the label, with some fields changed."""
-        button = next(button for button in page.cssselect("button") if text(button).startswith(label))
-        form = next(button.iterancestors("form"))
-        data: dict[str, Any] = {}
-        for name, value in form.form_values():
-            data.setdefault(name, []).append(value)
-        if button.get("name"):
-            data[button.get("name")] = button.get("value")
-        path = button.get("formaction") or form.action
-        return _parse(self.client.post(path, data=data | fields, follow_redirects=True), status)
-
-
-def _parse(response: Any, status: int) -> html.HtmlElement:
-    assert response.status_code == status, response.text
-    return html.fromstring(response.text)
-
-
-def only_watch(index: Index) -> Watch:
-    (watch,) = list_watches(index)
-    return watch
-
-
-def messages(page: html.HtmlElement) -> str:
-    """The notices and errors of a page."""
-    return " ".join(map(text, page.cssselect(".notice")))
+@pytest.fixture
+def user(index: Index, settings: dict[str, Any]) -> FormUser:
+    return FormUser(make_client(make_app(index, **settings)), index)
 
 
 @pytest.fixture
-def user(index: Index, settings: dict[str, Any]) -> User:
-    return User(client_of(application(index, **settings)), index)
-
-
-@pytest.fixture
-def colleague(user: User) -> User:
+def colleague(user: FormUser) -> FormUser:
     """Another browser on the same server, signed in as "bo"."""
-    other = User(client_of(user.client.app), user.index)  # type: ignore[arg-type]
+    other = FormUser(make_client(user.client.app), user.index)  # type: ignore[arg-type]
     other.sign_in(name="bo")
     return other
+
+
+@pytest.fixture
+def site(index: Index, settings: dict[str, Any]) -> Iterator[str]:
+    """The URL of a running server, which is also its WEB_ADDRESS."""
+    store_as_event(index, make_outlet_story("quay"), make_outlet_story("port", NOON + MINUTE))
+    add_stories(index, [make_outlet_story("pier"), make_outlet_story("dock")])
+    with listen("127.0.0.1", 0) as socket, ThreadPoolExecutor(1) as thread:
+        settings["web_address"] = f"http://127.0.0.1:{socket.getsockname()[1]}"
+        server = create_server(make_app(index, **settings))
+        stopped = thread.submit(server.run, [socket])
+        try:
+            yield settings["web_address"]
+        finally:
+            server.should_exit = True
+        stopped.result()
+
+
+@pytest.fixture
+def keyboard(chromium: Browser, site: str) -> Iterator[KeyboardUser]:
+    with open_page(chromium, java_script_enabled=False) as page:
+        user = KeyboardUser(page)
+        yield user
+    with open_page(chromium, viewport=PHONE) as page:
+        for url, content in user.snapshots:
+            page.route(
+                f"{site}/snapshot", lambda route, _, body=content: route.fulfill(body=body, content_type="text/html")
+            )
+            page.goto(f"{site}/snapshot")
+            assert_accessible(page)
+            assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"], url

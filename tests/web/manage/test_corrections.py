@@ -15,11 +15,21 @@ from aggregator.people import load
 from aggregator.service.context import AppContext
 from aggregator.store.change_log import load_changes, log_change
 from aggregator.web.requests import api_keys
-from tests import newsroom
-from tests.index.test_contract_corrections import LAWSUIT, OTHERS, stored
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
-from tests.web.conftest import API, HOSTILE, NOW, application, client_of, create, fill, people, text
-from tests.web.manage.conftest import User, messages
+from tests.support.forms import FormUser, get_notices
+from tests.support.lawsuit_story import LAWSUIT, UNRELATED_STORIES, load_story
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import (
+    API,
+    HOSTILE,
+    NOW,
+    add_stories,
+    get_text,
+    make_app,
+    make_app_from_context,
+    make_client,
+    make_web_gazetteer,
+)
 
 pytestmark = pytest.mark.usefixtures("nobody_shipped")
 FORM = f"/stories/{LAWSUIT.id}/correct"
@@ -38,20 +48,22 @@ PUBLIC_PATHS = (
 
 
 @pytest.fixture
-def editor(index: Index, settings: dict[str, Any]) -> User:
-    fill(index, [LAWSUIT, *OTHERS])
-    user = User(client_of(application(index, **settings)), index)
+def editor(index: Index, settings: dict[str, Any]) -> FormUser:
+    add_stories(index, [LAWSUIT, *UNRELATED_STORIES])
+    user = FormUser(make_client(make_app(index, **settings)), index)
     user.sign_in()
     return user
 
 
-def paths_that_show_the_story(user: User) -> list[str]:
+def paths_that_show_the_story(user: FormUser) -> list[str]:
     return [path for path in PUBLIC_PATHS if "sued by her" in user.client.get(path, follow_redirects=True).text]
 
 
-def test_a_story_hidden_by_another_process_leaves_all_pages_at_once(editor: User, settings: dict[str, Any]) -> None:
+def test_a_story_hidden_by_another_process_leaves_all_pages_at_once(editor: FormUser, settings: dict[str, Any]) -> None:
     assert paths_that_show_the_story(editor) == list(PUBLIC_PATHS)
-    Corrector(Config.load().model_copy(update=settings), editor.index, people, "root", NOON).correct("hide", LAWSUIT.id)
+    Corrector(Config.load().model_copy(update=settings), editor.index, make_web_gazetteer, "root", NOON).correct(
+        "hide", LAWSUIT.id
+    )
     assert paths_that_show_the_story(editor) == []
     assert "sued by her" not in editor.client.get("/search?q=is:hidden").text
     editor.press(editor.open(FORM), "Show again")
@@ -72,72 +84,74 @@ def test_a_story_hidden_by_another_process_leaves_all_pages_at_once(editor: User
     ],
 )
 def test_each_button_corrects_the_story_and_the_log_undoes_it(
-    editor: User, button: str, fields: dict[str, Any], message: str
+    editor: FormUser, button: str, fields: dict[str, Any], message: str
 ) -> None:
-    before = stored(editor.index)
-    assert message in messages(editor.press(editor.open(FORM), button, **fields))
-    assert stored(editor.index) != before
-    assert "undone by ada" in text(editor.press(editor.open("/corrections"), "Undo"))
-    assert stored(editor.index) == before
+    before = load_story(editor.index)
+    assert message in get_notices(editor.press(editor.open(FORM), button, **fields))
+    assert load_story(editor.index) != before
+    assert "undone by ada" in get_text(editor.press(editor.open("/corrections"), "Undo"))
+    assert load_story(editor.index) == before
 
 
-def test_the_pages_work_when_a_copy_of_a_hidden_story_arrives(editor: User) -> None:
+def test_the_pages_work_when_a_copy_of_a_hidden_story_arrives(editor: FormUser) -> None:
     editor.press(editor.open(FORM), "Hide")
-    copy = story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
-    fill(editor.index, [copy])
-    assert stored(editor.index, copy.id).duplicate_of == LAWSUIT.id
+    copy = make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
+    add_stories(editor.index, [copy])
+    assert load_story(editor.index, copy.id).duplicate_of == LAWSUIT.id
     paths = (*PUBLIC_PATHS, f"/stories/{copy.id}", f"{API}/clusters/{LAWSUIT.id}", f"/clusters/{LAWSUIT.id}/correct")
     responses = {path: editor.client.get(path, follow_redirects=True) for path in paths}
     assert [path for path, page in responses.items() if page.status_code >= 500 or "sued by" in page.text] == []
 
 
-def test_an_unknown_name_is_refused_and_stays_in_the_form(editor: User) -> None:
+def test_an_unknown_name_is_refused_and_stays_in_the_form(editor: FormUser) -> None:
     page = editor.press(editor.open(FORM), "Add as mentioned", 400, value="Tavian <Brightwatr>")
-    assert "did you mean Tavian Brightwater?" in messages(page)
+    assert "did you mean Tavian Brightwater?" in get_notices(page)
     assert page.get_element_by_id("person").value == "Tavian <Brightwatr>"
 
 
-def test_a_correction_that_a_colleague_has_made_is_not_made_twice(editor: User) -> None:
+def test_a_correction_that_a_colleague_has_made_is_not_made_twice(editor: FormUser) -> None:
     page = editor.open(FORM)
     editor.press(page, "Hide")
-    assert "already hidden" in messages(editor.press(page, "Hide", 400))
+    assert "already hidden" in get_notices(editor.press(page, "Hide", 400))
     assert len(load_changes(editor.index)) == 1
 
 
-def test_a_story_is_taken_off_the_page_of_a_person(editor: User) -> None:
+def test_a_story_is_taken_off_the_page_of_a_person(editor: FormUser) -> None:
     page = editor.press(editor.open(f"/celebrities/{ODALYS.id}/correct"), "Not this person")
-    assert "No story is tagged with this person" in text(page)
+    assert "No story is tagged with this person" in get_text(page)
     assert "sued by her" not in editor.client.get(f"/celebrities/{ODALYS.id}").text
 
 
-def test_events_are_merged_by_address_and_a_story_is_taken_out(editor: User) -> None:
-    pier, dock = OTHERS
+def test_events_are_merged_by_address_and_a_story_is_taken_out(editor: FormUser) -> None:
+    pier, dock = UNRELATED_STORIES
     address = f"https://news.example/clusters/{pier.id}?from=top"
     page = editor.press(editor.open(f"/clusters/{dock.id}/correct"), "Merge", value=address)
-    assert stored(editor.index, dock.id).event_id == pier.id
+    assert load_story(editor.index, dock.id).event_id == pier.id
     editor.press(page, "Take out: dock")
-    assert stored(editor.index, dock.id).event_id == dock.id
+    assert load_story(editor.index, dock.id).event_id == dock.id
 
 
-def test_events_and_threads_about_the_same_person_are_offered_for_a_merge(editor: User) -> None:
-    other = story("rent", title=HOSTILE, body=told_otherwise("rent"), published=NOON - timedelta(days=2))
-    fill(editor.index, [other])
-    mover = Corrector(Config.load(), editor.index, people, "root", NOON)
+def test_events_and_threads_about_the_same_person_are_offered_for_a_merge(editor: FormUser) -> None:
+    other = make_full_story("rent", title=HOSTILE, body=unique_body("rent"), published=NOON - timedelta(days=2))
+    add_stories(editor.index, [other])
+    mover = Corrector(Config.load(), editor.index, make_web_gazetteer, "root", NOON)
     first, second = (mover.move_event(event.id, "new") for event in (LAWSUIT, other))
     page = editor.press(editor.open(f"/threads/{first}/correct"), "Same thread")
-    assert stored(editor.index).thread == second
+    assert load_story(editor.index).thread == second
     assert page.cssselect("main script, main img") == []
     editor.press(editor.open(f"/clusters/{LAWSUIT.id}/correct"), "Same event")
-    assert stored(editor.index).event_id == other.id
+    assert load_story(editor.index).event_id == other.id
 
 
-def test_the_log_shows_a_key_only_what_it_may_see(editor: User) -> None:
+def test_the_log_shows_a_key_only_what_it_may_see(editor: FormUser) -> None:
     log_change(editor.index, NOON, "bo", "watch", "Added a private watch", owner="bo")
     log_change(editor.index, NOON, "bo", "watch", "Added a shared watch")
     editor.press(editor.open(FORM), "Hide")
 
     def entries() -> list[str]:
-        return sorted(text(entry) for entry in editor.open("/corrections").cssselect(".corrections li p:first-child"))
+        return sorted(
+            get_text(entry) for entry in editor.open("/corrections").cssselect(".corrections li p:first-child")
+        )
 
     assert entries() == ["Added a shared watch", "Hid a story"]
     editor.sign_in("watch", name="bo")
@@ -145,14 +159,14 @@ def test_the_log_shows_a_key_only_what_it_may_see(editor: User) -> None:
     assert editor.client.get(FORM).status_code == 303
 
 
-def test_the_api_corrects_lists_and_undoes(editor: User) -> None:
+def test_the_api_corrects_lists_and_undoes(editor: FormUser) -> None:
     client, path = editor.client, f"{API}/corrections"
     request = {"action": "remove-person", "target": LAWSUIT.id, "value": "The Merrow"}
     assert client.post(path, json=request).status_code == 401
     for scope, status in (("watch", 403), ("review", 200)):
         client.headers["Authorization"] = f"Bearer {api_keys.add(editor.index, scope, [scope], NOON.date())}"
         assert client.post(path, json=request).status_code == status
-    assert stored(editor.index).people == ()
+    assert load_story(editor.index).people == ()
     assert client.post(path, json=request).status_code == 400
     (change,) = client.get(path, params={"story": LAWSUIT.id}).json()
     assert change["by"] == "review"
@@ -161,27 +175,31 @@ def test_the_api_corrects_lists_and_undoes(editor: User) -> None:
     assert client.get(path, params={"before": change["id"]}).json() == []
     assert client.post(f"{path}/{change['id']}/undo").json()["undone_by"] == "review"
     assert client.post(f"{path}/{change['id']}/undo").status_code == 400
-    assert stored(editor.index).people == (ODALYS,)
+    assert load_story(editor.index).people == (ODALYS,)
 
 
 @pytest.fixture
-def people_editor(index: Index, tmp_path: Path) -> User:
+def people_editor(index: Index, tmp_path: Path) -> FormUser:
     """An editor of a project in which three outlets name Ida Umber."""
     people_file = tmp_path / "people.toml"
-    people_file.write_text(newsroom.PEOPLE, encoding="utf-8")
+    people_file.write_text(PEOPLE, encoding="utf-8")
     names = (UnlinkedName("Ida Umber", "about", 0.8),)
     stories = [
-        story(slug, site=slug, body=f"It rained. Ida Umber sang of the {slug}.", published=NOON - timedelta(days=days))
+        make_full_story(
+            slug, site=slug, body=f"It rained. Ida Umber sang of the {slug}.", published=NOON - timedelta(days=days)
+        )
         for days, slug in enumerate(("pier", "dock", "ferry"))
     ]
-    fill(index, [replace(story, names=names) for story in stories])
+    add_stories(index, [replace(story, names=names) for story in stories])
     config = Config.load().model_copy(update={"web_rate": 100_000.0, "people_file": people_file})
-    user = User(client_of(create(AppContext(config, index, load(people_file), lambda: NOW))), index)
+    user = FormUser(
+        make_client(make_app_from_context(AppContext(config, index, load(people_file), lambda: NOW))), index
+    )
     user.sign_in()
     return user
 
 
-def test_a_person_is_added_and_that_can_be_undone(people_editor: User) -> None:
+def test_a_person_is_added_and_that_can_be_undone(people_editor: FormUser) -> None:
     form = people_editor.open("/corrections/people")
     page = people_editor.press(form, "Add the person", name="Mara  Quill", aliases="The Quill,", occupation="Singer")
     assert people_editor.client.get(f"{API}/celebrities?name=The Quill").json()[0]["id"] == "mara-quill"
@@ -190,7 +208,7 @@ def test_a_person_is_added_and_that_can_be_undone(people_editor: User) -> None:
 
 
 @pytest.mark.parametrize("name", ["Odalys Merrowick", "", "!!!", "Mara {", "x" * 201])
-def test_a_person_that_the_gazetteer_refuses_stays_in_the_form(people_editor: User, name: str) -> None:
+def test_a_person_that_the_gazetteer_refuses_stays_in_the_form(people_editor: FormUser, name: str) -> None:
     page = people_editor.press(
         people_editor.open("/corrections/people"), "Add the person", 400, name=name, aliases="Q B"
     )
@@ -199,8 +217,8 @@ def test_a_person_that_the_gazetteer_refuses_stays_in_the_form(people_editor: Us
 
 
 @pytest.mark.parametrize(("button", "status"), [("Accept", 200), ("Reject", 404)])
-def test_a_newcomer_is_accepted_or_rejected(people_editor: User, button: str, status: int) -> None:
+def test_a_newcomer_is_accepted_or_rejected(people_editor: FormUser, button: str, status: int) -> None:
     page = people_editor.press(people_editor.open("/corrections/people"), button)
-    assert "No unknown name" in text(page)
+    assert "No unknown name" in get_text(page)
     assert people_editor.client.get("/celebrities/ida-umber").status_code == status
-    assert "Accept: Ida Umber" in text(people_editor.press(page, "Undo"))
+    assert "Accept: Ida Umber" in get_text(people_editor.press(page, "Undo"))

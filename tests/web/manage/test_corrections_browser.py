@@ -8,21 +8,20 @@ from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
 from aggregator.index.thread_corrections import move_event
-from tests.index.test_contract_corrections import LAWSUIT
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
-from tests.web.conftest import fill
-from tests.web.manage.test_browser import KeyboardUser, keyboard, site
-from tests.web.test_browser import opened
+from tests.support.browser import KeyboardUser, open_page
+from tests.support.lawsuit_story import LAWSUIT
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import unique_body
+from tests.support.web import add_stories
 
-__all__ = ["keyboard", "site"]  # fixtures; `keyboard` also checks each snapshot with axe at the width of a phone
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
 def test_an_editor_corrects_a_story_in_two_clicks_and_a_reader_sees_it_at_once(
     keyboard: KeyboardUser, site: str, index: Index, chromium: Browser
 ) -> None:
-    ferry = story("ferry", title="Odalys christens a ferry", body=told_otherwise("ferry"))
-    fill(index, [LAWSUIT, replace(ferry, published=NOON - timedelta(days=1))])
+    ferry = make_full_story("ferry", title="Odalys christens a ferry", body=unique_body("ferry"))
+    add_stories(index, [LAWSUIT, replace(ferry, published=NOON - timedelta(days=1))])
     thread = move_event(index, LAWSUIT.id, "new")
     page = keyboard.page
     page.goto(f"{site}/stories/{LAWSUIT.id}")
@@ -34,7 +33,7 @@ def test_an_editor_corrects_a_story_in_two_clicks_and_a_reader_sees_it_at_once(
         page.goto(f"{site}/{path}")
         keyboard.press("link", "Correct this")
         keyboard.snapshot()
-    with opened(chromium) as reader:
+    with open_page(chromium) as reader:
         headline = reader.get_by_role("link", name=LAWSUIT.title)
         reader.goto(f"{site}/celebrities/{ODALYS.id}")
         expect(headline.first).to_be_visible()

@@ -7,13 +7,11 @@ from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
 from aggregator.web.requests import api_keys
-from tests.schedule.test_status import record_run
-from tests.watch.conftest import told
-from tests.web.conftest import NOW, fill
-from tests.web.manage.test_browser import KeyboardUser, keyboard, site
-from tests.web.test_browser import PHONE, opened
+from tests.support.browser import PHONE, KeyboardUser, open_page
+from tests.support.job_history import record_job_run
+from tests.support.watches import make_outlet_story
+from tests.support.web import NOW, add_stories
 
-__all__ = ["keyboard", "site"]  # fixtures
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 INTRO, NOTE = "Your line at the top", "Your line under this item"
 
@@ -41,7 +39,7 @@ def test_two_editors_keep_each_others_changes_and_see_a_conflict(
     keyboard: KeyboardUser, chromium: Browser, site: str, index: Index
 ) -> None:
     ada = keyboard
-    with opened(chromium, java_script_enabled=False) as page:
+    with open_page(chromium, java_script_enabled=False) as page:
         bo = KeyboardUser(page)
         for user, name in ((ada, "ada"), (bo, "bo")):
             user.page.goto(f"{site}/editor")
@@ -76,8 +74,8 @@ def test_two_editors_keep_each_others_changes_and_see_a_conflict(
 def test_the_page_stays_at_the_same_place_after_up_and_drop(
     chromium: Browser, site: str, index: Index, has_scripts: bool
 ) -> None:
-    fill(index, [told(f"outlet{number}") for number in range(6)])
-    with opened(chromium, java_script_enabled=has_scripts, viewport=PHONE) as page:
+    add_stories(index, [make_outlet_story(f"outlet{number}") for number in range(6)])
+    with open_page(chromium, java_script_enabled=has_scripts, viewport=PHONE) as page:
         user = KeyboardUser(page)
         page.goto(f"{site}/editor")
         sign_in(user, index, "ada")
@@ -116,7 +114,7 @@ def test_the_list_of_watches_says_whether_alerts_are_going_out(keyboard: Keyboar
         (timedelta(minutes=3), False, "Last check for alerts: 3 minutes ago", "21 November 2026, 06:00"),
     ):
         for job in ("alerts", "digest"):
-            record_run(index, job, NOW.now - age, failed=failed)
+            record_job_run(index, job, NOW.now - age, failed=failed)
         page.reload()
         expect(status).to_contain_text(alerts)
         expect(status).to_contain_text(digest)

@@ -1,6 +1,5 @@
 """No mail to strangers."""
 
-import re
 from dataclasses import replace
 from typing import Any
 
@@ -13,42 +12,38 @@ from aggregator.watch.checks import check_watches
 from aggregator.watch.digests import DigestService
 from aggregator.watch.store import unsubscribed_channels
 from aggregator.web.manage import mail_limits
-from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON, PEOPLE
-from tests.watch.conftest import DAY, told
-from tests.web.conftest import application, client_of, fill, text
-from tests.web.manage.conftest import User, messages, only_watch
+from tests.support.durations import DAY
+from tests.support.forms import EXTERNAL_ADDRESS, FormUser, find_link_in_last_mail, get_notices, get_only_watch
+from tests.support.mail import Mailbox
+from tests.support.newsroom import NOON, PEOPLE
+from tests.support.watches import make_outlet_story
+from tests.support.web import add_stories, get_text, make_app, make_client
 
-STRANGER = "cy@elsewhere.example"
 
-
-def add(user: User, to: str = STRANGER, status: int = 200, **fields: str) -> Any:
+def add(user: FormUser, to: str = EXTERNAL_ADDRESS, status: int = 200, **fields: str) -> Any:
     return user.press(user.open("/watches/new"), "Save", status, query="title:tells", to=to, **fields)
 
 
-def last_link(mailbox: Mailbox, page: str) -> str:
-    body = mailbox.mails[-1].get_body(("plain",)).get_content()  # type: ignore[union-attr]
-    return str(re.findall(rf"/{page}/\w+/\w+", body)[0])
-
-
-def test_an_address_gets_one_confirmation_mail_whatever_users_do(user: User, colleague: User, mailbox: Mailbox) -> None:
+def test_an_address_gets_one_confirmation_mail_whatever_users_do(
+    user: FormUser, colleague: FormUser, mailbox: Mailbox
+) -> None:
     user.sign_in()
     page = user.press(add(user, name="Secret plans"), "Send a test")
-    assert "has not confirmed" in messages(page)
+    assert "has not confirmed" in get_notices(page)
     user.press(page, "Delete")
     add(user)
-    add(colleague, STRANGER.upper())
-    assert mailbox.recipients == [[STRANGER]]
+    add(colleague, EXTERNAL_ADDRESS.upper())
+    assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
     assert b"Secret" not in mailbox.raw[0]
 
 
 @pytest.mark.usefixtures("small_gazetteer")
 @pytest.mark.parametrize("pace", ["15m", "digest", "weekly"])
 def test_a_watch_sends_only_after_the_recipient_confirms(
-    user: User, mailbox: Mailbox, settings: dict[str, Any], pace: str
+    user: FormUser, mailbox: Mailbox, settings: dict[str, Any], pace: str
 ) -> None:
     def send_due(days: int) -> None:
-        fill(user.index, [told(f"site{days}", NOON + (days - 1) * DAY)])
+        add_stories(user.index, [make_outlet_story(f"site{days}", NOON + (days - 1) * DAY)])
         config = Config.load().model_copy(update=settings | {"digest_to": ()})
         check_watches(user.index, config, NOON + days * DAY)
         list(DigestService(user.index, config, NOON + days * DAY).send_due())
@@ -56,7 +51,7 @@ def test_a_watch_sends_only_after_the_recipient_confirms(
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
     user.sign_in()
     add(user, people="Odalys Merrowick", pace=pace, name="My Clients")
-    link = last_link(mailbox, "confirm")
+    link = find_link_in_last_mail(mailbox, "confirm")
     page = user.open(link)
     assert user.client.post(f"{link}0", data={"action": "confirm"}).status_code == 404
     send_due(4)
@@ -68,11 +63,11 @@ def test_a_watch_sends_only_after_the_recipient_confirms(
     assert expected in mailbox.mails[1].get_body(("html",)).get_content()  # type: ignore[union-attr]
 
 
-def test_a_confirmation_mail_that_failed_is_sent_with_the_next_test(user: User, mailbox: Mailbox) -> None:
+def test_a_confirmation_mail_that_failed_is_sent_with_the_next_test(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     mailbox.refusing = "451 Try again"
     page = add(user)
-    assert "confirmation mail was not sent" in messages(page)
+    assert "confirmation mail was not sent" in get_notices(page)
     mailbox.refusing = ""
     user.press(page, "Send a test")
     assert [mail["Subject"] for mail in mailbox.mails] == ["Confirm your address for Celebrity news"]
@@ -81,75 +76,77 @@ def test_a_confirmation_mail_that_failed_is_sent_with_the_next_test(user: User, 
 def test_without_its_own_address_the_server_accepts_only_trusted_domains(
     index: Index, settings: dict[str, Any]
 ) -> None:
-    user = User(client_of(application(index, **settings | {"web_address": ""})), index)
+    user = FormUser(make_client(make_app(index, **settings | {"web_address": ""})), index)
     user.sign_in()
-    assert "WEB_ADDRESS" in messages(add(user, "cy@not-example.org", 400))
+    assert "WEB_ADDRESS" in get_notices(add(user, "cy@not-example.org", 400))
     add(user, "ada@Example.org")
-    assert only_watch(index).unconfirmed == ()
+    assert get_only_watch(index).unconfirmed == ()
 
 
 def test_each_key_has_a_daily_limit_of_tests(
-    user: User, colleague: User, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
+    user: FormUser, colleague: FormUser, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 3)
     user.sign_in()
     page = user.press(add(user, "ada@example.org, bo@example.org", shared="on"), "Send a test")
-    assert "3 test messages a day" in messages(user.press(page, "Send a test", 429))
+    assert "3 test messages a day" in get_notices(user.press(page, "Send a test", 429))
     assert len(mailbox.mails) == 2
     colleague.press(colleague.open("/watches"), "Send a test")
     assert len(mailbox.mails) == 4
 
 
 def test_each_key_has_a_daily_limit_of_confirmation_mails(
-    user: User, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
+    user: FormUser, mailbox: Mailbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 1)
     user.sign_in()
-    assert "try again tomorrow" in messages(add(user, f"{STRANGER}, di@elsewhere.example"))
-    assert mailbox.recipients == [[STRANGER]]
+    assert "try again tomorrow" in get_notices(add(user, f"{EXTERNAL_ADDRESS}, di@elsewhere.example"))
+    assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
 
 
 def test_an_unsubscribe_survives_deleting_the_watch_until_the_recipient_allows_others(
-    user: User, mailbox: Mailbox
+    user: FormUser, mailbox: Mailbox
 ) -> None:
     user.sign_in()
     page = user.press(add(user, "bo@example.org"), "Send a test")
-    unsubscribed = user.press(user.open(last_link(mailbox, "unsubscribe")), "Unsubscribe")
+    unsubscribed = user.press(user.open(find_link_in_last_mail(mailbox, "unsubscribe")), "Unsubscribe")
     user.press(page, "Delete")
     page = user.press(add(user, "bo@example.org"), "Send a test")
-    assert "bo@example.org (unsubscribed)" in text(page)
+    assert "bo@example.org (unsubscribed)" in get_text(page)
     assert len(mailbox.mails) == 1
     user.press(user.open(unsubscribed.cssselect("a[href^='/confirm']")[0].get("href")), "Confirm")
     user.press(page, "Send a test")
     assert len(mailbox.mails) == 2
 
 
-def test_an_unsubscribe_applies_to_a_new_watch_with_the_same_name(user: User, mailbox: Mailbox) -> None:
-    watch = Watch("harbour", "ferry", (f"mail:{STRANGER}",), NOON)
+def test_an_unsubscribe_applies_to_a_new_watch_with_the_same_name(user: FormUser, mailbox: Mailbox) -> None:
+    watch = Watch("harbour", "ferry", (f"mail:{EXTERNAL_ADDRESS}",), NOON)
     add_watch(user.index, watch)
     user.sign_in()
     user.press(user.open("/watches"), "Send a test")
-    user.press(user.open(last_link(mailbox, "unsubscribe")), "Unsubscribe")
+    user.press(user.open(find_link_in_last_mail(mailbox, "unsubscribe")), "Unsubscribe")
     remove_watch(user.index, "harbour")
     add_watch(user.index, watch)
     assert unsubscribed_channels(user.index, watch) == watch.channels
 
 
-def test_a_former_recipient_does_not_learn_the_new_name_of_a_watch(user: User, mailbox: Mailbox) -> None:
+def test_a_former_recipient_does_not_learn_the_new_name_of_a_watch(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     user.press(add(user, "bo@example.org", name="Clients"), "Send a test")
-    link = last_link(mailbox, "unsubscribe")
-    assert "Clients" in text(user.open(link))
-    update_watch(user.index, only_watch(user.index).name, lambda old: replace(old, channels=("feed",), title="Crisis"))
-    assert "Crisis" not in text(user.open(link))
+    link = find_link_in_last_mail(mailbox, "unsubscribe")
+    assert "Clients" in get_text(user.open(link))
+    update_watch(
+        user.index, get_only_watch(user.index).name, lambda old: replace(old, channels=("feed",), title="Crisis")
+    )
+    assert "Crisis" not in get_text(user.open(link))
 
 
-def test_a_test_of_the_digest_goes_only_to_a_confirmed_address(user: User, mailbox: Mailbox) -> None:
-    fill(user.index, [told("quay")])
+def test_a_test_of_the_digest_goes_only_to_a_confirmed_address(user: FormUser, mailbox: Mailbox) -> None:
+    add_stories(user.index, [make_outlet_story("quay")])
     user.sign_in()
     for _ in range(2):
-        user.press(user.open("/editor"), "Send a test", 400, to=STRANGER)
+        user.press(user.open("/editor"), "Send a test", 400, to=EXTERNAL_ADDRESS)
     assert len(mailbox.mails) == 1
-    user.press(user.open(last_link(mailbox, "confirm")), "Confirm")
-    user.press(user.open("/editor"), "Send a test", to=STRANGER)
+    user.press(user.open(find_link_in_last_mail(mailbox, "confirm")), "Confirm")
+    user.press(user.open("/editor"), "Send a test", to=EXTERNAL_ADDRESS)
     assert str(mailbox.mails[1]["Subject"]).startswith("[test]")

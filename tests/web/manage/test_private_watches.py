@@ -7,39 +7,39 @@ from aggregator.watch import Watch, WatchQueryParser, add_watch, get_watch, sign
 from aggregator.watch.feed import current_feed_path
 from aggregator.watch.following import followed_people
 from aggregator.web.requests import api_keys
-from tests.newsroom import NOON
-from tests.web.conftest import API, NOW, people, text
-from tests.web.manage.conftest import User, only_watch
+from tests.support.forms import FormUser, get_only_watch
+from tests.support.newsroom import NOON
+from tests.support.web import API, NOW, get_text, make_web_gazetteer
 
 TITLE = "My Clients (Q4)"
 
 
 @pytest.fixture
-def private(user: User) -> Watch:
+def private(user: FormUser) -> Watch:
     """A watch of the user "ada"."""
     user.sign_in()
     user.press(user.open("/watches/new"), "Save", name=TITLE, people="Odalys Merrowick", feed="on")
-    return only_watch(user.index)
+    return get_only_watch(user.index)
 
 
-def test_another_key_can_neither_see_nor_change_it_in_the_browser(private: Watch, colleague: User) -> None:
+def test_another_key_can_neither_see_nor_change_it_in_the_browser(private: Watch, colleague: FormUser) -> None:
     page = colleague.open(f"/watches?done=saved&watch={private.name}")
-    assert "Clients" not in text(page)
-    assert "Odalys" not in text(page)
+    assert "Clients" not in get_text(page)
+    assert "Odalys" not in get_text(page)
     data = {"csrf_token": page.cssselect("[name=csrf_token]")[0].value, "query": "boat", "pace": "daily", "feed": "on"}
     for action in ("edit", "pause", "resume", "delete", "test", "replace-feed"):
         responses = [colleague.client.post(f"/watches/{name}/{action}", data=data) for name in (private.name, "none")]
         assert [response.status_code for response in responses] == [404, 404]
         assert responses[0].text == responses[1].text
     assert colleague.client.get(f"/watches/{private.name}/edit").status_code == 404
-    assert only_watch(colleague.index) == private
+    assert get_only_watch(colleague.index) == private
 
 
-def test_the_api_shows_it_only_to_its_key(user: User) -> None:
+def test_the_api_shows_it_only_to_its_key(user: FormUser) -> None:
     own = {"Authorization": f"Bearer {user.sign_in()}"}
     other = {"Authorization": f"Bearer {api_keys.add(user.index, 'bo', ['watch'], NOW.now.date())}"}
     user.press(user.open("/watches/new"), "Save", name=TITLE, query="ferry", feed="on")
-    path = f"{API}/watchlists/{only_watch(user.index).name}"
+    path = f"{API}/watchlists/{get_only_watch(user.index).name}"
     assert user.client.get(f"{API}/watchlists", headers=other).json() == []
     assert [user.client.request(method, path, headers=other).status_code for method in ("GET", "DELETE")] == [404, 404]
     assert user.client.get(path, headers=own).json()["title"] == TITLE
@@ -48,26 +48,26 @@ def test_the_api_shows_it_only_to_its_key(user: User) -> None:
 
 
 @pytest.mark.usefixtures("private")
-def test_its_name_is_free_for_another_key(colleague: User) -> None:
+def test_its_name_is_free_for_another_key(colleague: FormUser) -> None:
     page = colleague.press(colleague.open("/watches/new"), "Save", name=TITLE, query="boat", feed="on")
-    assert [text(heading) for heading in page.cssselect("article h2")] == [TITLE]
+    assert [get_text(heading) for heading in page.cssselect("article h2")] == [TITLE]
 
 
-def test_its_people_count_for_the_shared_digest_only_once_it_is_shared(user: User, private: Watch) -> None:
-    parser = WatchQueryParser.from_gazetteer(people, NOW, user.index)
+def test_its_people_count_for_the_shared_digest_only_once_it_is_shared(user: FormUser, private: Watch) -> None:
+    parser = WatchQueryParser.from_gazetteer(make_web_gazetteer, NOW, user.index)
     assert followed_people(user.index, parser) == set()
     assert followed_people(user.index, parser, private) == {"odalys-merrowick"}
     user.press(user.open(f"/watches/{private.name}/edit"), "Save", shared="on")
     assert followed_people(user.index, parser) == {"odalys-merrowick"}
 
 
-def test_only_its_owner_can_make_a_watch_private(user: User, private: Watch, colleague: User) -> None:
+def test_only_its_owner_can_make_a_watch_private(user: FormUser, private: Watch, colleague: FormUser) -> None:
     user.press(user.open(f"/watches/{private.name}/edit"), "Save", shared="on")
     colleague.press(colleague.open(f"/watches/{private.name}/edit"), "Save", shared="")
-    assert not only_watch(user.index).is_private
+    assert not get_only_watch(user.index).is_private
 
 
-def test_its_changes_are_logged_for_its_owner_alone(user: User, private: Watch) -> None:
+def test_its_changes_are_logged_for_its_owner_alone(user: FormUser, private: Watch) -> None:
     user.press(user.open(f"/watches/{private.name}/edit"), "Save", to="https://hooks.example/secret")
     assert {change.text for change in load_changes(user.index, "ada")} == {
         f"Added the watch “{TITLE}”: it sends to feed",
@@ -76,7 +76,7 @@ def test_its_changes_are_logged_for_its_owner_alone(user: User, private: Watch) 
     assert load_changes(user.index, "bo") == []
 
 
-def test_revoking_a_key_pauses_its_watches_and_lists_its_recipients(user: User, private: Watch) -> None:
+def test_revoking_a_key_pauses_its_watches_and_lists_its_recipients(user: FormUser, private: Watch) -> None:
     add_watch(user.index, Watch("desk", "ferry", ("mail:desk@example.org",), NOON))
     user.press(user.open("/watches/desk/edit"), "Save", to="ada@example.org")
     revoked = api_keys.revoke(user.index, "ada")
@@ -85,14 +85,14 @@ def test_revoking_a_key_pauses_its_watches_and_lists_its_recipients(user: User, 
 
 
 @pytest.mark.usefixtures("private")
-def test_a_new_key_with_a_revoked_name_inherits_nothing(user: User) -> None:
+def test_a_new_key_with_a_revoked_name_inherits_nothing(user: FormUser) -> None:
     api_keys.revoke(user.index, "ada")
     user.sign_in()
-    assert TITLE not in text(user.open("/watches"))
+    assert TITLE not in get_text(user.open("/watches"))
     assert load_changes(user.index, "ada") == []
 
 
-def test_replacing_the_feed_address_ends_the_old_one_and_keeps_the_signing_keys(user: User, private: Watch) -> None:
+def test_replacing_the_feed_address_ends_the_old_one_and_keeps_the_signing_keys(user: FormUser, private: Watch) -> None:
     old_path, old_key = current_feed_path(user.index, private.name), signing_keys(user.index, private.name)("hook")
     page = user.press(user.open("/watches"), "Replace it")
     assert user.client.get(old_path).status_code == 404

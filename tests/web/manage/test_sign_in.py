@@ -5,8 +5,8 @@ from aggregator.index import Index
 from aggregator.watch import Watch, add_watch
 from aggregator.web.manage import corrections, editor, people, sign_in, watches
 from aggregator.web.requests import api_keys, sessions
-from tests.web.conftest import NOW, application, client_of
-from tests.web.manage.conftest import User
+from tests.support.forms import FormUser
+from tests.support.web import NOW, make_app, make_client
 
 WRITES = [
     route.path.format(day="2026-11-20", name="harbour", key="3f2a77", slug="odalys-merrowick")  # type: ignore[attr-defined]
@@ -17,15 +17,15 @@ WRITES = [
 
 
 @pytest.fixture
-def user(index: Index) -> User:
-    return User(client_of(application(index)), index)
+def user(index: Index) -> FormUser:
+    return FormUser(make_client(make_app(index)), index)
 
 
-def csrf_token(user: User) -> str:
+def csrf_token(user: FormUser) -> str:
     return str(user.open("/sign-in").cssselect("[name=csrf_token]")[0].value)
 
 
-def test_a_page_that_needs_a_key_leads_to_the_form_and_back(user: User) -> None:
+def test_a_page_that_needs_a_key_leads_to_the_form_and_back(user: FormUser) -> None:
     key = api_keys.add(user.index, "ada", ["watch"], NOW.now.date())
     page = user.press(user.open("/watches/new?query=ferry+%26+boat"), "Sign in", key=f" {key}\n")
     assert page.get_element_by_id("query").value == "ferry & boat"
@@ -33,14 +33,14 @@ def test_a_page_that_needs_a_key_leads_to_the_form_and_back(user: User) -> None:
 
 
 @pytest.mark.parametrize("target", ["//other.example", "/\\other.example", "https://other.example/", "/\t/x"])
-def test_signing_in_never_leads_to_another_site(user: User, target: str) -> None:
+def test_signing_in_never_leads_to_another_site(user: FormUser, target: str) -> None:
     key = api_keys.add(user.index, "ada", ["watch"], NOW.now.date())
     response = user.client.post("https://testserver/sign-in", data={"key": key, "next": target})
     assert response.headers["location"] == "/watches"
     assert {"HttpOnly", "SameSite=lax", "Secure"} <= set(response.headers["set-cookie"].split("; "))
 
 
-def test_every_write_is_rejected_without_the_right_session_origin_and_token(user: User) -> None:
+def test_every_write_is_rejected_without_the_right_session_origin_and_token(user: FormUser) -> None:
     add_watch(user.index, Watch("harbour", "ferry", ("feed",), NOW.now))
 
     def statuses(token: str, **headers: str) -> set[int]:
@@ -66,13 +66,13 @@ def test_every_write_is_rejected_without_the_right_session_origin_and_token(user
     assert user.index.list_entries("draft") == ()
 
 
-def test_a_key_allows_only_what_it_allows_in_the_api(user: User) -> None:
+def test_a_key_allows_only_what_it_allows_in_the_api(user: FormUser) -> None:
     user.sign_in("review")
     assert "but not manage watches" in user.open("/watches").text_content()
     assert user.client.post("/watches/new", data={"csrf_token": csrf_token(user)}).status_code == 403
 
 
-def test_a_session_ends_when_the_user_signs_out_and_after_its_lifetime(user: User) -> None:
+def test_a_session_ends_when_the_user_signs_out_and_after_its_lifetime(user: FormUser) -> None:
     user.sign_in()
     cookie = user.client.cookies[sessions.COOKIE]
     assert sessions.load_session(user.index, cookie, NOW.now)
@@ -82,27 +82,27 @@ def test_a_session_ends_when_the_user_signs_out_and_after_its_lifetime(user: Use
     assert sessions.load_session(user.index, cookie, NOW.now) is None
 
 
-def test_only_failed_attempts_are_limited(user: User) -> None:
+def test_only_failed_attempts_are_limited(user: FormUser) -> None:
     keys = [user.sign_in(name=f"key-{number}") for number in range(sign_in.MAX_FAILURES + 1)]
     attempts = ["wrong"] * sign_in.MAX_FAILURES + keys[:1]
     statuses = [user.client.post("/sign-in", data={"key": key}).status_code for key in attempts]
     assert statuses == [403] * sign_in.MAX_FAILURES + [429]
 
 
-def test_another_site_cannot_sign_a_browser_in(user: User) -> None:
+def test_another_site_cannot_sign_a_browser_in(user: FormUser) -> None:
     key = api_keys.add(user.index, "ada", ["watch"], NOW.now.date())
     assert (
         user.client.post("/sign-in", data={"key": key}, headers={"origin": "https://other.example"}).status_code == 403
     )
 
 
-def tools(user: User, path: str) -> list[str]:
+def tools(user: FormUser, path: str) -> list[str]:
     page = html.fromstring(user.client.get(path).text)
     return [link.attrib["href"] for link in page.cssselect("[aria-label='Your tools'] a")]
 
 
 @pytest.mark.parametrize("path", ["/", "/search?q=ferry", "/sign-in", "/nowhere"])
-def test_every_page_links_the_pages_that_the_key_allows(user: User, path: str) -> None:
+def test_every_page_links_the_pages_that_the_key_allows(user: FormUser, path: str) -> None:
     assert tools(user, path) == []
     user.sign_in("watch")
     assert tools(user, path) == ["/watches"]
@@ -112,7 +112,7 @@ def test_every_page_links_the_pages_that_the_key_allows(user: User, path: str) -
     assert tools(user, path) == []
 
 
-def test_a_page_with_a_session_is_not_stored_by_shared_caches(user: User) -> None:
+def test_a_page_with_a_session_is_not_stored_by_shared_caches(user: FormUser) -> None:
     user.sign_in()
     assert user.client.get("/").headers["cache-control"] == "private, no-cache"
 
@@ -122,7 +122,7 @@ def test_a_page_with_a_session_is_not_stored_by_shared_caches(user: User) -> Non
     [("review", "/watches", "/editor"), ("review", "/watches?done=saved", "/editor"), ("watch", "/editor", "/watches")],
 )
 def test_signing_in_never_leads_to_a_page_that_the_key_does_not_allow(
-    user: User, scope: str, target: str, expected: str
+    user: FormUser, scope: str, target: str, expected: str
 ) -> None:
     key = api_keys.add(user.index, "ada", [scope], NOW.now.date())
     assert user.client.post("/sign-in", data={"key": key, "next": target}).headers["location"] == expected

@@ -5,49 +5,50 @@ from dataclasses import replace
 from lxml import html
 
 from aggregator.watch import Watch, add_watch, get_watch, remove_watch
-from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON
-from tests.watch.conftest import DAY, told
-from tests.web.conftest import HOSTILE, fill, text
-from tests.web.manage.conftest import User, messages, only_watch
+from tests.support.durations import DAY
+from tests.support.forms import FormUser, get_notices, get_only_watch
+from tests.support.mail import Mailbox
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story
+from tests.support.web import HOSTILE, add_stories, get_text
 
 BOTH = "Odalys Merrowick, Tavian Brightwater"
 HARBOUR = Watch("harbour", "ferry", ("mail:ada@example.org", "feed"), NOON)
 EDIT = "/watches/harbour/edit"
 
 
-def test_a_list_of_names_in_the_search_means_any_of_them(user: User) -> None:
+def test_a_list_of_names_in_the_search_means_any_of_them(user: FormUser) -> None:
     user.sign_in()
     page = user.press(user.open("/watches/new"), "Save", query=BOTH, feed="on")
-    assert "stories about Odalys Merrowick or Tavian Brightwater" in messages(page)
-    assert only_watch(user.index).title == BOTH
+    assert "stories about Odalys Merrowick or Tavian Brightwater" in get_notices(page)
+    assert get_only_watch(user.index).title == BOTH
 
 
-def test_a_stored_query_keeps_its_meaning_and_saving_warns_about_it(user: User) -> None:
+def test_a_stored_query_keeps_its_meaning_and_saving_warns_about_it(user: FormUser) -> None:
     add_watch(user.index, replace(HARBOUR, query=BOTH))
     user.sign_in()
     page = user.press(user.open(EDIT), "Save", pace="daily")
-    assert only_watch(user.index) == replace(HARBOUR, query=BOTH, pace="daily")
-    assert "must name all of these people" in messages(page)
+    assert get_only_watch(user.index) == replace(HARBOUR, query=BOTH, pace="daily")
+    assert "must name all of these people" in get_notices(page)
 
 
-def test_a_watch_is_renamed_and_its_name_stays_text(user: User, mailbox: Mailbox) -> None:
+def test_a_watch_is_renamed_and_its_name_stays_text(user: FormUser, mailbox: Mailbox) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
     page = user.press(user.open(EDIT), "Save", name=HOSTILE)
     user.press(page, "Send a test")
-    assert text(page.cssselect("article h2")[0]) == HOSTILE
+    assert get_text(page.cssselect("article h2")[0]) == HOSTILE
     assert mailbox.mails[0]["Subject"] == f"[test] {HOSTILE}: test message"
     assert "<script>" not in mailbox.mails[0].get_body(("html",)).get_content()  # type: ignore[union-attr]
 
 
-def test_a_report_states_its_condition_and_its_link_keeps_it(user: User) -> None:
-    fill(user.index, [told("quay", NOON - 8 * DAY), told("port", NOON - 8 * DAY)])
+def test_a_report_states_its_condition_and_its_link_keeps_it(user: FormUser) -> None:
+    add_stories(user.index, [make_outlet_story("quay", NOON - 8 * DAY), make_outlet_story("port", NOON - 8 * DAY)])
     user.sign_in()
     fields = {"people": "Odalys Merrowick", "query": "site:quay", "pace": "weekly"}
     preview = user.press(user.open("/watches/new"), "Update the preview", 200, **fields)
     report = user.open(preview.cssselect(".preview a[href^='/report']")[0].get("href"))
-    assert "This report counts only stories about Odalys Merrowick, at " in text(report)
+    assert "This report counts only stories about Odalys Merrowick, at " in get_text(report)
     assert count_stories(report) == "1"
     weekly = user.open(report.cssselect("a[href^='/watches/new']")[0].get("href")).forms[-1].fields
     assert {name: weekly[name] for name in fields} == fields
@@ -55,41 +56,41 @@ def test_a_report_states_its_condition_and_its_link_keeps_it(user: User) -> None
 
 
 def count_stories(report: html.HtmlElement) -> str:
-    return text(report.cssselect(".totals td b")[0])
+    return get_text(report.cssselect(".totals td b")[0])
 
 
-def test_an_older_form_saves_only_what_was_changed_in_it(user: User, colleague: User) -> None:
+def test_an_older_form_saves_only_what_was_changed_in_it(user: FormUser, colleague: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
     older = user.open(EDIT)
     colleague.press(colleague.open(EDIT), "Save", to="bo@example.org", pace="daily", query="boat")
     user.press(user.press(older, "Update the preview", quiet="22-7", kept=[]), "Save")
-    watch = only_watch(user.index)
+    watch = get_only_watch(user.index)
     assert watch.channels == ("mail:bo@example.org", "feed")
     assert watch.pace == "daily"
     assert watch.query == "boat"
     assert watch.quiet == "22:00-07:00"
 
 
-def test_a_conflict_saves_nothing_until_the_user_saves_again(user: User, colleague: User) -> None:
+def test_a_conflict_saves_nothing_until_the_user_saves_again(user: FormUser, colleague: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
     older = user.open(EDIT)
     colleague.press(colleague.open(EDIT), "Save", query="boat")
-    before = only_watch(user.index)
+    before = get_only_watch(user.index)
     page = user.press(older, "Save", 409, query="ship", to="cy@example.org")
-    assert "to “boat”" in messages(page)
-    assert only_watch(user.index) == before
+    assert "to “boat”" in get_notices(page)
+    assert get_only_watch(user.index) == before
     user.press(page, "Save")
     watch = get_watch(user.index, "harbour")
     assert watch.query == "ship"
     assert watch.channels == ("mail:ada@example.org", "mail:cy@example.org", "feed")
 
 
-def test_what_was_typed_for_a_deleted_watch_can_be_saved_as_a_new_one(user: User) -> None:
+def test_what_was_typed_for_a_deleted_watch_can_be_saved_as_a_new_one(user: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
     older = user.open(EDIT)
     remove_watch(user.index, "harbour")
     user.press(user.press(older, "Save", 404, query="ship", original="{"), "Save")
-    assert only_watch(user.index).query == "ship"
+    assert get_only_watch(user.index).query == "ship"

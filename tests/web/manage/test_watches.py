@@ -8,48 +8,57 @@ from aggregator.config import Config
 from aggregator.watch import Watch, add_watch, get_watch, list_watches
 from aggregator.watch.checks import check_watches
 from aggregator.watch.store import signing_keys
-from tests.channels.conftest import Mailbox
-from tests.newsroom import NOON, PEOPLE
-from tests.watch.conftest import DAY, HOUR, told
-from tests.web.conftest import HOSTILE, NOW, client_of, fill, text
-from tests.web.manage.conftest import User, messages, only_watch
+from tests.support.durations import DAY, HOUR
+from tests.support.forms import FormUser, get_notices, get_only_watch
+from tests.support.mail import Mailbox
+from tests.support.newsroom import NOON, PEOPLE
+from tests.support.watches import make_outlet_story
+from tests.support.web import HOSTILE, NOW, add_stories, get_text, make_client
 
 WEBHOOK = "https://hooks.example/secret-path"
 
 
-def test_the_form_is_filled_in_and_shows_what_last_week_would_have_sent(user: User) -> None:
-    lawsuit = told("court", NOON - DAY, title="Odalys Merrowick sued by her landlord")
-    advert = told("shop", promotion="sponsored")
-    fill(user.index, [lawsuit, advert, told("quay", NOON - DAY), told("port", NOON - HOUR * 20, title=HOSTILE)])
+def test_the_form_is_filled_in_and_shows_what_last_week_would_have_sent(user: FormUser) -> None:
+    lawsuit = make_outlet_story("court", NOON - DAY, title="Odalys Merrowick sued by her landlord")
+    advert = make_outlet_story("shop", promotion="sponsored")
+    add_stories(
+        user.index,
+        [
+            lawsuit,
+            advert,
+            make_outlet_story("quay", NOON - DAY),
+            make_outlet_story("port", NOON - HOUR * 20, title=HOSTILE),
+        ],
+    )
     user.sign_in()
     page = user.open("/watches/new?query=about:odalys-merrowick")
     assert [page.forms[-1].fields[name] for name in ("people", "pace")] == ["Odalys Merrowick", "urgent"]
-    assert [text(heading) for heading in page.cssselect(".preview h3")] == [
+    assert [get_text(heading) for heading in page.cssselect(".preview h3")] == [
         "Friday 20 November, 08:00",
         "Thursday 19 November, 12:00 Urgent",
     ]
-    assert [text(link) for link in page.cssselect(".preview li a")] == ["quay tells", HOSTILE, lawsuit.title]
+    assert [get_text(link) for link in page.cssselect(".preview li a")] == ["quay tells", HOSTILE, lawsuit.title]
     page = user.press(page, "Update the preview", pace="hourly", quiet="11-17")
-    assert "3 events in 1 message" in text(page)
-    assert "One report, for 9 to 15 November 2026" in text(user.press(page, "Update the preview", pace="weekly"))
+    assert "3 events in 1 message" in get_text(page)
+    assert "One report, for 9 to 15 November 2026" in get_text(user.press(page, "Update the preview", pace="weekly"))
     assert list_watches(user.index) == ()
 
 
-def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox: Mailbox) -> None:
+def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     to = "ada@example.org, Bo Ek <bo@example.org>\r\n"
     page = user.press(user.open("/watches/new?query=ferry"), "Save", name="My Ferry!", to=to)
-    watch = only_watch(user.index)
+    watch = get_only_watch(user.index)
     assert watch.channels == ("mail:ada@example.org", "mail:bo@example.org")
     assert watch.pace == "urgent"
-    assert "sent to ada@example.org, bo@example.org" in messages(user.press(page, "Send a test"))
+    assert "sent to ada@example.org, bo@example.org" in get_notices(user.press(page, "Send a test"))
     assert mailbox.recipients == [["ada@example.org"], ["bo@example.org"]]
     mailbox.refusing = "550 No such user"
-    assert "Not sent to bo@example.org" in messages(user.press(page, "Send a test"))
+    assert "Not sent to bo@example.org" in get_notices(user.press(page, "Send a test"))
     page = user.press(page, "Pause")
-    assert only_watch(user.index).is_paused
+    assert get_only_watch(user.index).is_paused
     page = user.press(page, "Resume")
-    assert not only_watch(user.index).is_paused
+    assert not get_only_watch(user.index).is_paused
     user.press(page, "Delete My Ferry!")
     assert list_watches(user.index) == ()
     assert user.index.list_entries("subscription") == ()
@@ -58,19 +67,19 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: User, mailbox:
 
 @pytest.mark.usefixtures("small_gazetteer")
 def test_the_list_shows_that_a_weekly_report_could_not_be_delivered(
-    user: User, mailbox: Mailbox, settings: dict[str, Any]
+    user: FormUser, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
     user.sign_in()
     user.press(user.open("/watches/new?query=about:odalys-merrowick&pace=weekly"), "Save", to="ada@example.org")
-    assert only_watch(user.index).title == "Weekly: Odalys Merrowick"
+    assert get_only_watch(user.index).title == "Weekly: Odalys Merrowick"
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
     for days, refusal in ((7, "550 No such user"), (8, "")):
         mailbox.refusing = refusal
         check_watches(user.index, Config.load().model_copy(update=settings), NOW.now + days * DAY)
-        assert ("the last delivery failed" in text(user.open("/watches"))) == bool(refusal)
+        assert ("the last delivery failed" in get_text(user.open("/watches"))) == bool(refusal)
 
 
-def test_editing_keeps_channels_that_the_form_cannot_show(user: User) -> None:
+def test_editing_keeps_channels_that_the_form_cannot_show(user: FormUser) -> None:
     add_watch(user.index, Watch("harbour", "ferry", (WEBHOOK, "file:/var/alerts", "feed"), NOON, is_paused=True))
     user.sign_in()
     form = user.open("/watches/harbour/edit")
@@ -79,14 +88,14 @@ def test_editing_keeps_channels_that_the_form_cannot_show(user: User) -> None:
     channels = (WEBHOOK, "file:/var/alerts", "https://other.example/hook", "feed")
     expected = Watch("harbour", "ferry", channels, NOON, "daily", is_paused=True, added_by={channels[2]: "ada"})
     assert get_watch(user.index, "harbour") == expected
-    assert re.findall(r"whsec_[\w+/=]+", messages(page)) == [signing_keys(user.index, "harbour")(channels[2])]
+    assert re.findall(r"whsec_[\w+/=]+", get_notices(page)) == [signing_keys(user.index, "harbour")(channels[2])]
     user.press(user.open("/watches/harbour/edit"), "Save", query="boat", kept=[])
     watch = get_watch(user.index, "harbour")
     assert watch.channels == ("feed",)
     assert watch.since == NOW.now
 
 
-def test_a_mistake_is_explained_and_the_input_is_kept(user: User) -> None:
+def test_a_mistake_is_explained_and_the_input_is_kept(user: FormUser) -> None:
     add_watch(user.index, Watch("taken", "ferry", ("feed",), NOON))
     user.sign_in()
     form = user.open("/watches/new")
@@ -107,21 +116,21 @@ def test_a_mistake_is_explained_and_the_input_is_kept(user: User) -> None:
     for explanation, fields in mistakes.items():
         fields = {"query": "boat", "to": "ada@example.org"} | fields
         page = user.press(form, "Save", 400, **fields)
-        assert explanation in messages(page)
+        assert explanation in get_notices(page)
         assert page.get_element_by_id("query").value == fields["query"]
     assert len(list_watches(user.index)) == 1
 
 
 @pytest.mark.usefixtures("small_gazetteer")
 def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
-    user: User, mailbox: Mailbox, settings: dict[str, Any]
+    user: FormUser, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
     config = Config.load().model_copy(update=settings)
     add_watch(user.index, Watch("harbour", "title:tells", ("mail:ada@example.org", "mail:bo@example.org"), NOON - HOUR))
 
     def recipients(hours: int) -> list[str]:
         mailbox.recipients.clear()
-        user.index.put([told(f"site{hours}", NOON + timedelta(hours=hours))])
+        user.index.put([make_outlet_story(f"site{hours}", NOON + timedelta(hours=hours))])
         result = check_watches(user.index, config, NOON + timedelta(hours=hours))
         assert result.failed == 0
         assert result.parked == ()
@@ -132,13 +141,13 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
     mail = mailbox.mails[0]
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
     assert all(url in part.get_content() for part in mail.iter_parts())  # type: ignore[attr-defined]
-    provider = client_of(user.client.app)  # type: ignore[arg-type]
+    provider = make_client(user.client.app)  # type: ignore[arg-type]
     assert provider.get(url).status_code == 200
     assert provider.post(f"{url}0").status_code == 404
     assert recipients(1) == ["ada@example.org", "bo@example.org"]
     assert provider.post(url, files={"List-Unsubscribe": (None, "One-Click")}).status_code == 200
     assert recipients(2) == ["bo@example.org"]
     user.sign_in()
-    assert "has unsubscribed" in messages(user.press(user.open("/watches"), "Send a test"))
+    assert "has unsubscribed" in get_notices(user.press(user.open("/watches"), "Send a test"))
     user.press(user.open(url), "Subscribe again")
     assert recipients(3) == ["ada@example.org", "bo@example.org"]

@@ -11,17 +11,14 @@ from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.watch.checks import check_watches
 from aggregator.web.requests import api_keys
-from tests.channels.conftest import Mailbox
-from tests.newsroom import PEOPLE, TAVIAN
-from tests.watch.conftest import MINUTE, told
-from tests.web.conftest import NOW
-from tests.web.manage.conftest import only_watch
-from tests.web.manage.test_browser import KeyboardUser, keyboard, site
-from tests.web.manage.test_editor import mailed
-from tests.web.manage.test_mail_limits import STRANGER, last_link
-from tests.web.test_browser import opened
+from tests.support.browser import KeyboardUser, open_page
+from tests.support.durations import MINUTE
+from tests.support.forms import EXTERNAL_ADDRESS, find_link_in_last_mail, get_only_watch, parse_last_mail
+from tests.support.mail import Mailbox
+from tests.support.newsroom import PEOPLE, TAVIAN
+from tests.support.watches import make_outlet_story
+from tests.support.web import NOW
 
-__all__ = ["keyboard", "site"]  # fixtures
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 
@@ -54,22 +51,28 @@ def test_a_stranger_confirms_and_gets_an_alert_about_any_of_the_people(
     ada: KeyboardUser, site: str, index: Index, settings: dict[str, Any], mailbox: Mailbox
 ) -> None:
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
-    fill_in(ada, people="Odalys Merrowick, Tavian Brightwater", name="My Clients (Q4)", to=STRANGER)
+    fill_in(ada, people="Odalys Merrowick, Tavian Brightwater", name="My Clients (Q4)", to=EXTERNAL_ADDRESS)
     fill_in(ada, quiet="10pm-7am", timezone="Los Angeles")
     ada.page.get_by_label("A private feed").press("Space")
     ada.press("button", "Save the watch")
     expect(ada.page.locator("article")).to_contain_text("quiet 22:00-07:00 (America/Los_Angeles)")
     expect(ada.page.locator("article")).to_contain_text("gets nothing until it confirms")
     ada.snapshot()
-    ada.page.goto(site + last_link(mailbox, "confirm"))
+    ada.page.goto(site + find_link_in_last_mail(mailbox, "confirm"))
     ada.snapshot()
     ada.press("button", "Confirm")
     about_him = (replace(TAVIAN, role="about"),)
-    index.put([told("court", NOW.now + MINUTE, title="Tavian Brightwater arrested at the harbour", people=about_him)])
+    index.put(
+        [
+            make_outlet_story(
+                "court", NOW.now + MINUTE, title="Tavian Brightwater arrested at the harbour", people=about_him
+            )
+        ]
+    )
     check_watches(index, Config.load().model_copy(update=settings), NOW.now + 2 * MINUTE)
     assert mailbox.mails[-1]["Subject"] == "[urgent] My Clients (Q4): Tavian Brightwater arrested at the harbour"
-    assert "stories about Odalys Merrowick or Tavian Brightwater" in mailed(mailbox).text_content()
-    ada.page.goto(mailed(mailbox).xpath("//a[.='Edit the watch']/@href")[0])
+    assert "stories about Odalys Merrowick or Tavian Brightwater" in parse_last_mail(mailbox).text_content()
+    ada.page.goto(parse_last_mail(mailbox).xpath("//a[.='Edit the watch']/@href")[0])
     expect(ada.page.locator("#people")).to_have_value("Odalys Merrowick, Tavian Brightwater")
 
 
@@ -93,7 +96,7 @@ def test_a_watch_is_private_until_it_is_shared_and_then_no_edit_is_lost(
     expect(bo.page.get_by_role("alert").filter(has_text="My clients")).to_be_visible()
     bo.snapshot()
     bo.press("button", "Save the watch")
-    watch = only_watch(index)
+    watch = get_only_watch(index)
     assert watch.title == "Our clients"
     assert watch.quiet == "22:00-07:00"
     assert watch.channels == ("mail:ada@example.org", "mail:cy@example.org")
@@ -113,7 +116,7 @@ def test_a_weekly_report_links_to_a_page_with_its_condition(ada: KeyboardUser) -
 def test_with_javascript_the_form_has_the_time_zone_of_the_browser_and_suggests_names(
     chromium: Browser, site: str, index: Index
 ) -> None:
-    with opened(chromium, timezone_id="America/Los_Angeles") as page:
+    with open_page(chromium, timezone_id="America/Los_Angeles") as page:
         user = KeyboardUser(page)
         page.goto(f"{site}/watches/new")
         user.sign_in(index)

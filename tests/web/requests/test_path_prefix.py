@@ -5,14 +5,14 @@ import re
 import pytest
 
 from aggregator.index import Index
-from tests.web.conftest import application, client_of
+from tests.support.web import make_app, make_client
 
 
 @pytest.mark.parametrize("asked", ["", "/news"])
 def test_all_links_and_redirects_lead_below_the_path_whether_the_proxy_takes_it_away_or_not(
     stocked: Index, asked: str
 ) -> None:
-    client = client_of(application(stocked, web_address="https://site.example/news"))
+    client = make_client(make_app(stocked, web_address="https://site.example/news"))
     for path in ("/", "/search?q=boat", "/celebrities/odalys-merrowick", "/nothing"):
         page = client.get(f"{asked}{path}", headers={"accept-encoding": "identity"})
         links = re.findall(r'(?:href|src|action)="(/[^"]*)"', page.text)
@@ -32,5 +32,5 @@ def test_all_links_and_redirects_lead_below_the_path_whether_the_proxy_takes_it_
 
 
 def test_a_path_that_only_begins_alike_stays(stocked: Index) -> None:
-    client = client_of(application(stocked, web_address="https://site.example/s"))
+    client = make_client(make_app(stocked, web_address="https://site.example/s"))
     assert client.get("/search?q=boat").status_code == 200

@@ -2,7 +2,7 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Index
 from aggregator.web.requests.rate import MAX_CLIENTS, TokenBuckets
-from tests.web.conftest import application, client_of
+from tests.support.web import make_app, make_client
 
 
 class Watch:
@@ -43,7 +43,7 @@ def test_no_more_clients_are_remembered_than_fit() -> None:
 
 
 def test_who_asks_too_often_is_told_when_to_come_again(stocked: Index) -> None:
-    client = client_of(application(stocked, web_rate=0.1))
+    client = make_client(make_app(stocked, web_rate=0.1))
     assert client.get("/robots.txt").status_code == 200
     answer = client.get("/robots.txt")
     assert answer.status_code == 429
@@ -53,7 +53,7 @@ def test_who_asks_too_often_is_told_when_to_come_again(stocked: Index) -> None:
 
 
 def test_one_network_of_ipv6_is_one_client(stocked: Index) -> None:
-    app = application(stocked, web_rate=0.1)
+    app = make_app(stocked, web_rate=0.1)
     addresses = ("2001:db8:0:1::1", "2001:db8:0:1:ffff::2")
     statuses = [TestClient(app, client=(address, 1)).get("/robots.txt").status_code for address in addresses]
     assert statuses == [200, 429]

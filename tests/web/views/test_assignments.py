@@ -7,10 +7,8 @@ from starlette.testclient import TestClient
 
 from aggregator.index import Index
 from aggregator.web.requests import api_keys
-from tests.web.conftest import NOW
-from tests.web.views.test_clusters import API, COPY, FIRST, OTHER, SECOND, filled, wed, wedding
-
-__all__ = ["filled", "wed", "wedding"]  # fixtures
+from tests.support.web import API, NOW
+from tests.support.wedding import COPY, FIRST, SECOND, UNRELATED
 
 
 @pytest.fixture
@@ -19,13 +17,13 @@ def key(wedding: Index) -> dict[str, str]:
 
 
 def asked(client: TestClient, key: dict[str, str], method: str, cluster: str, story: str, status: int = 200) -> Any:
-    answer = client.request(method, f"{API}/{cluster}/stories/{story}", headers=key)
+    answer = client.request(method, f"{API}/clusters/{cluster}/stories/{story}", headers=key)
     assert answer.status_code == status, answer.text
     return answer.json()
 
 
 def members(client: TestClient, cluster: str) -> set[str]:
-    return {one["id"] for one in client.get(f"{API}/{cluster}").json()["stories"]}
+    return {one["id"] for one in client.get(f"{API}/clusters/{cluster}").json()["stories"]}
 
 
 def test_a_story_is_taken_out_with_its_copies_and_put_back(wed: TestClient, key: dict[str, str]) -> None:
@@ -45,14 +43,14 @@ def test_a_story_is_put_into_the_cluster_of_another_story(
     wed: TestClient, key: dict[str, str], caplog: pytest.LogCaptureFixture
 ) -> None:
     with caplog.at_level("INFO"):
-        assert asked(wed, key, "PUT", SECOND.id, OTHER.id)["cluster"] == FIRST.id
-    assert f"wrote by=newsdesk story {OTHER.id} into cluster {FIRST.id}" in caplog.messages
-    assert members(wed, OTHER.id) == {FIRST.id, SECOND.id, COPY.id, OTHER.id}
-    assert wed.get(f"/api/v1/stories/{OTHER.id}").json()["joined"] == "put here by newsdesk"
+        assert asked(wed, key, "PUT", SECOND.id, UNRELATED.id)["cluster"] == FIRST.id
+    assert f"wrote by=newsdesk story {UNRELATED.id} into cluster {FIRST.id}" in caplog.messages
+    assert members(wed, UNRELATED.id) == {FIRST.id, SECOND.id, COPY.id, UNRELATED.id}
+    assert wed.get(f"/api/v1/stories/{UNRELATED.id}").json()["joined"] == "put here by newsdesk"
 
 
 def test_what_cannot_be_moved_is_said(wed: TestClient, key: dict[str, str]) -> None:
-    assert "is a duplicate of" in asked(wed, key, "PUT", OTHER.id, COPY.id, 409)["detail"]
+    assert "is a duplicate of" in asked(wed, key, "PUT", UNRELATED.id, COPY.id, 409)["detail"]
     assert "has its id from the story" in asked(wed, key, "DELETE", FIRST.id, FIRST.id, 409)["detail"]
     assert "There is no story 'nobody'" in asked(wed, key, "PUT", FIRST.id, "nobody", 404)["detail"]
     assert "There is no cluster 'nothing'" in asked(wed, key, "PUT", "nothing", SECOND.id, 404)["detail"]

@@ -3,7 +3,7 @@ from datetime import timedelta
 
 from aggregator.model import Edit, Revision, Story
 from aggregator.web.views.changes import TextChange, text_changes
-from tests.newsroom import NOON, story
+from tests.support.newsroom import NOON, make_full_story
 
 
 def told(change: TextChange) -> list[tuple[str, str]]:
@@ -18,7 +18,9 @@ def revised(*titles: str) -> Story:
         for number, title in enumerate(earlier, 1)
     )
     edit = Edit(len(titles), NOON, "silent", 0.25, is_minor=False)
-    return replace(story(title=last, body=f"{last} one two three."), revisions=tuple(revisions), edits=(edit,))
+    return replace(
+        make_full_story(title=last, body=f"{last} one two three."), revisions=tuple(revisions), edits=(edit,)
+    )
 
 
 def test_each_text_is_compared_with_the_one_after_it() -> None:
@@ -40,4 +42,4 @@ def test_whole_texts_are_given_only_if_asked_for() -> None:
 
 
 def test_a_story_that_never_changed_has_no_changes() -> None:
-    assert text_changes(story(), with_texts=True) == ()
+    assert text_changes(make_full_story(), with_texts=True) == ()

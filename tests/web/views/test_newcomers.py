@@ -20,10 +20,10 @@ from aggregator.people.gazetteer.changes.operations import Retire
 from aggregator.people.gazetteer.journal import Journal
 from aggregator.service.context import AppContext
 from aggregator.web.requests import api_keys, body_limit
-from tests import newsroom
-from tests.newsroom import NOON, story
+from tests.support.backends import fill_index
 from tests.support.index_copy import open_index_copy
-from tests.web.conftest import NOW, client_of, create
+from tests.support.newsroom import NOON, PEOPLE, make_full_story
+from tests.support.web import NOW, make_app_from_context, make_client
 
 pytestmark = pytest.mark.usefixtures("nobody_shipped")
 
@@ -35,7 +35,7 @@ IDA = {"name": "Ida Umber", "verdict": "person"}
 @pytest.fixture
 def own(tmp_path: Path) -> Path:
     own = tmp_path / "people.toml"
-    own.write_text(newsroom.PEOPLE, encoding="utf-8")
+    own.write_text(PEOPLE, encoding="utf-8")
     return own
 
 
@@ -44,10 +44,10 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of an index in which three stories of two outlets name Ida Umber, and as many Ole Fenn."""
     folder = tmp_path_factory.mktemp("named")
     names = [UnlinkedName(name, "about", 0.5) for name in ("Ida Umber", "Ole Fenn")]
-    newsroom.fill(
+    fill_index(
         folder,
         [
-            story(
+            make_full_story(
                 key,
                 title=f"Of the {key}",
                 body=f"It rained. Ida Umber sang of the {key}. Ole Fenn danced. It rained.",
@@ -70,13 +70,13 @@ def named(filled: Path, tmp_path: Path) -> Iterator[Index]:
 
 def application(index: Index, own: Path, **settings: object) -> FastAPI:
     changes = {"web_rate": 100_000.0, "people_file": own, **settings}
-    return create(AppContext(Config.load().model_copy(update=changes), index, load(own), lambda: NOW))
+    return make_app_from_context(AppContext(Config.load().model_copy(update=changes), index, load(own), lambda: NOW))
 
 
 @pytest.fixture
 def client(named: Index, own: Path) -> Iterator[TestClient]:
     """A client without a key."""
-    with client_of(application(named, own)) as client:
+    with make_client(application(named, own)) as client:
         yield client
 
 
@@ -284,7 +284,7 @@ def test_a_journal_that_cannot_be_written_is_503_without_its_place(
 
 
 def test_a_key_may_not_be_used_too_often(named: Index, own: Path, key: dict[str, str]) -> None:
-    client = client_of(application(named, own, web_rate=10.0))
+    client = make_client(application(named, own, web_rate=10.0))
     statuses = [client.get(PATH, headers=key).status_code for _ in range(11)]
     assert statuses == [200] * 10 + [429]
     answer = client.get(PATH, headers=key)

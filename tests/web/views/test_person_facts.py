@@ -11,11 +11,12 @@ from aggregator.index import Index
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Relationship
 from aggregator.service.context import AppContext
-from tests.newsroom import NOON, story, tagged, told_otherwise
-from tests.people.conftest import entry
-from tests.web.conftest import NOW, client_of, create, fill, got, seen, text
+from tests.support.gazetteer_entries import make_entry
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import make_named_person, unique_body
+from tests.support.web import NOW, add_stories, get_json, get_page, get_text, make_app_from_context, make_client
 
-MARA, IVO, PIP, OTTO = map(tagged, ("Mara Quill", "Ivo Rell", "Pip Quill", "Otto Vane"))
+MARA, IVO, PIP, OTTO = map(make_named_person, ("Mara Quill", "Ivo Rell", "Pip Quill", "Otto Vane"))
 
 
 @pytest.fixture
@@ -26,65 +27,65 @@ def site(index: Index) -> TestClient:
         Relationship("child", "pip-quill"),
     )
     people = (
-        entry("Mara Quill", "Mad Mara", born=1970, links=links),
-        replace(entry("Otto Vane", born=1960), died=2020),
-        entry("Ivo Rell"),
-        entry("Pip Quill", born=2015),
+        make_entry("Mara Quill", "Mad Mara", born=1970, links=links),
+        replace(make_entry("Otto Vane", born=1960), died=2020),
+        make_entry("Ivo Rell"),
+        make_entry("Pip Quill", born=2015),
     )
     headlines = [
         ("Mara Quill and Ivo Rell split after 21 years", [MARA, IVO]),
-        ("Mara Quill pays tribute after Gil Thorne dies at 80", [MARA, tagged("Gil Thorne")]),
+        ("Mara Quill pays tribute after Gil Thorne dies at 80", [MARA, make_named_person("Gil Thorne")]),
         ("Mara Quill brings her old hit back from the dead", [MARA]),
         ("Former agent of Mara Quill dead at 95", [MARA]),
         ("Ivo Rell, Star Of Many Films, Dies At 61", [IVO]),
         *((f"Pip Quill rides pony number {number}", [PIP]) for number in range(6)),
     ]
     stories = [
-        story(f"s{number}", title=title, body=told_otherwise(f"w{number}x"), people=tags)
+        make_full_story(f"s{number}", title=title, body=unique_body(f"w{number}x"), people=tags)
         for number, (title, tags) in enumerate(headlines)
     ]
     past = NOON - timedelta(days=3)
-    stories += [story(f"p{n}", body=told_otherwise(f"p{n}x"), people=[OTTO], published=past) for n in range(20)]
-    fill(index, stories)
+    stories += [make_full_story(f"p{n}", body=unique_body(f"p{n}x"), people=[OTTO], published=past) for n in range(20)]
+    add_stories(index, stories)
     config = Config.load().model_copy(update={"web_rate": 100_000.0})
     gazetteer = Gazetteer.of(replace(person, source="cast.csv:2") for person in people)
-    return client_of(create(AppContext(config, index, gazetteer, lambda: NOW)))
+    return make_client(make_app_from_context(AppContext(config, index, gazetteer, lambda: NOW)))
 
 
 def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(site: TestClient) -> None:
-    mara = got(site, "/celebrities/mara-quill")
+    mara = get_json(site, "/celebrities/mara-quill")
     related = [(one["id"], one["status"], one["since"], one["until"]) for one in mara["related"]]
     assert related == [("ivo-rell", "unknown", 2005, None), ("otto-vane", "former", 1995, 2001)]
     assert [(one["happening"], one["related"]) for one in mara["reports"]] == [("split", "ivo-rell")]
-    page = seen(site, "/celebrities/mara-quill")
-    spouse, former = map(text, page.xpath("//section[@aria-labelledby='related']//li"))
+    page = get_page(site, "/celebrities/mara-quill")
+    spouse, former = map(get_text, page.xpath("//section[@aria-labelledby='related']//li"))
     assert spouse.startswith("Ivo Rell married in 2005")
     assert "split after 21 years" in spouse
     assert "quaystreet, 20 November 2026" in spouse
     assert former == "Otto Vane former spouse, 1995\N{EN DASH}2001"
     assert mara["notice"].startswith("Unverified")
-    assert mara["notice"] in text(page)
-    assert "Mad Mara" not in text(page)
+    assert mara["notice"] in get_text(page)
+    assert "Mad Mara" not in get_text(page)
     assert not page.cssselect("meta[name=robots]")
-    assert "Recent report “Ivo Rell, Star" in text(seen(site, "/celebrities/ivo-rell"))
-    assert got(site, "/celebrities/ivo-rell")["died"] is None
-    assert "born 1960, died 2020" in text(seen(site, "/celebrities/otto-vane").cssselect("aside")[0])
-    assert "born" not in text(page.cssselect(".profile")[0])
+    assert "Recent report “Ivo Rell, Star" in get_text(get_page(site, "/celebrities/ivo-rell"))
+    assert get_json(site, "/celebrities/ivo-rell")["died"] is None
+    assert "born 1960, died 2020" in get_text(get_page(site, "/celebrities/otto-vane").cssselect("aside")[0])
+    assert "born" not in get_text(page.cssselect(".profile")[0])
 
 
 def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(site: TestClient) -> None:
-    page = seen(site, "/celebrities/pip-quill")
+    page = get_page(site, "/celebrities/pip-quill")
     assert page.cssselect("meta[name=robots]")[0].get("content") == "noindex"
-    assert "rides pony" in text(page)
-    assert "2015" not in text(page)
-    assert "Mara" not in text(page)
-    pip = got(site, "/celebrities/pip-quill")
+    assert "rides pony" in get_text(page)
+    assert "2015" not in get_text(page)
+    assert "Mara" not in get_text(page)
+    pip = get_json(site, "/celebrities/pip-quill")
     assert pip["stories_only"] is True
     assert pip["born"] is None
     assert pip["related"] == []
     assert pip["stories"] == 6
-    assert got(site, "/search", celebrity="Pip Quill")["total"] == 6
-    assert [one["value"] for one in got(site, "/suggest", q="quill")["suggestions"] if one["kind"] == "celebrity"] == [
-        "mara-quill"
-    ]
-    assert {one["id"] for one in got(site, "/celebrities/trending")} == {"mara-quill", "ivo-rell"}
+    assert get_json(site, "/search", celebrity="Pip Quill")["total"] == 6
+    assert [
+        one["value"] for one in get_json(site, "/suggest", q="quill")["suggestions"] if one["kind"] == "celebrity"
+    ] == ["mara-quill"]
+    assert {one["id"] for one in get_json(site, "/celebrities/trending")} == {"mara-quill", "ivo-rell"}

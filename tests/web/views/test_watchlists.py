@@ -10,7 +10,7 @@ from aggregator.index import Index
 from aggregator.watch import get_secret, get_watch, list_watches, pause_watch
 from aggregator.watch.store import MAX_WATCHES
 from aggregator.web.requests import api_keys
-from tests.web.conftest import NOW, application, client_of
+from tests.support.web import NOW, make_app, make_client
 
 PATH = "/api/v1/watchlists"
 HARBOUR = {"name": "harbour", "query": "about:odalys-merrowick", "to": ["feed"]}
@@ -20,7 +20,7 @@ HOOK = "https://hooks.example/T0/secret-path?token=s3cret"
 @pytest.fixture
 def client(index: Index) -> TestClient:
     """A client without a key."""
-    return client_of(application(index, timezone="Europe/London"))
+    return make_client(make_app(index, timezone="Europe/London"))
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The bundled outlets at a fixed moment, and a plain client for them."""
+"""An HTTP client for the demo's outlets, and the fixed time at which the tests run them."""
 
 import http.client
 from datetime import UTC, datetime
@@ -21,7 +21,7 @@ STORY_PATHS = {
 def fetch(
     outlets: DemoOutlets, outlet: str, path: str, headers: dict[str, str] | None = None, method: str = "GET"
 ) -> tuple[http.client.HTTPResponse, bytes]:
-    """One request on a connection of its own."""
+    """Send a request on a new connection, and return the response and its body."""
     connection = http.client.HTTPConnection(outlets.addresses[outlet], timeout=10)
     try:
         connection.request(method, path, headers=headers or {})
@@ -31,25 +31,24 @@ def fetch(
         connection.close()
 
 
-def text(outlets: DemoOutlets, outlet: str, path: str) -> str:
-    """The body of a page, as its outlet encodes it."""
+def fetch_text(outlets: DemoOutlets, outlet: str, path: str) -> str:
+    """Fetch a page, and decode it with its outlet's encoding."""
     response, body = fetch(outlets, outlet, path)
     assert response.status == 200, path
     return body.decode("windows-1252" if outlet == "farandula" and path.endswith((".html", "/")) else "utf-8")
 
 
-def story_page(outlets: DemoOutlets, draft: Draft) -> str:
-    """The page of a draft."""
-    return text(outlets, draft.outlet, STORY_PATHS[draft.outlet](draft))
+def fetch_story_page(outlets: DemoOutlets, draft: Draft) -> str:
+    return fetch_text(outlets, draft.outlet, STORY_PATHS[draft.outlet](draft))
 
 
 def xpath_strings(page: str, path: str) -> list[str]:
-    """The strings that an XPath finds in a page."""
+    """Return the strings that an XPath expression selects in a page."""
     nodes = html.document_fromstring(page).xpath(path)
     assert isinstance(nodes, list)
     return [str(node) for node in nodes]
 
 
-def visible_text(page: str) -> str:
-    """The text that people see, its white space folded."""
+def get_visible_text(page: str) -> str:
+    """Return the text outside scripts and styles, with whitespace collapsed."""
     return " ".join(" ".join(xpath_strings(page, "//body//text()[not(parent::script or parent::style)]")).split())

@@ -13,14 +13,14 @@ import pytest
 from aggregator.model import Page
 from aggregator.reading import Reading
 from aggregator.reading.extract import extract
-from tests.written.press import FETCHED, HERE
+from tests.support.sample_pages import DATA_DIR, FETCHED
 
-STORIES = tomllib.loads((HERE / "stories.toml").read_text(encoding="utf-8"))
+STORIES = tomllib.loads((DATA_DIR / "stories.toml").read_text(encoding="utf-8"))
 
 
 def pages() -> Iterator[Any]:
     """Each page with the paragraphs of its story."""
-    for file in sorted((HERE / "systems").glob("*.toml")):
+    for file in sorted((DATA_DIR / "systems").glob("*.toml")):
         told = tomllib.loads(file.read_text(encoding="utf-8"))
         texts = {name: story["paragraphs"] for name, story in STORIES.items()} | told.get("texts", {})
         for row in told["page"]:
