@@ -5,7 +5,7 @@ from aggregator.errors import BadInput
 
 
 @pytest.mark.parametrize(
-    ("text", "kind", "where", "kept"),
+    ("text", "kind", "where", "normalised"),
     [
         ("mail:ada@example.org", "mail", "ada@example.org", "mail:ada@example.org"),
         (" MAILTO:Ada.L+x@Example.ORG ", "mail", "Ada.L+x@example.org", "mail:Ada.L+x@example.org"),
@@ -19,11 +19,11 @@ from aggregator.errors import BadInput
         ("/var/alerts", "file", "/var/alerts", "file:/var/alerts"),
     ],
 )
-def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, kept: str) -> None:
+def test_common_spellings_of_a_channel_are_parsed(text: str, kind: str, where: str, normalised: str) -> None:
     channel = parse_channel(text)
     assert channel.kind == kind
     assert channel.where == where
-    assert channel.text == kept
+    assert channel.text == normalised
     assert parse_channel(channel.text) == channel
 
 
@@ -47,11 +47,11 @@ def test_a_channel_is_read_as_people_write_it(text: str, kind: str, where: str, 
         "https://hooks.example/" + "a" * 1000,
     ],
 )
-def test_what_is_no_channel_is_refused_with_what_to_write(text: str) -> None:
+def test_an_invalid_channel_is_rejected_with_a_hint(text: str) -> None:
     with pytest.raises(BadInput, match=r"use |separate channel"):
         parse_channel(text)
 
 
-def test_what_is_shown_of_a_webhook_has_no_secret_of_its_url() -> None:
+def test_the_display_name_of_a_webhook_hides_its_path_and_query() -> None:
     assert parse_channel("https://hooks.example:8443/T0/secret?key=1").display_name == "https://hooks.example:8443/…"
     assert parse_channel("mail:ada@example.org").display_name == "mail:ada@example.org"

@@ -32,32 +32,32 @@ FERRY = ChatItem("Odalys buys <a> & [b]", "https://quay.example/a_(b)?c=<d>|e", 
 MESSAGE = Message("1f", NOON, "harbour", "harbour: 2 events", "text\n", headlines=(FERRY, ChatItem("A second", "")))
 
 
-def texts(url: str, message: Message) -> list[str]:
-    """The text of each message that the chat shows."""
+def render_parts(url: str, message: Message) -> list[str]:
+    """Return the text of each part of the message, as the chat service would show it."""
     payloads: list[Any] = list(chat_payloads(url, message))
     if "attachments" in payloads[0]:
         return [payload["attachments"][0]["content"]["body"][0]["text"] for payload in payloads]
     return [payload.get("text") or payload.get("content") or payload["message"] for payload in payloads]
 
 
-def shown(url: str, message: Message = MESSAGE) -> str:
-    """The text of the only message."""
-    (text,) = texts(url, message)
+def render_text(url: str, message: Message = MESSAGE) -> str:
+    """Return the text of a message that fits into a single part."""
+    (text,) = render_parts(url, message)
     return text
 
 
 def post(hook: WebhookReceiver, url: str, message: Message = MESSAGE) -> None:
     """Post to the test's receiver, at the path of a chat service."""
-    WebhookClient((hook.private,)).post(message, f"http://{hook.private}/{url.split('/', 3)[3]}", "", NOON)
+    WebhookClient((hook.host,)).post(message, f"http://{hook.host}/{url.split('/', 3)[3]}", "", NOON)
 
 
-def test_slack_gets_a_text_with_links_of_its_own_kind() -> None:
-    assert shown(SLACK) == (
+def test_slack_gets_its_own_link_syntax() -> None:
+    assert render_text(SLACK) == (
         "*harbour: 2 events*\n\n"
         "<https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce|Odalys buys &lt;a&gt; &amp; [b]>\nQuay @everyone\n\n"
         "A second"
     )
-    assert shown(f"{DISCORD}/slack") == shown(SLACK)
+    assert render_text(f"{DISCORD}/slack") == render_text(SLACK)
 
 
 @pytest.mark.parametrize("url", [DISCORD, DISCORD.replace("/api/", "/api/v10/")])
@@ -66,7 +66,7 @@ def test_discord_gets_no_backslash_inside_a_link(url: str) -> None:
         ChatItem("Odalys is #1 (again)", "https://quay.example/1"),
         ChatItem("F**k [it]", "https://quay.example/2"),
     )
-    assert shown(url, replace(MESSAGE, headlines=items)) == (
+    assert render_text(url, replace(MESSAGE, headlines=items)) == (
         "**harbour: 2 events**\n\n"
         "[Odalys is #1 (again)](https://quay.example/1)\n\n"
         "F\\*\\*k \\[it\\]\n<https://quay.example/2>"
@@ -75,7 +75,7 @@ def test_discord_gets_no_backslash_inside_a_link(url: str) -> None:
 
 @pytest.mark.parametrize("url", [TEAMS, "https://a.example/webhookb2/a@b/c"])
 def test_teams_gets_markdown(url: str) -> None:
-    assert shown(url) == (
+    assert render_text(url) == (
         "**harbour: 2 events**\n\n"
         "[Odalys buys \\<a\\> & \\[b\\]](https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce)\nQuay \\@everyone\n\n"
         "A second"
@@ -83,39 +83,39 @@ def test_teams_gets_markdown(url: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("subject", "told"),
+    ("subject", "expected"),
     [("A second", "A second"), ("harbour: update: A second", "*harbour: update*\n\nA second")],
 )
-def test_a_headline_in_the_subject_is_not_told_twice(subject: str, told: str) -> None:
-    assert shown(SLACK, replace(MESSAGE, subject=subject, headlines=MESSAGE.headlines[1:])) == told
+def test_a_headline_in_the_subject_is_not_repeated(subject: str, expected: str) -> None:
+    assert render_text(SLACK, replace(MESSAGE, subject=subject, headlines=MESSAGE.headlines[1:])) == expected
 
 
-def test_discord_calls_nobody() -> None:
-    told = chat_payload(DISCORD, MESSAGE)
-    assert told is not None
-    assert told["allowed_mentions"] == {"parse": []}
+def test_discord_mentions_are_disabled() -> None:
+    payload = chat_payload(DISCORD, MESSAGE)
+    assert payload is not None
+    assert payload["allowed_mentions"] == {"parse": []}
 
 
 def test_teams_gets_an_adaptive_card() -> None:
-    told = chat_payload(TEAMS, MESSAGE)
-    assert told is not None
-    assert told["type"] == "message"
-    assert told["attachments"][0]["contentType"] == "application/vnd.microsoft.card.adaptive"
+    payload = chat_payload(TEAMS, MESSAGE)
+    assert payload is not None
+    assert payload["type"] == "message"
+    assert payload["attachments"][0]["contentType"] == "application/vnd.microsoft.card.adaptive"
 
 
-@pytest.mark.parametrize(("url", "most"), LIMITS)
-def test_a_long_message_is_split_and_loses_no_headline(url: str, most: int) -> None:
+@pytest.mark.parametrize(("url", "max_chars"), LIMITS)
+def test_a_long_message_is_split_and_loses_no_headline(url: str, max_chars: int) -> None:
     items = tuple(replace(FERRY, title=f"Ferry {number:03} sails 🚢") for number in range(300))
-    parts = texts(url, replace(MESSAGE, subject="a" * 9_000, headlines=items))
+    parts = render_parts(url, replace(MESSAGE, subject="a" * 9_000, headlines=items))
     assert len(parts) > 1
-    assert all(len(part.encode("utf-16-le")) <= 2 * most for part in parts)
+    assert all(len(part.encode("utf-16-le")) <= 2 * max_chars for part in parts)
     assert re.findall(r"Ferry (\d+) sails", "".join(parts)) == [f"{number:03}" for number in range(300)]
 
 
-@pytest.mark.parametrize(("url", "most"), LIMITS)
-def test_a_long_plain_text_is_split_and_loses_no_word(url: str, most: int) -> None:
-    parts = texts(url, replace(MESSAGE, text="word & " * 3_000 + "\nword\n" * 10, headlines=()))
-    assert all(len(part) <= most for part in parts)
+@pytest.mark.parametrize(("url", "max_chars"), LIMITS)
+def test_a_long_plain_text_is_split_and_loses_no_word(url: str, max_chars: int) -> None:
+    parts = render_parts(url, replace(MESSAGE, text="word & " * 3_000 + "\nword\n" * 10, headlines=()))
+    assert all(len(part) <= max_chars for part in parts)
     assert "".join(parts).count("word") == 3_010
 
 
@@ -123,7 +123,7 @@ def test_a_long_plain_text_is_split_and_loses_no_word(url: str, most: int) -> No
 def test_an_item_that_is_longer_than_a_message_is_shortened_and_the_next_one_follows(long_field: str) -> None:
     item = ChatItem("Odalys", "https://quay.example/", "Quay")
     item = replace(item, **{long_field: getattr(item, long_field) + "_a" * 3_000})
-    parts = texts(DISCORD, replace(MESSAGE, headlines=(item, ChatItem("A second", ""))))
+    parts = render_parts(DISCORD, replace(MESSAGE, headlines=(item, ChatItem("A second", ""))))
     assert all(len(part) <= 2_000 for part in parts)
     assert "Odalys" in parts[0]
     assert ("quay.example" in parts[0]) == (long_field != "url")
@@ -138,7 +138,7 @@ def test_the_parts_are_numbered_and_posted_in_order_despite_a_rate_limit(
     post(hook, DISCORD, replace(MESSAGE, headlines=(FERRY,) * 50))
     headings = [body["content"].partition("\n")[0] for body in hook.bodies]
     assert headings == [f"**harbour: 2 events ({number}/3)**" for number in (1, 2, 2, 3)]
-    assert [headers["webhook-id"] for headers, _ in hook.got] == ["1f", "1f-2", "1f-2", "1f-3"]
+    assert [headers["webhook-id"] for headers, _ in hook.requests] == ["1f", "1f-2", "1f-2", "1f-3"]
 
 
 def test_a_message_is_not_delivered_until_its_last_part_is(hook: WebhookReceiver) -> None:
@@ -148,7 +148,7 @@ def test_a_message_is_not_delivered_until_its_last_part_is(hook: WebhookReceiver
 
 
 @pytest.mark.parametrize(("url", "is_gone"), [(DISCORD, True), ("https://hooks.example/path", False)])
-def test_only_from_discord_404_means_that_the_webhook_is_gone(hook: WebhookReceiver, url: str, is_gone: bool) -> None:
+def test_status_404_unsubscribes_only_a_discord_webhook(hook: WebhookReceiver, url: str, is_gone: bool) -> None:
     hook.statuses = [404]
     with pytest.raises(NotDelivered) as caught:
         post(hook, url)
@@ -167,7 +167,7 @@ def test_a_slack_workflow_gets_plain_strings_as_variables() -> None:
     }
 
 
-def test_ntfy_keeps_the_token_in_its_address() -> None:
+def test_the_ntfy_endpoint_keeps_the_auth_parameter() -> None:
     url = "https://ntfy.example/our-news?auth=QmVhcmVy%2B"
     assert [payload["topic"] for payload in chat_payloads(url, MESSAGE)] == ["our-news"]
     assert endpoint(url) == "https://ntfy.example/?auth=QmVhcmVy%2B"
@@ -182,18 +182,23 @@ def test_ntfy_keeps_the_token_in_its_address() -> None:
         "https://hooks.example/workflows/new",
     ],
 )
-def test_whoever_is_no_chat_gets_all_values(url: str) -> None:
+def test_an_ordinary_webhook_gets_no_chat_payload(url: str) -> None:
     assert chat_payload(url, MESSAGE) is None
 
 
-def test_a_chat_is_found_from_its_address(hook: WebhookReceiver) -> None:
+def test_the_chat_service_is_detected_from_the_url(hook: WebhookReceiver) -> None:
     for url in (SLACK, DISCORD, TEAMS, "https://hooks.example/path"):
         post(hook, url)
-    assert [sorted(json.loads(told))[0] for _, told in hook.got] == ["text", "allowed_mentions", "attachments", "at"]
+    assert [sorted(json.loads(body))[0] for _, body in hook.requests] == [
+        "text",
+        "allowed_mentions",
+        "attachments",
+        "at",
+    ]
 
 
 @pytest.mark.parametrize(
-    ("url", "told"),
+    ("url", "expected"),
     [
         (
             f"https://chat.example/hooks/{'a1' * 13}",
@@ -212,30 +217,32 @@ def test_a_chat_is_found_from_its_address(hook: WebhookReceiver) -> None:
         ),
     ],
 )
-def test_other_chats_get_their_own_links_and_call_nobody(url: str, told: str) -> None:
-    assert shown(url) == told
+def test_other_chat_services_get_their_own_link_syntax_and_no_mentions(url: str, expected: str) -> None:
+    assert render_text(url) == expected
 
 
-def test_telegram_is_told_which_chat_it_is() -> None:
-    told = chat_payload("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
-    assert told is not None
-    assert told["chat_id"] == "-100"
-    assert told["parse_mode"] == "HTML"
+def test_telegram_gets_the_chat_id_from_the_url() -> None:
+    payload = chat_payload("https://api.telegram.org/bot1:a-B/sendMessage?chat_id=-100", MESSAGE)
+    assert payload is not None
+    assert payload["chat_id"] == "-100"
+    assert payload["parse_mode"] == "HTML"
 
 
-def test_a_telephone_gets_a_title_a_text_and_the_address() -> None:
-    one = replace(MESSAGE, subject="harbour: Odalys", headlines=(FERRY,))
+def test_push_services_get_a_title_a_text_and_a_link() -> None:
+    message = replace(MESSAGE, subject="harbour: Odalys", headlines=(FERRY,))
     url = "https://ntfy.example/our-news"
-    told = {"title": "harbour: Odalys", "message": "Quay @everyone"}
-    assert chat_payload(url, one) == {
+    expected = {"title": "harbour: Odalys", "message": "Quay @everyone"}
+    assert chat_payload(url, message) == {
         "topic": "our-news",
-        **told,
+        **expected,
         "click": "https://quay.example/a_%28b%29?c=%3Cd%3E%7Ce",
     }
     assert endpoint(url) == "https://ntfy.example/"
-    assert chat_payload("https://push.example/message?token=A.b", one) == told
+    assert chat_payload("https://push.example/message?token=A.b", message) == expected
     assert endpoint("https://push.example/message?token=A.b") == "https://push.example/message?token=A.b"
 
 
-def test_the_heading_of_a_digest_stands_above_its_headlines() -> None:
-    assert shown(SLACK, replace(MESSAGE, subject="A second", heading="Our digest")).startswith("*Our digest*\n\n<")
+def test_the_heading_of_a_digest_comes_before_its_headlines() -> None:
+    assert render_text(SLACK, replace(MESSAGE, subject="A second", heading="Our digest")).startswith(
+        "*Our digest*\n\n<"
+    )

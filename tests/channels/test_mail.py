@@ -12,10 +12,11 @@ from aggregator.channels.mail import MailServer, build_email
 from aggregator.channels.message import MailUnavailable, NotDelivered
 from aggregator.config import Config
 from aggregator.errors import BadSetting
+from tests.support.closed_port import reserve_closed_port
 from tests.support.mail import MESSAGE, PASSWORD, USER, Mailbox, make_mail_config, run_mail_server
 
 
-def test_a_mail_arrives_over_tls_as_it_was_written(mailbox: Mailbox) -> None:
+def test_a_mail_arrives_unchanged_over_tls(mailbox: Mailbox) -> None:
     MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
     (mail,) = mailbox.mails
     assert mailbox.recipients == [["ada@example.org"]]
@@ -29,85 +30,85 @@ def test_a_mail_arrives_over_tls_as_it_was_written(mailbox: Mailbox) -> None:
     assert mail["List-Unsubscribe"] == "<mailto:news@example.org?subject=unsubscribe%20harbour>"
     text, html = mail.iter_parts()
     assert text.get_content_type() == "text/plain"
-    assert _lines(text) == MESSAGE.text
+    assert _decode_part(text) == MESSAGE.text
     assert html.get_content_type() == "text/html"
-    assert _lines(html) == MESSAGE.html
+    assert _decode_part(html) == MESSAGE.html
 
 
-def _lines(part: Any) -> str:
+def _decode_part(part: Any) -> str:
     text: str = part.get_content()
     return text.replace("\r\n", "\n")
 
 
-def test_the_same_message_is_the_same_bytes(mailbox: Mailbox) -> None:
-    office = MailServer.from_config(make_mail_config(mailbox))
-    office.send(MESSAGE, "ada@example.org")
-    office.send(MESSAGE, "ada@example.org")
+def test_the_same_message_is_sent_as_the_same_bytes(mailbox: Mailbox) -> None:
+    server = MailServer.from_config(make_mail_config(mailbox))
+    server.send(MESSAGE, "ada@example.org")
+    server.send(MESSAGE, "ada@example.org")
     first, second = mailbox.raw
     assert first == second
     assert all(len(line) <= 998 for line in first.splitlines())
 
 
 def test_implicit_tls_and_a_login_work(tmp_path: Path) -> None:
-    with run_mail_server(tmp_path, implicit=True) as box:
-        MailServer.from_config(make_mail_config(box, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
+    with run_mail_server(tmp_path, implicit=True) as mailbox:
+        MailServer.from_config(make_mail_config(mailbox, "smtps", mail_user=USER, mail_password=PASSWORD)).send(
             MESSAGE, "ada@example.org"
         )
-        assert len(box.raw) == 1
-        assert box.logins == [(USER, PASSWORD)]
+        assert len(mailbox.raw) == 1
+        assert mailbox.logins == [(USER, PASSWORD)]
 
 
-def test_a_wrong_password_is_told_without_it(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
+def test_a_failed_login_does_not_reveal_the_password(mailbox: Mailbox, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.DEBUG)
-    office = MailServer.from_config(make_mail_config(mailbox, mail_user=USER, mail_password="hunter2"))
-    with pytest.raises(MailUnavailable, match="cannot connect or log in") as told:
-        office.send(MESSAGE, "ada@example.org")
-    assert "hunter2" not in f"{told.value} {caplog.text} {office!r}"
+    server = MailServer.from_config(make_mail_config(mailbox, mail_user=USER, mail_password="hunter2"))
+    with pytest.raises(MailUnavailable, match="cannot connect or log in") as raised:
+        server.send(MESSAGE, "ada@example.org")
+    assert "hunter2" not in f"{raised.value} {caplog.text} {server!r}"
     assert mailbox.raw == []
 
 
-def test_a_certificate_that_nobody_vouches_for_is_refused(mailbox: Mailbox) -> None:
-    for changes in ({"mail_ca_certs": ""}, {"mail_server": f"smtp://localhost:{mailbox.port}"}):  # another name
+def test_an_untrusted_certificate_is_rejected(mailbox: Mailbox) -> None:
+    for overrides in ({"mail_ca_certs": ""}, {"mail_server": f"smtp://localhost:{mailbox.port}"}):  # wrong host
         with pytest.raises(NotDelivered, match="CERTIFICATE_VERIFY_FAILED"):
-            MailServer.from_config(make_mail_config(mailbox, **changes)).send(MESSAGE, "ada@example.org")
+            MailServer.from_config(make_mail_config(mailbox, **overrides)).send(MESSAGE, "ada@example.org")
     assert mailbox.raw == []
 
 
-def test_a_server_without_tls_gets_no_mail_unless_that_is_said(tmp_path: Path) -> None:
-    with run_mail_server(tmp_path, plain=True) as box:
+def test_a_server_without_tls_needs_the_plain_scheme(tmp_path: Path) -> None:
+    with run_mail_server(tmp_path, plain=True) as mailbox:
         with pytest.raises(NotDelivered, match="STARTTLS"):
-            MailServer.from_config(make_mail_config(box)).send(MESSAGE, "ada@example.org")
-        MailServer.from_config(make_mail_config(box, "plain")).send(MESSAGE, "ada@example.org")
-        assert len(box.raw) == 1
-        assert box.secure == [False]
+            MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
+        MailServer.from_config(make_mail_config(mailbox, "plain")).send(MESSAGE, "ada@example.org")
+        assert len(mailbox.raw) == 1
+        assert mailbox.secure == [False]
 
 
-def test_what_a_server_refuses_is_not_delivered(mailbox: Mailbox) -> None:
-    mailbox.refusing = "552 too much"
+def test_a_rejected_mail_and_a_refused_connection_raise_errors(mailbox: Mailbox) -> None:
+    mailbox.data_error = "552 too much"
     with pytest.raises(NotDelivered, match="too much"):
         MailServer.from_config(make_mail_config(mailbox)).send(MESSAGE, "ada@example.org")
-    with pytest.raises(MailUnavailable, match="cannot connect or log in"):
-        MailServer.from_config(make_mail_config(mailbox, mail_server="smtp://127.0.0.1:1")).send(
+    with reserve_closed_port() as port, pytest.raises(MailUnavailable, match="cannot connect or log in"):
+        MailServer.from_config(make_mail_config(mailbox, mail_server=f"smtp://127.0.0.1:{port}")).send(
             MESSAGE, "ada@example.org"
         )
 
 
-@pytest.mark.parametrize("end", ["\r\n", "\n", "\r", "\x00", "\u2028"])
-def test_no_title_adds_a_header(end: str) -> None:
+@pytest.mark.parametrize("line_break", ["\r\n", "\n", "\r", "\x00", "\u2028"])
+def test_a_line_break_in_the_subject_adds_no_header(line_break: str) -> None:
     mail = build_email(
-        replace(MESSAGE, subject=f"Title{end}Bcc: eve@example.org"), "news@example.org", "ada@example.org"
+        replace(MESSAGE, subject=f"Title{line_break}Bcc: eve@example.org"), "news@example.org", "ada@example.org"
     )
     raw = mail.as_bytes()
     assert b"\nBcc:" not in raw.replace(b"\r", b"\n")
     assert mail.keys().count("Bcc") == 0
 
 
-def test_a_subject_is_not_endless() -> None:
+def test_a_subject_is_cut_at_200_characters() -> None:
     mail = build_email(replace(MESSAGE, subject="a" * 10_000), "news@example.org", "ada@example.org")
     assert len(mail["Subject"]) == 200
 
 
-def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
+def test_an_oversized_mail_or_an_invalid_recipient_is_rejected() -> None:
     with pytest.raises(NotDelivered, match="larger than"):
         build_email(replace(MESSAGE, text="a" * 3_000_000), "news@example.org", "ada@example.org")
     with pytest.raises(NotDelivered, match="cannot build a mail"):
@@ -115,7 +116,7 @@ def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
 
 
 @pytest.mark.parametrize(
-    ("changes", "told"),
+    ("overrides", "message"),
     [
         ({"mail_server": ""}, "are not set"),
         ({"mail_from": ""}, "are not set"),
@@ -128,22 +129,20 @@ def test_a_mail_that_is_too_long_or_to_nobody_is_not_delivered() -> None:
         ({"mail_ca_certs": "/nowhere/ca.pem"}, "MAIL_CA_CERTS"),
     ],
 )
-def test_settings_that_cannot_work_are_told(changes: dict[str, str], told: str) -> None:
-    given = {"mail_server": "smtp://mail.example.org", "mail_from": "news@example.org"}
-    with pytest.raises(BadSetting, match=told):
-        MailServer.from_config(Config.load().model_copy(update={**given, **changes}))
+def test_invalid_mail_settings_are_rejected(overrides: dict[str, str], message: str) -> None:
+    defaults = {"mail_server": "smtp://mail.example.org", "mail_from": "news@example.org"}
+    with pytest.raises(BadSetting, match=message):
+        MailServer.from_config(Config.load().model_copy(update={**defaults, **overrides}))
 
 
-def test_a_server_that_says_no_goodbye_has_the_mail_and_gets_it_once(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def refused(server: smtplib.SMTP) -> None:
+def test_a_mail_counts_as_delivered_even_if_quit_fails(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def fail_to_quit(server: smtplib.SMTP) -> None:
         raise smtplib.SMTPResponseException(421, b"closing")
 
-    monkeypatch.setattr(smtplib.SMTP, "quit", refused)
-    with run_mail_server(tmp_path, plain=True) as box:
-        MailServer("127.0.0.1", box.port, "none", "news@example.org").send(MESSAGE, "ada@example.org")
-    assert len(box.raw) == 1
+    monkeypatch.setattr(smtplib.SMTP, "quit", fail_to_quit)
+    with run_mail_server(tmp_path, plain=True) as mailbox:
+        MailServer("127.0.0.1", mailbox.port, "none", "news@example.org").send(MESSAGE, "ada@example.org")
+    assert len(mailbox.raw) == 1
 
 
 def test_a_long_subject_ends_after_a_word() -> None:
@@ -154,9 +153,9 @@ def test_a_long_subject_ends_after_a_word() -> None:
 @pytest.mark.parametrize(
     "subject", ["harbour: ‘It’s over’ – says a friend … " * 4, "Schifffahrtsgesellschaftsfähre" * 6, "港口" * 80]
 )
-def test_a_long_subject_comes_back_letter_by_letter(subject: str) -> None:
+def test_a_long_subject_survives_folding_and_encoding(subject: str) -> None:
     mail = build_email(replace(MESSAGE, subject=subject), "news@example.org", "ada@example.org")
     raw = mail.as_bytes()
     assert max(map(len, raw.splitlines())) <= 78
-    read = message_from_bytes(raw)["Subject"]
-    assert str(make_header(decode_header(read))) == mail["Subject"]
+    header = message_from_bytes(raw)["Subject"]
+    assert str(make_header(decode_header(header))) == mail["Subject"]

@@ -14,7 +14,20 @@ from tests.support.newsroom import NOON
 MESSAGE = Message("1f2e3d", NOON, "harbour", "A bakery opens", "Our text\n", "<p>Our text</p>\n")
 SENDER, RECIPIENT = "news@example.org", "ada@example.org"
 ENCODED_WORD = "=?utf-8?q?x=0D=0ABcc=3A_eve=40example=2Eorg=0D=0A=0D=0AOther_text?="
-PIECES = (ENCODED_WORD, "=?utf-8?b?DQpCY2M6IHg=?=", "=?", "?=", " ", "\r\n", "\x85", "é", "港", '"', "Bcc:", "word")
+SUBJECT_FRAGMENTS = (
+    ENCODED_WORD,
+    "=?utf-8?b?DQpCY2M6IHg=?=",
+    "=?",
+    "?=",
+    " ",
+    "\r\n",
+    "\x85",
+    "é",
+    "港",
+    '"',
+    "Bcc:",
+    "word",
+)
 
 
 def receive(mail: EmailMessage) -> EmailMessage:
@@ -25,9 +38,9 @@ HEADERS = receive(build_email(MESSAGE, SENDER, RECIPIENT)).keys()
 
 
 def test_any_subject_arrives_as_text_and_adds_no_header() -> None:
-    choose = random.Random(1)
+    rng = random.Random(1)
     for _ in range(200):
-        subject = "".join(choose.choices(PIECES, k=choose.randint(0, 8)))[:200]
+        subject = "".join(rng.choices(SUBJECT_FRAGMENTS, k=rng.randint(0, 8)))[:200]
         mail = receive(build_email(replace(MESSAGE, subject=subject), SENDER, RECIPIENT))
         assert mail.keys() == HEADERS
         assert mail["Subject"].strip() == sanitize(subject)

@@ -11,8 +11,8 @@ from aggregator.errors import BadSetting
 from tests.support.mail import MESSAGE, TOKEN, USER, Mailbox, make_mail_config, run_mail_server
 
 
-def send(box: Mailbox, **settings: str) -> None:
-    MailServer.from_config(make_mail_config(box, mail_user=USER, **settings)).send(MESSAGE, "ada@example.org")
+def send(mailbox: Mailbox, **settings: str) -> None:
+    MailServer.from_config(make_mail_config(mailbox, mail_user=USER, **settings)).send(MESSAGE, "ada@example.org")
 
 
 def test_a_no_break_space_in_a_password_counts_as_a_space(mailbox: Mailbox) -> None:
@@ -22,9 +22,9 @@ def test_a_no_break_space_in_a_password_counts_as_a_space(mailbox: Mailbox) -> N
 
 @pytest.mark.parametrize("without", ["PLAIN", "LOGIN"])
 def test_a_password_outside_ascii_is_sent_as_utf8(tmp_path: Path, without: str) -> None:
-    with run_mail_server(tmp_path, without=[without]) as box, suppress(MailUnavailable):
-        send(box, mail_password="Käse€")
-    assert box.logins == [(USER, "Käse€")]
+    with run_mail_server(tmp_path, without=[without]) as mailbox, suppress(MailUnavailable):
+        send(mailbox, mail_password="Käse€")
+    assert mailbox.logins == [(USER, "Käse€")]
 
 
 def test_a_rejected_password_outside_ascii_is_explained(mailbox: Mailbox) -> None:
@@ -49,8 +49,11 @@ def test_a_token_file_is_read_again_for_each_mail(mailbox: Mailbox, tmp_path: Pa
 
 
 def test_a_server_without_oauth_gets_no_token(tmp_path: Path) -> None:
-    with run_mail_server(tmp_path, without=["XOAUTH2"]) as box, pytest.raises(MailUnavailable, match="does not offer"):
-        send(box, mail_token_command=f"echo {TOKEN}")
+    with (
+        run_mail_server(tmp_path, without=["XOAUTH2"]) as mailbox,
+        pytest.raises(MailUnavailable, match="does not offer"),
+    ):
+        send(mailbox, mail_token_command=f"echo {TOKEN}")
 
 
 @pytest.mark.parametrize(
@@ -77,6 +80,6 @@ def test_a_missing_token_is_explained_without_secrets(source: TokenSource, messa
         ({"mail_server": "plain://mail.example.org"}, "not sent without TLS"),
     ],
 )
-def test_token_settings_that_cannot_work_are_rejected(settings: dict[str, str], message: str) -> None:
+def test_invalid_token_settings_are_rejected(settings: dict[str, str], message: str) -> None:
     with pytest.raises(BadSetting, match=message):
         MailServer.from_config(make_mail_config(Mailbox(587, Path()), mail_token_file="token", **settings))

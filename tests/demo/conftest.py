@@ -1,4 +1,4 @@
-"""One set of outlets for all tests that only read."""
+"""Demo outlets that are shared by the tests that don't change them."""
 
 from collections.abc import Iterator
 
@@ -11,8 +11,8 @@ from tests.support.demo_client import NOW
 
 @pytest.fixture(scope="session")
 def outlets() -> Iterator[DemoOutlets]:
-    with DemoOutlets(NOW) as running:
-        yield running
+    with DemoOutlets(NOW) as outlets:
+        yield outlets
 
 
 @pytest.fixture(scope="session")

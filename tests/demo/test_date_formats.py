@@ -10,13 +10,13 @@ WINTER = datetime(2026, 11, 5, 20, 45, tzinfo=UTC)
 SUMMER = datetime(2026, 7, 4, 4, 5, tzinfo=UTC)
 
 
-def test_machines_get_an_offset() -> None:
+def test_machine_readable_dates_have_a_utc_offset() -> None:
     assert iso(WINTER) == "2026-11-05T20:45:00+00:00"
     assert iso(WINTER, "America/New_York") == "2026-11-05T15:45:00-05:00"
     assert rfc822(WINTER) == "Thu, 05 Nov 2026 20:45:00 +0000"
 
 
-def test_people_get_their_own_zone_and_its_season() -> None:
+def test_visible_dates_use_the_local_zone_and_daylight_saving_time() -> None:
     assert newspaper_time(WINTER, "America/New_York") == "Nov. 5, 2026 3:45 PM EST"
     assert newspaper_time(SUMMER, "America/New_York") == "July 4, 2026 12:05 AM EDT"
     assert long_date(SUMMER, "America/Los_Angeles") == "July 3, 2026"

@@ -1,4 +1,4 @@
-"""Feeds, sitemaps and listings lead to every story, and robots.txt says how fast."""
+"""The feeds, sitemaps, listings and robots.txt of the demo's outlets."""
 
 import gzip
 import json
@@ -23,32 +23,34 @@ LISTINGS = {
 }
 
 
-def stories(drafts: tuple[Draft, ...], outlet: str) -> list[str]:
+def list_story_paths(drafts: tuple[Draft, ...], outlet: str) -> list[str]:
     return [STORY_PATHS[outlet](draft) for draft in drafts if draft.outlet == outlet]
 
 
-def sitemap_urls(body: bytes) -> list[str]:
+def list_sitemap_paths(body: bytes) -> list[str]:
     return [urlsplit(url).path for url in re.findall(r"<loc>([^<]+)</loc>", body.decode())]
 
 
 @pytest.mark.parametrize("outlet", sorted(LISTINGS))
 def test_paginating_a_listing_finds_every_story(outlets: DemoOutlets, drafts: tuple[Draft, ...], outlet: str) -> None:
-    path, seen, turned = LISTINGS[outlet], set(), 0
+    path, linked_paths, page_count = LISTINGS[outlet], set(), 0
     while path:
         page = fetch_text(outlets, outlet, path)
-        seen |= {urlsplit(urljoin(outlets.url(outlet, path), link)).path for link in xpath_strings(page, "//a/@href")}
-        further = xpath_strings(page, "//a[contains(@class, 'next') or @rel='next']/@href")
-        path = "".join(urljoin(path, link).removeprefix(outlets.url(outlet, "")) for link in further)
-        turned += 1
-    assert seen >= set(stories(drafts, outlet))
-    assert turned >= 2
+        linked_paths |= {
+            urlsplit(urljoin(outlets.url(outlet, path), link)).path for link in xpath_strings(page, "//a/@href")
+        }
+        next_links = xpath_strings(page, "//a[contains(@class, 'next') or @rel='next']/@href")
+        path = "".join(urljoin(path, link).removeprefix(outlets.url(outlet, "")) for link in next_links)
+        page_count += 1
+    assert linked_paths >= set(list_story_paths(drafts, outlet))
+    assert page_count >= 2
 
 
-def test_the_magazine_has_rss_with_trackers(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
+def test_the_magazine_has_rss_with_tracking_parameters(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     feed = feedparser.parse(fetch(outlets, "glimmer", "/feed/")[1])
     assert not feed.bozo
     assert feed.version == "rss20"
-    assert [urlsplit(entry.link).path for entry in feed.entries] == stories(drafts, "glimmer")[:10]
+    assert [urlsplit(entry.link).path for entry in feed.entries] == list_story_paths(drafts, "glimmer")[:10]
     assert all("utm_source=rss" in entry.link and entry.author and entry.published_parsed for entry in feed.entries)
 
 
@@ -57,7 +59,7 @@ def test_the_news_site_has_atom_with_relative_links(outlets: DemoOutlets, drafts
     feed = feedparser.parse(raw)
     assert not feed.bozo
     assert feed.version == "atom10"
-    assert [urlsplit(entry.link).path for entry in feed.entries] == stories(drafts, "dispatch")[:12]
+    assert [urlsplit(entry.link).path for entry in feed.entries] == list_story_paths(drafts, "dispatch")[:12]
     assert b'href="/news/' in raw
 
 
@@ -65,34 +67,34 @@ def test_the_spanish_site_has_a_json_feed_of_all_stories(outlets: DemoOutlets, d
     response, body = fetch(outlets, "farandula", "/feed.json")
     feed = json.loads(body)
     assert response.headers.get_content_type() == "application/feed+json"
-    assert [urlsplit(item["url"]).path for item in feed["items"]] == stories(drafts, "farandula")
+    assert [urlsplit(item["url"]).path for item in feed["items"]] == list_story_paths(drafts, "farandula")
     assert all(item["date_published"].endswith("-06:00") for item in feed["items"])
 
 
 def test_the_magazines_sitemap_index_leads_to_every_story(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    posts, pages = sitemap_urls(fetch(outlets, "glimmer", "/wp-sitemap.xml")[1])
-    assert sitemap_urls(fetch(outlets, "glimmer", posts)[1]) == stories(drafts, "glimmer")
-    assert sitemap_urls(fetch(outlets, "glimmer", pages)[1]) == ["/about/"]
+    posts, pages = list_sitemap_paths(fetch(outlets, "glimmer", "/wp-sitemap.xml")[1])
+    assert list_sitemap_paths(fetch(outlets, "glimmer", posts)[1]) == list_story_paths(drafts, "glimmer")
+    assert list_sitemap_paths(fetch(outlets, "glimmer", pages)[1]) == ["/about/"]
 
 
-def test_the_news_sitemap_holds_two_days_and_the_archive_everything(
+def test_the_news_sitemap_lists_recent_stories_and_the_archive_lists_all(
     outlets: DemoOutlets, drafts: tuple[Draft, ...]
 ) -> None:
-    news, archive = sitemap_urls(fetch(outlets, "dispatch", "/sitemap-index.xml")[1])
+    news, archive = list_sitemap_paths(fetch(outlets, "dispatch", "/sitemap-index.xml")[1])
     tree = etree.fromstring(fetch(outlets, "dispatch", news)[1])
-    fresh = tree.findall(".//{http://www.google.com/schemas/sitemap-news/0.9}publication_date")
-    everything = stories(drafts, "dispatch")
-    assert 5 < len(fresh) < len(everything)
+    recent_dates = tree.findall(".//{http://www.google.com/schemas/sitemap-news/0.9}publication_date")
+    all_paths = list_story_paths(drafts, "dispatch")
+    assert 5 < len(recent_dates) < len(all_paths)
     response, body = fetch(outlets, "dispatch", archive)
     assert "Content-Encoding" not in response.headers
-    assert sitemap_urls(gzip.decompress(body)) == [
-        *everything,
+    assert list_sitemap_paths(gzip.decompress(body)) == [
+        *all_paths,
         dispatch.TEXTLESS_GALLERY_PATH,
         dispatch.LOGIN_WALL_PATH,
     ]
 
 
-def test_only_the_spanish_site_asks_for_a_delay(outlets: DemoOutlets) -> None:
+def test_only_the_spanish_site_has_a_crawl_delay(outlets: DemoOutlets) -> None:
     robots = {name: Protego.parse(fetch_text(outlets, name, "/robots.txt")) for name in outlets.addresses}
     assert {name: rules.crawl_delay("any") for name, rules in robots.items()} == {
         "glimmer": None,
@@ -104,7 +106,7 @@ def test_only_the_spanish_site_asks_for_a_delay(outlets: DemoOutlets) -> None:
     assert list(robots["dispatch"].sitemaps) == [outlets.url("dispatch", "/sitemap-index.xml")]
 
 
-def test_robots_txt_forbids_no_story(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
+def test_robots_txt_allows_every_story(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
         rules = Protego.parse(fetch_text(outlets, draft.outlet, "/robots.txt"))
         assert rules.can_fetch(outlets.url(draft.outlet, STORY_PATHS[draft.outlet](draft)), "any")

@@ -1,4 +1,4 @@
-"""The pages have the shapes, and the traps, of real ones."""
+"""The demo's pages imitate the markup and the pitfalls of real sites."""
 
 import json
 import re
@@ -13,23 +13,21 @@ from aggregator.demo.outlets import SITE_RENDERERS, DemoOutlets
 from aggregator.demo.rendering import OutletRenderer
 from tests.support.demo_client import NOW, fetch_story_page, fetch_text, get_visible_text, xpath_strings
 
-KEY = "odessa-quill-endlessly-patient-marlo-vance-mayor"
+MAIN_SLUG = "odessa-quill-endlessly-patient-marlo-vance-mayor"
 
 
-def drafts_of(drafts: tuple[Draft, ...], outlet: str) -> list[Draft]:
+def filter_drafts(drafts: tuple[Draft, ...], outlet: str) -> list[Draft]:
     return [draft for draft in drafts if draft.outlet == outlet]
 
 
-def graph(page: str) -> dict[str, object]:
+def parse_json_ld(page: str) -> dict[str, object]:
     (raw,) = xpath_strings(page, "//script[@type='application/ld+json']/text()")
-    (story,) = (thing for thing in json.loads(raw)["@graph"] if "headline" in thing)
+    (story,) = (node for node in json.loads(raw)["@graph"] if "headline" in node)
     assert isinstance(story, dict)
     return story
 
 
-def test_every_page_of_a_story_holds_its_title_and_all_of_its_text(
-    outlets: DemoOutlets, drafts: tuple[Draft, ...]
-) -> None:
+def test_every_story_page_contains_its_title_and_full_text(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     for draft in drafts:
         page_text = get_visible_text(fetch_story_page(outlets, draft))
         assert draft.title in page_text
@@ -42,8 +40,8 @@ def test_no_page_loads_from_another_host(outlets: DemoOutlets, outlet: str) -> N
     for page in outlets.resources(outlet):
         if page.content_type.startswith("text/html") and page.body:
             source = page.body.decode("windows-1252" if outlet == "farandula" else "utf-8")
-            asked = xpath_strings(source, "//@src | //link[not(@rel='canonical')]/@href")
-            assert all(url.startswith(("/", "data:", outlets.url(outlet))) for url in asked)
+            urls = xpath_strings(source, "//@src | //link[not(@rel='canonical')]/@href")
+            assert all(url.startswith(("/", "data:", outlets.url(outlet))) for url in urls)
             assert not xpath_strings(source, "//script[not(@type)]")
 
 
@@ -54,17 +52,17 @@ def test_every_picture_that_a_story_shows_exists(outlets: DemoOutlets, drafts: t
 
 
 def test_the_magazine_surrounds_its_story_with_boilerplate(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    page = fetch_text(outlets, "glimmer", f"/celebrity/{KEY}/")
+    page = fetch_text(outlets, "glimmer", f"/celebrity/{MAIN_SLUG}/")
     page_text = get_visible_text(page)
-    for sign in ("About PollyHarrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
-        assert sign in page_text
+    for phrase in ("About PollyHarrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
+        assert phrase in page_text
     (teaser,) = xpath_strings(page, "//*[@id='check-also-box']//h2/a/text()")
-    (other,) = (draft for draft in drafts_of(drafts, "glimmer") if draft.title == teaser)
-    assert not set(other.hints) & {"Odessa Quill", "Marlo Vance"}
+    (teaser_draft,) = (draft for draft in filter_drafts(drafts, "glimmer") if draft.title == teaser)
+    assert not set(teaser_draft.hints) & {"Odessa Quill", "Marlo Vance"}
 
 
-def test_the_key_story_uses_short_names_and_cites_two_papers(drafts: tuple[Draft, ...]) -> None:
-    (draft,) = (draft for draft in drafts if draft.slug == KEY)
+def test_the_main_story_uses_short_names_and_cites_two_papers(drafts: tuple[Draft, ...]) -> None:
+    (draft,) = (draft for draft in drafts if draft.slug == MAIN_SLUG)
     body = " ".join(block.text for block in draft.blocks)
     for phrase in ("Vance, 43", "her husband", "an insider told Velvet magazine", "The Morning Ledger’s source said"):
         assert phrase in body
@@ -74,7 +72,7 @@ def test_the_key_story_uses_short_names_and_cites_two_papers(drafts: tuple[Draft
 def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
     outlets: DemoOutlets, drafts: tuple[Draft, ...]
 ) -> None:
-    for draft in drafts_of(drafts, "glimmer"):
+    for draft in filter_drafts(drafts, "glimmer"):
         amp = fetch_text(outlets, "glimmer", story_path(draft) + "amp/")
         assert xpath_strings(amp, "//link[@rel='canonical']/@href") == [outlets.url("glimmer", story_path(draft))]
         assert [block.text for block in draft.blocks] == xpath_strings(
@@ -86,8 +84,8 @@ def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
 
 
 def test_the_news_site_has_date_and_author_in_json_ld(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("marlo-vance"))
-    story = graph(fetch_story_page(outlets, draft))
+    (draft,) = (draft for draft in filter_drafts(drafts, "dispatch") if draft.slug.startswith("marlo-vance"))
+    story = parse_json_ld(fetch_story_page(outlets, draft))
     assert story["@type"] == "NewsArticle"
     assert story["datePublished"] == "2026-11-22T18:48:00-05:00"
     assert story["dateModified"] == "2026-11-22T23:54:00-05:00"
@@ -96,14 +94,16 @@ def test_the_news_site_has_date_and_author_in_json_ld(outlets: DemoOutlets, draf
     assert [author["name"] for author in authors] == ["Harriet Osei-Lund", "Mats Corwin"]
 
 
-def test_a_wire_copy_is_by_its_agency(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    (draft,) = (draft for draft in drafts_of(drafts, "dispatch") if draft.slug.startswith("juniper-hale"))
-    assert graph(fetch_story_page(outlets, draft))["author"] == [{"@type": "Organization", "name": "Harbour Wire"}]
+def test_the_author_of_a_wire_copy_is_its_agency(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
+    (draft,) = (draft for draft in filter_drafts(drafts, "dispatch") if draft.slug.startswith("juniper-hale"))
+    assert parse_json_ld(fetch_story_page(outlets, draft))["author"] == [
+        {"@type": "Organization", "name": "Harbour Wire"}
+    ]
 
 
 def test_the_live_blog_dates_every_entry(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     (draft,) = (draft for draft in drafts if draft.kind == "live")
-    story = graph(fetch_story_page(outlets, draft))
+    story = parse_json_ld(fetch_story_page(outlets, draft))
     updates = story["liveBlogUpdate"]
     assert story["@type"] == "LiveBlogPosting"
     assert isinstance(updates, list)
@@ -115,7 +115,7 @@ def test_the_live_blog_dates_every_entry(outlets: DemoOutlets, drafts: tuple[Dra
 
 
 def test_a_title_is_escaped(drafts: tuple[Draft, ...]) -> None:
-    evil = tuple(
+    hostile_drafts = tuple(
         replace(
             draft,
             title="</script><script>alert(1)</script>",
@@ -131,14 +131,14 @@ def test_a_title_is_escaped(drafts: tuple[Draft, ...]) -> None:
         for draft in drafts
     )
     for name, render_site in SITE_RENDERERS.items():
-        for page in render_site(OutletRenderer(name, "http://127.0.0.1:1", NOW, evil)):
+        for page in render_site(OutletRenderer(name, "http://127.0.0.1:1", NOW, hostile_drafts)):
             is_markup = "html" in page.content_type or "xml" in page.content_type
             assert not is_markup or b"<script>alert" not in page.body, page.path
             assert not is_markup or b"<img src=x" not in page.body, page.path
 
 
 def test_the_tabloid_has_date_and_author_only_in_visible_text(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
-    for draft in drafts_of(drafts, "scoopster"):
+    for draft in filter_drafts(drafts, "scoopster"):
         page = fetch_story_page(outlets, draft)
         assert not re.search(r"ld\+json|<meta property|<time|datetime=|itemprop", page)
         assert re.search(rf"By (?:<b>)?{draft.author or draft.agency}", page)
@@ -146,10 +146,10 @@ def test_the_tabloid_has_date_and_author_only_in_visible_text(outlets: DemoOutle
         assert "READ MORE:" in page
 
 
-def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(
+def test_the_spanish_site_uses_windows_1252_without_a_charset_header(
     outlets: DemoOutlets, drafts: tuple[Draft, ...]
 ) -> None:
-    for draft in drafts_of(drafts, "farandula"):
+    for draft in filter_drafts(drafts, "farandula"):
         (page,) = (page for page in outlets.resources("farandula") if page.path.endswith(f"/{draft.slug}.html"))
         assert page.content_type == "text/html"
         assert "á".encode("windows-1252") in page.body
@@ -159,7 +159,7 @@ def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(
 
 
 @pytest.mark.parametrize(
-    ("outlet", "path", "sign"),
+    ("outlet", "path", "phrase"),
     [
         ("glimmer", "/celebrity/a-story-that-was-taken-down/", "nothing was found"),
         ("glimmer", "/tag/odessa-quill/", "Read More"),
@@ -170,5 +170,5 @@ def test_the_spanish_site_is_in_windows_1252_and_says_so_itself(
         ("scoopster", scoopster.QUIZ_PATH, "How well do you know"),
     ],
 )
-def test_non_story_pages_have_status_200(outlets: DemoOutlets, outlet: str, path: str, sign: str) -> None:
-    assert sign in get_visible_text(fetch_text(outlets, outlet, path))
+def test_non_story_pages_have_status_200(outlets: DemoOutlets, outlet: str, path: str, phrase: str) -> None:
+    assert phrase in get_visible_text(fetch_text(outlets, outlet, path))

@@ -15,13 +15,13 @@ def test_the_demo_sites_are_on_the_ports_of_the_outlets(monkeypatch: pytest.Monk
     assert Dispatch().sitemaps == ("http://127.0.0.1:8902/sitemap-index.xml",)
 
 
-def test_the_ports_follow_the_first_one(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_first_port_is_configurable(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv(FIRST_PORT_VARIABLE, "9001")
     assert Glimmer().feeds == ("http://127.0.0.1:9001/feed/",)
     assert Scoopster().listings == ("http://127.0.0.1:9003/showbiz/",)
 
 
-def test_an_address_given_to_a_spider_is_its_own() -> None:
+def test_the_address_argument_overrides_the_default() -> None:
     assert Dispatch(address="127.0.0.1:5555").feeds == ("http://127.0.0.1:5555/atom.xml",)
     assert Dispatch(address="127.0.0.1:5555").is_ours("http://127.0.0.1:5555/news/1")
     assert not Dispatch(address="127.0.0.1:5555").is_ours("http://127.0.0.1:8902/news/1")

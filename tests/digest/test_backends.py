@@ -14,12 +14,15 @@ from tests.support.newsroom import NOON, ODALYS
 from tests.support.watches import make_outlet_story, store_as_event
 
 
-def fill(index: Index) -> None:
-    """An event of two days, a celebrity who trends, one who is back, a newcomer, a correction."""
-    hour, who = timedelta(hours=1), (ODALYS,)
-    begun = make_outlet_story("quay", NOON - DAY, people=who), make_outlet_story("dock", NOON - DAY + hour, people=who)
-    fixed = make_outlet_story("pier", people=who, notices=(Notice("correction", "Correction: It was Friday."),))
-    store_as_event(index, *begun, make_outlet_story("port", people=who), fixed)
+def add_sample_stories(index: Index) -> None:
+    """Store a two-day event with a correction, a trending person, a comeback and a newcomer."""
+    hour, people = timedelta(hours=1), (ODALYS,)
+    earlier = (
+        make_outlet_story("quay", NOON - DAY, people=people),
+        make_outlet_story("dock", NOON - DAY + hour, people=people),
+    )
+    corrected = make_outlet_story("pier", people=people, notices=(Notice("correction", "Correction: It was Friday."),))
+    store_as_event(index, *earlier, make_outlet_story("port", people=people), corrected)
     index.put([*make_daily_stories("Odalys Merrowick"), *make_daily_stories("Wrenna Foxglove")])
     index.put([make_story_about("Tavian Brightwater", 0, NOON - 40 * DAY), make_story_about("Tavian Brightwater", 1)])
     index.put([make_story_about("Odalys Merrowick", n, site=f"site{n}", newcomer="Ida Umber") for n in range(9)])
@@ -27,10 +30,14 @@ def fill(index: Index) -> None:
 
 @pytest.mark.elasticsearch
 def test_both_backends_give_the_same_digest(index: Index, elasticsearch: str) -> None:
-    other = open_index(f"{elasticsearch}/digest-{token_hex(4)}")
-    fill(index)
-    fill(other)
-    ours, theirs = compose_digest(index), compose_digest(other)
-    other.close()
-    assert all((any(event.first for event in ours.events), ours.trends, ours.returns, ours.newcomers, ours.changes))
-    assert [render(ours, form) for form in FORMATS] == [render(theirs, form) for form in FORMATS]
+    server_index = open_index(f"{elasticsearch}/digest-{token_hex(4)}")
+    add_sample_stories(index)
+    add_sample_stories(server_index)
+    embedded, remote = compose_digest(index), compose_digest(server_index)
+    server_index.close()
+    assert any(event.first for event in embedded.events)
+    assert embedded.trends
+    assert embedded.returns
+    assert embedded.newcomers
+    assert embedded.changes
+    assert [render(embedded, form) for form in FORMATS] == [render(remote, form) for form in FORMATS]

@@ -16,29 +16,29 @@ from tests.support.stories import make_named_person
 ROLES: tuple[tuple[Role, float], ...] = (("mention", 0.9), ("about", 0.4), ("about", 0.8))
 
 
-def titles(edition: Edition) -> dict[str, list[str]]:
+def titles_by_section(edition: Edition) -> dict[str, list[str]]:
     return {section.name: [entry.title for entry in section.entries] for section in edition.sections}
 
 
-def test_a_story_stands_only_under_the_people_whom_its_headline_names(index: Index) -> None:
-    other = make_full_story(
+def test_a_story_is_listed_only_under_the_people_in_its_headline(index: Index) -> None:
+    film = make_full_story(
         "film",
         title="Tavian Brightwater films",
         body="A film is made here. It is long.",
         people=[make_named_person(TAVIAN.name)],
     )
-    assert titles(compose_digest(index, make_full_story(), other)) == {
+    assert titles_by_section(compose_digest(index, make_full_story(), film)) == {
         "Tavian Brightwater": ["Tavian Brightwater films"],
         "Odalys Merrowick": ["Odalys Merrowick opens a bakery"],
     }
 
 
-def test_who_is_only_mentioned_has_no_section_unless_asked_for(index: Index) -> None:
-    assert list(titles(compose_digest(index, make_full_story()))) == ["Odalys Merrowick"]
-    assert list(titles(compose_digest(index, people=[TAVIAN.id]))) == ["Tavian Brightwater"]
+def test_a_mentioned_person_gets_a_section_only_on_request(index: Index) -> None:
+    assert list(titles_by_section(compose_digest(index, make_full_story()))) == ["Odalys Merrowick"]
+    assert list(titles_by_section(compose_digest(index, people=[TAVIAN.id]))) == ["Tavian Brightwater"]
 
 
-def test_a_copy_is_counted_and_left_out(index: Index) -> None:
+def test_a_duplicate_is_counted_but_not_listed(index: Index) -> None:
     edition = compose_digest(
         index, make_full_story(), make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
     )
@@ -50,7 +50,7 @@ def test_a_copy_is_counted_and_left_out(index: Index) -> None:
 
 def test_a_day_begins_and_ends_at_midnight_of_its_zone(index: Index) -> None:
     midnight = datetime(2026, 11, 20, 5, tzinfo=UTC)  # in New York
-    moments = (
+    times = (
         midnight - timedelta(seconds=1),
         midnight,
         midnight + timedelta(hours=24, seconds=-1),
@@ -58,10 +58,10 @@ def test_a_day_begins_and_ends_at_midnight_of_its_zone(index: Index) -> None:
     )
     stories = [
         make_full_story(f"s{i}", title=f"{ODALYS.name} {i}", body=f"Text number {i} is here.", published=at)
-        for i, at in enumerate(moments)
+        for i, at in enumerate(times)
     ]
     clock = Clock(ZoneInfo("America/New_York"), NOON)
-    assert sorted(titles(compose_digest(index, *stories, clock=clock))["Odalys Merrowick"]) == [
+    assert sorted(titles_by_section(compose_digest(index, *stories, clock=clock))["Odalys Merrowick"]) == [
         f"{ODALYS.name} 1",
         f"{ODALYS.name} 2",
     ]
@@ -75,11 +75,11 @@ def test_a_story_without_a_date_belongs_to_the_day_it_was_first_seen(index: Inde
         "before", title="Before", body="Seen the day before.", published=None, fetched=NOON - timedelta(days=1)
     )
     edition = compose_digest(index, today, before)
-    assert titles(edition) == {"Odalys Merrowick": ["Odalys Merrowick today"]}
+    assert titles_by_section(edition) == {"Odalys Merrowick": ["Odalys Merrowick today"]}
     assert edition.sections[0].entries[0].published is None
 
 
-def test_the_stories_most_about_a_person_come_first_and_no_more_than_asked_for(index: Index) -> None:
+def test_a_section_lists_the_most_relevant_stories_up_to_the_limit(index: Index) -> None:
     stories = [
         make_full_story(
             f"s{i}",
@@ -90,14 +90,16 @@ def test_the_stories_most_about_a_person_come_first_and_no_more_than_asked_for(i
         for i, (role, salience) in enumerate(ROLES)
     ]
     edition = compose_digest(index, *stories, per_person=2)
-    assert titles(edition) == {"Odalys Merrowick": ["Odalys Merrowick about 0.8", "Odalys Merrowick about 0.4"]}
+    assert titles_by_section(edition) == {
+        "Odalys Merrowick": ["Odalys Merrowick about 0.8", "Odalys Merrowick about 0.4"]
+    }
     assert edition.sections[0].total == 3
 
 
 def test_celebrities_beyond_the_last_section_are_named(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(composing, "MAX_SECTIONS", 1)
     edition = compose_digest(index, make_full_story(people=[ODALYS, make_named_person("Wrenna Foxglove")]))
-    assert list(titles(edition)) == ["Odalys Merrowick"]
+    assert list(titles_by_section(edition)) == ["Odalys Merrowick"]
     assert edition.others == (("Wrenna Foxglove", 1),)
 
 
@@ -105,43 +107,49 @@ def test_an_empty_day_is_an_edition_without_sections(index: Index) -> None:
     assert compose_digest(index) == Edition(DAY, "UTC", datetime(2026, 11, 21, tzinfo=UTC), 0, 0)
 
 
-def test_the_order_in_which_stories_came_does_not_matter(index: Index, tmp_path: Path) -> None:
+def test_the_order_of_insertion_does_not_change_the_digest(index: Index, tmp_path: Path) -> None:
     stories = [make_full_story(f"s{i}", title="Equal", body=f"Text number {i}.") for i in range(4)]
-    other = open_index(f"embedded:{tmp_path / 'other'}")
-    assert compose_digest(index, *stories) == compose_digest(other, *reversed(stories))
-    other.close()
+    second_index = open_index(f"embedded:{tmp_path / 'other'}")
+    assert compose_digest(index, *stories) == compose_digest(second_index, *reversed(stories))
+    second_index.close()
 
 
-def test_a_title_of_blanks_is_replaced_by_the_address(index: Index) -> None:
+def test_a_blank_title_is_replaced_by_the_url(index: Index) -> None:
     edition = compose_digest(index, make_full_story(title=" \n "))
     assert edition.events[0].lead.title == "https://www.quaystreet.example/celebrity/bakery"
 
 
-def test_corrections_and_removals_of_the_day_are_told_whenever_their_stories_were_published(index: Index) -> None:
+def test_the_days_corrections_and_removals_are_listed_even_for_old_stories(index: Index) -> None:
     before = NOON - timedelta(days=3)
-    fixed = Notice("correction", "Correction: It was Friday. " + "word " * 100)
+    correction = Notice("correction", "Correction: It was Friday. " + "word " * 100)
     old = make_full_story("old", title="Old", body="The old text.", published=before, fetched=before)
-    gone = replace(old, absences=(Absence(NOON, "http 410"),))
+    removed = replace(old, absences=(Absence(NOON, "http 410"),))
     corrected = make_full_story("fix", title="Fix", body="The other text.", published=before, fetched=before)
-    known = make_full_story("known", title="Known", body="Corrected long ago.", published=before, fetched=before)
-    edition = compose_digest(
-        index, gone, corrected, replace(known, notices=(fixed,)), replace(corrected, fetched=NOON, notices=(fixed,))
+    corrected_earlier = make_full_story(
+        "known", title="Known", body="Corrected long ago.", published=before, fetched=before
     )
-    told = sorted((change.title, change.what, change.at, change.note[:16]) for change in edition.changes)
-    assert told == [("Fix", "corrected", NOON, "Correction: It w"), ("Old", "removed", NOON, "")]
+    edition = compose_digest(
+        index,
+        removed,
+        corrected,
+        replace(corrected_earlier, notices=(correction,)),
+        replace(corrected, fetched=NOON, notices=(correction,)),
+    )
+    changes = sorted((change.title, change.what, change.at, change.note[:16]) for change in edition.changes)
+    assert changes == [("Fix", "corrected", NOON, "Correction: It w"), ("Old", "removed", NOON, "")]
     assert all(len(change.note) <= 200 for change in edition.changes)
     assert compose_digest(index, people=["nobody"]).changes == ()
     assert len(compose_digest(index, people=[ODALYS.id]).changes) == 2
 
 
-def test_a_change_that_a_written_digest_did_not_know_of_is_in_the_next(index: Index) -> None:
-    fixed = Notice("correction", "Correction: It was Friday.")
+def test_a_change_that_a_stored_digest_missed_is_in_the_next_digest(index: Index) -> None:
+    correction = Notice("correction", "Correction: It was Friday.")
     before = NOON - timedelta(days=3)
     corrected = make_full_story(published=before, fetched=before)
-    compose_digest(index, corrected, replace(corrected, fetched=NOON, notices=(fixed,)))
-    after = DAY + timedelta(days=1)
-    (change,) = compose_digest(index, day=after, written={DAY: ()}).changes
+    compose_digest(index, corrected, replace(corrected, fetched=NOON, notices=(correction,)))
+    next_day = DAY + timedelta(days=1)
+    (change,) = compose_digest(index, day=next_day, written={DAY: ()}).changes
     assert change.what == "corrected"
     assert change.at == NOON
-    assert compose_digest(index, day=after).changes == ()
-    assert compose_digest(index, day=after, written={DAY: (change.key,)}).changes == ()
+    assert compose_digest(index, day=next_day).changes == ()
+    assert compose_digest(index, day=next_day, written={DAY: (change.key,)}).changes == ()

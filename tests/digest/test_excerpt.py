@@ -22,7 +22,7 @@ def test_an_excerpt_is_the_first_two_sentences(opening: str) -> None:
     assert excerpt(f"{opening} {REST}").count(REST[:20]) == 0
 
 
-def test_an_abbreviation_ends_no_sentence() -> None:
+def test_an_abbreviation_does_not_end_a_sentence() -> None:
     opening = "Mrs. Merrow met Dr. Quillfeather and Mr. Brightwater. They spoke."
     assert excerpt(f"{opening} {REST}") == opening
 
@@ -31,7 +31,7 @@ def test_paragraphs_become_one_line() -> None:
     assert excerpt(f"She baked.\n\nHe ate. {REST}") == "She baked. He ate."
 
 
-def test_a_short_story_is_never_given_whole() -> None:
+def test_a_short_story_is_never_quoted_in_full() -> None:
     assert excerpt("He came. He saw the bakery and bought twelve loaves.") == "He came."
     assert excerpt("He saw the bakery and bought twelve loaves.") == "He saw the bakery …"
     assert excerpt("One.") == excerpt("") == ""
@@ -42,7 +42,7 @@ STORY = "Odalys Merrowick opened a bakery on Friday. It smells of cardamom."
 
 
 @pytest.mark.parametrize(
-    "front",
+    "preamble",
     [
         f"{TITLE}\n\n",
         f"{TITLE}. ",
@@ -61,8 +61,8 @@ STORY = "Odalys Merrowick opened a bakery on Friday. It smells of cardamom."
         "By Nell Catterick\n\nPARIS — ",
     ],
 )
-def test_an_excerpt_begins_with_the_story(front: str) -> None:
-    assert excerpt(f"{front}{STORY} {REST}", TITLE) == STORY
+def test_an_excerpt_skips_titles_bylines_and_datelines(preamble: str) -> None:
+    assert excerpt(f"{preamble}{STORY} {REST}", TITLE) == STORY
 
 
 @pytest.mark.parametrize(
@@ -77,23 +77,23 @@ def test_an_excerpt_begins_with_the_story(front: str) -> None:
         "“I bake,” said Odalys. It rained.",
     ],
 )
-def test_what_belongs_to_the_story_is_not_taken_from_it(opening: str) -> None:
+def test_an_opening_that_resembles_a_byline_or_dateline_is_kept(opening: str) -> None:
     assert excerpt(f"{opening} {REST}", TITLE).startswith(opening[:20])
 
 
-def test_a_text_without_full_stops_is_still_a_story() -> None:
+def test_a_text_without_full_stops_has_an_excerpt() -> None:
     assert excerpt("she bakes bread and he eats it\nnobody knows why\nit rains").startswith("she bakes bread")
 
 
 def test_a_long_sentence_is_cut_at_a_word() -> None:
-    shown = excerpt("and then " * 500)
-    assert len(shown) <= MAX_CHARS + 2
-    assert shown.split()[-2:] in (["and", "…"], ["then", "…"])
+    result = excerpt("and then " * 500)
+    assert len(result) <= MAX_CHARS + 2
+    assert result.split()[-2:] in (["and", "…"], ["then", "…"])
 
 
 @given(st.text(max_size=2000))
 def test_an_excerpt_is_one_line_and_at_most_half_of_the_words(body: str) -> None:
-    shown = excerpt(body)
-    assert "\n" not in shown
-    assert len(shown) <= MAX_CHARS + 2
-    assert len(shown.removesuffix(" …").split()) <= len(body.split()) // 2
+    result = excerpt(body)
+    assert "\n" not in result
+    assert len(result) <= MAX_CHARS + 2
+    assert len(result.removesuffix(" …").split()) <= len(body.split()) // 2

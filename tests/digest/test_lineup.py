@@ -24,7 +24,7 @@ TITLE = "Odalys Merrowick opens a bakery in the harbour"
 SENTENCE = "The singer cut the ribbon of her harbour bakery on Friday morning."
 
 
-def load(index: Index, *stories: Story) -> None:
+def store_as_separate_events(index: Index, *stories: Story) -> None:
     """Store stories with their threads, each as an event of its own."""
     index.load([replace(story, cluster=story.id) for story in stories])
     index.refresh()
@@ -39,7 +39,7 @@ def test_a_thread_gets_two_slots_at_most_and_its_other_events_go_beneath_the_fir
     assert line_up(events, 2) == [Slot("t0", ("t1", "t2", "t3")), Slot("a"), Slot("b")]
 
 
-def test_a_second_event_about_a_person_yields_to_others() -> None:
+def test_a_second_event_about_the_same_person_ranks_lower() -> None:
     events = [
         make_weighted_event(id, weight, None, frozenset(id[0])) for id, weight in (("a1", 4), ("a2", 3), ("b1", 2))
     ]
@@ -65,7 +65,7 @@ def test_every_event_is_in_the_line_up_once() -> None:
 
 @pytest.mark.parametrize("form", FORMATS)
 def test_a_digest_links_the_other_events_of_a_thread(index: Index, form: Format) -> None:
-    load(
+    store_as_separate_events(
         index,
         *(
             make_outlet_story(f"site{n}", NOON - n * HOUR, title=f"{ODALYS.name}: site{n} tells", thread="trial")
@@ -79,10 +79,12 @@ def test_a_digest_links_the_other_events_of_a_thread(index: Index, form: Format)
     assert len(compose_digest(index, people=[ODALYS.id]).events) == 7
 
 
-def test_watched_people_get_a_section_and_change_nothing_else(index: Index) -> None:
+def test_followed_people_get_a_section_and_change_nothing_else(index: Index) -> None:
     wrenna = make_named_person("Wrenna Foxglove")
-    load(index, *(make_outlet_story(f"site{n}", people=(make_named_person(f"Star {n}"),)) for n in range(13)))
-    load(
+    store_as_separate_events(
+        index, *(make_outlet_story(f"site{n}", people=(make_named_person(f"Star {n}"),)) for n in range(13))
+    )
+    store_as_separate_events(
         index,
         *(
             make_outlet_story(
@@ -105,8 +107,8 @@ def test_a_wedding_comes_before_an_anecdote(index: Index) -> None:
     assert [event.lead.outlet for event in edition.events] == ["quay", "port"]
 
 
-def test_promotions_are_left_out_unless_asked_for_and_history_always(index: Index) -> None:
-    load(
+def test_promotions_are_included_only_on_request_and_imported_history_never(index: Index) -> None:
+    store_as_separate_events(
         index,
         make_outlet_story("quay"),
         make_outlet_story("shop", promotion="sponsored"),
@@ -117,14 +119,14 @@ def test_promotions_are_left_out_unless_asked_for_and_history_always(index: Inde
         assert [story.site for story in gather(index, DAY, UTC_CLOCK, query=query).stories] == sites
 
 
-def test_a_summary_from_another_outlet_is_credited_and_goes_when_its_story_is_taken_down(index: Index) -> None:
-    other = make_outlet_story("port", NOON + HOUR, title="Guess who opens a bakery?", body=SENTENCE)
-    store_as_event(index, make_outlet_story("quay", title=TITLE, body="Savage!"), other)
+def test_a_summary_from_another_outlet_is_credited_and_removed_by_a_takedown(index: Index) -> None:
+    second = make_outlet_story("port", NOON + HOUR, title="Guess who opens a bakery?", body=SENTENCE)
+    store_as_event(index, make_outlet_story("quay", title=TITLE, body="Savage!"), second)
     edition = compose_digest(index)
     assert edition.events[0].lead.title == TITLE
     assert edition.events[0].lead.excerpt == ""
     assert f"{SENTENCE} (port)" in render(edition, "text")
-    assert "ribbon" not in render(redact_edition(edition, lambda id, _: id == other.id), "json")
+    assert "ribbon" not in render(redact_edition(edition, lambda id, _: id == second.id), "json")
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])

@@ -13,12 +13,12 @@ from tests.support.watches import make_outlet_story, store_as_event
 WRENNA = make_named_person("Wrenna Foxglove")
 
 
-def order(index: Index, reader: ReaderProfile) -> Sequence[str]:
-    """The outlets of the day's events, as this reader has them."""
+def list_lead_outlets(index: Index, reader: ReaderProfile) -> Sequence[str]:
+    """Return the lead outlet of each event, in the order that this reader gets."""
     return [event.lead.outlet for event in compose_digest(index, reader=reader).events]
 
 
-def test_what_more_outlets_tell_comes_first_however_late_the_others_are(index: Index) -> None:
+def test_an_event_with_more_outlets_comes_before_a_newer_event(index: Index) -> None:
     store_as_event(
         index,
         *(
@@ -27,17 +27,17 @@ def test_what_more_outlets_tell_comes_first_however_late_the_others_are(index: I
         ),
     )
     store_as_event(index, *(make_outlet_story(site, NOON + n * HOUR) for n, site in ((8, "dock"), (9, "mole"))))
-    assert order(index, ReaderProfile()) == ["quay", "dock"]
+    assert list_lead_outlets(index, ReaderProfile()) == ["quay", "dock"]
 
 
-def test_a_household_name_comes_before_others(index: Index) -> None:
+def test_a_famous_person_comes_before_others(index: Index) -> None:
     index.put([make_outlet_story("quay", NOON, people=(WRENNA,)), make_outlet_story("port", NOON + HOUR)])
     index.refresh()
-    assert order(index, ReaderProfile()) == ["port", "quay"]
-    assert order(index, ReaderProfile(famous={WRENNA.id})) == ["quay", "port"]
+    assert list_lead_outlets(index, ReaderProfile()) == ["port", "quay"]
+    assert list_lead_outlets(index, ReaderProfile(famous={WRENNA.id})) == ["quay", "port"]
 
 
-def test_who_is_only_mentioned_moves_nothing(index: Index) -> None:
+def test_a_mention_of_a_famous_person_does_not_change_the_order(index: Index) -> None:
     index.put(
         [
             make_outlet_story("quay", people=(ODALYS, make_named_person(WRENNA.name, "mention"))),
@@ -45,24 +45,28 @@ def test_who_is_only_mentioned_moves_nothing(index: Index) -> None:
         ]
     )
     index.refresh()
-    assert order(index, ReaderProfile(famous={WRENNA.id})) == ["port", "quay"]
+    assert list_lead_outlets(index, ReaderProfile(famous={WRENNA.id})) == ["port", "quay"]
 
 
-def test_what_was_told_yesterday_comes_after_what_is_new(index: Index) -> None:
+def test_an_event_that_started_yesterday_comes_after_a_new_event(index: Index) -> None:
     store_as_event(index, make_outlet_story("dock", NOON - 24 * HOUR), make_outlet_story("quay", NOON + HOUR))
     index.put([make_outlet_story("port")])
     index.refresh()
-    assert order(index, ReaderProfile()) == ["port", "quay"]
+    assert list_lead_outlets(index, ReaderProfile()) == ["port", "quay"]
 
 
-def test_the_readers_language_is_that_of_most_stories_and_english_if_they_are_equal() -> None:
+def test_the_main_language_is_the_most_frequent_and_english_wins_a_tie() -> None:
     spanish, english, hebrew = (make_outlet_story("a", language=code) for code in ("es", "en", "he"))
     assert main_language([spanish, english, spanish]) == "es"
     assert main_language([spanish, hebrew, english]) == "en"
     assert main_language([]) == "en"
 
 
-def test_household_names_are_those_of_the_gazetteer() -> None:
-    known = [Entry.of(name, name.title(), (Alias(name.title()),), fame=fame) for name, fame in (("ada", 3), ("bob", 2))]
-    famous = ReaderProfile.from_gazetteer(Gazetteer.of(known)).famous
-    assert [name in famous for name in ("ada", "bob", "nobody")] == [True, False, False]
+def test_fame_comes_from_the_gazetteer() -> None:
+    entries = [
+        Entry.of(name, name.title(), (Alias(name.title()),), fame=fame) for name, fame in (("ada", 3), ("bob", 2))
+    ]
+    famous = ReaderProfile.from_gazetteer(Gazetteer.of(entries)).famous
+    assert "ada" in famous
+    assert "bob" not in famous
+    assert "nobody" not in famous

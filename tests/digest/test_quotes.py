@@ -27,14 +27,14 @@ DENIAL = with_evidence(make_outlet_story("port", NOON + HOUR), "denial", SENTENC
 
 
 @pytest.fixture
-def denied(index: Index) -> Edition:
+def denied_edition(index: Index) -> Edition:
     store_as_event(index, RUMOUR, DENIAL)
     return compose_digest(index)
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
-def test_a_denial_is_quoted_and_credited_to_its_outlet(denied: Edition, form: Format) -> None:
-    text = render(denied, form)
+def test_a_denial_is_quoted_and_credited_to_its_outlet(denied_edition: Edition, form: Format) -> None:
+    text = render(denied_edition, form)
     after_label = text.partition("Denial reported")[2]
     assert "“Her publicist said the bakery is" in after_label
     assert "port" in after_label.partition("”")[2]
@@ -42,8 +42,8 @@ def test_a_denial_is_quoted_and_credited_to_its_outlet(denied: Edition, form: Fo
     assert form == "text" or "<not>" not in text
 
 
-def test_json_and_chat_messages_have_the_quotation(denied: Edition) -> None:
-    (event,) = json.loads(render(denied, "json"))["events"]
+def test_json_and_chat_messages_have_the_quotation(denied_edition: Edition) -> None:
+    (event,) = json.loads(render(denied_edition, "json"))["events"]
     assert event["word"] is None
     assert event["lead"]["outlet"] == "quay"
     assert event["quote"] == {
@@ -54,7 +54,7 @@ def test_json_and_chat_messages_have_the_quotation(denied: Edition) -> None:
         "sentence": SENTENCE,
         "speaker": "Her publicist",
     }
-    assert digest_message(denied).headlines[0].note.endswith(f"Denial reported: “{SENTENCE}” (port)")
+    assert digest_message(denied_edition).headlines[0].note.endswith(f"Denial reported: “{SENTENCE}” (port)")
 
 
 def test_without_a_denial_only_the_linked_story_is_quoted(index: Index) -> None:
@@ -87,7 +87,7 @@ def test_a_denial_is_shown_even_if_its_story_does_not_match_the_digest(index: In
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text"])
-def test_a_headline_under_also_has_its_denial(index: Index, monkeypatch: pytest.MonkeyPatch, form: Format) -> None:
+def test_a_brief_item_shows_its_denial(index: Index, monkeypatch: pytest.MonkeyPatch, form: Format) -> None:
     monkeypatch.setattr(events, "MAX_EVENTS", 0)
     store_as_event(index, RUMOUR, DENIAL)
     assert "“Her publicist said" in render(compose_digest(index), form)
@@ -115,7 +115,7 @@ def test_rumours_can_be_left_out(index: Index) -> None:
     assert {event.lead.outlet for event in edition.events} == {"port", "pier"}
 
 
-def test_first_needs_a_credit(index: Index) -> None:
+def test_an_outlet_is_called_first_only_if_another_credits_it(index: Index) -> None:
     credit = Attribution("quay", "outlet_itself", 0, 5, "quay", cue="reports")
     store_as_event(index, make_outlet_story("quay"), make_outlet_story("port", NOON + HOUR, attributions=(credit,)))
     store_as_event(index, make_outlet_story("pier"), make_outlet_story("dock", NOON + HOUR))
@@ -123,8 +123,8 @@ def test_first_needs_a_credit(index: Index) -> None:
 
 
 @pytest.mark.parametrize("form", FORMATS)
-def test_a_takedown_removes_a_quotation_under_another_outlets_headline(denied: Edition, form: Format) -> None:
-    text = render(redact_edition(denied, lambda id, url: id == DENIAL.id), form)
+def test_a_takedown_removes_a_quotation_under_another_outlets_headline(denied_edition: Edition, form: Format) -> None:
+    text = render(redact_edition(denied_edition, lambda id, url: id == DENIAL.id), form)
     assert "quay tells" in text
     assert "publicist said" not in text
     assert "Denial" not in text

@@ -20,7 +20,7 @@ from aggregator.digest.render import headline
 from tests.support.editions import BRIEF, CHANGE, EDITION, EMPTY_EDITION, ENTRY, EVENT, LINK, PEOPLE_EDITION, xpath
 
 
-def test_html_shows_text_of_pages_as_text_and_links_only_to_the_web() -> None:
+def test_html_escapes_story_text_and_links_only_to_http_urls() -> None:
     text = render(replace(EDITION, also=(replace(BRIEF, url="javascript:x"),)), "html")
     assert xpath(text, "//script | //b | //i | //img | //*[@onclick] | //link") == []
     assert xpath(text, "string(//article/h2)") == 'A <script>alert("1")</script> [title](javascript:x) *stars* & `code`'
@@ -30,16 +30,16 @@ def test_html_shows_text_of_pages_as_text_and_links_only_to_the_web() -> None:
     assert "url(" not in text
 
 
-def test_the_html_of_a_mail_is_fit_for_mail() -> None:
-    """One block of styles, nothing that readers of mail do not know, nothing from another host."""
+def test_the_html_for_mail_uses_only_what_mail_clients_support() -> None:
+    """It has a single style block, no CSS or elements that mail clients lack, and no remote content."""
     text = render(EDITION, "html", is_mail=True)
     assert len(xpath(text, "//style")) == 1
     assert not re.search(r"var\(|--\w|display: (grid|flex)|@import|<svg|<form", text)
     assert "prefers-color-scheme: dark" in text
-    assert len(text.encode()) < 100_000  # what is longer is cut by some
+    assert len(text.encode()) < 100_000  # some mail clients truncate longer mails
 
 
-def test_an_event_is_told_with_who_wrote_it_who_had_it_first_and_how_many_others_have_it() -> None:
+def test_an_event_shows_its_outlet_the_first_outlet_and_the_number_of_others() -> None:
     lines = [" ".join(line.text_content().split()) for line in xpath(render(EDITION, "html"), "//article/p")]
     assert lines == ["She opened a bakery. It smells.", "quay_street, first at Harbour_Post +7 outlets"]
     assert "quay\\_street, first at Harbour\\_Post, +7 outlets\n" in render(EDITION, "markdown")
@@ -60,23 +60,23 @@ def test_only_the_first_event_has_a_picture_and_only_if_pictures_are_allowed() -
     assert xpath(render(edition, "html", images=True), "//img/@src") == ["https://i.example/a.jpg"]
 
 
-def test_the_other_outlets_are_linked_to_where_there_are_pages() -> None:
+def test_the_outlet_count_links_to_the_event_only_if_there_is_a_web_address() -> None:
     page = render(EDITION, "html", web="https://news.example/")
     assert xpath(page, "//p[@class='from']/a/@href") == ["https://news.example/clusters/c1"]
     assert xpath(render(EDITION, "html"), "//p[@class='from']/a") == []
 
 
 @pytest.mark.parametrize(
-    ("language", "turned"), [("he", "rtl"), ("ar-EG", "rtl"), ("es", "ltr"), ("en", "ltr"), ("", "auto")]
+    ("language", "direction"), [("he", "rtl"), ("ar-EG", "rtl"), ("es", "ltr"), ("en", "ltr"), ("", "auto")]
 )
-def test_a_headline_stands_in_the_direction_of_its_language(language: str, turned: str) -> None:
+def test_a_headline_has_the_text_direction_of_its_language(language: str, direction: str) -> None:
     event = replace(EVENT, lead=replace(ENTRY, language=language))
     page = render(replace(EDITION, events=(event,), also=(replace(BRIEF, language=language),)), "html")
-    assert xpath(page, "//article/h2/@dir | //p[@class='excerpt']/@dir | //li/a/@dir") == [turned] * 3
+    assert xpath(page, "//article/h2/@dir | //p[@class='excerpt']/@dir | //li/a/@dir") == [direction] * 3
     assert xpath(page, "//article/h2/@lang") == [language]
 
 
-def test_what_is_left_out_is_said() -> None:
+def test_the_number_of_omitted_events_is_shown() -> None:
     edition = replace(EDITION, also=(BRIEF,), left_out=29)
     page = render(edition, "html")
     assert " ".join(xpath(page, "string(//section[@id='also'])").split()) == (
@@ -88,7 +88,7 @@ def test_what_is_left_out_is_said() -> None:
 
 
 @pytest.mark.parametrize(
-    ("by", "others", "more", "told"),
+    ("by", "others", "more", "expected"),
     [
         ("", (), 0, "quay_street"),
         ("quay_street", (LINK,), 0, "First at quay_street, +1 outlet"),
@@ -97,15 +97,15 @@ def test_what_is_left_out_is_said() -> None:
     ],
 )
 def test_each_outlet_of_an_event_is_named_or_counted_once(
-    by: str, others: tuple[StoryLink, ...], more: int, told: str
+    by: str, others: tuple[StoryLink, ...], more: int, expected: str
 ) -> None:
     edition = replace(
         EMPTY_EDITION, day=EDITION.day, events=(replace(EVENT, by=by, first=None, others=others, more=more),)
     )
-    assert render(edition, "text").splitlines()[-2] == told
+    assert render(edition, "text").splitlines()[-2] == expected
 
 
-def test_a_story_of_another_day_is_told_with_its_day() -> None:
+def test_a_story_from_another_day_shows_its_date() -> None:
     late = replace(ENTRY, published=datetime(2026, 11, 19, 8, tzinfo=UTC))
     edition = replace(EDITION, events=(replace(EVENT, lead=late),))
     for form in ("html", "markdown", "text"):
@@ -113,7 +113,7 @@ def test_a_story_of_another_day_is_told_with_its_day() -> None:
         assert "20 November\n" not in render(EDITION, form)
 
 
-def test_who_trends_who_is_back_and_who_is_new_are_a_sentence_each() -> None:
+def test_trends_comebacks_and_newcomers_get_a_sentence_each() -> None:
     assert xpath(render(EDITION, "html"), "//section[@id='people']/p/text()") == [
         "In the news more than usual: Odalys <b>Merrowick</b> (8 stories).",
         "Back after a while: Tavian *Brightwater* (the last story was on 2 October 2026).",
@@ -122,20 +122,20 @@ def test_who_trends_who_is_back_and_who_is_new_are_a_sentence_each() -> None:
     assert "\n\nNew names: Ida \\<b\\>Umber\\</b\\> \\(5 outlets\\).\n" in render(EDITION, "markdown")
 
 
-def test_what_there_is_none_of_has_no_heading() -> None:
+def test_an_empty_section_has_no_heading() -> None:
     edition = replace(EMPTY_EDITION, events=(EVENT,))
     assert xpath(render(edition, "html"), "//h2[@class='section']") == []
     assert "\n## " not in render(edition, "markdown")
 
 
-def test_only_a_digest_for_some_celebrities_has_more_of_each() -> None:
+def test_only_a_digest_for_chosen_celebrities_has_a_section_for_each() -> None:
     assert "More about" not in render(EDITION, "html")
     page = render(PEOPLE_EDITION, "html")
     assert xpath(page, "//h2[@class='section']/text()")[:1] == ["More about Odalys <b>Merrowick</b>"]
     assert len(xpath(page, "//section[@id='odalys-merrowick']//li")) == 1
 
 
-def test_a_story_about_several_celebrities_is_told_once() -> None:
+def test_a_story_about_several_celebrities_appears_once() -> None:
     assert (
         render(PEOPLE_EDITION, "html").count(xpath(render(PEOPLE_EDITION, "html"), "//li/a/@href")[0].partition("?")[0])
         == 1
@@ -145,21 +145,21 @@ def test_a_story_about_several_celebrities_is_told_once() -> None:
         assert "more of" not in render(edition, form).lower()
 
 
-def test_no_further_story_of_an_event_is_told_below_it() -> None:
+def test_extra_sections_skip_stories_of_events_that_are_already_shown() -> None:
     same = replace(ENTRY, id="77", event=EVENT.id)
     section = Section("odalys-merrowick", "Odalys Merrowick", 2, (same, replace(same, id="78", event="c9")))
     edition = replace(PEOPLE_EDITION, events=(EVENT,), sections=(section,))
-    assert [entry.id for (one,) in [edition.extra_sections] for entry in one.entries] == ["78"]
+    assert [entry.id for (extra,) in [edition.extra_sections] for entry in extra.entries] == ["78"]
     assert replace(edition, also=(BRIEF,)).extra_sections == ()
 
 
-def test_a_target_that_is_no_web_address_is_not_linked_to() -> None:
+def test_a_javascript_url_is_not_linked() -> None:
     edition = replace(EDITION, events=(replace(EVENT, lead=replace(ENTRY, url="javascript:alert(1)")),))
     for form in ("html", "markdown", "atom"):
         assert "javascript:alert" not in render(edition, form)
 
 
-def test_markdown_shows_every_sign_of_a_title_as_it_is() -> None:
+def test_markdown_escapes_special_characters_in_titles() -> None:
     text = render(PEOPLE_EDITION, "markdown")
     assert "# Celebrity digest, Friday, 20 November 2026\n" in text
     assert "## More about Odalys \\<b\\>Merrowick\\</b\\>\n" in text
@@ -171,32 +171,34 @@ def test_markdown_shows_every_sign_of_a_title_as_it_is() -> None:
     assert "> She opened a bakery. It smells." in render(EDITION, "markdown")
 
 
-@pytest.mark.parametrize(("title", "shown"), [("1. First", "1\\. First"), ("- dash", "\\- dash"), ("# no", "\\# no")])
-def test_a_title_in_markdown_begins_no_list_or_heading(title: str, shown: str) -> None:
+@pytest.mark.parametrize(
+    ("title", "expected"), [("1. First", "1\\. First"), ("- dash", "\\- dash"), ("# no", "\\# no")]
+)
+def test_a_title_does_not_start_a_markdown_list_or_heading(title: str, expected: str) -> None:
     edition = replace(EDITION, events=(replace(EVENT, lead=replace(ENTRY, title=title)),))
-    assert f"**[{shown}](" in render(edition, "markdown")
+    assert f"**[{expected}](" in render(edition, "markdown")
 
 
-def atom(edition: Edition, path: str) -> Any:
-    """What an XPath finds in the feed."""
+def atom_xpath(edition: Edition, path: str) -> Any:
+    """Evaluate an XPath expression on the edition's Atom feed."""
     tree = etree.fromstring(render(edition, "atom").encode())
     return tree.xpath(path, namespaces={"a": "http://www.w3.org/2005/Atom"})
 
 
 def test_a_feed_has_an_entry_for_each_event_and_each_change() -> None:
     edition = replace(EDITION, changes=(CHANGE,))
-    assert atom(edition, "//a:entry/a:id/text()") == [
+    assert atom_xpath(edition, "//a:entry/a:id/text()") == [
         "urn:celebrity-aggregator:digest:UTC:2026-11-20:c1",
         "urn:celebrity-aggregator:digest:UTC:2026-11-20:1:corrected",
     ]
-    assert atom(edition, "//a:entry/a:title/text()")[1] == "Corrected: A <b>title</b>"
-    assert atom(edition, "//a:updated/text()") == [*["2026-11-21T00:00:00Z"] * 2, "2026-11-20T23:05:00Z"]
-    assert atom(edition, "//a:published/text()") == ["2026-11-20T23:05:00Z"]
-    assert atom(edition, "//a:link/@href")[0] == "https://news.example/a_%28b%29?q=1&r='2'%22%3Cx%3E"
+    assert atom_xpath(edition, "//a:entry/a:title/text()")[1] == "Corrected: A <b>title</b>"
+    assert atom_xpath(edition, "//a:updated/text()") == [*["2026-11-21T00:00:00Z"] * 2, "2026-11-20T23:05:00Z"]
+    assert atom_xpath(edition, "//a:published/text()") == ["2026-11-20T23:05:00Z"]
+    assert atom_xpath(edition, "//a:link/@href")[0] == "https://news.example/a_%28b%29?q=1&r='2'%22%3Cx%3E"
 
 
-def test_the_text_of_a_feeds_entry_is_html_without_that_of_pages() -> None:
-    content = atom(EDITION, "string(//a:content[@type='html'])")
+def test_the_content_of_a_feed_entry_is_html_with_story_text_escaped() -> None:
+    content = atom_xpath(EDITION, "string(//a:content[@type='html'])")
     assert xpath(content, "//b | //i | //script") == []
     assert xpath(content, "//p/text()") == [
         "She opened a bakery. It smells. (quay_street)",
@@ -206,14 +208,14 @@ def test_the_text_of_a_feeds_entry_is_html_without_that_of_pages() -> None:
     assert xpath(content, "//a/@href") == ["https://pier.example/c", "https://post.example/b", "#"]
 
 
-def test_a_feed_is_xml_whatever_a_title_holds() -> None:
+def test_a_feed_is_valid_xml_even_with_control_characters_in_a_title() -> None:
     hostile = replace(ENTRY, title="\x00\x0b\ufffe\uffff\ud800]]> & <x>", authors=())
     edition = replace(EDITION, events=(replace(EVENT, lead=hostile),))
-    assert atom(edition, "string(//a:entry/a:title)").strip() == "]]> & <x>"
-    assert atom(edition, "string(//a:entry/a:author)") == "quay_street"
+    assert atom_xpath(edition, "string(//a:entry/a:title)").strip() == "]]> & <x>"
+    assert atom_xpath(edition, "string(//a:entry/a:author)") == "quay_street"
 
 
-def test_json_holds_the_whole_edition() -> None:
+def test_json_contains_the_whole_edition() -> None:
     fields = json.loads(render(EDITION, "json"))
     assert fields["day"] == "2026-11-20"
     assert fields["stories"] == 12
@@ -222,7 +224,7 @@ def test_json_holds_the_whole_edition() -> None:
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "atom"])
-def test_an_empty_day_says_so(form: Format) -> None:
+def test_an_empty_day_shows_a_notice(form: Format) -> None:
     assert "No story from this day" in render(EMPTY_EDITION, form)
     assert "names them in its headline." in render(replace(EMPTY_EDITION, people=("odalys-merrowick",)), form)
 
@@ -233,7 +235,7 @@ def test_equal_editions_give_equal_text(form: Format) -> None:
     assert render(EDITION, form).endswith("\n")
 
 
-def test_the_file_is_named_by_the_day_and_whom_it_was_asked_for() -> None:
+def test_the_file_name_contains_the_day_and_the_chosen_people() -> None:
     assert file_name(EDITION, "markdown") == "digest-2026-11-20.md"
     assert file_name(replace(EDITION, people=("a", "b")), "html") == "digest-2026-11-20-a-b.html"
 
@@ -260,16 +262,16 @@ def test_many_corrections_are_counted() -> None:
         assert "And 3 more." in render(edition, form)
 
 
-def test_html_and_text_begin_with_the_name_of_the_pages() -> None:
+def test_html_and_text_begin_with_the_site_name() -> None:
     page = render(EDITION, "html", name="The <Evening> Tell")
     assert xpath(page, "//p[@class='name']//text()") == ["The <Evening> ", "Tell"]
     assert xpath(page, "//mark/text()") == ["Tell"]
     assert render(EDITION, "text", name="Tell").startswith("TELL\nFriday")
-    watched = replace(EDITION, watch="harbour")
-    assert xpath(render(watched, "html"), "//h1/text()") == ["harbour, Friday, 20 November 2026"]
-    assert render(watched, "text").startswith("CELEBRITY DIGEST: HARBOUR\n")
+    watch_edition = replace(EDITION, watch="harbour")
+    assert xpath(render(watch_edition, "html"), "//h1/text()") == ["harbour, Friday, 20 November 2026"]
+    assert render(watch_edition, "text").startswith("CELEBRITY DIGEST: HARBOUR\n")
 
 
-def test_a_headline_is_the_first_events_or_says_the_day() -> None:
+def test_the_headline_is_that_of_the_first_event_or_else_the_date() -> None:
     assert headline(EDITION).startswith("A <script>")
     assert headline(EMPTY_EDITION) == "Celebrity digest, Saturday, 21 November 2026"

@@ -13,15 +13,15 @@ from aggregator.text.days import Clock
 from tests.support.digests import DAY, UTC_CLOCK
 from tests.support.newsroom import NOON, TAVIAN, make_full_story
 
-CHANGES = (  # the day on which the clocks of a zone change
+CLOCK_CHANGES = (  # time zones, and a day on which their offset changes
     ("America/New_York", date(2026, 3, 8)),
     ("America/New_York", date(2026, 11, 1)),
     ("Europe/London", date(2026, 3, 29)),
     ("Europe/London", date(2026, 10, 25)),
     ("Australia/Lord_Howe", date(2026, 4, 5)),  # by half an hour
     ("America/Sao_Paulo", date(2018, 11, 4)),  # a day that has no midnight
-    ("America/Sao_Paulo", date(2018, 2, 18)),  # the hour before it comes twice
-    ("Pacific/Apia", date(2011, 12, 30)),  # a day that never was
+    ("America/Sao_Paulo", date(2018, 2, 18)),  # the hour before midnight occurs twice
+    ("Pacific/Apia", date(2011, 12, 30)),  # a day that was skipped
 )
 
 
@@ -30,98 +30,98 @@ def put(index: Index, *stories: Story) -> None:
     index.refresh()
 
 
-def told(index: Index, *days: date, clock: Clock = UTC_CLOCK) -> Counter[str]:
-    """How many digests of those days tell of each story."""
+def count_appearances(index: Index, *days: date, clock: Clock = UTC_CLOCK) -> Counter[str]:
+    """Count in how many of these days' digests each story appears."""
     return Counter(id for day in days for id in gather(index, day, clock).story_ids)
 
 
-def at(slug: str, published: datetime | None, seen: datetime, **fields: object) -> Story:
+def make_dated_story(slug: str, published: datetime | None, fetched: datetime, **fields: object) -> Story:
     return replace(
-        make_full_story(slug, title=slug, body=f"The words of {slug}.", published=published, fetched=seen),
+        make_full_story(slug, title=slug, body=f"The words of {slug}.", published=published, fetched=fetched),
         **fields,  # type: ignore[arg-type]
     )
 
 
-@pytest.mark.parametrize(("zone", "changed"), CHANGES)
-def test_each_story_is_in_one_digest_when_the_clocks_change(index: Index, zone: str, changed: date) -> None:
+@pytest.mark.parametrize(("zone", "change_day"), CLOCK_CHANGES)
+def test_each_story_is_in_one_digest_when_the_clocks_change(index: Index, zone: str, change_day: date) -> None:
     clock = Clock(ZoneInfo(zone), NOON)
-    days = [changed + timedelta(days=days) for days in (-2, -1, 0, 1, 2)]
+    days = [change_day + timedelta(days=days) for days in (-2, -1, 0, 1, 2)]
     first, last = clock.span(days[0])[0], clock.span(days[-1])[1]
     around = [clock.span(day)[0] + timedelta(minutes=30 * n) for day in days for n in range(-6, 7)]
-    moments = [moment for moment in sorted({*around}) if first <= moment < last]
-    moments += [clock.span(day)[1] - timedelta(microseconds=1) for day in days]
-    stories = [at(f"s{number}", moment if number % 2 else None, moment) for number, moment in enumerate(moments)]
+    times = [time for time in sorted({*around}) if first <= time < last]
+    times += [clock.span(day)[1] - timedelta(microseconds=1) for day in days]
+    stories = [make_dated_story(f"s{number}", time if number % 2 else None, time) for number, time in enumerate(times)]
     put(index, *stories)
-    assert told(index, *days, clock=clock) == Counter(story.id for story in stories)
+    assert count_appearances(index, *days, clock=clock) == Counter(story.id for story in stories)
 
 
 @pytest.mark.parametrize("zone", ["Pacific/Kiritimati", "Pacific/Niue", "America/Los_Angeles", "Europe/London"])
-def test_of_whom_only_the_day_is_known_is_in_the_digest_of_that_day_everywhere(index: Index, zone: str) -> None:
+def test_a_story_with_a_date_but_no_time_belongs_to_that_day_in_every_zone(index: Index, zone: str) -> None:
     day = date(2026, 11, 5)
     midnight = datetime(2026, 11, 5, tzinfo=UTC)
-    put(index, at("dated", midnight, midnight + timedelta(hours=9), published_precision="day"))
+    put(index, make_dated_story("dated", midnight, midnight + timedelta(hours=9), published_precision="day"))
     days = [day + timedelta(days=days) for days in (-1, 0, 1)]
     clock = Clock(ZoneInfo(zone), NOON)
-    assert [told(index, one, clock=clock).total() for one in days] == [0, 1, 0]
+    assert [count_appearances(index, digest_day, clock=clock).total() for digest_day in days] == [0, 1, 0]
 
 
 def test_a_late_story_is_in_the_next_digest_and_only_there(index: Index) -> None:
-    early = at("early", NOON, NOON)
-    late = at("late", NOON, NOON + timedelta(days=2))
+    early = make_dated_story("early", NOON, NOON)
+    late = make_dated_story("late", NOON, NOON + timedelta(days=2))
     put(index, early)
     written = {DAY: gather(index, DAY, UTC_CLOCK).story_ids}
     put(index, late)
     days = [DAY + timedelta(days=days) for days in (1, 2, 3)]
-    for day in days[1:]:  # the day after it was never written
-        gathered = gather(index, day, UTC_CLOCK, written=written)
-        written[day] = gathered.story_ids
+    for day in days[1:]:  # the first day's digest is skipped
+        material = gather(index, day, UTC_CLOCK, written=written)
+        written[day] = material.story_ids
     assert written == {DAY: {early.id}, days[1]: {late.id}, days[2]: set()}
-    assert not gather(index, days[0], UTC_CLOCK, written=written).story_ids  # though it is asked for after the others
+    assert not gather(index, days[0], UTC_CLOCK, written=written).story_ids  # even if composed last
 
 
-def test_a_late_story_counts_for_its_own_day_if_that_was_not_written(index: Index) -> None:
-    late = at("late", NOON, NOON + timedelta(days=2))
+def test_a_late_story_belongs_to_its_own_day_if_that_digest_was_never_stored(index: Index) -> None:
+    late = make_dated_story("late", NOON, NOON + timedelta(days=2))
     put(index, late)
     assert gather(index, DAY, UTC_CLOCK).story_ids == {late.id}
     assert not gather(index, DAY + timedelta(days=1), UTC_CLOCK).story_ids
 
 
-def test_what_is_later_than_a_week_is_no_news(index: Index) -> None:
-    put(index, at("old", NOON, NOON + timedelta(days=20)))
+def test_a_story_that_is_more_than_a_week_late_is_left_out(index: Index) -> None:
+    put(index, make_dated_story("old", NOON, NOON + timedelta(days=20)))
     written = {DAY: frozenset[str]()}
     after = [DAY + timedelta(days=days) for days in (LATE_DAYS, LATE_DAYS + 1)]
     assert [len(gather(index, day, UTC_CLOCK, written=written).story_ids) for day in after] == [1, 0]
 
 
-def test_a_late_story_without_a_date_is_one_of_the_day_on_which_it_was_seen(index: Index) -> None:
-    put(index, at("undated", None, NOON + timedelta(days=1)))
+def test_an_undated_story_belongs_only_to_the_day_it_was_fetched(index: Index) -> None:
+    put(index, make_dated_story("undated", None, NOON + timedelta(days=1)))
     written = {DAY: frozenset[str]()}
     assert len(gather(index, DAY + timedelta(days=1), UTC_CLOCK, written=written).story_ids) == 1
     assert not gather(index, DAY + timedelta(days=2), UTC_CLOCK, written=written).story_ids
 
 
-def test_only_stories_that_name_those_asked_for_are_gathered(index: Index) -> None:
-    put(index, at("both", NOON, NOON), at("one", NOON, NOON, people=(TAVIAN,)))
+def test_only_stories_about_the_requested_people_are_gathered(index: Index) -> None:
+    put(index, make_dated_story("both", NOON, NOON), make_dated_story("one", NOON, NOON, people=(TAVIAN,)))
     assert len(gather(index, DAY, UTC_CLOCK, [TAVIAN.id]).story_ids) == 2
     assert len(gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]).story_ids) == 1
 
 
-def test_a_copy_is_gathered_beside_the_stories(index: Index) -> None:
+def test_duplicates_are_gathered_separately(index: Index) -> None:
     put(index, make_full_story(), make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
-    gathered = gather(index, DAY, UTC_CLOCK)
-    assert [one.site for one in gathered.stories] == ["quaystreet"]
-    assert [one.site for one in gathered.duplicates] == ["harbourpost"]
+    material = gather(index, DAY, UTC_CLOCK)
+    assert [story.site for story in material.stories] == ["quaystreet"]
+    assert [story.site for story in material.duplicates] == ["harbourpost"]
 
 
-def test_what_was_removed_or_retracted_is_not_gathered(index: Index) -> None:
-    removed = at("removed", NOON, NOON, absences=(Absence(NOON + timedelta(hours=1), "http 410"),))
-    retracted = at("retracted", NOON, NOON, notices=(Notice("retraction", "We retract it."),))
-    corrected = at("corrected", NOON, NOON, notices=(Notice("correction", "It was Friday."),))
+def test_removed_and_retracted_stories_are_not_gathered(index: Index) -> None:
+    removed = make_dated_story("removed", NOON, NOON, absences=(Absence(NOON + timedelta(hours=1), "http 410"),))
+    retracted = make_dated_story("retracted", NOON, NOON, notices=(Notice("retraction", "We retract it."),))
+    corrected = make_dated_story("corrected", NOON, NOON, notices=(Notice("correction", "It was Friday."),))
     put(index, removed, retracted, corrected)
     assert gather(index, DAY, UTC_CLOCK).story_ids == {corrected.id}
 
 
-def test_a_day_has_as_many_hours_as_its_clocks(index: Index) -> None:
-    gathered = gather(index, date(2026, 10, 25), Clock(ZoneInfo("Europe/London"), NOON))
-    assert gathered.start == datetime(2026, 10, 24, 23, tzinfo=UTC)
-    assert gathered.end - gathered.start == timedelta(hours=25)
+def test_the_day_on_which_summer_time_ends_has_25_hours(index: Index) -> None:
+    material = gather(index, date(2026, 10, 25), Clock(ZoneInfo("Europe/London"), NOON))
+    assert material.start == datetime(2026, 10, 24, 23, tzinfo=UTC)
+    assert material.end - material.start == timedelta(hours=25)

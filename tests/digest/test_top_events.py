@@ -15,9 +15,7 @@ from tests.support.watches import make_outlet_story, store_as_event
 CLOCK = Clock(ZoneInfo("UTC"), NOON + timedelta(hours=6))
 
 
-def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
-    index: Index, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_top_events_are_the_first_events_of_the_full_digest(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(candidates, "MAX_CANDIDATES", 2)
     store_as_event(
         index,
@@ -29,10 +27,10 @@ def test_the_leading_events_are_those_that_the_whole_digest_begins_with(
     index.put([make_outlet_story("cove", NOON - timedelta(hours=1), people=(ODALYS,))])
     index.refresh()
     reader = ReaderProfile(followed={ODALYS.id})
-    best = found(index, NOON.date(), CLOCK, reader)
-    assert len(best.clusters) == 3
-    assert best.omitted == 2
-    whole = compose(index, gather(index, NOON.date(), CLOCK), per_person=0, reader=reader)
-    short = compose(index, gather(index, NOON.date(), CLOCK, leading=best), per_person=0, reader=reader)
-    assert short.events == whole.events[:3]
+    top_events = found(index, NOON.date(), CLOCK, reader)
+    assert len(top_events.clusters) == 3
+    assert top_events.omitted == 2
+    full = compose(index, gather(index, NOON.date(), CLOCK), per_person=0, reader=reader)
+    short = compose(index, gather(index, NOON.date(), CLOCK, leading=top_events), per_person=0, reader=reader)
+    assert short.events == full.events[:3]
     assert short.left_out == 2

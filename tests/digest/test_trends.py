@@ -9,12 +9,12 @@ from tests.support.stories import make_named_person, unique_body
 IDA = "Ida Umber"
 
 
-def test_who_has_more_stories_than_usual_trends_with_a_chart_of_two_weeks(index: Index) -> None:
-    now = [make_story_about("Odalys Merrowick", number) for number in range(9)] + [
+def test_a_person_with_more_stories_than_usual_trends_with_a_two_week_chart(index: Index) -> None:
+    today = [make_story_about("Odalys Merrowick", number) for number in range(9)] + [
         make_story_about("Tavian Brightwater", 0)
     ]
     (trend,) = compose_digest(
-        index, *make_daily_stories("Odalys Merrowick"), *make_daily_stories("Tavian Brightwater"), *now
+        index, *make_daily_stories("Odalys Merrowick"), *make_daily_stories("Tavian Brightwater"), *today
     ).trends
     assert trend.id == "odalys-merrowick"
     assert trend.name == "Odalys Merrowick"
@@ -23,45 +23,45 @@ def test_who_has_more_stories_than_usual_trends_with_a_chart_of_two_weeks(index:
     assert 1 < trend.expected < 9
 
 
-def test_a_digest_for_one_celebrity_tells_of_no_trends_and_newcomers(index: Index) -> None:
-    now = [make_story_about("Odalys Merrowick", n, site=f"site{n}", newcomer=IDA) for n in range(9)]
-    stories = *make_daily_stories("Odalys Merrowick"), *make_daily_stories("Tavian Brightwater"), *now
+def test_a_digest_for_a_single_celebrity_has_no_trends_or_newcomers(index: Index) -> None:
+    today = [make_story_about("Odalys Merrowick", n, site=f"site{n}", newcomer=IDA) for n in range(9)]
+    stories = *make_daily_stories("Odalys Merrowick"), *make_daily_stories("Tavian Brightwater"), *today
     assert compose_digest(index, *stories).trends
     edition = compose_digest(index, *stories, people=["odalys-merrowick"])
     assert edition.trends == ()
     assert edition.newcomers == ()
 
 
-def test_who_is_back_after_weeks_is_told_with_the_day_of_the_last_story(index: Index) -> None:
+def test_a_comeback_has_the_date_of_the_previous_story(index: Index) -> None:
     before = make_story_about("Odalys Merrowick", 0, NOON - 40 * DAY)
-    (back,) = compose_digest(
+    (comeback,) = compose_digest(
         index, before, make_story_about("Odalys Merrowick", 1), make_story_about("Odalys Merrowick", 2)
     ).returns
-    assert back.name == "Odalys Merrowick"
-    assert back.stories == 2
-    assert back.last == date(2026, 10, 11)
+    assert comeback.name == "Odalys Merrowick"
+    assert comeback.stories == 2
+    assert comeback.last == date(2026, 10, 11)
 
 
-def test_who_was_seen_lately_or_never_or_is_only_mentioned_is_not_back(index: Index) -> None:
+def test_recent_new_or_only_mentioned_people_are_not_comebacks(index: Index) -> None:
     old = [make_story_about(name, 0, NOON - 40 * DAY) for name in ("Odalys Merrowick", "Wrenna Foxglove")]
     mentioned = make_full_story(
         "aside", body=unique_body("aside"), people=[make_named_person("Wrenna Foxglove", "mention")]
     )
-    lately = make_story_about("Odalys Merrowick", 1, NOON - 20 * DAY)
-    now = make_story_about("Odalys Merrowick", 2), make_story_about("Tavian Brightwater", 0)
-    assert compose_digest(index, *old, lately, mentioned, *now).returns == ()
+    recent = make_story_about("Odalys Merrowick", 1, NOON - 20 * DAY)
+    today = make_story_about("Odalys Merrowick", 2), make_story_about("Tavian Brightwater", 0)
+    assert compose_digest(index, *old, recent, mentioned, *today).returns == ()
 
 
-def test_a_name_that_enough_stories_and_outlets_print_is_a_newcomer(index: Index) -> None:
+def test_a_name_in_enough_stories_and_outlets_is_a_newcomer(index: Index) -> None:
     stories = [make_story_about("", number, site=f"site{number % 2}", newcomer=IDA) for number in range(3)]
-    (one,) = compose_digest(index, *stories).newcomers
-    assert one.name == IDA
-    assert one.stories == 3
-    assert one.outlets == ("site0", "site1")
+    (newcomer,) = compose_digest(index, *stories).newcomers
+    assert newcomer.name == IDA
+    assert newcomer.stories == 3
+    assert newcomer.outlets == ("site0", "site1")
     assert compose_digest(index, is_known=lambda name: name == IDA).newcomers == ()
 
 
-def test_a_name_of_one_outlet_of_few_stories_or_of_days_before_is_no_newcomer(index: Index) -> None:
+def test_a_name_with_too_few_outlets_or_stories_or_with_earlier_stories_is_not_a_newcomer(index: Index) -> None:
     one_outlet = [make_story_about("", number, newcomer="Bram Osterley") for number in range(4)]
     few = [make_story_about("", number, site=f"site{number}", newcomer="Wrenna Foxglove") for number in range(2)]
     before = [make_story_about("", number, NOON - 3 * DAY, site=f"site{number}", newcomer=IDA) for number in range(3)]

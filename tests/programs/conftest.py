@@ -1,4 +1,4 @@
-"""The demo's stories."""
+"""An index with the demo's stories."""
 
 import os
 import shutil
@@ -13,15 +13,15 @@ from aggregator.demo.spiders.base import FIRST_PORT_VARIABLE
 from tests.support import forked
 from tests.support.ports import find_free_ports
 
-PLACES = {"INDEX": "embedded:var/index", "ARCHIVE_DIR": "var/archive", "DIGEST_DIR": "var/digests"}
+DATA_SETTINGS = {"INDEX": "embedded:var/index", "ARCHIVE_DIR": "var/archive", "DIGEST_DIR": "var/digests"}
 
 
 @pytest.fixture(scope="session")
-def crawled(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A folder with what a crawl of the demo's outlets stores."""
+def crawled_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A folder with the index and the archive from a crawl of the demo's outlets."""
     folder, port = tmp_path_factory.mktemp("demo"), find_free_ports(4)
     with DemoOutlets(datetime(2026, 12, 1, 12, tzinfo=UTC), port) as outlets:
-        settings = PLACES | {
+        settings = DATA_SETTINGS | {
             "SPIDER_MODULES": "aggregator.demo.spiders",
             "ALLOWED_PRIVATE_HOSTS": ",".join(outlets.addresses.values()),
             "DOWNLOAD_DELAY": "0",
@@ -36,12 +36,12 @@ def crawled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def demo(crawled: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder with the demo's stories, in which the test runs."""
-    shutil.copytree(crawled / "var", tmp_path / "var")
+def demo(crawled_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A copy of the crawled data, which is also the working directory."""
+    shutil.copytree(crawled_dir / "var", tmp_path / "var")
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("PYTHONPATH", str(forked.ROOT))
     monkeypatch.setenv("AGGREGATOR_PEOPLE_FILE", str(PEOPLE))
-    for name, value in PLACES.items():
+    for name, value in DATA_SETTINGS.items():
         monkeypatch.setenv(f"AGGREGATOR_{name}", value.replace("var/", f"{tmp_path}/var/"))
     return tmp_path

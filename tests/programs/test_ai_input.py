@@ -17,26 +17,26 @@ from tests.support.newsroom import make_full_story
 SENTENCE = "Odalys Merrowick denied on Friday that she had bought the marzipan factory beside the old lighthouse."
 
 
-def test_no_tool_gives_their_text(tmp_path: Path, small_gazetteer: None) -> None:
+def test_no_tool_returns_the_text_of_such_a_publisher(tmp_path: Path, small_gazetteer: None) -> None:
     config = Config.load().model_copy(update={"index": f"embedded:{tmp_path / 'index'}", "digest_dir": tmp_path})
-    stored = replace(
+    story = replace(
         make_full_story(), body=SENTENCE, mentions=(), attributions=(), evidence=Evidence("denial", SENTENCE)
     )
     with closing(open_index(config.index)) as index:
-        index.put([stored])
+        index.put([story])
         index.refresh()
 
-    def ask() -> list[str]:
+    def call_tools() -> list[str]:
         with NewsIndex(config) as news:
             tools = AssistantTools(news)
-            answers = tools.search(), tools.event(stored.id), tools.digest(f"{stored.published:%Y-%m-%d}")
-        return [json.dumps(answer) for answer in answers]
+            results = tools.search(), tools.event(story.id), tools.digest(f"{story.published:%Y-%m-%d}")
+        return [json.dumps(result) for result in results]
 
-    assert all("marzipan" in answer for answer in ask())
+    assert all("marzipan" in result for result in call_tools())
     signals = PublisherSignals()
-    signals.record_robots(stored.url, (ContentSignal(AI_INPUT, False),), stored.site)
+    signals.record_robots(story.url, (ContentSignal(AI_INPUT, False),), story.site)
     with closing(open_index(config.index)) as index:
         signals.save(index)
-    for answer in ask():
-        assert "marzipan" not in answer
-        assert stored.url in answer
+    for result in call_tools():
+        assert "marzipan" not in result
+        assert story.url in result

@@ -1,7 +1,8 @@
-"""What docs/python.md shows and says."""
+"""The Python API that docs/python.md describes."""
 
 import doctest
 import re
+import sys
 from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
@@ -18,68 +19,68 @@ from aggregator.index import open_index
 from aggregator.index.takedowns import Takedown, save_takedown
 from tests.support.forked import ROOT
 
-PAGE = "news/marlo-vance-mayor"
+STORY_PATH = "news/marlo-vance-mayor"
 
 
-def page(demo: Path) -> bytes:
-    """A page that the demo has fetched."""
+def read_archived_page(demo: Path) -> bytes:
+    """Return the HTML of a story from the demo's archive."""
     files = runs.list_files(demo / "var/archive", "done")
-    return next(one.body for path in files for one in runs.read_pages(path) if PAGE in one.url)
+    return next(page.body for path in files for page in runs.read_pages(path) if STORY_PATH in page.url)
 
 
 def test_the_examples_of_the_docs_work_as_written(demo: Path) -> None:
-    (demo / "page.html").write_bytes(page(demo))
+    (demo / "page.html").write_bytes(read_archived_page(demo))
     failed, tried = doctest.testfile(str(ROOT / "docs" / "python.md"), module_relative=False, report=True)
     assert tried > 10
     assert not failed
 
 
-def test_the_docs_name_each_of_the_ten_names() -> None:
-    told = (ROOT / "docs" / "python.md").read_text(encoding="utf-8").partition("\n## ")[0]
+def test_the_docs_list_all_ten_public_names() -> None:
+    introduction = (ROOT / "docs" / "python.md").read_text(encoding="utf-8").partition("\n## ")[0]
     names = set(aggregator.__all__) - {"__version__"}
     assert len(names) == 10
-    assert {word for word in re.findall(r"`(\w+)", told) if word in names} == names
+    assert {word for word in re.findall(r"`(\w+)", introduction) if word in names} == names
     assert all(getattr(aggregator, name).__doc__ for name in names)
     assert names <= set(dir(aggregator))
     assert not hasattr(aggregator, "nothing")
 
 
-def test_a_page_is_read_from_its_address(demo: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_read_fetches_a_url(demo: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with DemoOutlets(datetime(2026, 12, 1, tzinfo=UTC)) as outlets:
         monkeypatch.setenv("AGGREGATOR_ALLOWED_PRIVATE_HOSTS", outlets.addresses["glimmer"])
-        path = next(one.path for one in outlets.resources("glimmer") if "odessa-quill" in one.path)
+        path = next(resource.path for resource in outlets.resources("glimmer") if "odessa-quill" in resource.path)
         assert "Odessa Quill" in aggregator.read(outlets.url("glimmer", path)).title
         with pytest.raises(BadInput, match="could not be fetched: http 404"):
             aggregator.read(outlets.url("glimmer", "/nowhere/"))
 
 
-def test_what_is_no_story_is_refused_with_the_reason(demo: Path) -> None:
+def test_read_raises_for_a_non_story_or_a_missing_file(demo: Path) -> None:
     with pytest.raises(Drop):
         aggregator.read("<html><body><p>Too little.</p></body></html>")
     with pytest.raises(BadInput, match=r"'nowhere.html' cannot be read"):
         aggregator.read("nowhere.html")
 
 
-def test_an_index_says_what_it_does_not_have(demo: Path) -> None:
+def test_unknown_people_stories_and_events_raise_errors(demo: Path) -> None:
     with aggregator.open() as index:
         with pytest.raises(UnknownPerson, match="No celebrity called 'Nobody Atall' is known"):
             index.search(celebrity="Nobody Atall")
-        for which in ("https://nowhere.example/x", "x", "https://"):
+        for key in ("https://nowhere.example/x", "x", "https://"):
             with pytest.raises(aggregator.AggregatorError):
-                index.story(which)
+                index.story(key)
         with pytest.raises(BadInput, match="'x' is not in the index"):
             index.event("x")
 
 
-def test_a_search_goes_on_until_its_limit(demo: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_search_fetches_pages_until_it_reaches_the_limit(demo: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.programs.news.PAGE", 7)
     with aggregator.open() as index:
-        found = index.search(limit=20)
-        assert len({story.id for story in found}) == 20
-        assert len(index.search(limit=1000)) == found.total > 40
+        results = index.search(limit=20)
+        assert len({story.id for story in results}) == 20
+        assert len(index.search(limit=1000)) == results.total > 40
 
 
-def test_times_may_be_dates_of_python_and_a_limit_none(demo: Path) -> None:
+def test_a_search_accepts_date_objects_and_no_limit(demo: Path) -> None:
     with aggregator.open() as index:
         newest = max(story.published for story in index.search() if story.published)
         day = newest.date()
@@ -89,14 +90,14 @@ def test_times_may_be_dates_of_python_and_a_limit_none(demo: Path) -> None:
         assert f"{day:%B}" in index.digest(day)
 
 
-def test_a_card_shows_a_page_as_text(demo: Path) -> None:
+def test_the_notebook_representation_escapes_html(demo: Path) -> None:
     with aggregator.open() as index:
         (story,) = index.add({"title": "<script>alert(1)</script> wed", "url": "https://a.example/1"})
         assert "<script>" not in story._repr_html_()
         assert "&lt;script&gt;" in index.search("wed")._repr_html_()
 
 
-def test_a_data_frame_is_one_call_away_where_pandas_is(demo: Path) -> None:
+def test_frame_returns_a_pandas_data_frame(demo: Path) -> None:
     with aggregator.open() as index:
         table = aggregator.frame(index.search("Odessa Quill"))
         assert isinstance(table, pandas.DataFrame)
@@ -104,8 +105,8 @@ def test_a_data_frame_is_one_call_away_where_pandas_is(demo: Path) -> None:
         assert len(aggregator.frame(index.clusters())) > 5
 
 
-def test_without_pandas_it_is_said_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(__import__("sys").modules, "pandas", None)
+def test_missing_pandas_gives_an_install_hint(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "pandas", None)
     with pytest.raises(BadInput, match="pip install pandas"):
         aggregator.frame([])
 

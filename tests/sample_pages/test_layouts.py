@@ -1,4 +1,4 @@
-"""The written pages are read as well as the floors of `benchmarks/floors.toml` ask."""
+"""Extraction from the sample pages meets the floors in `benchmarks/floors.toml`."""
 
 import pytest
 
@@ -7,26 +7,26 @@ from tests.support.sample_pages import Extraction, SamplePage, extract_page, loa
 
 
 @pytest.fixture(scope="module")
-def outcomes() -> dict[str, tuple[SamplePage, Extraction]]:
-    return {one.id: (one, extract_page(one.page)) for one in load_sample_pages()}
+def extractions() -> dict[str, tuple[SamplePage, Extraction]]:
+    return {sample.id: (sample, extract_page(sample.page)) for sample in load_sample_pages()}
 
 
-def test_no_floor_has_fallen(outcomes: dict[str, tuple[SamplePage, Extraction]]) -> None:
-    assert Results(score_extractions(outcomes)).fallen("written") == []
+def test_extraction_scores_meet_their_floors(extractions: dict[str, tuple[SamplePage, Extraction]]) -> None:
+    assert Results(score_extractions(extractions)).missed_floors("written") == []
 
 
-def test_each_page_is_told_for_what_it_is(outcomes: dict[str, tuple[SamplePage, Extraction]]) -> None:
-    assert {id: found.kind for id, (_, found) in outcomes.items()} == {
-        id: truth.kind for id, (truth, _) in outcomes.items()
+def test_each_page_is_classified_correctly(extractions: dict[str, tuple[SamplePage, Extraction]]) -> None:
+    assert {id: extraction.kind for id, (_, extraction) in extractions.items()} == {
+        id: sample.kind for id, (sample, _) in extractions.items()
     }
 
 
-def test_no_story_loses_a_paragraph(outcomes: dict[str, tuple[SamplePage, Extraction]]) -> None:
+def test_no_story_loses_a_paragraph(extractions: dict[str, tuple[SamplePage, Extraction]]) -> None:
     lost = {
         id: paragraph[:60]
-        for id, (truth, found) in outcomes.items()
-        for paragraph in truth.body.split("\n\n")
-        if not found.story or paragraph not in found.story.body
-        if truth.kind == "story"
+        for id, (sample, extraction) in extractions.items()
+        for paragraph in sample.body.split("\n\n")
+        if not extraction.story or paragraph not in extraction.story.body
+        if sample.kind == "story"
     }
     assert lost == {}

@@ -1,7 +1,8 @@
-"""Pages in the markup of publishing systems, each with what it says: the files in `systems/`.
+"""Extraction from pages in the markup of common publishing systems. The cases are in `systems/`.
 
-text: a story of `stories.toml` or of the same file, for `$text`. image: empty if no picture is the story's.
-caption, credit: of that picture. charset: of the bytes. declared: what the server says of them.
+In a case, `text` names the story that replaces `$text`, from `stories.toml` or from the same file. `image`, `caption`
+and `credit` describe the story's picture; `image` is empty if there is none. `charset` is the page's encoding, and
+`declared` the charset in its Content-Type header.
 """
 
 import tomllib
@@ -18,33 +19,33 @@ from tests.support.sample_pages import DATA_DIR, FETCHED
 STORIES = tomllib.loads((DATA_DIR / "stories.toml").read_text(encoding="utf-8"))
 
 
-def pages() -> Iterator[Any]:
-    """Each page with the paragraphs of its story."""
+def load_cases() -> Iterator[Any]:
+    """Yield each case with the paragraphs of its story."""
     for file in sorted((DATA_DIR / "systems").glob("*.toml")):
-        told = tomllib.loads(file.read_text(encoding="utf-8"))
-        texts = {name: story["paragraphs"] for name, story in STORIES.items()} | told.get("texts", {})
-        for row in told["page"]:
-            yield pytest.param(row, texts[row["text"]], id=f"{file.stem}: {row['name']}")
+        cases = tomllib.loads(file.read_text(encoding="utf-8"))
+        texts = {name: story["paragraphs"] for name, story in STORIES.items()} | cases.get("texts", {})
+        for case in cases["page"]:
+            yield pytest.param(case, texts[case["text"]], id=f"{file.stem}: {case['name']}")
 
 
-@pytest.mark.parametrize(("row", "paragraphs"), list(pages()))
-def test_a_page_is_read_as_people_see_it(row: Mapping[str, Any], paragraphs: list[str]) -> None:
-    language = row.get("language") or STORIES[row["text"]]["language"]
+@pytest.mark.parametrize(("case", "paragraphs"), list(load_cases()))
+def test_the_expected_fields_and_all_paragraphs_are_extracted(case: Mapping[str, Any], paragraphs: list[str]) -> None:
+    language = case.get("language") or STORIES[case["text"]]["language"]
     text = "\n".join(f"<p>{paragraph}</p>" for paragraph in paragraphs)
-    markup = f'<!doctype html><html lang="{language}"><head>{row["markup"].replace("$text", text)}</body></html>'
-    headers = {"content-type": f"text/html; charset={row['declared']}"} if "declared" in row else {}
+    markup = f'<!doctype html><html lang="{language}"><head>{case["markup"].replace("$text", text)}</body></html>'
+    headers = {"content-type": f"text/html; charset={case['declared']}"} if "declared" in case else {}
     story = extract(
-        Reading.open(Page(row["url"], markup.encode(row.get("charset", "utf-8")), "", FETCHED, headers=headers))
+        Reading.open(Page(case["url"], markup.encode(case.get("charset", "utf-8")), "", FETCHED, headers=headers))
     )
-    picture = next((one for one in story.media if one.kind == "image"), None)
-    found = {
+    picture = next((media for media in story.media if media.kind == "image"), None)
+    actual = {
         "title": story.title,
         "authors": list(story.authors),
         "image": story.image or "",
         "caption": picture.caption if picture else "",
         "credit": picture.credit if picture else "",
     }
-    assert {name: value for name, value in found.items() if name in row} == {
-        name: row[name] for name in found if name in row
+    assert {name: value for name, value in actual.items() if name in case} == {
+        name: case[name] for name in actual if name in case
     }
     assert [paragraph for paragraph in paragraphs if paragraph not in story.body] == []

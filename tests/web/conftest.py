@@ -1,4 +1,4 @@
-"""The application over invented stories, asked without a network."""
+"""Fixtures for the web application: an index of sample stories, a client, a server and a browser."""
 
 import shutil
 from collections.abc import Iterator
@@ -13,7 +13,7 @@ from aggregator.people.gazetteer import loading
 from tests.support.skipping import skip_unless_ci
 from tests.support.web import add_stories, make_app, make_client, make_sample_stories, run_web_server
 
-ALONE = (  # a browser that asks for nothing but the pages; root has no sandbox
+CHROMIUM_ARGS = (  # no background traffic, and no sandbox because that doesn't work for root
     "--no-sandbox",
     "--disable-gpu",
     "--disable-quic",
@@ -25,47 +25,49 @@ ALONE = (  # a browser that asks for nothing but the pages; root has no sandbox
 
 
 @pytest.fixture(scope="session")
-def stocked(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    """An index with the stories; nobody writes to it."""
-    index = open_index(f"embedded:{tmp_path_factory.mktemp('stocked')}")
+def sample_index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
+    """An index of the sample stories. Tests must not write to it."""
+    index = open_index(f"embedded:{tmp_path_factory.mktemp('sample')}")
     add_stories(index, make_sample_stories())
     yield index
     index.close()
 
 
 @pytest.fixture(scope="session")
-def client(stocked: Index) -> TestClient:
-    """A client of the application over the stories."""
-    return make_client(make_app(stocked))
+def client(sample_index: Index) -> TestClient:
+    return make_client(make_app(sample_index))
 
 
 @pytest.fixture(scope="session")
-def address(stocked: Index) -> Iterator[str]:
-    """The address of a real server of the application over the stories."""
-    with run_web_server(stocked) as found:
-        yield found
+def server_url(sample_index: Index) -> Iterator[str]:
+    """The URL of a running server for the sample stories."""
+    with run_web_server(sample_index) as url:
+        yield url
 
 
 @pytest.fixture(scope="module")
 def chromium() -> Iterator[Browser]:
-    """The browser that is installed. It ends with its module: `asyncio.run` fails beside it."""
+    """The installed Chromium. Its scope is the module, because `asyncio.run` fails while Playwright is running."""
     program = next(filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None)
     if program is None:
-        skip_unless_ci("the pages are looked at in Chromium, and there is none on the PATH; install it (chromium)")
-    with sync_playwright() as playwright, playwright.chromium.launch(executable_path=program, args=ALONE) as browser:
+        skip_unless_ci("these tests need Chromium, which is not on the PATH; install the package chromium")
+    with (
+        sync_playwright() as playwright,
+        playwright.chromium.launch(executable_path=program, args=CHROMIUM_ARGS) as browser,
+    ):
         yield browser
 
 
 @pytest.fixture
-def nobody_shipped(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Nobody is known but a user's own people: to check all who are shipped takes longer than the tests."""
+def empty_gazetteer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Replace the built-in gazetteer with an empty one, because validating it takes longer than the tests."""
     folder = tmp_path / "shipped"
     folder.mkdir()
-    for name, line in (
+    for name, header in (
         ("people", "id,name,aliases,occupations,born,qid,fame,links"),
         ("couples", "name,people"),
         ("groups", "id,name,aliases,kind,members"),
         ("not_people", "name,kind"),
     ):
-        (folder / f"{name}.csv").write_text(f"{line}\n", encoding="utf-8")
+        (folder / f"{name}.csv").write_text(f"{header}\n", encoding="utf-8")
     monkeypatch.setattr(loading, "DATA", folder)

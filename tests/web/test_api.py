@@ -25,28 +25,28 @@ from tests.support.stories import unique_body
 from tests.support.web import API, END_OF_BODY, HOSTILE, add_stories, get_json, list_titles, make_app, make_client
 
 
-def test_a_name_in_the_words_is_told_and_can_be_switched_off(client: TestClient) -> None:
-    found = get_json(client, "/search", q="the merrow bakery")
-    (one,) = found["people"]
-    assert one["text"] == "the merrow"
-    assert [who["id"] for who in one["people"]] == ["odalys-merrowick"]
-    assert one["used"] is True
+def test_a_name_in_the_query_is_recognised_unless_that_is_switched_off(client: TestClient) -> None:
+    result = get_json(client, "/search", q="the merrow bakery")
+    (name,) = result["people"]
+    assert name["text"] == "the merrow"
+    assert [person["id"] for person in name["people"]] == ["odalys-merrowick"]
+    assert name["used"] is True
     assert get_json(client, "/search", q="the merrow bakery", off="the merrow")["people"] == []
     assert get_json(client, "/search", q="the merrow bakery", literal="true")["people"] == []
 
 
-def test_a_search_finds_by_words_and_says_where_they_stand(client: TestClient) -> None:
-    found = get_json(client, "/search", q="bakery")
-    assert found["total"] == 1
-    assert list_titles(found) == ["Odalys Merrowick opens a bakery"]
-    title = found["stories"][0]["title"]
+def test_a_search_returns_the_offsets_of_the_matched_words(client: TestClient) -> None:
+    result = get_json(client, "/search", q="bakery")
+    assert result["total"] == 1
+    assert list_titles(result) == ["Odalys Merrowick opens a bakery"]
+    title = result["stories"][0]["title"]
     assert [title["text"][start:end] for start, end in title["marks"]] == ["bakery"]
-    (excerpt,) = found["stories"][0]["excerpts"][:1]
+    (excerpt,) = result["stories"][0]["excerpts"][:1]
     assert [excerpt["text"][start:end] for start, end in excerpt["marks"]] == ["bakery"]
 
 
 @pytest.mark.parametrize(
-    ("asked", "total"),
+    ("parameters", "total"),
     [
         ({"celebrity": "The Merrow"}, 2),
         ({"celebrity": ["The Merrow", "Tavi B"]}, 1),
@@ -59,24 +59,24 @@ def test_a_search_finds_by_words_and_says_where_they_stand(client: TestClient) -
         ({}, 32),
     ],
 )
-def test_a_search_is_narrowed(client: TestClient, asked: dict[str, Any], total: int) -> None:
-    assert get_json(client, "/search", **asked)["total"] == total
+def test_filters_narrow_a_search(client: TestClient, parameters: dict[str, Any], total: int) -> None:
+    assert get_json(client, "/search", **parameters)["total"] == total
 
 
-def test_facets_have_people_by_name(client: TestClient) -> None:
+def test_facets_include_display_names(client: TestClient) -> None:
     facets = get_json(client, "/search", q="bakery", facets="true")["facets"]
     assert {"value": "odalys-merrowick", "name": "Odalys Merrowick", "stories": 1} in facets["celebrity"]
     assert facets["site"] == [{"value": "quaystreet", "name": "quaystreet", "stories": 1}]
     assert get_json(client, "/search", q="bakery")["facets"] is None
 
 
-def test_what_is_taken_otherwise_is_said(client: TestClient) -> None:
+def test_a_query_with_a_syntax_error_gets_a_note(client: TestClient) -> None:
     (note,) = get_json(client, "/search", q='"bakery')["notes"]
     assert "plain words" in note
 
 
-@pytest.mark.parametrize("asked", [{}, {"q": "day"}, {"q": "latest day", "sort": "relevance"}])
-def test_pages_stay_whole_while_stories_arrive(index: Index, asked: dict[str, Any]) -> None:
+@pytest.mark.parametrize("parameters", [{}, {"q": "day"}, {"q": "latest day", "sort": "relevance"}])
+def test_pagination_is_stable_while_new_stories_arrive(index: Index, parameters: dict[str, Any]) -> None:
     add_stories(
         index,
         [
@@ -85,7 +85,7 @@ def test_pages_stay_whole_while_stories_arrive(index: Index, asked: dict[str, An
         ],
     )
     client = make_client(make_app(index))
-    first = get_json(client, "/search", **asked, limit=4)
+    first = get_json(client, "/search", **parameters, limit=4)
     add_stories(
         index,
         [
@@ -95,25 +95,25 @@ def test_pages_stay_whole_while_stories_arrive(index: Index, asked: dict[str, An
             for n in range(5)
         ],
     )
-    second = get_json(client, "/search", **asked, limit=4, after=first["next"])
-    third = get_json(client, "/search", **asked, limit=4, after=second["next"])
+    second = get_json(client, "/search", **parameters, limit=4, after=first["next"])
+    third = get_json(client, "/search", **parameters, limit=4, after=second["next"])
     assert sorted(list_titles(first) + list_titles(second) + list_titles(third)) == [f"Day {n}" for n in range(9)]
     assert third["next"] is None
 
 
-def test_a_cursor_of_another_search_is_refused(client: TestClient) -> None:
+def test_an_invalid_cursor_or_that_of_another_search_is_rejected(client: TestClient) -> None:
     cursor = get_json(client, "/search", limit=1)["next"]
     assert "another search" in get_json(client, "/search", 400, q="race", after=cursor)["detail"]
     assert "not a cursor" in get_json(client, "/search", 400, after="x")["detail"]
 
 
-def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(client: TestClient) -> None:
-    key = get_json(client, "/search", q="bakery")["stories"][0]["id"]
-    answer = client.get(f"{API}/stories/{key}")
-    whole = answer.json()
-    assert END_OF_BODY not in answer.text
-    assert whole["body"] is None
-    (earlier,) = whole["revisions"]
+def test_a_story_has_revisions_duplicates_and_credits_but_no_full_text(client: TestClient) -> None:
+    story_id = get_json(client, "/search", q="bakery")["stories"][0]["id"]
+    response = client.get(f"{API}/stories/{story_id}")
+    detail = response.json()
+    assert END_OF_BODY not in response.text
+    assert detail["body"] is None
+    (earlier,) = detail["revisions"]
     assert earlier["number"] == 1
     assert earlier["kind"] == "silent"
     assert earlier["body"] is None
@@ -123,28 +123,30 @@ def test_a_story_has_its_revisions_copies_and_credits_but_not_its_whole_text(cli
         ("Merrowick opens", "new"),
         ("a bakery", "same"),
     ]
-    assert whole["story"]["marks"] == ["silent"]
-    assert [one["site"] for one in whole["copies"]] == ["harbourpost"]
-    assert whole["story"]["credits"][0]["outlet"] == "Harbour <Post>"
+    assert detail["story"]["marks"] == ["silent"]
+    assert [copy["site"] for copy in detail["copies"]] == ["harbourpost"]
+    assert detail["story"]["credits"][0]["outlet"] == "Harbour <Post>"
 
 
-def test_whole_texts_are_given_only_where_the_operator_says_so(stocked: Index) -> None:
-    client = make_client(make_app(stocked, web_full_text=True))
-    key = get_json(client, "/search", q="bakery")["stories"][0]["id"]
-    whole = get_json(client, f"/stories/{key}")
-    assert whole["body"].endswith("in another town.")
-    assert whole["revisions"][0]["body"].startswith("An earlier text.")
+def test_full_texts_are_returned_only_with_web_full_text(sample_index: Index) -> None:
+    client = make_client(make_app(sample_index, web_full_text=True))
+    story_id = get_json(client, "/search", q="bakery")["stories"][0]["id"]
+    detail = get_json(client, f"/stories/{story_id}")
+    assert detail["body"].endswith("in another town.")
+    assert detail["revisions"][0]["body"].startswith("An earlier text.")
     assert END_OF_BODY not in client.get(f"{API}/search?q=bakery").text
 
 
-def test_a_site_that_falls_silent_is_quiet(index: Index) -> None:
-    gone = [
+def test_a_site_without_recent_stories_has_the_status_quiet(index: Index) -> None:
+    old_stories = [
         make_full_story(f"g{n}", site="gone", body=unique_body(f"g{n}x"), published=NOON - timedelta(days=10 + n))
         for n in range(20)
     ]
-    add_stories(index, [*gone, make_full_story(published=NOON)])
+    add_stories(index, [*old_stories, make_full_story(published=NOON)])
     client = make_client(make_app(index))
-    assert [(one["name"], one["status"], one["last_day"], one["last_week"]) for one in get_json(client, "/sites")] == [
+    assert [
+        (site["name"], site["status"], site["last_day"], site["last_week"]) for site in get_json(client, "/sites")
+    ] == [
         ("gone", "quiet", 0, 0),
         ("quaystreet", "live", 1, 1),
     ]
@@ -153,7 +155,7 @@ def test_a_site_that_falls_silent_is_quiet(index: Index) -> None:
     assert health["quiet_sites"] == 1
 
 
-def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
+def test_a_digest_is_returned_by_date_and_invalid_dates_are_rejected(client: TestClient) -> None:
     digest = get_json(client, "/digests/2026-11-20")
     assert digest["stories"] == 3
     assert digest["duplicates"] == 1
@@ -163,7 +165,7 @@ def test_a_digest_is_that_of_its_day(client: TestClient) -> None:
     assert "out of range" in get_json(client, "/digests/9999-12-31", 400)["detail"]
 
 
-def test_names_are_completed(client: TestClient) -> None:
+def test_suggest_completes_people_events_and_sites(client: TestClient) -> None:
     (person,) = get_json(client, "/suggest", q="bright")["suggestions"]
     assert person["kind"] == "celebrity"
     assert person["text"] == "Tavian Brightwater"
@@ -195,31 +197,31 @@ def test_names_are_completed(client: TestClient) -> None:
         ("/celebrities/tavian-brightwater/timeline", {"unit": "hour", "since": "1999"}, 400),
     ],
 )
-def test_a_mistake_is_a_problem_in_a_sentence(
+def test_an_invalid_request_returns_problem_details(
     client: TestClient, path: str, parameters: dict[str, Any], status: int
 ) -> None:
-    answer = client.get(f"{API}{path}", params=parameters)
-    assert answer.status_code == status
-    assert answer.headers["content-type"] == "application/problem+json"
-    problem = answer.json()
+    response = client.get(f"{API}{path}", params=parameters)
+    assert response.status_code == status
+    assert response.headers["content-type"] == "application/problem+json"
+    problem = response.json()
     assert problem["status"] == status
     assert 5 < len(problem["detail"]) <= 500
 
 
 @pytest.mark.parametrize("path", ["/search", "/search/timeline", "/clusters", "/celebrities/tavian-brightwater/with"])
-def test_a_parameter_that_does_not_exist_is_refused_not_ignored(client: TestClient, path: str) -> None:
+def test_an_unknown_parameter_is_rejected(client: TestClient, path: str) -> None:
     detail = get_json(client, path, 422, query="bakery")["detail"]
     assert detail == "query: there is no such parameter; see /api/v1/openapi.json"
 
 
 def test_a_plus_before_a_time_zone_need_not_be_escaped(client: TestClient) -> None:
-    answers = [client.get(f"{API}/search?until=2026-11-20T13:00:00{sign}01:00") for sign in ("+", "%2B")]
-    assert [answer.status_code for answer in answers] == [200, 200]
-    assert answers[0].json()["total"] == answers[1].json()["total"]
+    responses = [client.get(f"{API}/search?until=2026-11-20T13:00:00{sign}01:00") for sign in ("+", "%2B")]
+    assert [response.status_code for response in responses] == [200, 200]
+    assert responses[0].json()["total"] == responses[1].json()["total"]
     assert TimeRangeParams(since="2026-11-20 13:00").since == "2026-11-20 13:00"
 
 
-def test_nothing_is_written_and_nothing_else_is_listened_to(client: TestClient) -> None:
+def test_search_rejects_methods_other_than_get(client: TestClient) -> None:
     for method in ("POST", "PUT", "PATCH", "DELETE"):
         assert client.request(method, f"{API}/search").status_code == 405
 
@@ -228,74 +230,76 @@ def test_nothing_is_written_and_nothing_else_is_listened_to(client: TestClient) 
     "text",
     [HOSTILE, "\x00\x02\x03", "(" * 500, "a* " * 300, '"' * 999, "NOT NOT", "\ud800".encode("utf-8", "surrogatepass")],
 )
-def test_a_hostile_query_is_answered(client: TestClient, text: Any) -> None:
+def test_a_malformed_query_causes_no_server_error(client: TestClient, text: Any) -> None:
     for field in ("q", "author", "site"):
         assert client.get(f"{API}/search", params={field: text}).status_code in (200, 422)
     assert client.get(f"{API}/suggest", params={"q": text}).status_code in (200, 422)
 
 
-def test_an_index_that_does_not_answer_is_503_without_its_address(
-    stocked: Index, monkeypatch: pytest.MonkeyPatch
+def test_an_unavailable_index_returns_503_without_revealing_its_url(
+    sample_index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def gone(_: Search) -> IndexResponse:
+    def raise_unavailable(_: Search) -> IndexResponse:
         raise IndexUnavailable("Elasticsearch at https://inside.example:9200 cannot be reached")
 
-    monkeypatch.setattr(stocked, "search", gone)
+    monkeypatch.setattr(sample_index, "search", raise_unavailable)
     for path in (f"{API}/search", "/search"):
-        answer = make_client(make_app(stocked)).get(path)
-        assert answer.status_code == 503
-        assert answer.headers["retry-after"] == "30"
-        assert "inside.example" not in answer.text
+        response = make_client(make_app(sample_index)).get(path)
+        assert response.status_code == 503
+        assert response.headers["retry-after"] == "30"
+        assert "inside.example" not in response.text
 
 
-def test_what_nobody_foresaw_is_a_problem_that_tells_nothing(stocked: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    def broken(_: Search) -> IndexResponse:
+def test_an_unexpected_error_returns_500_without_details(sample_index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
+    def raise_unexpected(_: Search) -> IndexResponse:
         raise ZeroDivisionError("a secret")
 
-    monkeypatch.setattr(stocked, "search", broken)
-    answer = make_client(make_app(stocked)).get(f"{API}/search")
-    assert answer.status_code == 500
-    assert answer.headers["content-type"] == "application/problem+json"
-    assert "secret" not in answer.text
-    assert answer.headers["content-security-policy"]
+    monkeypatch.setattr(sample_index, "search", raise_unexpected)
+    response = make_client(make_app(sample_index)).get(f"{API}/search")
+    assert response.status_code == 500
+    assert response.headers["content-type"] == "application/problem+json"
+    assert "secret" not in response.text
+    assert response.headers["content-security-policy"]
 
 
-def test_a_search_says_why_a_story_was_found_if_asked(client: TestClient) -> None:
+def test_explain_returns_the_score_of_each_term(client: TestClient) -> None:
     best = get_json(client, "/search", q="the merrow bakery", explain=True)["stories"][0]
     assert set(best["why"]) > {"Odalys Merrowick", "bakery"}
     assert min(best["why"].values()) > 0
     assert get_json(client, "/search", q="bakery")["stories"][0]["why"] is None
 
 
-def test_a_search_is_counted_over_time(client: TestClient) -> None:
-    asked: dict[str, Any] = {"q": "race", "since": "2026-11-10", "until": "2026-11-12", "timezone": "Asia/Tokyo"}
-    told = get_json(client, "/search/timeline", **asked)
-    assert told["unit"] == "day"
-    assert told["timezone"] == "Asia/Tokyo"
-    assert [one["stories"] for one in told["periods"]] == [1, 1, 1]
-    assert [one["stories"] for one in get_json(client, "/search/timeline", **asked, unit="week")["periods"]] == [3]
-    assert sum(one["stories"] for one in get_json(client, "/search/timeline", q="zeppelin")["periods"]) == 0
+def test_the_timeline_counts_matches_per_period(client: TestClient) -> None:
+    parameters: dict[str, Any] = {"q": "race", "since": "2026-11-10", "until": "2026-11-12", "timezone": "Asia/Tokyo"}
+    timeline = get_json(client, "/search/timeline", **parameters)
+    assert timeline["unit"] == "day"
+    assert timeline["timezone"] == "Asia/Tokyo"
+    assert [period["stories"] for period in timeline["periods"]] == [1, 1, 1]
+    assert [
+        period["stories"] for period in get_json(client, "/search/timeline", **parameters, unit="week")["periods"]
+    ] == [3]
+    assert sum(period["stories"] for period in get_json(client, "/search/timeline", q="zeppelin")["periods"]) == 0
 
 
 def test_every_endpoint_is_described_with_an_example(client: TestClient) -> None:
-    described = client.get(f"{API}/openapi.json").json()
-    for path, methods in described["paths"].items():
-        for method, told in methods.items():
-            if "200" in told["responses"] and not path.startswith("/feeds/"):
-                assert told["responses"]["200"]["content"]["application/json"]["example"], path
+    schema = client.get(f"{API}/openapi.json").json()
+    for path, methods in schema["paths"].items():
+        for method, operation in methods.items():
+            if "200" in operation["responses"] and not path.startswith("/feeds/"):
+                assert operation["responses"]["200"]["content"]["application/json"]["example"], path
             if method != "get":
-                assert told["security"]
-                assert {"401", "403"} <= told["responses"].keys()
-    assert len(described["paths"]) > 15
+                assert operation["security"]
+                assert {"401", "403"} <= operation["responses"].keys()
+    assert len(schema["paths"]) > 15
 
 
-def test_the_description_names_the_key_as_openapi_allows(client: TestClient) -> None:
+def test_the_security_scheme_has_a_valid_openapi_name(client: TestClient) -> None:
     (name,) = client.get(f"{API}/openapi.json").json()["components"]["securitySchemes"]
     assert re.fullmatch(r"[A-Za-z0-9._-]+", name)
 
 
 @pytest.mark.parametrize(
-    ("name", "kind"),
+    ("name", "model"),
     [
         ("search", StoryPage),
         ("story", StoryDetail),
@@ -312,7 +316,7 @@ def test_the_description_names_the_key_as_openapi_allows(client: TestClient) -> 
         ("watches", tuple[WatchDetail, ...]),
     ],
 )
-def test_an_example_is_what_an_answer_is(name: str, kind: type[Any]) -> None:
-    adapter = TypeAdapter(kind)
+def test_each_example_matches_its_response_model(name: str, model: type[Any]) -> None:
+    adapter = TypeAdapter(model)
     example = EXAMPLES[name]
     assert adapter.dump_python(adapter.validate_python(example), mode="json", exclude_unset=True) == example

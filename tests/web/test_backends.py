@@ -1,4 +1,4 @@
-"""The same answers over either index."""
+"""Both index backends give the same responses."""
 
 import re
 from uuid import uuid4
@@ -32,19 +32,19 @@ PATHS = (
 )
 
 
-def alike(text: str) -> str:
-    """An answer without what each backend has of its own: cursors, and what is behind four digits of a score."""
+def normalise(text: str) -> str:
+    """Remove cursors and scores, which differ between backends."""
     return re.sub(r'"next":"[^"]+"|after=[\w.%-]+|"score":[\d.]+', "", text)
 
 
 @pytest.mark.elasticsearch
-def test_both_backends_answer_alike(stocked: Index, elasticsearch: str) -> None:
-    with temporary_server_index(elasticsearch, f"web-{uuid4().hex[:8]}") as address:
-        index = open_index(address)
+def test_both_backends_give_the_same_responses(sample_index: Index, elasticsearch: str) -> None:
+    with temporary_server_index(elasticsearch, f"web-{uuid4().hex[:8]}") as url:
+        index = open_index(url)
         add_stories(index, make_sample_stories())
-        here, there = (make_client(make_app(one)) for one in (stocked, index))
+        embedded, remote = (make_client(make_app(backend)) for backend in (sample_index, index))
         for path in PATHS:
-            answer = here.get(path)
-            assert answer.status_code == 200
-            assert alike(there.get(path).text) == alike(answer.text), path
+            response = embedded.get(path)
+            assert response.status_code == 200
+            assert normalise(remote.get(path).text) == normalise(response.text), path
         index.close()

@@ -1,4 +1,4 @@
-"""What the API tells of people."""
+"""The celebrity routes of the API."""
 
 from starlette.testclient import TestClient
 
@@ -13,20 +13,20 @@ def test_celebrities_are_found_by_any_name(client: TestClient) -> None:
     assert merrow["id"] == "odalys-merrowick"
     assert merrow["stories"] == 2
     assert merrow["born"] == 1991
-    assert [(one["id"], one["kind"]) for one in merrow["related"]] == [("tavian-brightwater", "spouse")]
-    assert [one["id"] for one in get_json(client, "/celebrities", name="Odavian")] == [
+    assert [(person["id"], person["kind"]) for person in merrow["related"]] == [("tavian-brightwater", "spouse")]
+    assert [person["id"] for person in get_json(client, "/celebrities", name="Odavian")] == [
         "odalys-merrowick",
         "tavian-brightwater",
     ]
     assert "did you mean Odalys Merrowick" in get_json(client, "/celebrities", 404, name="Odalis Merowick")["detail"]
 
 
-def test_a_celebrity_has_a_timeline_in_any_zone(client: TestClient) -> None:
+def test_a_timeline_can_be_requested_in_any_time_zone(client: TestClient) -> None:
     path = "/celebrities/tavian-brightwater/timeline"
     days = get_json(client, path)
-    assert [one["stories"] for one in days["periods"]] == [1] * 30
+    assert [period["stories"] for period in days["periods"]] == [1] * 30
     weeks = get_json(client, path, unit="week", since="2026-11-09", until="2026-11-20", timezone="Asia/Tokyo")
-    assert [(one["start"], one["stories"]) for one in weeks["periods"]] == [
+    assert [(period["start"], period["stories"]) for period in weeks["periods"]] == [
         ("2026-11-09T00:00:00+09:00", 7),
         ("2026-11-16T00:00:00+09:00", 5),
     ]
@@ -34,7 +34,7 @@ def test_a_celebrity_has_a_timeline_in_any_zone(client: TestClient) -> None:
     assert "not a time zone" in get_json(client, path, 400, timezone="../../etc/passwd")["detail"]
 
 
-def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
+def test_a_celebrity_has_related_people_terms_and_stories(client: TestClient) -> None:
     (hostile, tavian) = get_json(client, "/celebrities/odalys-merrowick/with")
     assert tavian["name"] == "Tavian Brightwater"
     assert tavian["stories"] == 1
@@ -48,12 +48,12 @@ def test_a_celebrity_has_company_words_and_stories(client: TestClient) -> None:
     assert "search by name" in get_json(client, "/celebrities/nobody", 404)["detail"]
 
 
-def test_who_trends_is_told(index: Index) -> None:
+def test_a_person_with_many_new_stories_is_trending(index: Index) -> None:
     add_stories(
         index,
         [make_full_story(f"s{n}", title=f"Day {n}", body=unique_body(f"s{n}x"), people=[TAVIAN]) for n in range(8)],
     )
-    (one,) = get_json(make_client(make_app(index)), "/celebrities/trending")
-    assert one["name"] == "Tavian Brightwater"
-    assert one["stories"] == 8
-    assert one["before"] == 0
+    (person,) = get_json(make_client(make_app(index)), "/celebrities/trending")
+    assert person["name"] == "Tavian Brightwater"
+    assert person["stories"] == 8
+    assert person["before"] == 0

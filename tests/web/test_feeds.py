@@ -13,9 +13,9 @@ from tests.support.web import END_OF_BODY, HOSTILE, add_stories, make_app, make_
 
 @pytest.mark.parametrize("form", ["atom", "rss"])
 def test_a_feed_has_the_newest_stories_with_an_excerpt_and_the_outlets_link(client: TestClient, form: str) -> None:
-    answer = client.get(f"/feeds/celebrities/odalys-merrowick.{form}")
-    assert answer.headers["content-type"] == f"application/{form}+xml; charset=utf-8"
-    feed = feedparser.parse(answer.content)
+    response = client.get(f"/feeds/celebrities/odalys-merrowick.{form}")
+    assert response.headers["content-type"] == f"application/{form}+xml; charset=utf-8"
+    feed = feedparser.parse(response.content)
     assert not feed.bozo
     assert feed.feed.title == "Odalys Merrowick · celebrity news"
     hostile, bakery = feed.entries
@@ -25,14 +25,14 @@ def test_a_feed_has_the_newest_stories_with_an_excerpt_and_the_outlets_link(clie
     assert bakery.summary.startswith("Odalys Merrowick opened a small bakery")
     assert bakery.id.startswith("urn:celebrity-aggregator:story:")
     assert bakery.published_parsed[:5] == (2026, 11, 20, 12, 0)
-    assert "<script>" not in answer.text
-    assert END_OF_BODY not in answer.text
+    assert "<script>" not in response.text
+    assert END_OF_BODY not in response.text
 
 
-def test_a_search_is_a_json_feed(client: TestClient) -> None:
-    answer = client.get("/feeds/search.json?q=race&since=2026-11-18&sort=relevance")
-    assert answer.headers["content-type"] == "application/feed+json; charset=utf-8"
-    feed = answer.json()
+def test_a_search_is_available_as_a_json_feed(client: TestClient) -> None:
+    response = client.get("/feeds/search.json?q=race&since=2026-11-18&sort=relevance")
+    assert response.headers["content-type"] == "application/feed+json; charset=utf-8"
+    feed = response.json()
     assert feed["version"] == "https://jsonfeed.org/version/1.1"
     assert [item["title"] for item in feed["items"]] == ["Day 1 of the boat race", "Day 2 of the boat race"]
     assert feed["home_page_url"] == "http://testserver/search?q=race&since=2026-11-18&sort=relevance"
@@ -41,16 +41,16 @@ def test_a_search_is_a_json_feed(client: TestClient) -> None:
 
 @pytest.mark.parametrize("path", ["/feeds/search.{}?q=race", "/feeds/search.{}?q=zeppelin"])
 @pytest.mark.parametrize("form", ["atom", "rss", "json"])
-def test_a_feed_that_did_not_change_is_not_sent_again(client: TestClient, path: str, form: str) -> None:
-    first = client.get(path.format(form)).headers
+def test_an_unchanged_feed_returns_304(client: TestClient, path: str, form: str) -> None:
+    headers = client.get(path.format(form)).headers
     with time_machine.travel(timedelta(hours=1)):
-        for asked in ({"If-None-Match": first["etag"]}, {"If-Modified-Since": first["last-modified"]}):
-            assert client.get(path.format(form), headers=asked).status_code == 304
+        for validators in ({"If-None-Match": headers["etag"]}, {"If-Modified-Since": headers["last-modified"]}):
+            assert client.get(path.format(form), headers=validators).status_code == 304
 
 
-@pytest.mark.parametrize("asked", ["Thu, 19 Nov 2026 12:00:00 GMT", "yesterday", "Thu, 19 Nov 2026 12:00:00 -0000"])
-def test_a_feed_that_is_newer_than_the_date_that_was_asked_for_is_sent(client: TestClient, asked: str) -> None:
-    assert client.get("/feeds/search.atom", headers={"If-Modified-Since": asked}).status_code == 200
+@pytest.mark.parametrize("date", ["Thu, 19 Nov 2026 12:00:00 GMT", "yesterday", "Thu, 19 Nov 2026 12:00:00 -0000"])
+def test_an_older_or_invalid_if_modified_since_returns_the_feed(client: TestClient, date: str) -> None:
+    assert client.get("/feeds/search.atom", headers={"If-Modified-Since": date}).status_code == 200
 
 
 @pytest.mark.parametrize("form", ["atom", "rss", "json"])
@@ -61,29 +61,29 @@ def test_a_feed_names_the_outlet_and_links_to_the_picture(index: Index, form: st
     assert "https://cdn.example/boat.webp" in text
 
 
-def test_a_feed_links_to_the_outer_address_of_the_pages(stocked: Index) -> None:
-    client = make_client(make_app(stocked, web_address="https://news.example/stars/"))
+def test_feed_links_use_the_web_address_setting(sample_index: Index) -> None:
+    client = make_client(make_app(sample_index, web_address="https://news.example/stars/"))
     feed = client.get("/feeds/search.json?q=race").json()
     assert feed["home_page_url"] == "https://news.example/stars/search?q=race"
     assert feed["feed_url"] == "https://news.example/stars/feeds/search.json?q=race"
 
 
 @pytest.mark.parametrize("form", ["atom", "rss", "json"])
-def test_what_no_feed_may_hold_is_left_out(index: Index, form: str) -> None:
+def test_control_characters_are_removed_from_feeds(index: Index, form: str) -> None:
     add_stories(
         index,
         [make_full_story("odd", title="A\x00 bell\x07 \u202eturned \ufffe", authors=["\x1b[31mRed"], published=None)],
     )
-    answer = make_client(make_app(index)).get(f"/feeds/search.{form}")
-    assert answer.status_code == 200
-    assert not set(answer.text) & {"\x00", "\x07", "\x1b", "\u202e"}
+    response = make_client(make_app(index)).get(f"/feeds/search.{form}")
+    assert response.status_code == 200
+    assert not set(response.text) & {"\x00", "\x07", "\x1b", "\u202e"}
     if form != "json":
-        assert not feedparser.parse(answer.content).bozo
+        assert not feedparser.parse(response.content).bozo
 
 
-def test_an_empty_search_is_an_empty_feed_and_a_mistake_a_problem(client: TestClient) -> None:
+def test_a_search_without_results_is_an_empty_feed_and_an_invalid_path_an_error(client: TestClient) -> None:
     assert feedparser.parse(client.get("/feeds/search.atom?q=zeppelin").content).entries == []
     for path, status in (("/feeds/celebrities/nobody.rss", 404), ("/feeds/search.pdf", 422)):
-        answer = client.get(path)
-        assert answer.status_code == status
-        assert answer.headers["content-type"] == "application/problem+json"
+        response = client.get(path)
+        assert response.status_code == status
+        assert response.headers["content-type"] == "application/problem+json"

@@ -1,4 +1,4 @@
-"""What a reader marks, and what the pages make of it."""
+"""A reader's stars, follows, mutes and read marks, and their effect on the pages."""
 
 import re
 from collections.abc import Iterator
@@ -40,7 +40,7 @@ PLAIN = make_full_story("plain", title="A quiet day", body=unique_body("quiet"),
 
 
 @pytest.fixture(scope="module")
-def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def index_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The folder of an index with three events."""
     folder = tmp_path_factory.mktemp("read")
     fill_index(folder, [replace(BAKERY, people=(ODALYS,)), RACE, PLAIN])
@@ -48,35 +48,34 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def paper(filled: Path, tmp_path: Path) -> Iterator[Index]:
-    """The same, for one test."""
-    with open_index_copy(filled, tmp_path / "paper") as index:
+def filled_index(index_dir: Path, tmp_path: Path) -> Iterator[Index]:
+    """A copy of that index for a single test."""
+    with open_index_copy(index_dir, tmp_path / "paper") as index:
         yield index
 
 
 @pytest.fixture
-def client(paper: Index) -> TestClient:
-    """A reader of it."""
-    return make_client(make_app(paper))
+def client(filled_index: Index) -> TestClient:
+    return make_client(make_app(filled_index))
 
 
-def press(client: TestClient, page: str, words: str) -> None:
-    """Press the first button on a page that has these words, as a browser without scripts does."""
-    found = next(one for one in get_page(client, page).cssselect("form button") if words in get_text(one))
-    form = next(one for one in found.iterancestors("form"))
-    fields = [(one.get("name"), one.get("value")) for one in form.cssselect("input[type=hidden]")]
-    if found.get("name"):
-        fields.append((found.get("name"), found.get("value")))
-    answer = client.post(
+def press(client: TestClient, path: str, label: str) -> None:
+    """Submit the first button whose text contains the label, as a browser without JavaScript would."""
+    button = next(button for button in get_page(client, path).cssselect("form button") if label in get_text(button))
+    form = next(button.iterancestors("form"))
+    fields = [(field.get("name"), field.get("value")) for field in form.cssselect("input[type=hidden]")]
+    if button.get("name"):
+        fields.append((button.get("name"), button.get("value")))
+    response = client.post(
         form.get("action"),
         content=urlencode(fields),
-        headers={"Referer": f"http://testserver{page}", "Content-Type": "application/x-www-form-urlencoded"},
+        headers={"Referer": f"http://testserver{path}", "Content-Type": "application/x-www-form-urlencoded"},
     )
-    assert answer.status_code == 303, answer.text
-    assert answer.headers["location"].partition("#")[0] == page
+    assert response.status_code == 303, response.text
+    assert response.headers["location"].partition("#")[0] == path
 
 
-def test_a_star_is_kept_and_taken_away_again(client: TestClient) -> None:
+def test_an_event_can_be_starred_and_unstarred(client: TestClient) -> None:
     press(client, "/", f"Star: {BAKERY.title}")
     starred = get_page(client, "/?show=starred")
     assert list_headlines(starred) == [BAKERY.title]
@@ -85,13 +84,13 @@ def test_a_star_is_kept_and_taken_away_again(client: TestClient) -> None:
     assert list_headlines(get_page(client, "/?show=starred")) == []
 
 
-def test_who_only_reads_gets_no_cookie_and_is_not_noted(client: TestClient, paper: Index) -> None:
+def test_a_reader_who_marks_nothing_gets_no_cookie_and_is_not_stored(client: TestClient, filled_index: Index) -> None:
     for path in ("/", f"/clusters/{BAKERY.id}", f"/stories/{BAKERY.id}"):
         assert "set-cookie" not in client.get(path).headers
-    assert paper.list_entries(KIND) == ()
+    assert filled_index.list_entries(KIND) == ()
 
 
-def test_an_event_that_was_opened_is_read(client: TestClient) -> None:
+def test_opening_a_story_marks_its_event_as_read_but_prefetching_does_not(client: TestClient) -> None:
     press(client, "/", "Star: A quiet day")
     client.get(f"/stories/{BAKERY.id}", headers={"Sec-Purpose": "prefetch"})
     assert not get_page(client, "/").cssselect("article.read")
@@ -106,7 +105,7 @@ def test_all_events_of_a_page_are_marked_as_read_at_once(client: TestClient) -> 
     assert len(list_headlines(get_page(client, "/"))) == 3
 
 
-def test_what_is_muted_or_hidden_is_gone_until_it_is_shown_again(client: TestClient) -> None:
+def test_muted_and_hidden_items_disappear_until_they_are_restored(client: TestClient) -> None:
     press(client, "/", "Hide harbourpost")
     assert RACE.title not in list_headlines(get_page(client, "/"))
     press(client, "/", "Show harbourpost again")
@@ -118,38 +117,38 @@ def test_what_is_muted_or_hidden_is_gone_until_it_is_shown_again(client: TestCli
     assert len(list_headlines(get_page(client, "/"))) == 2
 
 
-def test_people_who_are_followed_are_marked_and_have_a_view(client: TestClient) -> None:
+def test_followed_people_are_highlighted_and_can_be_filtered_by(client: TestClient) -> None:
     press(client, "/celebrities/odalys-merrowick", "Follow")
     page = get_page(client, "/?show=follows")
     assert list_headlines(page) == [BAKERY.title]
-    assert [get_text(one) for one in page.cssselect(".mine")] == ["Odalys Merrowick"]
+    assert [get_text(item) for item in page.cssselect(".mine")] == ["Odalys Merrowick"]
 
 
-def test_people_who_are_followed_stand_on_the_first_page_with_what_is_new(index: Index) -> None:
+def test_the_front_page_counts_new_stories_for_each_followed_person(index: Index) -> None:
     now = [NOW]
     add_stories(index, [replace(BAKERY, people=(ODALYS,)), replace(RACE, published=NOW.now - timedelta(days=3))])
     client = make_client(make_app_from_context(AppContext(Config.load(), index, make_web_gazetteer(), lambda: now[0])))
     for person in ("odalys-merrowick", "tavian-brightwater"):
         press(client, f"/celebrities/{person}", "Follow")
 
-    def followed() -> list[str]:
-        return [get_text(one) for one in get_page(client, "/").xpath("//section[@aria-labelledby='follow']//li")]
+    def list_followed() -> list[str]:
+        return [get_text(item) for item in get_page(client, "/").xpath("//section[@aria-labelledby='follow']//li")]
 
-    assert followed() == ["Odalys Merrowick 1 new story", "Tavian Brightwater nothing new"]
+    assert list_followed() == ["Odalys Merrowick 1 new story", "Tavian Brightwater nothing new"]
     press(client, "/", "Mark these as read")
     now[0] = replace(NOW, now=NOW.now + timedelta(hours=1))
-    assert followed()[0] == "Odalys Merrowick nothing new"
+    assert list_followed()[0] == "Odalys Merrowick nothing new"
 
 
-def test_another_reader_sees_nothing_of_it(client: TestClient, paper: Index) -> None:
+def test_marks_are_private_to_their_reader(client: TestClient, filled_index: Index) -> None:
     press(client, "/", "Star: A quiet day")
-    answer = client.get("/")
-    assert answer.headers["cache-control"] == "private, no-cache"
-    assert "Cookie" in answer.headers["vary"]
-    other = make_client(make_app(paper))
-    assert list_headlines(get_page(other, "/?show=starred")) == []
+    response = client.get("/")
+    assert response.headers["cache-control"] == "private, no-cache"
+    assert "Cookie" in response.headers["vary"]
+    second_reader = make_client(make_app(filled_index))
+    assert list_headlines(get_page(second_reader, "/?show=starred")) == []
     token = client.cookies["reader"]
-    assert token not in str(paper.list_entries(KIND))
+    assert token not in str(filled_index.list_entries(KIND))
 
 
 @pytest.mark.parametrize(
@@ -161,36 +160,36 @@ def test_another_reader_sees_nothing_of_it(client: TestClient, paper: Index) -> 
         ({"Sec-Fetch-Site": "same-origin", "Origin": "https://outer.example"}, 303),
     ],
 )
-def test_a_form_of_another_site_changes_nothing(client: TestClient, headers: dict[str, str], status: int) -> None:
-    answer = client.post("/reader", content="starred=%2Babc", headers=headers)
-    assert answer.status_code == status
-    assert ("set-cookie" in answer.headers) is (status == 303)
+def test_a_cross_site_form_is_rejected(client: TestClient, headers: dict[str, str], status: int) -> None:
+    response = client.post("/reader", content="starred=%2Babc", headers=headers)
+    assert response.status_code == status
+    assert ("set-cookie" in response.headers) is (status == 303)
 
 
 @pytest.mark.parametrize("body", ["starred=abc", "nothing=%2Babc", "starred=%2B<script>", "starred=%2B" + "a" * 101])
-def test_what_is_no_change_is_refused(client: TestClient, body: str) -> None:
+def test_an_invalid_change_returns_400(client: TestClient, body: str) -> None:
     assert client.post("/reader", content=body).status_code == 400
 
 
-def test_the_way_back_stays_on_this_server(client: TestClient) -> None:
+def test_the_redirect_after_a_change_stays_on_this_server(client: TestClient) -> None:
     for referer in ("http://testserver//other.example/a", "https://other.example//other.example", "nonsense", ""):
-        answer = client.post("/reader", content="starred=%2Babc", headers={"Referer": referer})
-        assert re.match(r"/(?!/)", answer.headers["location"]), referer
+        response = client.post("/reader", content="starred=%2Babc", headers={"Referer": referer})
+        assert re.match(r"/(?!/)", response.headers["location"]), referer
 
 
-def test_a_list_keeps_its_latest_values_and_old_readers_are_forgotten(client: TestClient, paper: Index) -> None:
-    many = "&".join(f"read=%2B{'a' * 28}{n:04}" for n in range(MAX_LENGTHS["read"] + 5))
-    for part in (many[:14_000].rpartition("&")[0], many[14_000:].partition("&")[2]):
+def test_lists_keep_their_latest_values_and_inactive_readers_expire(client: TestClient, filled_index: Index) -> None:
+    form_data = "&".join(f"read=%2B{'a' * 28}{n:04}" for n in range(MAX_LENGTHS["read"] + 5))
+    for part in (form_data[:14_000].rpartition("&")[0], form_data[14_000:].partition("&")[2]):
         assert client.post("/reader", content=part).status_code == 303
-    (entry,) = paper.list_entries(KIND)
+    (entry,) = filled_index.list_entries(KIND)
     assert len(entry.value["read"]) <= MAX_LENGTHS["read"]
     assert entry.value["read"][-1].endswith(f"{MAX_LENGTHS['read'] + 4:04}")
     today = date.fromisoformat(entry.value["used"])
-    assert delete_expired(paper, today) == 0
-    assert delete_expired(paper, today + readers.EXPIRY + timedelta(days=1)) == 1
+    assert delete_expired(filled_index, today) == 0
+    assert delete_expired(filled_index, today + readers.EXPIRY + timedelta(days=1)) == 1
 
 
-def test_an_event_in_which_something_is_new_since_it_was_read_is_unread_again(index: Index) -> None:
+def test_a_read_event_becomes_unread_after_a_correction(index: Index) -> None:
     now = [NOW]
     add_stories(index, [replace(BAKERY, people=(ODALYS,)), PLAIN])
     client = make_client(make_app_from_context(AppContext(Config.load(), index, make_web_gazetteer(), lambda: now[0])))
@@ -208,7 +207,7 @@ def test_an_event_in_which_something_is_new_since_it_was_read_is_unread_again(in
     assert not get_page(client, "/").cssselect(".update")
 
 
-def test_a_search_that_is_followed_is_on_the_first_page_with_what_it_found_lately(client: TestClient) -> None:
+def test_a_followed_search_is_on_the_front_page_with_its_recent_count(client: TestClient) -> None:
     press(client, "/search?q=bakery+or+boat&language=en", "Follow on the front page")
     (search,) = get_page(client, "/").cssselect('section[aria-labelledby="searches"] li')
     assert get_text(search) == "bakery or boat, English 1 story in the last day"
@@ -217,7 +216,7 @@ def test_a_search_that_is_followed_is_on_the_first_page_with_what_it_found_latel
     assert not get_page(client, "/").cssselect('section[aria-labelledby="searches"]')
 
 
-def test_an_event_is_followed_by_its_headline_and_found_by_a_feed_of_its_name(client: TestClient) -> None:
+def test_a_followed_event_and_its_feed_are_named_after_its_headline(client: TestClient) -> None:
     press(client, f"/clusters/{BAKERY.id}", "Follow on the front page")
     (event,) = get_page(client, "/").cssselect('section[aria-labelledby="searches"] li')
     assert get_text(event) == f"{BAKERY.title} 1 story in the last day"
@@ -226,7 +225,7 @@ def test_an_event_is_followed_by_its_headline_and_found_by_a_feed_of_its_name(cl
     assert f"<title>{BAKERY.title} · celebrity news</title>" in client.get(feed).text
 
 
-def test_the_first_page_says_what_began_since_an_event_was_read(index: Index) -> None:
+def test_the_front_page_counts_the_events_since_the_last_read(index: Index) -> None:
     now = [NOW]
     add_stories(index, [BAKERY])
     client = make_client(make_app_from_context(AppContext(Config.load(), index, make_web_gazetteer(), lambda: now[0])))

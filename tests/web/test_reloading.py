@@ -2,6 +2,7 @@ import logging
 import os
 from dataclasses import replace
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -15,98 +16,102 @@ from aggregator.web.reloading import ContextReloader
 from tests.support.web import make_app, make_web_gazetteer
 
 
-class Files:
-    """Who is known, as if read from the files; how often they were read."""
+class FakeLoader:
+    """Stands in for the function that loads the gazetteer, and counts its calls."""
 
     def __init__(self) -> None:
         self.gazetteer = make_web_gazetteer()
-        self.reads = 0
-        self.fault = ""
+        self.calls = 0
+        self.error = ""
 
     def load(self, _: Path) -> Gazetteer:
-        self.reads += 1
-        if self.fault:
-            raise BadGazetteer(self.fault)
+        self.calls += 1
+        if self.error:
+            raise BadGazetteer(self.error)
         return self.gazetteer
 
 
 @pytest.fixture
-def files() -> Files:
-    return Files()
+def loader() -> FakeLoader:
+    return FakeLoader()
 
 
 @pytest.fixture
-def own(tmp_path: Path) -> Path:
-    """PEOPLE_FILE, with nobody in it."""
-    own = tmp_path / "people.toml"
-    own.write_text("")
-    return own
+def people_file(tmp_path: Path) -> Path:
+    """An empty PEOPLE_FILE."""
+    people_file = tmp_path / "people.toml"
+    people_file.write_text("")
+    return people_file
 
 
 @pytest.fixture
-def desks(stocked: Index, own: Path, files: Files) -> ContextReloader:
-    desk: AppContext = make_app(stocked, people_file=own).state.reloader.current
-    return ContextReloader(desk, files.load)
+def reloader(sample_index: Index, people_file: Path, loader: FakeLoader) -> ContextReloader:
+    context: AppContext = make_app(sample_index, people_file=people_file).state.reloader.current
+    return ContextReloader(context, loader.load)
 
 
-def test_the_desk_stays_while_nobody_changes_who_is_known(desks: ContextReloader, files: Files) -> None:
-    first = desks.current
-    assert not desks.is_stale()
-    assert desks.reload() is first
-    assert files.reads == 0
+def test_the_context_is_reused_while_the_people_are_unchanged(reloader: ContextReloader, loader: FakeLoader) -> None:
+    first = reloader.current
+    assert not reloader.is_stale()
+    assert reloader.reload() is first
+    assert loader.calls == 0
 
 
 @pytest.mark.usefixtures("small_gazetteer")
-def test_a_line_of_the_journal_makes_another_desk_once(desks: ContextReloader, own: Path, files: Files) -> None:
-    first = desks.current
+def test_a_journal_entry_triggers_a_single_reload(
+    reloader: ContextReloader, people_file: Path, loader: FakeLoader
+) -> None:
+    first = reloader.current
     assert first.cache.get_or_set("question", 60, lambda: "old") == "old"
-    files.gazetteer = replace(make_web_gazetteer(), rejected=frozenset({"beacon hill"}))
-    Journal(own).write(Reject("Beacon Hill"))
-    assert desks.is_stale()
-    second = desks.reload()
-    assert second is desks.current
+    loader.gazetteer = replace(make_web_gazetteer(), rejected=frozenset({"beacon hill"}))
+    Journal(people_file).write(Reject("Beacon Hill"))
+    assert reloader.is_stale()
+    second = reloader.reload()
+    assert second is reloader.current
     assert second is not first
-    assert desks.is_stale() is False
+    assert reloader.is_stale() is False
     assert second.gazetteer.rejected == {"beacon hill"}
     assert second.cache.get_or_set("question", 60, lambda: "new") == "new"
-    assert desks.reload() is second
-    assert files.reads == 1
+    assert reloader.reload() is second
+    assert loader.calls == 1
 
 
-def test_a_change_of_the_own_people_that_keeps_their_size_is_seen(desks: ContextReloader, own: Path) -> None:
-    before = own.stat()
-    os.utime(own, ns=(before.st_atime_ns, before.st_mtime_ns + 1))
-    assert desks.is_stale()
-    desks.reload()
-    own.unlink()
-    assert desks.is_stale()
-
-
-def test_people_that_cannot_be_read_leave_the_desk_as_it_was(
-    desks: ContextReloader, own: Path, files: Files, caplog: pytest.LogCaptureFixture
+def test_a_change_of_the_people_file_is_detected_even_at_the_same_size(
+    reloader: ContextReloader, people_file: Path
 ) -> None:
-    first, files.fault = desks.current, "people.toml: torn"
-    own.write_text("[[")
+    before = people_file.stat()
+    os.utime(people_file, ns=(before.st_atime_ns, before.st_mtime_ns + 1))
+    assert reloader.is_stale()
+    reloader.reload()
+    people_file.unlink()
+    assert reloader.is_stale()
+
+
+def test_an_invalid_people_file_keeps_the_previous_context(
+    reloader: ContextReloader, people_file: Path, loader: FakeLoader, caplog: pytest.LogCaptureFixture
+) -> None:
+    first, loader.error = reloader.current, "people.toml: torn"
+    people_file.write_text("[[")
     with caplog.at_level(logging.WARNING):
-        assert desks.reload() is first
-        assert desks.reload() is first
+        assert reloader.reload() is first
+        assert reloader.reload() is first
     assert [record.getMessage() for record in caplog.records] == [
         "could not reload the gazetteer; using the previous one: people.toml: torn"
     ]
-    files.fault = ""
-    own.write_text("")
-    assert desks.reload() is not first
+    loader.error = ""
+    people_file.write_text("")
+    assert reloader.reload() is not first
 
 
-def test_a_desk_that_was_not_made_ready_is_made_again(
-    desks: ContextReloader, own: Path, stocked: Index, monkeypatch: pytest.MonkeyPatch
+def test_a_reload_that_failed_is_retried(
+    reloader: ContextReloader, people_file: Path, sample_index: Index, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    first = desks.current
-    own.write_text("# other\n")
+    first = reloader.current
+    people_file.write_text("# other\n")
     with monkeypatch.context() as patch:
-        patch.setattr(AppContext, "prepare", lambda _: (_ for _ in ()).throw(IndexUnavailable("away")))
+        patch.setattr(AppContext, "prepare", Mock(side_effect=IndexUnavailable("away")))
         with pytest.raises(IndexUnavailable):
-            desks.reload()
-    assert desks.current is first
-    assert desks.is_stale()
-    assert desks.reload() is not first
+            reloader.reload()
+    assert reloader.current is first
+    assert reloader.is_stale()
+    assert reloader.reload() is not first

@@ -1,4 +1,4 @@
-"""Whatever is asked of the API, with an API key or without, it answers as its description says, and never fails."""
+"""Generated requests, with and without an API key, get responses that match the OpenAPI schema."""
 
 from pathlib import Path
 from typing import Any
@@ -14,33 +14,33 @@ from aggregator.index import Index
 from aggregator.web.requests import api_keys
 from tests.support.web import NOW, add_stories, make_app, make_sample_stories
 
-EXAMPLES = max(50, 3 * settings.default.max_examples // 2)
+MAX_EXAMPLES = max(50, 3 * settings.default.max_examples // 2)
 
 
-def ask(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
-    """Ask whatever the description allows, and what it does not; the statuses that came."""
-    described = schemathesis.openapi.from_asgi("/api/v1/openapi.json", app)
+def fuzz_api(app: FastAPI, headers: dict[str, str] | None = None) -> set[int]:
+    """Send valid and invalid requests, validate the responses, and return their statuses."""
+    schema = schemathesis.openapi.from_asgi("/api/v1/openapi.json", app)
     statuses: set[int] = set()
 
-    @given(case=described.as_strategy())
+    @given(case=schema.as_strategy())
     @settings(
-        max_examples=EXAMPLES, deadline=None, derandomize=True, database=None, suppress_health_check=[*HealthCheck]
+        max_examples=MAX_EXAMPLES, deadline=None, derandomize=True, database=None, suppress_health_check=[*HealthCheck]
     )
-    def answered(case: "Case[Any]") -> None:
-        excluded: list[Any] = [positive_data_acceptance]  # no schema says what a date is to people
+    def check_response(case: "Case[Any]") -> None:
+        excluded: list[Any] = [positive_data_acceptance]  # a schema can't describe dates in natural language
         statuses.add(case.call_and_validate(headers=headers, excluded_checks=excluded).status_code)
 
-    answered()
+    check_response()
     return statuses
 
 
-def test_every_answer_is_as_described(stocked: Index) -> None:
-    assert {200, 401} <= ask(make_app(stocked))
+def test_responses_without_a_key_match_the_schema(sample_index: Index) -> None:
+    assert {200, 401} <= fuzz_api(make_app(sample_index))
 
 
-@pytest.mark.usefixtures("nobody_shipped")
-def test_every_answer_to_a_key_is_as_described(index: Index, tmp_path: Path) -> None:
+@pytest.mark.usefixtures("empty_gazetteer")
+def test_responses_with_a_key_match_the_schema(index: Index, tmp_path: Path) -> None:
     add_stories(index, make_sample_stories())
-    text = api_keys.add(index, "newsdesk", api_keys.SCOPES, NOW.now.date())
+    key = api_keys.add(index, "newsdesk", api_keys.SCOPES, NOW.now.date())
     app = make_app(index, people_file=tmp_path / "people.toml")
-    assert {200, 404} <= ask(app, {"Authorization": f"Bearer {text}"})
+    assert {200, 404} <= fuzz_api(app, {"Authorization": f"Bearer {key}"})

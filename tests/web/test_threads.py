@@ -8,12 +8,12 @@ from tests.support.backends import put_and_group
 from tests.support.threads import DIVORCE, get_threads, make_thread_stories, make_thread_story
 from tests.support.web import API, HOSTILE, NOW, get_json, get_page, get_text, list_headlines, make_app, make_client
 
-SHIFT = -21  # the last story is on the day of NOW
+SHIFT_DAYS = -21  # the last story is on the day of NOW
 
 
 @pytest.fixture
 def threads(index):
-    return get_threads(index, put_and_group(index, make_thread_stories(SHIFT)))
+    return get_threads(index, put_and_group(index, make_thread_stories(SHIFT_DAYS)))
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ def client(index, threads):
     return make_client(make_app(index))
 
 
-def test_the_page_tells_the_story_in_credited_headlines(client, threads):
+def test_the_page_lists_the_turning_points_with_credited_headlines(client, threads):
     page = get_page(client, f"/threads/{threads['divorce0']}")
     assert get_text(page.cssselect("h1")[0]) == DIVORCE[0][1]
     assert "Headline by tattle" in get_text(page)
@@ -35,7 +35,7 @@ def test_the_page_tells_the_story_in_credited_headlines(client, threads):
     assert "no thread" in get_text(get_page(client, "/threads/nowhere", 404))
 
 
-def test_a_hostile_headline_stays_text(index):
+def test_markup_in_a_headline_is_escaped(index):
     index.load([make_thread_story(key, 0, HOSTILE, cluster=key, thread="t") for key in "ab"])
     index.refresh()
     page = get_page(make_client(make_app(index)), "/threads/t")
@@ -82,7 +82,7 @@ def test_only_a_reviewer_moves_events(index, client, threads):
     assert index.get(["alone0"])[0].thread == threads["divorce0"]
 
 
-def test_a_signed_in_editor_takes_an_event_out_on_the_page(index, client, threads):
+def test_a_signed_in_editor_can_remove_an_event_on_the_page(index, client, threads):
     path = f"/threads/{threads['divorce0']}"
     assert client.post(f"{path}/remove", data={"event": "divorce5"}).status_code == 403
     client.post("/sign-in", data={"key": api_keys.add(index, "desk", ("review",), NOW.now.date())})

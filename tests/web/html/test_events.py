@@ -20,34 +20,37 @@ FRENCH = "Odalys Merrowick ouvre une boulangerie sur le port"
 SENTENCE = "The singer cut the ribbon of her harbour bakery on Friday morning."
 
 
-def report(site: str, title: str = TITLE, hours: int = 0, **fields: Any) -> Story:
-    """A story that is an event of its own, unless `cluster` is given."""
+def make_event_story(site: str, title: str = TITLE, hours: int = 0, **fields: Any) -> Story:
+    """Return a story that forms its own event, unless `cluster` is given."""
     at = NOON + hours * HOUR
-    made = make_full_story(site=site, title=title, body="Savage!", published=at, fetched=at, people=[ODALYS])
-    return replace(made, **{"cluster": made.id, **fields})
+    story = make_full_story(site=site, title=title, body="Savage!", published=at, fetched=at, people=[ODALYS])
+    return replace(story, **{"cluster": story.id, **fields})
 
 
-def serve(index: Index, *stories: Story) -> TestClient:
+def make_client_with(index: Index, *stories: Story) -> TestClient:
     index.load(stories)
     index.refresh()
     return make_client(make_app(index))
 
 
 def test_a_thread_has_two_cards_at_most_and_links_to_its_other_events(index: Index) -> None:
-    trial = [report(f"site{n}", f"Witness number {n} speaks about the old bakery", -n, thread="t1") for n in range(7)]
-    client = serve(index, *trial)
+    trial = [
+        make_event_story(f"site{n}", f"Witness number {n} speaks about the old bakery", -n, thread="t1")
+        for n in range(7)
+    ]
+    client = make_client_with(index, *trial)
     page = get_page(client, "/")
     assert list_headlines(page) == [trial[0].title, trial[1].title]
     links = page.cssselect(".related li > a")
-    assert [get_text(link) for link in links] == [*(one.title for one in trial[2:5]), "2 more events in this story"]
+    assert [get_text(link) for link in links] == [*(story.title for story in trial[2:5]), "2 more events in this story"]
     assert page.cssselect("article a[href='/threads/t1']")
     assert get_page(client, f"/clusters/{trial[0].id}").cssselect("a[href='/threads/t1']")
     assert len(list_headlines(get_page(client, f"/?celebrity={ODALYS.id}"))) == 7
 
 
 def test_major_news_comes_first_and_can_be_filtered_by_happening(index: Index) -> None:
-    wedding = report("port", "Odalys Merrowick marries a baker in the harbour", -1, happenings=("married",))
-    client = serve(index, report("quay"), wedding)
+    wedding = make_event_story("port", "Odalys Merrowick marries a baker in the harbour", -1, happenings=("married",))
+    client = make_client_with(index, make_event_story("quay"), wedding)
     page = get_page(client, "/")
     assert list_headlines(page) == [wedding.title, TITLE]
     assert [get_text(option) for option in page.cssselect("[name=happening] option")] == ["All topics", "Wedding talk"]
@@ -55,63 +58,73 @@ def test_major_news_comes_first_and_can_be_filtered_by_happening(index: Index) -
     assert "Unknown happening 'wed'" in get_text(get_page(client, "/?happening=wed", 400))
 
 
-def test_promotions_are_shown_only_on_request_and_history_never(index: Index) -> None:
-    advert = report("shop", "A new oven for every home this winter", promotion="sponsored")
-    client = serve(index, report("quay"), advert, report("past", "An old story", is_history=True))
+def test_promotions_are_shown_only_on_request_and_imported_history_never(index: Index) -> None:
+    advert = make_event_story("shop", "A new oven for every home this winter", promotion="sponsored")
+    client = make_client_with(
+        index, make_event_story("quay"), advert, make_event_story("past", "An old story", is_history=True)
+    )
     assert list_headlines(get_page(client, "/")) == [TITLE]
     assert list_headlines(get_page(client, "/?promotions=on")) == [TITLE, advert.title]
 
 
 def test_a_card_credits_a_summary_from_another_outlet_and_shows_no_exclamation(index: Index) -> None:
-    lead = report("quay")
-    other = report("port", "Guess who opens a bakery?", 1, body=SENTENCE, cluster=lead.id)
-    client = serve(index, lead, other, report("pier", "Odalys Merrowick sings at a school on Monday"))
+    lead = make_event_story("quay")
+    second = make_event_story("port", "Guess who opens a bakery?", 1, body=SENTENCE, cluster=lead.id)
+    client = make_client_with(
+        index, lead, second, make_event_story("pier", "Odalys Merrowick sings at a school on Monday")
+    )
     for path in ("/", f"/clusters/{lead.id}"):
         (excerpt,) = get_page(client, path).cssselect(".excerpt")
         assert get_text(excerpt) == f"{SENTENCE} port"
-        assert excerpt.find("a").get("href") == other.url
+        assert excerpt.find("a").get("href") == second.url
 
 
 def test_a_search_result_shows_the_matched_passage_unless_that_is_only_a_name(index: Index) -> None:
     rest = " ".join(f"Neighbour number {n} waited outside for a loaf." for n in range(30))
-    client = serve(index, report("quay", body=f"{SENTENCE} {rest} Then Merrowick played a harmonium."))
+    client = make_client_with(
+        index, make_event_story("quay", body=f"{SENTENCE} {rest} Then Merrowick played a harmonium.")
+    )
     assert "harmonium" in get_text(get_page(client, "/search?q=harmonium").cssselect(".excerpt")[0])
     assert get_text(get_page(client, "/search?q=merrowick&literal=1").cssselect(".excerpt")[0]) == SENTENCE
 
 
 def test_a_headline_that_is_its_own_evidence_is_shown_once(index: Index) -> None:
-    page = get_page(serve(index, report("quay", evidence=Evidence("reportedly", TITLE, "title"))), "/")
+    page = get_page(
+        make_client_with(index, make_event_story("quay", evidence=Evidence("reportedly", TITLE, "title"))), "/"
+    )
     assert [get_text(label) for label in page.cssselect(".evidence")] == ["Reportedly in this headline by quay"]
 
 
 def test_followed_people_come_first_since_the_last_visit(index: Index) -> None:
     actor = (make_named_person(TAVIAN.name),)
-    old = report("port", "Tavian Brightwater buys a boat in the harbour", -72, people=actor)
-    new = report("pier", "Tavian Brightwater sells his film studio to a friend", people=actor)
-    client = serve(index, report("quay"), old, new)
+    old = make_event_story("port", "Tavian Brightwater buys a boat in the harbour", -72, people=actor)
+    new = make_event_story("pier", "Tavian Brightwater sells his film studio to a friend", people=actor)
+    client = make_client_with(index, make_event_story("quay"), old, new)
     assert not get_page(client, "/").cssselect(".yours")
     assert not client.cookies
     client.post("/reader", data={"follows": f"+{TAVIAN.id}"})
 
-    def yours(hours_away: int | None) -> list[str]:
+    def list_followed_news(hours_away: int | None) -> list[str]:
         if hours_away is not None:
             client.cookies.delete("visit")
-            client.get("/", headers={"cookie": cookies(f"0-{int((NOW.now - hours_away * HOUR).timestamp())}")})
+            client.get(
+                "/", headers={"cookie": make_cookie_header(f"0-{int((NOW.now - hours_away * HOUR).timestamp())}")}
+            )
         return [get_text(link) for link in get_page(client, "/").cssselect(".yours li > a")]
 
-    def cookies(visit: str) -> str:
+    def make_cookie_header(visit: str) -> str:
         return f"reader={client.cookies['reader']}; visit={visit}"
 
-    assert yours(None) == [new.title]
-    assert yours(100) == [new.title, old.title]  # and reloading keeps them
-    assert yours(1) == []
-    assert client.get("/", headers={"cookie": cookies("9999999999-x")}).status_code == 200
+    assert list_followed_news(None) == [new.title]
+    assert list_followed_news(100) == [new.title, old.title]  # and reloading keeps them
+    assert list_followed_news(1) == []
+    assert client.get("/", headers={"cookie": make_cookie_header("9999999999-x")}).status_code == 200
 
 
 def test_an_event_has_its_headline_in_the_readers_language_and_its_stories_by_language(index: Index) -> None:
-    lead = report("quay")
-    french = report("quai", FRENCH, 2, language="fr", cluster=lead.id)
-    client = serve(index, lead, report("port", hours=1, cluster=lead.id), french)
+    lead = make_event_story("quay")
+    french = make_event_story("quai", FRENCH, 2, language="fr", cluster=lead.id)
+    client = make_client_with(index, lead, make_event_story("port", hours=1, cluster=lead.id), french)
     for header, title, languages in (
         ("de,fr-CH;q=0.9,en;q=0.8", FRENCH, ["French 1 story", "English 2 stories"]),
         ("de", TITLE, ["English 2 stories", "French 1 story"]),
@@ -128,5 +141,5 @@ def test_an_event_has_its_headline_in_the_readers_language_and_its_stories_by_la
     ("header", "languages"),
     [("en;q=0.5, pt-BR, pt;q=0.9", ("pt", "en")), ("*", ()), ("fr;q=0,;;,de;q=x", ()), ("", ())],
 )
-def test_accepted_languages(header: str, languages: tuple[str, ...]) -> None:
+def test_accept_language_is_parsed_in_order_of_preference(header: str, languages: tuple[str, ...]) -> None:
     assert accepted_languages(header) == languages

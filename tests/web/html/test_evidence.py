@@ -25,8 +25,8 @@ from tests.support.web import get_json, get_page, get_text, list_headlines, make
 
 QUOTED_RUMOUR = ("Unnamed source", f"“{RUMOUR}”", "tattle")
 QUOTED_DENIAL = ("Denial reported", "“{}”".format(DENIAL.replace('"', "'")), "gab")
-VERDICTS = re.compile("confirmed|seen in public|own words|according to .* alone", re.I)
-DIGEST = f"/digests/{NOON:%Y-%m-%d}"
+VERDICT_WORDS = re.compile("confirmed|seen in public|own words|according to .* alone", re.I)
+DIGEST_PATH = f"/digests/{NOON:%Y-%m-%d}"
 
 
 ON_RECORD = make_evidence_story(
@@ -34,71 +34,76 @@ ON_RECORD = make_evidence_story(
 )
 
 
-def quotations(page: HtmlElement, selector: str = ".evidence") -> list[tuple[str, ...]]:
-    """The label, sentence and outlet of each piece of evidence."""
+def list_quotations(page: HtmlElement, selector: str = ".evidence") -> list[tuple[str, ...]]:
+    """Return the label, sentence and outlet of each piece of evidence."""
     return [tuple(get_text(part) for part in quote.cssselect(".label, q, a")) for quote in page.cssselect(selector)]
 
 
 @pytest.fixture
-def denied(index: Index) -> TestClient:
+def client(index: Index) -> TestClient:
     store_denied_rumour(index)
     return make_client(make_app(index))
 
 
-def test_an_event_lists_the_evidence_of_each_outlet_in_time_order(denied: TestClient) -> None:
-    page = get_page(denied, f"/clusters/{RUMOUR_STORY.id}")
-    assert quotations(page) == [QUOTED_RUMOUR, QUOTED_DENIAL]
+def test_an_event_lists_the_evidence_of_each_outlet_in_time_order(client: TestClient) -> None:
+    page = get_page(client, f"/clusters/{RUMOUR_STORY.id}")
+    assert list_quotations(page) == [QUOTED_RUMOUR, QUOTED_DENIAL]
     assert [link.get("href") for link in page.cssselect(".evidence a")] == [RUMOUR_STORY.url, DENIAL_STORY.url]
-    assert quotations(page, ".denial") == [QUOTED_DENIAL]
+    assert list_quotations(page, ".denial") == [QUOTED_DENIAL]
 
 
-def test_repeats_are_folded_and_the_latest_denial_heads_a_long_list(index: Index) -> None:
+def test_repeats_are_collapsed_and_the_latest_denial_heads_a_long_list(index: Index) -> None:
     repeat = make_evidence_story("echo", 1, Claim("rumour", "insider"), Evidence("unnamed_source", RUMOUR))
     store_as_event(index, RUMOUR_STORY, repeat, ON_RECORD, DENIAL_STORY)
     page = get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")
-    assert [outlet for *_, outlet in quotations(page, ".quotes > li > .evidence")] == ["tattle", "quay", "gab"]
+    assert [outlet for *_, outlet in list_quotations(page, ".quotes > li > .evidence")] == ["tattle", "quay", "gab"]
     assert get_text(page.cssselect(".quotes summary")[0]) == "Repeated by echo"
-    assert quotations(page, ".heading .evidence") == [QUOTED_DENIAL]
+    assert list_quotations(page, ".heading .evidence") == [QUOTED_DENIAL]
 
 
-@pytest.mark.parametrize("path", ["/", DIGEST, "/search?q=bakery", "/celebrities/odalys-merrowick"])
-def test_lists_show_the_latest_denial(denied: TestClient, path: str) -> None:
-    assert quotations(get_page(denied, path), "article .evidence") == [QUOTED_DENIAL]
+@pytest.mark.parametrize("path", ["/", DIGEST_PATH, "/search?q=bakery", "/celebrities/odalys-merrowick"])
+def test_lists_show_the_latest_denial(client: TestClient, path: str) -> None:
+    assert list_quotations(get_page(client, path), "article .evidence") == [QUOTED_DENIAL]
 
 
-def test_a_list_of_every_story_shows_the_evidence_of_each(denied: TestClient) -> None:
-    assert quotations(get_page(denied, "/search?q=is:rumour&stories=true")) == [QUOTED_RUMOUR]
+def test_a_list_of_every_story_shows_the_evidence_of_each(client: TestClient) -> None:
+    assert list_quotations(get_page(client, "/search?q=is:rumour&stories=true")) == [QUOTED_RUMOUR]
 
 
-def test_a_story_shows_its_own_evidence_and_a_denial_from_its_event(denied: TestClient) -> None:
-    assert quotations(get_page(denied, f"/stories/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR, QUOTED_DENIAL]
-    assert quotations(get_page(denied, f"/stories/{DENIAL_STORY.id}")) == [QUOTED_DENIAL]
+def test_a_story_shows_its_own_evidence_and_a_denial_from_its_event(client: TestClient) -> None:
+    assert list_quotations(get_page(client, f"/stories/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR, QUOTED_DENIAL]
+    assert list_quotations(get_page(client, f"/stories/{DENIAL_STORY.id}")) == [QUOTED_DENIAL]
 
 
 def test_no_page_or_feed_gives_a_verdict(index: Index) -> None:
     store_as_event(index, ON_RECORD, RUMOUR_STORY)
     client = make_client(make_app(index))
-    pages = "/", "/search?q=bakery", "/search?claim=confirmed", "/words", DIGEST
+    pages = "/", "/search?q=bakery", "/search?claim=confirmed", "/words", DIGEST_PATH
     for path in (*pages, f"/clusters/{ON_RECORD.id}", f"/stories/{ON_RECORD.id}", "/celebrities/odalys-merrowick"):
-        assert not VERDICTS.search(get_text(get_page(client, path)).replace("is:confirmed", "")), path
-    assert not VERDICTS.search(client.get("/feeds/search.atom").text)
+        assert not VERDICT_WORDS.search(get_text(get_page(client, path)).replace("is:confirmed", "")), path
+    assert not VERDICT_WORDS.search(client.get("/feeds/search.atom").text)
 
 
 def test_a_story_without_evidence_has_no_label_and_no_status(index: Index) -> None:
     unlabelled = replace(make_full_story(), main_claim=Claim(None, "none"))
     store_as_event(index, unlabelled)
     client = make_client(make_app(index))
-    assert quotations(get_page(client, "/")) == quotations(get_page(client, f"/stories/{unlabelled.id}")) == []
+    assert (
+        list_quotations(get_page(client, "/")) == list_quotations(get_page(client, f"/stories/{unlabelled.id}")) == []
+    )
     (result,) = get_json(client, "/search")["stories"]
-    assert [result["label"], result["sentence"], result["speaker"], result["claim"]["status"]] == [None] * 4
+    assert result["label"] is None
+    assert result["sentence"] is None
+    assert result["speaker"] is None
+    assert result["claim"]["status"] is None
 
 
-def test_the_api_gives_every_status_with_its_sentence(denied: TestClient) -> None:
-    result = get_json(denied, f"/stories/{DENIAL_STORY.id}")["story"]
+def test_the_api_gives_every_status_with_its_sentence(client: TestClient) -> None:
+    result = get_json(client, f"/stories/{DENIAL_STORY.id}")["story"]
     assert result["label"] == "denial"
     assert result["sentence"] == DENIAL
     assert result["speaker"] == "her agent"
-    detail = get_json(denied, f"/clusters/{RUMOUR_STORY.id}")
+    detail = get_json(client, f"/clusters/{RUMOUR_STORY.id}")
     assert detail["cluster"]["citation"]["sentence"] == DENIAL
     assert detail["cluster"]["citation"]["url"] == DENIAL_STORY.url
     assert [group["citation"]["sentence"] for group in detail["evidence"]] == [RUMOUR, DENIAL]
@@ -109,46 +114,46 @@ def test_the_api_gives_every_status_with_its_sentence(denied: TestClient) -> Non
     ]
 
 
-def test_feeds_and_exports_have_the_label_with_its_sentence(denied: TestClient) -> None:
-    (item,) = denied.get("/feeds/search.json?claim=rumour").json()["items"]
+def test_feeds_and_exports_have_the_label_with_its_sentence(client: TestClient) -> None:
+    (item,) = client.get("/feeds/search.json?claim=rumour").json()["items"]
     assert item["content_text"].endswith(f"Unnamed source: “{RUMOUR}” (tattle)")
-    (row,) = csv.DictReader(io.StringIO(denied.get("/search.csv?claim=rumour").text))
+    (row,) = csv.DictReader(io.StringIO(client.get("/search.csv?claim=rumour").text))
     assert row["label"] == "Unnamed source"
     assert row["sentence"] == RUMOUR
 
 
 def test_the_digest_may_leave_rumours_out(index: Index) -> None:
     store_as_event(index, RUMOUR_STORY)
-    assert get_page(make_client(make_app(index)), DIGEST).cssselect("article")
-    assert not get_page(make_client(make_app(index, digest_rumours=False)), DIGEST).cssselect("article")
+    assert get_page(make_client(make_app(index)), DIGEST_PATH).cssselect("article")
+    assert not get_page(make_client(make_app(index, digest_rumours=False)), DIGEST_PATH).cssselect("article")
 
 
-def test_a_page_explains_the_labels(denied: TestClient) -> None:
-    labels = [get_text(label) for label in get_page(denied, "/words").cssselect("main li b")]
+def test_a_page_explains_the_labels(client: TestClient) -> None:
+    labels = [get_text(label) for label in get_page(client, "/words").cssselect("main li b")]
     assert labels == ["Unnamed source", "Reportedly", "Denial reported", "On the record", "Allegation"]
 
 
 def test_a_quotation_leaves_out_the_dateline(index: Index) -> None:
     evidence = Evidence("unnamed_source", f"SANTA BRISA (Harbour Wire) — {RUMOUR}")
     store_as_event(index, make_evidence_story("tattle", 0, Claim("rumour", "insider"), evidence))
-    assert quotations(get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR]
+    assert list_quotations(get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR]
 
 
-def test_the_front_page_filters_by_the_label_that_it_shows(denied: TestClient) -> None:
+def test_the_front_page_filters_by_the_label_that_it_shows(client: TestClient) -> None:
     counts = {
-        claim: len(list_headlines(get_page(denied, f"/?claim={claim}"))) for claim in ("denied", "rumour", "confirmed")
+        claim: len(list_headlines(get_page(client, f"/?claim={claim}"))) for claim in ("denied", "rumour", "confirmed")
     }
     assert counts == {"denied": 1, "rumour": 0, "confirmed": 0}  # the event shows its denial, not the earlier rumour
-    selected = get_page(denied, "/?claim=denied").cssselect("select[name=claim] option[selected]")
+    selected = get_page(client, "/?claim=denied").cssselect("select[name=claim] option[selected]")
     assert [get_text(option) for option in selected] == ["Denial reported"]
-    assert "claim" in get_text(get_page(denied, "/?claim=perhaps", 422))
+    assert "claim" in get_text(get_page(client, "/?claim=perhaps", 422))
 
 
-def test_a_search_counts_labels_and_filters_by_them(denied: TestClient) -> None:
-    facet = get_page(denied, "/search?q=bakery&stories=true").xpath("//ul[@aria-labelledby='by-claim']//a")
+def test_a_search_counts_labels_and_filters_by_them(client: TestClient) -> None:
+    facet = get_page(client, "/search?q=bakery&stories=true").xpath("//ul[@aria-labelledby='by-claim']//a")
     assert [get_text(link) for link in facet] == ["Denial reported 1", "Unnamed source or reportedly 1"]
-    filtered = get_page(denied, facet[1].get("href"))
-    assert quotations(filtered) == [QUOTED_RUMOUR]
+    filtered = get_page(client, facet[1].get("href"))
+    assert list_quotations(filtered) == [QUOTED_RUMOUR]
     assert get_text(filtered.cssselect(".chips a")[0]) == "label Unnamed source or reportedly × (remove)"
     assert filtered.cssselect("a[href='/watches/new?query=bakery+is%3Arumour']")
 

@@ -20,45 +20,48 @@ from tests.support.web import (
     make_client,
 )
 
-SUIT = "Odalys Merrowick is sued by her gardener over wages"
+LAWSUIT_TITLE = "Odalys Merrowick is sued by her gardener over wages"
 
 
-def preview(page: html.HtmlElement) -> dict[str, str]:
+def get_preview_tags(page: html.HtmlElement) -> dict[str, str]:
     return {tag.get("property"): tag.get("content") for tag in page.cssselect("meta[property]")}
 
 
-def load_lawsuit_and_trifles(index: Index, thread: str | None = None) -> None:
-    """Three outlets report a lawsuit three weeks ago, and one outlet has a trifle on each of the last ten days."""
-    trifles = ("hat", "scarf", "boat", "loaf", "kite", "lamp", "sofa", "drum", "vase", "rope")
-    rows = [(f"suit-{n}", "suit-0", SUIT, f"outlet-{n}", 20) for n in range(3)]
-    rows += [(thing, thing, f"Odalys Merrowick and the {thing}", "tattle", n) for n, thing in enumerate(trifles)]
+def load_lawsuit_and_minor_news(index: Index, thread: str | None = None) -> None:
+    """Store a lawsuit from three outlets, three weeks ago, and a minor story on each of the last ten days."""
+    things = ("hat", "scarf", "boat", "loaf", "kite", "lamp", "sofa", "drum", "vase", "rope")
+    rows = [(f"suit-{n}", "suit-0", LAWSUIT_TITLE, f"outlet-{n}", 20) for n in range(3)]
+    rows += [(thing, thing, f"Odalys Merrowick and the {thing}", "tattle", n) for n, thing in enumerate(things)]
     stories = [
         make_story(key, title, site=site, cluster=event, published=NOON - timedelta(days=age), people=(ODALYS,))
         for key, event, title, site, age in rows
     ]
-    index.load([replace(one, thread=thread) if one.title == SUIT else one for one in stories])
+    index.load([replace(story, thread=thread) if story.title == LAWSUIT_TITLE else story for story in stories])
     index.refresh()
 
 
 def test_a_celebrity_page_begins_with_the_main_events_of_the_month(index: Index) -> None:
-    load_lawsuit_and_trifles(index)
+    load_lawsuit_and_minor_news(index)
     page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
     events = page.cssselect("ol.dated > li")
     assert len(events) == 5
     assert get_text(events[0]) == "8 hours ago Odalys Merrowick and the hat tattle"
-    assert get_text(events[-1]) == f"31 October {SUIT} outlet-0 and 2 more outlets"
+    assert get_text(events[-1]) == f"31 October {LAWSUIT_TITLE} outlet-0 and 2 more outlets"
     assert events[-1].cssselect("a")[0].get("href") == "/clusters/suit-0"
 
 
 def test_a_running_thread_comes_first_with_its_outlet(index: Index) -> None:
-    load_lawsuit_and_trifles(index, thread="suit-0")
+    load_lawsuit_and_minor_news(index, thread="suit-0")
     first = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick").cssselect(".dated > li")[0]
-    assert get_text(first) == f"31 October {SUIT} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
+    assert (
+        get_text(first)
+        == f"31 October {LAWSUIT_TITLE} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
+    )
     assert first.cssselect("a")[0].get("href") == "/threads/suit-0"
-    assert get_text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(SUIT) == 0
+    assert get_text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(LAWSUIT_TITLE) == 0
 
 
-def test_the_latest_stories_go_on_to_the_last_page(index: Index) -> None:
+def test_the_latest_stories_are_paginated(index: Index) -> None:
     times = [NOON - timedelta(days=40 * n) for n in range(30)]
     title = "Odalys Merrowick sings song"
     index.load(
@@ -87,30 +90,30 @@ def test_the_page_of_people_has_the_most_covered_with_their_main_story(index: In
     assert [get_text(row) for row in page.cssselect(".names li")] == ["Tavian Brightwater 1 story"]
 
 
-def test_the_page_of_people_says_when_nobody_is_in_the_news(index: Index) -> None:
+def test_the_page_of_people_has_a_notice_when_there_are_no_recent_stories(index: Index) -> None:
     assert "No story of the last seven days" in get_text(get_page(make_client(make_app(index)), "/celebrities"))
 
 
 def test_preview_tags_credit_the_outlet_and_have_an_absolute_picture(index: Index) -> None:
     add_stories(index, [replace(make_full_story(title=HOSTILE), image="https://www.quaystreet.example/bakery.jpg")])
     public = make_client(make_app(index, web_address="https://news.example"))
-    tags = preview(get_page(public, f"/clusters/{make_full_story().id}"))
+    tags = get_preview_tags(get_page(public, f"/clusters/{make_full_story().id}"))
     assert tags["og:title"] == HOSTILE
     assert tags["og:description"] == "Headline by quaystreet."
     assert tags["og:image"] == f"https://news.example/pictures/{make_full_story().id}"
-    tags = preview(get_page(make_client(make_app(index)), f"/stories/{make_full_story().id}"))
+    tags = get_preview_tags(get_page(make_client(make_app(index)), f"/stories/{make_full_story().id}"))
     assert tags["og:description"] == "A story by quaystreet."
     assert "og:image" not in tags
 
 
 def test_a_happening_is_a_facet_and_a_filter(index: Index) -> None:
-    load_lawsuit_and_trifles(index)
+    load_lawsuit_and_minor_news(index)
     client = make_client(make_app(index))
     (link,) = get_page(client, "/search").xpath("//ul[@aria-labelledby='by-happening']//a[span='Lawsuits']")
     narrowed = get_page(client, link.get("href"))
-    assert list_headlines(narrowed) == [SUIT]
+    assert list_headlines(narrowed) == [LAWSUIT_TITLE]
     assert "topic Lawsuits" in get_text(narrowed.cssselect(".chips")[0])
-    answer = get_json(client, "/search", happening="lawsuit", facets=True)
-    assert list_titles(answer) == [SUIT]
-    assert {"value": "law", "name": "Legal matters", "stories": 3} in answer["facets"]["happening"]
+    result = get_json(client, "/search", happening="lawsuit", facets=True)
+    assert list_titles(result) == [LAWSUIT_TITLE]
+    assert {"value": "law", "name": "Legal matters", "stories": 3} in result["facets"]["happening"]
     assert "Unknown happening 'gossip'" in get_text(get_page(client, "/search?happening=gossip", 400))

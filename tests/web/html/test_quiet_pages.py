@@ -1,4 +1,4 @@
-"""Pages leave out what tells the reader nothing."""
+"""Pages omit elements that give the reader no information."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -18,16 +18,16 @@ from tests.support.stories import unique_body
 from tests.support.web import NOW, get_page, get_text, make_app, make_client
 
 TITLE = "Odalys Merrowick says that she loves bread"
-HER_PAGE = f"/celebrities/{ODALYS.id}"
+PERSON_PATH = f"/celebrities/{ODALYS.id}"
 
 
-def request(index: Index, path: str, *stories: Story) -> html.HtmlElement:
-    index.load([replace(one, cluster=one.cluster or one.id) for one in stories])
+def load_and_get_page(index: Index, path: str, *stories: Story) -> html.HtmlElement:
+    index.load([replace(story, cluster=story.cluster or story.id) for story in stories])
     index.refresh()
     return get_page(make_client(make_app(index)), path)
 
 
-def series(count: int, gap: timedelta) -> list[Story]:
+def make_story_series(count: int, gap: timedelta) -> list[Story]:
     return [
         make_full_story(f"s{n}", title=f"{TITLE} {n}", body=unique_body(f"s{n}"), published=NOON - n * gap)
         for n in range(count)
@@ -35,7 +35,7 @@ def series(count: int, gap: timedelta) -> list[Story]:
 
 
 def test_a_card_links_to_its_outlet(index: Index) -> None:
-    assert [link.get("href") for link in request(index, "/", make_full_story()).cssselect("a.outlet")] == [
+    assert [link.get("href") for link in load_and_get_page(index, "/", make_full_story()).cssselect("a.outlet")] == [
         make_full_story().url
     ]
 
@@ -44,7 +44,7 @@ def test_a_card_links_to_its_outlet(index: Index) -> None:
     "path",
     [
         "/",
-        HER_PAGE,
+        PERSON_PATH,
         f"/digests/{NOON:%Y-%m-%d}",
         f"/stories/{make_full_story().id}",
         f"/clusters/{make_full_story().id}",
@@ -52,13 +52,13 @@ def test_a_card_links_to_its_outlet(index: Index) -> None:
 )
 def test_a_headline_is_not_labelled_as_on_the_record(index: Index, path: str) -> None:
     labelled = replace(make_full_story(title=TITLE), evidence=Evidence("on_record", TITLE, "title"))
-    assert not request(index, path, labelled).cssselect(".evidence")
+    assert not load_and_get_page(index, path, labelled).cssselect(".evidence")
 
 
 def test_a_card_has_no_chip_for_a_passing_mention(index: Index) -> None:
-    assert [get_text(chip) for chip in request(index, "/", make_full_story()).cssselect("article .people li")] == [
-        ODALYS.name
-    ]
+    assert [
+        get_text(chip) for chip in load_and_get_page(index, "/", make_full_story()).cssselect("article .people li")
+    ] == [ODALYS.name]
 
 
 def test_a_card_has_no_chip_for_a_minor(index: Index) -> None:
@@ -71,16 +71,19 @@ def test_a_card_has_no_chip_for_a_minor(index: Index) -> None:
 
 
 def test_a_card_has_no_chip_for_the_person_whose_page_it_is(index: Index) -> None:
-    assert not request(index, HER_PAGE, make_full_story()).cssselect("article .people")
+    assert not load_and_get_page(index, PERSON_PATH, make_full_story()).cssselect("article .people")
 
 
 @pytest.mark.parametrize(("days", "charts"), [(2, 0), (3, 1)])
 def test_a_chart_needs_three_bars(index: Index, days: int, charts: int) -> None:
-    assert len(request(index, HER_PAGE, *series(days, timedelta(days=1))).cssselect("svg.bars")) == charts
+    assert (
+        len(load_and_get_page(index, PERSON_PATH, *make_story_series(days, timedelta(days=1))).cssselect("svg.bars"))
+        == charts
+    )
 
 
 def test_a_short_list_of_stories_has_no_main_events(index: Index) -> None:
-    assert not request(index, HER_PAGE, *series(6, timedelta(days=1))).cssselect("#main-events")
+    assert not load_and_get_page(index, PERSON_PATH, *make_story_series(6, timedelta(days=1))).cssselect("#main-events")
 
 
 @pytest.mark.parametrize(("count", "sections"), [(2, 0), (3, 1)])
@@ -88,19 +91,22 @@ def test_trending_needs_three_stories(index: Index, count: int, sections: int) -
     past = [
         make_full_story(f"p{n}", body=f"Old {n}.", published=NOON - timedelta(days=5), people=()) for n in range(40)
     ]
-    assert len(request(index, "/", *past, *series(count, timedelta(hours=1))).cssselect("#trending")) == sections
+    assert (
+        len(load_and_get_page(index, "/", *past, *make_story_series(count, timedelta(hours=1))).cssselect("#trending"))
+        == sections
+    )
 
 
-def test_partial_matches_stand_under_their_own_heading(index: Index) -> None:
-    both = make_full_story("both", title="A ferry hits the lighthouse", body=unique_body("both"))
-    one = make_full_story("one", title="A ferry is late", body=unique_body("one"))
-    page = request(index, "/search?q=ferry+lighthouse", one, both)
+def test_partial_matches_have_their_own_heading(index: Index) -> None:
+    full_match = make_full_story("both", title="A ferry hits the lighthouse", body=unique_body("both"))
+    partial_match = make_full_story("one", title="A ferry is late", body=unique_body("one"))
+    page = load_and_get_page(index, "/search?q=ferry+lighthouse", partial_match, full_match)
     headings = [get_text(heading) for heading in page.cssselect("article h2, article h3, h2.section")]
-    assert headings == [both.title, "Partial matches", one.title]
+    assert headings == [full_match.title, "Partial matches", partial_match.title]
 
 
 def test_a_button_of_the_report_form_overrides_its_dates(index: Index) -> None:
-    page = request(
+    page = load_and_get_page(
         index, f"/report?celebrity={ODALYS.id}&since=2026-01-01&until=2026-01-02&preset=last+month", make_full_story()
     )
     assert "1 to 31 October 2026" in get_text(page)

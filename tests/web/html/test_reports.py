@@ -7,23 +7,23 @@ from starlette.testclient import TestClient
 
 from tests.support.web import get_page, get_text
 
-REPORT = "/report?celebrity=Tavi+B,+hostile&since=2026-11-14&until=2026-11-20"
+REPORT_PATH = "/report?celebrity=Tavi+B,+hostile&since=2026-11-14&until=2026-11-20"
 
 
 def test_a_report_links_to_the_search_that_has_its_count_and_to_its_workbook(client: TestClient) -> None:
-    page = get_page(client, REPORT)
+    page = get_page(client, REPORT_PATH)
     assert get_text(page.cssselect(".totals tbody tr")[0]).startswith("Tavian Brightwater 7 (7)")
     assert not page.cssselect("main script, main img")
     (link,) = page.xpath("//a[.='List 7 stories']/@href")
     assert get_text(get_page(client, link).cssselect(".tabs b")[0]) == "7 stories"
-    book = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
-    assert [cell.value for cell in book["Summary"][2]][:3] == ["Tavian Brightwater", 7, 7]
+    workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
+    assert [cell.value for cell in workbook["Summary"][2]][:3] == ["Tavian Brightwater", 7, 7]
 
 
 def test_the_workbook_and_the_search_end_with_the_last_day_of_the_report(client: TestClient) -> None:
     page = get_page(client, "/report?celebrity=Tavi+B&since=2026-11-12&until=2026-11-18")
-    book = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
-    assert book["Summary"]["I2"].value == "12 to 18 November 2026"
+    workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
+    assert workbook["Summary"]["I2"].value == "12 to 18 November 2026"
     (link,) = page.xpath("//a[starts-with(., 'List ')]")
     assert f"List {get_text(get_page(client, link.get('href')).cssselect('.tabs b')[0])}" == get_text(link)
 
@@ -33,12 +33,14 @@ def test_names_may_be_joined_by_and(client: TestClient) -> None:
 
 
 def test_sending_the_form_again_gives_the_same_report(client: TestClient) -> None:
-    page = get_page(client, REPORT)
-    again = client.get("/report", params=dict(page.cssselect(".report form")[0].fields))
-    assert get_text(page.cssselect(".totals")[0]) == get_text(get_page(client, str(again.url)).cssselect(".totals")[0])
+    page = get_page(client, REPORT_PATH)
+    response = client.get("/report", params=dict(page.cssselect(".report form")[0].fields))
+    assert get_text(page.cssselect(".totals")[0]) == get_text(
+        get_page(client, str(response.url)).cssselect(".totals")[0]
+    )
 
 
-def test_a_mistake_is_named_and_the_form_keeps_what_was_typed(client: TestClient) -> None:
+def test_an_unknown_name_shows_an_error_and_the_form_keeps_its_input(client: TestClient) -> None:
     assert not get_page(client, "/report").cssselect(".totals, [role=alert]")
     page = get_page(client, "/report?celebrity=Tavi+B,+Odalis+Merowick", 400)
     assert "'Odalis Merowick' is known; did you mean Odalys Merrowick?" in get_text(page.cssselect("[role=alert]")[0])

@@ -1,4 +1,4 @@
-"""A site with a mail server, and a user who submits its forms as a browser would."""
+"""Fixtures for the management pages: settings with a mail server, users, and a running server."""
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -19,7 +19,7 @@ from tests.support.watches import make_outlet_story, store_as_event
 from tests.support.web import add_stories, make_app, make_client
 from tests.support.webhooks import hook
 
-__all__ = ["hook", "mailbox"]  # fixtures from the channel tests
+__all__ = ["hook", "mailbox"]  # fixtures
 
 
 @pytest.fixture
@@ -44,9 +44,9 @@ def user(index: Index, settings: dict[str, Any]) -> FormUser:
 @pytest.fixture
 def colleague(user: FormUser) -> FormUser:
     """Another browser on the same server, signed in as "bo"."""
-    other = FormUser(make_client(user.client.app), user.index)  # type: ignore[arg-type]
-    other.sign_in(name="bo")
-    return other
+    user_bo = FormUser(make_client(user.client.app), user.index)  # type: ignore[arg-type]
+    user_bo.sign_in(name="bo")
+    return user_bo
 
 
 @pytest.fixture
@@ -54,19 +54,20 @@ def site(index: Index, settings: dict[str, Any]) -> Iterator[str]:
     """The URL of a running server, which is also its WEB_ADDRESS."""
     store_as_event(index, make_outlet_story("quay"), make_outlet_story("port", NOON + MINUTE))
     add_stories(index, [make_outlet_story("pier"), make_outlet_story("dock")])
-    with listen("127.0.0.1", 0) as socket, ThreadPoolExecutor(1) as thread:
-        settings["web_address"] = f"http://127.0.0.1:{socket.getsockname()[1]}"
+    with listen("127.0.0.1", 0) as listener, ThreadPoolExecutor(1) as executor:
+        settings["web_address"] = f"http://127.0.0.1:{listener.getsockname()[1]}"
         server = create_server(make_app(index, **settings))
-        stopped = thread.submit(server.run, [socket])
+        future = executor.submit(server.run, [listener])
         try:
             yield settings["web_address"]
         finally:
             server.should_exit = True
-        stopped.result()
+        future.result()
 
 
 @pytest.fixture
 def keyboard(chromium: Browser, site: str) -> Iterator[KeyboardUser]:
+    """A user without JavaScript. After the test, each snapshot is checked with axe at the width of a phone."""
     with open_page(chromium, java_script_enabled=False) as page:
         user = KeyboardUser(page)
         yield user

@@ -31,8 +31,8 @@ from tests.support.web import (
     make_web_gazetteer,
 )
 
-pytestmark = pytest.mark.usefixtures("nobody_shipped")
-FORM = f"/stories/{LAWSUIT.id}/correct"
+pytestmark = pytest.mark.usefixtures("empty_gazetteer")
+FORM_PATH = f"/stories/{LAWSUIT.id}/correct"
 PUBLIC_PATHS = (
     "/",
     "/search?q=landlord",
@@ -59,14 +59,16 @@ def paths_that_show_the_story(user: FormUser) -> list[str]:
     return [path for path in PUBLIC_PATHS if "sued by her" in user.client.get(path, follow_redirects=True).text]
 
 
-def test_a_story_hidden_by_another_process_leaves_all_pages_at_once(editor: FormUser, settings: dict[str, Any]) -> None:
+def test_a_story_hidden_by_another_process_disappears_from_all_pages_immediately(
+    editor: FormUser, settings: dict[str, Any]
+) -> None:
     assert paths_that_show_the_story(editor) == list(PUBLIC_PATHS)
     Corrector(Config.load().model_copy(update=settings), editor.index, make_web_gazetteer, "root", NOON).correct(
         "hide", LAWSUIT.id
     )
     assert paths_that_show_the_story(editor) == []
     assert "sued by her" not in editor.client.get("/search?q=is:hidden").text
-    editor.press(editor.open(FORM), "Show again")
+    editor.press(editor.open(FORM_PATH), "Show again")
     assert paths_that_show_the_story(editor) == list(PUBLIC_PATHS)
 
 
@@ -87,14 +89,14 @@ def test_each_button_corrects_the_story_and_the_log_undoes_it(
     editor: FormUser, button: str, fields: dict[str, Any], message: str
 ) -> None:
     before = load_story(editor.index)
-    assert message in get_notices(editor.press(editor.open(FORM), button, **fields))
+    assert message in get_notices(editor.press(editor.open(FORM_PATH), button, **fields))
     assert load_story(editor.index) != before
     assert "undone by ada" in get_text(editor.press(editor.open("/corrections"), "Undo"))
     assert load_story(editor.index) == before
 
 
 def test_the_pages_work_when_a_copy_of_a_hidden_story_arrives(editor: FormUser) -> None:
-    editor.press(editor.open(FORM), "Hide")
+    editor.press(editor.open(FORM_PATH), "Hide")
     copy = make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
     add_stories(editor.index, [copy])
     assert load_story(editor.index, copy.id).duplicate_of == LAWSUIT.id
@@ -103,60 +105,60 @@ def test_the_pages_work_when_a_copy_of_a_hidden_story_arrives(editor: FormUser) 
     assert [path for path, page in responses.items() if page.status_code >= 500 or "sued by" in page.text] == []
 
 
-def test_an_unknown_name_is_refused_and_stays_in_the_form(editor: FormUser) -> None:
-    page = editor.press(editor.open(FORM), "Add as mentioned", 400, value="Tavian <Brightwatr>")
+def test_an_unknown_name_is_rejected_and_stays_in_the_form(editor: FormUser) -> None:
+    page = editor.press(editor.open(FORM_PATH), "Add as mentioned", 400, value="Tavian <Brightwatr>")
     assert "did you mean Tavian Brightwater?" in get_notices(page)
     assert page.get_element_by_id("person").value == "Tavian <Brightwatr>"
 
 
-def test_a_correction_that_a_colleague_has_made_is_not_made_twice(editor: FormUser) -> None:
-    page = editor.open(FORM)
+def test_a_correction_cannot_be_applied_twice(editor: FormUser) -> None:
+    page = editor.open(FORM_PATH)
     editor.press(page, "Hide")
     assert "already hidden" in get_notices(editor.press(page, "Hide", 400))
     assert len(load_changes(editor.index)) == 1
 
 
-def test_a_story_is_taken_off_the_page_of_a_person(editor: FormUser) -> None:
+def test_a_story_can_be_removed_from_the_page_of_a_person(editor: FormUser) -> None:
     page = editor.press(editor.open(f"/celebrities/{ODALYS.id}/correct"), "Not this person")
     assert "No story is tagged with this person" in get_text(page)
     assert "sued by her" not in editor.client.get(f"/celebrities/{ODALYS.id}").text
 
 
-def test_events_are_merged_by_address_and_a_story_is_taken_out(editor: FormUser) -> None:
+def test_events_can_be_merged_by_url_and_split_again(editor: FormUser) -> None:
     pier, dock = UNRELATED_STORIES
-    address = f"https://news.example/clusters/{pier.id}?from=top"
-    page = editor.press(editor.open(f"/clusters/{dock.id}/correct"), "Merge", value=address)
+    url = f"https://news.example/clusters/{pier.id}?from=top"
+    page = editor.press(editor.open(f"/clusters/{dock.id}/correct"), "Merge", value=url)
     assert load_story(editor.index, dock.id).event_id == pier.id
     editor.press(page, "Take out: dock")
     assert load_story(editor.index, dock.id).event_id == dock.id
 
 
 def test_events_and_threads_about_the_same_person_are_offered_for_a_merge(editor: FormUser) -> None:
-    other = make_full_story("rent", title=HOSTILE, body=unique_body("rent"), published=NOON - timedelta(days=2))
-    add_stories(editor.index, [other])
+    second_story = make_full_story("rent", title=HOSTILE, body=unique_body("rent"), published=NOON - timedelta(days=2))
+    add_stories(editor.index, [second_story])
     mover = Corrector(Config.load(), editor.index, make_web_gazetteer, "root", NOON)
-    first, second = (mover.move_event(event.id, "new") for event in (LAWSUIT, other))
+    first, second = (mover.move_event(event.id, "new") for event in (LAWSUIT, second_story))
     page = editor.press(editor.open(f"/threads/{first}/correct"), "Same thread")
     assert load_story(editor.index).thread == second
     assert page.cssselect("main script, main img") == []
     editor.press(editor.open(f"/clusters/{LAWSUIT.id}/correct"), "Same event")
-    assert load_story(editor.index).event_id == other.id
+    assert load_story(editor.index).event_id == second_story.id
 
 
-def test_the_log_shows_a_key_only_what_it_may_see(editor: FormUser) -> None:
+def test_the_log_shows_only_the_entries_that_the_key_may_see(editor: FormUser) -> None:
     log_change(editor.index, NOON, "bo", "watch", "Added a private watch", owner="bo")
     log_change(editor.index, NOON, "bo", "watch", "Added a shared watch")
-    editor.press(editor.open(FORM), "Hide")
+    editor.press(editor.open(FORM_PATH), "Hide")
 
-    def entries() -> list[str]:
+    def list_entries() -> list[str]:
         return sorted(
             get_text(entry) for entry in editor.open("/corrections").cssselect(".corrections li p:first-child")
         )
 
-    assert entries() == ["Added a shared watch", "Hid a story"]
+    assert list_entries() == ["Added a shared watch", "Hid a story"]
     editor.sign_in("watch", name="bo")
-    assert entries() == ["Added a private watch", "Added a shared watch"]
-    assert editor.client.get(FORM).status_code == 303
+    assert list_entries() == ["Added a private watch", "Added a shared watch"]
+    assert editor.client.get(FORM_PATH).status_code == 303
 
 
 def test_the_api_corrects_lists_and_undoes(editor: FormUser) -> None:
@@ -208,7 +210,7 @@ def test_a_person_is_added_and_that_can_be_undone(people_editor: FormUser) -> No
 
 
 @pytest.mark.parametrize("name", ["Odalys Merrowick", "", "!!!", "Mara {", "x" * 201])
-def test_a_person_that_the_gazetteer_refuses_stays_in_the_form(people_editor: FormUser, name: str) -> None:
+def test_an_invalid_person_is_rejected_and_stays_in_the_form(people_editor: FormUser, name: str) -> None:
     page = people_editor.press(
         people_editor.open("/corrections/people"), "Add the person", 400, name=name, aliases="Q B"
     )

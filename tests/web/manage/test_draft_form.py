@@ -17,7 +17,7 @@ from tests.support.web import HOSTILE, add_stories, get_text, make_client
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 QUAY, PORT, JETTY, PIER, DOCK = (make_outlet_story(site).id for site in ("quay", "port", "jetty", "pier", "dock"))
-NOTE, HEADLINE = f"note-{QUAY}", f"story-{QUAY}"
+NOTE_FIELD, HEADLINE_FIELD = f"note-{QUAY}", f"story-{QUAY}"
 
 
 @pytest.fixture
@@ -40,7 +40,7 @@ def bo(ada: FormUser) -> FormUser:
     return colleague
 
 
-def stored(user: FormUser) -> DigestEdits:
+def load_draft(user: FormUser) -> DigestEdits:
     return load_edits(user.index, date(2026, 11, 20)) or DigestEdits()
 
 
@@ -52,61 +52,66 @@ def submit(
 
 def test_choosing_a_headline_keeps_a_colleagues_note_and_introduction(ada: FormUser, bo: FormUser) -> None:
     page = ada.open(DRAFT_PATH)
-    submit(bo, bo.open(DRAFT_PATH), "Save: quay", {NOTE: "Checked", "intro": "Good morning"})
-    submit(ada, page, "Save: quay", {HEADLINE: PORT})
-    assert stored(ada) == DigestEdits(headlines={QUAY: PORT}, notes={QUAY: "Checked"}, intro="Good morning")
+    submit(bo, bo.open(DRAFT_PATH), "Save: quay", {NOTE_FIELD: "Checked", "intro": "Good morning"})
+    submit(ada, page, "Save: quay", {HEADLINE_FIELD: PORT})
+    assert load_draft(ada) == DigestEdits(headlines={QUAY: PORT}, notes={QUAY: "Checked"}, intro="Good morning")
 
 
 @pytest.mark.parametrize("button", ["Up: dock", "Drop: dock", "Pin: dock", "Send a test", "Send to all"])
 def test_every_button_saves_what_was_typed(ada: FormUser, button: str) -> None:
-    submit(ada, ada.open(DRAFT_PATH), button, {"intro": "Good morning", NOTE: "Checked", "to": "readers@example.org"})
-    assert stored(ada).intro == "Good morning"
-    assert stored(ada).notes == {QUAY: "Checked"}
+    submit(
+        ada, ada.open(DRAFT_PATH), button, {"intro": "Good morning", NOTE_FIELD: "Checked", "to": "readers@example.org"}
+    )
+    assert load_draft(ada).intro == "Good morning"
+    assert load_draft(ada).notes == {QUAY: "Checked"}
 
 
 def test_an_emptied_field_removes_the_note(ada: FormUser) -> None:
-    page = submit(ada, ada.open(DRAFT_PATH), "Save: quay", {NOTE: "Checked"})
-    submit(ada, page, "Save: quay", {NOTE: ""})
-    assert stored(ada).notes == {}
+    page = submit(ada, ada.open(DRAFT_PATH), "Save: quay", {NOTE_FIELD: "Checked"})
+    submit(ada, page, "Save: quay", {NOTE_FIELD: ""})
+    assert load_draft(ada).notes == {}
 
 
 @pytest.mark.parametrize(
-    ("field", "theirs", "mine"), [("intro", HOSTILE, "Mine"), (NOTE, "Theirs", HOSTILE), (HEADLINE, PORT, JETTY)]
+    ("field", "theirs", "mine"),
+    [("intro", HOSTILE, "Mine"), (NOTE_FIELD, "Theirs", HOSTILE), (HEADLINE_FIELD, PORT, JETTY)],
 )
 def test_a_conflict_saves_nothing_until_the_form_is_sent_again(
     ada: FormUser, bo: FormUser, field: str, theirs: str, mine: str
 ) -> None:
     page = ada.open(DRAFT_PATH)
     submit(bo, bo.open(DRAFT_PATH), "Save the line", {field: theirs})
-    before = stored(bo)
+    before = load_draft(bo)
     page = submit(ada, page, "Drop: dock", {field: mine, f"note-{PIER}": "Also mine"}, 409)
-    assert stored(ada) == before
-    assert (theirs if field != HEADLINE else "chose the first headline") in get_notices(page)
+    assert load_draft(ada) == before
+    assert (theirs if field != HEADLINE_FIELD else "chose the first headline") in get_notices(page)
     ada.press(page, "Save the line")
-    edits = stored(ada)
+    edits = load_draft(ada)
     assert mine in (edits.intro, edits.notes.get(QUAY), edits.headlines.get(QUAY))
     assert edits.notes[PIER] == "Also mine"
 
 
-def test_the_same_change_by_both_is_no_conflict(ada: FormUser, bo: FormUser) -> None:
+def test_identical_changes_do_not_conflict(ada: FormUser, bo: FormUser) -> None:
     page = ada.open(DRAFT_PATH)
     submit(bo, bo.open(DRAFT_PATH), "Save the line", {"intro": "Hello"})
     assert get_notices(submit(ada, page, "Save the line", {"intro": "Hello"})) == ""
 
 
-def test_a_refused_form_keeps_what_was_typed(ada: FormUser) -> None:
-    page = submit(ada, ada.open(DRAFT_PATH), "Up: dock", {"intro": "a" * (MAX_NOTE_CHARS + 1), NOTE: "Checked"}, 400)
-    assert page.get_element_by_id(f"{NOTE}-field").value == "Checked"
+def test_a_rejected_form_keeps_its_input(ada: FormUser) -> None:
+    page = submit(
+        ada, ada.open(DRAFT_PATH), "Up: dock", {"intro": "a" * (MAX_NOTE_CHARS + 1), NOTE_FIELD: "Checked"}, 400
+    )
+    assert page.get_element_by_id(f"{NOTE_FIELD}-field").value == "Checked"
 
 
-def test_a_refused_note_for_an_item_that_was_dropped_is_shown(ada: FormUser, bo: FormUser) -> None:
+def test_a_rejected_note_for_a_dropped_item_is_shown(ada: FormUser, bo: FormUser) -> None:
     page = ada.open(DRAFT_PATH)
-    submit(bo, bo.open(DRAFT_PATH), "Drop: quay", {NOTE: "Theirs"})
-    assert "“Mine”" in get_notices(submit(ada, page, "Save: quay", {NOTE: "Mine"}, 409))
+    submit(bo, bo.open(DRAFT_PATH), "Drop: quay", {NOTE_FIELD: "Theirs"})
+    assert "“Mine”" in get_notices(submit(ada, page, "Save: quay", {NOTE_FIELD: "Mine"}, 409))
 
 
 @pytest.mark.parametrize("button", ["Save the line", "Send to all"])
-def test_text_typed_into_a_digest_that_has_gone_out_is_shown(ada: FormUser, bo: FormUser, button: str) -> None:
+def test_text_typed_into_an_already_sent_digest_is_shown(ada: FormUser, bo: FormUser, button: str) -> None:
     page = ada.open(DRAFT_PATH)
     bo.press(bo.open(DRAFT_PATH), "Send to all")
     assert "“Too late”" in get_notices(submit(ada, page, button, {"intro": "Too late"}, 409))
@@ -121,18 +126,18 @@ def test_sending_twice_mails_the_typed_introduction_once(ada: FormUser, mailbox:
 
 def test_starting_again_does_not_discard_changes_that_the_page_did_not_show(ada: FormUser, bo: FormUser) -> None:
     page = ada.open(DRAFT_PATH)
-    submit(bo, bo.open(DRAFT_PATH), "Save: quay", {NOTE: "Checked"})
+    submit(bo, bo.open(DRAFT_PATH), "Save: quay", {NOTE_FIELD: "Checked"})
     page = ada.press(page, "Discard all", 409)
-    assert stored(ada).notes == {QUAY: "Checked"}
+    assert load_draft(ada).notes == {QUAY: "Checked"}
     ada.press(page, "Discard all")
-    assert stored(ada) == DigestEdits()
+    assert load_draft(ada) == DigestEdits()
 
 
 def test_long_notes_in_another_script_fit_into_the_form(ada: FormUser) -> None:
-    fields = dict.fromkeys(("intro", NOTE, f"note-{PIER}", f"note-{DOCK}"), "語" * MAX_NOTE_CHARS)
+    fields = dict.fromkeys(("intro", NOTE_FIELD, f"note-{PIER}", f"note-{DOCK}"), "語" * MAX_NOTE_CHARS)
     page = submit(ada, ada.open(DRAFT_PATH), "Save the line", fields)
     ada.press(page, "Pin: dock")
-    assert stored(ada).pinned == (DOCK,)
+    assert load_draft(ada).pinned == (DOCK,)
 
 
 def test_a_form_of_the_last_release_still_saves(ada: FormUser) -> None:
@@ -143,7 +148,9 @@ def test_a_form_of_the_last_release_still_saves(ada: FormUser) -> None:
         {"action": "drop", "event": DOCK},
     ):
         ada.client.post(DRAFT_PATH, data={"csrf_token": token, **fields})
-    assert stored(ada) == DigestEdits(dropped=(DOCK,), headlines={QUAY: PORT}, notes={QUAY: "Checked"}, intro="Hello")
+    assert load_draft(ada) == DigestEdits(
+        dropped=(DOCK,), headlines={QUAY: PORT}, notes={QUAY: "Checked"}, intro="Hello"
+    )
 
 
 def test_each_change_is_logged_with_its_editor(ada: FormUser, bo: FormUser) -> None:

@@ -12,7 +12,7 @@ from tests.support.watches import make_outlet_story, store_as_event
 from tests.support.web import HOSTILE, add_stories, get_text
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
-MORNING = NOON + 18 * HOUR
+NEXT_MORNING = NOON + 18 * HOUR
 QUAY = make_outlet_story("quay").id
 
 
@@ -26,10 +26,10 @@ def stories(user: FormUser) -> None:
 
 
 def run_schedule(user: FormUser, settings: dict[str, Any], days: int = 0) -> None:
-    write_and_send(user.index, Config.load().model_copy(update=settings), MORNING + days * DAY)
+    write_and_send(user.index, Config.load().model_copy(update=settings), NEXT_MORNING + days * DAY)
 
 
-def test_the_scheduled_digest_has_the_changes_and_notes_stay_text(
+def test_the_scheduled_digest_has_the_edits_and_escapes_notes(
     user: FormUser, mailbox: Mailbox, settings: dict[str, Any]
 ) -> None:
     user.sign_in("review")
@@ -81,9 +81,9 @@ def test_a_draft_that_has_changed_or_failed_to_send_stays_open(
     page = user.open(DRAFT_PATH)
     add_stories(user.index, [make_outlet_story("mole", NOON + 2 * HOUR)])
     page = user.press(page, "Send to all", 409)
-    mailbox.refusing = "451 Try later"
+    mailbox.data_error = "451 Try later"
     assert "Not sent to readers@example.org" in get_notices(user.press(page, "Send to all"))
-    mailbox.refusing = ""
+    mailbox.data_error = ""
     add_stories(user.index, [make_outlet_story("late", NOON + 9 * HOUR)])
     run_schedule(user, settings)
     assert list_lead_outlets(parse_last_mail(mailbox)) == ["quay", "late", "mole", "pier", "dock"]
@@ -130,10 +130,11 @@ def test_a_recipient_of_the_digest_can_unsubscribe(user: FormUser, mailbox: Mail
     assert len(mailbox.mails) == 1
 
 
-def test_a_stranger_gets_one_confirmation_mail_and_no_test(user: FormUser, mailbox: Mailbox) -> None:
+def test_an_external_address_gets_a_single_confirmation_mail_and_no_test(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     for _ in range(2):
         assert "must confirm" in get_notices(
             user.press(user.open(DRAFT_PATH), "Send a test", 400, to="new@stranger.example")
         )
-    assert ["[test]" in mail["Subject"] for mail in mailbox.mails] == [False]
+    (mail,) = mailbox.mails
+    assert "[test]" not in mail["Subject"]

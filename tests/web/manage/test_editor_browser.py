@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from aggregator.index import Index
-from aggregator.web.requests import api_keys
 from tests.support.browser import PHONE, KeyboardUser, open_page
 from tests.support.job_history import record_job_run
 from tests.support.watches import make_outlet_story
@@ -16,17 +15,12 @@ pytestmark = pytest.mark.usefixtures("small_gazetteer")
 INTRO, NOTE = "Your line at the top", "Your line under this item"
 
 
-def sign_in(user: KeyboardUser, index: Index, name: str, scope: str = "review") -> None:
-    user.type("Key", api_keys.add(index, name, [scope], NOW.now.date()))
-    user.press("button", "Sign in")
-
-
-def test_an_editor_who_came_for_watches_finds_the_digest_from_any_page(
+def test_an_editor_lands_on_the_draft_and_can_reach_it_from_other_pages(
     keyboard: KeyboardUser, site: str, index: Index
 ) -> None:
     page = keyboard.page
     page.goto(f"{site}/watches")
-    sign_in(keyboard, index, "ada")
+    keyboard.sign_in(index, "review")
     expect(page.get_by_role("heading", level=1)).to_contain_text("Draft digest")
     keyboard.press("link", "People")
     expect(page.get_by_role("link", name="Sign in").or_(page.get_by_role("link", name="Watches"))).to_have_count(0)
@@ -43,7 +37,7 @@ def test_two_editors_keep_each_others_changes_and_see_a_conflict(
         bo = KeyboardUser(page)
         for user, name in ((ada, "ada"), (bo, "bo")):
             user.page.goto(f"{site}/editor")
-            sign_in(user, index, name)
+            user.sign_in(index, "review", name=name)
             user.page.locator("summary", has_text="Headline and note").press("Enter")
         bo.type(NOTE, "Checked by Bo")
         bo.activate(bo.page.locator(":focus"))
@@ -53,11 +47,11 @@ def test_two_editors_keep_each_others_changes_and_see_a_conflict(
         expect(ada.page.locator("article", has=ada.page.get_by_role("heading", name="port"))).to_contain_text("by Bo")
         expect(ada.page.get_by_label(INTRO)).to_have_value("From Ada")
 
-    # The browser logs the status of a conflict as an error, which `opened` would not accept.
+    # The browser logs the status of a conflict as an error, which would fail `open_page`.
     with chromium.new_context(java_script_enabled=False) as context:
         cy = KeyboardUser(context.new_page(), ada.snapshots)
         cy.page.goto(f"{site}/editor")
-        sign_in(cy, index, "cy")
+        cy.sign_in(index, "review", name="cy")
         ada.page.get_by_label(INTRO).fill("From Ada, again")
         ada.press("button", "Save the line")
         cy.page.get_by_label(INTRO).fill("From Cy")
@@ -78,7 +72,7 @@ def test_the_page_stays_at_the_same_place_after_up_and_drop(
     with open_page(chromium, java_script_enabled=has_scripts, viewport=PHONE) as page:
         user = KeyboardUser(page)
         page.goto(f"{site}/editor")
-        sign_in(user, index, "ada")
+        user.sign_in(index, "review")
         ids = [item.get_attribute("id") for item in page.locator("article").all()]
         moved, below = page.locator(f"#{ids[5]}"), page.locator(f"#{ids[4]}")
         for label, item in (("Up", moved), ("Drop", below)):
@@ -96,7 +90,7 @@ def test_the_page_stays_at_the_same_place_after_up_and_drop(
 
 def test_enter_in_the_address_field_sends_the_test(keyboard: KeyboardUser, site: str, index: Index) -> None:
     keyboard.page.goto(f"{site}/editor")
-    sign_in(keyboard, index, "ada")
+    keyboard.sign_in(index, "review")
     keyboard.type("Send a test to", "readers@example.org")
     keyboard.activate(keyboard.page.locator(":focus"))
     expect(keyboard.page.get_by_role("status")).to_contain_text("A test was sent")
@@ -106,7 +100,7 @@ def test_the_list_of_watches_says_whether_alerts_are_going_out(keyboard: Keyboar
     page = keyboard.page
     status = page.get_by_role("region", name="Status of alerts")
     page.goto(f"{site}/watches")
-    sign_in(keyboard, index, "ada", "watch")
+    keyboard.sign_in(index, "watch")
     expect(status).to_contain_text("Alerts are not going out")
     for age, failed, alerts, digest in (
         (timedelta(days=2), False, "Alerts are overdue", "The digest is overdue"),

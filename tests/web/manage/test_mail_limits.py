@@ -1,4 +1,4 @@
-"""No mail to strangers."""
+"""Confirmation of recipients, unsubscribing, and daily limits on mail."""
 
 from dataclasses import replace
 from typing import Any
@@ -20,19 +20,19 @@ from tests.support.watches import make_outlet_story
 from tests.support.web import add_stories, get_text, make_app, make_client
 
 
-def add(user: FormUser, to: str = EXTERNAL_ADDRESS, status: int = 200, **fields: str) -> Any:
+def save_watch(user: FormUser, to: str = EXTERNAL_ADDRESS, status: int = 200, **fields: str) -> Any:
     return user.press(user.open("/watches/new"), "Save", status, query="title:tells", to=to, **fields)
 
 
-def test_an_address_gets_one_confirmation_mail_whatever_users_do(
+def test_an_address_gets_only_one_confirmation_mail_across_watches_and_users(
     user: FormUser, colleague: FormUser, mailbox: Mailbox
 ) -> None:
     user.sign_in()
-    page = user.press(add(user, name="Secret plans"), "Send a test")
+    page = user.press(save_watch(user, name="Secret plans"), "Send a test")
     assert "has not confirmed" in get_notices(page)
     user.press(page, "Delete")
-    add(user)
-    add(colleague, EXTERNAL_ADDRESS.upper())
+    save_watch(user)
+    save_watch(colleague, EXTERNAL_ADDRESS.upper())
     assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
     assert b"Secret" not in mailbox.raw[0]
 
@@ -50,7 +50,7 @@ def test_a_watch_sends_only_after_the_recipient_confirms(
 
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
     user.sign_in()
-    add(user, people="Odalys Merrowick", pace=pace, name="My Clients")
+    save_watch(user, people="Odalys Merrowick", pace=pace, name="My Clients")
     link = find_link_in_last_mail(mailbox, "confirm")
     page = user.open(link)
     assert user.client.post(f"{link}0", data={"action": "confirm"}).status_code == 404
@@ -65,21 +65,19 @@ def test_a_watch_sends_only_after_the_recipient_confirms(
 
 def test_a_confirmation_mail_that_failed_is_sent_with_the_next_test(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
-    mailbox.refusing = "451 Try again"
-    page = add(user)
+    mailbox.data_error = "451 Try again"
+    page = save_watch(user)
     assert "confirmation mail was not sent" in get_notices(page)
-    mailbox.refusing = ""
+    mailbox.data_error = ""
     user.press(page, "Send a test")
     assert [mail["Subject"] for mail in mailbox.mails] == ["Confirm your address for Celebrity news"]
 
 
-def test_without_its_own_address_the_server_accepts_only_trusted_domains(
-    index: Index, settings: dict[str, Any]
-) -> None:
+def test_without_web_address_only_trusted_domains_are_accepted(index: Index, settings: dict[str, Any]) -> None:
     user = FormUser(make_client(make_app(index, **settings | {"web_address": ""})), index)
     user.sign_in()
-    assert "WEB_ADDRESS" in get_notices(add(user, "cy@not-example.org", 400))
-    add(user, "ada@Example.org")
+    assert "WEB_ADDRESS" in get_notices(save_watch(user, "cy@not-example.org", 400))
+    save_watch(user, "ada@Example.org")
     assert get_only_watch(index).unconfirmed == ()
 
 
@@ -88,7 +86,7 @@ def test_each_key_has_a_daily_limit_of_tests(
 ) -> None:
     monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 3)
     user.sign_in()
-    page = user.press(add(user, "ada@example.org, bo@example.org", shared="on"), "Send a test")
+    page = user.press(save_watch(user, "ada@example.org, bo@example.org", shared="on"), "Send a test")
     assert "3 test messages a day" in get_notices(user.press(page, "Send a test", 429))
     assert len(mailbox.mails) == 2
     colleague.press(colleague.open("/watches"), "Send a test")
@@ -100,7 +98,7 @@ def test_each_key_has_a_daily_limit_of_confirmation_mails(
 ) -> None:
     monkeypatch.setattr(mail_limits, "DAILY_LIMIT", 1)
     user.sign_in()
-    assert "try again tomorrow" in get_notices(add(user, f"{EXTERNAL_ADDRESS}, di@elsewhere.example"))
+    assert "try again tomorrow" in get_notices(save_watch(user, f"{EXTERNAL_ADDRESS}, di@elsewhere.example"))
     assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
 
 
@@ -108,10 +106,10 @@ def test_an_unsubscribe_survives_deleting_the_watch_until_the_recipient_allows_o
     user: FormUser, mailbox: Mailbox
 ) -> None:
     user.sign_in()
-    page = user.press(add(user, "bo@example.org"), "Send a test")
+    page = user.press(save_watch(user, "bo@example.org"), "Send a test")
     unsubscribed = user.press(user.open(find_link_in_last_mail(mailbox, "unsubscribe")), "Unsubscribe")
     user.press(page, "Delete")
-    page = user.press(add(user, "bo@example.org"), "Send a test")
+    page = user.press(save_watch(user, "bo@example.org"), "Send a test")
     assert "bo@example.org (unsubscribed)" in get_text(page)
     assert len(mailbox.mails) == 1
     user.press(user.open(unsubscribed.cssselect("a[href^='/confirm']")[0].get("href")), "Confirm")
@@ -132,7 +130,7 @@ def test_an_unsubscribe_applies_to_a_new_watch_with_the_same_name(user: FormUser
 
 def test_a_former_recipient_does_not_learn_the_new_name_of_a_watch(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
-    user.press(add(user, "bo@example.org", name="Clients"), "Send a test")
+    user.press(save_watch(user, "bo@example.org", name="Clients"), "Send a test")
     link = find_link_in_last_mail(mailbox, "unsubscribe")
     assert "Clients" in get_text(user.open(link))
     update_watch(

@@ -1,4 +1,4 @@
-"""Nothing shows a private watch to another key, or to the public."""
+"""A private watch is hidden from other keys and from the public."""
 
 import pytest
 
@@ -15,60 +15,69 @@ TITLE = "My Clients (Q4)"
 
 
 @pytest.fixture
-def private(user: FormUser) -> Watch:
+def private_watch(user: FormUser) -> Watch:
     """A watch of the user "ada"."""
     user.sign_in()
     user.press(user.open("/watches/new"), "Save", name=TITLE, people="Odalys Merrowick", feed="on")
     return get_only_watch(user.index)
 
 
-def test_another_key_can_neither_see_nor_change_it_in_the_browser(private: Watch, colleague: FormUser) -> None:
-    page = colleague.open(f"/watches?done=saved&watch={private.name}")
+def test_another_key_cannot_see_or_change_a_private_watch_in_the_browser(
+    private_watch: Watch, colleague: FormUser
+) -> None:
+    page = colleague.open(f"/watches?done=saved&watch={private_watch.name}")
     assert "Clients" not in get_text(page)
     assert "Odalys" not in get_text(page)
     data = {"csrf_token": page.cssselect("[name=csrf_token]")[0].value, "query": "boat", "pace": "daily", "feed": "on"}
     for action in ("edit", "pause", "resume", "delete", "test", "replace-feed"):
-        responses = [colleague.client.post(f"/watches/{name}/{action}", data=data) for name in (private.name, "none")]
+        responses = [
+            colleague.client.post(f"/watches/{name}/{action}", data=data) for name in (private_watch.name, "none")
+        ]
         assert [response.status_code for response in responses] == [404, 404]
         assert responses[0].text == responses[1].text
-    assert colleague.client.get(f"/watches/{private.name}/edit").status_code == 404
-    assert get_only_watch(colleague.index) == private
+    assert colleague.client.get(f"/watches/{private_watch.name}/edit").status_code == 404
+    assert get_only_watch(colleague.index) == private_watch
 
 
-def test_the_api_shows_it_only_to_its_key(user: FormUser) -> None:
-    own = {"Authorization": f"Bearer {user.sign_in()}"}
-    other = {"Authorization": f"Bearer {api_keys.add(user.index, 'bo', ['watch'], NOW.now.date())}"}
+def test_the_api_shows_a_private_watch_only_to_its_owner(user: FormUser) -> None:
+    owner_auth = {"Authorization": f"Bearer {user.sign_in()}"}
+    other_auth = {"Authorization": f"Bearer {api_keys.add(user.index, 'bo', ['watch'], NOW.now.date())}"}
     user.press(user.open("/watches/new"), "Save", name=TITLE, query="ferry", feed="on")
     path = f"{API}/watchlists/{get_only_watch(user.index).name}"
-    assert user.client.get(f"{API}/watchlists", headers=other).json() == []
-    assert [user.client.request(method, path, headers=other).status_code for method in ("GET", "DELETE")] == [404, 404]
-    assert user.client.get(path, headers=own).json()["title"] == TITLE
+    assert user.client.get(f"{API}/watchlists", headers=other_auth).json() == []
+    assert [user.client.request(method, path, headers=other_auth).status_code for method in ("GET", "DELETE")] == [
+        404,
+        404,
+    ]
+    assert user.client.get(path, headers=owner_auth).json()["title"] == TITLE
     same_name = {"name": "my-clients-q4", "query": "boat", "to": ["feed"]}
-    assert user.client.post(f"{API}/watchlists", json=same_name, headers=other).status_code == 201
+    assert user.client.post(f"{API}/watchlists", json=same_name, headers=other_auth).status_code == 201
 
 
-@pytest.mark.usefixtures("private")
-def test_its_name_is_free_for_another_key(colleague: FormUser) -> None:
+@pytest.mark.usefixtures("private_watch")
+def test_another_key_can_use_the_name_of_a_private_watch(colleague: FormUser) -> None:
     page = colleague.press(colleague.open("/watches/new"), "Save", name=TITLE, query="boat", feed="on")
     assert [get_text(heading) for heading in page.cssselect("article h2")] == [TITLE]
 
 
-def test_its_people_count_for_the_shared_digest_only_once_it_is_shared(user: FormUser, private: Watch) -> None:
+def test_the_people_of_a_watch_affect_the_shared_digest_only_once_it_is_shared(
+    user: FormUser, private_watch: Watch
+) -> None:
     parser = WatchQueryParser.from_gazetteer(make_web_gazetteer, NOW, user.index)
     assert followed_people(user.index, parser) == set()
-    assert followed_people(user.index, parser, private) == {"odalys-merrowick"}
-    user.press(user.open(f"/watches/{private.name}/edit"), "Save", shared="on")
+    assert followed_people(user.index, parser, private_watch) == {"odalys-merrowick"}
+    user.press(user.open(f"/watches/{private_watch.name}/edit"), "Save", shared="on")
     assert followed_people(user.index, parser) == {"odalys-merrowick"}
 
 
-def test_only_its_owner_can_make_a_watch_private(user: FormUser, private: Watch, colleague: FormUser) -> None:
-    user.press(user.open(f"/watches/{private.name}/edit"), "Save", shared="on")
-    colleague.press(colleague.open(f"/watches/{private.name}/edit"), "Save", shared="")
+def test_only_its_owner_can_make_a_watch_private(user: FormUser, private_watch: Watch, colleague: FormUser) -> None:
+    user.press(user.open(f"/watches/{private_watch.name}/edit"), "Save", shared="on")
+    colleague.press(colleague.open(f"/watches/{private_watch.name}/edit"), "Save", shared="")
     assert not get_only_watch(user.index).is_private
 
 
-def test_its_changes_are_logged_for_its_owner_alone(user: FormUser, private: Watch) -> None:
-    user.press(user.open(f"/watches/{private.name}/edit"), "Save", to="https://hooks.example/secret")
+def test_changes_of_a_private_watch_are_logged_only_for_its_owner(user: FormUser, private_watch: Watch) -> None:
+    user.press(user.open(f"/watches/{private_watch.name}/edit"), "Save", to="https://hooks.example/secret")
     assert {change.text for change in load_changes(user.index, "ada")} == {
         f"Added the watch “{TITLE}”: it sends to feed",
         f"Changed the watch “{TITLE}”: added https://hooks.example/…",
@@ -76,15 +85,15 @@ def test_its_changes_are_logged_for_its_owner_alone(user: FormUser, private: Wat
     assert load_changes(user.index, "bo") == []
 
 
-def test_revoking_a_key_pauses_its_watches_and_lists_its_recipients(user: FormUser, private: Watch) -> None:
+def test_revoking_a_key_pauses_its_watches_and_lists_its_recipients(user: FormUser, private_watch: Watch) -> None:
     add_watch(user.index, Watch("desk", "ferry", ("mail:desk@example.org",), NOON))
     user.press(user.open("/watches/desk/edit"), "Save", to="ada@example.org")
     revoked = api_keys.revoke(user.index, "ada")
     assert [(watch.name, channel.label) for watch, channel in revoked.recipients] == [("desk", "ada@example.org")]
-    assert [get_watch(user.index, name).is_paused for name in (private.name, "desk")] == [True, False]
+    assert [get_watch(user.index, name).is_paused for name in (private_watch.name, "desk")] == [True, False]
 
 
-@pytest.mark.usefixtures("private")
+@pytest.mark.usefixtures("private_watch")
 def test_a_new_key_with_a_revoked_name_inherits_nothing(user: FormUser) -> None:
     api_keys.revoke(user.index, "ada")
     user.sign_in()
@@ -92,9 +101,14 @@ def test_a_new_key_with_a_revoked_name_inherits_nothing(user: FormUser) -> None:
     assert load_changes(user.index, "ada") == []
 
 
-def test_replacing_the_feed_address_ends_the_old_one_and_keeps_the_signing_keys(user: FormUser, private: Watch) -> None:
-    old_path, old_key = current_feed_path(user.index, private.name), signing_keys(user.index, private.name)("hook")
+def test_replacing_the_feed_url_disables_the_old_url_and_keeps_the_signing_keys(
+    user: FormUser, private_watch: Watch
+) -> None:
+    old_path, old_key = (
+        current_feed_path(user.index, private_watch.name),
+        signing_keys(user.index, private_watch.name)("hook"),
+    )
     page = user.press(user.open("/watches"), "Replace it")
     assert user.client.get(old_path).status_code == 404
     assert TITLE in user.client.get(page.cssselect("a[href^='/feeds/watches']")[0].get("href")).text
-    assert signing_keys(user.index, private.name)("hook") == old_key
+    assert signing_keys(user.index, private_watch.name)("hook") == old_key

@@ -1,4 +1,4 @@
-"""A watch does what was typed, and no edit of it is lost."""
+"""Saving the watch form, including concurrent edits."""
 
 from dataclasses import replace
 
@@ -12,30 +12,30 @@ from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story
 from tests.support.web import HOSTILE, add_stories, get_text
 
-BOTH = "Odalys Merrowick, Tavian Brightwater"
+TWO_NAMES = "Odalys Merrowick, Tavian Brightwater"
 HARBOUR = Watch("harbour", "ferry", ("mail:ada@example.org", "feed"), NOON)
-EDIT = "/watches/harbour/edit"
+EDIT_PATH = "/watches/harbour/edit"
 
 
 def test_a_list_of_names_in_the_search_means_any_of_them(user: FormUser) -> None:
     user.sign_in()
-    page = user.press(user.open("/watches/new"), "Save", query=BOTH, feed="on")
+    page = user.press(user.open("/watches/new"), "Save", query=TWO_NAMES, feed="on")
     assert "stories about Odalys Merrowick or Tavian Brightwater" in get_notices(page)
-    assert get_only_watch(user.index).title == BOTH
+    assert get_only_watch(user.index).title == TWO_NAMES
 
 
 def test_a_stored_query_keeps_its_meaning_and_saving_warns_about_it(user: FormUser) -> None:
-    add_watch(user.index, replace(HARBOUR, query=BOTH))
+    add_watch(user.index, replace(HARBOUR, query=TWO_NAMES))
     user.sign_in()
-    page = user.press(user.open(EDIT), "Save", pace="daily")
-    assert get_only_watch(user.index) == replace(HARBOUR, query=BOTH, pace="daily")
+    page = user.press(user.open(EDIT_PATH), "Save", pace="daily")
+    assert get_only_watch(user.index) == replace(HARBOUR, query=TWO_NAMES, pace="daily")
     assert "must name all of these people" in get_notices(page)
 
 
-def test_a_watch_is_renamed_and_its_name_stays_text(user: FormUser, mailbox: Mailbox) -> None:
+def test_a_watch_can_be_renamed_and_its_name_is_escaped(user: FormUser, mailbox: Mailbox) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
-    page = user.press(user.open(EDIT), "Save", name=HOSTILE)
+    page = user.press(user.open(EDIT_PATH), "Save", name=HOSTILE)
     user.press(page, "Send a test")
     assert get_text(page.cssselect("article h2")[0]) == HOSTILE
     assert mailbox.mails[0]["Subject"] == f"[test] {HOSTILE}: test message"
@@ -59,12 +59,12 @@ def count_stories(report: html.HtmlElement) -> str:
     return get_text(report.cssselect(".totals td b")[0])
 
 
-def test_an_older_form_saves_only_what_was_changed_in_it(user: FormUser, colleague: FormUser) -> None:
+def test_a_stale_form_saves_only_the_fields_that_were_changed(user: FormUser, colleague: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
-    older = user.open(EDIT)
-    colleague.press(colleague.open(EDIT), "Save", to="bo@example.org", pace="daily", query="boat")
-    user.press(user.press(older, "Update the preview", quiet="22-7", kept=[]), "Save")
+    stale_form = user.open(EDIT_PATH)
+    colleague.press(colleague.open(EDIT_PATH), "Save", to="bo@example.org", pace="daily", query="boat")
+    user.press(user.press(stale_form, "Update the preview", quiet="22-7", kept=[]), "Save")
     watch = get_only_watch(user.index)
     assert watch.channels == ("mail:bo@example.org", "feed")
     assert watch.pace == "daily"
@@ -75,10 +75,10 @@ def test_an_older_form_saves_only_what_was_changed_in_it(user: FormUser, colleag
 def test_a_conflict_saves_nothing_until_the_user_saves_again(user: FormUser, colleague: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
-    older = user.open(EDIT)
-    colleague.press(colleague.open(EDIT), "Save", query="boat")
+    stale_form = user.open(EDIT_PATH)
+    colleague.press(colleague.open(EDIT_PATH), "Save", query="boat")
     before = get_only_watch(user.index)
-    page = user.press(older, "Save", 409, query="ship", to="cy@example.org")
+    page = user.press(stale_form, "Save", 409, query="ship", to="cy@example.org")
     assert "to “boat”" in get_notices(page)
     assert get_only_watch(user.index) == before
     user.press(page, "Save")
@@ -87,10 +87,10 @@ def test_a_conflict_saves_nothing_until_the_user_saves_again(user: FormUser, col
     assert watch.channels == ("mail:ada@example.org", "mail:cy@example.org", "feed")
 
 
-def test_what_was_typed_for_a_deleted_watch_can_be_saved_as_a_new_one(user: FormUser) -> None:
+def test_the_form_of_a_deleted_watch_can_be_saved_as_a_new_watch(user: FormUser) -> None:
     add_watch(user.index, HARBOUR)
     user.sign_in()
-    older = user.open(EDIT)
+    stale_form = user.open(EDIT_PATH)
     remove_watch(user.index, "harbour")
-    user.press(user.press(older, "Save", 404, query="ship", original="{"), "Save")
+    user.press(user.press(stale_form, "Save", 404, query="ship", original="{"), "Save")
     assert get_only_watch(user.index).query == "ship"

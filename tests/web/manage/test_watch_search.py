@@ -30,7 +30,7 @@ def test_several_names_mean_any_of_them() -> None:
     assert query == '(about:ivo OR about:odessa-quill OR about:"Una Known") (tour OR film)'
 
 
-def test_a_name_that_several_people_have_is_not_guessed() -> None:
+def test_an_ambiguous_name_is_rejected_with_the_candidates() -> None:
     with pytest.raises(BadInput, match=r"Wren Ash \(actor\).* or .*Wren Ash \(singer\)"):
         join_query(GAZETTEER, "Wren Ash", "", False)
 
@@ -40,7 +40,7 @@ def test_a_name_that_several_people_have_is_not_guessed() -> None:
     st.sampled_from(["", "site:quay", "(tour OR film) -site:quay"]),
     st.booleans(),
 )
-def test_the_form_shows_again_what_was_saved(names: list[str], search: str, with_mentions: bool) -> None:
+def test_splitting_a_joined_query_restores_the_form_fields(names: list[str], search: str, with_mentions: bool) -> None:
     fields = (", ".join(names), search, with_mentions)
     assert split_query(GAZETTEER, join_query(GAZETTEER, *fields)) == fields
 
@@ -54,5 +54,5 @@ def test_the_form_shows_again_what_was_saved(names: list[str], search: str, with
         "(about:ivo) (a) OR (b)",
     ],
 )
-def test_a_query_with_another_meaning_stays_a_search(query: str) -> None:
+def test_a_query_that_is_not_a_list_of_people_stays_in_the_search_field(query: str) -> None:
     assert split_query(GAZETTEER, query) == ("", query, False)

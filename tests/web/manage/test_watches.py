@@ -53,7 +53,7 @@ def test_a_watch_is_added_tested_paused_resumed_and_deleted(user: FormUser, mail
     assert watch.pace == "urgent"
     assert "sent to ada@example.org, bo@example.org" in get_notices(user.press(page, "Send a test"))
     assert mailbox.recipients == [["ada@example.org"], ["bo@example.org"]]
-    mailbox.refusing = "550 No such user"
+    mailbox.data_error = "550 No such user"
     assert "Not sent to bo@example.org" in get_notices(user.press(page, "Send a test"))
     page = user.press(page, "Pause")
     assert get_only_watch(user.index).is_paused
@@ -73,10 +73,10 @@ def test_the_list_shows_that_a_weekly_report_could_not_be_delivered(
     user.press(user.open("/watches/new?query=about:odalys-merrowick&pace=weekly"), "Save", to="ada@example.org")
     assert get_only_watch(user.index).title == "Weekly: Odalys Merrowick"
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")
-    for days, refusal in ((7, "550 No such user"), (8, "")):
-        mailbox.refusing = refusal
+    for days, error in ((7, "550 No such user"), (8, "")):
+        mailbox.data_error = error
         check_watches(user.index, Config.load().model_copy(update=settings), NOW.now + days * DAY)
-        assert ("the last delivery failed" in get_text(user.open("/watches"))) == bool(refusal)
+        assert ("the last delivery failed" in get_text(user.open("/watches"))) == bool(error)
 
 
 def test_editing_keeps_channels_that_the_form_cannot_show(user: FormUser) -> None:
@@ -95,11 +95,11 @@ def test_editing_keeps_channels_that_the_form_cannot_show(user: FormUser) -> Non
     assert watch.since == NOW.now
 
 
-def test_a_mistake_is_explained_and_the_input_is_kept(user: FormUser) -> None:
+def test_invalid_input_is_explained_and_stays_in_the_form(user: FormUser) -> None:
     add_watch(user.index, Watch("taken", "ferry", ("feed",), NOON))
     user.sign_in()
     form = user.open("/watches/new")
-    mistakes = {
+    invalid_inputs = {
         "enter a mail address": {"to": ""},
         "not a mail address or a webhook": {"to": "file:/tmp/ada@example.org"},
         "Invalid mail address": {"to": "ada@example"},
@@ -113,7 +113,7 @@ def test_a_mistake_is_explained_and_the_input_is_kept(user: FormUser) -> None:
         "pace": {"pace": "never"},
         "names nobody": {"pace": "weekly"},
     }
-    for explanation, fields in mistakes.items():
+    for explanation, fields in invalid_inputs.items():
         fields = {"query": "boat", "to": "ada@example.org"} | fields
         page = user.press(form, "Save", 400, **fields)
         assert explanation in get_notices(page)
@@ -128,7 +128,7 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
     config = Config.load().model_copy(update=settings)
     add_watch(user.index, Watch("harbour", "title:tells", ("mail:ada@example.org", "mail:bo@example.org"), NOON - HOUR))
 
-    def recipients(hours: int) -> list[str]:
+    def publish_and_list_recipients(hours: int) -> list[str]:
         mailbox.recipients.clear()
         user.index.put([make_outlet_story(f"site{hours}", NOON + timedelta(hours=hours))])
         result = check_watches(user.index, config, NOON + timedelta(hours=hours))
@@ -136,7 +136,7 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
         assert result.parked == ()
         return [address for (address,) in mailbox.recipients]
 
-    assert recipients(0) == ["ada@example.org", "bo@example.org"]
+    assert publish_and_list_recipients(0) == ["ada@example.org", "bo@example.org"]
     url = re.findall(r"\r\nList-Unsubscribe: <(https://news.example/\S+?)>", mailbox.raw[0].decode())[0]
     mail = mailbox.mails[0]
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
@@ -144,10 +144,10 @@ def test_one_click_unsubscribes_one_recipient_until_they_subscribe_again(
     provider = make_client(user.client.app)  # type: ignore[arg-type]
     assert provider.get(url).status_code == 200
     assert provider.post(f"{url}0").status_code == 404
-    assert recipients(1) == ["ada@example.org", "bo@example.org"]
+    assert publish_and_list_recipients(1) == ["ada@example.org", "bo@example.org"]
     assert provider.post(url, files={"List-Unsubscribe": (None, "One-Click")}).status_code == 200
-    assert recipients(2) == ["bo@example.org"]
+    assert publish_and_list_recipients(2) == ["bo@example.org"]
     user.sign_in()
     assert "has unsubscribed" in get_notices(user.press(user.open("/watches"), "Send a test"))
     user.press(user.open(url), "Subscribe again")
-    assert recipients(3) == ["ada@example.org", "bo@example.org"]
+    assert publish_and_list_recipients(3) == ["ada@example.org", "bo@example.org"]

@@ -10,7 +10,6 @@ from playwright.sync_api import Browser, expect
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.watch.checks import check_watches
-from aggregator.web.requests import api_keys
 from tests.support.browser import KeyboardUser, open_page
 from tests.support.durations import MINUTE
 from tests.support.forms import EXTERNAL_ADDRESS, find_link_in_last_mail, get_only_watch, parse_last_mail
@@ -24,7 +23,7 @@ pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 @pytest.fixture
 def ada(keyboard: KeyboardUser, site: str, index: Index) -> KeyboardUser:
-    """On the form for a new watch."""
+    """A signed-in user on the form for a new watch."""
     keyboard.page.goto(f"{site}/watches/new")
     keyboard.sign_in(index)
     return keyboard
@@ -32,13 +31,12 @@ def ada(keyboard: KeyboardUser, site: str, index: Index) -> KeyboardUser:
 
 @pytest.fixture
 def bo(chromium: Browser, ada: KeyboardUser, site: str, index: Index) -> Iterator[KeyboardUser]:
-    """On the list of watches, in another browser. It may log the status of a conflict, which `opened` rejects."""
+    """A second user on the list of watches. Doesn't use `open_page`, because a 409 is logged as a console error."""
     with chromium.new_context(java_script_enabled=False) as browser:
         page = browser.new_page()
         user = KeyboardUser(page, ada.snapshots)
         page.goto(f"{site}/watches")
-        user.type("Key", api_keys.add(index, "bo", ["watch"], NOW.now.date()))
-        user.press("button", "Sign in")
+        user.sign_in(index, "watch", name="bo")
         yield user
 
 
@@ -47,7 +45,7 @@ def fill_in(user: KeyboardUser, **fields: str) -> None:
         user.page.locator(f"#{name}").fill(value)
 
 
-def test_a_stranger_confirms_and_gets_an_alert_about_any_of_the_people(
+def test_an_external_recipient_confirms_and_gets_an_alert_about_any_of_the_people(
     ada: KeyboardUser, site: str, index: Index, settings: dict[str, Any], mailbox: Mailbox
 ) -> None:
     settings["people_file"].write_text(PEOPLE, encoding="utf-8")

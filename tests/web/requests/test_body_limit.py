@@ -11,50 +11,52 @@ from starlette.types import Message, Receive, Scope, Send
 from aggregator.web.requests.body_limit import MAX_BODY_BYTES, BodyLimitMiddleware
 
 
-async def echo(scope: Scope, receive: Receive, send: Send) -> None:
-    """An application that answers with the number of bytes it was sent."""
+async def echo_size(scope: Scope, receive: Receive, send: Send) -> None:
+    """Respond with the size of the request body."""
     body = await Request(scope, receive).body()
     await PlainTextResponse(f"{len(body)}")(scope, receive, send)
 
 
 @pytest.fixture
 def client() -> TestClient:
-    return TestClient(BodyLimitMiddleware(echo))
+    return TestClient(BodyLimitMiddleware(echo_size))
 
 
-def pieces(size: int) -> Iterator[bytes]:
-    """A body whose length nobody says beforehand."""
+def stream_body(size: int) -> Iterator[bytes]:
+    """Yield a body in chunks, so that it is sent without a Content-Length."""
     for start in range(0, size, 1000):
         yield b"x" * min(1000, size - start)
 
 
 @pytest.mark.parametrize("is_streamed", [False, True])
-def test_a_body_may_have_so_many_bytes_and_no_more(client: TestClient, is_streamed: bool) -> None:
-    def body(size: int) -> Any:
-        return pieces(size) if is_streamed else b"x" * size
+def test_a_body_over_the_limit_returns_413(client: TestClient, is_streamed: bool) -> None:
+    def make_body(size: int) -> Any:
+        return stream_body(size) if is_streamed else b"x" * size
 
-    assert client.post("/", content=body(MAX_BODY_BYTES)).text == f"{MAX_BODY_BYTES}"
-    answer = client.post("/", content=body(MAX_BODY_BYTES + 1))
-    assert answer.status_code == 413
-    assert answer.headers["content-type"] == "application/problem+json"
-    assert answer.json()["detail"] == f"The request body may have {MAX_BODY_BYTES} bytes at most; send less."
+    assert client.post("/", content=make_body(MAX_BODY_BYTES)).text == f"{MAX_BODY_BYTES}"
+    response = client.post("/", content=make_body(MAX_BODY_BYTES + 1))
+    assert response.status_code == 413
+    assert response.headers["content-type"] == "application/problem+json"
+    assert response.json()["detail"] == f"The request body may have {MAX_BODY_BYTES} bytes at most; send less."
 
 
 def test_a_request_without_a_body_passes(client: TestClient) -> None:
-    assert [client.get("/").text, client.delete("/").text, client.post("/").text] == ["0", "0", "0"]
+    assert client.get("/").text == "0"
+    assert client.delete("/").text == "0"
+    assert client.post("/").text == "0"
 
 
-def test_a_body_that_does_not_come_is_not_waited_for() -> None:
-    sent: list[Message] = []
-    waiting = asyncio.Event()
+def test_a_body_that_never_arrives_times_out_with_408() -> None:
+    messages: list[Message] = []
+    never_set = asyncio.Event()
 
     async def receive() -> Message:
-        await waiting.wait()
+        await never_set.wait()
         raise AssertionError("nobody sends anything")
 
     async def send(message: Message) -> None:
-        sent.append(message)
+        messages.append(message)
 
     scope = {"type": "http", "method": "POST", "path": "/", "headers": []}
-    asyncio.run(BodyLimitMiddleware(echo, timeout_s=0.0)(scope, receive, send))
-    assert sent[0]["status"] == 408
+    asyncio.run(BodyLimitMiddleware(echo_size, timeout_s=0.0)(scope, receive, send))
+    assert messages[0]["status"] == 408

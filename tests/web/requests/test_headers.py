@@ -7,40 +7,40 @@ PATHS = ("/", "/api/v1/search", "/feeds/search.atom", "/style.css")
 
 
 @pytest.mark.parametrize("path", [*PATHS, "/nowhere", "/api/v1/nowhere"])
-def test_every_answer_binds_the_browser(client: TestClient, path: str) -> None:
+def test_every_response_has_the_security_headers(client: TestClient, path: str) -> None:
     headers = client.get(path).headers
     assert {name: headers.get(name) for name in SECURITY_HEADERS} == SECURITY_HEADERS
 
 
 @pytest.mark.parametrize("path", PATHS)
-def test_who_has_the_same_answer_gets_none(client: TestClient, path: str) -> None:
+def test_a_matching_etag_returns_304(client: TestClient, path: str) -> None:
     first = client.get(path)
-    tag = first.headers["etag"]
-    for asked in (tag, tag.removeprefix("W/"), f'"other", {tag}', "*"):
-        again = client.get(path, headers={"If-None-Match": asked})
-        assert again.status_code == 304
-        assert again.content == b""
-        assert again.headers["etag"] == tag
+    etag = first.headers["etag"]
+    for validator in (etag, etag.removeprefix("W/"), f'"other", {etag}', "*"):
+        response = client.get(path, headers={"If-None-Match": validator})
+        assert response.status_code == 304
+        assert response.content == b""
+        assert response.headers["etag"] == etag
     assert client.get(path, headers={"If-None-Match": '"other"'}).content == first.content
 
 
-def test_answers_differ_in_their_tags(client: TestClient) -> None:
+def test_etags_differ_between_responses_and_errors_have_none(client: TestClient) -> None:
     assert client.get("/api/v1/search?q=bakery").headers["etag"] != client.get("/api/v1/search?q=race").headers["etag"]
     assert "etag" not in client.get("/api/v1/nowhere").headers
 
 
 @pytest.mark.parametrize("path", PATHS)
 def test_head_is_get_without_a_body(client: TestClient, path: str) -> None:
-    whole, head = client.get(path), client.head(path)
+    full, head = client.get(path), client.head(path)
     assert head.status_code == 200
     assert head.content == b""
-    assert head.headers["etag"] == whole.headers["etag"]
+    assert head.headers["etag"] == full.headers["etag"]
 
 
-def test_a_large_answer_is_compressed_for_who_can_read_that(client: TestClient) -> None:
-    squeezed = client.get("/", headers={"Accept-Encoding": "gzip"})
+def test_a_large_response_is_compressed_if_the_client_accepts_gzip(client: TestClient) -> None:
+    compressed = client.get("/", headers={"Accept-Encoding": "gzip"})
     plain = client.get("/", headers={"Accept-Encoding": "identity"})
-    assert squeezed.headers["content-encoding"] == "gzip"
+    assert compressed.headers["content-encoding"] == "gzip"
     assert "content-encoding" not in plain.headers
-    assert squeezed.text == plain.text
-    assert int(squeezed.headers["content-length"]) < len(plain.content) / 2
+    assert compressed.text == plain.text
+    assert int(compressed.headers["content-length"]) < len(plain.content) / 2

@@ -7,7 +7,7 @@ from fastapi import HTTPException, Request
 from aggregator.web.requests.origin import require_same_origin
 
 
-def check(headers: dict[str, str], web_address: str) -> None:
+def check_origin(headers: dict[str, str], web_address: str) -> None:
     raw = [(name.encode(), value.encode()) for name, value in {"host": "inner:8000", **headers}.items()]
     context: Any = SimpleNamespace(config=SimpleNamespace(web_address=web_address))
     require_same_origin(Request({"type": "http", "path": "/", "headers": raw}), context)
@@ -17,8 +17,8 @@ def check(headers: dict[str, str], web_address: str) -> None:
     "headers",
     [{}, {"sec-fetch-site": "same-origin"}, {"origin": "http://inner:8000"}, {"origin": "http://news.example"}],
 )
-def test_our_own_pages_and_programs_are_accepted(headers: dict[str, str]) -> None:
-    check(headers, "http://news.example/gossip")
+def test_same_origin_and_non_browser_requests_are_accepted(headers: dict[str, str]) -> None:
+    check_origin(headers, "http://news.example/gossip")
 
 
 @pytest.mark.parametrize(
@@ -33,4 +33,4 @@ def test_our_own_pages_and_programs_are_accepted(headers: dict[str, str]) -> Non
 )
 def test_other_origins_are_rejected(headers: dict[str, str]) -> None:
     with pytest.raises(HTTPException, match="another site"):
-        check(headers, "")
+        check_origin(headers, "")

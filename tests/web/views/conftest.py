@@ -12,22 +12,21 @@ from tests.support.wedding import COPY, FIRST, SECOND, UNRELATED
 
 
 @pytest.fixture(scope="module")
-def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of an index in which three outlets tell of a wedding and one of a bakery."""
+def wedding_dir(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """An index folder with three stories about a wedding and one about a bakery."""
     folder = tmp_path_factory.mktemp("wed")
-    for one in (FIRST, UNRELATED, SECOND, COPY):  # as a crawl would, one after another
-        fill_index(folder, [one])
+    for story in (FIRST, UNRELATED, SECOND, COPY):  # in separate writes, as in a crawl
+        fill_index(folder, [story])
     return folder
 
 
 @pytest.fixture
-def wedding(filled: Path, tmp_path: Path) -> Iterator[Index]:
-    """The same, for one test."""
-    with open_index_copy(filled, tmp_path / "index") as index:
+def wedding_index(wedding_dir: Path, tmp_path: Path) -> Iterator[Index]:
+    """A copy of that index for a single test."""
+    with open_index_copy(wedding_dir, tmp_path / "index") as index:
         yield index
 
 
 @pytest.fixture
-def wed(wedding: Index) -> TestClient:
-    """A client of it."""
-    return make_client(make_app(wedding))
+def wedding_client(wedding_index: Index) -> TestClient:
+    return make_client(make_app(wedding_index))

@@ -6,12 +6,12 @@ from aggregator.web.views.changes import TextChange, text_changes
 from tests.support.newsroom import NOON, make_full_story
 
 
-def told(change: TextChange) -> list[tuple[str, str]]:
+def list_title_diff(change: TextChange) -> list[tuple[str, str]]:
     return [(piece.op, piece.text.strip()) for piece in change.title]
 
 
-def revised(*titles: str) -> Story:
-    """A story whose title was each of these, one after the other; only the last change is accounted for."""
+def make_revised_story(*titles: str) -> Story:
+    """Return a story that had these titles in turn. Only the last change has an `Edit`."""
     *earlier, last = titles
     revisions = (
         Revision(number, NOON + timedelta(hours=number), title, f"{title} one two three.", "")
@@ -23,10 +23,10 @@ def revised(*titles: str) -> Story:
     )
 
 
-def test_each_text_is_compared_with_the_one_after_it() -> None:
-    first, second = text_changes(revised("A b c d e f", "A x c d e f", "A x c d e f g"), with_texts=False)
-    assert told(first) == [("same", "A"), ("gone", "b"), ("new", "x"), ("same", "c d e f")]
-    assert told(second) == [("same", "A x c d e f"), ("new", "g")]
+def test_each_revision_is_compared_with_the_next() -> None:
+    first, second = text_changes(make_revised_story("A b c d e f", "A x c d e f", "A x c d e f g"), with_texts=False)
+    assert list_title_diff(first) == [("same", "A"), ("gone", "b"), ("new", "x"), ("same", "c d e f")]
+    assert list_title_diff(second) == [("same", "A x c d e f"), ("new", "g")]
     assert first.number == 1
     assert first.kind is None
     assert second.number == 2
@@ -36,8 +36,8 @@ def test_each_text_is_compared_with_the_one_after_it() -> None:
     assert second.body is None
 
 
-def test_whole_texts_are_given_only_if_asked_for() -> None:
-    (first,) = text_changes(revised("A", "B"), with_texts=True)
+def test_full_texts_are_included_on_request() -> None:
+    (first,) = text_changes(make_revised_story("A", "B"), with_texts=True)
     assert first.body == "A one two three."
 
 

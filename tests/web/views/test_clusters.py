@@ -1,5 +1,4 @@
 from dataclasses import replace
-from typing import Any
 
 import pytest
 from lxml import html
@@ -10,88 +9,89 @@ from aggregator.web.views.cluster_detail import MAX_CHANGES, MAX_TIMELINE_STORIE
 from tests.support.event_texts import GUESTS, WEDDING
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import unique_body
-from tests.support.web import END_OF_BODY, add_stories, get_page, get_text, make_app, make_client
+from tests.support.web import API, END_OF_BODY, add_stories, get_json, get_page, get_text, make_app, make_client
 from tests.support.wedding import COPY, FIRST, SECOND, UNRELATED, make_crediting_story
 
-API = "/api/v1/clusters"
 
-
-def got(client: TestClient, path: str) -> Any:
-    answer = client.get(path)
-    assert answer.status_code == 200, answer.text
-    return answer.json()
-
-
-def test_the_hottest_clusters_of_a_search_are_listed(wed: TestClient) -> None:
-    first, second = got(wed, API)
+def test_the_hottest_clusters_of_a_search_are_listed(wedding_client: TestClient) -> None:
+    first, second = get_json(wedding_client, "/clusters")
     assert first["id"] == FIRST.id
     assert first["size"] == 3
     assert first["outlets"] == ["tattle", "gab", "echo"]
     assert first["span_hours"] == 4.0
     assert first["people"][0]["id"] == "odalys-merrowick"
     assert first["heat"] > second["heat"]
-    assert [one["id"] for one in got(wed, f"{API}?site=tattle2&celebrity=The+Merrow")] == [UNRELATED.id]
-    assert [one["id"] for one in got(wed, f"{API}?limit=1&until=2026-11-20")] == [FIRST.id]
-    assert got(wed, f"{API}?until=2026-11-19") == []
+    assert [
+        cluster["id"] for cluster in get_json(wedding_client, "/clusters", site="tattle2", celebrity="The Merrow")
+    ] == [UNRELATED.id]
+    assert [cluster["id"] for cluster in get_json(wedding_client, "/clusters", limit=1, until="2026-11-20")] == [
+        FIRST.id
+    ]
+    assert get_json(wedding_client, "/clusters", until="2026-11-19") == []
 
 
-def test_a_cluster_tells_who_broke_it_who_follows_and_who_repeats(wed: TestClient) -> None:
-    answer = wed.get(f"{API}/{FIRST.id}")
-    told = answer.json()
-    coverage = told["coverage"]
+def test_a_cluster_has_its_origin_timeline_and_copy_edges(wedding_client: TestClient) -> None:
+    response = wedding_client.get(f"{API}/clusters/{FIRST.id}")
+    detail = response.json()
+    coverage = detail["coverage"]
     assert coverage["origin"]["story"] == FIRST.id
     assert coverage["origin"]["name"] == "tattle"
-    assert [(one["name"], one["role"]) for one in coverage["timeline"]][::2] == [
+    assert [(entry["name"], entry["role"]) for entry in coverage["timeline"]][::2] == [
         ("tattle", "broke"),
         ("echo", "repeats"),
     ]
-    assert [one["id"] for one in told["stories"]] == [one["story"] for one in coverage["timeline"]]
+    assert [entry["id"] for entry in detail["stories"]] == [entry["story"] for entry in coverage["timeline"]]
     assert {"source": COPY.id, "target": SECOND.id, "kind": "copies", "kinds": [], "stance": None} in coverage["edges"]
-    assert END_OF_BODY not in answer.text
-    assert wed.get(f"{API}/{FIRST.id}", headers={"If-None-Match": answer.headers["etag"]}).status_code == 304
+    assert END_OF_BODY not in response.text
+    assert (
+        wedding_client.get(
+            f"{API}/clusters/{FIRST.id}", headers={"If-None-Match": response.headers["etag"]}
+        ).status_code
+        == 304
+    )
 
 
-def test_a_cluster_tells_what_was_changed_later(wed: TestClient, wedding: Index) -> None:
+def test_a_cluster_shows_later_edits_of_its_stories(wedding_client: TestClient, wedding_index: Index) -> None:
     later = replace(FIRST, title="Zora Quill wed Milo Vance", fetched=NOON.replace(hour=18), text_hash="another")
-    add_stories(wedding, [later])
-    (changed,) = got(wed, f"{API}/{FIRST.id}")["changed"]
+    add_stories(wedding_index, [later])
+    (changed,) = get_json(wedding_client, f"/clusters/{FIRST.id}")["changed"]
     assert changed["story"] == FIRST.id
     assert changed["change"]["number"] == 1
     assert changed["change"]["body"] is None
-    pieces = [(one["op"], one["text"].strip()) for one in changed["change"]["title"]]
+    pieces = [(piece["op"], piece["text"].strip()) for piece in changed["change"]["title"]]
     assert pieces == [("same", "Zora Quill"), ("gone", "marries"), ("new", "wed"), ("same", "Milo Vance")]
-    page = get_page(wed, f"/clusters/{FIRST.id}")
-    (told,) = page.cssselect(".edits li")
-    assert [get_text(one) for one in (*told.cssselect("del"), *told.cssselect("ins"))] == ["marries", "wed"]
-    assert told.cssselect("a")[0].get("href") == f"/stories/{FIRST.id}#revisions"
-    assert not get_page(wed, f"/clusters/{UNRELATED.id}").cssselect(".edits")
+    page = get_page(wedding_client, f"/clusters/{FIRST.id}")
+    (edit,) = page.cssselect(".edits li")
+    assert [get_text(piece) for piece in (*edit.cssselect("del"), *edit.cssselect("ins"))] == ["marries", "wed"]
+    assert edit.cssselect("a")[0].get("href") == f"/stories/{FIRST.id}#revisions"
+    assert not get_page(wedding_client, f"/clusters/{UNRELATED.id}").cssselect(".edits")
 
 
-def test_of_many_changes_the_latest_are_told(index: Index) -> None:
+def test_only_the_latest_changes_are_listed(index: Index) -> None:
     for n in range(MAX_CHANGES + 2):
         add_stories(index, [replace(FIRST, title=f"Title {n}", fetched=NOON.replace(minute=n), text_hash=f"{n}")])
-    changed = got(make_client(make_app(index)), f"{API}/{FIRST.id}")["changed"]
-    assert [one["change"]["number"] for one in changed] == list(range(MAX_CHANGES + 1, 1, -1))
+    changed = get_json(make_client(make_app(index)), f"/clusters/{FIRST.id}")["changed"]
+    assert [entry["change"]["number"] for entry in changed] == list(range(MAX_CHANGES + 1, 1, -1))
 
 
-def test_a_celebrity_has_their_clusters(wed: TestClient) -> None:
-    path = "/api/v1/celebrities/odalys-merrowick/clusters"
-    assert [one["id"] for one in got(wed, path)] == [FIRST.id, UNRELATED.id]
-    assert [one["id"] for one in got(wed, f"{path}?limit=1")] == [FIRST.id]
-    assert got(wed, f"{path}?until=2026-11-19") == []
-    assert got(wed, "/api/v1/celebrities/tavian-brightwater/clusters") == []
+def test_clusters_are_listed_for_a_celebrity(wedding_client: TestClient) -> None:
+    path = "/celebrities/odalys-merrowick/clusters"
+    assert [cluster["id"] for cluster in get_json(wedding_client, path)] == [FIRST.id, UNRELATED.id]
+    assert [cluster["id"] for cluster in get_json(wedding_client, path, limit=1)] == [FIRST.id]
+    assert get_json(wedding_client, path, until="2026-11-19") == []
+    assert get_json(wedding_client, "/celebrities/tavian-brightwater/clusters") == []
 
 
-def test_a_story_leads_to_the_cluster_that_it_is_in(wed: TestClient) -> None:
-    assert got(wed, f"{API}/{COPY.id}")["cluster"]["id"] == FIRST.id
-    answer = wed.get(f"/clusters/{SECOND.id}")
-    assert answer.status_code == 307
-    assert answer.headers["location"] == f"/clusters/{FIRST.id}"
-    assert "no event" in get_text(get_page(wed, "/clusters/nothing", 404))
+def test_the_id_of_a_story_resolves_to_its_cluster(wedding_client: TestClient) -> None:
+    assert get_json(wedding_client, f"/clusters/{COPY.id}")["cluster"]["id"] == FIRST.id
+    response = wedding_client.get(f"/clusters/{SECOND.id}")
+    assert response.status_code == 307
+    assert response.headers["location"] == f"/clusters/{FIRST.id}"
+    assert "no event" in get_text(get_page(wedding_client, "/clusters/nothing", 404))
 
 
-def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_its_outlets(wed: TestClient) -> None:
-    page = get_page(wed, f"/clusters/{FIRST.id}")
+def test_the_cluster_page_has_a_timeline_with_nested_duplicates_and_an_outlet_tree(wedding_client: TestClient) -> None:
+    page = get_page(wedding_client, f"/clusters/{FIRST.id}")
     assert "3 stories at 3 outlets in 4 hours" in get_text(page.cssselect(".heading .muted")[0])
     assert "tattle had it first" in get_text(page.cssselect(".note")[0])
     first, second = page.cssselect(".timeline > li")
@@ -104,18 +104,20 @@ def test_a_cluster_has_a_timeline_with_copies_under_their_first_and_a_tree_of_it
     assert get_text(tree) == "tattle gab echo"
     assert get_text(tree.cssselect("ul ul ul")[-1]) == "echo"
     assert get_text(tree.cssselect("b")[0]) == "tattle"  # who had it first
-    rows = [one.get("href").removeprefix("#") for one in tree.cssselect("a")]
-    assert rows == [one.get("id") for one in (first, second)]
+    rows = [element.get("href").removeprefix("#") for element in tree.cssselect("a")]
+    assert rows == [element.get("id") for element in (first, second)]
 
 
-def test_of_forty_outlets_on_one_branch_some_are_shown_at_once_and_all_can_be(index: Index) -> None:
-    many = [make_crediting_story(f"site{n}x", f"Title {n}", unique_body(f"site{n}x"), 10, "Velvet") for n in range(40)]
-    add_stories(index, many)
-    index.regroup(dict.fromkeys([one.id for one in many], many[0].id))
+def test_a_branch_of_forty_outlets_is_partly_collapsed(index: Index) -> None:
+    stories = [
+        make_crediting_story(f"site{n}x", f"Title {n}", unique_body(f"site{n}x"), 10, "Velvet") for n in range(40)
+    ]
+    add_stories(index, stories)
+    index.regroup(dict.fromkeys([story.id for story in stories], stories[0].id))
     index.refresh()
-    (tree,) = get_page(make_client(make_app(index)), f"/clusters/{many[0].id}").cssselect(".tree")
+    (tree,) = get_page(make_client(make_app(index)), f"/clusters/{stories[0].id}").cssselect(".tree")
     assert get_text(tree.cssselect("details summary")[0]) == "34 more outlets"
-    assert {get_text(one) for one in tree.cssselect("ul ul li:not(:has(*))")} == {one.site for one in many}
+    assert {get_text(item) for item in tree.cssselect("ul ul li:not(:has(*))")} == {story.site for story in stories}
 
 
 @pytest.mark.parametrize(
@@ -125,56 +127,58 @@ def test_of_forty_outlets_on_one_branch_some_are_shown_at_once_and_all_can_be(in
         (10, (), "It is not clear who had it first: gab and tattle published in the same minute."),
     ],
 )
-def test_a_cluster_whose_origin_is_not_here_says_so(
+def test_the_page_explains_an_uncrawled_or_unclear_origin(
     index: Index, hour: int, credited: tuple[str, ...], sentence: str
 ) -> None:
     add_stories(index, [make_crediting_story("tattle", FIRST.title, WEDDING, 10, *credited)])
     add_stories(index, [make_crediting_story("gab", SECOND.title, GUESTS, hour, *credited)])
-    (told,) = index.get([FIRST.id])
-    page = get_page(make_client(make_app(index)), f"/clusters/{told.cluster if told else None}")
+    (story,) = index.get([FIRST.id])
+    page = get_page(make_client(make_app(index)), f"/clusters/{story.cluster if story else None}")
     assert get_text(page.cssselect(".note")[0]).startswith(sentence)
 
 
-def test_of_a_large_cluster_the_first_stories_are_told(index: Index) -> None:
-    many = [make_full_story(f"s{n}", body=unique_body(f"s{n}x"), people=[]) for n in range(MAX_TIMELINE_STORIES + 1)]
-    add_stories(index, many)
-    index.regroup(dict.fromkeys([one.id for one in many], many[0].id))
+def test_a_large_cluster_shows_only_its_first_stories(index: Index) -> None:
+    stories = [make_full_story(f"s{n}", body=unique_body(f"s{n}x"), people=[]) for n in range(MAX_TIMELINE_STORIES + 1)]
+    add_stories(index, stories)
+    index.regroup(dict.fromkeys([story.id for story in stories], stories[0].id))
     index.refresh()
-    answer = make_client(make_app(index)).get(f"/clusters/{many[0].id}")
-    page = html.fromstring(answer.text)
+    response = make_client(make_app(index)).get(f"/clusters/{stories[0].id}")
+    page = html.fromstring(response.text)
     assert "61 stories at 1 outlet, " in get_text(page.cssselect(".heading .muted")[0])
     assert "The first 60 stories." in get_text(page.cssselect("main")[0])
     assert len(page.cssselect(".timeline h3")) == MAX_TIMELINE_STORIES
-    assert len(answer.content) < 100_000
+    assert len(response.content) < 100_000
 
 
-def test_a_story_links_to_its_cluster_and_says_why_it_is_there(wed: TestClient) -> None:
-    (note,) = get_page(wed, f"/stories/{SECOND.id}").cssselect(".note")
+def test_a_story_links_to_its_cluster_and_says_why_it_is_there(wedding_client: TestClient) -> None:
+    (note,) = get_page(wedding_client, f"/stories/{SECOND.id}").cssselect(".note")
     assert note.cssselect("a")[0].get("href") == f"/clusters/{FIRST.id}"
     assert get_text(note).startswith("3 outlets cover this")
     assert "lighthouse" in get_text(note)
-    assert not get_page(wed, f"/stories/{UNRELATED.id}").cssselect(".note")
+    assert not get_page(wedding_client, f"/stories/{UNRELATED.id}").cssselect(".note")
 
 
-def test_lists_of_stories_say_how_many_others_tell_of_the_same(wed: TestClient) -> None:
-    (told,) = get_page(wed, "/search?q=lighthouse").cssselect(".byline > a")
-    assert told.get("href") == f"/clusters/{FIRST.id}#timeline"
-    assert get_text(told) == f"+2 outlets: {FIRST.title}"
-    every = get_page(wed, "/search?q=lighthouse&stories=true").cssselect(".byline > a")
-    assert sorted(map(get_text, every)) == sorted(f"+2 outlets: {one.title}" for one in (FIRST, SECOND))
+def test_search_results_show_how_many_other_outlets_cover_the_event(wedding_client: TestClient) -> None:
+    (link,) = get_page(wedding_client, "/search?q=lighthouse").cssselect(".byline > a")
+    assert link.get("href") == f"/clusters/{FIRST.id}#timeline"
+    assert get_text(link) == f"+2 outlets: {FIRST.title}"
+    links = get_page(wedding_client, "/search?q=lighthouse&stories=true").cssselect(".byline > a")
+    assert sorted(map(get_text, links)) == sorted(f"+2 outlets: {story.title}" for story in (FIRST, SECOND))
 
 
-def test_a_cluster_is_read_once_a_minute(wed: TestClient, wedding: Index, monkeypatch: pytest.MonkeyPatch) -> None:
-    before = wed.get(f"/clusters/{FIRST.id}").text
-    monkeypatch.setattr(wedding, "scan", lambda _: pytest.fail("it is read again"))
-    assert wed.get(f"/clusters/{FIRST.id}").text == before
-    assert wed.get(f"/stories/{FIRST.id}").status_code == 200
+def test_a_cluster_is_cached_between_requests(
+    wedding_client: TestClient, wedding_index: Index, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = wedding_client.get(f"/clusters/{FIRST.id}").text
+    monkeypatch.setattr(wedding_index, "scan", lambda _: pytest.fail("it is read again"))
+    assert wedding_client.get(f"/clusters/{FIRST.id}").text == before
+    assert wedding_client.get(f"/stories/{FIRST.id}").status_code == 200
 
 
-def test_two_sites_of_one_outlet_are_one_outlet(index: Index) -> None:
-    stories = [replace(one, publisher="The Tattle") for one in (FIRST, SECOND)]
+def test_two_sites_of_the_same_outlet_count_once(index: Index) -> None:
+    stories = [replace(story, publisher="The Tattle") for story in (FIRST, SECOND)]
     add_stories(index, stories)
-    index.regroup({one.id: FIRST.id for one in stories})
+    index.regroup({story.id: FIRST.id for story in stories})
     index.refresh()
     client = make_client(make_app(index))
     assert "2 stories at 1 outlet " in get_text(

@@ -20,7 +20,7 @@ MARA, IVO, PIP, OTTO = map(make_named_person, ("Mara Quill", "Ivo Rell", "Pip Qu
 
 
 @pytest.fixture
-def site(index: Index) -> TestClient:
+def client(index: Index) -> TestClient:
     links = (
         Relationship("spouse", "otto-vane", 1995, 2001),
         Relationship("spouse", "ivo-rell", 2005),
@@ -52,12 +52,12 @@ def site(index: Index) -> TestClient:
     return make_client(make_app_from_context(AppContext(config, index, gazetteer, lambda: NOW)))
 
 
-def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(site: TestClient) -> None:
-    mara = get_json(site, "/celebrities/mara-quill")
-    related = [(one["id"], one["status"], one["since"], one["until"]) for one in mara["related"]]
+def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(client: TestClient) -> None:
+    mara = get_json(client, "/celebrities/mara-quill")
+    related = [(item["id"], item["status"], item["since"], item["until"]) for item in mara["related"]]
     assert related == [("ivo-rell", "unknown", 2005, None), ("otto-vane", "former", 1995, 2001)]
-    assert [(one["happening"], one["related"]) for one in mara["reports"]] == [("split", "ivo-rell")]
-    page = get_page(site, "/celebrities/mara-quill")
+    assert [(item["happening"], item["related"]) for item in mara["reports"]] == [("split", "ivo-rell")]
+    page = get_page(client, "/celebrities/mara-quill")
     spouse, former = map(get_text, page.xpath("//section[@aria-labelledby='related']//li"))
     assert spouse.startswith("Ivo Rell married in 2005")
     assert "split after 21 years" in spouse
@@ -67,25 +67,25 @@ def test_a_profile_has_dated_relationships_the_notice_and_a_credited_report(site
     assert mara["notice"] in get_text(page)
     assert "Mad Mara" not in get_text(page)
     assert not page.cssselect("meta[name=robots]")
-    assert "Recent report “Ivo Rell, Star" in get_text(get_page(site, "/celebrities/ivo-rell"))
-    assert get_json(site, "/celebrities/ivo-rell")["died"] is None
-    assert "born 1960, died 2020" in get_text(get_page(site, "/celebrities/otto-vane").cssselect("aside")[0])
+    assert "Recent report “Ivo Rell, Star" in get_text(get_page(client, "/celebrities/ivo-rell"))
+    assert get_json(client, "/celebrities/ivo-rell")["died"] is None
+    assert "born 1960, died 2020" in get_text(get_page(client, "/celebrities/otto-vane").cssselect("aside")[0])
     assert "born" not in get_text(page.cssselect(".profile")[0])
 
 
-def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(site: TestClient) -> None:
-    page = get_page(site, "/celebrities/pip-quill")
+def test_a_minor_has_stories_only_and_is_neither_suggested_nor_trending(client: TestClient) -> None:
+    page = get_page(client, "/celebrities/pip-quill")
     assert page.cssselect("meta[name=robots]")[0].get("content") == "noindex"
     assert "rides pony" in get_text(page)
     assert "2015" not in get_text(page)
     assert "Mara" not in get_text(page)
-    pip = get_json(site, "/celebrities/pip-quill")
+    pip = get_json(client, "/celebrities/pip-quill")
     assert pip["stories_only"] is True
     assert pip["born"] is None
     assert pip["related"] == []
     assert pip["stories"] == 6
-    assert get_json(site, "/search", celebrity="Pip Quill")["total"] == 6
+    assert get_json(client, "/search", celebrity="Pip Quill")["total"] == 6
     assert [
-        one["value"] for one in get_json(site, "/suggest", q="quill")["suggestions"] if one["kind"] == "celebrity"
+        item["value"] for item in get_json(client, "/suggest", q="quill")["suggestions"] if item["kind"] == "celebrity"
     ] == ["mara-quill"]
-    assert {one["id"] for one in get_json(site, "/celebrities/trending")} == {"mara-quill", "ivo-rell"}
+    assert {item["id"] for item in get_json(client, "/celebrities/trending")} == {"mara-quill", "ivo-rell"}

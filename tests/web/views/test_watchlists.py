@@ -1,4 +1,4 @@
-"""What programs that may watch do through the API."""
+"""Managing watches through the API."""
 
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -14,7 +14,7 @@ from tests.support.web import NOW, make_app, make_client
 
 PATH = "/api/v1/watchlists"
 HARBOUR = {"name": "harbour", "query": "about:odalys-merrowick", "to": ["feed"]}
-HOOK = "https://hooks.example/T0/secret-path?token=s3cret"
+WEBHOOK_URL = "https://hooks.example/T0/secret-path?token=s3cret"
 
 
 @pytest.fixture
@@ -24,22 +24,22 @@ def client(index: Index) -> TestClient:
 
 
 @pytest.fixture
-def key(index: Index) -> dict[str, str]:
-    """The header of a key that may watch."""
+def auth(index: Index) -> dict[str, str]:
+    """The Authorization header of a key with the watch scope."""
     return {"Authorization": f"Bearer {api_keys.add(index, 'desk', ['watch'], NOW.now.date())}"}
 
 
-def added(client: TestClient, key: dict[str, str], status: int, **asked: Any) -> Any:
-    answer = client.post(PATH, json=asked, headers=key)
-    assert answer.status_code == status, answer.text
-    return answer.json()
+def post_watch(client: TestClient, auth: dict[str, str], status: int, **body: Any) -> Any:
+    response = client.post(PATH, json=body, headers=auth)
+    assert response.status_code == status, response.text
+    return response.json()
 
 
-def test_a_search_is_kept_as_the_command_line_keeps_it(
-    client: TestClient, key: dict[str, str], index: Index, caplog: pytest.LogCaptureFixture
+def test_a_new_watch_is_stored_with_all_its_fields(
+    client: TestClient, auth: dict[str, str], index: Index, caplog: pytest.LogCaptureFixture
 ) -> None:
     with caplog.at_level("INFO"):
-        made = added(client, key, 201, **HARBOUR, pace="hourly", quiet="22:00-07:00")
+        created = post_watch(client, auth, 201, **HARBOUR, pace="hourly", quiet="22:00-07:00")
     watch = get_watch(index, "harbour")
     assert watch.query == "about:odalys-merrowick"
     assert watch.channels == ("feed",)
@@ -47,58 +47,62 @@ def test_a_search_is_kept_as_the_command_line_keeps_it(
     assert watch.quiet == "22:00-07:00"
     assert watch.since == NOW.now
     assert watch.timezone == "Europe/London"
-    assert made["secret"] == get_secret(index, "harbour")
+    assert created["secret"] == get_secret(index, "harbour")
     assert "wrote by=desk watch harbour added" in caplog.messages
-    assert made["secret"] not in caplog.text
-    assert client.get(made["feed"]).status_code == 200
+    assert created["secret"] not in caplog.text
+    assert client.get(created["feed"]).status_code == 200
 
 
-def test_the_secret_is_told_once_and_a_hook_never_whole(client: TestClient, key: dict[str, str], index: Index) -> None:
-    made = added(client, key, 201, **HARBOUR | {"to": ["feed", HOOK]})
-    assert made["to"] == ["feed", "https://hooks.example/…"]
-    answers = [
-        client.get(PATH, headers=key),
-        client.get(f"{PATH}/harbour", headers=key),
-        client.post(PATH, json=HARBOUR | {"to": ["feed", HOOK]}, headers=key),
+def test_the_secret_is_returned_only_once_and_webhook_urls_are_masked(
+    client: TestClient, auth: dict[str, str], index: Index
+) -> None:
+    created = post_watch(client, auth, 201, **HARBOUR | {"to": ["feed", WEBHOOK_URL]})
+    assert created["to"] == ["feed", "https://hooks.example/…"]
+    responses = [
+        client.get(PATH, headers=auth),
+        client.get(f"{PATH}/harbour", headers=auth),
+        client.post(PATH, json=HARBOUR | {"to": ["feed", WEBHOOK_URL]}, headers=auth),
     ]
-    assert [answer.status_code for answer in answers] == [200] * 3
-    assert not [answer for answer in answers if made["secret"] in answer.text or "s3cret" in answer.text]
-    (listed,), one, again = (answer.json() for answer in answers)
-    assert one == again == made | dict.fromkeys(("secret", "meaning", "last_week"))
-    assert listed == one | {"feed": None}
-    assert [answer.headers["cache-control"] for answer in answers[:2]] == ["no-store"] * 2
+    assert [response.status_code for response in responses] == [200] * 3
+    assert not [response for response in responses if created["secret"] in response.text or "s3cret" in response.text]
+    (listed,), detail, again = (response.json() for response in responses)
+    assert detail == again == created | dict.fromkeys(("secret", "meaning", "last_week"))
+    assert listed == detail | {"feed": None}
+    assert [response.headers["cache-control"] for response in responses[:2]] == ["no-store"] * 2
 
 
-def test_the_same_again_is_the_one_that_is_there(client: TestClient, key: dict[str, str], index: Index) -> None:
-    added(client, key, 201, **HARBOUR)
+def test_adding_the_same_watch_again_returns_the_existing_watch(
+    client: TestClient, auth: dict[str, str], index: Index
+) -> None:
+    post_watch(client, auth, 201, **HARBOUR)
     pause_watch(index, "harbour")
-    assert added(client, key, 200, **HARBOUR)["paused"]
-    problem = added(client, key, 409, **HARBOUR | {"query": "boats"})
+    assert post_watch(client, auth, 200, **HARBOUR)["paused"]
+    problem = post_watch(client, auth, 409, **HARBOUR | {"query": "boats"})
     assert "another watch 'harbour'" in problem["detail"]
     assert len(list_watches(index)) == 1
 
 
-def test_the_same_at_once_is_kept_once(client: TestClient, key: dict[str, str]) -> None:
+def test_concurrent_identical_requests_create_a_single_watch(client: TestClient, auth: dict[str, str]) -> None:
     with ThreadPoolExecutor(6) as pool:
-        answers = list(pool.map(lambda _: client.post(PATH, json=HARBOUR, headers=key), range(6)))
-    assert sorted(answer.status_code for answer in answers) == [200] * 5 + [201]
-    assert sum(answer.json()["secret"] is not None for answer in answers) == 1
+        responses = list(pool.map(lambda _: client.post(PATH, json=HARBOUR, headers=auth), range(6)))
+    assert sorted(response.status_code for response in responses) == [200] * 5 + [201]
+    assert sum(response.json()["secret"] is not None for response in responses) == 1
 
 
-def test_a_watch_is_forgotten_once(client: TestClient, key: dict[str, str], index: Index) -> None:
-    added(client, key, 201, **HARBOUR)
-    answer = client.delete(f"{PATH}/harbour", headers=key)
-    assert answer.status_code == 204
-    assert answer.content == b""
+def test_a_deleted_watch_returns_404(client: TestClient, auth: dict[str, str], index: Index) -> None:
+    post_watch(client, auth, 201, **HARBOUR)
+    response = client.delete(f"{PATH}/harbour", headers=auth)
+    assert response.status_code == 204
+    assert response.content == b""
     assert list_watches(index) == ()
     for method in ("GET", "DELETE"):
-        again = client.request(method, f"{PATH}/harbour", headers=key)
+        again = client.request(method, f"{PATH}/harbour", headers=auth)
         assert again.status_code == 404
         assert again.json()["detail"][:27] == "There is no watch 'harbour'"
 
 
 @pytest.mark.parametrize(
-    ("change", "status", "told"),
+    ("change", "status", "message"),
     [
         ({"to": ["file:/tmp/x"]}, 400, "writes on the server itself"),
         ({"to": ["https://127.0.0.1/hook"]}, 400, "is not allowed"),
@@ -119,23 +123,23 @@ def test_a_watch_is_forgotten_once(client: TestClient, key: dict[str, str], inde
         ({"more": 1}, 422, "more"),
     ],
 )
-def test_a_mistake_is_a_problem_in_a_sentence(
-    client: TestClient, key: dict[str, str], index: Index, change: dict[str, Any], status: int, told: str
+def test_an_invalid_watch_is_rejected_with_the_reason(
+    client: TestClient, auth: dict[str, str], index: Index, change: dict[str, Any], status: int, message: str
 ) -> None:
-    assert told in added(client, key, status, **HARBOUR | change)["detail"]
+    assert message in post_watch(client, auth, status, **HARBOUR | change)["detail"]
     assert list_watches(index) == ()
 
 
-def test_there_are_not_too_many(client: TestClient, key: dict[str, str], index: Index) -> None:
+def test_the_number_of_watches_is_limited(client: TestClient, auth: dict[str, str], index: Index) -> None:
     for number in range(MAX_WATCHES):
         index.put_entry("watch", f"w{number}", {}, None)
-    assert f"{MAX_WATCHES} watches is reached" in added(client, key, 400, **HARBOUR)["detail"]
+    assert f"{MAX_WATCHES} watches is reached" in post_watch(client, auth, 400, **HARBOUR)["detail"]
 
 
-def test_without_a_key_that_may_watch_nothing_is_told_or_written(client: TestClient, index: Index) -> None:
+def test_every_route_needs_a_key_with_the_watch_scope(client: TestClient, index: Index) -> None:
     reviewer = {"Authorization": f"Bearer {api_keys.add(index, 'reviewer', ['review'], NOW.now.date())}"}
     requests = [("GET", PATH, None), ("POST", PATH, HARBOUR), ("GET", f"{PATH}/a", None), ("DELETE", f"{PATH}/a", None)]
     for headers, status in (({}, 401), (reviewer, 403)):
-        answers = [client.request(method, path, json=body, headers=headers) for method, path, body in requests]
-        assert [answer.status_code for answer in answers] == [status] * 4
+        responses = [client.request(method, path, json=body, headers=headers) for method, path, body in requests]
+        assert [response.status_code for response in responses] == [status] * 4
     assert list_watches(index) == ()

@@ -1,4 +1,4 @@
-"""What counts as somebody's news, and which event leads a thread."""
+"""The weight of an event, and the choice of the event that leads a thread."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -39,20 +39,20 @@ RESULT = "Corvin Ashgrove wins the election in the harbour district"
 JOKE = "Odalys Merrowick bakes a cake to mock the winner"
 
 
-def weight(title: str, *people: str) -> float:
-    """Relative to an everyday headline."""
+def relative_weight(title: str, *people: str) -> float:
+    """Return the headline's weight relative to that of an everyday headline."""
     return news_weight([make_labelled_story(title)], people=people) / news_weight(
         [make_labelled_story("Odalys buys a boat in the harbour")]
     )
 
 
-def reports(name: str, *titles: str, **fields: object) -> list[Story]:
-    """An event of the thread "t", with an outlet for each title."""
+def make_thread_event(name: str, *titles: str, **fields: object) -> list[Story]:
+    """Return the stories of an event in the thread "t", each from a different outlet."""
     stories = make_event_stories(*titles, cluster=f"{name}0", thread="t", **fields)
     return [replace(story, id=f"{name}{number}") for number, story in enumerate(stories)]
 
 
-def load(index: Index, *stories: Story) -> None:
+def load_stories(index: Index, *stories: Story) -> None:
     index.load(stories)
     index.refresh()
 
@@ -68,16 +68,16 @@ def load(index: Index, *stories: Story) -> None:
         ("Gardener of twenty years' standing sues Odalys over wages", 2),
     ],
 )
-def test_only_the_news_of_a_known_person_is_grave(title: str, factor: float) -> None:
-    assert weight(title) == pytest.approx(factor)
+def test_serious_news_weighs_more_only_if_it_is_about_a_known_person(title: str, factor: float) -> None:
+    assert relative_weight(title) == pytest.approx(factor)
 
 
-def test_an_event_weighs_less_for_somebody_who_only_introduces_another() -> None:
+def test_an_event_weighs_less_for_a_relative_of_its_subject() -> None:
     title = "Odalys's brother Tavian is arrested in the harbour"
-    assert (weight(title, TAVIAN.id), weight(title, ODALYS.id)) == pytest.approx((2, 0.5))
+    assert (relative_weight(title, TAVIAN.id), relative_weight(title, ODALYS.id)) == pytest.approx((2, 0.5))
 
 
-def test_a_host_on_politics_weighs_between_politics_and_a_singer() -> None:
+def test_politics_weighs_more_with_a_presenter_and_most_with_a_singer() -> None:
     politics, host, singer = (
         news_weight(make_event_stories(RESULT, people=people), GAZETTEER)
         for people in ((SENATOR,), (SENATOR, HOST), (SENATOR, ODALYS))
@@ -96,26 +96,26 @@ def test_widely_reported_politics_leads_its_thread_with_the_rank_of_the_celebrit
 
 @pytest.mark.parametrize(("earlier", "lead"), [(0, RESULT), (1, RESULT), (3, JOKE)])
 def test_a_result_leads_its_thread_in_the_digest_unless_it_is_old_news(index: Index, earlier: int, lead: str) -> None:
-    result = reports("result", *[RESULT] * 4, people=(SENATOR,))
+    result = make_thread_event("result", *[RESULT] * 4, people=(SENATOR,))
     before = [replace(story, id=f"old{story.id}", published=NOON - timedelta(days=1)) for story in result[:earlier]]
-    load(index, *result, *before, *reports("joke", JOKE, JOKE))
+    load_stories(index, *result, *before, *make_thread_event("joke", JOKE, JOKE))
     assert compose_digest(index, reader=ReaderProfile(gazetteer=GAZETTEER)).events[0].lead.title == lead
 
 
 def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
     titles = {"a": [PLAIN_HEADLINE] * 3, "b": [JOKE] * 2, "c": ["Guess what Odalys Merrowick did next?"], "d": [RESULT]}
-    load(index, *(story for name in titles for story in reports(name, *titles[name])))
+    load_stories(index, *(story for name in titles for story in make_thread_event(name, *titles[name])))
     edition = compose_digest(index)
     assert [link.title for link in edition.events[0].related] == [RESULT]
     assert edition.left_out == 1
 
 
 @pytest.mark.parametrize(("verb", "count"), [("reveals", 1), ("denies", 2)])
-def test_a_thread_does_not_tell_the_same_news_twice_but_reports_its_denial(index: Index, verb: str, count: int) -> None:
-    load(
+def test_a_thread_does_not_repeat_the_same_news_but_shows_its_denial(index: Index, verb: str, count: int) -> None:
+    load_stories(
         index,
-        *reports("a", PLAIN_HEADLINE, PLAIN_HEADLINE),
-        *reports("b", f"Odalys Merrowick {verb} she is expecting a child"),
+        *make_thread_event("a", PLAIN_HEADLINE, PLAIN_HEADLINE),
+        *make_thread_event("b", f"Odalys Merrowick {verb} she is expecting a child"),
     )
     edition = compose_digest(index)
     assert len(edition.events) == count
@@ -123,12 +123,12 @@ def test_a_thread_does_not_tell_the_same_news_twice_but_reports_its_denial(index
 
 
 def test_the_title_of_a_thread_is_from_an_event_that_many_outlets_report() -> None:
-    side = reports("side", *["Odalys Merrowick says that she will testify"] * 4, site="tattle")
-    main = reports("main", *["Odalys Merrowick is accused by twelve gardeners"] * 4)
+    side = make_thread_event("side", *["Odalys Merrowick says that she will testify"] * 4, site="tattle")
+    main = make_thread_event("main", *["Odalys Merrowick is accused by twelve gardeners"] * 4)
     assert choose_title([*side, *main]) in main
 
 
-def test_a_second_event_with_the_same_news_yields_to_other_news() -> None:
+def test_a_second_event_with_the_same_news_ranks_below_other_news() -> None:
     titles = ("Odalys sells her harbour bakery", "Odalys finds buyer for harbour bakery", "Odalys adopts a goat")
     events = [WeightedEvent((make_labelled_story(title),), 1 - number / 10) for number, title in enumerate(titles)]
     assert [event.lead.title for event in vary(events)] == [titles[0], titles[2], titles[1]]
@@ -142,14 +142,16 @@ def test_a_summary_starts_after_a_warning_or_the_time_of_an_update(note: str) ->
 
 
 def test_politicians_come_last_on_the_page_of_people(index: Index) -> None:
-    load(index, *reports("result", RESULT, RESULT, people=(SENATOR,)), *reports("joke", JOKE))
+    load_stories(
+        index, *make_thread_event("result", RESULT, RESULT, people=(SENATOR,)), *make_thread_event("joke", JOKE)
+    )
     people = most_covered_people(AppContext(Config.load(), index, GAZETTEER, lambda: NOW))
     assert [(person.id, person.stories) for person in people] == [(ODALYS.id, 1), (SENATOR.id, 2)]
 
 
 def test_recent_events_are_those_that_started_in_the_last_day(index: Index) -> None:
-    new, (start, late) = reports("new", PLAIN_HEADLINE), reports("old", JOKE, JOKE)
-    load(index, *new, replace(start, published=NOON - timedelta(days=3)), late)
+    new, (start, late) = make_thread_event("new", PLAIN_HEADLINE), make_thread_event("old", JOKE, JOKE)
+    load_stories(index, *new, replace(start, published=NOON - timedelta(days=3)), late)
     context = AppContext(Config.load(), index, GAZETTEER, lambda: NOW)
     recent = recent_events(context, [serialize_hit(Hit(story, 0)) for story in (late, *new)])
     assert [item.event.id for item in recent] == ["new0"]
