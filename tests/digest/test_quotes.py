@@ -131,7 +131,9 @@ def test_a_takedown_removes_a_quotation_under_another_outlets_headline(denied_ed
 
 
 @pytest.mark.parametrize("form", FORMATS)
-def test_a_stored_verdict_and_an_unproven_first_are_not_shown_again(tmp_path: Path, form: Format) -> None:
+def test_verdicts_and_unproven_first_reports_in_old_stored_digests_are_not_rendered(
+    tmp_path: Path, form: Format
+) -> None:
     fields = to_dict(StoredDigest(EDITION, ()))
     event = fields["edition"]["events"][0]
     del event["quote"], event["earliest"]

@@ -25,7 +25,7 @@ CLOCK_CHANGES = (  # time zones, and a day on which their offset changes
 )
 
 
-def put(index: Index, *stories: Story) -> None:
+def store_stories(index: Index, *stories: Story) -> None:
     index.put(stories)
     index.refresh()
 
@@ -51,7 +51,7 @@ def test_each_story_is_in_one_digest_when_the_clocks_change(index: Index, zone: 
     times = [time for time in sorted({*around}) if first <= time < last]
     times += [clock.span(day)[1] - timedelta(microseconds=1) for day in days]
     stories = [make_dated_story(f"s{number}", time if number % 2 else None, time) for number, time in enumerate(times)]
-    put(index, *stories)
+    store_stories(index, *stories)
     assert count_appearances(index, *days, clock=clock) == Counter(story.id for story in stories)
 
 
@@ -59,7 +59,7 @@ def test_each_story_is_in_one_digest_when_the_clocks_change(index: Index, zone: 
 def test_a_story_with_a_date_but_no_time_belongs_to_that_day_in_every_zone(index: Index, zone: str) -> None:
     day = date(2026, 11, 5)
     midnight = datetime(2026, 11, 5, tzinfo=UTC)
-    put(index, make_dated_story("dated", midnight, midnight + timedelta(hours=9), published_precision="day"))
+    store_stories(index, make_dated_story("dated", midnight, midnight + timedelta(hours=9), published_precision="day"))
     days = [day + timedelta(days=days) for days in (-1, 0, 1)]
     clock = Clock(ZoneInfo(zone), NOON)
     assert [count_appearances(index, digest_day, clock=clock).total() for digest_day in days] == [0, 1, 0]
@@ -68,9 +68,9 @@ def test_a_story_with_a_date_but_no_time_belongs_to_that_day_in_every_zone(index
 def test_a_late_story_is_in_the_next_digest_and_only_there(index: Index) -> None:
     early = make_dated_story("early", NOON, NOON)
     late = make_dated_story("late", NOON, NOON + timedelta(days=2))
-    put(index, early)
+    store_stories(index, early)
     written = {DAY: gather(index, DAY, UTC_CLOCK).story_ids}
-    put(index, late)
+    store_stories(index, late)
     days = [DAY + timedelta(days=days) for days in (1, 2, 3)]
     for day in days[1:]:  # the first day's digest is skipped
         material = gather(index, day, UTC_CLOCK, written=written)
@@ -81,33 +81,35 @@ def test_a_late_story_is_in_the_next_digest_and_only_there(index: Index) -> None
 
 def test_a_late_story_belongs_to_its_own_day_if_that_digest_was_never_stored(index: Index) -> None:
     late = make_dated_story("late", NOON, NOON + timedelta(days=2))
-    put(index, late)
+    store_stories(index, late)
     assert gather(index, DAY, UTC_CLOCK).story_ids == {late.id}
     assert not gather(index, DAY + timedelta(days=1), UTC_CLOCK).story_ids
 
 
 def test_a_story_that_is_more_than_a_week_late_is_left_out(index: Index) -> None:
-    put(index, make_dated_story("old", NOON, NOON + timedelta(days=20)))
+    store_stories(index, make_dated_story("old", NOON, NOON + timedelta(days=20)))
     written = {DAY: frozenset[str]()}
     after = [DAY + timedelta(days=days) for days in (LATE_DAYS, LATE_DAYS + 1)]
     assert [len(gather(index, day, UTC_CLOCK, written=written).story_ids) for day in after] == [1, 0]
 
 
 def test_an_undated_story_belongs_only_to_the_day_it_was_fetched(index: Index) -> None:
-    put(index, make_dated_story("undated", None, NOON + timedelta(days=1)))
+    store_stories(index, make_dated_story("undated", None, NOON + timedelta(days=1)))
     written = {DAY: frozenset[str]()}
     assert len(gather(index, DAY + timedelta(days=1), UTC_CLOCK, written=written).story_ids) == 1
     assert not gather(index, DAY + timedelta(days=2), UTC_CLOCK, written=written).story_ids
 
 
 def test_only_stories_about_the_requested_people_are_gathered(index: Index) -> None:
-    put(index, make_dated_story("both", NOON, NOON), make_dated_story("one", NOON, NOON, people=(TAVIAN,)))
+    store_stories(index, make_dated_story("both", NOON, NOON), make_dated_story("one", NOON, NOON, people=(TAVIAN,)))
     assert len(gather(index, DAY, UTC_CLOCK, [TAVIAN.id]).story_ids) == 2
     assert len(gather(index, DAY, UTC_CLOCK, ["odalys-merrowick"]).story_ids) == 1
 
 
 def test_duplicates_are_gathered_separately(index: Index) -> None:
-    put(index, make_full_story(), make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1)))
+    store_stories(
+        index, make_full_story(), make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
+    )
     material = gather(index, DAY, UTC_CLOCK)
     assert [story.site for story in material.stories] == ["quaystreet"]
     assert [story.site for story in material.duplicates] == ["harbourpost"]
@@ -117,7 +119,7 @@ def test_removed_and_retracted_stories_are_not_gathered(index: Index) -> None:
     removed = make_dated_story("removed", NOON, NOON, absences=(Absence(NOON + timedelta(hours=1), "http 410"),))
     retracted = make_dated_story("retracted", NOON, NOON, notices=(Notice("retraction", "We retract it."),))
     corrected = make_dated_story("corrected", NOON, NOON, notices=(Notice("correction", "It was Friday."),))
-    put(index, removed, retracted, corrected)
+    store_stories(index, removed, retracted, corrected)
     assert gather(index, DAY, UTC_CLOCK).story_ids == {corrected.id}
 
 

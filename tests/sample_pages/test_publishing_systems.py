@@ -45,7 +45,6 @@ def test_the_expected_fields_and_all_paragraphs_are_extracted(case: Mapping[str,
         "caption": picture.caption if picture else "",
         "credit": picture.credit if picture else "",
     }
-    assert {name: value for name, value in actual.items() if name in case} == {
-        name: case[name] for name in actual if name in case
-    }
+    expected = {name: case[name] for name in actual if name in case}
+    assert {name: actual[name] for name in expected} == expected
     assert [paragraph for paragraph in paragraphs if paragraph not in story.body] == []

@@ -7,8 +7,7 @@ from aggregator.index import Index
 from aggregator.model import Claim, Evidence, Story
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import unique_body
-from tests.support.watches import store_as_event
-from tests.support.web import HOSTILE
+from tests.support.web import HOSTILE, add_event
 
 RUMOUR, DENIAL = "A friend says that the bakery is for sale.", f"It is not, says her agent. {HOSTILE}"
 
@@ -32,4 +31,4 @@ DENIAL_STORY = make_evidence_story(
 
 def store_denied_rumour(index: Index) -> None:
     """Store the rumour and its denial, six hours later, as one event."""
-    store_as_event(index, RUMOUR_STORY, DENIAL_STORY)
+    add_event(index, RUMOUR_STORY, DENIAL_STORY)

@@ -25,6 +25,7 @@ from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
 from tests.support.newsroom import BODY, NOON, ODALYS, TAVIAN, make_full_story
 from tests.support.stories import unique_body
+from tests.support.watches import store_as_event
 
 NOW = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 20, tzinfo=UTC))
 HOSTILE = '<script>alert("x")</script> & <img src=x onerror=alert(1)>'
@@ -92,6 +93,12 @@ def make_sample_stories() -> list[Story]:
 def add_stories(index: Index, stories: list[Story]) -> None:
     """Store the stories and make them searchable."""
     index.put(stories)
+    index.refresh()
+
+
+def add_event(index: Index, *stories: Story) -> None:
+    """Store the stories as one event and make it searchable."""
+    store_as_event(index, *stories)
     index.refresh()
 
 

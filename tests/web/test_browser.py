@@ -17,8 +17,7 @@ from tests.support.denied_rumour import RUMOUR_STORY, store_denied_rumour
 from tests.support.editions import CHANGE, EDITION
 from tests.support.newsroom import make_full_story
 from tests.support.stories import unique_body
-from tests.support.watches import store_as_event
-from tests.support.web import HOSTILE, run_web_server
+from tests.support.web import HOSTILE, add_event, run_web_server
 
 PATHS = (
     "/",
@@ -200,7 +199,7 @@ def test_a_tree_of_forty_outlets_fits_a_phone_and_is_opened_by_keyboard(chromium
         make_story_crediting("site0x", "Velvet"),
         *(make_story_crediting(f"site{n}x", f"site{n - 1}x") for n in range(1, 12)),
     ]
-    store_as_event(index, *chain, *(make_story_crediting(f"site{n}x", "Velvet") for n in range(12, 40)))
+    add_event(index, *chain, *(make_story_crediting(f"site{n}x", "Velvet") for n in range(12, 40)))
     with run_web_server(index) as server_url, open_page(chromium, viewport=PHONE) as page:
         page.goto(f"{server_url}/clusters/{chain[0].id}")
         tree = page.get_by_role("list", name="Who credits whom")

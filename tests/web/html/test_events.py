@@ -67,7 +67,7 @@ def test_promotions_are_shown_only_on_request_and_imported_history_never(index: 
     assert list_headlines(get_page(client, "/?promotions=on")) == [TITLE, advert.title]
 
 
-def test_a_card_credits_a_summary_from_another_outlet_and_shows_no_exclamation(index: Index) -> None:
+def test_a_card_credits_a_summary_from_another_outlet_and_never_uses_an_exclamation(index: Index) -> None:
     lead = make_event_story("quay")
     second = make_event_story("port", "Guess who opens a bakery?", 1, body=SENTENCE, cluster=lead.id)
     client = make_client_with(

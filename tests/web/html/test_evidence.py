@@ -20,8 +20,7 @@ from tests.support.denied_rumour import (
     store_denied_rumour,
 )
 from tests.support.newsroom import NOON, make_full_story
-from tests.support.watches import store_as_event
-from tests.support.web import get_json, get_page, get_text, list_headlines, make_app, make_client
+from tests.support.web import add_event, get_json, get_page, get_text, list_headlines, make_app, make_client
 
 QUOTED_RUMOUR = ("Unnamed source", f"“{RUMOUR}”", "tattle")
 QUOTED_DENIAL = ("Denial reported", "“{}”".format(DENIAL.replace('"', "'")), "gab")
@@ -54,7 +53,7 @@ def test_an_event_lists_the_evidence_of_each_outlet_in_time_order(client: TestCl
 
 def test_repeats_are_collapsed_and_the_latest_denial_heads_a_long_list(index: Index) -> None:
     repeat = make_evidence_story("echo", 1, Claim("rumour", "insider"), Evidence("unnamed_source", RUMOUR))
-    store_as_event(index, RUMOUR_STORY, repeat, ON_RECORD, DENIAL_STORY)
+    add_event(index, RUMOUR_STORY, repeat, ON_RECORD, DENIAL_STORY)
     page = get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")
     assert [outlet for *_, outlet in list_quotations(page, ".quotes > li > .evidence")] == ["tattle", "quay", "gab"]
     assert get_text(page.cssselect(".quotes summary")[0]) == "Repeated by echo"
@@ -76,7 +75,7 @@ def test_a_story_shows_its_own_evidence_and_a_denial_from_its_event(client: Test
 
 
 def test_no_page_or_feed_gives_a_verdict(index: Index) -> None:
-    store_as_event(index, ON_RECORD, RUMOUR_STORY)
+    add_event(index, ON_RECORD, RUMOUR_STORY)
     client = make_client(make_app(index))
     pages = "/", "/search?q=bakery", "/search?claim=confirmed", "/words", DIGEST_PATH
     for path in (*pages, f"/clusters/{ON_RECORD.id}", f"/stories/{ON_RECORD.id}", "/celebrities/odalys-merrowick"):
@@ -86,7 +85,7 @@ def test_no_page_or_feed_gives_a_verdict(index: Index) -> None:
 
 def test_a_story_without_evidence_has_no_label_and_no_status(index: Index) -> None:
     unlabelled = replace(make_full_story(), main_claim=Claim(None, "none"))
-    store_as_event(index, unlabelled)
+    add_event(index, unlabelled)
     client = make_client(make_app(index))
     assert (
         list_quotations(get_page(client, "/")) == list_quotations(get_page(client, f"/stories/{unlabelled.id}")) == []
@@ -123,7 +122,7 @@ def test_feeds_and_exports_have_the_label_with_its_sentence(client: TestClient) 
 
 
 def test_the_digest_may_leave_rumours_out(index: Index) -> None:
-    store_as_event(index, RUMOUR_STORY)
+    add_event(index, RUMOUR_STORY)
     assert get_page(make_client(make_app(index)), DIGEST_PATH).cssselect("article")
     assert not get_page(make_client(make_app(index, digest_rumours=False)), DIGEST_PATH).cssselect("article")
 
@@ -135,7 +134,7 @@ def test_a_page_explains_the_labels(client: TestClient) -> None:
 
 def test_a_quotation_leaves_out_the_dateline(index: Index) -> None:
     evidence = Evidence("unnamed_source", f"SANTA BRISA (Harbour Wire) — {RUMOUR}")
-    store_as_event(index, make_evidence_story("tattle", 0, Claim("rumour", "insider"), evidence))
+    add_event(index, make_evidence_story("tattle", 0, Claim("rumour", "insider"), evidence))
     assert list_quotations(get_page(make_client(make_app(index)), f"/clusters/{RUMOUR_STORY.id}")) == [QUOTED_RUMOUR]
 
 
@@ -160,7 +159,7 @@ def test_a_search_counts_labels_and_filters_by_them(client: TestClient) -> None:
 
 def test_an_embedded_post_is_shown_only_where_a_search_matches_it(index: Index) -> None:
     with_post = replace(make_full_story(), extra_text="Marzipan for everybody tonight!")
-    store_as_event(index, with_post)
+    add_event(index, with_post)
     client = make_client(make_app(index))
     assert "Marzipan for everybody" in get_text(get_page(client, "/search?q=marzipan"))
     assert "Marzipan" not in get_text(get_page(client, f"/stories/{with_post.id}"))

@@ -129,7 +129,7 @@ def test_the_front_page_filters_by_day_person_outlet_and_language(client: TestCl
     assert "day: write it as 2026-11-05" in get_text(get_page(client, "/?day=yesterdayish", 422))
 
 
-def test_events_that_do_not_fit_on_the_first_page_are_on_the_next(index: Index) -> None:
+def test_the_front_page_is_paginated(index: Index) -> None:
     add_stories(
         index,
         [

@@ -124,7 +124,7 @@ def test_sending_twice_mails_the_typed_introduction_once(ada: FormUser, mailbox:
     assert "Good morning" in get_text(parse_last_mail(mailbox))
 
 
-def test_starting_again_does_not_discard_changes_that_the_page_did_not_show(ada: FormUser, bo: FormUser) -> None:
+def test_discard_all_needs_confirming_if_a_colleague_has_made_changes(ada: FormUser, bo: FormUser) -> None:
     page = ada.open(DRAFT_PATH)
     submit(bo, bo.open(DRAFT_PATH), "Save: quay", {NOTE_FIELD: "Checked"})
     page = ada.press(page, "Discard all", 409)

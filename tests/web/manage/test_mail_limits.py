@@ -102,9 +102,7 @@ def test_each_key_has_a_daily_limit_of_confirmation_mails(
     assert mailbox.recipients == [[EXTERNAL_ADDRESS]]
 
 
-def test_an_unsubscribe_survives_deleting_the_watch_until_the_recipient_allows_others(
-    user: FormUser, mailbox: Mailbox
-) -> None:
+def test_an_unsubscribe_outlives_the_watch_until_the_recipient_confirms_again(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     page = user.press(save_watch(user, "bo@example.org"), "Send a test")
     unsubscribed = user.press(user.open(find_link_in_last_mail(mailbox, "unsubscribe")), "Unsubscribe")

@@ -74,7 +74,7 @@ def test_an_external_recipient_confirms_and_gets_an_alert_about_any_of_the_peopl
     expect(ada.page.locator("#people")).to_have_value("Odalys Merrowick, Tavian Brightwater")
 
 
-def test_a_watch_is_private_until_it_is_shared_and_then_no_edit_is_lost(
+def test_a_watch_is_private_until_shared_and_concurrent_edits_are_merged(
     ada: KeyboardUser, bo: KeyboardUser, index: Index
 ) -> None:
     fill_in(ada, people="Odalys Merrowick", name="Clients", to="ada@example.org")
