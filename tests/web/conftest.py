@@ -13,6 +13,28 @@ from aggregator.people.gazetteer import loading
 from tests.support.skipping import skip_unless_ci
 from tests.support.web import add_stories, make_app, make_client, make_sample_stories, run_web_server
 
+DISABLED_FEATURES = (
+    # Each new window would load the address bar's popups and a spare renderer, which costs a second of CPU time.
+    "InitialWebUI",
+    "PreloadTopChromeWebUI",
+    "SpareRendererForSitePerProcess",
+    "WebUIOmniboxAimPopup",
+    "WebUIOmniboxPopup",
+    # Playwright disables these to avoid background traffic and flaky navigation, but our option replaces its list.
+    "AimEnabled",
+    "AvoidCorsURLLoaderRestartOnRedirect",
+    "AvoidUnnecessaryBeforeUnloadCheckSync",
+    "DestroyProfileOnBrowserClose",
+    "HttpsFirstBalancedModeAutoEnable",
+    "HttpsUpgrades",
+    "LensOverlay",
+    "MediaRouter",
+    "NetworkTimeServiceQuerying",
+    "OptimizationHints",
+    "PaintHolding",
+    "PreconnectToSearch",
+    "ThirdPartyStoragePartitioning",
+)
 CHROMIUM_ARGS = (  # no background traffic, and no sandbox because that doesn't work for root
     "--no-sandbox",
     "--disable-gpu",
@@ -21,6 +43,7 @@ CHROMIUM_ARGS = (  # no background traffic, and no sandbox because that doesn't 
     "--disable-component-update",
     "--disable-sync",
     "--no-first-run",
+    f"--disable-features={','.join(DISABLED_FEATURES)}",
 )
 
 
