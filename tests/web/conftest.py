@@ -11,7 +11,15 @@ from starlette.testclient import TestClient
 from aggregator.index import Index, open_index
 from aggregator.people.gazetteer import loading
 from tests.support.skipping import skip_unless_ci
-from tests.support.web import add_stories, make_app, make_client, make_sample_stories, run_web_server
+from tests.support.web import (
+    NOW,
+    add_stories,
+    make_app,
+    make_client,
+    make_sample_stories,
+    make_web_gazetteer,
+    run_web_server,
+)
 
 DISABLED_FEATURES = (
     # Each new window would load the address bar's popups and a spare renderer, which costs a second of CPU time.
@@ -94,3 +102,7 @@ def empty_gazetteer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     ):
         (folder / f"{name}.csv").write_text(f"{header}\n", encoding="utf-8")
     monkeypatch.setattr(loading, "DATA", folder)
+
+
+people, client_of = make_web_gazetteer, make_client  # old names that tests/index still imports
+__all__ = ["NOW"]
