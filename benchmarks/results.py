@@ -41,8 +41,6 @@ class Results:
                 failures.append(f"{name}: {figure:.3f}, floor {floor}")
         return failures
 
-    fallen = missed_floors
-
     def check_floors(self, section: str) -> NoReturn:
         """Print the missed floors of the section, and exit with status 1 if there are any."""
         failures = self.missed_floors(section)
