@@ -243,6 +243,5 @@ def test_push_services_get_a_title_a_text_and_a_link() -> None:
 
 
 def test_the_heading_of_a_digest_comes_before_its_headlines() -> None:
-    assert render_text(SLACK, replace(MESSAGE, subject="A second", heading="Our digest")).startswith(
-        "*Our digest*\n\n<"
-    )
+    text = render_text(SLACK, replace(MESSAGE, subject="A second", heading="Our digest"))
+    assert text.startswith("*Our digest*\n\n<")

@@ -75,9 +75,8 @@ def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
     for draft in filter_drafts(drafts, "glimmer"):
         amp = fetch_text(outlets, "glimmer", story_path(draft) + "amp/")
         assert xpath_strings(amp, "//link[@rel='canonical']/@href") == [outlets.url("glimmer", story_path(draft))]
-        assert [block.text for block in draft.blocks] == xpath_strings(
-            amp, "//div[@class='amp-wp-article-content']//*[self::p or self::h2]/text()"
-        )
+        paragraphs = xpath_strings(amp, "//div[@class='amp-wp-article-content']//*[self::p or self::h2]/text()")
+        assert paragraphs == [block.text for block in draft.blocks]
         assert xpath_strings(fetch_story_page(outlets, draft), "//link[@rel='amphtml']/@href") == [
             outlets.url("glimmer", story_path(draft) + "amp/")
         ]
@@ -108,9 +107,8 @@ def test_the_live_blog_dates_every_entry(outlets: DemoOutlets, drafts: tuple[Dra
     assert story["@type"] == "LiveBlogPosting"
     assert isinstance(updates, list)
     assert len(updates) == 6
-    assert [update["datePublished"] for update in updates] == sorted(
-        (update["datePublished"] for update in updates), reverse=True
-    )
+    times = [update["datePublished"] for update in updates]
+    assert times == sorted(times, reverse=True)
     assert all(len(update["articleBody"]) > 50 for update in updates)
 
 

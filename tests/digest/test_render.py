@@ -136,10 +136,9 @@ def test_only_a_digest_for_chosen_celebrities_has_a_section_for_each() -> None:
 
 
 def test_a_story_about_several_celebrities_appears_once() -> None:
-    assert (
-        render(PEOPLE_EDITION, "html").count(xpath(render(PEOPLE_EDITION, "html"), "//li/a/@href")[0].partition("?")[0])
-        == 1
-    )
+    page = render(PEOPLE_EDITION, "html")
+    url = xpath(page, "//li/a/@href")[0].partition("?")[0]
+    assert page.count(url) == 1
     edition = replace(PEOPLE_EDITION, events=(EVENT,))
     for form in ("html", "markdown", "text"):
         assert "more of" not in render(edition, form).lower()

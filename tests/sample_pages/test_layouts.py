@@ -16,9 +16,8 @@ def test_extraction_scores_meet_their_floors(extractions: dict[str, tuple[Sample
 
 
 def test_each_page_is_classified_correctly(extractions: dict[str, tuple[SamplePage, Extraction]]) -> None:
-    assert {id: extraction.kind for id, (_, extraction) in extractions.items()} == {
-        id: sample.kind for id, (sample, _) in extractions.items()
-    }
+    expected = {id: sample.kind for id, (sample, _) in extractions.items()}
+    assert {id: extraction.kind for id, (_, extraction) in extractions.items()} == expected
 
 
 def test_no_story_loses_a_paragraph(extractions: dict[str, tuple[SamplePage, Extraction]]) -> None:

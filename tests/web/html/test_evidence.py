@@ -87,9 +87,8 @@ def test_a_story_without_evidence_has_no_label_and_no_status(index: Index) -> No
     unlabelled = replace(make_full_story(), main_claim=Claim(None, "none"))
     add_event(index, unlabelled)
     client = make_client(make_app(index))
-    assert (
-        list_quotations(get_page(client, "/")) == list_quotations(get_page(client, f"/stories/{unlabelled.id}")) == []
-    )
+    assert list_quotations(get_page(client, "/")) == []
+    assert list_quotations(get_page(client, f"/stories/{unlabelled.id}")) == []
     (result,) = get_json(client, "/search")["stories"]
     assert result["label"] is None
     assert result["sentence"] is None

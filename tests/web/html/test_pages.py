@@ -256,9 +256,8 @@ def test_a_digest_shows_each_event_once_with_its_outlet_count(index: Index) -> N
     (event,) = page.cssselect("article")
     assert get_text(event.cssselect("h2")[0]) == "Odalys Merrowick opens a bakery"
     assert get_text(event.cssselect(".byline")[0]) == "quaystreet +1 outlet"
-    assert get_text(
-        get_page(make_client(make_app(index)), event.cssselect(".byline a")[0].get("href")).cssselect("h1")[0]
-    )
+    event_page = get_page(make_client(make_app(index)), event.cssselect(".byline a")[0].get("href"))
+    assert get_text(event_page.cssselect("h1")[0])
 
 
 def test_a_correction_is_shown_on_its_story_and_in_the_digest(index: Index) -> None:

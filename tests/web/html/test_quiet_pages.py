@@ -76,10 +76,8 @@ def test_a_card_has_no_chip_for_the_person_whose_page_it_is(index: Index) -> Non
 
 @pytest.mark.parametrize(("days", "charts"), [(2, 0), (3, 1)])
 def test_a_chart_needs_three_bars(index: Index, days: int, charts: int) -> None:
-    assert (
-        len(load_and_get_page(index, PERSON_PATH, *make_story_series(days, timedelta(days=1))).cssselect("svg.bars"))
-        == charts
-    )
+    page = load_and_get_page(index, PERSON_PATH, *make_story_series(days, timedelta(days=1)))
+    assert len(page.cssselect("svg.bars")) == charts
 
 
 def test_a_short_list_of_stories_has_no_main_events(index: Index) -> None:
@@ -91,10 +89,8 @@ def test_trending_needs_three_stories(index: Index, count: int, sections: int) -
     past = [
         make_full_story(f"p{n}", body=f"Old {n}.", published=NOON - timedelta(days=5), people=()) for n in range(40)
     ]
-    assert (
-        len(load_and_get_page(index, "/", *past, *make_story_series(count, timedelta(hours=1))).cssselect("#trending"))
-        == sections
-    )
+    page = load_and_get_page(index, "/", *past, *make_story_series(count, timedelta(hours=1)))
+    assert len(page.cssselect("#trending")) == sections
 
 
 def test_partial_matches_have_their_own_heading(index: Index) -> None:

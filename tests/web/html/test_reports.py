@@ -35,9 +35,8 @@ def test_names_may_be_joined_by_and(client: TestClient) -> None:
 def test_sending_the_form_again_gives_the_same_report(client: TestClient) -> None:
     page = get_page(client, REPORT_PATH)
     response = client.get("/report", params=dict(page.cssselect(".report form")[0].fields))
-    assert get_text(page.cssselect(".totals")[0]) == get_text(
-        get_page(client, str(response.url)).cssselect(".totals")[0]
-    )
+    second_page = get_page(client, str(response.url))
+    assert get_text(second_page.cssselect(".totals")[0]) == get_text(page.cssselect(".totals")[0])
 
 
 def test_an_unknown_name_shows_an_error_and_the_form_keeps_its_input(client: TestClient) -> None:

@@ -58,11 +58,8 @@ def test_a_digest_sent_early_is_sent_once_and_later_stories_go_into_the_next(
     user.sign_in()
     page = user.press(user.open(DRAFT_PATH), "Down: quay")
     assert "Sent to readers@example.org" in get_notices(user.press(page, "Send to all"))
-    assert (
-        list_lead_outlets(parse_last_mail(mailbox))
-        == list_lead_outlets(user.open(DRAFT_PATH))
-        == ["pier", "quay", "dock"]
-    )
+    assert list_lead_outlets(parse_last_mail(mailbox)) == ["pier", "quay", "dock"]
+    assert list_lead_outlets(user.open(DRAFT_PATH)) == ["pier", "quay", "dock"]
     assert "sent before" in get_notices(user.press(page, "Send to all"))
     user.press(page, "Pin: dock", 409)
     add_stories(user.index, [make_outlet_story("late", NOON + 9 * HOUR)])
@@ -113,13 +110,19 @@ def test_bad_input_changes_nothing(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     page = user.open(DRAFT_PATH)
     assert "no longer in the index" in get_notices(user.press(page, "Pin: dock", 400, action="pin unknown"))
-    assert "another headline" in get_notices(
-        user.press(page, "Save: quay", 400, **{f"story-{QUAY}": make_outlet_story("dock").id})
-    )
+    unrelated_headline = {f"story-{QUAY}": make_outlet_story("dock").id}
+    assert "another headline" in get_notices(user.press(page, "Save: quay", 400, **unrelated_headline))
     assert "shorten" in get_notices(user.press(page, "Save the line", 400, intro="a" * 501))
     assert "invalid mail address" in get_notices(user.press(page, "Send a test", 400, to="https://hooks.example/x"))
     assert user.index.list_entries("draft") == ()
     assert mailbox.mails == []
+
+
+def test_an_unknown_action_is_rejected(user: FormUser) -> None:
+    user.sign_in()
+    page = user.press(user.open(DRAFT_PATH), "Pin: dock", 400, action=f"explode {QUAY}")
+    assert "unknown action 'explode'" in get_notices(page).lower()
+    assert user.index.list_entries("draft") == ()
 
 
 def test_a_recipient_of_the_digest_can_unsubscribe(user: FormUser, mailbox: Mailbox, settings: dict[str, Any]) -> None:
@@ -133,8 +136,7 @@ def test_a_recipient_of_the_digest_can_unsubscribe(user: FormUser, mailbox: Mail
 def test_an_external_address_gets_a_single_confirmation_mail_and_no_test(user: FormUser, mailbox: Mailbox) -> None:
     user.sign_in()
     for _ in range(2):
-        assert "must confirm" in get_notices(
-            user.press(user.open(DRAFT_PATH), "Send a test", 400, to="new@stranger.example")
-        )
+        page = user.press(user.open(DRAFT_PATH), "Send a test", 400, to="new@stranger.example")
+        assert "must confirm" in get_notices(page)
     (mail,) = mailbox.mails
     assert "[test]" not in mail["Subject"]

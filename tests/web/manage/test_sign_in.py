@@ -55,11 +55,8 @@ def test_every_write_is_rejected_without_the_right_session_origin_and_token(user
     user.sign_in()
     token = get_csrf_token(user)
     assert post_to_all("") == post_to_all(other_token) == post_to_all("é") == {403}
-    assert (
-        post_to_all(token, origin="https://other.example")
-        == post_to_all(token, **{"sec-fetch-site": "same-site"})
-        == {403}
-    )
+    assert post_to_all(token, origin="https://other.example") == {403}
+    assert post_to_all(token, **{"sec-fetch-site": "same-site"}) == {403}
     api_keys.revoke(user.index, "ada")
     assert post_to_all(token) == {403}
     api_keys.add(user.index, "ada", api_keys.SCOPES, NOW.now.date())  # another key with the old name
@@ -93,9 +90,8 @@ def test_only_failed_attempts_are_limited(user: FormUser) -> None:
 
 def test_another_site_cannot_sign_a_browser_in(user: FormUser) -> None:
     key = api_keys.add(user.index, "ada", ["watch"], NOW.now.date())
-    assert (
-        user.client.post("/sign-in", data={"key": key}, headers={"origin": "https://other.example"}).status_code == 403
-    )
+    response = user.client.post("/sign-in", data={"key": key}, headers={"origin": "https://other.example"})
+    assert response.status_code == 403
 
 
 def list_tool_links(user: FormUser, path: str) -> list[str]:

@@ -36,13 +36,12 @@ def test_a_story_can_be_removed_with_its_duplicates_and_added_again(
     assert removed == {"story": SECOND.id, "cluster": SECOND.id, "joined": "put here by newsdesk"}
     assert get_member_ids(wedding_client, FIRST.id) == {FIRST.id}
     assert get_member_ids(wedding_client, SECOND.id) == {SECOND.id, COPY.id}
-    assert (
-        f"is not in the cluster '{FIRST.id}'"
-        in request_move(wedding_client, auth, "DELETE", FIRST.id, SECOND.id, 404)["detail"]
-    )
+    problem = request_move(wedding_client, auth, "DELETE", FIRST.id, SECOND.id, 404)
+    assert f"is not in the cluster '{FIRST.id}'" in problem["detail"]
     assert request_move(wedding_client, auth, "DELETE", SECOND.id, SECOND.id) == removed
     restored = request_move(wedding_client, auth, "PUT", FIRST.id, SECOND.id)
-    assert restored == request_move(wedding_client, auth, "PUT", FIRST.id, SECOND.id) == removed | {"cluster": FIRST.id}
+    assert restored == removed | {"cluster": FIRST.id}
+    assert request_move(wedding_client, auth, "PUT", FIRST.id, SECOND.id) == restored
     assert get_member_ids(wedding_client, FIRST.id) == {FIRST.id, SECOND.id, COPY.id}
 
 
@@ -58,20 +57,17 @@ def test_a_story_can_be_moved_to_the_cluster_of_another_story(
 
 def test_an_impossible_move_is_rejected_with_the_reason(wedding_client: TestClient, auth: dict[str, str]) -> None:
     assert "is a duplicate of" in request_move(wedding_client, auth, "PUT", UNRELATED.id, COPY.id, 409)["detail"]
-    assert (
-        "has its id from the story" in request_move(wedding_client, auth, "DELETE", FIRST.id, FIRST.id, 409)["detail"]
-    )
+    problem = request_move(wedding_client, auth, "DELETE", FIRST.id, FIRST.id, 409)
+    assert "has its id from the story" in problem["detail"]
     assert "There is no story 'nobody'" in request_move(wedding_client, auth, "PUT", FIRST.id, "nobody", 404)["detail"]
-    assert (
-        "There is no cluster 'nothing'"
-        in request_move(wedding_client, auth, "PUT", "nothing", SECOND.id, 404)["detail"]
-    )
+    problem = request_move(wedding_client, auth, "PUT", "nothing", SECOND.id, 404)
+    assert "There is no cluster 'nothing'" in problem["detail"]
     assert get_member_ids(wedding_client, FIRST.id) == {FIRST.id, SECOND.id, COPY.id}
 
 
 @pytest.mark.parametrize("method", ["PUT", "DELETE"])
-def test_moving_a_story_needs_the_review_scope(wedding_client: TestClient, index: Index, method: str) -> None:
-    watcher = {"Authorization": f"Bearer {api_keys.add(index, 'watcher', ['watch'], NOW.now.date())}"}
+def test_moving_a_story_needs_the_review_scope(wedding_client: TestClient, wedding_index: Index, method: str) -> None:
+    watcher = {"Authorization": f"Bearer {api_keys.add(wedding_index, 'watcher', ['watch'], NOW.now.date())}"}
     assert request_move(wedding_client, {}, method, FIRST.id, SECOND.id, 401)["title"] == "API key required"
     assert request_move(wedding_client, watcher, method, FIRST.id, SECOND.id, 403)["title"] == "Not allowed"
     assert get_member_ids(wedding_client, FIRST.id) == {FIRST.id, SECOND.id, COPY.id}

@@ -43,12 +43,8 @@ def test_a_cluster_has_its_origin_timeline_and_copy_edges(wedding_client: TestCl
     assert [entry["id"] for entry in detail["stories"]] == [entry["story"] for entry in coverage["timeline"]]
     assert {"source": COPY.id, "target": SECOND.id, "kind": "copies", "kinds": [], "stance": None} in coverage["edges"]
     assert END_OF_BODY not in response.text
-    assert (
-        wedding_client.get(
-            f"{API}/clusters/{FIRST.id}", headers={"If-None-Match": response.headers["etag"]}
-        ).status_code
-        == 304
-    )
+    validators = {"If-None-Match": response.headers["etag"]}
+    assert wedding_client.get(f"{API}/clusters/{FIRST.id}", headers=validators).status_code == 304
 
 
 def test_a_cluster_shows_later_edits_of_its_stories(wedding_client: TestClient, wedding_index: Index) -> None:
@@ -181,7 +177,6 @@ def test_two_sites_of_the_same_outlet_count_once(index: Index) -> None:
     index.regroup({story.id: FIRST.id for story in stories})
     index.refresh()
     client = make_client(make_app(index))
-    assert "2 stories at 1 outlet " in get_text(
-        get_page(client, f"/clusters/{FIRST.id}").cssselect(".heading .muted")[0]
-    )
+    page = get_page(client, f"/clusters/{FIRST.id}")
+    assert "2 stories at 1 outlet " in get_text(page.cssselect(".heading .muted")[0])
     assert get_text(get_page(client, f"/stories/{FIRST.id}").cssselect(".note")[0]).startswith("2 stories cover this")
