@@ -13,18 +13,22 @@ import pytest
 from aggregator.archive.foreign import DamagedArchive, ForeignReader
 from aggregator.model import Page
 from aggregator.pipeline.foreign_pages import decode_body
-from tests.archive.foreign_files import HTML, chunked, http, record, wacz, warc_gz
+from tests.support.warc_files import HTML, encode_chunked, make_http_response, make_wacz, make_warc_gz, make_warc_record
 
 BODY = b"<html><p>Zora Quill opened a bakery on Monday, with her sister and a brass band.</p></html>"
 URL = "https://quay.example/bakery"
 RECORDS = (
-    record("warcinfo", "", b"software: other"),
-    record("request", URL, b"GET /bakery HTTP/1.1\r\n\r\n"),
-    record("response", f"<{URL}>", http(BODY)),  # wget writes the brackets
-    record("response", URL, http(chunked(BODY), HTML, "Transfer-Encoding: chunked")),
-    record("response", URL, http(chunked(gzip.compress(BODY)), "Transfer-Encoding: chunked", "Content-Encoding: gzip")),
-    record("response", URL, http(BODY, HTML, "X-Crawler-Content-Encoding: gzip")),
-    record("metadata", URL, b"outlinks"),
+    make_warc_record("warcinfo", "", b"software: other"),
+    make_warc_record("request", URL, b"GET /bakery HTTP/1.1\r\n\r\n"),
+    make_warc_record("response", f"<{URL}>", make_http_response(BODY)),  # wget writes the brackets
+    make_warc_record("response", URL, make_http_response(encode_chunked(BODY), HTML, "Transfer-Encoding: chunked")),
+    make_warc_record(
+        "response",
+        URL,
+        make_http_response(encode_chunked(gzip.compress(BODY)), "Transfer-Encoding: chunked", "Content-Encoding: gzip"),
+    ),
+    make_warc_record("response", URL, make_http_response(BODY, HTML, "X-Crawler-Content-Encoding: gzip")),
+    make_warc_record("metadata", URL, b"outlinks"),
 )
 
 
@@ -38,7 +42,7 @@ def read(reader: ForeignReader, data: bytes) -> Iterator[Page]:
 
 @pytest.mark.parametrize(
     "data",
-    [warc_gz(*RECORDS), b"".join(RECORDS), gzip.compress(b"".join(RECORDS)), wacz(warc_gz(*RECORDS))],
+    [make_warc_gz(*RECORDS), b"".join(RECORDS), gzip.compress(b"".join(RECORDS)), make_wacz(make_warc_gz(*RECORDS))],
     ids=["by record", "plain", "as a whole", "wacz"],
 )
 def test_every_packaging_and_encoding_gives_the_whole_page(tmp_path: Path, data: bytes) -> None:
@@ -49,13 +53,13 @@ def test_every_packaging_and_encoding_gives_the_whole_page(tmp_path: Path, data:
 
 def test_other_responses_are_counted_by_reason(tmp_path: Path) -> None:
     reader = create_reader(tmp_path)
-    data = warc_gz(
-        record("response", "https://other.example/", http(BODY)),
-        record("response", URL, http(BODY * 20)),
-        record("response", URL, http(BODY), "WARC-Truncated: length"),
-        record("response", URL, http(BODY, status="404 Not Found")),
-        record("response", URL, http(b"GIF89a", "Content-Type: image/gif")),
-        record("response", URL, http(BODY), date="never"),
+    data = make_warc_gz(
+        make_warc_record("response", "https://other.example/", make_http_response(BODY)),
+        make_warc_record("response", URL, make_http_response(BODY * 20)),
+        make_warc_record("response", URL, make_http_response(BODY), "WARC-Truncated: length"),
+        make_warc_record("response", URL, make_http_response(BODY, status="404 Not Found")),
+        make_warc_record("response", URL, make_http_response(b"GIF89a", "Content-Type: image/gif")),
+        make_warc_record("response", URL, make_http_response(BODY), date="never"),
     )
     assert list(read(reader, data)) == []
     assert reader.counts.skipped == {"other site": 1, "too large": 1, "truncated": 1, "not a page": 3}
@@ -64,14 +68,14 @@ def test_other_responses_are_counted_by_reason(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("data", "pages", "reason"),
     [
-        (warc_gz(*RECORDS[:4])[:-30], 1, "end is missing"),
+        (make_warc_gz(*RECORDS[:4])[:-30], 1, "end is missing"),
         (b"".join(RECORDS[:4])[:-30], 1, "cut off"),
         (RECORDS[2] + b"something else\r\n", 1, "not a WARC record"),
         (gzip.compress(b"WARC/1.0\r\n" + bytes(3 << 20)), 0, "do not end"),
         (b"", 0, "not a WARC or WACZ"),
         (BODY, 0, "not a WARC or WACZ"),
-        (wacz(BODY, "notes.txt"), 0, "without a WARC"),
-        (wacz(RECORDS[2])[:-40], 0, "not a readable WACZ"),
+        (make_wacz(BODY, "notes.txt"), 0, "without a WARC"),
+        (make_wacz(RECORDS[2])[:-40], 0, "not a readable WACZ"),
     ],
     ids=range(8),
 )
@@ -85,7 +89,7 @@ def test_damage_is_reported_after_the_pages_before_it(tmp_path: Path, data: byte
 def test_random_damage_raises_no_other_error(tmp_path: Path) -> None:
     dice = random.Random(1)
     for _ in range(400):
-        data = bytearray(dice.choice((b"".join(RECORDS), warc_gz(*RECORDS), wacz(b"".join(RECORDS)))))
+        data = bytearray(dice.choice((b"".join(RECORDS), make_warc_gz(*RECORDS), make_wacz(b"".join(RECORDS)))))
         start = dice.randrange(len(data))
         data[start : start + dice.randrange(20)] = dice.randbytes(dice.randrange(20))
         with suppress(DamagedArchive):

@@ -8,12 +8,13 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.model import Fetch, Profile
 from aggregator.query.nodes import Everything, Exact
-from tests.index.stories import day, grouped, mention, page, person, story, wire
+from tests.support.backends import put_and_group
+from tests.support.stories import day, make_mention, make_page_record, make_person, make_story, make_wire_story
 
 
 def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
     body = "Zora Quill left the town.\n\nShe said “no” – twice. 東京"
-    full = story(
+    full = make_story(
         "a",
         "Zora’s día",
         body,
@@ -24,8 +25,8 @@ def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
         updated=day(0.123456),
         section="Celebs",
         image="https://news.example/a.jpg",
-        people=(person("zora-quill"), person("milo-vance", "mention")),
-        mentions=(mention("zora-quill", "Zora Quill", body),),
+        people=(make_person("zora-quill"), make_person("milo-vance", "mention")),
+        mentions=(make_mention("zora-quill", "Zora Quill", body),),
         keys=(1, 2, 2**32 - 1),
         profile=Profile({"town": 0.8, "día": 0.6}, ("día",), (), ("town", "día")),
     )
@@ -36,7 +37,7 @@ def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
 
 
 def test_a_glance_gives_the_fields_that_are_asked_for(index: Index) -> None:
-    index.put([story("a", "Zora", "A lamp.", authors=("Ann Ode",)), story("b", "Milo", site="quay", at=None)])
+    index.put([make_story("a", "Zora", "A lamp.", authors=("Ann Ode",)), make_story("b", "Milo", site="quay", at=None)])
     index.refresh()
     found = sorted(index.scan_fields(Everything(), ("title", "authors", "published")), key=lambda one: one["title"])
     assert [dict(one) for one in found] == [
@@ -49,8 +50,8 @@ def test_a_glance_gives_the_fields_that_are_asked_for(index: Index) -> None:
 
 
 def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
-    index.put([story("a")])
-    index.put_pages([page("https://news.example/1")])
+    index.put([make_story("a")])
+    index.put_pages([make_page_record("https://news.example/1")])
     first, none, again = index.get(["a", "nobody", "a"])
     assert first == again
     assert none is None
@@ -62,7 +63,7 @@ def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
 
 
 def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> None:
-    old, new = story("a", "First", at=1), story("a", "Second", at=2)
+    old, new = make_story("a", "First", at=1), make_story("a", "Second", at=2)
     for key, order in (("a", [old, new]), ("b", [new, old, old])):
         for version in order:
             index.put([replace(version, id=key)])
@@ -76,36 +77,38 @@ def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> 
 
 
 def test_loaded_stories_stay_exactly_as_they_are(index: Index) -> None:
-    grouped(index, [wire("a", "told", at=0), story("b", "First", at=1), story("b", "Second", at=2)])
+    put_and_group(
+        index, [make_wire_story("a", "told", at=0), make_story("b", "First", at=1), make_story("b", "Second", at=2)]
+    )
     (revised,) = index.get(["b"])
     assert revised
     moved = replace(revised, id="c", cluster="a", duplicate_of="a", duplicate_kind="copy", joined="copy of a")
     changed = replace(revised, title="Else", cluster="b")
-    copy = replace(wire("d", "told", at=3), cluster="elsewhere", joined="by hand")
+    copy = replace(make_wire_story("d", "told", at=3), cluster="elsewhere", joined="by hand")
     index.load([moved, revised, changed, copy])
     assert index.get(["b", "c", "d"]) == (changed, moved, copy)
     index.refresh()
     assert [one.id for one in index.scan(Exact("cluster", "elsewhere"))] == ["d"]
-    grouped(index, [wire("e", "told", at=-1)])  # what was loaded is found as a copy
+    put_and_group(index, [make_wire_story("e", "told", at=-1)])  # what was loaded is found as a copy
     assert [one and one.duplicate_of for one in index.get(["a", "d"])] == ["e", "e"]
 
 
 def test_two_versions_in_one_batch_are_merged(index: Index) -> None:
-    stored = index.put([story("a", "First", at=1), story("b"), story("a", "Second", at=2)])
+    stored = index.put([make_story("a", "First", at=1), make_story("b"), make_story("a", "Second", at=2)])
     assert [one.id for one in stored] == ["a", "b", "a"]
     assert stored[0] == stored[2] == index.get(["a"])[0]
     assert stored[0].revision == 2
 
 
 def test_a_batch_of_hundreds_is_stored_whole(index: Index) -> None:
-    stories = [story(f"s{n}", f"Title {n}", "word " * 50, at=n) for n in range(300)]
+    stories = [make_story(f"s{n}", f"Title {n}", "word " * 50, at=n) for n in range(300)]
     assert [one.id for one in index.put(stories)] == [one.id for one in stories]
     assert index.counts().stories == 300
     assert all(index.get([one.id for one in stories]))
 
 
 def test_deleted_stories_are_forgotten(index: Index) -> None:
-    index.put([story("a", "Zora"), story("b", "Zora")])
+    index.put([make_story("a", "Zora"), make_story("b", "Zora")])
     index.refresh()
     assert index.delete(["a", "nobody"]) == 1
     index.refresh()
@@ -116,29 +119,31 @@ def test_deleted_stories_are_forgotten(index: Index) -> None:
 
 def test_the_later_check_of_a_page_wins_and_the_first_sight_is_kept(index: Index) -> None:
     url = "https://news.example/1"
-    index.put_pages([page(url, checked=2, etag='"two"', first_seen=day(1))])
-    index.put_pages([page(url, checked=1, etag='"one"', first_seen=day(0)), page("https://news.example/2")])
+    index.put_pages([make_page_record(url, checked=2, etag='"two"', first_seen=day(1))])
+    index.put_pages(
+        [make_page_record(url, checked=1, etag='"one"', first_seen=day(0)), make_page_record("https://news.example/2")]
+    )
     (note,) = index.get_pages([url])
     assert note
     assert note.etag == '"two"'
     assert note.checked == day(2)
     assert note.first_seen == day(0)
-    index.put_pages([page(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
+    index.put_pages([make_page_record(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
     (note,) = index.get_pages([url])
-    assert note == page(url, checked=3, outcome="unchanged")
+    assert note == make_page_record(url, checked=3, outcome="unchanged")
     assert index.counts().pages == 2
 
 
 def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Index) -> None:
     index.put_pages(
         [
-            page("b", next_due=day(2)),
-            page("a", next_due=day(2)),
-            page("soon", next_due=day(9)),
-            page("first", next_due=day(1)),
-            page("dead", next_due=day(1), dead="gone (410)"),
-            page("never"),
-            page("elsewhere", next_due=day(1), site="other"),
+            make_page_record("b", next_due=day(2)),
+            make_page_record("a", next_due=day(2)),
+            make_page_record("soon", next_due=day(9)),
+            make_page_record("first", next_due=day(1)),
+            make_page_record("dead", next_due=day(1), dead="gone (410)"),
+            make_page_record("never"),
+            make_page_record("elsewhere", next_due=day(1), site="other"),
         ]
     )
     assert [note.url for note in index.due_pages("tattle", day(2), 10)] == ["first", "a", "b"]
@@ -153,7 +158,7 @@ def test_counts_say_what_there_is(index: Index) -> None:
     assert empty.pages == 0
     assert empty.sites == 0
     assert empty.newest is None
-    index.put([story("a", at=1, site="x"), story("b", at=3, site="y"), story("c", at=None, site="y")])
+    index.put([make_story("a", at=1, site="x"), make_story("b", at=3, site="y"), make_story("c", at=None, site="y")])
     index.refresh()
     full = index.counts()
     assert full.stories == 3
@@ -163,13 +168,13 @@ def test_counts_say_what_there_is(index: Index) -> None:
 
 
 def test_what_was_written_is_there_when_the_index_is_opened_again(index: Index, address: str) -> None:
-    index.put([wire("a", "told", at=1)])
+    index.put([make_wire_story("a", "told", at=1)])
     index.close()
     index.close()
     again = open_index(address)
     again.refresh()
     assert again.search(Search()).total == 1
-    assert grouped(again, [wire("b", "told", at=2)])[0].duplicate_of == "a"
+    assert put_and_group(again, [make_wire_story("b", "told", at=2)])[0].duplicate_of == "a"
     again.close()
 
 
@@ -181,7 +186,7 @@ def test_an_index_that_cannot_be_reached_is_named(nowhere: str) -> None:
 
 def test_odd_characters_do_no_harm(index: Index) -> None:
     odd = "line\u2028sep \x00 \x02mark\x03 \U0001f600 \ud800 " + "x" * 9000
-    (stored,) = index.put([story("a", odd, odd, authors=(odd,), section=odd, people=(person(odd),))])
+    (stored,) = index.put([make_story("a", odd, odd, authors=(odd,), section=odd, people=(make_person(odd),))])
     assert index.get(["a"]) == (stored,)
     assert "\U0001f600" in stored.title
     index.refresh()
@@ -192,11 +197,11 @@ def test_odd_characters_do_no_harm(index: Index) -> None:
 
 
 def test_stories_are_given_other_people_and_nothing_else_changes(index: Index) -> None:
-    old = replace(story("a", "Zora", "Zora Quill left.", at=1), people=(person("zora-quill"),))
-    index.put([story("a", "First", at=0), old, story("b", "Milo", at=2)])
+    old = replace(make_story("a", "Zora", "Zora Quill left.", at=1), people=(make_person("zora-quill"),))
+    index.put([make_story("a", "First", at=0), old, make_story("b", "Milo", at=2)])
     before, other = index.get(["a", "b"])
     assert before
-    people, mentions = (person("milo-vance"),), (mention("milo-vance", "Zora Quill", old.body),)
+    people, mentions = (make_person("milo-vance"),), (make_mention("milo-vance", "Zora Quill", old.body),)
     assert index.retag([replace(before, people=people, mentions=mentions)]) == 1
     assert index.get(["a", "b"]) == (replace(before, people=people, mentions=mentions), other)
     index.refresh()
@@ -205,22 +210,22 @@ def test_stories_are_given_other_people_and_nothing_else_changes(index: Index) -
 
 
 def test_the_same_people_again_change_nothing(index: Index) -> None:
-    (stored,) = index.put([replace(story("a", "Zora"), people=(person("zora-quill"),))])
+    (stored,) = index.put([replace(make_story("a", "Zora"), people=(make_person("zora-quill"),))])
     assert index.retag([stored]) == 0
     assert index.retag([]) == 0
     assert index.get(["a"]) == (stored,)
 
 
 def test_a_story_that_changed_or_went_since_it_was_read_is_not_given_people(index: Index) -> None:
-    read = index.put([story("a", "First", at=0), story("b", "Gone")])
-    (changed,) = index.put([story("a", "Second", at=1)])
+    read = index.put([make_story("a", "First", at=0), make_story("b", "Gone")])
+    (changed,) = index.put([make_story("a", "Second", at=1)])
     index.delete(["b"])
-    assert index.retag([replace(one, people=(person("zora-quill"),)) for one in read]) == 0
+    assert index.retag([replace(one, people=(make_person("zora-quill"),)) for one in read]) == 0
     assert index.get(["a", "b"]) == (changed, None)
 
 
 def test_a_batch_of_hundreds_is_given_people(index: Index) -> None:
-    stored = index.put([story(f"s{n}", f"Title {n}", at=n / 1000) for n in range(700)])
-    assert index.retag([replace(one, people=(person("zora-quill"),)) for one in stored]) == 700
+    stored = index.put([make_story(f"s{n}", f"Title {n}", at=n / 1000) for n in range(700)])
+    assert index.retag([replace(one, people=(make_person("zora-quill"),)) for one in stored]) == 700
     index.refresh()
     assert index.search(Search(Exact("celebrity", "zora-quill"))).total == 700

@@ -11,24 +11,24 @@ from aggregator.index import Index, Search, open_index
 from aggregator.index.base import ClusterBucket, ValueBucket
 from aggregator.model import Story, UnlinkedName
 from aggregator.query.nodes import And, Between, Everything, Exact, Node, Not
-from tests.index.conftest import BACKENDS, emptied, holding
-from tests.index.stories import day, person, story, wire
+from tests.support.backends import BACKENDS, open_filled_index, temporary_server_index
+from tests.support.stories import day, make_person, make_story, make_wire_story
 
 IDA, OLE = UnlinkedName("Ida Umber-Ódé", "about", 0.8), UnlinkedName("Ole Fenn", "mention", 0.2)
-ZORA, MILO = person("zora-quill"), person("milo-vance", "mention")
+ZORA, MILO = make_person("zora-quill"), make_person("milo-vance", "mention")
 STORIES = (
-    wire("first", "copied", at=1.5, people=(ZORA, MILO), names=(IDA,)),
-    story("second", at=3, people=(ZORA,), names=(replace(IDA, name="IDA UMBER-ÓDÉ"), OLE)),
-    story("third", at=8, people=(MILO, ZORA)),
-    story("undated", at=None, people=(MILO,), names=(OLE,)),
-    wire("copy", "copied", at=5, people=(ZORA, MILO), names=(IDA, OLE)),
+    make_wire_story("first", "copied", at=1.5, people=(ZORA, MILO), names=(IDA,)),
+    make_story("second", at=3, people=(ZORA,), names=(replace(IDA, name="IDA UMBER-ÓDÉ"), OLE)),
+    make_story("third", at=8, people=(MILO, ZORA)),
+    make_story("undated", at=None, people=(MILO,), names=(OLE,)),
+    make_wire_story("copy", "copied", at=5, people=(ZORA, MILO), names=(IDA, OLE)),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def filled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     """With the stories above, of which "copy" is a duplicate; only read, so that one serves all."""
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 
@@ -87,7 +87,14 @@ def test_an_aggregation_can_be_limited_to_some_values(filled: Index) -> None:
 
 def test_sites_are_listed_once_each_while_they_have_stories(index: Index) -> None:
     assert index.sites() == ()
-    index.put([story("a", site="whisper"), story("b", site="quay"), story("c", site="whisper"), story("d", site="zed")])
+    index.put(
+        [
+            make_story("a", site="whisper"),
+            make_story("b", site="quay"),
+            make_story("c", site="whisper"),
+            make_story("d", site="zed"),
+        ]
+    )
     index.delete(["d"])
     index.refresh()
     assert index.sites() == ("quay", "whisper")
@@ -107,7 +114,7 @@ def test_a_timeline_counts_what_matches_without_copies_and_without_what_has_no_d
 
 
 def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
-    index.put([story("a", at=None, people=(ZORA,))])
+    index.put([make_story("a", at=None, people=(ZORA,))])
     index.refresh()
     assert index.top_values(Everything(), "celebrity", 5, (day(0), day(1))) == (
         ValueBucket("zora-quill", 1, None, None, (0,)),
@@ -117,11 +124,11 @@ def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
 def _corpus() -> list[Story]:
     """Stories of many people at many times, the same ones every time."""
     return [
-        story(
+        make_story(
             f"{n:03}",
             at=None if n % 17 == 0 else n * 7 % 40 + n / 1000,
             first_seen=day(40),  # a clusterer reads all stories again for each week in which some were first seen
-            people=tuple(person(f"p{k}") for k in sorted({n % 7, n % 11, n % 13})),
+            people=tuple(make_person(f"p{k}") for k in sorted({n % 7, n % 11, n % 13})),
             names=tuple(UnlinkedName(f"Una Ämber{k}", "mention", 0.1) for k in {n % 5, n % 9}),
         )
         for n in range(200)
@@ -130,7 +137,7 @@ def _corpus() -> list[Story]:
 
 @pytest.mark.elasticsearch
 def test_both_backends_give_the_same_tallies(tmp_path: Path, elasticsearch: str) -> None:
-    with emptied(elasticsearch, f"parity-{uuid4().hex[:8]}") as address:
+    with temporary_server_index(elasticsearch, f"parity-{uuid4().hex[:8]}") as address:
         indexes = [open_index(f"embedded:{tmp_path}"), open_index(address)]
         for index in indexes:
             index.put(_corpus())
@@ -151,7 +158,7 @@ def test_both_backends_give_the_same_tallies(tmp_path: Path, elasticsearch: str)
 
 def test_clusters_are_told_by_how_many_sites_and_stories_have_them(index: Index) -> None:
     sites = {"a": "one", "b": "two", "c": "one", "d": "one", "e": "three", "f": "one"}
-    index.put([story(key, f"Title {key}", at=n, site=site) for n, (key, site) in enumerate(sites.items())])
+    index.put([make_story(key, f"Title {key}", at=n, site=site) for n, (key, site) in enumerate(sites.items())])
     index.regroup({"b": "a", "c": "a", "f": "d"})
     index.refresh()
     wide = (ClusterBucket("a", 3, 2), ClusterBucket("d", 2, 1), ClusterBucket("e", 1, 1))

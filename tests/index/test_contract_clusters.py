@@ -10,9 +10,9 @@ from aggregator.index import Index, open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Everything
 from aggregator.search.analytics.hot_clusters import regroup
-from tests.index.conftest import emptied
-from tests.index.stories import grouped, report, wire
 from tests.invented import events
+from tests.support.backends import put_and_group, temporary_server_index
+from tests.support.stories import make_clusterable_story, make_wire_story
 
 WEDDING = (
     "Zora Quill married Milo Vance in the lighthouse of Ober on Saturday. Two hundred guests came by boat to the "
@@ -33,9 +33,11 @@ def _clusters(index: Index, *ids: str) -> list[str | None]:
 
 
 def test_two_reports_of_one_event_are_in_one_cluster_and_say_why(index: Index) -> None:
-    grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
-    grouped(index, [report("b", "Ida Umber opens a bakery", BAKERY, at=0.1, site="tattle")])
-    (late,) = grouped(index, [report("c", "Milo Vance and Zora Quill wed", GUESTS, at=0.2, site="gab")])
+    put_and_group(index, [make_clusterable_story("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
+    put_and_group(index, [make_clusterable_story("b", "Ida Umber opens a bakery", BAKERY, at=0.1, site="tattle")])
+    (late,) = put_and_group(
+        index, [make_clusterable_story("c", "Milo Vance and Zora Quill wed", GUESTS, at=0.2, site="gab")]
+    )
     assert late.cluster == "a"
     assert late.duplicate_of is None
     assert "lighthouse" in late.joined
@@ -44,19 +46,19 @@ def test_two_reports_of_one_event_are_in_one_cluster_and_say_why(index: Index) -
 
 
 def test_a_story_weeks_later_is_another_episode(index: Index) -> None:
-    grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0)])
-    grouped(index, [report("b", "Milo Vance and Zora Quill wed", GUESTS, at=40)])
+    put_and_group(index, [make_clusterable_story("a", "Zora Quill marries Milo Vance", WEDDING, at=0)])
+    put_and_group(index, [make_clusterable_story("b", "Milo Vance and Zora Quill wed", GUESTS, at=40)])
     assert _clusters(index, "a", "b") == ["a", "b"]
 
 
 def test_a_copy_is_in_the_cluster_of_what_it_copies(index: Index) -> None:
-    grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
-    grouped(index, [report("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab")])
-    (copy,) = grouped(index, [report("c", "Wedding in Ober", GUESTS, at=0.2, site="echo")])
+    put_and_group(index, [make_clusterable_story("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
+    put_and_group(index, [make_clusterable_story("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab")])
+    (copy,) = put_and_group(index, [make_clusterable_story("c", "Wedding in Ober", GUESTS, at=0.2, site="echo")])
     assert copy.duplicate_of == "b"
     assert copy.cluster == "a"
     assert copy.joined == "copy of b"
-    (first,) = grouped(index, [report("d", "Wedding in Ober", GUESTS, at=0.05, site="harbour")])
+    (first,) = put_and_group(index, [make_clusterable_story("d", "Wedding in Ober", GUESTS, at=0.05, site="harbour")])
     assert first.duplicate_of is None
     assert first.cluster == "a"
     assert [one and one.duplicate_of for one in index.get(["b", "c"])] == ["d", "d"]
@@ -64,20 +66,27 @@ def test_a_copy_is_in_the_cluster_of_what_it_copies(index: Index) -> None:
 
 
 def test_a_copy_goes_where_its_original_goes_when_both_founded_a_cluster(index: Index) -> None:
-    grouped(index, [report("own", "Milo Vance and Zora Quill wed", GUESTS, at=0, site="gab")])
-    grouped(index, [report("late", "Wedding in Ober", WEDDING, at=0.3, site="echo")])
+    put_and_group(index, [make_clusterable_story("own", "Milo Vance and Zora Quill wed", GUESTS, at=0, site="gab")])
+    put_and_group(index, [make_clusterable_story("late", "Wedding in Ober", WEDDING, at=0.3, site="echo")])
     index.regroup({"own": "own", "late": "late"})
-    (first,) = grouped(index, [report("first", "Wedding in Ober", WEDDING, at=0.2, site="tattle")])
+    (first,) = put_and_group(
+        index, [make_clusterable_story("first", "Wedding in Ober", WEDDING, at=0.2, site="tattle")]
+    )
     assert first.duplicate_of is None
     assert first.cluster == "own"
     assert [one and (one.duplicate_of, one.cluster) for one in index.get(["late"])] == [("first", "own")]
 
 
 def test_a_story_keeps_its_cluster_when_it_is_put_again_or_edited(index: Index) -> None:
-    stories = [report("a", "Zora Quill marries", WEDDING, at=0), report("b", "Wedding", GUESTS, at=0.1, site="gab")]
-    first = grouped(index, stories)
-    assert grouped(index, stories[::-1]) == first[::-1]
-    (edited,) = grouped(index, [report("b", "Wedding", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")])
+    stories = [
+        make_clusterable_story("a", "Zora Quill marries", WEDDING, at=0),
+        make_clusterable_story("b", "Wedding", GUESTS, at=0.1, site="gab"),
+    ]
+    first = put_and_group(index, stories)
+    assert put_and_group(index, stories[::-1]) == first[::-1]
+    (edited,) = put_and_group(
+        index, [make_clusterable_story("b", "Wedding", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")]
+    )
     assert edited.cluster == "a"
     assert edited.revision == 2
     index.delete(["a"])
@@ -86,9 +95,9 @@ def test_a_story_keeps_its_cluster_when_it_is_put_again_or_edited(index: Index) 
 
 def _wedding(index: Index) -> None:
     """A wedding in the words of two outlets, in one cluster, and a bakery."""
-    grouped(index, [report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
-    grouped(index, [report("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab")])
-    grouped(index, [report("bakery", "Ida Umber opens a bakery", BAKERY, at=0.2, site="tattle")])
+    put_and_group(index, [make_clusterable_story("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle")])
+    put_and_group(index, [make_clusterable_story("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab")])
+    put_and_group(index, [make_clusterable_story("bakery", "Ida Umber opens a bakery", BAKERY, at=0.2, site="tattle")])
     assert _clusters(index, "a", "b", "bakery") == ["a", "a", "bakery"]
 
 
@@ -97,23 +106,28 @@ def test_what_a_person_takes_out_of_a_cluster_stays_out(index: Index) -> None:
     assert index.regroup({"b": "b"}, "ann") == 1
     assert [one and (one.cluster, one.joined) for one in index.get(["b"])] == [("b", "put here by ann")]
     assert index.regroup({"b": "b"}, "bo") == 0
-    (edited,) = grouped(index, [report("b", "Wed", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")])
+    (edited,) = put_and_group(
+        index, [make_clusterable_story("b", "Wed", GUESTS.replace("two hundred", "180"), at=0.3, site="gab")]
+    )
     assert edited.cluster == "b"
     assert edited.revision == 2
     assert index.regroup({"b": "a"}) == 0
     index.refresh()
     regroup(index, Everything())
     assert _clusters(index, "a", "b") == ["a", "b"]
-    (copy,) = grouped(index, [report("c", "Wed", edited.body, at=0.4, site="echo")])
+    (copy,) = put_and_group(index, [make_clusterable_story("c", "Wed", edited.body, at=0.4, site="echo")])
     assert copy.duplicate_of == "b"
     assert copy.cluster == "b"
 
 
 def test_what_a_person_puts_into_a_cluster_stays_there(index: Index) -> None:
     _wedding(index)
-    grouped(index, [report("copy", "A bakery", BAKERY, at=0.3, site="echo")])
+    put_and_group(index, [make_clusterable_story("copy", "A bakery", BAKERY, at=0.3, site="echo")])
     assert index.regroup({"bakery": "a", "copy": "copy", "nobody": "a"}, "ann") == 2  # its copy goes with it
-    grouped(index, [report("more", "Rye in Harbour Street", BAKERY.replace("five", "six"), at=0.4, site="gab")])
+    put_and_group(
+        index,
+        [make_clusterable_story("more", "Rye in Harbour Street", BAKERY.replace("five", "six"), at=0.4, site="gab")],
+    )
     index.refresh()
     regroup(index, Everything())
     assert _clusters(index, "bakery", "copy", "more") == ["a"] * 3  # two copies now
@@ -132,7 +146,9 @@ def test_an_earlier_story_does_not_take_along_what_a_person_has_put_alone(index:
     _wedding(index)
     index.regroup({"b": "b"}, "ann")
     index.delete(["a"])
-    (early,) = grouped(index, [report("z", "Zora Quill marries Milo Vance", WEDDING, at=-0.1, site="tattle")])
+    (early,) = put_and_group(
+        index, [make_clusterable_story("z", "Zora Quill marries Milo Vance", WEDDING, at=-0.1, site="tattle")]
+    )
     assert _clusters(index, "b") == ["b"]
     assert early.cluster == "z"
 
@@ -145,7 +161,9 @@ def _events(seed: int) -> list[list[Story]]:
         wire, own = ("\n\n".join(event.paragraphs(chance)) for _ in range(2))
         title = event.title(chance)
         for place, (site, body) in enumerate(zip(sites, (wire, wire, own), strict=True)):
-            site.append(report(f"{number}-{place}", title, body, at=chance.random() / 1000, site=f"site{place}"))
+            site.append(
+                make_clusterable_story(f"{number}-{place}", title, body, at=chance.random() / 1000, site=f"site{place}")
+            )
     for site in sites:
         chance.shuffle(site)
     return sites
@@ -179,7 +197,7 @@ def test_both_backends_make_the_same_clusters(tmp_path: Path, elasticsearch: str
     stories = [story for site in _events(9) for story in site]
     chance.shuffle(stories)
     ends = []
-    with emptied(elasticsearch, "clusters-alike") as address:
+    with temporary_server_index(elasticsearch, "clusters-alike") as address:
         for place in (f"embedded:{tmp_path / 'index'}", address):
             index = open_index(place)
             for start in range(0, len(stories), 7):
@@ -196,10 +214,10 @@ def test_both_backends_make_the_same_clusters(tmp_path: Path, elasticsearch: str
 
 @pytest.mark.parametrize("is_one_batch", [True, False])
 def test_a_reprint_is_the_duplicate_even_if_it_was_seen_first(index: Index, is_one_batch: bool) -> None:
-    reprint = wire("reprint", "text", at=0, site="portal", original_url="https://news.example/source")
+    reprint = make_wire_story("reprint", "text", at=0, site="portal", original_url="https://news.example/source")
     if not is_one_batch:
-        grouped(index, [reprint])
-    stored_reprint, source = grouped(index, [reprint, wire("source", "text", at=0.1)])
+        put_and_group(index, [reprint])
+    stored_reprint, source = put_and_group(index, [reprint, make_wire_story("source", "text", at=0.1)])
     assert stored_reprint.duplicate_of == "source"
     assert source.duplicate_of is None
     assert stored_reprint.cluster == source.cluster

@@ -23,12 +23,13 @@ from aggregator.operations.takedown.forget import take_down
 from aggregator.query.nodes import Everything, Exact, Node, Words
 from aggregator.store.change_log import load_changes, log_change
 from aggregator.threads.records import current_thread_id
-from tests.index.conftest import emptied
-from tests.newsroom import NOON, ODALYS, story, told_otherwise
+from tests.support.backends import temporary_server_index
+from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import unique_body
 from tests.web.conftest import people
 
 LAWSUIT = replace(
-    story(
+    make_full_story(
         title="Odalys Merrowick sued by her landlord", people=[ODALYS], names=[UnlinkedName("Bo Reed", "mention", 0.1)]
     ),
     mentions=(Mention(ODALYS.id, "title", 0, 16, ODALYS.name, "full name", 1.0),),
@@ -36,7 +37,8 @@ LAWSUIT = replace(
     main_claim=Claim("rumour", "none"),
 )
 OTHERS = [
-    story(slug, site=slug, title=f"{slug} news", body=told_otherwise(slug), people=[]) for slug in ("pier", "dock")
+    make_full_story(slug, site=slug, title=f"{slug} news", body=unique_body(slug), people=[])
+    for slug in ("pier", "dock")
 ]
 # The action and its value, a query, and whether the story matches it after the correction.
 CORRECTIONS: list[tuple[Action, str, Node, bool]] = [
@@ -131,7 +133,7 @@ def test_no_query_finds_a_hidden_story_but_the_retag_job_does(corrector: Correct
 
 
 def test_the_copies_of_a_story_are_corrected_with_it(corrector: Corrector, index: Index) -> None:
-    (copy,) = index.put([story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))])
+    (copy,) = index.put([make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))])
     index.refresh()
     change = corrector.correct("hide", LAWSUIT.id)
     assert stored(index, copy.id).is_hidden
@@ -149,7 +151,10 @@ def test_a_copy_of_the_index_has_the_corrections_and_their_log(corrector: Correc
 
 @pytest.mark.elasticsearch
 def test_a_migration_keeps_corrections_and_they_can_still_be_undone(elasticsearch: str, tmp_path: Path) -> None:
-    with emptied(elasticsearch, f"test-{uuid4().hex[:12]}") as address, closing(open_index(address)) as index:
+    with (
+        temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}") as address,
+        closing(open_index(address)) as index,
+    ):
         config = Config.load().model_copy(update={"index": address, "digest_dir": tmp_path})
         corrector = Corrector(config, index, people, "ada", NOON)
         index.put([LAWSUIT])

@@ -18,8 +18,8 @@ from aggregator.index.embedded import indexer
 from aggregator.model import Claim, Evidence, Story, to_dict
 from aggregator.query.nodes import Everything
 from aggregator.query.parser import parse
-from tests.index.old_schemas import UNDO_SCHEMA_6
-from tests.index.stories import story
+from tests.support.old_schemas import UNDO_SCHEMA_6
+from tests.support.stories import make_story
 
 OLD_VERDICT = Claim("confirmed", "seen")
 NEW_CLAIM = Claim("rumour", "insider")
@@ -41,11 +41,11 @@ def find(index: Index, query: str) -> list[str]:
 
 
 def gallery(extra_text: str, at: float = 0.0, body: str = "Zora wore velvet", **fields: object) -> Story:
-    return story("gallery", "Red carpet", body, at=at, extra_text=extra_text, **fields)
+    return make_story("gallery", "Red carpet", body, at=at, extra_text=extra_text, **fields)
 
 
 def test_extra_text_is_searched_like_the_body(index: Index) -> None:
-    index.put([gallery("Silver boots by Mirabel_Studio"), story("other", "Weather", "Rain all day")])
+    index.put([gallery("Silver boots by Mirabel_Studio"), make_story("other", "Weather", "Rain all day")])
     index.refresh()
     for query in ("boots", "velvet boots", '"silver boots"', "mirab*", "botos~1", "studio"):
         assert find(index, query) == ["gallery"], query
@@ -95,9 +95,11 @@ def test_a_deleted_story_is_not_found_by_its_extra_text_or_label(index: Index) -
 def test_labels_and_statuses_are_filters(index: Index) -> None:
     index.put(
         [
-            story("sued", main_claim=Claim(None, "none"), evidence=Evidence("allegation", "She sued.")),
-            story("said", main_claim=Claim("confirmed", "own_word"), evidence=Evidence("on_record", "She said so.")),
-            story("plain", main_claim=Claim(None, "none")),
+            make_story("sued", main_claim=Claim(None, "none"), evidence=Evidence("allegation", "She sued.")),
+            make_story(
+                "said", main_claim=Claim("confirmed", "own_word"), evidence=Evidence("on_record", "She said so.")
+            ),
+            make_story("plain", main_claim=Claim(None, "none")),
         ]
     )
     index.refresh()
@@ -114,8 +116,8 @@ def test_retagging_replaces_the_evidence(index: Index) -> None:
 
 
 def test_an_old_verdict_is_replaced_when_it_arrives(index: Index) -> None:
-    index.put([story("put", main_claim=OLD_VERDICT)])
-    index.load([story("loaded", main_claim=OLD_VERDICT)])
+    index.put([make_story("put", main_claim=OLD_VERDICT)])
+    index.load([make_story("loaded", main_claim=OLD_VERDICT)])
     index.refresh()
     assert find(index, "is:confirmed") == []
     assert find(index, "is:rumour") == ["loaded", "put"]
@@ -124,8 +126,8 @@ def test_an_old_verdict_is_replaced_when_it_arrives(index: Index) -> None:
 def store_with_old_verdicts(address: str, count: int) -> list[Story]:
     """Fill the index as the previous schema did. Returns the stories as they must be after the migration."""
     with closing(open_index(address)) as index:
-        index.put([story(f"s{number}", "Zora", "First text", at=number) for number in range(count)])
-        index.put([story("s0", "Zora", "Second text", at=0.5)])
+        index.put([make_story(f"s{number}", "Zora", "First text", at=number) for number in range(count)])
+        index.put([make_story("s0", "Zora", "Second text", at=0.5)])
         index.refresh()
         index.regroup({"s1": "s0"}, by="an editor")
         index.refresh()

@@ -13,9 +13,9 @@ from aggregator.index.elastic.stories import ElasticStories
 from aggregator.index.embedded.indexer import FulltextIndexer
 from aggregator.query.nodes import Everything, Words
 from aggregator.query.parser import parse
-from tests.index.conftest import BACKENDS, addressed
-from tests.index.old_schemas import downgrade
-from tests.index.stories import person, story
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.old_schemas import downgrade
+from tests.support.stories import make_person, make_story
 
 DIVORCE = "Zora Quill files for divorce"
 
@@ -30,13 +30,16 @@ def refuse(*arguments: object) -> None:
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def labelled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with addressed(request, tmp_path_factory.mktemp("labelled")) as address, closing(open_index(address)) as index:
+    with (
+        temporary_index(request, tmp_path_factory.mktemp("labelled")) as address,
+        closing(open_index(address)) as index,
+    ):
         index.load(
             [
-                story("divorce", DIVORCE, cluster="divorce", thread="t1"),
-                story("arrest", "Milo Fenn arrested", cluster="arrest", thread="t2"),
-                story("again", "Milo Fenn arrested again", cluster="again", thread="t2", is_history=True),
-                story("advert", "A new kettle", cluster="advert", promotion="sponsored"),
+                make_story("divorce", DIVORCE, cluster="divorce", thread="t1"),
+                make_story("arrest", "Milo Fenn arrested", cluster="arrest", thread="t2"),
+                make_story("again", "Milo Fenn arrested again", cluster="again", thread="t2", is_history=True),
+                make_story("advert", "A new kettle", cluster="advert", promotion="sponsored"),
             ]
         )
         index.refresh()
@@ -79,8 +82,8 @@ def test_the_field_names_are_words_in_a_headline() -> None:
 
 
 def test_happenings_follow_the_latest_headline(index: Index) -> None:
-    (first,) = index.put([story("a", DIVORCE)])
-    (second,) = index.put([story("a", "Zora Quill buys a boat", at=1)])
+    (first,) = index.put([make_story("a", DIVORCE)])
+    (second,) = index.put([make_story("a", "Zora Quill buys a boat", at=1)])
     assert first.happenings == ("split",)
     assert second.happenings == ()
     index.refresh()
@@ -88,8 +91,8 @@ def test_happenings_follow_the_latest_headline(index: Index) -> None:
 
 
 def test_a_refetched_story_keeps_its_thread_and_a_new_one_has_none(index: Index) -> None:
-    index.load([story("old", DIVORCE, cluster="old", thread="t1")])
-    stored = index.put([story("old", DIVORCE, at=1), story("new", DIVORCE, thread="t1")])
+    index.load([make_story("old", DIVORCE, cluster="old", thread="t1")])
+    stored = index.put([make_story("old", DIVORCE, at=1), make_story("new", DIVORCE, thread="t1")])
     assert [one.thread for one in stored] == ["t1", None]
     assert index.get(["old", "new"]) == stored
 
@@ -98,7 +101,7 @@ def test_a_refetched_story_keeps_its_thread_and_a_new_one_has_none(index: Index)
 @pytest.mark.parametrize("address", ["elasticsearch"], indirect=True)
 def test_a_search_says_how_far_an_unfinished_upgrade_is(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with closing(open_index(address)) as index:
-        index.put([story("a", DIVORCE), story("b")])
+        index.put([make_story("a", DIVORCE), make_story("b")])
         index.refresh()
     downgrade(address)
     monkeypatch.setattr(ElasticStories, "rewrite", refuse)
@@ -112,7 +115,7 @@ def test_a_search_says_how_far_an_unfinished_upgrade_is(address: str, monkeypatc
 
 def test_opening_labels_the_stories_of_an_older_schema(address: str) -> None:
     with closing(open_index(address)) as index:
-        index.put([story("a", DIVORCE), story("b", "Rain all day")])
+        index.put([make_story("a", DIVORCE), make_story("b", "Rain all day")])
         index.refresh()
         expected = index.get(["a", "b"])
     downgrade(address)
@@ -130,7 +133,13 @@ def test_opening_labels_the_stories_of_an_older_schema(address: str) -> None:
 def test_the_table_of_labels_follows_migration_and_deletion(tmp_path: Path) -> None:
     address = f"embedded:{tmp_path}"
     with closing(open_index(address)) as index:
-        index.put([story("a", DIVORCE, people=(person("zora"), person("milo", "mention"))), story("b"), story("c")])
+        index.put(
+            [
+                make_story("a", DIVORCE, people=(make_person("zora"), make_person("milo", "mention"))),
+                make_story("b"),
+                make_story("c"),
+            ]
+        )
     downgrade(address)
     with closing(open_index(address)) as index:
         index.delete(["c"])

@@ -8,9 +8,9 @@ import pytest
 from aggregator.index import Hit, Index, Search, open_index
 from aggregator.query.nodes import Exact
 from aggregator.query.parser import parse
-from tests.index.conftest import BACKENDS, holding
-from tests.index.old_schemas import downgrade
-from tests.index.stories import story
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.old_schemas import downgrade
+from tests.support.stories import make_story
 
 TEXTS = {  # by language
     "en": ("Lia D'Amato meets Finn O'Hara", "The chanteur sang at the Coupe d'Or with Connor, and he's divorced."),
@@ -32,12 +32,12 @@ TEXTS = {  # by language
     "en-GB": ("Greta Müllerhof visits Åkergård", "Søren Bjørnvig read a pot of tea leaves."),
     "th": ("นักร้องประกาศแต่งงานแล้ว", "แฟนเพลงดีใจมาก"),
 }
-STORIES = [story(language, title, body, language=language) for language, (title, body) in TEXTS.items()]
+STORIES = [make_story(language, title, body, language=language) for language, (title, body) in TEXTS.items()]
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def multilingual(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 

@@ -9,8 +9,8 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.index.base import Facet, FacetField
 from aggregator.query.nodes import And, Everything, Exact, Not, Phrase, Prefix, Words
-from tests.index.conftest import BACKENDS, addressed
-from tests.index.stories import person, story
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.stories import make_person, make_story
 
 SOON = 0.001  # days: a clusterer reads all stories again for each week in which some were first seen
 
@@ -18,20 +18,20 @@ SOON = 0.001  # days: a clusterer reads all stories again for each week in which
 @pytest.fixture(params=BACKENDS)
 def address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
     """The INDEX of a backend that nobody has used: the order of stories depends on it."""
-    with addressed(request, tmp_path) as address:
+    with temporary_index(request, tmp_path) as address:
         yield address
 
 
 def test_of_equal_stories_the_newest_comes_first_then_the_least_id(index: Index) -> None:
     times = {"e": 1.0, "d": 2.0, "b": None, "c": 2.0, "a": None, "f": 2.0 + 1e-10}
-    index.put([story(key, "Zora Quill", at=at) for key, at in times.items()])
+    index.put([make_story(key, "Zora Quill", at=at) for key, at in times.items()])
     index.refresh()
     for search in (Search(Words("zora")), Search(Everything()), Search(Prefix("zo")), Search(sort="newest")):
         assert [hit.story.id for hit in index.search(search).hits] == ["f", "c", "d", "e", "a", "b"]
 
 
 def test_newest_looks_at_the_time_only(index: Index) -> None:
-    index.put([story("much", "Zora Zora", "Zora", at=1), story("little", "A day", "Zora and else", at=2)])
+    index.put([make_story("much", "Zora Zora", "Zora", at=1), make_story("little", "A day", "Zora and else", at=2)])
     index.refresh()
     assert [hit.story.id for hit in index.search(Search(Words("zora"), sort="newest")).hits] == ["little", "much"]
 
@@ -39,7 +39,7 @@ def test_newest_looks_at_the_time_only(index: Index) -> None:
 @pytest.mark.parametrize("search", [Search(Words("zora")), Search(Prefix("zo")), Search(sort="newest"), Search()])
 def test_pages_give_every_story_once_and_in_order(index: Index, search: Search) -> None:
     index.put(
-        [story(f"s{n:03}", "Zora " * (n % 3 + 1), "word " * (n % 7), at=n % 5 * SOON or None) for n in range(150)]
+        [make_story(f"s{n:03}", "Zora " * (n % 3 + 1), "word " * (n % 7), at=n % 5 * SOON or None) for n in range(150)]
     )
     index.refresh()
     whole = index.search(_page(search, 200))
@@ -61,7 +61,7 @@ def _page(search: Search, limit: int, after: str | None = None) -> Search:
 
 
 def test_newest_pages_neither_repeat_nor_skip_while_stories_arrive(index: Index) -> None:
-    index.put([story(f"s{n:02}", "Zora", at=n * SOON) for n in range(30)])
+    index.put([make_story(f"s{n:02}", "Zora", at=n * SOON) for n in range(30)])
     index.refresh()
     ids, after, arrived = [], None, 0
     while arrived == 0 or after:
@@ -71,8 +71,8 @@ def test_newest_pages_neither_repeat_nor_skip_while_stories_arrive(index: Index)
         after = answer.next
         index.put(
             [
-                story(f"new{arrived}", "Zora", at=(50 + arrived) * SOON),
-                story(f"old{arrived}", "Zora", at=(29 - 7 * arrived) * SOON),
+                make_story(f"new{arrived}", "Zora", at=(50 + arrived) * SOON),
+                make_story(f"old{arrived}", "Zora", at=(29 - 7 * arrived) * SOON),
             ]
         )
         index.refresh()
@@ -84,7 +84,10 @@ def test_newest_pages_neither_repeat_nor_skip_while_stories_arrive(index: Index)
 def test_best_pages_neither_repeat_nor_skip_while_stories_arrive(index: Index) -> None:
     """Each new story with the word makes it more common, and by that changes all scores."""
     index.put(
-        [story(f"s{n:02}", "Zora " * (n % 5 + 1), f"{'zora ' * (n % 7)}left the town", at=n * SOON) for n in range(40)]
+        [
+            make_story(f"s{n:02}", "Zora " * (n % 5 + 1), f"{'zora ' * (n % 7)}left the town", at=n * SOON)
+            for n in range(40)
+        ]
     )
     index.refresh()
     ids, after, total = [], None, 0
@@ -93,7 +96,9 @@ def test_best_pages_neither_repeat_nor_skip_while_stories_arrive(index: Index) -
         ids += [hit.story.id for hit in answer.hits]
         assert answer.total == 40
         after, total = answer.next, len(ids)
-        index.put([story(f"new{total}-{n}", "Zora", f"zora {n} " * (n % 3), at=(50 + n) * SOON) for n in range(20)])
+        index.put(
+            [make_story(f"new{total}-{n}", "Zora", f"zora {n} " * (n % 3), at=(50 + n) * SOON) for n in range(20)]
+        )
         index.refresh()
     assert sorted(ids) == [f"s{n:02}" for n in range(40)]
 
@@ -138,7 +143,9 @@ def test_facets_count_all_matching_stories_most_first_then_by_value(filled: Inde
 
 def test_a_facet_has_the_twenty_values_that_most_stories_have(index: Index) -> None:
     people = {f"p{n:02}": 1 + (n % 30 > 25) for n in range(60)}
-    stories = [story(f"{key}-{n}", people=(person(key),)) for key, times in people.items() for n in range(times)]
+    stories = [
+        make_story(f"{key}-{n}", people=(make_person(key),)) for key, times in people.items() for n in range(times)
+    ]
     index.put(stories)
     index.refresh()
     (facet,) = index.search(Search(facets=("celebrity",))).facets
@@ -166,10 +173,10 @@ def test_scan_gives_every_match_oldest_first_and_those_without_a_time_last(fille
 
 
 def test_a_scan_is_of_the_moment_of_its_call(index: Index) -> None:
-    index.put([story(f"s{n:04}", "Zora", at=n * SOON) for n in range(1100)])
+    index.put([make_story(f"s{n:04}", "Zora", at=n * SOON) for n in range(1100)])
     index.refresh()
     walk = index.scan(Words("zora"))
-    index.put([story("later", "Zora", at=3 * SOON), story("s0700", "Changed", at=2000 * SOON)])
+    index.put([make_story("later", "Zora", at=3 * SOON), make_story("s0700", "Changed", at=2000 * SOON)])
     index.delete(["s0900"])
     index.refresh()
     found = list(walk)
@@ -178,12 +185,12 @@ def test_a_scan_is_of_the_moment_of_its_call(index: Index) -> None:
 
 
 def test_a_scan_that_is_left_early_harms_nothing(index: Index) -> None:
-    index.put([story(f"s{n:04}", at=n * SOON) for n in range(700)])
+    index.put([make_story(f"s{n:04}", at=n * SOON) for n in range(700)])
     index.refresh()
     walk = index.scan(Everything())
     assert next(walk).id == "s0000"
     del walk
     index.scan(Everything())
-    index.put([story("more", at=SOON / 2)])
+    index.put([make_story("more", at=SOON / 2)])
     index.refresh()
     assert index.search(Search()).total == 701

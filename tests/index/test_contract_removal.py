@@ -11,7 +11,7 @@ from aggregator.model import Absence, Notice, Story
 from aggregator.pipeline.removals import ALWAYS_PLAUSIBLE, RemovalTracker
 from aggregator.query.nodes import Exact
 from aggregator.text.urls import canonical, story_id
-from tests.index.stories import day, page, story
+from tests.support.stories import day, make_page_record, make_story
 
 FIXED = Notice("correction", "Correction: It was Friday.")
 _EXAMPLE = count()
@@ -20,7 +20,7 @@ _EXAMPLE = count()
 def published(name: str, title: str = "Zora", *, at: float = 0.0, notices: tuple[Notice, ...] = ()) -> Story:
     """A story whose id is that of its URL."""
     address = canonical(f"https://news.example/{name}")
-    return replace(story("x", title, f"{title} sang.", at=at, notices=notices), id=story_id(address), url=address,
+    return replace(make_story("x", title, f"{title} sang.", at=at, notices=notices), id=story_id(address), url=address,
                    canonical_url=address)  # fmt: skip
 
 
@@ -29,7 +29,7 @@ def found_gone(index: Index, *stories: Story, at: float = 1.0, reason: str = "ht
     departures = RemovalTracker()
     for one in stories:
         departures.count_page(one.site)
-        departures.add_absence(page(one.canonical_url, story=one.id), Absence(day(at), reason))
+        departures.add_absence(make_page_record(one.canonical_url, story=one.id), Absence(day(at), reason))
     return dict(departures.flush(index))
 
 
@@ -55,7 +55,7 @@ def test_edits_and_notices_come_back_and_are_searched_by(index: Index) -> None:
 def test_a_removed_story_is_kept_marked_and_found_and_its_mark_goes_when_it_comes_back(index: Index) -> None:
     here = published("a")
     index.put([here, published("b")])
-    index.put_pages([page(here.canonical_url, checked=1, story=here.id)])
+    index.put_pages([make_page_record(here.canonical_url, checked=1, story=here.id)])
     assert found_gone(index, here) == {}
     (stored,), (record,) = index.get([here.id]), index.get_pages([here.canonical_url])
     assert stored
@@ -86,7 +86,7 @@ def test_an_absence_that_comes_before_its_story_waits_in_the_page_log(index: Ind
 
 def test_an_absence_that_leaves_it_open_has_the_page_asked_once_more(index: Index) -> None:
     here = published("a")
-    index.put_pages([page(here.canonical_url, checked=1, story=here.id)])
+    index.put_pages([make_page_record(here.canonical_url, checked=1, story=here.id)])
     found_gone(index, here, reason="not found")
     (record,) = index.get_pages([here.canonical_url])
     assert record

@@ -29,8 +29,8 @@ from aggregator.query.nodes import (
     Weighted,
     Words,
 )
-from tests.index.conftest import emptied
-from tests.index.stories import day, person, story, wire
+from tests.support.backends import temporary_server_index
+from tests.support.stories import day, make_person, make_story, make_wire_story
 
 
 def _found(index: Index, query: Node) -> set[str]:
@@ -118,12 +118,12 @@ def test_a_query_finds_exactly_the_stories_that_it_means(filled: Index, query: N
 
 
 def test_the_state_changes_when_a_story_arrives_and_not_when_somebody_searches(index: Index) -> None:
-    index.put([story("one", "A marathon")])
+    index.put([make_story("one", "A marathon")])
     index.refresh()
     before = index.change_token()
     index.search(Search())
     assert index.change_token() == before
-    index.put([story("two", "A regatta", at=2)])
+    index.put([make_story("two", "A regatta", at=2)])
     index.refresh()
     assert index.change_token() != before
 
@@ -138,10 +138,10 @@ def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None
     filler = "nothing of note was said or seen in the town that day " * 3
     index.put(
         [
-            story("once", "Nothing", f"zora {filler}", at=9),
-            story("title", "Zora", f"zora {filler}", at=1),
-            story("often", "Nothing", f"zora zora zora {filler}", at=1),
-            story("none", "Nothing", filler),
+            make_story("once", "Nothing", f"zora {filler}", at=9),
+            make_story("title", "Zora", f"zora {filler}", at=1),
+            make_story("often", "Nothing", f"zora zora zora {filler}", at=1),
+            make_story("none", "Nothing", filler),
         ]
     )
     index.refresh()
@@ -153,7 +153,7 @@ def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None
 
 
 def test_filters_add_nothing_to_a_score(index: Index) -> None:
-    index.put([story("a", "Zora Quill"), story("b", "Else")])
+    index.put([make_story("a", "Zora Quill"), make_story("b", "Else")])
     index.refresh()
     (bare,) = index.search(Search(Words("zora"))).hits
     wide = And((Words("zora"), Exact("site", "tattle"), Between(day(0)), Everything(), Not(Words("else"))))
@@ -162,7 +162,7 @@ def test_filters_add_nothing_to_a_score(index: Index) -> None:
 
 
 def test_what_is_preferred_adds_to_a_score_and_only_the_best_of_several_counts(index: Index) -> None:
-    index.put([story("a", "Zora Quill"), story("b", "Else", at=1), story("c", "A zora", at=2)])
+    index.put([make_story("a", "Zora Quill"), make_story("b", "Else", at=1), make_story("c", "A zora", at=2)])
     index.refresh()
 
     def scores(query: Node) -> dict[str, float]:
@@ -181,16 +181,20 @@ def test_what_is_preferred_adds_to_a_score_and_only_the_best_of_several_counts(i
 
 
 def test_a_story_scores_by_how_much_it_is_about_a_person(index: Index) -> None:
-    people = {"a": person("zora", "about", 1.0), "b": person("zora", "mention", 0.32), "c": person("milo")}
-    index.put([story(key, "Ober", people=(one,)) for key, one in people.items()])
+    people = {
+        "a": make_person("zora", "about", 1.0),
+        "b": make_person("zora", "mention", 0.32),
+        "c": make_person("milo"),
+    }
+    index.put([make_story(key, "Ober", people=(one,)) for key, one in people.items()])
     index.refresh()
     found = index.search(Search(Salient(("zora", "zora-of-old"), 8.0))).hits
     assert {hit.story.id: round(hit.score, 2) for hit in found} == {"a": 8.0, "b": 2.4}
 
 
 def test_a_copy_is_found_as_one_and_an_updated_story_as_one(index: Index) -> None:
-    index.put([wire("first", "zora"), wire("second", "zora", at=1, site="gab")])
-    index.put([story("told", "Zora", "Quill said no.", at=2), story("told", "Zora", "Quill said yes.", at=3)])
+    index.put([make_wire_story("first", "zora"), make_wire_story("second", "zora", at=1, site="gab")])
+    index.put([make_story("told", "Zora", "Quill said no.", at=2), make_story("told", "Zora", "Quill said yes.", at=3)])
     index.refresh()
     copies = index.search(Search(Exact("is", "copy"), deduplicated=False))
     assert [hit.story.id for hit in copies.hits] == ["second"]
@@ -241,9 +245,9 @@ def _corpus() -> list[Story]:
         body = f"{who} spoke to {whom} about the {acts[(n * 3) % 8]}. " * (n % 4 + 1) + "They dined and danced. " * (
             n % 11
         )
-        people = (person(who.lower().replace(" ", "-")), person(whom.lower().replace(" ", "-"), "mention"))
+        people = (make_person(who.lower().replace(" ", "-")), make_person(whom.lower().replace(" ", "-"), "mention"))
         at = None if n % 17 == 0 else n % 40
-        stories.append(story(f"{n * 7919 % 1000:03}", title, body, at=at, people=people))
+        stories.append(make_story(f"{n * 7919 % 1000:03}", title, body, at=at, people=people))
     return stories
 
 
@@ -273,7 +277,7 @@ def test_both_backends_give_the_same_answers(tmp_path: Path, elasticsearch: str)
         Everything(),
     )
     name = f"parity-{uuid4().hex[:8]}"
-    with emptied(elasticsearch, name) as address:
+    with temporary_server_index(elasticsearch, name) as address:
         indexes = [open_index(f"embedded:{tmp_path}"), open_index(address)]
         for index in indexes:
             index.put(_corpus())
@@ -295,9 +299,11 @@ def test_a_story_is_found_by_the_status_of_its_claim(index: Index) -> None:
     claim = Claim("denied", "insider", "spokesperson", Span(0, 4), Span(5, 9))
     index.put(
         [
-            story("judged", evidence=Evidence("denial", "Her publicist denied it."), main_claim=claim),
-            story("told", evidence=Evidence("reportedly", "She reportedly left."), main_claim=Claim("rumour", "none")),
-            story("before"),
+            make_story("judged", evidence=Evidence("denial", "Her publicist denied it."), main_claim=claim),
+            make_story(
+                "told", evidence=Evidence("reportedly", "She reportedly left."), main_claim=Claim("rumour", "none")
+            ),
+            make_story("before"),
         ]
     )
     index.refresh()

@@ -11,8 +11,8 @@ import pytest
 
 from aggregator.index import Index, Search, open_index
 from aggregator.query.nodes import Words
-from tests.index.stories import page, person, story, wire
 from tests.index.writers import STORIES, write
+from tests.support.stories import make_page_record, make_person, make_story, make_wire_story
 
 _NAMES = ("ann", "bo", "cy")
 
@@ -46,8 +46,8 @@ def test_writers_at_once_end_as_writers_in_turn(index: Index, address: str, run:
 
 def test_one_index_object_serves_many_threads(index: Index) -> None:
     def work(n: int) -> int:
-        (stored,) = index.put([wire(f"s{n}", "told", at=n, title="Zora")])
-        index.put_pages([page(f"https://news.example/{n}", checked=n)])
+        (stored,) = index.put([make_wire_story(f"s{n}", "told", at=n, title="Zora")])
+        index.put_pages([make_page_record(f"https://news.example/{n}", checked=n)])
         index.refresh()
         assert index.search(Search(Words("zora"))).total >= 1
         return stored.revision
@@ -64,7 +64,7 @@ def test_a_reader_sees_what_a_writer_has_refreshed(index: Index, address: str) -
     reader = open_index(address)
     assert reader.search(Search(Words("zora"))).total == 0
     for n in range(3):
-        index.put([story(f"s{n}", "Zora")])
+        index.put([make_story(f"s{n}", "Zora")])
         assert reader.get([f"s{n}"]) != (None,)
         index.refresh()
         assert reader.search(Search(Words("zora"))).total == n + 1
@@ -72,7 +72,7 @@ def test_a_reader_sees_what_a_writer_has_refreshed(index: Index, address: str) -
 
 
 def test_a_reader_is_never_disturbed_by_a_writer(index: Index, address: str) -> None:
-    index.put([story("s0", "Zora")])
+    index.put([make_story("s0", "Zora")])
     index.refresh()
     done = Event()
 
@@ -87,7 +87,7 @@ def test_a_reader_is_never_disturbed_by_a_writer(index: Index, address: str) -> 
     with ThreadPoolExecutor(1) as pool:
         reading = pool.submit(read)
         for n in range(1, 12):
-            index.put([story(f"s{n}", "Zora"), story(f"gone{n}", "Else")])
+            index.put([make_story(f"s{n}", "Zora"), make_story(f"gone{n}", "Else")])
             index.delete([f"gone{n}"])
             index.refresh()
         done.set()
@@ -97,19 +97,21 @@ def test_a_reader_is_never_disturbed_by_a_writer(index: Index, address: str) -> 
 
 
 def test_people_given_while_others_write_cost_no_text(index: Index, address: str) -> None:
-    stored = index.put([story(f"s{n}", "First", at=0) for n in range(30)])
+    stored = index.put([make_story(f"s{n}", "First", at=0) for n in range(30)])
 
     def crawl() -> None:
         writer = open_index(address)
         for n in range(30):
-            writer.put([story(f"s{n}", "Second", at=1, people=(person("milo-vance"),))])
+            writer.put([make_story(f"s{n}", "Second", at=1, people=(make_person("milo-vance"),))])
         writer.close()
 
     with ThreadPoolExecutor(1) as pool:
         crawling = pool.submit(crawl)
         for _ in range(5):
             for one in stored:
-                index.retag([replace(one, people=(person("zora-quill"),))])
+                index.retag([replace(one, people=(make_person("zora-quill"),))])
         crawling.result(timeout=60)
     now = index.get([one.id for one in stored])
-    assert {one and (one.title, one.revision, one.people) for one in now} == {("Second", 2, (person("milo-vance"),))}
+    assert {one and (one.title, one.revision, one.people) for one in now} == {
+        ("Second", 2, (make_person("milo-vance"),))
+    }

@@ -16,15 +16,15 @@ from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import UnlinkedName
 from aggregator.query.nodes import Everything, Exact, Words
 from aggregator.text.urls import story_id
-from tests.index.conftest import BACKENDS, addressed
 from tests.index.searched import STORIES
-from tests.index.stories import day, page, person, story, wire
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.stories import day, make_page_record, make_person, make_story, make_wire_story
 
 
 @pytest.fixture(params=BACKENDS)
 def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
     """An empty index."""
-    with addressed(request, tmp_path / "target") as address, closing(open_index(address)) as target:
+    with temporary_index(request, tmp_path / "target") as address, closing(open_index(address)) as target:
         yield target
 
 
@@ -32,12 +32,12 @@ def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
 def stocked(index: Index) -> Index:
     """An index with stories, copies, clusters, revisions, pages and a register."""
     index.put(STORIES)
-    index.put([wire(f"w{n}", f"wire{n % 7}of", at=n, title="Milo Vance") for n in range(40)])
-    index.put([story("told", "First", "Zora left.", at=1), story("told", "Second", "Zora came.", at=2)])
-    index.put([story("named", "Else", at=3, names=(UnlinkedName("Ida Umber", "about", 1.0),))])
+    index.put([make_wire_story(f"w{n}", f"wire{n % 7}of", at=n, title="Milo Vance") for n in range(40)])
+    index.put([make_story("told", "First", "Zora left.", at=1), make_story("told", "Second", "Zora came.", at=2)])
+    index.put([make_story("named", "Else", at=3, names=(UnlinkedName("Ida Umber", "about", 1.0),))])
     index.regroup({"w1": "told"})
     index.put_pages(
-        [page(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)]
+        [make_page_record(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)]
     )
     for kind, key, value in (("watch", "zora", {"pace": 1}), ("key", "é", {"a": [1, None]}), ("lease", "x", {"by": 1})):
         index.put_entry(kind, key, value, None)
@@ -82,7 +82,7 @@ def test_a_copy_has_all_that_its_source_has_and_answers_the_same(stocked: Index,
 
 def test_a_copy_grows_as_its_source_does(stocked: Index, target: Index) -> None:
     copied(stocked, target)
-    new = [wire("late", "wire3of", at=50), story("told", "Third", "Zora sings.", at=60)]
+    new = [make_wire_story("late", "wire3of", at=50), make_story("told", "Third", "Zora sings.", at=60)]
     assert target.put(new) == stocked.put(new)
     assert target.delete(["w3"]) == stocked.delete(["w3"]) == 1
     stocked.refresh()  # until then the copies of what was deleted wait for a clusterer
@@ -100,7 +100,7 @@ def test_a_copy_that_was_broken_off_is_ended_by_the_next(
         with pytest.raises(ZeroDivisionError):
             copied(stocked, target)
     assert target.counts().stories
-    stocked.put([story("told", "Third", at=70)])
+    stocked.put([make_story("told", "Third", at=70)])
     stocked.refresh()
     copied(stocked, target)
     assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
@@ -109,7 +109,7 @@ def test_a_copy_that_was_broken_off_is_ended_by_the_next(
 
 
 def test_a_target_with_stories_of_its_own_is_left_alone(stocked: Index, target: Index) -> None:
-    target.put([story("own")])
+    target.put([make_story("own")])
     target.refresh()
     with pytest.raises(
         BadInput, match="already has 1 stories and 0 pages; choose an empty index, or add --into-existing"
@@ -120,14 +120,20 @@ def test_a_target_with_stories_of_its_own_is_left_alone(stocked: Index, target: 
 
 def test_a_source_that_is_written_to_meanwhile_is_reported(stocked: Index, target: Index) -> None:
     def write(said: str) -> None:
-        stocked.put([story("meanwhile")])
+        stocked.put([make_story("meanwhile")])
 
     with pytest.raises(IndexUnavailable, match="one of them is being written to"):
         IndexCopier(stocked, target, "the source", write).fill()
 
 
 def test_into_an_existing_index_stories_are_merged_and_grouped_again(stocked: Index, target: Index) -> None:
-    target.put([wire("earliest", "wire2of", at=-1), story("told", "Zeroth", at=0), story("own", people=(person("z"),))])
+    target.put(
+        [
+            make_wire_story("earliest", "wire2of", at=-1),
+            make_story("told", "Zeroth", at=0),
+            make_story("own", people=(make_person("z"),)),
+        ]
+    )
     target.put_entry("watch", "zora", {"pace": 9}, None)
     IndexCopier(stocked, target, "the source", lambda said: None).merge()
     found = dict(zip(("told", "w2", "w9", "own"), target.get(["told", "w2", "w9", "own"]), strict=True))
@@ -142,7 +148,7 @@ def test_into_an_existing_index_stories_are_merged_and_grouped_again(stocked: In
 
 
 def test_new_stories_come_into_an_existing_index_with_their_revisions(stocked: Index, target: Index) -> None:
-    target.put([story("own")])
+    target.put([make_story("own")])
     IndexCopier(stocked, target, "the source", lambda said: None).merge()
     (one,) = target.get(["told"])
     assert one
@@ -155,9 +161,9 @@ def take_down(index: Index, what: str) -> None:
 
 @pytest.mark.parametrize("side", ["source", "target"])
 def test_takedowns_of_either_index_hold_in_a_merge(index: Index, target: Index, side: str) -> None:
-    boat = replace(story("boat"), id=story_id("https://news.example/boat"))
+    boat = replace(make_story("boat"), id=story_id("https://news.example/boat"))
     taken_down, other = (index, target) if side == "source" else (target, index)
-    other.put([boat, story("quay", site="quay"), story("allowed")])
+    other.put([boat, make_story("quay", site="quay"), make_story("allowed")])
     take_down(taken_down, boat.url)
     take_down(taken_down, "quay")
     IndexCopier(index, target, "the source", lambda message: None).merge()

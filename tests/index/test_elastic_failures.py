@@ -30,8 +30,8 @@ from tests.elasticsearch_server import Missing, Node, start
 from tests.elasticsearch_server.node import Secured
 from tests.elasticsearch_server.secured import secured
 from tests.elasticsearch_server.session import in_memory
-from tests.index.stories import day, page, story, wire
 from tests.support.skipping import skip_unless_ci
+from tests.support.stories import day, make_page_record, make_story, make_wire_story
 
 DOCUMENT = (Path(__file__).parents[2] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
 KEYS = re.findall(r"POST /_security/api_key\n(\{.*?)\n```", DOCUMENT, re.DOTALL)
@@ -86,7 +86,7 @@ def name() -> str:
 @pytest.mark.timeout(480)
 def test_a_key_for_the_name_alone_is_enough_over_tls(guarded: Guarded, name: str) -> None:
     index = guarded.index(name, api_key=guarded.key(name))
-    index.put([wire("a", "told", at=0, title="Zora"), wire("b", "told", at=1, title="Zora")])
+    index.put([make_wire_story("a", "told", at=0, title="Zora"), make_wire_story("b", "told", at=1, title="Zora")])
     index.refresh()
     assert [hit.story.id for hit in index.search(Search(Words("zora"))).hits] == ["a"]
     assert [one.id for one in index.scan(Everything())] == ["a", "b"]
@@ -108,9 +108,11 @@ def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded:
         guarded.index(name, api_key=guarded.key(name, "crawl"))
     guarded.index(name, api_key=guarded.key(name)).close()
     with closing(guarded.index(name, api_key=guarded.key(name, "crawl"))) as index:
-        index.put([wire("a", "told", at=0, title="Zora"), wire("b", "told", at=1), story("c")])
-        index.put([story("c", "Changed", at=1)])
-        index.put_pages([page("https://news.example/1", checked=1, next_due=day(2))])
+        index.put(
+            [make_wire_story("a", "told", at=0, title="Zora"), make_wire_story("b", "told", at=1), make_story("c")]
+        )
+        index.put([make_story("c", "Changed", at=1)])
+        index.put_pages([make_page_record("https://news.example/1", checked=1, next_due=day(2))])
         assert index.put_entry("lease", "tattle", {"by": 1}, None)
         assert index.regroup({"c": "a"}) == 1
         index.refresh()
@@ -135,7 +137,7 @@ def test_the_key_of_a_crawl_does_all_that_a_crawl_does_and_nothing_else(guarded:
 
 def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded, name: str) -> None:
     with closing(guarded.index(name, api_key=guarded.key(name))) as index:
-        index.put([wire("a", "told", at=0, title="Zora"), wire("b", "told", at=1, title="Zora")])
+        index.put([make_wire_story("a", "told", at=0, title="Zora"), make_wire_story("b", "told", at=1, title="Zora")])
         index.put_entry("watch", "zora", {}, None)
         index.refresh()
         with closing(guarded.index(name, api_key=guarded.key(name, "read"))) as reader:
@@ -149,9 +151,9 @@ def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded
             assert len(reader.list_entries("watch")) == 1
             assert all(reader.get(["a", "b"]))
             for write in (
-                lambda: reader.put([story("c")]),
+                lambda: reader.put([make_story("c")]),
                 lambda: reader.delete(["a"]),
-                lambda: reader.put_pages([page("https://news.example/1", checked=1)]),
+                lambda: reader.put_pages([make_page_record("https://news.example/1", checked=1)]),
                 lambda: reader.put_entry("watch", "milo", {}, None),
             ):
                 assert _refused(write)
@@ -163,7 +165,7 @@ def test_the_key_of_a_reader_opens_searches_and_changes_nothing(guarded: Guarded
 def test_the_key_that_sets_up_also_migrates_and_drops(guarded: Guarded, name: str) -> None:
     key = guarded.key(name)
     with closing(guarded.index(name, api_key=key)) as index, closing(guarded.server(api_key=key)) as server:
-        index.put([story("a")])
+        index.put([make_story("a")])
         assert len(Migration(server, name, lambda said: None).run(2, 0).left) == 3
         assert len(Migration(server, name, lambda said: None).drop_old()) == 3
         assert all(index.get(["a"]))
@@ -198,10 +200,14 @@ def test_a_server_that_hangs_is_unavailable_after_the_time_limit(guarded: Guarde
     index = guarded.index(name, api_key=key)
     index.close()
     index = guarded.index(name, api_key=key, timeout_s=1)
-    index.put([story("before")])
+    index.put([make_story("before")])
     guarded.node.pause()
     try:
-        for ask in (lambda: index.put([story("meanwhile")]), lambda: index.search(Search()), lambda: index.get(["a"])):
+        for ask in (
+            lambda: index.put([make_story("meanwhile")]),
+            lambda: index.search(Search()),
+            lambda: index.get(["a"]),
+        ):
             with pytest.raises(IndexUnavailable, match=r"127\.0\.0\.1"):
                 ask()
     finally:
@@ -209,7 +215,7 @@ def test_a_server_that_hangs_is_unavailable_after_the_time_limit(guarded: Guarde
     index.close()
     index = guarded.index(name, api_key=key)
     assert all(index.get(["before"]))
-    assert index.put([story("meanwhile")])[0].revision == 1
+    assert index.put([make_story("meanwhile")])[0].revision == 1
     index.close()
 
 
@@ -222,7 +228,7 @@ def test_what_was_acknowledged_outlives_a_killed_server(guarded: Guarded, name: 
     def write() -> None:
         try:
             for batch in range(10_000):
-                acknowledged.extend(one.id for one in index.put([story(f"{batch}-{n}") for n in range(20)]))
+                acknowledged.extend(one.id for one in index.put([make_story(f"{batch}-{n}") for n in range(20)]))
                 if batch == 3:
                     enough.set()
         except IndexUnavailable:

@@ -6,16 +6,16 @@ from hypothesis import strategies as st
 from aggregator.index.highlight import END, EXCERPT_CHARS, MAX_EXCERPTS, START, highlight
 from aggregator.model import Mention
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
-from tests.effort import effort
-from tests.index.stories import mention, story
+from tests.support.effort import measure_effort
+from tests.support.stories import make_mention, make_story
 
 
 def _title(text: str, node: Node) -> str:
-    return highlight(story("a", text), node)[0].replace(START, "[").replace(END, "]")
+    return highlight(make_story("a", text), node)[0].replace(START, "[").replace(END, "]")
 
 
 def _excerpts(text: str, node: Node) -> list[str]:
-    return [excerpt.replace(START, "[").replace(END, "]") for excerpt in highlight(story("a", "", text), node)[1]]
+    return [excerpt.replace(START, "[").replace(END, "]") for excerpt in highlight(make_story("a", "", text), node)[1]]
 
 
 def test_words_are_marked_in_any_of_their_forms() -> None:
@@ -45,7 +45,9 @@ def test_what_must_lack_is_not_marked_nor_another_field() -> None:
 
 def test_a_person_is_marked_where_mentioned() -> None:
     body = "Ms Quill left. She was seen."
-    named = story("a", "Quill", body, mentions=(mention("zora-quill", "Ms Quill", body), mention("x", "She", body)))
+    named = make_story(
+        "a", "Quill", body, mentions=(make_mention("zora-quill", "Ms Quill", body), make_mention("x", "She", body))
+    )
     title, excerpts = highlight(named, Exact("about", "zora-quill"))
     assert title == "Quill"
     assert excerpts == ("\x02Ms Quill\x03 left. She was seen.",)
@@ -53,12 +55,12 @@ def test_a_person_is_marked_where_mentioned() -> None:
 
 def test_a_mention_outside_the_text_is_left_alone() -> None:
     far = Mention("zora-quill", "body", 5, 500, "Zora", "full name", 1.0)
-    assert highlight(story("a", "", "Short", mentions=(far,)), Exact("celebrity", "zora-quill"))[1] == ("Short",)
+    assert highlight(make_story("a", "", "Short", mentions=(far,)), Exact("celebrity", "zora-quill"))[1] == ("Short",)
 
 
 def test_overlapping_finds_are_one_mark() -> None:
     body = "Ms Zora Quill left"
-    named = story("a", "", body, mentions=(mention("zora-quill", "Ms Zora Quill", body),))
+    named = make_story("a", "", body, mentions=(make_mention("zora-quill", "Ms Zora Quill", body),))
     node = And((Exact("celebrity", "zora-quill"), Words("quill left")))
     assert highlight(named, node)[1] == ("\x02Ms Zora Quill\x03 \x02left\x03",)
 
@@ -95,7 +97,7 @@ _TEXT = st.text(st.sampled_from("zora quill\n.’é東\x02" + "x" * 3), max_size
 
 @given(_TEXT, st.sampled_from([Words("zora quill"), Phrase("zora quill"), Prefix("zo"), Fuzzy("quil", 2)]))
 def test_marks_are_paired_and_change_nothing_else(text: str, node: Node) -> None:
-    title, excerpts = highlight(story("a", text, text), node)
+    title, excerpts = highlight(make_story("a", text, text), node)
     assert title.replace(START, "").replace(END, "") == text.replace(START, " ")
     for marked in (title, *excerpts):
         depth = 0
@@ -106,8 +108,8 @@ def test_marks_are_paired_and_change_nothing_else(text: str, node: Node) -> None
 
 
 def test_a_text_of_nothing_but_the_words_looked_for_is_marked_in_no_time() -> None:
-    text, query = story("a", "Zora", "zora milo " * 10_000), Phrase("zora milo " * 30)
+    text, query = make_story("a", "Zora", "zora milo " * 10_000), Phrase("zora milo " * 30)
     title, excerpts = highlight(text, query)
     assert title == "Zora"
     assert len(excerpts) == 3
-    assert effort(lambda: highlight(text, query)) < 25  # measured: 3; it took 100
+    assert measure_effort(lambda: highlight(text, query)) < 25  # measured: 3; it took 100

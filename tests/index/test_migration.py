@@ -23,10 +23,11 @@ from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Exact, Words
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.lease import Lease
-from tests.index.elastic_place import ask, index, place
-from tests.index.middleman import Middleman
-from tests.index.migrators import WHERE, migration
-from tests.index.stories import day, page, story, wire
+from tests.index.elastic_place import index, place
+from tests.support.backends import request_json
+from tests.support.fault_proxy import FaultProxy
+from tests.support.migration import KILL_POINTS, make_migration
+from tests.support.stories import day, make_page_record, make_story, make_wire_story
 
 __all__ = ["index", "place"]
 
@@ -37,7 +38,7 @@ STAYING = 120  # stories that are there all the time
 
 def used(place: str) -> set[str]:
     """The indices that the name points to."""
-    return set(ask(f"{place}/_alias"))
+    return set(request_json(f"{place}/_alias"))
 
 
 class Room:
@@ -88,7 +89,7 @@ def busy(place: str) -> Iterator[Room]:
 
 
 def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: ElasticIndex, place: str) -> None:
-    index.put([story(f"stays-{n}", "Zora", at=n / 1000, site="stays") for n in range(STAYING)])
+    index.put([make_story(f"stays-{n}", "Zora", at=n / 1000, site="stays") for n in range(STAYING)])
     index.refresh()
     written: list[str] = []
     deleted: list[str] = []
@@ -97,21 +98,21 @@ def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: 
     counted: list[int] = []
 
     def write(mine: ElasticIndex, turn: int) -> None:
-        batch = [story(f"new-{turn}-{n}", "Milo", at=turn / 1000) for n in range(5)]
+        batch = [make_story(f"new-{turn}-{n}", "Milo", at=turn / 1000) for n in range(5)]
         written.extend(one.id for one in mine.put(batch))
 
     def change(mine: ElasticIndex, turn: int) -> None:
-        mine.put([story(f"changed-{turn % 7}", f"Text {turn}", at=turn / 1000)])
+        mine.put([make_story(f"changed-{turn % 7}", f"Text {turn}", at=turn / 1000)])
         latest[f"changed-{turn % 7}"] = turn
 
     def delete(mine: ElasticIndex, turn: int) -> None:
-        mine.put([story(f"gone-{turn}", "Ida")])
+        mine.put([make_story(f"gone-{turn}", "Ida")])
         assert mine.delete([f"gone-{turn}"]) == 1
         deleted.append(f"gone-{turn}")
 
     def note(mine: ElasticIndex, turn: int) -> None:
         url = f"https://news.example/{turn % 5}"
-        mine.put_pages([page(url, checked=turn)])
+        mine.put_pages([make_page_record(url, checked=turn)])
         noted[url] = turn
 
     def add(mine: ElasticIndex, turn: int) -> None:
@@ -139,7 +140,7 @@ def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: 
             room.begin(work)
         room.wait(2)
         before = len(written)
-        done = migration(place).run(1, 0)
+        done = make_migration(place).run(1, 0)
         assert len(written) > before
         room.wait(2)
     index.refresh()
@@ -162,15 +163,15 @@ def test_what_was_read_before_the_switch_is_not_written_over_what_is_there_after
     index: ElasticIndex, place: str
 ) -> None:
     """In the new index the document has the very number that the late writer has read in the old one."""
-    index.put([story("a", "First", at=1)])
-    with Middleman(place) as between, closing(ElasticIndex(between.address, timeout_s=60)) as late:
+    index.put([make_story("a", "First", at=1)])
+    with FaultProxy(place) as between, closing(ElasticIndex(between.address, timeout_s=60)) as late:
 
         def meanwhile() -> None:
-            index.put([story("a", "Second", at=2)])
-            migration(place).run(1, 0)
+            index.put([make_story("a", "Second", at=2)])
+            make_migration(place).run(1, 0)
 
         between.before_bulk = [meanwhile]
-        late.put([story("a", "Third", at=3)])
+        late.put([make_story("a", "Third", at=3)])
     (stored,) = index.get(["a"])
     assert stored
     assert stored.title == "Third"
@@ -178,55 +179,55 @@ def test_what_was_read_before_the_switch_is_not_written_over_what_is_there_after
 
 
 def test_a_late_write_into_a_dropped_index_is_made_again_in_the_new_one(index: ElasticIndex, place: str) -> None:
-    index.put([story("a", "First", at=1)])
-    with Middleman(place) as between, closing(ElasticIndex(between.address, timeout_s=60)) as late:
+    index.put([make_story("a", "First", at=1)])
+    with FaultProxy(place) as between, closing(ElasticIndex(between.address, timeout_s=60)) as late:
 
         def meanwhile() -> None:
-            migration(place).run(1, 0)
-            assert len(migration(place).drop_old()) == 3
+            make_migration(place).run(1, 0)
+            assert len(make_migration(place).drop_old()) == 3
 
         between.before_bulk = [meanwhile]
-        late.put([story("a", "Second", at=2)])
+        late.put([make_story("a", "Second", at=2)])
     assert [one and one.title for one in index.get(["a"])] == ["Second"]
     assert len(used(place)) == 1
 
 
 def test_a_write_waits_while_the_index_is_blocked(index: ElasticIndex, place: str) -> None:
-    index.put([story("a", "First", at=1)])
+    index.put([make_story("a", "First", at=1)])
     (old,) = used(place)
     server = place.rpartition("/")[0]
-    ask(f"{server}/{old}/_block/write", "PUT")
+    request_json(f"{server}/{old}/_block/write", "PUT")
     with ThreadPoolExecutor(1) as pool:
-        writing = pool.submit(index.put, [story("a", "Second", at=2), story("b")])
+        writing = pool.submit(index.put, [make_story("a", "Second", at=2), make_story("b")])
         with pytest.raises(TimeoutError):
             writing.result(timeout=0.5)
-        ask(f"{server}/{old}/_settings", "PUT", {"index.blocks.write": None})
+        request_json(f"{server}/{old}/_settings", "PUT", {"index.blocks.write": None})
         assert [one.title for one in writing.result(timeout=30)] == ["Second", ""]
     assert all(index.get(["a", "b"]))
 
 
 def test_a_write_waits_no_longer_than_that(index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch) -> None:
     (old,) = used(place)
-    ask(f"{place.rpartition('/')[0]}/{old}/_block/write", "PUT")
+    request_json(f"{place.rpartition('/')[0]}/{old}/_block/write", "PUT")
     monkeypatch.setattr("aggregator.index.elastic.writes.BLOCK_TIMEOUT_S", 0.1)
     with pytest.raises(IndexUnavailable, match="`aggregator index migrate` again to finish it"):
-        index.put([story("a")])
+        index.put([make_story("a")])
 
 
-@pytest.mark.parametrize("where", WHERE)
+@pytest.mark.parametrize("where", KILL_POINTS)
 def test_a_migration_that_was_killed_is_ended_by_the_next(index: ElasticIndex, place: str, where: str) -> None:
-    index.put([story(f"s{n}", "Zora", at=n) for n in range(20)])
-    index.put([wire("copy", "told", at=1), wire("source", "told", at=0)])
-    index.put_pages([page("https://news.example/1", checked=1)])
+    index.put([make_story(f"s{n}", "Zora", at=n) for n in range(20)])
+    index.put([make_wire_story("copy", "told", at=1), make_wire_story("source", "told", at=0)])
+    index.put_pages([make_page_record("https://news.example/1", checked=1)])
     index.put_entry("watch", "zora", {"pace": 1}, None)
     index.refresh()
     killed = subprocess.run([sys.executable, "-m", "tests.index.migrators", place, where], check=False, timeout=120)
     assert killed.returncode == -9
     assert index.search(Search(Words("zora"))).total == 20
     assert len(used(place)) == 1
-    done = migration(place).run(1, 0)
+    done = make_migration(place).run(1, 0)
     assert used(place) <= set(done.new)
-    index.put([story("late", "Zora", at=30)])
+    index.put([make_story("late", "Zora", at=30)])
     index.delete(["s0"])
     index.refresh()
     assert index.search(Search(Words("zora"))).total == 20
@@ -244,9 +245,9 @@ def test_only_one_migrates_at_a_time_and_a_dead_one_is_taken_over(
         patch.setattr(LeaseHolder, "current", lambda: LeaseHolder("process 7 on another-machine"))
         first = MigrationLock(ElasticServer(where), where.name)
     with pytest.raises(BadInput, match="process 7 on another-machine"):
-        migration(place).run(1, 0)
+        make_migration(place).run(1, 0)
     monkeypatch.setattr(Lease, "is_free", lambda self, now: True)
-    migration(place).run(1, 0)
+    make_migration(place).run(1, 0)
     with pytest.raises(IndexUnavailable, match="another migration has taken over"):
         first.save()
 
@@ -254,20 +255,20 @@ def test_only_one_migrates_at_a_time_and_a_dead_one_is_taken_over(
 def test_the_progress_that_an_earlier_version_stored_is_kept(index: ElasticIndex, place: str) -> None:
     server, _, name = place.rpartition("/")
     mappings = {"dynamic": "strict", "properties": {"state": {"type": "object", "enabled": False}}}
-    ask(f"{place}-migration", "PUT", {"mappings": mappings, "aliases": {f"{name}-migration-write": {}}})
-    ask(f"{place}-v1", "PUT")
+    request_json(f"{place}-migration", "PUT", {"mappings": mappings, "aliases": {f"{name}-migration-write": {}}})
+    request_json(f"{place}-v1", "PUT")
     state = {"by": "", "beat": 0.0, "progress": {"left": [f"{name}-v1"]}}
-    ask(f"{place}-migration/_doc/migration", "PUT", {"state": state})
-    assert migration(place).drop_old() == (f"{name}-v1",)
-    assert f"{name}-v1" not in ask(f"{server}/{name}*")
+    request_json(f"{place}-migration/_doc/migration", "PUT", {"state": state})
+    assert make_migration(place).drop_old() == (f"{name}-v1",)
+    assert f"{name}-v1" not in request_json(f"{server}/{name}*")
 
 
 def test_shards_can_be_changed_and_changed_again(index: ElasticIndex, place: str) -> None:
-    index.put([story(f"s{n}", "Zora", at=n) for n in range(40)])
-    migration(place).run(3, 0)
-    index.put([story("s0", "Milo", at=50)])
+    index.put([make_story(f"s{n}", "Zora", at=n) for n in range(40)])
+    make_migration(place).run(3, 0)
+    index.put([make_story("s0", "Milo", at=50)])
     index.delete(["s1"])
-    migration(place).run(1, 0)
+    make_migration(place).run(1, 0)
     (now,) = used(place)
     assert now.endswith(f"-v{SCHEMA}-3")
     index.refresh()
@@ -276,38 +277,38 @@ def test_shards_can_be_changed_and_changed_again(index: ElasticIndex, place: str
 
 
 def test_an_export_that_has_begun_goes_on_over_the_old_index(index: ElasticIndex, place: str) -> None:
-    index.put([story(f"s{n}", "Zora", at=n / 1000) for n in range(700)])
+    index.put([make_story(f"s{n}", "Zora", at=n / 1000) for n in range(700)])
     index.refresh()
     exported = index.scan(Everything())
     first = next(exported)
-    migration(place).run(1, 0)
+    make_migration(place).run(1, 0)
     index.delete([f"s{n}" for n in range(600, 700)])
     assert len({first.id, *(one.id for one in exported)}) == 700
 
 
 def test_an_older_schema_becomes_the_present_one_with_what_it_lacked(index: ElasticIndex, place: str) -> None:
     server, _, name = place.rpartition("/")
-    index.put([wire("a", "told", title="Kept")])
-    fields: dict[str, Any] = ask(f"{place}/_doc/a")["_source"]
+    index.put([make_wire_story("a", "told", title="Kept")])
+    fields: dict[str, Any] = request_json(f"{place}/_doc/a")["_source"]
     for lacking in ("told_us", "is"):
         del fields[lacking]
-    ask(f"{server}/{name}-write/_doc/a", "PUT", fields)
-    migration(place).run(1, 0)
-    assert ask(f"{place}/_doc/a")["_source"]["told_us"]
+    request_json(f"{server}/{name}-write/_doc/a", "PUT", fields)
+    make_migration(place).run(1, 0)
+    assert request_json(f"{place}/_doc/a")["_source"]["told_us"]
 
 
 def test_what_a_later_version_has_written_is_not_migrated(index: ElasticIndex, place: str) -> None:
     (old,) = used(place)
-    ask(f"{place.rpartition('/')[0]}/{old}/_mapping", "PUT", {"_meta": {"schema": SCHEMA + 1}})
+    request_json(f"{place.rpartition('/')[0]}/{old}/_mapping", "PUT", {"_meta": {"schema": SCHEMA + 1}})
     with pytest.raises(IndexVersionError, match="or a later one"):
-        migration(place).run(1, 0)
+        make_migration(place).run(1, 0)
     assert used(place) == {old}
 
 
 def test_an_index_of_which_a_part_is_missing_is_not_copied_without_it(
     index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    index.put([story("a")])
+    index.put([make_story("a")])
     perform = Elasticsearch.perform_request
 
     def without(client: Elasticsearch, method: str, path: str, **given: Any) -> Any:
@@ -320,11 +321,11 @@ def test_an_index_of_which_a_part_is_missing_is_not_copied_without_it(
     with monkeypatch.context() as patch:
         patch.setattr(Elasticsearch, "perform_request", without)
         with pytest.raises(IndexUnavailable, match="are unavailable"):
-            migration(place).run(1, 0)
+            make_migration(place).run(1, 0)
     assert used(place) == before
-    assert index.put([story("b")])
+    assert index.put([make_story("b")])
 
 
 def test_there_must_be_something_to_migrate(elasticsearch: str) -> None:
     with pytest.raises(BadInput, match="points to 0 indices"):
-        migration(f"{elasticsearch}/nothing-{uuid4().hex[:8]}").run(1, 0)
+        make_migration(f"{elasticsearch}/nothing-{uuid4().hex[:8]}").run(1, 0)

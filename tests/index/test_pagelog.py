@@ -2,16 +2,19 @@
 
 from aggregator.index.pagelog import merge_page_record
 from aggregator.model import Absence
-from tests.index.stories import day, page
+from tests.support.stories import day, make_page_record
 
 
 def test_the_first_note_stands() -> None:
-    note = page("u", checked=1)
+    note = make_page_record("u", checked=1)
     assert merge_page_record(None, note) == note
 
 
 def test_a_check_wins_over_a_note_without_one_in_either_order() -> None:
-    bare, checked = page("u", first_seen=day(0)), page("u", checked=1, first_seen=day(1), etag="x")
+    bare, checked = (
+        make_page_record("u", first_seen=day(0)),
+        make_page_record("u", checked=1, first_seen=day(1), etag="x"),
+    )
     for first, second in ((bare, checked), (checked, bare)):
         merged = merge_page_record(first, second)
         assert merged.etag == "x"
@@ -19,12 +22,17 @@ def test_a_check_wins_over_a_note_without_one_in_either_order() -> None:
 
 
 def test_of_two_checks_at_the_same_moment_the_new_one_wins() -> None:
-    assert merge_page_record(page("u", checked=1, etag="old"), page("u", checked=1, etag="new")).etag == "new"
-    assert merge_page_record(page("u", etag="old"), page("u", etag="new")).etag == "new"
+    assert (
+        merge_page_record(
+            make_page_record("u", checked=1, etag="old"), make_page_record("u", checked=1, etag="new")
+        ).etag
+        == "new"
+    )
+    assert merge_page_record(make_page_record("u", etag="old"), make_page_record("u", etag="new")).etag == "new"
 
 
 def test_the_absences_of_both_are_kept_in_either_order() -> None:
-    first, second = (page("u", checked=at, absences=(Absence(day(at), "http 404"),)) for at in (1, 2))
+    first, second = (make_page_record("u", checked=at, absences=(Absence(day(at), "http 404"),)) for at in (1, 2))
     for one, other in ((first, second), (second, first)):
         merged = merge_page_record(one, other)
         assert merged.checked == day(2)

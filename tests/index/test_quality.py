@@ -7,7 +7,7 @@ import pytest
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.operations.health.quality import Quality, measure_quality
-from tests.index.stories import day, page, story
+from tests.support.stories import day, make_page_record, make_story
 
 NOW = day(10)
 LONG, SHORT = "a word " * 200, "a word " * 40
@@ -23,7 +23,7 @@ def told(index: Index, **options: float) -> Quality:
 def whole(key: str, at: float, body: str = LONG) -> Story:
     """A story that lacks nothing."""
     return replace(
-        story(key, f"Title {key}", f"{key} {body}", at=at), authors=("Ida Falk",), image="https://x.example/i"
+        make_story(key, f"Title {key}", f"{key} {body}", at=at), authors=("Ida Falk",), image="https://x.example/i"
     )
 
 
@@ -84,10 +84,10 @@ def test_pages_that_are_dropped_are_counted_by_reason_and_too_many_are_a_drift(i
     index.put(past())
     outcomes = ["listing"] * 8 + ["no_text"] * 2 + ["new"] * 2
     records = [
-        page(f"https://news.example/{number}", checked=9.5, next_due=day(11), outcome=outcome)
+        make_page_record(f"https://news.example/{number}", checked=9.5, next_due=day(11), outcome=outcome)
         for number, outcome in enumerate(outcomes)
     ]
-    index.put_pages([*records, page("https://news.example/feed", checked=9.5, next_due=day(11))])
+    index.put_pages([*records, make_page_record("https://news.example/feed", checked=9.5, next_due=day(11))])
     one = told(index)
     assert one.pages == 12
     assert one.dropped == {"listing": 8, "no_text": 2}

@@ -12,10 +12,9 @@ from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA, SECTIONS
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Words
-from tests.index.conftest import emptied
-from tests.index.elastic_place import ask
-from tests.index.stories import page, story, wire
+from tests.support.backends import request_json, temporary_server_index
 from tests.support.skipping import skip_unless_ci
+from tests.support.stories import make_page_record, make_story, make_wire_story
 
 pytestmark = pytest.mark.elasticsearch
 
@@ -23,28 +22,34 @@ pytestmark = pytest.mark.elasticsearch
 def test_a_snapshot_brings_back_stories_pages_key_value_store_and_names(elasticsearch: str) -> None:
     name, repository = f"test-{uuid4().hex[:12]}", f"{elasticsearch}/_snapshot/test-{uuid4().hex[:12]}"
     try:
-        ask(repository, "PUT", {"type": "fs", "settings": {"location": name}})
+        request_json(repository, "PUT", {"type": "fs", "settings": {"location": name}})
     except HTTPError:
         skip_unless_ci("this Elasticsearch has no path.repo; start one that has")
     wanted = {"indices": f"{name}-*", "include_global_state": False}
-    with emptied(elasticsearch, name) as place, closing(ElasticIndex(place)) as index:
-        index.put([wire("first", "told", at=0, title="Zora"), wire("copy", "told", at=1), story("else")])
+    with temporary_server_index(elasticsearch, name) as place, closing(ElasticIndex(place)) as index:
+        index.put(
+            [
+                make_wire_story("first", "told", at=0, title="Zora"),
+                make_wire_story("copy", "told", at=1),
+                make_story("else"),
+            ]
+        )
         index.refresh()  # a clusterer finds the copy
-        index.put_pages([page("https://news.example/1", checked=1)])
+        index.put_pages([make_page_record("https://news.example/1", checked=1)])
         index.put_entry("watch", "zora", {"pace": 1}, None)
-        taken = ask(f"{repository}/one?wait_for_completion=true", "PUT", wanted)
+        taken = request_json(f"{repository}/one?wait_for_completion=true", "PUT", wanted)
         assert taken["snapshot"]["state"] == "SUCCESS"
-        index.put([story("after")])
+        index.put([make_story("after")])
         indices = ",".join(f"{name}{suffix}-v{SCHEMA}" for suffix in SECTIONS.values())
-        ask(f"{elasticsearch}/{indices}", "DELETE")
-        ask(f"{repository}/one/_restore?wait_for_completion=true", "POST", wanted)
+        request_json(f"{elasticsearch}/{indices}", "DELETE")
+        request_json(f"{repository}/one/_restore?wait_for_completion=true", "POST", wanted)
         found = index.get(["first", "copy", "after"])
         assert [one and one.duplicate_of for one in found] == [None, "first", None]
         assert found[2] is None
         assert index.search(Search(Words("zora"))).total == 1
         assert index.counts().pages == 1
         assert [one.value for one in index.list_entries("watch")] == [{"pace": 1}]
-        index.put([story("later")])
+        index.put([make_story("later")])
         with closing(ElasticServer(ElasticAddress.parse(place))) as server:
             assert [*ElasticChecker(server, name).run()] == []
-    ask(repository, "DELETE")
+    request_json(repository, "DELETE")

@@ -7,13 +7,13 @@ import pytest
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Search, open_index
 from aggregator.index.timing import with_timing
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 def test_each_call_is_reported_and_answers_as_before(tmp_path: Path) -> None:
     told: list[tuple[str, bool]] = []
     index = with_timing(open_index(f"embedded:{tmp_path}"), lambda name, seconds, refused: told.append((name, refused)))
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     index.refresh()
     assert index.search(Search()).total == 1
     index.close()

@@ -5,8 +5,8 @@ from contextlib import closing
 from aggregator.dedupe.thread_writer import PROGRESS
 from aggregator.index import open_index
 from aggregator.search.threads import get_thread
-from tests.index.old_schemas import downgrade
 from tests.index.test_contract_labels import find
+from tests.support.old_schemas import downgrade
 from tests.threads.saga import DIVORCE, saga, threads_of
 
 

@@ -7,9 +7,9 @@ import pytest
 from aggregator.index import Index, Search
 from aggregator.model import Mention, Story
 from aggregator.query.nodes import And, Exact, Node, Not, Or
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, story
-from tests.search.conftest import MILO, ZORA, asking, found
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import MILO, ZORA, make_finder, result_ids
+from tests.support.stories import day, make_story
 
 ABOUT_ZORA, DEATH = Exact("about", ZORA.id), Exact("happening", "death")
 
@@ -18,7 +18,7 @@ def tagged(story_id: str, title: str, at: int = 1) -> Story:
     people = tuple(person for person in (ZORA, MILO) if person.name in title)
     starts = [(person, title.index(person.name)) for person in people]
     mentions = tuple(Mention(one.id, "title", at, at + len(one.name), one.name, "name", 1) for one, at in starts)
-    return story(story_id, title, at=at, people=people, mentions=mentions)
+    return make_story(story_id, title, at=at, people=people, mentions=mentions)
 
 
 STORIES = (
@@ -32,7 +32,7 @@ STORIES = (
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 
@@ -54,8 +54,8 @@ def test_a_topic_with_a_person_finds_only_their_happenings(index: Index, query: 
 
 
 def test_who_died_puts_the_news_of_a_death_first(index: Index) -> None:
-    assert found(asking(index, day(21))("who died"))[0] == "milo"
+    assert result_ids(make_finder(index, day(21))("who died"))[0] == "milo"
 
 
 def test_a_persons_legal_trouble_is_not_somebody_elses_arrest(index: Index) -> None:
-    assert found(asking(index, day(21))("Zora Quill legal trouble")) == ["suit"]
+    assert result_ids(make_finder(index, day(21))("Zora Quill legal trouble")) == ["suit"]

@@ -2,7 +2,7 @@ from dataclasses import replace
 
 from aggregator.model import Attribution, Claim, TaggedPerson
 from aggregator.query.states import STATES, credited_outlets, salience_terms, story_states
-from tests.index.stories import day, story
+from tests.support.stories import day, make_story
 
 
 def credit(outlet_id: str | None, *, own: bool = False) -> Attribution:
@@ -10,22 +10,22 @@ def credit(outlet_id: str | None, *, own: bool = False) -> Attribution:
 
 
 def test_a_story_is_updated_from_its_second_text_on() -> None:
-    assert [*story_states(story("a"))] == []
-    assert [*story_states(replace(story("a"), revision=2))] == ["updated"]
-    gone = replace(story("a"), revision=2, removed=day(1))
+    assert [*story_states(make_story("a"))] == []
+    assert [*story_states(replace(make_story("a"), revision=2))] == ["updated"]
+    gone = replace(make_story("a"), revision=2, removed=day(1))
     assert [*story_states(gone)] == ["updated", "removed"]
     assert set(story_states(gone)) < set(STATES)
 
 
 def test_a_story_that_was_judged_has_its_status() -> None:
-    assert [*story_states(replace(story("a"), main_claim=Claim("rumour", "insider")))] == ["rumour"]
+    assert [*story_states(replace(make_story("a"), main_claim=Claim("rumour", "insider")))] == ["rumour"]
 
 
 def test_the_outlets_that_are_known_and_not_the_storys_own_are_cited() -> None:
     credits = (credit("gab"), credit(None), credit("tattle", own=True), credit("gab"))
-    assert [*credited_outlets(story("a", attributions=credits))] == ["gab", "gab"]
+    assert [*credited_outlets(make_story("a", attributions=credits))] == ["gab", "gab"]
 
 
 def test_salience_is_told_in_ten_levels() -> None:
     people = (TaggedPerson("zora-quill", "Zora Quill", "about", 0.94), TaggedPerson("milo", "Milo", "mention", 0.04))
-    assert [*salience_terms(story("a", people=people))] == ["zora-quill:9", "milo:0"]
+    assert [*salience_terms(make_story("a", people=people))] == ["zora-quill:9", "milo:0"]

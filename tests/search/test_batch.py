@@ -9,7 +9,7 @@ from aggregator.index import open_index
 from aggregator.people import Tagger
 from aggregator.search.batch import index_stories, read_queries
 from aggregator.text import jsonlines
-from tests.search.conftest import GAZETTEER
+from tests.support.searching import GAZETTEER
 
 
 def lines(*rows: object) -> list[jsonlines.Line]:

@@ -13,9 +13,9 @@ from aggregator.model import Story
 from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.collapsing import MAX_QUERIES, MAX_REMEMBERED_EVENTS, MIN_SCORE_SHARE
-from tests.index.conftest import BACKENDS, addressed
-from tests.index.stories import day, story
-from tests.search.conftest import GAZETTEER
+from tests.support.backends import BACKENDS, temporary_index
+from tests.support.searching import GAZETTEER
+from tests.support.stories import day, make_story
 
 SIZES = (90, 30, 12, 5, 5, 3, 2, 2, 1, 1, 1, 1, 1, 1)  # stories of an event
 QUERIES = ("boat", "race", "boat OR lamp", "title:boat", "boat*", "", "is:original", "lamp -boat")
@@ -30,7 +30,7 @@ def told() -> tuple[list[Story], dict[str, str]]:
             words = "boat " * ((n + event) % 4) + "race " * (n % 3) + "lamp " * (event % 2)
             body = f"{words} {'filler ' * (n * 7 % 11)}"
             at = None if n % 13 == 12 else (n * 37 + event * 11) % 50 + n / 100
-            stories.append(story(key, "The boat" if n % 5 == 0 else "A day", body, at=at, site=f"site{n % 7}"))
+            stories.append(make_story(key, "The boat" if n % 5 == 0 else "A day", body, at=at, site=f"site{n % 7}"))
             clusters[key] = f"{event:02}-00"
     return stories, clusters
 
@@ -64,7 +64,7 @@ class Reader:
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def reader(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
-    with addressed(request, tmp_path_factory.mktemp("events")) as address:
+    with temporary_index(request, tmp_path_factory.mktemp("events")) as address:
         index = open_index(address)
         stories, clusters = told()
         index.put(stories)
@@ -95,7 +95,7 @@ def test_the_pages_have_each_event_once_where_its_best_story_stands(reader: Read
 
 
 def test_the_first_to_report_it_represents_stories_that_are_equally_good(reader: Reader) -> None:
-    first, last = story("first", "A zeppelin", at=1), story("last", "A zeppelin", at=9, body="It was red.")
+    first, last = make_story("first", "A zeppelin", at=1), make_story("last", "A zeppelin", at=9, body="It was red.")
     reader.index.put([last, first])
     reader.index.regroup({"first": "last"})
     reader.index.refresh()
@@ -113,7 +113,7 @@ def test_no_event_comes_twice_and_none_is_lost_while_stories_arrive(reader: Read
     for number, page in enumerate(reader.pages("boat", search)):
         seen += events(page.hits)
         arriving = {f"new-{sort}-{number}-{event:02}": f"{event:02}-00" for event in range(len(SIZES))}
-        reader.index.put([story(key, "The boat", f"boat {key}", at=number * 3) for key in arriving])
+        reader.index.put([make_story(key, "The boat", f"boat {key}", at=number * 3) for key in arriving])
         reader.index.regroup(arriving)
         reader.index.refresh()
     assert len(seen) == len(set(seen))
@@ -177,7 +177,7 @@ def test_the_cursor_of_a_search_by_story_is_refused_and_the_other_way_round(read
 
 def test_a_cursor_stays_small_however_many_events_were_shown(tmp_path_factory: pytest.TempPathFactory) -> None:
     index = open_index(f"embedded:{tmp_path_factory.mktemp('many')}")
-    index.put([story(f"s{n:04}", "The boat", at=n / 10) for n in range(2 * MAX_REMEMBERED_EVENTS)])
+    index.put([make_story(f"s{n:04}", "The boat", at=n / 10) for n in range(2 * MAX_REMEMBERED_EVENTS)])
     index.refresh()
     pages = list(Reader(index).pages("boat", Search(limit=100)))
     assert sorted(hit.story.id for page in pages for hit in page.hits) == [
@@ -190,7 +190,7 @@ def test_a_cursor_stays_small_however_many_events_were_shown(tmp_path_factory: p
 @pytest.fixture(params=BACKENDS)
 def own(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
     """An empty index, for one test."""
-    with addressed(request, tmp_path) as address:
+    with temporary_index(request, tmp_path) as address:
         index = open_index(address)
         yield index
         index.close()
@@ -198,7 +198,7 @@ def own(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
 
 def test_no_event_is_lost_while_stories_make_a_word_rarer(own: Index) -> None:
     """Each story without the word makes it rarer, and by that raises the scores of those that have it."""
-    boats = [story(f"s{n:02}", "Boat " * (n % 4 + 1), "boat " * (n % 7) + "sails away", at=n) for n in range(20)]
+    boats = [make_story(f"s{n:02}", "Boat " * (n % 4 + 1), "boat " * (n % 7) + "sails away", at=n) for n in range(20)]
     own.put(boats)
     own.refresh()
     reader, seen, after = Reader(own), list[str](), None
@@ -206,6 +206,6 @@ def test_no_event_is_lost_while_stories_make_a_word_rarer(own: Index) -> None:
         answer = reader.find("boat", Search(limit=7, after=after))
         seen += [hit.story.id for hit in answer.hits]
         after = answer.next
-        own.put([story(f"other-{len(seen)}-{n}", "A lamp", "shines", at=30) for n in range(200)])
+        own.put([make_story(f"other-{len(seen)}-{n}", "A lamp", "shines", at=30) for n in range(200)])
         own.refresh()
     assert sorted(seen) == [one.id for one in boats]

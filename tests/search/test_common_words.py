@@ -12,24 +12,24 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.search import common_words
 from aggregator.search.common_words import KIND, find_corrections, update_common_words
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, story
-from tests.search.conftest import asking, found
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import make_finder, result_ids
+from tests.support.stories import day, make_story
 
 NOW = day(21)
 STORIES = (
-    story("regatta", "A regatta in the harbour", "There were 20000 guests at the café.", at=1),
-    story("ferry", "A ferry leaves", "There is a café by the harbour, with 20000 cups and a marathon.", at=2),
-    story("race", "A marathon", "The batter and the butter.", at=3),
-    story("cake", "A cake", "Butter makes a better batter, say marathons.", at=4),
-    story("bread", "Bread", "Butter for marathons.", at=5),
-    story("rare", "A harbor", "A zeppelin landed.", at=6),
+    make_story("regatta", "A regatta in the harbour", "There were 20000 guests at the café.", at=1),
+    make_story("ferry", "A ferry leaves", "There is a café by the harbour, with 20000 cups and a marathon.", at=2),
+    make_story("race", "A marathon", "The batter and the butter.", at=3),
+    make_story("cake", "A cake", "Butter makes a better batter, say marathons.", at=4),
+    make_story("bread", "Bread", "Butter for marathons.", at=5),
+    make_story("rare", "A harbor", "A zeppelin landed.", at=6),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(common_words, "MIN_STORIES", 2)
             update_common_words(index, NOW)
@@ -45,7 +45,7 @@ def empty_index(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Ind
 
 
 def add_stories(index: Index, word: str, at: int) -> None:
-    index.load([story(f"{word}{number}", "A title", word, at=at) for number in range(2)])
+    index.load([make_story(f"{word}{number}", "A title", word, at=at) for number in range(2)])
     index.refresh()
 
 
@@ -69,21 +69,21 @@ def test_corrections_are_the_closest_common_words(index: Index, text: str, corre
 
 
 def test_a_search_finds_only_the_stories_with_the_correction(index: Index) -> None:
-    assert sorted(found(asking(index, NOW)("harbuor"))) == ["ferry", "regatta"]
+    assert sorted(result_ids(make_finder(index, NOW)("harbuor"))) == ["ferry", "regatta"]
 
 
 def test_a_search_uses_the_whole_vocabulary_if_no_common_word_is_close(index: Index) -> None:
-    assert found(asking(index, NOW)("zepelin")) == ["rare"]
+    assert result_ids(make_finder(index, NOW)("zepelin")) == ["rare"]
 
 
 def test_a_fuzzy_word_finds_rare_words_too(index: Index) -> None:
-    assert sorted(found(asking(index, NOW)("harbuor~1"))) == ["ferry", "rare", "regatta"]
+    assert sorted(result_ids(make_finder(index, NOW)("harbuor~1"))) == ["ferry", "rare", "regatta"]
 
 
 def test_a_corrected_search_has_a_second_page(index: Index) -> None:
-    find = asking(index, NOW)
+    find = make_finder(index, NOW)
     cursor = find("harbuor", Search(limit=1)).answer.next
-    assert found(find("harbuor", Search(limit=1, after=cursor))) == found(find("harbuor"))[1:]
+    assert result_ids(find("harbuor", Search(limit=1, after=cursor))) == result_ids(find("harbuor"))[1:]
 
 
 def test_a_small_index_gets_no_list(empty_index: Index) -> None:
@@ -122,7 +122,7 @@ def test_an_update_drops_the_words_of_old_stories(empty_index: Index, monkeypatc
 def test_words_that_do_not_fit_into_an_entry_are_left_out_whole(empty_index: Index) -> None:
     letters = "бвгджзклмнпрстфх"
     long_words = {f"я{first}{second}{'ш' * 100}{end}" for first in letters for second in letters for end in "ау"}
-    empty_index.load([story(name, "A title", " ".join(long_words), at=1) for name in "ab"])
+    empty_index.load([make_story(name, "A title", " ".join(long_words), at=1) for name in "ab"])
     empty_index.refresh()
     update_common_words(empty_index, NOW)
     entry = empty_index.get_entry(KIND, "я")

@@ -14,16 +14,16 @@ from aggregator.ranking import current
 from aggregator.ranking.events import WeightedEvent
 from aggregator.ranking.variety import vary
 from aggregator.threads.records import record_merge
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, person, story
-from tests.search.conftest import MILO, ZORA, Find, asking, found
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import MILO, ZORA, Find, make_finder, result_ids
+from tests.support.stories import day, make_person, make_story
 
 NOW = day(61)
 
 
 def about(key: str, title: str, at: float, event: str = "", **fields: Any) -> Story:
     fields = {"people": (ZORA,), "site": f"site-{key}", **fields}
-    return story(key, title, f"The text of {key}.", at=at, cluster=event or key, **fields)
+    return make_story(key, title, f"The text of {key}.", at=at, cluster=event or key, **fields)
 
 
 STORIES = (
@@ -35,13 +35,13 @@ STORIES = (
     about("suit-3", "Fans react as Zora Quill is sued by gardener", 58.2, "suit-1"),
     about("house", "Zora Quill and Milo Vance buy an old mill", 50, people=(ZORA, MILO)),
     about("gone", "Zora Quill sells her boat to a stranger", 60.5, removed=day(60.6)),
-    about("guest", "Milo Vance runs a marathon in the rain", 60.7, people=(MILO, person("zora-quill", "mention"))),
+    about("guest", "Milo Vance runs a marathon in the rain", 60.7, people=(MILO, make_person("zora-quill", "mention"))),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def newsroom(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding((), request, tmp_path_factory) as index:
+    with open_filled_index((), request, tmp_path_factory) as index:
         index.load(STORIES)
         index.refresh()
         yield index
@@ -49,29 +49,29 @@ def newsroom(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
 
 @pytest.fixture
 def ask(newsroom: Index) -> Find:
-    return asking(newsroom, NOW)
+    return make_finder(newsroom, NOW)
 
 
 def test_a_name_gives_the_best_headline_of_each_current_event_first(ask: Find) -> None:
     result = ask("zora quill")
-    assert found(result)[:4] == ["suit-2", "hat", "house", "teaser"]
-    assert sorted(found(result)) == sorted(story.id for story in STORIES)
+    assert result_ids(result)[:4] == ["suit-2", "hat", "house", "teaser"]
+    assert sorted(result_ids(result)) == sorted(story.id for story in STORIES)
     scores = [hit.score for hit in result.answer.hits]
     assert scores == sorted(scores, reverse=True)
 
 
 def test_a_couple_gives_events_with_both(ask: Find) -> None:
-    assert found(ask("ziloquill"))[:2] == ["guest", "house"]
+    assert result_ids(ask("ziloquill"))[:2] == ["guest", "house"]
 
 
 def test_filters_apply_and_the_latest_matching_month_counts_as_current(ask: Find) -> None:
-    assert found(ask("zora quill", Search(Between(None, day(55))))) == ["house", "teaser", "ancient"]
-    assert found(ask("zora quill", Search(Exact("site", "site-suit-3")))) == ["suit-3"]
+    assert result_ids(ask("zora quill", Search(Between(None, day(55))))) == ["house", "teaser", "ancient"]
+    assert result_ids(ask("zora quill", Search(Exact("site", "site-suit-3")))) == ["suit-3"]
 
 
 def test_newest_and_literal_keep_their_order(ask: Find) -> None:
-    assert found(ask("zora quill", Search(sort="newest")))[:3] == ["guest", "gone", "hat"]
-    assert found(ask("zora quill", is_literal=True))[0] == "teaser"
+    assert result_ids(ask("zora quill", Search(sort="newest")))[:3] == ["guest", "gone", "hat"]
+    assert result_ids(ask("zora quill", is_literal=True))[0] == "teaser"
 
 
 @pytest.mark.parametrize("query", ["zora quill", "zora quill gardener"])
@@ -81,9 +81,9 @@ def test_pages_neither_repeat_nor_lose_a_result(ask: Find, query: str, is_by_eve
     after = None
     while not seen or after:
         result = ask(query, Search(limit=3, after=after), is_by_event=is_by_event)
-        seen += found(result)
+        seen += result_ids(result)
         after = result.answer.next
-    assert seen == found(ask(query, Search(limit=20), is_by_event=is_by_event))
+    assert seen == result_ids(ask(query, Search(limit=20), is_by_event=is_by_event))
     assert len(set(seen)) == (7 if is_by_event else 9)
 
 
@@ -91,12 +91,12 @@ def test_a_story_that_arrives_between_pages_repeats_nothing(folder: Path) -> Non
     with closing(open_index(f"embedded:{folder}")) as index:
         index.load(STORIES)
         index.refresh()
-        ask = asking(index, NOW)
+        ask = make_finder(index, NOW)
         first = ask("zora quill", Search(limit=2))
         index.load([about("late", "Zora Quill is arrested at the ferry terminal", 60.9)])
         index.refresh()
         rest = ask("zora quill", Search(limit=20, after=first.answer.next))
-    assert sorted(found(first) + found(rest)) == sorted(["late", *(story.id for story in STORIES)])
+    assert sorted(result_ids(first) + result_ids(rest)) == sorted(["late", *(story.id for story in STORIES)])
 
 
 def test_a_name_with_a_word_prefers_the_recent_event_among_similar_matches(folder: Path) -> None:
@@ -104,9 +104,9 @@ def test_a_name_with_a_word_prefers_the_recent_event_among_similar_matches(folde
         old = about("old", "Zora Quill takes the ferry to Ober", 5)
         index.load([old, about("new", "Zora Quill takes the late night ferry back to the city", 60)])
         index.refresh()
-        ask = asking(index, NOW)
-        assert found(ask("ferry")) == ["old", "new"]
-        assert found(ask("zora quill ferry")) == ["new", "old"]
+        ask = make_finder(index, NOW)
+        assert result_ids(ask("ferry")) == ["old", "new"]
+        assert result_ids(ask("zora quill ferry")) == ["new", "old"]
 
 
 def test_the_id_of_a_merged_thread_finds_its_stories(folder: Path) -> None:
@@ -114,8 +114,8 @@ def test_the_id_of_a_merged_thread_finds_its_stories(folder: Path) -> None:
         index.load([about("suit", "Zora Quill is sued", 58, thread="trial"), about("hat", "A hat", 60)])
         index.refresh()
         record_merge(index, "rumour", "trial")
-        assert found(asking(index, NOW)("thread:rumour")) == ["suit"]
-        assert found(asking(index, NOW)("-thread:rumour")) == ["hat"]
+        assert result_ids(make_finder(index, NOW)("thread:rumour")) == ["suit"]
+        assert result_ids(make_finder(index, NOW)("-thread:rumour")) == ["hat"]
 
 
 def test_a_large_event_is_sampled_but_weighs_by_all_its_stories(folder: Path) -> None:

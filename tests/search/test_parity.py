@@ -16,9 +16,9 @@ from aggregator.index.copying import IndexCopier
 from aggregator.model import Attribution, Story
 from aggregator.query.fields import FIELDS, Lookup
 from aggregator.search import Searcher, SearchRequest
-from tests.index.conftest import emptied
-from tests.index.stories import day, person, story
-from tests.search.conftest import GAZETTEER, KIT, MILO, STORIES, ZORA, found
+from tests.support.backends import temporary_server_index
+from tests.support.searching import GAZETTEER, KIT, MILO, STORIES, ZORA, result_ids
+from tests.support.stories import day, make_person, make_story
 
 LOOKUP = Lookup(lambda name: tuple(one.id for one in GAZETTEER.lookup(name)), GAZETTEER.nearest)
 WORDS = ("zora", "quill", "qiull", "milo", "vance", "storm", "divorce", "broke", "ober", "the", "and", "of", "marathn")
@@ -62,7 +62,7 @@ def here(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
 @pytest.fixture(scope="module")
 def both(here: Index, elasticsearch: str) -> Iterator[tuple[Searcher, ...]]:
     """The same stories in both."""
-    with emptied(elasticsearch, f"typed-{uuid4().hex[:8]}") as address, _copied(here, address) as there:
+    with temporary_server_index(elasticsearch, f"typed-{uuid4().hex[:8]}") as address, _copied(here, address) as there:
         yield tuple(map(_searcher, (here, there)))
 
 
@@ -76,16 +76,19 @@ def crowded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
 @pytest.fixture(scope="module")
 def both_crowded(crowded: Index, elasticsearch: str) -> Iterator[tuple[Searcher, ...]]:
     """The same in both."""
-    with emptied(elasticsearch, f"crowd-{uuid4().hex[:8]}") as address, _copied(crowded, address) as there:
+    with (
+        temporary_server_index(elasticsearch, f"crowd-{uuid4().hex[:8]}") as address,
+        _copied(crowded, address) as there,
+    ):
         yield tuple(map(_searcher, (crowded, there)))
 
 
 def _crowd() -> list[Story]:
     """Stories that differ in all that can be asked for; one in four of one event with the one before."""
-    people = (ZORA, MILO, KIT, person("storm", "mention"), person("zora-quill", "mention"))
+    people = (ZORA, MILO, KIT, make_person("storm", "mention"), make_person("zora-quill", "mention"))
     credit = Attribution("The Gab", "outlet_itself", 0, 3, "Gab", outlet_id="gab")
     return [
-        story(
+        make_story(
             f"e{n:03}",
             f"{WORDS[n % 13]} and the boat {WORDS[n * 5 % 13]}",
             f"{'A race of boats. ' * (n % 3)}{WORDS[n * 7 % 13]} {WORDS[n * 11 % 13]} by the lamp {n}.",
@@ -138,7 +141,7 @@ def test_both_backends_take_any_query_alike(both: tuple[Searcher, ...], text: st
     assert one.answer.total == other.answer.total
     assert one.answer.facets == other.answer.facets
     assert one.notes == other.notes
-    assert found(one) == found(other)
+    assert result_ids(one) == result_ids(other)
 
 
 @settings(max_examples=3 * settings.default.max_examples, deadline=None)
@@ -161,7 +164,7 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
     assert one.answer.total == other.answer.total
     assert one.answer.facets == other.answer.facets
     assert one.notes == other.notes
-    assert found(one) == found(other)
+    assert result_ids(one) == result_ids(other)
     assert one.events == other.events
 
 

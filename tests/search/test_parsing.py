@@ -13,9 +13,9 @@ from aggregator.search.lookup import build_filters
 from aggregator.search.parsing import extract_outlet, parse_user_query, parse_with_time, parse_words
 from aggregator.search.sites import map_names_to_sites
 from aggregator.text.days import Clock
-from tests import newsroom
-from tests.newsroom import NOON
-from tests.search.conftest import Find, asking, found
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.searching import Find, make_finder, result_ids
+from tests.support.stories import unique_body
 
 
 @pytest.mark.parametrize(
@@ -39,19 +39,19 @@ def test_a_phrase_may_have_the_quotes_of_any_language(quoted: str) -> None:
 def test_a_pasted_headline_is_only_words_and_finds_its_story_first(find: Find, index: Index) -> None:
     title = "The actress is alone again"
     assert parse_user_query(title, index, Lookup()).parsed.node == Words(title)
-    assert found(find(title))[0] == "split"
+    assert result_ids(find(title))[0] == "split"
 
 
 def test_or_stays_an_operator_if_a_headline_joins_the_same_words_with_and(folder: Path) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story(title="Soup kitchen and river ferry reopen")])
+        index.put([make_full_story(title="Soup kitchen and river ferry reopen")])
         index.refresh()
         assert parse_user_query("soup kitchen OR river ferry", index, Lookup()).headline is None
 
 
 def test_a_query_with_fields_is_not_a_headline_even_if_a_story_has_its_words_there(folder: Path) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([replace(newsroom.story(), title="Site news kind story the end")])
+        index.put([replace(make_full_story(), title="Site news kind story the end")])
         index.refresh()
         node = parse_user_query("site:news kind:story the end", index, Lookup()).parsed.node
         assert node == And((Exact("site", "news"), Exact("kind", "story"), Words("the end")))
@@ -62,7 +62,7 @@ def test_the_name_of_an_outlet_is_a_condition_if_no_story_has_all_words(find: Fi
     otherwise = extract_outlet(parse(f"marathon on {site}"), map_names_to_sites(index))
     assert otherwise is not None
     assert otherwise.node == And((Words("marathon"), Exact("site", site)))
-    assert found(find(f"marathon on {site}")) == ["milo"]
+    assert result_ids(find(f"marathon on {site}")) == ["milo"]
     assert extract_outlet(parse("marathon on nowhere"), map_names_to_sites(index)) is None
 
 
@@ -80,17 +80,17 @@ def test_a_headline_is_found_with_the_outlet_that_a_browser_writes_after_it(inde
 
 def test_words_that_no_story_has_may_be_the_name_of_an_author(folder: Path) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([replace(newsroom.story(), authors=("Perpetua Lindgarth",))])
+        index.put([replace(make_full_story(), authors=("Perpetua Lindgarth",))])
         index.refresh()
         for query in ("perpetua lindgarth", "By Perpetua Lindgarth"):
-            finding = asking(index, NOON)(query)
+            finding = make_finder(index, NOON)(query)
             assert finding.answer.total == 1
             assert "by the author" in finding.notes[0]
-        assert asking(index, NOON)("flurbish lindgrom").answer.total == 0
+        assert make_finder(index, NOON)("flurbish lindgrom").answer.total == 0
 
 
 def test_a_field_whose_value_is_only_punctuation_asks_for_nothing(find: Find) -> None:
-    assert found(find("zora quill site:,")) == found(find("zora quill"))
+    assert result_ids(find("zora quill site:,")) == result_ids(find("zora quill"))
 
 
 @pytest.mark.parametrize("named", ["German", "deutsch", "de", "DE"])
@@ -113,17 +113,17 @@ def test_the_value_of_a_field_may_have_single_quotes(quoted: str) -> None:
 @pytest.mark.parametrize("query", ["author:perpetua lindgarth", "author:lindgarth", 'by:"Lindgarth, Perpetua"'])
 def test_an_author_is_found_by_a_part_of_the_name(folder: Path, query: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story(), newsroom.story("other", body=newsroom.told_otherwise("other"), authors=["Bo Ek"])])
+        index.put([make_full_story(), make_full_story("other", body=unique_body("other"), authors=["Bo Ek"])])
         index.refresh()
-        assert found(asking(index, NOON)(query)) == [newsroom.story().id]
+        assert result_ids(make_finder(index, NOON)(query)) == [make_full_story().id]
 
 
 @pytest.mark.parametrize("query", ["site:the quay street", "site:quaystreet,nowhere", "source:quaystreet"])
 def test_the_name_of_an_outlet_may_have_several_words_or_names(folder: Path, query: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story(), newsroom.story(site="harbourpost", body=newsroom.told_otherwise("other"))])
+        index.put([make_full_story(), make_full_story(site="harbourpost", body=unique_body("other"))])
         index.refresh()
-        assert found(asking(index, NOON)(query)) == [newsroom.story().id]
+        assert result_ids(make_finder(index, NOON)(query)) == [make_full_story().id]
 
 
 @pytest.mark.parametrize(
@@ -140,18 +140,18 @@ def test_the_name_of_an_outlet_may_have_several_words_or_names(folder: Path, que
 )
 def test_a_word_is_found_as_other_outlets_spell_it(folder: Path, printed: str, typed: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story("one", body=f"{printed} {newsroom.told_otherwise('one')}"), newsroom.story()])
+        index.put([make_full_story("one", body=f"{printed} {unique_body('one')}"), make_full_story()])
         index.refresh()
-        assert found(asking(index, NOON)(typed)) == [newsroom.story("one").id]
+        assert result_ids(make_finder(index, NOON)(typed)) == [make_full_story("one").id]
 
 
 @pytest.mark.parametrize("around", ["{}", "<{}>", '"{}"', "see {}.", "url:{}", "{} {}"])
 def test_a_url_is_found_in_whatever_stands_around_it(folder: Path, around: str) -> None:
     url = "https://www.quaystreet.example/celebrity/bakery"
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story(), newsroom.story("other", body=newsroom.told_otherwise("other"))])
+        index.put([make_full_story(), make_full_story("other", body=unique_body("other"))])
         index.refresh()
-        assert found(asking(index, NOON)(around.format(url, url))) == [newsroom.story().id]
+        assert result_ids(make_finder(index, NOON)(around.format(url, url))) == [make_full_story().id]
 
 
 def test_a_date_that_is_ambiguous_gets_a_note() -> None:
@@ -168,16 +168,16 @@ def test_a_phrase_of_which_one_word_is_looked_for_says_so(find: Find) -> None:
 @pytest.mark.parametrize("home", ["quay.example", "https://www.quay.example/", "www.quay.example"])
 def test_the_url_of_a_home_page_finds_the_stories_of_its_outlet(folder: Path, home: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([newsroom.story(site="quay"), newsroom.story("other", body=newsroom.told_otherwise("other"))])
+        index.put([make_full_story(site="quay"), make_full_story("other", body=unique_body("other"))])
         index.refresh()
-        assert found(asking(index, NOON)(home)) == [newsroom.story(site="quay").id]
+        assert result_ids(make_finder(index, NOON)(home)) == [make_full_story(site="quay").id]
 
 
 def test_not_before_a_known_name_leaves_the_person_out(find: Find) -> None:
     without = find("zora quill not milo vance")
     assert without.parsed == find("zora quill -milo vance").parsed
-    assert "both" not in found(without)
-    assert "film" in found(without)
+    assert "both" not in result_ids(without)
+    assert "film" in result_ids(without)
     assert find("the actress is not zora quill").parsed == Words("the actress is not zora quill")
     assert find("a house not sold").parsed == Words("a house not sold")
 
@@ -185,8 +185,8 @@ def test_not_before_a_known_name_leaves_the_person_out(find: Find) -> None:
 @pytest.mark.parametrize("language", ["in spanish", "en español"])
 def test_a_language_is_a_condition_if_no_story_has_all_words(folder: Path, language: str) -> None:
     with closing(open_index(f"embedded:{folder}")) as index:
-        index.put([replace(newsroom.story(), title="Ferry", language=code, id=code) for code in ("es", "en")])
+        index.put([replace(make_full_story(), title="Ferry", language=code, id=code) for code in ("es", "en")])
         index.refresh()
-        finding = asking(index, NOON)(f"ferry {language}", Search(deduplicated=False))
-        assert found(finding) == ["es"]
+        finding = make_finder(index, NOON)(f"ferry {language}", Search(deduplicated=False))
+        assert result_ids(finding) == ["es"]
         assert "Filtered by the language" in finding.notes[0]

@@ -9,24 +9,24 @@ from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Entry
 from aggregator.query.fields import Lookup
 from aggregator.search import Searcher, SearchRequest, SearchResult
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import person, story
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.stories import make_person, make_story
 
 GAZETTEER = Gazetteer.of(
     [Entry.of("will-thornby", "Will Thornby", (), fame=3), Entry.of("zora-quill", "Zora Quill", (), fame=3)]
 )
 STORIES = (
-    story("his", "Will Thornby buys a ferry", "It is red.", people=(person("will-thornby"),)),
-    story("hers", "A hat", "It is green.", people=(person("zora-quill"),)),
-    story("hers-2", "A coat", "It is blue.", people=(person("zora-quill"),)),
-    story("namesake", "Nara Thornby paints a lighthouse", "It is tall."),
-    story("both", "A ferry hits a lighthouse", "Dora Quill and Zora Qiull are not hurt."),
+    make_story("his", "Will Thornby buys a ferry", "It is red.", people=(make_person("will-thornby"),)),
+    make_story("hers", "A hat", "It is green.", people=(make_person("zora-quill"),)),
+    make_story("hers-2", "A coat", "It is blue.", people=(make_person("zora-quill"),)),
+    make_story("namesake", "Nara Thornby paints a lighthouse", "It is tall."),
+    make_story("both", "A ferry hits a lighthouse", "Dora Quill and Zora Qiull are not hurt."),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 

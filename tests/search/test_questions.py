@@ -11,22 +11,22 @@ from aggregator.index import Index, Search
 from aggregator.query.nodes import Exact
 from aggregator.search.lookup import build_filters
 from aggregator.search.questions import find_question
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, story
-from tests.search.conftest import MILO, ZORA, asking, found
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import MILO, ZORA, make_finder, result_ids
+from tests.support.stories import day, make_story
 
 STORIES = (
-    story("divorce", "Zora Quill files for divorce from her husband", at=19, people=(ZORA,)),
-    story("earlier", "Milo Vance and his wife split after six years", at=2, people=(MILO,)),
-    story("suit", "Zora Quill is sued by her gardener", "He broke up her fence.", at=18, people=(ZORA,)),
-    story("aside", "Old sailor goes fishing years after they broke up", at=12, people=()),
-    story("trial", "Milo Vance goes on trial in Ober", at=17, people=(MILO,)),
+    make_story("divorce", "Zora Quill files for divorce from her husband", at=19, people=(ZORA,)),
+    make_story("earlier", "Milo Vance and his wife split after six years", at=2, people=(MILO,)),
+    make_story("suit", "Zora Quill is sued by her gardener", "He broke up her fence.", at=18, people=(ZORA,)),
+    make_story("aside", "Old sailor goes fishing years after they broke up", at=12, people=()),
+    make_story("trial", "Milo Vance goes on trial in Ober", at=17, people=(MILO,)),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def newsroom(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 
@@ -72,8 +72,8 @@ def test_a_filter_takes_only_known_happenings() -> None:
 
 
 def test_a_question_finds_the_news_before_old_splits_and_no_partial_matches(newsroom: Index) -> None:
-    result = asking(newsroom, day(21))("who broke up?")
-    assert found(result) == ["divorce", "earlier", "aside"]
+    result = make_finder(newsroom, day(21))("who broke up?")
+    assert result_ids(result) == ["divorce", "earlier", "aside"]
     assert "Filtered by the topic “Breakup talk” (happening:split)" in result.notes[0]
 
 
@@ -88,4 +88,4 @@ def test_a_question_finds_the_news_before_old_splits_and_no_partial_matches(news
     ],
 )
 def test_a_question_takes_a_name_or_a_time(newsroom: Index, query: str, ids: list[str]) -> None:
-    assert found(asking(newsroom, day(21))(query, Search(sort="newest"))) == ids
+    assert result_ids(make_finder(newsroom, day(21))(query, Search(sort="newest"))) == ids

@@ -9,10 +9,10 @@ from aggregator.errors import BadInput
 from aggregator.index import Index, Search, open_index
 from aggregator.query.nodes import Exact
 from aggregator.search.searcher import explain_scores
-from tests.index.stories import day
-from tests.newsroom import NOON, fill
-from tests.newsroom import story as newsroom_story
-from tests.search.conftest import Find, asking, found
+from tests.support.backends import fill_index
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.searching import Find, make_finder, result_ids
+from tests.support.stories import day
 
 
 @pytest.mark.parametrize(
@@ -37,42 +37,42 @@ from tests.search.conftest import Find, asking, found
     ],
 )
 def test_names_in_the_words_of_a_query_find_the_people(find: Find, query: str, ids: str) -> None:
-    assert found(find(query)) == ids.split()
+    assert result_ids(find(query)) == ids.split()
 
 
 def test_a_name_and_a_topic_find_a_story_that_has_neither_in_print(find: Find) -> None:
     finding = find("zq divorce")
-    assert found(finding)[0] == "split"
+    assert result_ids(finding)[0] == "split"
     assert finding.notes == ("1 story matches all terms. Partial matches follow.",)
-    assert found(finding)[-1] == "other"
+    assert result_ids(finding)[-1] == "other"
 
 
 def test_a_time_after_the_words_is_that_of_publication(find: Find) -> None:
     finding = find("what happened to zora quill in the last 2 days")
-    assert found(finding) == ["film"]
+    assert result_ids(finding) == ["film"]
     assert finding.notes[0].startswith("Filtered by date: in the last 2 days.")
-    assert found(find("zora quill in the last 2 days", is_literal=True)) == []
+    assert result_ids(find("zora quill in the last 2 days", is_literal=True)) == []
 
 
 def test_a_weekday_is_a_time_if_no_story_has_the_word(find: Find) -> None:
     asked, told = find("zora quill saturday"), find("zora quill on saturday")
-    assert found(asked)
-    assert found(asked) == found(told)
+    assert result_ids(asked)
+    assert result_ids(asked) == result_ids(told)
     assert asked.search.query == told.search.query
     assert "Filtered by date: saturday." in asked.notes[0]
-    assert found(find("zora quill 1989")) == found(find("zora quill 1889"))  # no story is so old
+    assert result_ids(find("zora quill 1989")) == result_ids(find("zora quill 1889"))  # no story is so old
 
 
 def test_words_that_say_little_need_not_be_in_a_story_but_make_it_better(find: Find) -> None:
-    assert found(find("did zora quill split over this"))[0] == "split"
-    assert found(find("who bought it with milo vance"))[0] == "both"
-    assert found(find("zora quill vs milo vance", Search(sort="newest"))) == ["both"]
-    assert found(find("under")) == ["printed"]
+    assert result_ids(find("did zora quill split over this"))[0] == "split"
+    assert result_ids(find("who bought it with milo vance"))[0] == "both"
+    assert result_ids(find("zora quill vs milo vance", Search(sort="newest"))) == ["both"]
+    assert result_ids(find("under")) == ["printed"]
 
 
 def test_where_enough_stories_have_everything_no_others_are_shown(find: Find) -> None:
-    assert found(find("zq divorce", Search(sort="newest"))) == ["split"]
-    assert found(find("zora quill AND broke")) == ["split"]
+    assert result_ids(find("zq divorce", Search(sort="newest"))) == ["split"]
+    assert result_ids(find("zora quill AND broke")) == ["split"]
 
 
 def test_people_are_reported_and_can_be_switched_off(find: Find) -> None:
@@ -82,13 +82,13 @@ def test_people_are_reported_and_can_be_switched_off(find: Find) -> None:
     assert chip.is_used is True
     for off in ("zq", "ZQ", "zora-quill"):
         finding = find("zq divorce", off=[off])
-        assert found(finding) == ["other", "split"]
+        assert result_ids(finding) == ["other", "split"]
         assert finding.understood.chips == ()
 
 
 def test_literal_words_are_only_words(find: Find) -> None:
-    assert found(find("zora quill", is_literal=True)) == ["printed"]
-    assert found(find("zq divorce", is_literal=True)) == []
+    assert result_ids(find("zora quill", is_literal=True)) == ["printed"]
+    assert result_ids(find("zq divorce", is_literal=True)) == []
 
 
 def test_a_guess_is_reported_and_a_word_with_other_meanings_is_offered(find: Find) -> None:
@@ -98,23 +98,23 @@ def test_a_guess_is_reported_and_a_word_with_other_meanings_is_offered(find: Fin
 
 
 def test_news_bring_the_newest_of_equals_first_and_photos_the_galleries(find: Find) -> None:
-    assert found(find("latest on zora quill"))[0] == "film"
+    assert result_ids(find("latest on zora quill"))[0] == "film"
     (labels,) = {tuple(label for label, _ in find("latest on zora").understood.parts)}
     assert labels[0] == "Zora Quill"
     assert set(labels[1:]) == {"how new it is"}
 
 
 def test_a_misspelt_word_that_no_story_has_finds_one_that_is_like_it(find: Find) -> None:
-    assert found(find("marathn")) == ["milo"]
+    assert result_ids(find("marathn")) == ["milo"]
 
 
 def test_the_question_is_narrowed_by_the_query_of_the_search(find: Find) -> None:
-    assert found(find("zora quill", Search(Exact("id", "seen")))) == ["seen"]
+    assert result_ids(find("zora quill", Search(Exact("id", "seen")))) == ["seen"]
 
 
 @pytest.mark.parametrize("query", ["zora quill", "zq divorce", "latest on zora quill", "zora qiull", ""])
 def test_pages_follow_each_other_however_the_query_was_taken(find: Find, query: str) -> None:
-    whole = found(find(query, Search(limit=20)))
+    whole = result_ids(find(query, Search(limit=20)))
     seen: list[str] = []
     after = None
     while not seen or after:
@@ -125,10 +125,10 @@ def test_pages_follow_each_other_however_the_query_was_taken(find: Find, query: 
 
 
 def test_pages_of_news_follow_each_other_however_old_they_grow_meanwhile(find: Find, index: Index) -> None:
-    query, much_later = "latest on zora quill", asking(index, day(400))
+    query, much_later = "latest on zora quill", make_finder(index, day(400))
     first = find(query, Search(limit=2)).answer
     rest = much_later(query, Search(limit=20, after=first.next))
-    assert [*(hit.story.id for hit in first.hits), *found(rest)] == found(find(query, Search(limit=20)))
+    assert [*(hit.story.id for hit in first.hits), *result_ids(rest)] == result_ids(find(query, Search(limit=20)))
 
 
 @pytest.mark.parametrize("after", ["x", "1.", ".x", "-1.x", "1e3.x", "999999999999.x", "１.x", "\ud800.x"])
@@ -167,12 +167,12 @@ def test_where_all_is_asked_for_the_parts_add_up_to_the_score(find: Find, index:
 
 
 def test_a_story_is_found_by_its_url(tmp_path: Path) -> None:
-    fill(tmp_path, [newsroom_story(), newsroom_story("loaf")])
-    url, id = newsroom_story().canonical_url, newsroom_story().id
+    fill_index(tmp_path, [make_full_story(), make_full_story("loaf")])
+    url, id = make_full_story().canonical_url, make_full_story().id
     with closing(open_index(f"embedded:{tmp_path}")) as index:
-        ask = asking(index, NOON)
+        ask = make_finder(index, NOON)
         for address in (url, f"{url}?utm_source=letter", url.partition("://")[2]):
-            assert found(ask(address)) == [id]
+            assert result_ids(ask(address)) == [id]
         assert ask(f"{url}-of-nobody").notes == ("No story of this address is stored.",)
 
 

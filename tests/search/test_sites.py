@@ -7,13 +7,15 @@ from aggregator.query.parser import parse
 from aggregator.search.lookup import build_lookup
 from aggregator.search.sites import add_publishers, find_sites, load_site_names, name_from_docstring, store_site_names
 from aggregator.text.days import Clock
-from tests.newsroom import story
+from tests.support.newsroom import make_full_story
 
 
 @pytest.fixture
 def stocked(index: Index) -> Index:
     """Stories of two sites. One is known by the name in its spec, the other by what its pages say."""
-    index.put([story(site="lanternpost"), replace(story("other", site="hg"), publisher="Harbour Gazette")])
+    index.put(
+        [make_full_story(site="lanternpost"), replace(make_full_story("other", site="hg"), publisher="Harbour Gazette")]
+    )
     index.refresh()
     store_site_names(index, {"lanternpost": "The Lantern Post of Lunde"})
     return index
@@ -50,7 +52,7 @@ def test_names_of_other_sites_stay(stocked: Index) -> None:
 
 
 def test_a_story_without_a_publisher_gets_the_name_of_its_site() -> None:
-    stories = [story(), replace(story(), publisher="Quay Street")]
+    stories = [make_full_story(), replace(make_full_story(), publisher="Quay Street")]
     names = {"quaystreet": "The Quay"}
     assert [one.publisher for one in add_publishers(stories, names)] == ["The Quay", "Quay Street"]
 

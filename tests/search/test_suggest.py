@@ -9,7 +9,7 @@ import pytest
 from aggregator.people import Gazetteer, load
 from aggregator.search.suggest import LIMIT, CurrentTopics, Suggester
 from tests.people.conftest import entry
-from tests.search.conftest import GAZETTEER
+from tests.support.searching import GAZETTEER
 
 
 @pytest.fixture(scope="module")

@@ -5,7 +5,8 @@ import pytest
 from aggregator.index import open_index
 from aggregator.ranking.turning_points import MAX_TURNING_POINTS
 from aggregator.search.threads import get_thread
-from tests.index.stories import day, grouped
+from tests.support.backends import put_and_group
+from tests.support.stories import day
 from tests.threads.saga import DIVORCE, ODALYS, TAVIAN, headline, saga
 
 
@@ -23,7 +24,7 @@ def stored_thread(index, stories):
 
 
 def test_the_story_so_far_has_a_real_title_and_dated_turning_points(index):
-    thread = get_thread(index, grouped(index, saga())[0].thread)
+    thread = get_thread(index, put_and_group(index, saga())[0].thread)
     assert thread.title == DIVORCE[0][1]
     assert thread.main_event.site == "tattle"
     assert thread.main_event.outlets == 3

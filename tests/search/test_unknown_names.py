@@ -13,29 +13,29 @@ from aggregator.search.lookup import describe_unknown_names, match_name
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, WatchQueryParser
 from aggregator.watch.reports import weekly_report
-from tests.index.conftest import BACKENDS, holding
-from tests.index.stories import day, story
-from tests.search.conftest import GAZETTEER, ZORA, Find, found
+from tests.support.backends import BACKENDS, open_filled_index
+from tests.support.searching import GAZETTEER, ZORA, Find, result_ids
+from tests.support.stories import day, make_story
 
 CLOCK = Clock(ZoneInfo("UTC"), day(15))
 NOTE = "No celebrity called 'Nora Quill' is known, so the name was searched for as a phrase; did you mean Zora Quill"
 STORIES = (
-    story("boxer", "Nora Quill Wins Her Last Fight", "", at=9, cluster="boxer"),
-    story("apart", "Nora Lind sells a quill", "", at=10),
-    story("rare", "Zorra Quill opens a shop", "", at=10),
-    *(story(f"star-{n}", f"Zora Quill films scene {n}", "", at=9, people=(ZORA,)) for n in range(3)),
+    make_story("boxer", "Nora Quill Wins Her Last Fight", "", at=9, cluster="boxer"),
+    make_story("apart", "Nora Lind sells a quill", "", at=10),
+    make_story("rare", "Zorra Quill opens a shop", "", at=10),
+    *(make_story(f"star-{n}", f"Zora Quill films scene {n}", "", at=9, people=(ZORA,)) for n in range(3)),
 )
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
 def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    with holding(STORIES, request, tmp_path_factory) as index:
+    with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
 
 @pytest.mark.parametrize("query", ["Nora Quill", "nora quill", 'celebrity:"Nora Quill"'])
 def test_a_search_finds_the_phrase_and_not_a_similar_celebrity(find: Find, query: str) -> None:
-    assert found(find(query)) == ["boxer"]
+    assert result_ids(find(query)) == ["boxer"]
 
 
 def test_a_search_says_that_the_name_is_unknown(find: Find) -> None:

@@ -10,9 +10,8 @@ from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
-from tests.index.conftest import emptied
-from tests.index.elastic_place import ask
-from tests.index.stories import story, wire
+from tests.support.backends import request_json, temporary_server_index
+from tests.support.stories import make_story, make_wire_story
 
 pytestmark = pytest.mark.elasticsearch
 
@@ -20,9 +19,11 @@ pytestmark = pytest.mark.elasticsearch
 @pytest.fixture
 def place(elasticsearch: str) -> Iterator[str]:
     """Of an index with a story and its copy."""
-    with emptied(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
+    with temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
         with closing(ElasticIndex(address)) as index:
-            index.put([wire("first", "told", at=0), wire("copy", "told", at=1), story("else")])
+            index.put(
+                [make_wire_story("first", "told", at=0), make_wire_story("copy", "told", at=1), make_story("else")]
+            )
             index.refresh()  # a clusterer finds the copy
         yield address
 
@@ -39,8 +40,8 @@ def test_all_is_well_in_an_index_that_was_only_used(place: str) -> None:
 
 def test_names_that_stand_for_nothing_or_for_two_are_reported(place: str) -> None:
     server, _, name = place.rpartition("/")
-    ask(f"{server}/{name}-v{SCHEMA}/_alias/{name}", "DELETE")
-    ask(f"{server}/{name}-register-v{SCHEMA}/_alias/{name}-pages", "PUT")
+    request_json(f"{server}/{name}-v{SCHEMA}/_alias/{name}", "DELETE")
+    request_json(f"{server}/{name}-register-v{SCHEMA}/_alias/{name}-pages", "PUT")
     assert told(place) == [
         f"'NAME' and 'NAME-write' point to nothing and NAME-v{SCHEMA}, not to one index",
         f"'NAME-pages' and 'NAME-pages-write' point to NAME-pages-v{SCHEMA}, NAME-register-v{SCHEMA} and "
@@ -50,8 +51,8 @@ def test_names_that_stand_for_nothing_or_for_two_are_reported(place: str) -> Non
 
 def test_a_block_another_schema_and_lacking_fields_are_reported(place: str) -> None:
     server, _, name = place.rpartition("/")
-    ask(f"{server}/{name}-v{SCHEMA}/_block/write", "PUT")
-    ask(f"{server}/{name}-pages-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 2}, "dynamic": "true"})
+    request_json(f"{server}/{name}-v{SCHEMA}/_block/write", "PUT")
+    request_json(f"{server}/{name}-pages-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 2}, "dynamic": "true"})
     assert told(place) == [
         f"'NAME-v{SCHEMA}' is blocked for writing",
         f"'NAME-pages-v{SCHEMA}' has schema 2, this program writes {SCHEMA}",
@@ -60,7 +61,7 @@ def test_a_block_another_schema_and_lacking_fields_are_reported(place: str) -> N
 
 
 def test_duplicates_that_point_nowhere_or_are_apart_are_reported(place: str) -> None:
-    ask(f"{place}/_update/copy", "POST", {"doc": {"cluster": "else"}})
+    request_json(f"{place}/_update/copy", "POST", {"doc": {"cluster": "else"}})
     assert told(place) == ["1 duplicates in another cluster than their original: copy"]
-    ask(f"{place}/_doc/first", "DELETE")
+    request_json(f"{place}/_doc/first", "DELETE")
     assert told(place) == ["1 duplicates whose original is missing: copy"]

@@ -15,10 +15,9 @@ from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Words
 from tests.certificate import authority
-from tests.index.conftest import emptied
 from tests.index.elastic.gateway import Received, Reply, closed_port, error_reply, gateway
-from tests.index.elastic_place import ask
-from tests.index.stories import story
+from tests.support.backends import request_json, temporary_server_index
+from tests.support.stories import make_story
 
 ON_SERVERS = pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
 SERVERLESS = "not available when running in serverless mode"
@@ -32,13 +31,13 @@ def short_delays(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.fixture
 def name(elasticsearch: str) -> Iterator[str]:
     """The name of an index that does not exist yet."""
-    with emptied(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
+    with temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
         yield address.rpartition("/")[2]
 
 
 def stores_and_finds(address: str) -> bool:
     with closing(open_index(address)) as index:
-        index.put([story("a", "Zora"), story("b", "Zora sings")])
+        index.put([make_story("a", "Zora"), make_story("b", "Zora sings")])
         index.refresh()
         first = index.search(Search(Words("zora"), limit=1))
         second = index.search(Search(Words("zora"), limit=1, after=first.next))
@@ -99,7 +98,7 @@ def test_serverless_gets_no_shard_or_replica_settings(elasticsearch: str, name: 
         refusal = pytest.raises(IndexUnavailable, match=f"{SERVERLESS}; .* `aggregator index copy`")
         with closing(ElasticServer(ElasticAddress.parse(url))) as server, refusal:
             Migration(server, name, lambda _: None).run(1, 0)
-    assert len(ask(f"{elasticsearch}/{name}*/_alias")) == 3, "the refused migration has left an index behind"
+    assert len(request_json(f"{elasticsearch}/{name}*/_alias")) == 3, "the refused migration has left an index behind"
 
 
 @pytest.mark.parametrize(
@@ -127,7 +126,7 @@ def test_an_error_has_the_reason_of_the_server_and_only_a_passing_one_says_try_a
 
 @pytest.mark.elasticsearch
 def test_a_name_that_another_index_has_is_refused_with_the_reason(elasticsearch: str, name: str) -> None:
-    ask(f"{elasticsearch}/{name}", "PUT")
+    request_json(f"{elasticsearch}/{name}", "PUT")
     with pytest.raises(IndexVersionError, match=r"same name as the alias.*choose another NAME"):
         open_index(f"{elasticsearch}/{name}")
 

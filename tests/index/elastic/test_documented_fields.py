@@ -9,8 +9,8 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.index.elastic.mapping import mapping
-from tests.index.elastic_place import ask
-from tests.newsroom import ODALYS, story
+from tests.support.backends import request_json
+from tests.support.newsroom import ODALYS, make_full_story
 
 DOCUMENT = (Path(__file__).parents[3] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
 HEADINGS = {
@@ -46,8 +46,8 @@ def test_every_field_is_documented_once_with_its_type_and_use(section: str) -> N
 @pytest.mark.elasticsearch
 @pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
 def test_the_example_counts_stories_by_person(index: Index, address: str) -> None:
-    index.put([story(people=[ODALYS])])
+    index.put([make_full_story(people=[ODALYS])])
     index.refresh()
     body = DOCUMENT.partition("POST /stories/_search\n")[2].partition("```")[0]
-    buckets = ask(f"{address}/_search", "POST", json.loads(body))["aggregations"]["people"]["buckets"]
+    buckets = request_json(f"{address}/_search", "POST", json.loads(body))["aggregations"]["people"]["buckets"]
     assert buckets == [{"key": ODALYS.id, "doc_count": 1}]

@@ -19,9 +19,10 @@ from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMA
 from aggregator.index.elastic.writes import BulkAction, DocumentsRejected, bulk_write
 from aggregator.model import UnlinkedName
 from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words
-from tests.index.elastic_place import ask, index, place
-from tests.index.middleman import Middleman
-from tests.index.stories import day, page, story, wire
+from tests.index.elastic_place import index, place
+from tests.support.backends import request_json
+from tests.support.fault_proxy import FaultProxy
+from tests.support.stories import day, make_page_record, make_story, make_wire_story
 
 __all__ = ["index", "place"]
 
@@ -30,7 +31,7 @@ pytestmark = pytest.mark.elasticsearch
 
 def test_setting_up_twice_keeps_what_is_there(place: str) -> None:
     first = ElasticIndex(place)
-    first.put([story("a", "Kept")])
+    first.put([make_story("a", "Kept")])
     second = ElasticIndex(place)
     assert [one and one.title for one in second.get(["a"])] == ["Kept"]
     first.close()
@@ -45,7 +46,7 @@ def test_many_that_set_up_at_once_make_one_index(place: str) -> None:
     for thread in threads:
         thread.join()
     assert len(made) == 4
-    made[0].put([story("a")])
+    made[0].put([make_story("a")])
     assert all(one.get(["a"]) for one in made)
     for one in made:
         one.close()
@@ -53,7 +54,7 @@ def test_many_that_set_up_at_once_make_one_index(place: str) -> None:
 
 def test_names_stand_for_versioned_indices(index: ElasticIndex, place: str) -> None:
     server, _, name = place.rpartition("/")
-    aliases = ask(f"{server}/{name}*/_alias")
+    aliases = request_json(f"{server}/{name}*/_alias")
     assert {one: set(body["aliases"]) for one, body in aliases.items()} == {
         f"{name}{part}-v{SCHEMA}": {f"{name}{part}", f"{name}{part}-write"} for part in SECTIONS.values()
     }
@@ -62,10 +63,12 @@ def test_names_stand_for_versioned_indices(index: ElasticIndex, place: str) -> N
 def test_an_index_of_another_schema_is_refused_and_left_alone(place: str) -> None:
     server, _, name = place.rpartition("/")
     ElasticIndex(place).close()
-    ask(f"{server}/{name}-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 99}})
+    request_json(f"{server}/{name}-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 99}})
     with pytest.raises(IndexVersionError, match=f"has schema 99, this program writes {SCHEMA}"):
         ElasticIndex(place)
-    assert ask(f"{server}/{name}-v{SCHEMA}/_mapping")[f"{name}-v{SCHEMA}"]["mappings"]["_meta"] == {"schema": 99}
+    assert request_json(f"{server}/{name}-v{SCHEMA}/_mapping")[f"{name}-v{SCHEMA}"]["mappings"]["_meta"] == {
+        "schema": 99
+    }
 
 
 @pytest.mark.parametrize("schema", UPGRADABLE_SCHEMAS)
@@ -76,50 +79,54 @@ def test_an_index_that_only_lacks_fields_gets_them_and_keeps_its_stories(place: 
                "published_offset", "publisher", "is_free", "main_claim", "waits")  # fmt: skip
     older["properties"] = {field: told for field, told in older["properties"].items() if field not in lacking}
     aliases: dict[str, Any] = {name: {}, f"{name}-write": {"is_write_index": True}}
-    ask(f"{server}/{name}-v{schema}", "PUT", {"aliases": aliases, "mappings": older, "settings": settings(1, 0)})
-    kept = story_document(wire("a", "told", title="Kept"), pending=True)
-    ask(f"{server}/{name}-write/_doc/a", "PUT", {field: kept[field] for field in kept if field not in lacking})
+    request_json(
+        f"{server}/{name}-v{schema}", "PUT", {"aliases": aliases, "mappings": older, "settings": settings(1, 0)}
+    )
+    kept = story_document(make_wire_story("a", "told", title="Kept"), pending=True)
+    request_json(f"{server}/{name}-write/_doc/a", "PUT", {field: kept[field] for field in kept if field not in lacking})
     index = ElasticIndex(place)
-    index.put([story("b", "New", names=(UnlinkedName("Ida Umber", "about", 1.0),))])
-    index.put([wire("a", "told", title="Kept"), wire("c", "told", at=1)])  # the first has a profile now
+    index.put([make_story("b", "New", names=(UnlinkedName("Ida Umber", "about", 1.0),))])
+    index.put(
+        [make_wire_story("a", "told", title="Kept"), make_wire_story("c", "told", at=1)]
+    )  # the first has a profile now
     index.refresh()
     assert [one and (one.duplicate_of, one.cluster) for one in index.get(["a", "c"])] == [(None, "a"), ("a", "a")]
     assert [one and one.title for one in index.get(["a", "b"])] == ["Kept", "New"]
     assert [hit.story.id for hit in index.search(Search(Exact("name", "ida umber"))).hits] == ["b"]
     index.close()
     ElasticIndex(place).close()
-    assert ask(f"{server}/{name}/_mapping")[f"{name}-v{schema}"]["mappings"]["_meta"] == {"schema": SCHEMA}
-    ask(f"{server}/{name}-v{schema}", "DELETE")
+    assert request_json(f"{server}/{name}/_mapping")[f"{name}-v{schema}"]["mappings"]["_meta"] == {"schema": SCHEMA}
+    request_json(f"{server}/{name}-v{schema}", "DELETE")
 
 
 def test_a_foreign_index_of_that_name_is_refused(place: str) -> None:
     server, _, name = place.rpartition("/")
-    ask(f"{server}/{name}", "PUT")
+    request_json(f"{server}/{name}", "PUT")
     with pytest.raises(IndexVersionError, match="its names are already in use"):
         ElasticIndex(place)
-    ask(f"{server}/{name}", "DELETE")
+    request_json(f"{server}/{name}", "DELETE")
 
 
 def test_a_write_to_an_index_that_is_gone_makes_no_other(index: ElasticIndex, place: str) -> None:
     server, _, name = place.rpartition("/")
-    ask(f"{server}/{name}-v{SCHEMA}", "DELETE")
+    request_json(f"{server}/{name}-v{SCHEMA}", "DELETE")
     with pytest.raises(IndexUnavailable):
-        index.put([story("a")])
+        index.put([make_story("a")])
     with pytest.raises(IndexUnavailable):
         index.search(Search())
-    assert f"{name}-v{SCHEMA}" not in ask(f"{server}/{name}*")
+    assert f"{name}-v{SCHEMA}" not in request_json(f"{server}/{name}*")
 
 
 def test_a_story_that_the_server_refuses_is_named(index: ElasticIndex) -> None:
     with pytest.raises(BadInput, match="'kkkk"):
-        index.put([story("k" * 600)])
+        index.put([make_story("k" * 600)])
 
 
 def test_documents_that_are_refused_are_all_named_and_the_others_of_their_batch_written(
     index: ElasticIndex, place: str
 ) -> None:
     alias = f"{place.rpartition('/')[2]}-write"
-    fields = story_document(story("a"), pending=False)
+    fields = story_document(make_story("a"), pending=False)
     writes = [BulkAction(alias, f"{n}", fields | {"unknown": n} if n % 3 == 1 else fields) for n in range(30)]
     with pytest.raises(
         DocumentsRejected,
@@ -132,7 +139,7 @@ def test_documents_that_are_refused_are_all_named_and_the_others_of_their_batch_
 def test_shards_and_replicas_are_as_asked(place: str) -> None:
     server, _, name = place.rpartition("/")
     ElasticIndex(place, shards=2, replicas=0).close()
-    settings = ask(f"{server}/{name}-v{SCHEMA}/_settings")[f"{name}-v{SCHEMA}"]["settings"]["index"]
+    settings = request_json(f"{server}/{name}-v{SCHEMA}/_settings")[f"{name}-v{SCHEMA}"]["settings"]["index"]
     assert settings["number_of_shards"] == "2"
     assert settings["number_of_replicas"] == "0"
 
@@ -173,12 +180,12 @@ def test_a_forged_cursor_is_refused_in_a_sentence(index: ElasticIndex, values: t
 
 
 def test_pages_go_on_when_the_point_in_time_is_gone(index: ElasticIndex, place: str) -> None:
-    index.put([story(f"s{n}", "Zora", at=n) for n in range(5)])
+    index.put([make_story(f"s{n}", "Zora", at=n) for n in range(5)])
     index.refresh()
     search = Search(Words("zora"), limit=2)
     first = index.search(search)
     *_, state = cursor_place(replace(search, after=first.next)) or ()
-    ask(f"{place.rpartition('/')[0]}/_pit", "DELETE", {"id": state})
+    request_json(f"{place.rpartition('/')[0]}/_pit", "DELETE", {"id": state})
     second = index.search(replace(search, after=first.next))
     assert [hit.story.id for hit in (*first.hits, *second.hits)] == ["s4", "s3", "s2", "s1"]
 
@@ -187,7 +194,7 @@ def test_no_state_is_kept_after_the_last_page_or_an_ended_scan(
     index: ElasticIndex, place: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("aggregator.index.elastic.search.PAGE_SIZE", 2)
-    index.put([story(f"s{n}", "Zora", at=n) for n in range(3)])
+    index.put([make_story(f"s{n}", "Zora", at=n) for n in range(3)])
     index.refresh()
     stats = f"{place.rpartition('/')[0]}/{place.rpartition('/')[2]}/_stats/search"
     search = Search(Words("zora"), limit=2)
@@ -196,21 +203,21 @@ def test_no_state_is_kept_after_the_last_page_or_an_ended_scan(
     assert len(list(index.scan(Everything()))) == 3
     unread, short = index.scan(Everything()), index.scan(Exact("id", "s1"))
     assert [found.id for found in short] == ["s1"]
-    assert ask(stats)["_all"]["total"]["search"]["open_contexts"] == 1
+    assert request_json(stats)["_all"]["total"]["search"]["open_contexts"] == 1
     del unread
-    assert ask(stats)["_all"]["total"]["search"]["open_contexts"] == 0
+    assert request_json(stats)["_all"]["total"]["search"]["open_contexts"] == 0
 
 
 def test_what_one_writer_does_between_read_and_write_of_another_is_not_lost(index: ElasticIndex, place: str) -> None:
     other = ElasticIndex(place)
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         late = ElasticIndex(between.address)
         between.before_bulk = [
-            lambda: other.put([story("a", "Second", at=2)]),
-            lambda: other.put_pages([page("https://news.example/1", checked=2)]),
+            lambda: other.put([make_story("a", "Second", at=2)]),
+            lambda: other.put_pages([make_page_record("https://news.example/1", checked=2)]),
         ]
-        late.put([story("a", "First", at=1)])
-        late.put_pages([page("https://news.example/1", checked=1)])
+        late.put([make_story("a", "First", at=1)])
+        late.put_pages([make_page_record("https://news.example/1", checked=1)])
         late.close()
     (stored,), (note,) = index.get(["a"]), index.get_pages(["https://news.example/1"])
     assert stored
@@ -223,12 +230,12 @@ def test_what_one_writer_does_between_read_and_write_of_another_is_not_lost(inde
 
 @pytest.mark.parametrize("spoilt", ["busy", "overloaded", "reset"])
 def test_what_fails_once_is_done_in_the_end(place: str, spoilt: str) -> None:
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         index = ElasticIndex(between.address, timeout_s=5)
-        between.spoilt = [spoilt] * 2
-        stories = [story(f"s{n}") for n in range(20)]
+        between.faults = [spoilt] * 2
+        stories = [make_story(f"s{n}") for n in range(20)]
         assert len(index.put(stories)) == 20
-        assert between.spoilt == []
+        assert between.faults == []
         assert all(index.get([one.id for one in stories]))
         index.close()
 
@@ -237,22 +244,22 @@ def test_what_fails_once_is_done_in_the_end(place: str, spoilt: str) -> None:
 def test_what_fails_for_good_is_index_unavailable(place: str, spoilt: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.index.elastic.writes.FIRST_RETRY_DELAY_S", 0.001)
     monkeypatch.setattr("aggregator.index.elastic.server.FIRST_RETRY_DELAY_S", 0.001)
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         index = ElasticIndex(between.address, timeout_s=5)
-        between.spoilt = [spoilt] * 200
+        between.faults = [spoilt] * 200
         with pytest.raises(IndexUnavailable, match=r"127\.0\.0\.1"):
-            index.put([story("a")])
-        between.spoilt = []
-        assert index.put([story("a")])
+            index.put([make_story("a")])
+        between.faults = []
+        assert index.put([make_story("a")])
         index.close()
 
 
 def test_an_index_from_before_there_was_a_key_value_store_gets_one(place: str) -> None:
     server, _, name = place.rpartition("/")
     first = ElasticIndex(place)
-    first.put([story("a", "Kept")])
+    first.put([make_story("a", "Kept")])
     first.close()
-    ask(f"{server}/{name}-register-v{SCHEMA}", "DELETE")
+    request_json(f"{server}/{name}-register-v{SCHEMA}", "DELETE")
     index = ElasticIndex(place)
     assert index.put_entry("watch", "a", {}, None) == index.get_entry("watch", "a")
     assert [one and one.title for one in index.get(["a"])] == ["Kept"]
@@ -260,18 +267,18 @@ def test_an_index_from_before_there_was_a_key_value_store_gets_one(place: str) -
 
 
 def test_an_entry_whose_first_answer_was_lost_is_still_won(index: ElasticIndex, place: str) -> None:
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         late = ElasticIndex(between.address)
-        between.spoilt = ["unanswered"]
+        between.faults = ["unanswered"]
         made = late.put_entry("lease", "site", {"by": "ann"}, None)
-        assert between.spoilt == []
+        assert between.faults == []
         assert made
         assert made == index.get_entry("lease", "site")
         late.close()
 
 
 def test_who_is_overtaken_between_read_and_write_has_not_won(index: ElasticIndex, place: str) -> None:
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         late = ElasticIndex(between.address)
         between.before_bulk = [lambda: index.put_entry("lease", "site", {"by": "bo"}, None)]
         assert late.put_entry("lease", "site", {"by": "ann"}, None) is None
@@ -292,7 +299,7 @@ def test_the_server_is_told_how_long_a_search_may_take(place: str, monkeypatch: 
 
     monkeypatch.setattr(Urllib3HttpNode, "perform_request", seen)
     index.search(Search(Words("zora")))
-    index.put([wire("a", "told")])  # looks for copies
+    index.put([make_wire_story("a", "told")])  # looks for copies
     limits = [lines[0]["timeout"] for path, lines in asked if "/_search" in path]
     assert limits
     limits += [body["timeout"] for path, lines in asked if "_msearch" in path for body in lines[1::2]]
@@ -301,22 +308,22 @@ def test_the_server_is_told_how_long_a_search_may_take(place: str, monkeypatch: 
 
 
 def test_the_server_remembers_a_search_until_the_index_changes(index: ElasticIndex, place: str) -> None:
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     index.refresh()
     stats = f"{place.rpartition('/')[0]}/{place.rpartition('/')[2]}/_stats/request_cache"
-    before = ask(stats)["_all"]["total"]["request_cache"]["hit_count"]
+    before = request_json(stats)["_all"]["total"]["request_cache"]["hit_count"]
     for _ in range(3):
         assert [hit.story.id for hit in index.search(Search(Words("zora"))).hits] == ["a"]
-    assert ask(stats)["_all"]["total"]["request_cache"]["hit_count"] == before + 2
-    index.put([story("b", "Zora", at=1)])
+    assert request_json(stats)["_all"]["total"]["request_cache"]["hit_count"] == before + 2
+    index.put([make_story("b", "Zora", at=1)])
     index.refresh()
     assert [hit.story.id for hit in index.search(Search(Words("zora"))).hits] == ["b", "a"]
 
 
 def test_an_answer_in_part_is_no_answer(place: str) -> None:
-    with Middleman(place) as between:
+    with FaultProxy(place) as between:
         index = ElasticIndex(between.address, timeout_s=5)
-        between.spoilt = ["partial"]
+        between.faults = ["partial"]
         with pytest.raises(IndexUnavailable, match="returned partial results"):
             index.search(Search(sort="newest"))
         index.close()
@@ -325,8 +332,8 @@ def test_an_answer_in_part_is_no_answer(place: str) -> None:
 def test_a_server_whose_disk_is_nearly_full_is_no_migration(index: ElasticIndex, place: str) -> None:
     server, _, name = place.rpartition("/")
     block = {"index.blocks.read_only_allow_delete": True}
-    ask(f"{server}/{name}-v{SCHEMA}/_settings", "PUT", block)
+    request_json(f"{server}/{name}-v{SCHEMA}/_settings", "PUT", block)
     with pytest.raises(IndexUnavailable, match="its disk is nearly full"):
-        index.put([story("a")])
-    ask(f"{server}/{name}-v{SCHEMA}/_settings", "PUT", dict.fromkeys(block))
-    assert index.put([story("a")])
+        index.put([make_story("a")])
+    request_json(f"{server}/{name}-v{SCHEMA}/_settings", "PUT", dict.fromkeys(block))
+    assert index.put([make_story("a")])

@@ -16,7 +16,7 @@ from aggregator.index.elastic.writes import BulkAction, bulk_write
 from aggregator.query.nodes import Between, Words
 from tests.index.elastic.gateway import Intercept, Received, Reply, gateway
 from tests.index.elastic_place import index, place
-from tests.index.stories import story
+from tests.support.stories import make_story
 from tests.threads.saga import DIVORCE, headline, threads_of
 
 __all__ = ["index", "place"]
@@ -44,7 +44,7 @@ def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, place: st
 
 
 def test_a_cursor_that_has_lost_a_node_says_to_start_again(index: ElasticIndex, place: str) -> None:
-    index.put([story(f"s{number}", "Zora", at=number) for number in range(2)])
+    index.put([make_story(f"s{number}", "Zora", at=number) for number in range(2)])
     index.refresh()
     search = Search(Words("zora"), limit=1)
     failures = [{"reason": {"reason": "[node2] Node not connected"}}]
@@ -100,7 +100,7 @@ def test_opensearch_is_asked_for_a_point_in_time_of_all_shards() -> None:
 @pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
 def test_a_shard_that_is_skipped_because_it_cannot_match_is_not_missing(address: str) -> None:
     with closing(ElasticIndex(address, shards=3)) as sharded:
-        sharded.put([story("a", "Zora")])
+        sharded.put([make_story("a", "Zora")])
         sharded.refresh()
         found = sharded.search(Search(Between(datetime(2000, 1, 1, tzinfo=UTC), None), "newest"))
     assert [hit.story.id for hit in found.hits] == ["a"]

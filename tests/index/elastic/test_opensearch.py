@@ -22,10 +22,9 @@ from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Words
 from tests.certificate import authority
-from tests.index.conftest import emptied
 from tests.index.elastic.gateway import Received, Reply, error_reply, gateway
-from tests.index.elastic_place import ask
-from tests.index.stories import story, wire
+from tests.support.backends import request_json, temporary_server_index
+from tests.support.stories import make_story, make_wire_story
 
 pytestmark = pytest.mark.elasticsearch
 on_opensearch = pytest.mark.parametrize("address", ["opensearch"], indirect=True)
@@ -67,7 +66,7 @@ def hosted(address: str, tmp_path: Path) -> Iterator[Hosted]:
 def test_opensearch_is_reached_over_tls_with_a_password(hosted: Hosted) -> None:
     address = f"https://ada:50%25%40home@{hosted.location}"
     with closing(open_index(address, ca_certs=hosted.ca_certs)) as index:
-        index.put([story("a")])
+        index.put([make_story("a")])
     with closing(open_index(address, ca_fingerprint=hosted.fingerprint)) as index:
         assert all(index.get(["a"]))
     with pytest.raises(IndexUnavailable, match=r"certificate.*check INDEX_CA_CERTS"):
@@ -86,7 +85,7 @@ def test_a_busy_opensearch_is_asked_again_and_named_if_it_stays_busy(address: st
         closing(open_index(url + urlsplit(address).path)) as index,
     ):
         refusals += [busy] * 3
-        assert index.put([story("a")])
+        assert index.put([make_story("a")])
         refusals += [busy] * 20
         with pytest.raises(IndexUnavailable, match=r"OpenSearch at .*: the queue is full \(429\); try again later"):
             index.get(["a"])
@@ -99,10 +98,10 @@ def test_abandoned_searches_do_not_use_up_the_points_in_time(address: str, monke
     monkeypatch.setattr("aggregator.index.elastic.search.PAGE_SIZE", 1)
 
     def count_open() -> int:
-        return int(ask(f"{address}/_stats/search")["_all"]["total"]["search"]["point_in_time_current"])
+        return int(request_json(f"{address}/_stats/search")["_all"]["total"]["search"]["point_in_time_current"])
 
     with closing(open_index(address)) as index:
-        index.put([story(f"s{number}", "Zora", at=number) for number in range(3)])
+        index.put([make_story(f"s{number}", "Zora", at=number) for number in range(3)])
         index.refresh()
         open_before = count_open()
         scan = index.scan(Everything())
@@ -116,11 +115,11 @@ def test_abandoned_searches_do_not_use_up_the_points_in_time(address: str, monke
 def test_an_index_on_opensearch_is_migrated_and_checked(opensearch: str) -> None:
     name = f"test-{uuid4().hex[:12]}"
     with (
-        emptied(opensearch, name) as address,
+        temporary_server_index(opensearch, name) as address,
         closing(open_index(address)) as index,
         closing(ElasticServer(ElasticAddress.parse(address))) as server,
     ):
-        index.put([wire("a", "told", at=0), wire("b", "told", at=1), story("c")])
+        index.put([make_wire_story("a", "told", at=0), make_wire_story("b", "told", at=1), make_story("c")])
         index.refresh()
 
         def delete_meanwhile(progress: str) -> None:

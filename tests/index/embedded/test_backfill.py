@@ -17,7 +17,7 @@ from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.query.nodes import And, Between, Constant, Everything, Exact, Node, Not, Or, Phrase, Words
 from aggregator.service.context import AppContext
 from aggregator.web.app import create_app
-from tests.index.stories import day, person, story
+from tests.support.stories import day, make_person, make_story
 from tests.web.conftest import NOW, client_of, people
 
 STORIES = 40
@@ -44,13 +44,13 @@ def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIn
     with closing(EmbeddedIndex(tmp_path)) as index:
         index.put(
             [
-                story(
+                make_story(
                     f"s{n}",
                     f"Zora {n}",
                     "A lamp was lit.",
                     at=n if n else None,
                     site=("tattle", "quay")[n % 2],
-                    people=(person("zora", "about" if n % 3 else "mention"),) if n % 4 else (),
+                    people=(make_person("zora", "about" if n % 3 else "mention"),) if n % 4 else (),
                 )
                 for n in range(STORIES)
             ]
@@ -88,7 +88,7 @@ def test_the_database_alone_gives_the_same_stories(left: EmbeddedIndex, tmp_path
 
 
 def test_a_new_story_does_not_wait_for_the_old_ones(left: EmbeddedIndex) -> None:
-    left.put([story("new", "Milo Quill", at=50)])
+    left.put([make_story("new", "Milo Quill", at=50)])
     left.refresh()
     assert left.search(Search(And((Words("milo"), Between(day(49)))))).total == 1
 
@@ -110,7 +110,7 @@ def test_the_rest_is_taken_over_in_the_background(
 
 def test_an_fulltext_index_that_vanishes_under_a_question_gives_no_empty_answer(tmp_path: Path) -> None:
     with closing(EmbeddedIndex(tmp_path)) as index:
-        index.put([story("a", "Zora")])
+        index.put([make_story("a", "Zora")])
         index.refresh()
         shutil.rmtree(next(tmp_path.glob("fulltext-*")))
         assert [one.id for one in index.scan(Words("zora"))] == ["a"]

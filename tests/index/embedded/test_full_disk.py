@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from tests.index.full_disk import ROOT, disk, is_possible
+from tests.support.full_disk import ROOT, can_mount_disk, on_small_disk
 
 
-@pytest.mark.skipif(not is_possible(), reason="this machine gives no process a disk of its own")
+@pytest.mark.skipif(not can_mount_disk(), reason="this machine gives no process a disk of its own")
 def test_a_full_disk_is_named_and_costs_nothing(tmp_path: Path) -> None:
-    command = disk(tmp_path, "6m", sys.executable, "-m", "tests.index.full_disk", str(tmp_path))
+    command = on_small_disk(tmp_path, "6m", sys.executable, "-m", "tests.index.full_disk", str(tmp_path))
     ended = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=100)
     assert ended.returncode == 0, ended.stderr[-2000:]
     told = json.loads(ended.stdout)

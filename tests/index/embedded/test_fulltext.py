@@ -7,14 +7,16 @@ import pytest
 from aggregator.index.embedded.fulltext import FulltextIndex
 from aggregator.index.embedded.fulltext_query import compile_query
 from aggregator.query.nodes import Exact
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 @pytest.mark.parametrize(("cluster", "rows"), [("c", [1, 2]), ("d", [3]), ("e", [])])
 def test_the_stories_of_a_cluster_are_found(tmp_path: Path, cluster: str, rows: list[int]) -> None:
     fulltext = FulltextIndex(tmp_path)
     with fulltext.writer() as writer:
-        writer.index_rows([{row: story(f"s{row}", cluster=its) for row, its in enumerate(("c", "c", "d", None), 1)}])
+        writer.index_rows(
+            [{row: make_story(f"s{row}", cluster=its) for row, its in enumerate(("c", "c", "d", None), 1)}]
+        )
     fulltext.reload()
     snapshot = fulltext.snapshot()
     assert sorted(snapshot.rows(compile_query(Exact("cluster", cluster), snapshot))) == rows

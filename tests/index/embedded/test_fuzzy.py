@@ -9,7 +9,7 @@ from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.query.analysis import fuzzy_matches
 from aggregator.query.nodes import Fuzzy
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 @pytest.mark.parametrize("letters", ["abc", "aж1", "𐐨𐐩a"])
@@ -19,7 +19,7 @@ def test_a_fuzzy_word_finds_exactly_the_similar_ones(tmp_path, monkeypatch, lett
     short = {"".join(rng.choices(letters, k=rng.randint(1, 6))) for _ in range(150)}
     vocabulary = sorted({*short, *(letters * 10 + ending for ending in ("", "a", "aa", "aaa"))})
     with closing(EmbeddedIndex(tmp_path)) as index:
-        index.load([story(word, word, cluster=word) for word in vocabulary])
+        index.load([make_story(word, word, cluster=word) for word in vocabulary])
         index.refresh()
         for word in (*rng.sample(vocabulary, 12), letters[0], letters[:2], letters * 10):
             for edits in (1, 2):

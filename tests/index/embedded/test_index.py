@@ -17,8 +17,8 @@ from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, FulltextWriter
 from aggregator.index.embedded.indexer import lock_timeout_s
 from aggregator.query.nodes import Between, Everything, Words
-from tests.index.old_schemas import UNDO_SCHEMA_6
-from tests.index.stories import story
+from tests.support.old_schemas import UNDO_SCHEMA_6
+from tests.support.stories import make_story
 
 
 def _folders(folder: Path) -> list[Path]:
@@ -35,7 +35,7 @@ def _found(folder: Path, word: str = "zora") -> list[str]:
 
 def _filled(folder: Path) -> None:
     index = EmbeddedIndex(folder)
-    index.put([story("a", "Zora"), story("b", "Zora"), story("c", "Else")])
+    index.put([make_story("a", "Zora"), make_story("b", "Zora"), make_story("c", "Else")])
     index.close()
 
 
@@ -52,7 +52,7 @@ def test_a_kill_loses_nothing_acknowledged_and_leaves_no_lock(tmp_path: Path) ->
     assert set(acknowledged) <= set(found)
     assert len(found) <= len(acknowledged) + 2  # the put that was killed may have been stored, unacknowledged
     index = EmbeddedIndex(tmp_path)
-    index.put([story("after", "Zora")])
+    index.put([make_story("after", "Zora")])
     index.refresh()
     assert index.search(Search(Words("zora"))).total == len(found) + 1
     index.close()
@@ -102,10 +102,10 @@ def test_any_file_of_it_that_is_cut_off_is_rebuilt(tmp_path: Path, size: int) ->
 
 def test_an_fulltext_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     index.refresh()
     shutil.rmtree(_folders(tmp_path)[0])
-    index.put([story("b", "Zora")])
+    index.put([make_story("b", "Zora")])
     index.refresh()
     assert index.search(Search(Words("zora"))).total == 2
     index.close()
@@ -113,13 +113,13 @@ def test_an_fulltext_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -
 
 def test_two_openers_agree_on_the_rebuilt_folder(tmp_path: Path) -> None:
     index, other = EmbeddedIndex(tmp_path), EmbeddedIndex(tmp_path)
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     index.refresh()
     assert other.search(Search(Words("zora"))).total == 1
     shutil.rmtree(_folders(tmp_path)[0])
     for one in (other, index):
         one.refresh()
-        one.put([story("b", "Zora")])
+        one.put([make_story("b", "Zora")])
         one.refresh()
     assert [one.search(Search(Words("zora"))).total for one in (index, other)] == [2, 2]
     assert len(_folders(tmp_path)) == 1
@@ -152,7 +152,7 @@ def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch
     busy = FulltextIndex(_folders(tmp_path)[0])
     index = EmbeddedIndex(tmp_path)
     with busy.writer():
-        index.put([story("d", "Zora")])
+        index.put([make_story("d", "Zora")])
         assert index.get(["d"]) != (None,)
         assert index.search(Search(Words("zora"))).total == 2
         monkeypatch.setattr("aggregator.index.embedded.indexer.LOCK_TIMEOUT_S", 0.0)
@@ -168,7 +168,7 @@ def test_an_index_closed_while_another_process_writes_is_brought_up_later(tmp_pa
     _filled(tmp_path)
     index = EmbeddedIndex(tmp_path)
     with FulltextIndex(_folders(tmp_path)[0]).writer():
-        index.put([story("d", "Zora")])
+        index.put([make_story("d", "Zora")])
         index.close()
     assert _found(tmp_path) == ["a", "b", "d"]
 
@@ -232,7 +232,7 @@ def test_a_database_that_breaks_while_open_is_named(tmp_path: Path) -> None:
     with pytest.raises(IndexUnavailable, match="stories"):
         index.get(["a"])
     with pytest.raises(IndexUnavailable, match="stories"):
-        index.put([story("a")])
+        index.put([make_story("a")])
 
 
 def test_a_stored_story_that_does_not_fit_the_program_is_reported(tmp_path: Path) -> None:
@@ -254,7 +254,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
     before = _folders(tmp_path)
     full = ValueError("An IO error occurred: No space left on device (os error 28)")
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=full))
-    index.put([story("d", "Zora")])
+    index.put([make_story("d", "Zora")])
     with pytest.raises(IndexUnavailable, match="free disk space"):
         index.refresh()
     assert _folders(tmp_path) == before
@@ -268,7 +268,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
 def test_an_fulltext_index_that_can_never_be_written_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("out of sorts")))
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     with pytest.raises(IndexUnavailable, match="out of sorts"):
         index.refresh()
     assert index.get(["a"]) != (None,)
@@ -306,7 +306,7 @@ def test_a_writer_that_fails_in_the_background_is_tried_again(
     index = EmbeddedIndex(tmp_path)
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("os error 28")))
     monkeypatch.setattr("aggregator.index.embedded.indexer.COMMIT_DELAY_S", 0.0)
-    index.put([story("a", "Zora")])
+    index.put([make_story("a", "Zora")])
     for thread in threading.enumerate():
         if thread.name == "fulltext":
             thread.join(timeout=30)

@@ -9,7 +9,7 @@ import pytest
 from aggregator.index import Search
 from aggregator.index.embedded import EmbeddedIndex
 from aggregator.index.embedded.fulltext import FulltextWriter
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 
 def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -29,7 +29,7 @@ def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatc
     monkeypatch.setattr(FulltextWriter, "index_rows", followed)
     try:
         for batch in range(3):  # after the first commit, the pause is that of a crawl
-            index.put([story(f"{batch}-{number}", "Zora") for number in range(3)])
+            index.put([make_story(f"{batch}-{number}", "Zora") for number in range(3)])
             assert commits.acquire(timeout=30)
             for thread in threading.enumerate():
                 if thread.name == "fulltext":
@@ -40,7 +40,7 @@ def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatc
 
 def test_what_comes_during_a_commit_waits_for_the_next_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.index.embedded.indexer.COMMIT_DELAY_S", 3600.0)
-    index, follow, later = EmbeddedIndex(tmp_path), FulltextWriter.index_rows, [story("b", "Zora")]
+    index, follow, later = EmbeddedIndex(tmp_path), FulltextWriter.index_rows, [make_story("b", "Zora")]
 
     def followed(writer: FulltextWriter, parts: Any) -> None:
         follow(writer, parts)
@@ -48,7 +48,7 @@ def test_what_comes_during_a_commit_waits_for_the_next_one(tmp_path: Path, monke
 
     monkeypatch.setattr(FulltextWriter, "index_rows", followed)
     try:
-        index.put([story("a", "Zora")])
+        index.put([make_story("a", "Zora")])
         for total in (1, 2):
             index.refresh()
             assert index.search(Search(limit=0)).total == total

@@ -22,7 +22,7 @@ from aggregator.index.embedded.rebuild import FulltextRebuilder
 from aggregator.index.embedded.storage import SqliteStorage
 from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.query.nodes import Everything, Words
-from tests.index.stories import day, story, wire
+from tests.support.stories import day, make_story, make_wire_story
 
 
 @pytest.fixture(scope="module")
@@ -31,10 +31,10 @@ def filled(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("filled")
     with closing(EmbeddedIndex(folder)) as index:
         index.put(
-            [story(f"s{n}", f"Zora {n}", f"She said “no” – twice, {n} times. 東京 " * 40, at=n) for n in range(30)]
+            [make_story(f"s{n}", f"Zora {n}", f"She said “no” – twice, {n} times. 東京 " * 40, at=n) for n in range(30)]
         )
-        index.put([wire("first", "told", at=0), wire("copy", "told", at=1), story("empty")])
-        index.put([story("s3", "Zora again", "Another text.", at=40)])
+        index.put([make_wire_story("first", "told", at=0), make_wire_story("copy", "told", at=1), make_story("empty")])
+        index.put([make_story("s3", "Zora again", "Another text.", at=40)])
         index.delete(["s29"])
         index.refresh()
     return folder
@@ -106,7 +106,7 @@ def _written_behind_its_back(folder: Path, rows: dict[int, str | None]) -> None:
     with closing(SqliteStorage(folder / "record.sqlite")) as record:
         name, _ = record.fulltext_version()
         with FulltextIndex(folder / name).writer() as writer:
-            writer.index_rows([{row: None if text is None else story("x", text) for row, text in rows.items()}])
+            writer.index_rows([{row: None if text is None else make_story("x", text) for row, text in rows.items()}])
         record.mark_indexed(0, name)
 
 
@@ -148,7 +148,7 @@ def test_searches_and_writes_go_on_while_the_fulltext_index_is_rebuilt(folder: P
         with closing(EmbeddedIndex(folder)) as writer:
             while not done.is_set() or len(written) < 10:
                 key = f"new{len(written)}"
-                writer.put([story(key, "Zora Quill"), story("changing", f"Milo {key}")])
+                writer.put([make_story(key, "Zora Quill"), make_story("changing", f"Milo {key}")])
                 writer.delete([f"gone{len(written)}"])
                 if len(written) % 5 == 0:
                     writer.refresh()
@@ -180,7 +180,7 @@ def test_what_a_killed_rebuild_has_left_is_gone_after_the_next_compacting(folder
         FulltextIndex(folder / f"fulltext-v{SCHEMA}-half")
         used, _ = record.fulltext_version()
     with closing(EmbeddedIndex(folder)) as index:
-        index.put([story("late", "Zora")])
+        index.put([make_story("late", "Zora")])
     assert told(folder) == []
     EmbeddedMaintenance(folder).compact_files(silent)
     assert [one.name for one in folder.glob("fulltext-*")] not in ([used], [])
@@ -219,7 +219,7 @@ def test_a_process_that_uses_the_old_fulltext_index_goes_over_to_the_new_one(fol
         old, _ = record.fulltext_version()
         EmbeddedMaintenance(folder).rebuild_fulltext(silent)
         new, _ = record.fulltext_version()
-        index.put([story("late", "Zora")])
+        index.put([make_story("late", "Zora")])
         (folder / old).mkdir(exist_ok=True)
         late.start_over()  # as it does when the old one cannot be read any more
         late.refresh()
@@ -230,7 +230,7 @@ def test_a_process_that_uses_the_old_fulltext_index_goes_over_to_the_new_one(fol
 
 def test_compacting_gives_back_what_is_free(folder: Path) -> None:
     with closing(EmbeddedIndex(folder)) as index:
-        index.put([story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(40)])
+        index.put([make_story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(40)])
         index.refresh()
         index.delete([f"big{n}" for n in range(40)])
         index.refresh()
@@ -247,7 +247,7 @@ def test_compacting_gives_back_what_is_free(folder: Path) -> None:
 
 def test_a_database_that_takes_too_long_is_left_as_it_is(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with closing(EmbeddedIndex(folder)) as index:
-        index.put([story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(60)])
+        index.put([make_story(f"big{n}", "Zora", f"word{n} " * 5000) for n in range(60)])
         index.delete([f"big{n}" for n in range(40)])
     monkeypatch.setattr("aggregator.index.embedded.storage_maintenance.StorageMaintenance.vacuum.__defaults__", (-1.0,))
     _, _, is_done = EmbeddedMaintenance(folder).compact_files(silent)

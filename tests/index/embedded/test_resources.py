@@ -16,7 +16,7 @@ from aggregator.index.embedded.database import DecodedStoryCache
 from aggregator.index.embedded.fulltext import FulltextIndex, FulltextSnapshot, recency_key
 from aggregator.model import to_json
 from aggregator.query.nodes import Fuzzy, Prefix, Words
-from tests.index.stories import day, person, story
+from tests.support.stories import day, make_person, make_story
 
 
 def test_recency_keys_are_in_the_order_of_newest() -> None:
@@ -31,7 +31,7 @@ def test_recency_keys_are_in_the_order_of_newest() -> None:
 
 def test_many_words_that_begin_alike_are_all_found(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
-    index.put([story(f"s{n}", f"zor{n} kardashian{'abcdefgh'[n % 8]}") for n in range(300)])
+    index.put([make_story(f"s{n}", f"zor{n} kardashian{'abcdefgh'[n % 8]}") for n in range(300)])
     index.refresh()
     assert index.search(Search(Prefix("zor"))).total == 300
     assert index.search(Search(Fuzzy("kardashian", 1))).total == 300
@@ -40,7 +40,7 @@ def test_many_words_that_begin_alike_are_all_found(tmp_path: Path) -> None:
 
 def test_a_page_takes_one_query_whatever_its_size(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
-    index.load([story(f"s{n}", "Zora", at=n, cluster=f"s{n}") for n in range(60)])
+    index.load([make_story(f"s{n}", "Zora", at=n, cluster=f"s{n}") for n in range(60)])
     index.refresh()
     queries = []
     newest = FulltextSnapshot.newest
@@ -52,8 +52,8 @@ def test_a_page_takes_one_query_whatever_its_size(tmp_path: Path, monkeypatch: p
 
 def test_a_facet_of_thousands_of_values_is_exact(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
-    stories = [story(f"s{n}", people=tuple(person(f"p{n % 50}-{m}") for m in range(60))) for n in range(100)]
-    index.put([*stories, story("more", people=(person("p7-7"),))])
+    stories = [make_story(f"s{n}", people=tuple(make_person(f"p{n % 50}-{m}") for m in range(60))) for n in range(100)]
+    index.put([*stories, make_story("more", people=(make_person("p7-7"),))])
     index.refresh()
     (facet,) = index.search(Search(facets=("celebrity",))).facets
     assert facet.counts[0] == ("p7-7", 3)
@@ -66,7 +66,7 @@ def test_of_many_stories_that_score_the_same_the_newest_come_first(
     tmp_path: Path, is_best: Callable[[int], bool]
 ) -> None:
     index = EmbeddedIndex(tmp_path)
-    index.load([story(f"{n}", "zoraly" if is_best(n) else "", "zorable", at=n * 7 % 650) for n in range(650)])
+    index.load([make_story(f"{n}", "zoraly" if is_best(n) else "", "zorable", at=n * 7 % 650) for n in range(650)])
     index.refresh()
     newest = sorted(range(650), key=lambda n: (not is_best(n), -(n * 7 % 650)))
     first = index.search(Search(Prefix("zora"), limit=25))
@@ -85,7 +85,7 @@ def test_a_closed_index_keeps_no_fulltext_index_open(tmp_path: Path, monkeypatch
 
     monkeypatch.setattr(FulltextIndex, "__init__", noted)
     index = EmbeddedIndex(tmp_path)
-    index.put([story("a"), story("b")])
+    index.put([make_story("a"), make_story("b")])
     index.refresh()
     assert index.search(Search(limit=1)).next
     assert opened
@@ -103,7 +103,7 @@ def test_opening_the_module_is_quick_and_takes_nothing_else_along() -> None:
 def test_an_aggregation_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put(
-        [story(str(number), "Zora", published=day(1 + number % 5), site=f"s{number % 3}") for number in range(20)]
+        [make_story(str(number), "Zora", published=day(1 + number % 5), site=f"s{number % 3}") for number in range(20)]
     )
     index.refresh()
     periods = [day(1), day(3), day(9)]
@@ -116,13 +116,13 @@ def test_an_aggregation_of_many_stories_is_that_of_few(tmp_path: Path, monkeypat
 
 
 def test_stories_are_decoded_once_while_they_are_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
-    texts = [to_json(story(str(number), "Zora")).encode() for number in range(4)]
+    texts = [to_json(make_story(str(number), "Zora")).encode() for number in range(4)]
     stories = DecodedStoryCache(max_size=3)
     first = stories.decode([*texts[:2], texts[0]])
     assert [one.id for one in first] == ["0", "1", "0"]
     reading = Mock(side_effect=database.decode_objects)
     monkeypatch.setattr(database, "decode_objects", reading)
-    assert stories.decode(texts) == [*first[:2], story("2", "Zora"), story("3", "Zora")]
+    assert stories.decode(texts) == [*first[:2], make_story("2", "Zora"), make_story("3", "Zora")]
     stories.decode(texts[:1])
     assert [call.args[1] for call in reading.call_args_list] == [texts[2:], texts[:1]]
     with pytest.raises(IndexVersionError):

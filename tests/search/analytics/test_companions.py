@@ -15,22 +15,22 @@ from aggregator.search.analytics.companions import (
     split_into_periods,
 )
 from aggregator.text.days import Clock
-from tests.index.stories import day, person, story, wire
+from tests.support.stories import day, make_person, make_story, make_wire_story
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 12, tzinfo=UTC))
-ZORA, MILO, IDA = (person(slug) for slug in ("zora-quill", "milo-vance", "ida-umber"))
+ZORA, MILO, IDA = (make_person(slug) for slug in ("zora-quill", "milo-vance", "ida-umber"))
 
 
 def _company(folder: Path, between: Between = EVER, limit: int = 20) -> CompanionReport:
     index = open_index(f"embedded:{folder}")
     index.put(
         [
-            wire("a", "copied", at=0, people=(ZORA, MILO)),
-            story("b", at=2, people=(ZORA, MILO, IDA)),
-            story("c", at=3, people=(ZORA,)),
-            story("d", at=-40, people=(ZORA, IDA)),
-            story("e", at=4, people=(MILO, IDA)),
-            wire("copy", "copied", at=1, people=(ZORA, IDA)),
+            make_wire_story("a", "copied", at=0, people=(ZORA, MILO)),
+            make_story("b", at=2, people=(ZORA, MILO, IDA)),
+            make_story("c", at=3, people=(ZORA,)),
+            make_story("d", at=-40, people=(ZORA, IDA)),
+            make_story("e", at=4, people=(MILO, IDA)),
+            make_wire_story("copy", "copied", at=1, people=(ZORA, IDA)),
         ]
     )
     index.refresh()

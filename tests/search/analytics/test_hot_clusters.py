@@ -9,10 +9,10 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.query.nodes import Everything, Exact
 from aggregator.search.analytics.hot_clusters import find_hottest, load_cluster, regroup
-from tests.index.stories import day, person, report
-from tests.index.test_contract_clusters import BAKERY, GUESTS, WEDDING
+from tests.support.event_texts import BAKERY, GUESTS, WEDDING
+from tests.support.stories import day, make_clusterable_story, make_person
 
-ZORA = person("zora-quill")
+ZORA = make_person("zora-quill")
 
 
 @pytest.fixture
@@ -20,10 +20,10 @@ def index(tmp_path: Path) -> Iterator[Index]:
     index = open_index(f"embedded:{tmp_path}")
     index.put(
         [
-            report("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle", people=(ZORA,)),
-            report("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab", people=(ZORA,)),
-            report("copy", "Wedding in Ober", GUESTS, at=0.2, site="echo", people=(ZORA,)),
-            report("c", "Ida Umber opens a bakery", BAKERY, at=0.3, site="tattle"),
+            make_clusterable_story("a", "Zora Quill marries Milo Vance", WEDDING, at=0, site="tattle", people=(ZORA,)),
+            make_clusterable_story("b", "Milo Vance and Zora Quill wed", GUESTS, at=0.1, site="gab", people=(ZORA,)),
+            make_clusterable_story("copy", "Wedding in Ober", GUESTS, at=0.2, site="echo", people=(ZORA,)),
+            make_clusterable_story("c", "Ida Umber opens a bakery", BAKERY, at=0.3, site="tattle"),
         ]
     )
     index.refresh()
@@ -65,5 +65,5 @@ def test_a_duplicate_is_not_put_into_another_cluster_than_its_first(index: Index
 
 
 def test_a_story_without_a_profile_stays_where_it_is(index: Index) -> None:
-    index.put([replace(report("old", "Zora Quill", WEDDING, at=0.4), profile=None, keys=())])
+    index.put([replace(make_clusterable_story("old", "Zora Quill", WEDDING, at=0.4), profile=None, keys=())])
     assert regroup(index, Everything()) == (3, 0)

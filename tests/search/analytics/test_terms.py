@@ -6,7 +6,7 @@ import pytest
 from aggregator.index import Index, open_index
 from aggregator.query.nodes import Exact
 from aggregator.search.analytics.terms import count_background, find_typical_terms
-from tests.index.stories import mention, person, story
+from tests.support.stories import make_mention, make_person, make_story
 
 ZORA = Exact("celebrity", "zora-quill")
 
@@ -16,13 +16,16 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     """Eight stories of Zora Quill, all of bakeries; forty of somebody else, of boats; each says "yesterday"."""
     index = open_index(f"embedded:{tmp_path_factory.mktemp('terms')}")
     body = "Zora Quill and her sister Zozo opened the bakeries yesterday. Only she wore a hat."
-    zora = (person("zora-quill"),)
-    found = (mention("zora-quill", "Zozo", body),)
-    index.put([story(f"z{n}", "Bakery news", body, at=n, people=zora, mentions=found) for n in range(8)])
+    zora = (make_person("zora-quill"),)
+    found = (make_mention("zora-quill", "Zozo", body),)
+    index.put([make_story(f"z{n}", "Bakery news", body, at=n, people=zora, mentions=found) for n in range(8)])
     index.put(
-        [story(f"m{n}", "Boats", "A boat sank yesterday.", at=n, people=(person("milo-vance"),)) for n in range(40)]
+        [
+            make_story(f"m{n}", "Boats", "A boat sank yesterday.", at=n, people=(make_person("milo-vance"),))
+            for n in range(40)
+        ]
     )
-    index.put([story("once", "Zora Quill and a zeppelin", at=9, people=zora)])
+    index.put([make_story("once", "Zora Quill and a zeppelin", at=9, people=zora)])
     index.refresh()
     yield index
     index.close()

@@ -10,7 +10,7 @@ from aggregator.index import Index, open_index
 from aggregator.query.nodes import Between, Everything
 from aggregator.search.analytics.timeline import MAX_PERIODS, count_over_time
 from aggregator.text.days import Clock
-from tests.index.stories import story
+from tests.support.stories import make_story
 
 LONDON = ZoneInfo("Europe/London")
 CLOCKS_WENT_BACK = datetime(2026, 10, 25, tzinfo=UTC)  # a Sunday; at 01:00 UTC in London
@@ -21,8 +21,8 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     """A story an hour from two days before the clocks went back to three days after it, and one without a date."""
     index = open_index(f"embedded:{tmp_path_factory.mktemp('timeline')}")
     hours = (CLOCKS_WENT_BACK + timedelta(hours=hour) for hour in range(-48, 72))
-    index.put([story(f"{number}", published=when) for number, when in enumerate(hours)])
-    index.put([story("undated", at=None)])
+    index.put([make_story(f"{number}", published=when) for number, when in enumerate(hours)])
+    index.put([make_story("undated", at=None)])
     index.refresh()
     yield index
     index.close()

@@ -10,8 +10,8 @@ from aggregator.index import Index, open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Exact
 from aggregator.search.analytics.trending import MIN_PROBABILITY, _rate, find_trending
-from tests.index.conftest import emptied
-from tests.index.stories import day, person, story
+from tests.support.backends import temporary_server_index
+from tests.support.stories import day, make_person, make_story
 
 NOW = day(29)
 Counts = Mapping[str, tuple[int, int]]  # id → (stories of the last day, of the 28 days before it)
@@ -20,12 +20,14 @@ Holding = Callable[[Counts], AbstractContextManager[Index]]
 
 def corpus(counts: Counts) -> list[Story]:
     recent = [
-        story(f"{slug}-now-{n}", at=28.2 + n / 1000, people=(person(slug),))
+        make_story(f"{slug}-now-{n}", at=28.2 + n / 1000, people=(make_person(slug),))
         for slug in counts
         for n in range(counts[slug][0])
     ]
     past = [
-        story(f"{slug}-{n}", at=0.5 + n % 27, people=(person(slug),)) for slug in counts for n in range(counts[slug][1])
+        make_story(f"{slug}-{n}", at=0.5 + n % 27, people=(make_person(slug),))
+        for slug in counts
+        for n in range(counts[slug][1])
     ]
     return recent + past
 
@@ -102,7 +104,7 @@ def test_only_stories_that_match_are_looked_at(holding: Holding) -> None:
 @pytest.mark.elasticsearch
 def test_both_backends_find_the_same(holding: Holding, elasticsearch: str) -> None:
     counts = {f"p{n}": (n % 9 + 1, n * 7 % 40) for n in range(20)}
-    with emptied(elasticsearch, f"trending-{uuid4().hex[:8]}") as address, holding(counts) as here:
+    with temporary_server_index(elasticsearch, f"trending-{uuid4().hex[:8]}") as address, holding(counts) as here:
         there = open_index(address)
         there.put(corpus(counts))
         there.refresh()
