@@ -1,4 +1,4 @@
-"""How the server is fetched and started; without fetching a gigabyte."""
+"""Downloading and starting the search servers, tested with a fake Maven."""
 
 import os
 import subprocess
@@ -7,163 +7,172 @@ from pathlib import Path
 
 import pytest
 
-from tests import conftest
 from tests.elasticsearch_server import __main__ as command
 from tests.elasticsearch_server import distribution
-from tests.elasticsearch_server.distribution import ELASTICSEARCH, OPENSEARCH, Missing, cache, fetch, java_home
-from tests.elasticsearch_server.node import runs
+from tests.elasticsearch_server.distribution import (
+    ELASTICSEARCH,
+    OPENSEARCH,
+    Missing,
+    fetch,
+    find_java_home,
+    get_cache_dir,
+)
+from tests.elasticsearch_server.node import is_running
+from tests.support.skipping import skip_unless_ci
 
 VERSION = ELASTICSEARCH.version
-_MVN = """#!{python}
+FAKE_MAVEN = """#!{python}
 import pathlib, sys, zipfile
-given = dict(one[2:].split("=", 1) for one in sys.argv if one.startswith("-D"))
-group, name, version, kind = given["artifact"].split(":")
+properties = dict(arg[2:].split("=", 1) for arg in sys.argv if arg.startswith("-D"))
+group, name, version, kind = properties["artifact"].split(":")
 with open({calls!r}, "a") as calls:
     calls.write(name + "\\n")
 if name == {broken!r}:
     sys.exit("no such artifact")
-into = pathlib.Path(given["maven.repo.local"], *group.split("."), name, version)
+into = pathlib.Path(properties["maven.repo.local"], *group.split("."), name, version)
 into.mkdir(parents=True)
 with zipfile.ZipFile(into / f"{{name}}-{{version}}.zip", "w") as files:
     for file in {files!r}[name]:
         files.writestr(file, "content")
 """
-_MODULES = [f"sonarqube-26.9.0.129388/elasticsearch/modules/{one}/{one}.jar" for one in ELASTICSEARCH.modules]
-_FILES = {"elasticsearch": [f"elasticsearch-{VERSION}/bin/elasticsearch"], "sonar-application": _MODULES}
+MODULE_FILES = [f"sonarqube-26.9.0.129388/elasticsearch/modules/{name}/{name}.jar" for name in ELASTICSEARCH.modules]
+ARTIFACT_FILES = {"elasticsearch": [f"elasticsearch-{VERSION}/bin/elasticsearch"], "sonar-application": MODULE_FILES}
 
 
 @pytest.fixture
-def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The cache, empty."""
+def cache_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """An empty cache folder."""
     monkeypatch.setenv("AGGREGATOR_CACHE", str(tmp_path / "cache"))
     return tmp_path / "cache"
 
 
-def maven(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, broken: str = "", files: object = _FILES) -> Path:
-    """Put a program in the place of Maven; the file in which it notes what it was asked for."""
+def install_fake_maven(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, broken: str = "", files: object = ARTIFACT_FILES
+) -> Path:
+    """Put a fake `mvn` on the PATH, and return the file in which it logs the requested artifacts."""
     calls, program = tmp_path / "calls", tmp_path / "bin" / "mvn"
     program.parent.mkdir()
-    program.write_text(_MVN.format(python=sys.executable, calls=str(calls), broken=broken, files=files))
+    program.write_text(FAKE_MAVEN.format(python=sys.executable, calls=str(calls), broken=broken, files=files))
     program.chmod(0o755)
     monkeypatch.setenv("PATH", f"{program.parent}{os.pathsep}{os.environ['PATH']}")
     return calls
 
 
-def jdk(home: Path, version: str) -> Path:
-    """A folder that looks like a JDK."""
+def make_fake_jdk(home: Path, version: str) -> Path:
+    """Create a folder that looks like a JDK."""
     (home / "bin").mkdir(parents=True)
     (home / "bin" / "java").touch()
     (home / "release").write_text(f'IMPLEMENTOR="X"\nJAVA_VERSION="{version}"\n')
     return home
 
 
-def test_the_server_is_put_together_once_and_nothing_else_is_left(
-    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_the_server_is_assembled_once_and_no_temporary_files_remain(
+    cache_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    calls = maven(tmp_path, monkeypatch)
+    calls = install_fake_maven(tmp_path, monkeypatch)
     home = fetch()
-    assert fetch() == home == folder / f"elasticsearch-{VERSION}"
+    assert fetch() == home
+    assert home == cache_dir / f"elasticsearch-{VERSION}"
     assert calls.read_text().split() == ["elasticsearch", "sonar-application"]
     assert os.access(home / "bin" / "elasticsearch", os.X_OK)
     assert (home / "modules" / "lang-painless" / "lang-painless.jar").exists()
-    assert [one.name for one in folder.iterdir()] == [home.name]
+    assert [path.name for path in cache_dir.iterdir()] == [home.name]
 
 
 def test_opensearch_keeps_only_the_modules_that_the_index_needs(
-    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    cache_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     files = ["bin/opensearch", *(f"modules/{module}/a.jar" for module in ("geo", *OPENSEARCH.modules))]
     opensearch = [f"opensearch-{OPENSEARCH.version}/{file}" for file in files]
-    maven(tmp_path, monkeypatch, files={**_FILES, "opensearch": opensearch})
+    install_fake_maven(tmp_path, monkeypatch, files={**ARTIFACT_FILES, "opensearch": opensearch})
     assert command.main(["fetch-all"]) == 0
-    assert {module.name for module in folder.glob("opensearch-*/modules/*")} == set(OPENSEARCH.modules)
-    assert len(list(folder.iterdir())) == 2
+    assert {module.name for module in cache_dir.glob("opensearch-*/modules/*")} == set(OPENSEARCH.modules)
+    assert len(list(cache_dir.iterdir())) == 2
 
 
-def test_two_fetches_at_once_leave_one_whole_server(
-    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_two_concurrent_fetches_leave_one_complete_server(
+    cache_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    maven(tmp_path, monkeypatch)
-    code = [sys.executable, "-m", "tests.elasticsearch_server", "fetch"]
-    both = [subprocess.Popen(code, stdout=subprocess.PIPE) for _ in range(2)]
-    assert {one.communicate(timeout=60)[0].decode().strip() for one in both} == {
-        str(folder / f"elasticsearch-{VERSION}")
+    install_fake_maven(tmp_path, monkeypatch)
+    fetch_command = [sys.executable, "-m", "tests.elasticsearch_server", "fetch"]
+    processes = [subprocess.Popen(fetch_command, stdout=subprocess.PIPE) for _ in range(2)]
+    assert {process.communicate(timeout=60)[0].decode().strip() for process in processes} == {
+        str(cache_dir / f"elasticsearch-{VERSION}")
     }
-    assert len(list(folder.iterdir())) == 1
+    assert len(list(cache_dir.iterdir())) == 1
 
 
-def test_an_artifact_that_is_not_to_be_had_is_named(
-    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+def test_a_failed_download_names_the_artifact(
+    cache_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    maven(tmp_path, monkeypatch, broken="sonar-application")
+    install_fake_maven(tmp_path, monkeypatch, broken="sonar-application")
     assert command.main(["fetch"]) == 1
     assert "could not fetch sonar-application" in capsys.readouterr().err
-    assert list(folder.iterdir()) == []
+    assert list(cache_dir.iterdir()) == []
 
 
-def test_artifacts_that_do_not_fit_together_are_refused(
-    folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    maven(tmp_path, monkeypatch, files={**_FILES, "sonar-application": ["other/file"]})
+def test_mismatched_artifacts_are_rejected(cache_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    install_fake_maven(tmp_path, monkeypatch, files={**ARTIFACT_FILES, "sonar-application": ["other/file"]})
     with pytest.raises(Missing, match="do not fit together"):
         fetch()
 
 
-def test_without_maven_it_says_what_to_install(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_error_for_a_missing_maven_says_what_to_install(cache_dir: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PATH", "/nonexistent")
     with pytest.raises(Missing, match="maven"):
         fetch()
 
 
-def test_a_jdk_that_is_too_old_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv("ES_JAVA_HOME", str(jdk(tmp_path / "old", "17.0.15")))
+def test_a_jdk_that_is_too_old_is_rejected(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("ES_JAVA_HOME", str(make_fake_jdk(tmp_path / "old", "17.0.15")))
     with pytest.raises(Missing, match="21 or newer"):
-        java_home()
-    monkeypatch.setenv("ES_JAVA_HOME", str(jdk(tmp_path / "new", "21.0.1")))
-    assert java_home() == tmp_path / "new"
+        find_java_home()
+    monkeypatch.setenv("ES_JAVA_HOME", str(make_fake_jdk(tmp_path / "new", "21.0.1")))
+    assert find_java_home() == tmp_path / "new"
 
 
-def test_java_home_is_taken_if_it_is_new_enough(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_java_home_is_used_if_it_is_new_enough(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("ES_JAVA_HOME", raising=False)
-    monkeypatch.setenv("JAVA_HOME", str(jdk(tmp_path / "new", "99")))
-    assert java_home() == tmp_path / "new"
+    monkeypatch.setenv("JAVA_HOME", str(make_fake_jdk(tmp_path / "new", "99")))
+    assert find_java_home() == tmp_path / "new"
     monkeypatch.setattr(distribution, "OLDEST_JAVA", 100)
     with pytest.raises(Missing, match="install one"):
-        java_home()
+        find_java_home()
 
 
 def test_the_cache_is_outside_of_every_checkout(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("AGGREGATOR_CACHE", raising=False)
-    assert Path(__file__).parent.parent not in cache().parents
+    assert Path(__file__).parent.parent not in get_cache_dir().parents
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
-    assert cache() == Path.home() / ".cache" / "celebrity-aggregator"
+    assert get_cache_dir() == Path.home() / ".cache" / "celebrity-aggregator"
 
 
-def test_a_server_of_the_environment_is_used_instead(
-    folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+def test_no_server_is_started_if_the_environment_names_one(
+    cache_dir: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("ELASTICSEARCH_URL", "http://127.0.0.1:1")
     assert command.main(["start"]) == 0
     assert "http://127.0.0.1:1" in capsys.readouterr().out
-    assert not folder.exists()
+    assert not cache_dir.exists()
 
 
-@pytest.mark.parametrize("kept", ["", "{", '{"url": "http://127.0.0.1:1", "pid": 999999999, "folder": "/nonexistent"}'])
-def test_a_server_that_no_longer_runs_is_not_taken_for_one(
-    folder: Path, kept: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    folder.mkdir()
-    (folder / "running.json").write_text(kept)
+@pytest.mark.parametrize(
+    "state", ["", "{", '{"url": "http://127.0.0.1:1", "pid": 999999999, "folder": "/nonexistent"}']
+)
+def test_a_stale_state_file_is_ignored(cache_dir: Path, state: str, capsys: pytest.CaptureFixture[str]) -> None:
+    cache_dir.mkdir()
+    (cache_dir / "running.json").write_text(state)
     assert command.developers_node() is None
-    assert [command.main(["status"]), command.main(["stop"])] == [0, 0]
-    assert capsys.readouterr().out == "no server runs\n" * 2
+    assert command.main(["status"]) == 0
+    assert command.main(["stop"]) == 0
+    assert capsys.readouterr().out == "no server is running\n" * 2
 
 
-def test_a_process_that_has_ended_does_not_run() -> None:
+def test_an_exited_process_is_not_running() -> None:
     process = subprocess.Popen(["true"])
     process.wait()
-    assert not runs(process.pid)
-    assert runs(os.getpid())
+    assert not is_running(process.pid)
+    assert is_running(os.getpid())
 
 
 @pytest.mark.parametrize(("ci", "outcome"), [("true", "Failed"), ("", "Skipped")])
@@ -172,6 +181,6 @@ def test_without_a_server_tests_fail_in_ci_and_are_skipped_elsewhere(
 ) -> None:
     monkeypatch.setenv("CI", ci)
     kinds = (pytest.fail.Exception, pytest.skip.Exception)
-    with pytest.raises(kinds, match="no mvn") as caught:
-        conftest.refuse_without_server("there is no mvn")
-    assert caught.type.__name__ == outcome
+    with pytest.raises(kinds, match="no mvn") as error:
+        skip_unless_ci("there is no mvn")
+    assert error.type.__name__ == outcome

@@ -36,7 +36,7 @@ def create_reader(folder: Path) -> ForeignReader:
     return ForeignReader(lambda url: "quay" if "quay" in url else "", 1000, folder)
 
 
-def read(reader: ForeignReader, data: bytes) -> Iterator[Page]:
+def read_pages(reader: ForeignReader, data: bytes) -> Iterator[Page]:
     return reader.read(BufferedReader(BytesIO(data)))
 
 
@@ -46,7 +46,7 @@ def read(reader: ForeignReader, data: bytes) -> Iterator[Page]:
     ids=["by record", "plain", "as a whole", "wacz"],
 )
 def test_every_packaging_and_encoding_gives_the_whole_page(tmp_path: Path, data: bytes) -> None:
-    pages = [decode_body(page, 1000) for page in read(create_reader(tmp_path), data)]
+    pages = [decode_body(page, 1000) for page in read_pages(create_reader(tmp_path), data)]
     expected = URL, BODY, "quay", datetime(2026, 11, 2, 10, tzinfo=UTC), True
     assert [(page.url, page.body, page.site, page.fetched, page.is_history) for page in pages] == [expected] * 4
 
@@ -61,12 +61,12 @@ def test_other_responses_are_counted_by_reason(tmp_path: Path) -> None:
         make_warc_record("response", URL, make_http_response(b"GIF89a", "Content-Type: image/gif")),
         make_warc_record("response", URL, make_http_response(BODY), date="never"),
     )
-    assert list(read(reader, data)) == []
+    assert list(read_pages(reader, data)) == []
     assert reader.counts.skipped == {"other site": 1, "too large": 1, "truncated": 1, "not a page": 3}
 
 
 @pytest.mark.parametrize(
-    ("data", "pages", "reason"),
+    ("data", "page_count", "reason"),
     [
         (make_warc_gz(*RECORDS[:4])[:-30], 1, "end is missing"),
         (b"".join(RECORDS[:4])[:-30], 1, "cut off"),
@@ -79,18 +79,20 @@ def test_other_responses_are_counted_by_reason(tmp_path: Path) -> None:
     ],
     ids=range(8),
 )
-def test_damage_is_reported_after_the_pages_before_it(tmp_path: Path, data: bytes, pages: int, reason: str) -> None:
-    found: list[Page] = []
+def test_damage_is_reported_after_the_pages_before_it(
+    tmp_path: Path, data: bytes, page_count: int, reason: str
+) -> None:
+    pages: list[Page] = []
     with pytest.raises(DamagedArchive, match=reason):
-        found.extend(read(create_reader(tmp_path), data))
-    assert [page.body for page in found] == [BODY] * pages
+        pages.extend(read_pages(create_reader(tmp_path), data))
+    assert [page.body for page in pages] == [BODY] * page_count
 
 
 def test_random_damage_raises_no_other_error(tmp_path: Path) -> None:
-    dice = random.Random(1)
+    rng = random.Random(1)
     for _ in range(400):
-        data = bytearray(dice.choice((b"".join(RECORDS), make_warc_gz(*RECORDS), make_wacz(b"".join(RECORDS)))))
-        start = dice.randrange(len(data))
-        data[start : start + dice.randrange(20)] = dice.randbytes(dice.randrange(20))
+        data = bytearray(rng.choice((b"".join(RECORDS), make_warc_gz(*RECORDS), make_wacz(b"".join(RECORDS)))))
+        start = rng.randrange(len(data))
+        data[start : start + rng.randrange(20)] = rng.randbytes(rng.randrange(20))
         with suppress(DamagedArchive):
-            assert len(list(read(create_reader(tmp_path), bytes(data)))) <= 4
+            assert len(list(read_pages(create_reader(tmp_path), bytes(data)))) <= 4

@@ -1,9 +1,9 @@
-"""Real search servers for the tests and for a developer: fetched, cached, started on loopback, stopped.
+"""Downloads, starts and stops real search servers on loopback, for the tests and for developers.
 
     python -m tests.elasticsearch_server start|stop|status|fetch [elasticsearch|elasticsearch8|opensearch]
     python -m tests.elasticsearch_server fetch-all
 
-Where ELASTICSEARCH_URL or OPENSEARCH_URL is set, that server is used and none is started.
+If ELASTICSEARCH_URL or OPENSEARCH_URL is set, that server is used and none is started.
 """
 
 from tests.elasticsearch_server.distribution import Missing

@@ -1,4 +1,4 @@
-"""start, stop, status or fetch, from the command line."""
+"""The commands that start, stop, inspect and download a search server."""
 
 import argparse
 import fcntl
@@ -14,67 +14,69 @@ from tests.elasticsearch_server.distribution import (
     OPENSEARCH,
     Distribution,
     Missing,
-    cache,
     fetch,
+    get_cache_dir,
 )
-from tests.elasticsearch_server.node import Node, NotStarted, answers, runs, start
+from tests.elasticsearch_server.node import Node, NotStarted, is_healthy, is_running, start
 
 
-def developers_node(distribution: Distribution = ELASTICSEARCH) -> Node | None:
-    """The server that `start` left running on this machine; None if there is none."""
+def find_developer_node(distribution: Distribution = ELASTICSEARCH) -> Node | None:
+    """Return the server that the `start` command left running, or None."""
     try:
-        kept = json.loads(_state(distribution).read_text())
-        node = Node(str(kept["url"]), int(kept["pid"]), Path(kept["folder"]))
+        state = json.loads(_state_file(distribution).read_text())
+        node = Node(str(state["url"]), int(state["pid"]), Path(state["folder"]))
     except (OSError, ValueError, KeyError):
         return None
-    return node if runs(node.pid) and answers(node.url) else None
+    return node if is_running(node.pid) and is_healthy(node.url) else None
 
 
 def main(arguments: list[str] | None = None) -> int:
-    """Do what the command line says; the exit status."""
+    """Run the command and return its exit status."""
     parser = argparse.ArgumentParser(prog="python -m tests.elasticsearch_server", description=__doc__)
-    parser.add_argument("what", choices=list(_COMMANDS))
+    parser.add_argument("command", choices=list(_COMMANDS))
     parser.add_argument("server", nargs="?", choices=list(DISTRIBUTIONS), default="elasticsearch")
-    given = parser.parse_args(arguments)
+    options = parser.parse_args(arguments)
     try:
-        sys.stdout.write(f"{_COMMANDS[given.what](DISTRIBUTIONS[given.server])}\n")
+        sys.stdout.write(f"{_COMMANDS[options.command](DISTRIBUTIONS[options.server])}\n")
     except (Missing, NotStarted, OSError) as error:
         sys.stderr.write(f"{error}\n")
         return 1
     return 0
 
 
-def _state(distribution: Distribution) -> Path:
+def _state_file(distribution: Distribution) -> Path:
     suffix = "" if distribution == ELASTICSEARCH else f"-{distribution.name}-{distribution.version}"
-    return cache() / f"running{suffix}.json"
+    return get_cache_dir() / f"running{suffix}.json"
 
 
 def _start(distribution: Distribution) -> str:
-    if distribution.given_url:
-        return f"{distribution.name.upper()}_URL is set, so nothing is started: {distribution.given_url}"
-    cache().mkdir(parents=True, exist_ok=True)
-    with (cache() / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # two starts at once give one server
-        node = developers_node(distribution)
+    if distribution.url_from_environment:
+        return f"{distribution.name.upper()}_URL is set, so nothing is started: {distribution.url_from_environment}"
+    get_cache_dir().mkdir(parents=True, exist_ok=True)
+    with (get_cache_dir() / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # concurrent commands must start only one server
+        node = find_developer_node(distribution)
         if node is None:
-            node = start(cache() / f"node-{distribution.version}", distribution, lasting=True)
-            _state(distribution).write_text(json.dumps({"url": node.url, "pid": node.pid, "folder": str(node.folder)}))
+            node = start(get_cache_dir() / f"node-{distribution.version}", distribution, lasting=True)
+            _state_file(distribution).write_text(
+                json.dumps({"url": node.url, "pid": node.pid, "folder": str(node.folder)})
+            )
     return f"{node.url} (INDEX={node.url}/stories)"
 
 
 def _stop(distribution: Distribution) -> str:
-    node = developers_node(distribution)
+    node = find_developer_node(distribution)
     if node is None:
-        return "no server runs"
+        return "no server is running"
     node.stop()
-    _state(distribution).unlink(missing_ok=True)
+    _state_file(distribution).unlink(missing_ok=True)
     shutil.rmtree(node.folder / "tmp", ignore_errors=True)
     return f"stopped {node.url}"
 
 
 def _status(distribution: Distribution) -> str:
-    node = developers_node(distribution)
-    return f"{node.url} runs as process {node.pid}, its data in {node.folder}" if node else "no server runs"
+    node = find_developer_node(distribution)
+    return f"{node.url} runs as process {node.pid}, its data in {node.folder}" if node else "no server is running"
 
 
 def _fetch(distribution: Distribution) -> str:
@@ -82,9 +84,9 @@ def _fetch(distribution: Distribution) -> str:
 
 
 def _fetch_all(_: Distribution) -> str:
-    """The servers that `make test` needs."""
-    cache().mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix="fetching-", dir=cache()) as repository:
+    """Download the servers that `make test` needs."""
+    get_cache_dir().mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(prefix="fetching-", dir=get_cache_dir()) as repository:
         return "\n".join(str(fetch(server, Path(repository))) for server in (ELASTICSEARCH, OPENSEARCH))
 
 

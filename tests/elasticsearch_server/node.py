@@ -1,4 +1,4 @@
-"""One running server: started as an ordinary user on free loopback ports, watched until it answers, stopped."""
+"""Starts a server as an ordinary user on free loopback ports, waits until it is ready, and stops it."""
 
 import json
 import os
@@ -17,19 +17,26 @@ from pathlib import Path
 
 import psutil
 
-from tests.elasticsearch_server.distribution import ELASTICSEARCH, OPENSEARCH, Distribution, Missing, fetch, java_home
+from tests.elasticsearch_server.distribution import (
+    ELASTICSEARCH,
+    OPENSEARCH,
+    Distribution,
+    Missing,
+    fetch,
+    find_java_home,
+)
 
-START_LIMIT_S = 280  # it took 14 s on two idle cores, and 65 on slow and busy ones
-STOP_LIMIT_S = 30
+START_TIMEOUT_S = 280  # it took 14 s on two idle cores, and 65 on slow and busy ones
+STOP_TIMEOUT_S = 30
 _USER = "elasticsearch"  # for root: the server refuses to run as root
 _SETTINGS = {
     "cluster.name": "celebrity-aggregator",
     "discovery.type": "single-node",
     "network.host": "127.0.0.1",
-    "action.auto_create_index": "false",  # a write to a wrong name must fail, not make an index
-    "cluster.routing.allocation.disk.threshold_enabled": "false",  # a developer's full disk is no reason to refuse
+    "action.auto_create_index": "false",  # a write to a wrong name must fail, not create an index
+    "cluster.routing.allocation.disk.threshold_enabled": "false",  # accept writes even if the developer's disk is nearly full
 }
-_OPEN = {"xpack.security.enabled": "false"}
+_NO_SECURITY = {"xpack.security.enabled": "false"}
 # Its own options write logs into its home, which is read-only here, and load an agent that sandboxes plugins. This
 # server has none, and the agent inspects the stack at every file access. The server still needs the agent's classes.
 _OPENSEARCH_JVM_OPTIONS = f"""-Djava.io.tmpdir=${{OPENSEARCH_TMPDIR}}
@@ -38,9 +45,9 @@ _OPENSEARCH_JVM_OPTIONS = f"""-Djava.io.tmpdir=${{OPENSEARCH_TMPDIR}}
 -XX:+UnlockDiagnosticVMOptions
 -XX:-BytecodeVerificationRemote
 """
-_SHORT_LIVED = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"  # 21 CPU s until it answers, not 37
-# Ends the server when this process ends in whatever way, because then its standard input ends.
-_LEASH = ("sh", "-c", '"$0" "$@" & read -r _; kill $!; wait $!')
+_FAST_START_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"  # starts in 21 s of CPU instead of 37
+# Stops the server when its standard input is closed, which happens however this process ends.
+_STOP_WITH_PARENT = ("sh", "-c", '"$0" "$@" & read -r _; kill $!; wait $!')
 
 
 class NotStarted(Exception):
@@ -48,10 +55,12 @@ class NotStarted(Exception):
 
 
 @dataclass(frozen=True, slots=True)
-class Secured:
-    """A server with TLS and users. settings: how it is so; files: texts by name, for its configuration folder.
+class SecuritySettings:
+    """The configuration of a server with TLS and users.
 
-    ca: path of the authority's certificate. authorization: a header of somebody who may do everything.
+    files: the contents of extra files for its configuration folder, by name.
+    ca: the path of the authority's certificate.
+    authorization: the Authorization header of a superuser.
     """
 
     settings: Mapping[str, str]
@@ -62,37 +71,37 @@ class Secured:
 
 @dataclass(frozen=True, slots=True)
 class Node:
-    """A server that answers. folder: its settings, data and logs. pid: of the server, not of its launcher."""
+    """A running server. folder: holds its settings, data and logs. pid: of the server, not of its launcher."""
 
     url: str
     pid: int
     folder: Path
-    leash: subprocess.Popen[bytes] | None = field(default=None, repr=False)
+    launcher: subprocess.Popen[bytes] | None = field(default=None, repr=False)
 
     def stop(self) -> None:
         """End the process, and wait until it has ended."""
-        self._end(signal.SIGTERM)
+        self._terminate(signal.SIGTERM)
 
     def kill(self) -> None:
         """End the process as a power failure would."""
-        self._end(signal.SIGKILL)
+        self._terminate(signal.SIGKILL)
 
     def pause(self) -> None:
-        """Let the process hang, its connections open."""
+        """Suspend the process. Its connections stay open."""
         os.kill(self.pid, signal.SIGSTOP)
 
     def resume(self) -> None:
-        """Let the paused process go on."""
+        """Resume the suspended process."""
         os.kill(self.pid, signal.SIGCONT)
 
-    def _end(self, sign: signal.Signals) -> None:
+    def _terminate(self, signal_number: signal.Signals) -> None:
         with suppress(psutil.NoSuchProcess):
             process = psutil.Process(self.pid)
-            process.send_signal(sign)
-            if not _until(lambda: not runs(self.pid), STOP_LIMIT_S):
+            process.send_signal(signal_number)
+            if not _wait_until(lambda: not is_running(self.pid), STOP_TIMEOUT_S):
                 process.kill()
-        if self.leash is not None:
-            self.leash.communicate(timeout=STOP_LIMIT_S)
+        if self.launcher is not None:
+            self.launcher.communicate(timeout=STOP_TIMEOUT_S)
 
 
 def start(
@@ -100,23 +109,26 @@ def start(
     distribution: Distribution = ELASTICSEARCH,
     *,
     heap_mb: int = 1024,
-    secured: Secured | None = None,
+    security: SecuritySettings | None = None,
     port: int = 0,
     leashed: bool = False,
     lasting: bool = False,
     settings: Mapping[str, str] | None = None,
-    limit_s: float = START_LIMIT_S,
+    limit_s: float = START_TIMEOUT_S,
 ) -> Node:
-    """A server with its data in *folder*. port: 0 takes a free one. leashed: it ends with this process at the latest.
+    """Start a server with its data in *folder*, and wait until it is ready.
 
-    lasting: it is as quick as in a newsroom once it is warm; else it starts quicker, and stays slower.
-    settings: added to those of a single node, or replacing them. limit_s: until it must answer.
+    port: 0 for any free port.
+    leashed: stop the server when this process ends.
+    lasting: use the production JVM options, which start more slowly but run faster.
+    settings: added to the settings of a single node, or replacing them.
+    limit_s: how long to wait for the server.
     Raises Missing, NotStarted.
     """
-    home, java = fetch(distribution), java_home()
+    home, java = fetch(distribution), find_java_home()
     user = _ordinary_user()
     port = port or _free_port()
-    _configure(distribution, home, folder, secured, {"http.port": str(port), **(settings or {})})
+    _configure(distribution, home, folder, security, {"http.port": str(port), **(settings or {})})
     for path in (folder, *folder.rglob("*")):
         if user:
             shutil.chown(path, user, user)
@@ -125,7 +137,7 @@ def start(
         "PATH": os.environ.get("PATH", os.defpath),
         "HOME": str(folder),
         f"{prefix}_JAVA_HOME": str(java),
-        f"{prefix}_JAVA_OPTS": f"-Xms{heap_mb}m -Xmx{heap_mb}m {'' if lasting else _SHORT_LIVED}",
+        f"{prefix}_JAVA_OPTS": f"-Xms{heap_mb}m -Xmx{heap_mb}m {'' if lasting else _FAST_START_OPTIONS}",
         f"{prefix}_PATH_CONF": str(folder / "config"),
         f"{prefix}_TMPDIR": str(folder / "tmp"),
     }
@@ -133,7 +145,7 @@ def start(
     (folder / "pid").unlink(missing_ok=True)
     with (folder / "logs" / "launcher.log").open("wb") as log:
         launcher = subprocess.Popen(
-            [*_LEASH, *command] if leashed else [*command, "-d"],
+            [*_STOP_WITH_PARENT, *command] if leashed else [*command, "-d"],
             stdin=subprocess.PIPE if leashed else subprocess.DEVNULL,
             stdout=log,
             stderr=log,
@@ -142,27 +154,27 @@ def start(
             user=user,
             group=user,
             extra_groups=[] if user else None,
-            start_new_session=True,  # Ctrl-C in a test run is not for the server
+            start_new_session=True,  # Ctrl-C in a test run must not reach the server
         )
-    url = f"{'https' if secured else 'http'}://127.0.0.1:{port}"
-    return _wait(Node(url, 0, folder, launcher), secured, leashed, limit_s)
+    url = f"{'https' if security else 'http'}://127.0.0.1:{port}"
+    return _wait_until_ready(Node(url, 0, folder, launcher), security, leashed, limit_s)
 
 
-def runs(pid: int) -> bool:
-    """Whether a process of that id is there and not just a zombie."""
+def is_running(pid: int) -> bool:
+    """Return whether the process exists and is not a zombie."""
     try:
         return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
     except psutil.NoSuchProcess:
         return False
 
 
-def answers(url: str, secured: Secured | None = None) -> bool:
-    """Whether the server is up, with all its data there."""
+def is_healthy(url: str, security: SecuritySettings | None = None) -> bool:
+    """Return whether the server is up and has all its primary shards."""
     request = urllib.request.Request(f"{url}/_cluster/health?wait_for_status=yellow&timeout=2s")
     context = None
-    if secured:
-        request.add_header("Authorization", secured.authorization)
-        context = ssl.create_default_context(cafile=secured.ca)
+    if security:
+        request.add_header("Authorization", security.authorization)
+        context = ssl.create_default_context(cafile=security.ca)
     opener = urllib.request.build_opener(  # without the proxy of the environment: this is loopback
         urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)
     )
@@ -173,45 +185,47 @@ def answers(url: str, secured: Secured | None = None) -> bool:
         return False
 
 
-def _wait(node: Node, secured: Secured | None, leashed: bool, limit_s: float) -> Node:
-    """The node once it answers, with its process's id."""
-    launcher = node.leash
+def _wait_until_ready(node: Node, security: SecuritySettings | None, leashed: bool, limit_s: float) -> Node:
+    """Wait until the server is ready, and return the node with its process id."""
+    launcher = node.launcher
     assert launcher is not None
 
-    def is_decided() -> bool:
-        return answers(node.url, secured) or launcher.poll() not in (None, 0)
+    def is_ready_or_failed() -> bool:
+        return is_healthy(node.url, security) or launcher.poll() not in (None, 0)
 
-    _until(is_decided, limit_s)
-    written = (node.folder / "pid").read_text() if (node.folder / "pid").exists() else ""
-    started = Node(node.url, int(written or 0), node.folder, launcher if leashed else None)
-    if answers(node.url, secured):
+    _wait_until(is_ready_or_failed, limit_s)
+    pid_text = (node.folder / "pid").read_text() if (node.folder / "pid").exists() else ""
+    started = Node(node.url, int(pid_text or 0), node.folder, launcher if leashed else None)
+    if is_healthy(node.url, security):
         if not leashed:
-            launcher.wait(STOP_LIMIT_S)
+            launcher.wait(STOP_TIMEOUT_S)
         return started
     if started.pid:
         started.kill()
     launcher.kill()
     launcher.communicate()
-    raise NotStarted(f"The server did not come up at {node.url}; its log ends so:\n{_tail(node.folder / 'logs')}")
+    raise NotStarted(
+        f"The server did not come up at {node.url}; its log ends with:\n{_read_log_tail(node.folder / 'logs')}"
+    )
 
 
-def _until(is_so: Callable[[], bool], limit_s: float) -> bool:
-    """Whether it became so within the time."""
+def _wait_until(condition: Callable[[], bool], limit_s: float) -> bool:
+    """Poll the condition, and return whether it became true in time."""
     deadline = time.monotonic() + limit_s
-    while not is_so():
+    while not condition():
         if time.monotonic() > deadline:
             return False
         time.sleep(0.1)
     return True
 
 
-def _tail(logs: Path) -> str:
+def _read_log_tail(logs: Path) -> str:
     lines = [line for log in sorted(logs.glob("*.log")) for line in log.read_text(errors="replace").splitlines()]
     return "\n".join(lines[-20:])
 
 
 def _ordinary_user() -> str | None:
-    """The user that the server runs as; None if that is the one of this process."""
+    """Return the user to run the server as, or None for the current user."""
     if os.geteuid() != 0:
         return None
     try:
@@ -225,20 +239,24 @@ def _ordinary_user() -> str | None:
 
 
 def _configure(
-    distribution: Distribution, home: Path, folder: Path, secured: Secured | None, overrides: Mapping[str, str]
+    distribution: Distribution,
+    home: Path,
+    folder: Path,
+    security: SecuritySettings | None,
+    overrides: Mapping[str, str],
 ) -> None:
     for part in ("data", "logs", "tmp", "snapshots"):
         (folder / part).mkdir(parents=True, exist_ok=True)
     shutil.copytree(home / "config", folder / "config", dirs_exist_ok=True)
-    for name, text in (secured.files if secured else {}).items():
+    for name, text in (security.files if security else {}).items():
         (folder / "config" / name).write_text(text)
-    security = secured.settings if secured else _OPEN
+    security_settings = security.settings if security else _NO_SECURITY
     if distribution == OPENSEARCH:
-        security = {}  # it has no security plugin
+        security_settings = {}  # it has no security plugin
         (folder / "config" / "jvm.options").write_text(_OPENSEARCH_JVM_OPTIONS)
     settings = {
         **_SETTINGS,
-        **security,
+        **security_settings,
         "transport.port": str(_free_port()),
         "path.data": str(folder / "data"),
         "path.logs": str(folder / "logs"),

@@ -11,15 +11,15 @@ _SLOW_TESTS = (
     "test_contract_removal.py",
     "test_contract_evidence.py",
     "_in_processes",
-    "test_a_kind_may_have_more_entries_than_one_answer",
-    "test_a_scan_is_of_the_moment_of_its_call",
-    "test_a_scan_that_is_left_early_harms_nothing",
-    "test_the_end_does_not_depend_on_the_order",
-    "test_newest_pages_neither_repeat_nor_skip",
+    "test_more_than_a_thousand_entries_are_all_listed",
+    "test_a_scan_does_not_see_later_writes",
+    "test_an_abandoned_scan_does_not_block_writes",
+    "test_the_outcome_does_not_depend_on_the_order",
+    "test_paging_by_date_neither_repeats_nor_skips",
     "z z z z",
     "test_a_batch_of_hundreds",
-    "test_sites_written_at_once_end_in_one_cluster_an_event[opensearch-1]",
-    "test_sites_written_at_once_end_in_one_cluster_an_event[opensearch-2]",
+    "test_concurrent_writers_produce_one_cluster_per_event[opensearch-1]",
+    "test_concurrent_writers_produce_one_cluster_per_event[opensearch-2]",
 )
 
 

@@ -8,49 +8,49 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.elasticsearch_server.__main__ import developers_node
+from tests.elasticsearch_server.__main__ import find_developer_node
 from tests.elasticsearch_server.distribution import ELASTICSEARCH, Distribution
 from tests.elasticsearch_server.node import start
 
 SHM = Path("/dev/shm")
-ENOUGH_BYTES = 2 << 30  # the tests need a tenth of it
+MIN_FREE_BYTES = 2 << 30  # the tests need a tenth of it
 
 
-def in_memory() -> Path | None:
-    """A folder in memory for a server's data, if this machine has one.
+def find_memory_folder() -> Path | None:
+    """Return a folder in memory for a server's data, or None if this machine has none.
 
-    The server waits for the disk many times while it makes an index: 8 s on a busy machine, and 2 s in memory.
+    The server syncs many times while it creates an index: that takes 8 s on a busy disk, and 2 s in memory.
     """
-    return SHM if SHM.is_dir() and shutil.disk_usage(SHM).free > ENOUGH_BYTES else None
+    return SHM if SHM.is_dir() and shutil.disk_usage(SHM).free > MIN_FREE_BYTES else None
 
 
 @contextmanager
 def server(distribution: Distribution = ELASTICSEARCH, *, lasting: bool = False, run: str = "") -> Iterator[str]:
-    """The address of the server that the environment names, of the one that a developer has started, or of a new one.
+    """Yield the URL of a server: the one in the environment, the one that a developer started, or a new one.
 
     lasting: see `start`. run: processes that give the same name at the same time share one server.
-    Raises Missing if what a server needs is not installed, NotStarted if it does not come up.
+    Raises Missing if Java or Maven is not installed, and NotStarted if the server does not come up.
     """
-    url = distribution.given_url
-    node = None if url else developers_node(distribution)
+    url = distribution.url_from_environment
+    node = None if url else find_developer_node(distribution)
     if url or node:
         yield url or (node.url if node else "")
         return
-    where = None if lasting else in_memory()
-    folder = Path(where or tempfile.gettempdir(), f"{distribution.name}-{run or os.getpid()}")
+    memory_folder = None if lasting else find_memory_folder()
+    folder = Path(memory_folder or tempfile.gettempdir(), f"{distribution.name}-{run or os.getpid()}")
     folder.mkdir(exist_ok=True)
     with (folder / "starting").open("a") as starting, (folder / "users").open("a") as users:
         fcntl.flock(users, fcntl.LOCK_SH)
         fcntl.flock(starting, fcntl.LOCK_EX)
         address = folder / "address"
-        own = None if address.exists() else start(folder / "node", distribution, leashed=True, lasting=lasting)
-        if own:
-            address.write_text(own.url)
+        own_node = None if address.exists() else start(folder / "node", distribution, leashed=True, lasting=lasting)
+        if own_node:
+            address.write_text(own_node.url)
         fcntl.flock(starting, fcntl.LOCK_UN)
         try:
             yield address.read_text()
         finally:
-            if own:
+            if own_node:
                 fcntl.flock(users, fcntl.LOCK_EX)  # waits until nobody uses it any more
-                own.stop()
+                own_node.stop()
                 shutil.rmtree(folder)

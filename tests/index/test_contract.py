@@ -12,7 +12,7 @@ from tests.support.backends import put_and_group
 from tests.support.stories import day, make_mention, make_page_record, make_person, make_story, make_wire_story
 
 
-def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
+def test_a_stored_story_is_returned_unchanged(index: Index) -> None:
     body = "Zora Quill left the town.\n\nShe said “no” – twice. 東京"
     full = make_story(
         "a",
@@ -36,37 +36,39 @@ def test_a_story_comes_back_as_it_was_put(index: Index) -> None:
     assert index.get(["a"]) == (stored,)
 
 
-def test_a_glance_gives_the_fields_that_are_asked_for(index: Index) -> None:
+def test_scan_fields_returns_only_the_requested_fields(index: Index) -> None:
     index.put([make_story("a", "Zora", "A lamp.", authors=("Ann Ode",)), make_story("b", "Milo", site="quay", at=None)])
     index.refresh()
-    found = sorted(index.scan_fields(Everything(), ("title", "authors", "published")), key=lambda one: one["title"])
-    assert [dict(one) for one in found] == [
+    rows = sorted(index.scan_fields(Everything(), ("title", "authors", "published")), key=lambda row: row["title"])
+    assert [dict(row) for row in rows] == [
         {"title": "Milo", "authors": [], "published": None},
         {"title": "Zora", "authors": ["Ann Ode"], "published": "2026-11-01T12:00:00Z"},
     ]
-    assert [dict(one) for one in index.scan_fields(Exact("site", "quay"), ("id", "title"))] == [
+    assert [dict(row) for row in index.scan_fields(Exact("site", "quay"), ("id", "title"))] == [
         {"id": "b", "title": "Milo"}
     ]
 
 
-def test_unknown_ids_and_urls_are_none_in_their_places(index: Index) -> None:
+def test_unknown_ids_and_urls_return_none(index: Index) -> None:
     index.put([make_story("a")])
     index.put_pages([make_page_record("https://news.example/1")])
-    first, none, again = index.get(["a", "nobody", "a"])
-    assert first == again
-    assert none is None
-    assert [note and note.url for note in index.get_pages(["no", "https://news.example/1"])] == [
+    first, missing, repeated = index.get(["a", "nobody", "a"])
+    assert first == repeated
+    assert missing is None
+    assert [record and record.url for record in index.get_pages(["no", "https://news.example/1"])] == [
         None,
         "https://news.example/1",
     ]
-    assert [index.get([]), index.get_pages([]), index.put([])] == [()] * 3
+    assert index.get([]) == ()
+    assert index.get_pages([]) == ()
+    assert index.put([]) == ()
 
 
-def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> None:
+def test_a_changed_text_is_a_new_revision_in_either_order_of_arrival(index: Index) -> None:
     old, new = make_story("a", "First", at=1), make_story("a", "Second", at=2)
-    for key, order in (("a", [old, new]), ("b", [new, old, old])):
+    for story_id, order in (("a", [old, new]), ("b", [new, old, old])):
         for version in order:
-            index.put([replace(version, id=key)])
+            index.put([replace(version, id=story_id)])
     a, b = index.get(["a", "b"])
     assert a
     assert b
@@ -76,38 +78,38 @@ def test_a_changed_text_is_a_new_revision_whichever_came_first(index: Index) -> 
     assert replace(b, id="a", cluster="a") == a
 
 
-def test_loaded_stories_stay_exactly_as_they_are(index: Index) -> None:
+def test_load_stores_stories_unchanged(index: Index) -> None:
     put_and_group(
-        index, [make_wire_story("a", "told", at=0), make_story("b", "First", at=1), make_story("b", "Second", at=2)]
+        index, [make_wire_story("a", "text", at=0), make_story("b", "First", at=1), make_story("b", "Second", at=2)]
     )
     (revised,) = index.get(["b"])
     assert revised
     moved = replace(revised, id="c", cluster="a", duplicate_of="a", duplicate_kind="copy", joined="copy of a")
     changed = replace(revised, title="Else", cluster="b")
-    copy = replace(make_wire_story("d", "told", at=3), cluster="elsewhere", joined="by hand")
+    copy = replace(make_wire_story("d", "text", at=3), cluster="elsewhere", joined="by hand")
     index.load([moved, revised, changed, copy])
     assert index.get(["b", "c", "d"]) == (changed, moved, copy)
     index.refresh()
-    assert [one.id for one in index.scan(Exact("cluster", "elsewhere"))] == ["d"]
-    put_and_group(index, [make_wire_story("e", "told", at=-1)])  # what was loaded is found as a copy
-    assert [one and one.duplicate_of for one in index.get(["a", "d"])] == ["e", "e"]
+    assert [story.id for story in index.scan(Exact("cluster", "elsewhere"))] == ["d"]
+    put_and_group(index, [make_wire_story("e", "text", at=-1)])  # loaded stories take part in deduplication
+    assert [story and story.duplicate_of for story in index.get(["a", "d"])] == ["e", "e"]
 
 
 def test_two_versions_in_one_batch_are_merged(index: Index) -> None:
     stored = index.put([make_story("a", "First", at=1), make_story("b"), make_story("a", "Second", at=2)])
-    assert [one.id for one in stored] == ["a", "b", "a"]
+    assert [story.id for story in stored] == ["a", "b", "a"]
     assert stored[0] == stored[2] == index.get(["a"])[0]
     assert stored[0].revision == 2
 
 
-def test_a_batch_of_hundreds_is_stored_whole(index: Index) -> None:
+def test_a_batch_of_hundreds_is_stored_completely(index: Index) -> None:
     stories = [make_story(f"s{n}", f"Title {n}", "word " * 50, at=n) for n in range(300)]
-    assert [one.id for one in index.put(stories)] == [one.id for one in stories]
+    assert [story.id for story in index.put(stories)] == [story.id for story in stories]
     assert index.counts().stories == 300
-    assert all(index.get([one.id for one in stories]))
+    assert all(index.get([story.id for story in stories]))
 
 
-def test_deleted_stories_are_forgotten(index: Index) -> None:
+def test_deleted_stories_are_not_returned(index: Index) -> None:
     index.put([make_story("a", "Zora"), make_story("b", "Zora")])
     index.refresh()
     assert index.delete(["a", "nobody"]) == 1
@@ -117,24 +119,24 @@ def test_deleted_stories_are_forgotten(index: Index) -> None:
     assert [hit.story.id for hit in index.search(Search()).hits] == ["b"]
 
 
-def test_the_later_check_of_a_page_wins_and_the_first_sight_is_kept(index: Index) -> None:
+def test_a_page_record_keeps_the_latest_check_and_the_earliest_first_seen(index: Index) -> None:
     url = "https://news.example/1"
     index.put_pages([make_page_record(url, checked=2, etag='"two"', first_seen=day(1))])
     index.put_pages(
         [make_page_record(url, checked=1, etag='"one"', first_seen=day(0)), make_page_record("https://news.example/2")]
     )
-    (note,) = index.get_pages([url])
-    assert note
-    assert note.etag == '"two"'
-    assert note.checked == day(2)
-    assert note.first_seen == day(0)
+    (record,) = index.get_pages([url])
+    assert record
+    assert record.etag == '"two"'
+    assert record.checked == day(2)
+    assert record.first_seen == day(0)
     index.put_pages([make_page_record(url, checked=3, etag=None, outcome="unchanged", first_seen=day(3))])
-    (note,) = index.get_pages([url])
-    assert note == make_page_record(url, checked=3, outcome="unchanged")
+    (record,) = index.get_pages([url])
+    assert record == make_page_record(url, checked=3, outcome="unchanged")
     assert index.counts().pages == 2
 
 
-def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Index) -> None:
+def test_due_pages_lists_the_live_pages_of_a_site_longest_overdue_first(index: Index) -> None:
     index.put_pages(
         [
             make_page_record("b", next_due=day(2)),
@@ -146,12 +148,12 @@ def test_due_pages_are_those_of_the_site_that_live_longest_due_first(index: Inde
             make_page_record("elsewhere", next_due=day(1), site="other"),
         ]
     )
-    assert [note.url for note in index.due_pages("tattle", day(2), 10)] == ["first", "a", "b"]
-    assert [note.url for note in index.due_pages("tattle", day(2), 2)] == ["first", "a"]
+    assert [record.url for record in index.due_pages("tattle", day(2), 10)] == ["first", "a", "b"]
+    assert [record.url for record in index.due_pages("tattle", day(2), 2)] == ["first", "a"]
     assert index.due_pages("nowhere", day(2), 10) == ()
 
 
-def test_counts_say_what_there_is(index: Index) -> None:
+def test_counts_reports_stories_sites_and_size(index: Index) -> None:
     empty = index.counts()
     assert empty.stories == 0
     assert empty.duplicates == 0
@@ -167,65 +169,65 @@ def test_counts_say_what_there_is(index: Index) -> None:
     assert full.size_bytes > 0
 
 
-def test_what_was_written_is_there_when_the_index_is_opened_again(index: Index, address: str) -> None:
-    index.put([make_wire_story("a", "told", at=1)])
+def test_stories_persist_after_reopening(index: Index, address: str) -> None:
+    index.put([make_wire_story("a", "text", at=1)])
     index.close()
     index.close()
-    again = open_index(address)
-    again.refresh()
-    assert again.search(Search()).total == 1
-    assert put_and_group(again, [make_wire_story("b", "told", at=2)])[0].duplicate_of == "a"
-    again.close()
+    reopened = open_index(address)
+    reopened.refresh()
+    assert reopened.search(Search()).total == 1
+    assert put_and_group(reopened, [make_wire_story("b", "text", at=2)])[0].duplicate_of == "a"
+    reopened.close()
 
 
-@pytest.mark.parametrize("nowhere", ["embedded:/dev/null/index", "http://127.0.0.1:9/stories"])
-def test_an_index_that_cannot_be_reached_is_named(nowhere: str) -> None:
+@pytest.mark.parametrize("unreachable", ["embedded:/dev/null/index", "http://127.0.0.1:9/stories"])
+def test_the_error_for_an_unreachable_index_includes_its_address(unreachable: str) -> None:
     with pytest.raises(IndexUnavailable, match=r"/dev/null/index|127\.0\.0\.1:9"):
-        open_index(nowhere, timeout_s=2)
+        open_index(unreachable, timeout_s=2)
 
 
-def test_odd_characters_do_no_harm(index: Index) -> None:
-    odd = "line\u2028sep \x00 \x02mark\x03 \U0001f600 \ud800 " + "x" * 9000
-    (stored,) = index.put([make_story("a", odd, odd, authors=(odd,), section=odd, people=(make_person(odd),))])
+def test_control_characters_and_surrogates_cause_no_error(index: Index) -> None:
+    text = "line\u2028sep \x00 \x02mark\x03 \U0001f600 \ud800 " + "x" * 9000
+    (stored,) = index.put([make_story("a", text, text, authors=(text,), section=text, people=(make_person(text),))])
     assert index.get(["a"]) == (stored,)
     assert "\U0001f600" in stored.title
     index.refresh()
     assert index.search(Search(facets=("author", "celebrity"), highlighted=True)).total == 1
-    assert index.get([odd, "\ud800"]) == (None, None)
-    assert index.get_pages([odd, "\ud800"]) == (None, None)
-    assert index.delete([odd]) == 0
+    assert index.get([text, "\ud800"]) == (None, None)
+    assert index.get_pages([text, "\ud800"]) == (None, None)
+    assert index.delete([text]) == 0
 
 
-def test_stories_are_given_other_people_and_nothing_else_changes(index: Index) -> None:
+def test_retag_changes_only_the_people_and_mentions(index: Index) -> None:
     old = replace(make_story("a", "Zora", "Zora Quill left.", at=1), people=(make_person("zora-quill"),))
     index.put([make_story("a", "First", at=0), old, make_story("b", "Milo", at=2)])
-    before, other = index.get(["a", "b"])
+    before, untouched = index.get(["a", "b"])
     assert before
     people, mentions = (make_person("milo-vance"),), (make_mention("milo-vance", "Zora Quill", old.body),)
     assert index.retag([replace(before, people=people, mentions=mentions)]) == 1
-    assert index.get(["a", "b"]) == (replace(before, people=people, mentions=mentions), other)
+    assert index.get(["a", "b"]) == (replace(before, people=people, mentions=mentions), untouched)
     index.refresh()
     assert [hit.story.id for hit in index.search(Search(Exact("celebrity", "milo-vance"))).hits] == ["a"]
     assert index.search(Search(Exact("celebrity", "zora-quill"))).total == 0
 
 
-def test_the_same_people_again_change_nothing(index: Index) -> None:
+def test_retag_with_the_same_people_changes_nothing(index: Index) -> None:
     (stored,) = index.put([replace(make_story("a", "Zora"), people=(make_person("zora-quill"),))])
     assert index.retag([stored]) == 0
     assert index.retag([]) == 0
     assert index.get(["a"]) == (stored,)
 
 
-def test_a_story_that_changed_or_went_since_it_was_read_is_not_given_people(index: Index) -> None:
-    read = index.put([make_story("a", "First", at=0), make_story("b", "Gone")])
+def test_retag_skips_stories_that_were_changed_or_deleted_since_they_were_read(index: Index) -> None:
+    outdated = index.put([make_story("a", "First", at=0), make_story("b", "Gone")])
     (changed,) = index.put([make_story("a", "Second", at=1)])
     index.delete(["b"])
-    assert index.retag([replace(one, people=(make_person("zora-quill"),)) for one in read]) == 0
+    assert index.retag([replace(story, people=(make_person("zora-quill"),)) for story in outdated]) == 0
     assert index.get(["a", "b"]) == (changed, None)
 
 
-def test_a_batch_of_hundreds_is_given_people(index: Index) -> None:
+def test_a_batch_of_hundreds_is_retagged_completely(index: Index) -> None:
     stored = index.put([make_story(f"s{n}", f"Title {n}", at=n / 1000) for n in range(700)])
-    assert index.retag([replace(one, people=(make_person("zora-quill"),)) for one in stored]) == 700
+    assert index.retag([replace(story, people=(make_person("zora-quill"),)) for story in stored]) == 700
     index.refresh()
     assert index.search(Search(Exact("celebrity", "zora-quill"))).total == 700

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -26,8 +25,8 @@ STORIES = (
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
-def filled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    """With the stories above, of which "copy" is a duplicate; only read, so that one serves all."""
+def sample_index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
+    """An index of STORIES, in which "copy" is a duplicate. Tests must not write to it."""
     with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
@@ -41,23 +40,23 @@ def filled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
         (And((Exact("name", "Ole Fenn"), Not(Exact("celebrity", "zora-quill")))), "undated"),
     ],
 )
-def test_a_story_is_found_by_an_unlinked_name(filled: Index, query: Node, ids: str) -> None:
-    assert {hit.story.id for hit in filled.search(Search(query)).hits} == set(ids.split())
+def test_a_story_is_found_by_an_unlinked_name(sample_index: Index, query: Node, ids: str) -> None:
+    assert {hit.story.id for hit in sample_index.search(Search(query)).hits} == set(ids.split())
 
 
-def test_names_come_back_as_they_were_put(filled: Index) -> None:
-    (second,) = filled.get(["second"])
+def test_unlinked_names_are_returned_unchanged(sample_index: Index) -> None:
+    (second,) = sample_index.get(["second"])
     assert second
     assert second.names == (replace(IDA, name="IDA UMBER-ÓDÉ"), OLE)
 
 
-def test_an_aggregation_counts_stories_without_their_copies_and_by_period(filled: Index) -> None:
+def test_top_values_counts_stories_by_period_without_duplicates(sample_index: Index) -> None:
     periods = (day(0), day(3), day(8), day(9))
-    assert filled.top_values(Everything(), "celebrity", 10, periods) == (
+    assert sample_index.top_values(Everything(), "celebrity", 10, periods) == (
         ValueBucket("milo-vance", 3, day(1.5), day(8), (1, 0, 1)),
         ValueBucket("zora-quill", 3, day(1.5), day(8), (1, 1, 1)),
     )
-    assert filled.top_values(Everything(), "name", 10) == (
+    assert sample_index.top_values(Everything(), "name", 10) == (
         ValueBucket("ida umber-ode", 2, day(1.5), day(3)),
         ValueBucket("ole fenn", 2, day(3), day(3)),
     )
@@ -71,21 +70,23 @@ def test_an_aggregation_counts_stories_without_their_copies_and_by_period(filled
         (Exact("celebrity", "nobody"), []),
     ],
 )
-def test_an_aggregation_is_of_the_stories_that_match(filled: Index, query: Node, values: list[tuple[str, int]]) -> None:
-    assert [(tally.value, tally.stories) for tally in filled.top_values(query, "celebrity", 10)] == values
+def test_top_values_counts_only_matching_stories(
+    sample_index: Index, query: Node, values: list[tuple[str, int]]
+) -> None:
+    assert [(bucket.value, bucket.stories) for bucket in sample_index.top_values(query, "celebrity", 10)] == values
 
 
-def test_an_aggregation_has_as_many_values_as_asked_for(filled: Index) -> None:
-    assert [tally.value for tally in filled.top_values(Everything(), "celebrity", 1)] == ["milo-vance"]
-    assert filled.top_values(Everything(), "celebrity", 0) == ()
+def test_top_values_respects_the_limit(sample_index: Index) -> None:
+    assert [bucket.value for bucket in sample_index.top_values(Everything(), "celebrity", 1)] == ["milo-vance"]
+    assert sample_index.top_values(Everything(), "celebrity", 0) == ()
 
 
-def test_an_aggregation_can_be_limited_to_some_values(filled: Index) -> None:
-    buckets = filled.top_values(Everything(), "celebrity", 1, among={"zora-quill", "nobody"})
+def test_top_values_can_be_restricted_to_given_values(sample_index: Index) -> None:
+    buckets = sample_index.top_values(Everything(), "celebrity", 1, among={"zora-quill", "nobody"})
     assert buckets == (ValueBucket("zora-quill", 3, day(1.5), day(8)),)
 
 
-def test_sites_are_listed_once_each_while_they_have_stories(index: Index) -> None:
+def test_sites_lists_each_site_that_has_stories_once(index: Index) -> None:
     assert index.sites() == ()
     index.put(
         [
@@ -100,20 +101,21 @@ def test_sites_are_listed_once_each_while_they_have_stories(index: Index) -> Non
     assert index.sites() == ("quay", "whisper")
 
 
-def test_sites_are_tallied_too(filled: Index) -> None:
-    (tattle,) = filled.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
+def test_top_values_counts_sites(sample_index: Index) -> None:
+    (tattle,) = sample_index.top_values(Everything(), "site", 10, (day(0), day(2), day(4)))
     assert tattle == ValueBucket("tattle", 4, day(1.5), day(8), (1, 1))
 
 
-def test_a_timeline_counts_what_matches_without_copies_and_without_what_has_no_date(filled: Index) -> None:
+def test_a_timeline_leaves_out_duplicates_and_undated_stories(sample_index: Index) -> None:
     periods = (day(0), day(3), day(8), day(9))
-    assert filled.timeline(Everything(), periods) == (1, 1, 1)
-    assert filled.timeline(And((Exact("celebrity", "milo-vance"), Between(day(2), None))), periods) == (0, 0, 1)
-    assert filled.timeline(Exact("celebrity", "nobody"), periods) == (0, 0, 0)
-    assert filled.timeline(Everything(), periods[:1]) == filled.timeline(Everything(), ()) == ()
+    assert sample_index.timeline(Everything(), periods) == (1, 1, 1)
+    assert sample_index.timeline(And((Exact("celebrity", "milo-vance"), Between(day(2), None))), periods) == (0, 0, 1)
+    assert sample_index.timeline(Exact("celebrity", "nobody"), periods) == (0, 0, 0)
+    assert sample_index.timeline(Everything(), periods[:1]) == ()
+    assert sample_index.timeline(Everything(), ()) == ()
 
 
-def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
+def test_a_value_with_only_undated_stories_has_no_first_or_last_date(index: Index) -> None:
     index.put([make_story("a", at=None, people=(ZORA,))])
     index.refresh()
     assert index.top_values(Everything(), "celebrity", 5, (day(0), day(1))) == (
@@ -121,13 +123,13 @@ def test_who_has_no_dated_story_has_no_first_and_no_last(index: Index) -> None:
     )
 
 
-def _corpus() -> list[Story]:
-    """Stories of many people at many times, the same ones every time."""
+def make_corpus() -> list[Story]:
+    """Return 200 stories with varying people and dates."""
     return [
         make_story(
             f"{n:03}",
             at=None if n % 17 == 0 else n * 7 % 40 + n / 1000,
-            first_seen=day(40),  # a clusterer reads all stories again for each week in which some were first seen
+            first_seen=day(40),  # clustering is faster if all were first seen in the same week
             people=tuple(make_person(f"p{k}") for k in sorted({n % 7, n % 11, n % 13})),
             names=tuple(UnlinkedName(f"Una Ämber{k}", "mention", 0.1) for k in {n % 5, n % 9}),
         )
@@ -136,33 +138,36 @@ def _corpus() -> list[Story]:
 
 
 @pytest.mark.elasticsearch
-def test_both_backends_give_the_same_tallies(tmp_path: Path, elasticsearch: str) -> None:
-    with temporary_server_index(elasticsearch, f"parity-{uuid4().hex[:8]}") as address:
+def test_both_backends_return_the_same_top_values(tmp_path: Path, elasticsearch: str) -> None:
+    with temporary_server_index(elasticsearch) as address:
         indexes = [open_index(f"embedded:{tmp_path}"), open_index(address)]
         for index in indexes:
-            index.put(_corpus())
+            index.put(make_corpus())
             index.refresh()
         for query in (Everything(), Exact("celebrity", "p3"), Exact("name", "una amber4"), Between(day(5), day(20))):
-            here, there = (
+            embedded, elastic = (
                 [
                     index.top_values(query, field, 12, [day(n) for n in range(0, 45, 5)])
                     for field in ("celebrity", "name")
                 ]
                 for index in indexes
             )
-            assert here == there
-            assert here[0]
+            assert embedded == elastic
+            assert embedded[0]
         for index in indexes:
             index.close()
 
 
-def test_clusters_are_told_by_how_many_sites_and_stories_have_them(index: Index) -> None:
+def test_top_clusters_ranks_by_number_of_sites_and_stories(index: Index) -> None:
     sites = {"a": "one", "b": "two", "c": "one", "d": "one", "e": "three", "f": "one"}
-    index.put([make_story(key, f"Title {key}", at=n, site=site) for n, (key, site) in enumerate(sites.items())])
+    index.put(
+        [make_story(story_id, f"Title {story_id}", at=n, site=site) for n, (story_id, site) in enumerate(sites.items())]
+    )
     index.regroup({"b": "a", "c": "a", "f": "d"})
     index.refresh()
-    wide = (ClusterBucket("a", 3, 2), ClusterBucket("d", 2, 1), ClusterBucket("e", 1, 1))
-    assert index.top_clusters(Everything(), 10) == wide
-    assert index.top_clusters(Everything(), 2) == wide[:2]
+    expected = (ClusterBucket("a", 3, 2), ClusterBucket("d", 2, 1), ClusterBucket("e", 1, 1))
+    assert index.top_clusters(Everything(), 10) == expected
+    assert index.top_clusters(Everything(), 2) == expected[:2]
     assert index.top_clusters(Exact("site", "two"), 10) == (ClusterBucket("a", 1, 1),)
-    assert index.top_clusters(Everything(), 0) == index.top_clusters(Exact("site", "nowhere"), 5) == ()
+    assert index.top_clusters(Everything(), 0) == ()
+    assert index.top_clusters(Exact("site", "nowhere"), 5) == ()

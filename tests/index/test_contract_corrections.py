@@ -1,11 +1,10 @@
-"""Corrections on every backend: they take effect, no later write undoes them, and an editor can."""
+"""Corrections on every backend: they take effect at once, survive later writes, and can be undone."""
 
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -17,29 +16,17 @@ from aggregator.index.corrections import add_correction
 from aggregator.index.maintenance import migrate_index
 from aggregator.index.retag_queue import RetagTask
 from aggregator.index.takedowns import Takedown
-from aggregator.model import Claim, Correction, Evidence, Mention, Story, TaggedPerson, UnlinkedName, to_json
+from aggregator.model import Correction, TaggedPerson, to_json
 from aggregator.operations.corrections.corrector import Action, Corrector
 from aggregator.operations.takedown.forget import take_down
 from aggregator.query.nodes import Everything, Exact, Node, Words
 from aggregator.store.change_log import load_changes, log_change
 from aggregator.threads.records import current_thread_id
 from tests.support.backends import temporary_server_index
+from tests.support.lawsuit_story import LAWSUIT, UNRELATED_STORIES, load_story
 from tests.support.newsroom import NOON, ODALYS, make_full_story
-from tests.support.stories import unique_body
-from tests.web.conftest import people
+from tests.support.web import make_web_gazetteer
 
-LAWSUIT = replace(
-    make_full_story(
-        title="Odalys Merrowick sued by her landlord", people=[ODALYS], names=[UnlinkedName("Bo Reed", "mention", 0.1)]
-    ),
-    mentions=(Mention(ODALYS.id, "title", 0, 16, ODALYS.name, "full name", 1.0),),
-    evidence=Evidence("reportedly", "She reportedly owes rent."),
-    main_claim=Claim("rumour", "none"),
-)
-OTHERS = [
-    make_full_story(slug, site=slug, title=f"{slug} news", body=unique_body(slug), people=[])
-    for slug in ("pier", "dock")
-]
 # The action and its value, a query, and whether the story matches it after the correction.
 CORRECTIONS: list[tuple[Action, str, Node, bool]] = [
     ("remove-person", "The Merrow", Exact("celebrity", ODALYS.id), False),
@@ -54,10 +41,10 @@ CORRECTIONS: list[tuple[Action, str, Node, bool]] = [
 
 @pytest.fixture
 def corrector(index: Index, tmp_path: Path) -> Corrector:
-    index.put([LAWSUIT, *OTHERS])
+    index.put([LAWSUIT, *UNRELATED_STORIES])
     index.refresh()
     config = Config.load().model_copy(update={"digest_dir": tmp_path / "digests", "archive_dir": tmp_path / "archive"})
-    return Corrector(config, index, people, "ada", NOON)
+    return Corrector(config, index, make_web_gazetteer, "ada", NOON)
 
 
 @pytest.fixture
@@ -66,43 +53,37 @@ def other_index(tmp_path: Path) -> Iterator[Index]:
         yield index
 
 
-def stored(index: Index, story_id: str = LAWSUIT.id) -> Story:
-    (story,) = index.get([story_id])
-    assert story is not None
-    return story
-
-
 def matches(index: Index, query: Node) -> bool:
     return LAWSUIT.id in [hit.story.id for hit in index.search(Search(query)).hits]
 
 
 def test_each_correction_changes_searches_at_once_and_can_be_undone(corrector: Corrector, index: Index) -> None:
-    before = stored(index)
+    before = load_story(index)
     for action, value, query, is_match in CORRECTIONS:
         assert matches(index, query) != is_match, action
         change = corrector.correct(action, LAWSUIT.id, value)
         assert matches(index, query) == is_match, action
         assert corrector.undo(change.id).undone_by == "ada"
-        assert stored(index) == before, action
+        assert load_story(index) == before, action
 
 
 def test_corrections_survive_every_way_of_writing_a_story(corrector: Corrector, index: Index) -> None:
-    before = stored(index)
+    before = load_story(index)
     changes = [corrector.correct(action, LAWSUIT.id, value) for action, value, _, _ in CORRECTIONS]
-    corrected = stored(index)
+    corrected = load_story(index)
     index.put([LAWSUIT])  # a replay
     index.put([before])  # a process that read the story earlier
     index.put([corrected])
     index.retag([before])
     index.retag([corrected])
-    index.load([stored(index)])
-    assert stored(index) == corrected
+    index.load([load_story(index)])
+    assert load_story(index) == corrected
     for change in changes:
         corrector.undo(change.id)
-    assert stored(index) == before
+    assert load_story(index) == before
 
 
-def test_a_correction_holds_for_an_edited_text_and_undoing_it_gives_the_new_tags(corrector: Corrector) -> None:
+def test_a_correction_applies_to_an_edited_text_and_undo_restores_the_new_tags(corrector: Corrector) -> None:
     change = corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
     mention = replace(ODALYS, role="mention")
     edited = replace(
@@ -110,20 +91,21 @@ def test_a_correction_holds_for_an_edited_text_and_undoing_it_gives_the_new_tags
     )
     assert corrector.index.put([edited])[0].people == ()
     corrector.undo(change.id)
-    assert stored(corrector.index).people == (mention,)
+    assert load_story(corrector.index).people == (mention,)
 
 
 def test_a_removed_person_stays_removed_under_a_new_id(corrector: Corrector, index: Index) -> None:
     corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
     merged = TaggedPerson("the-merrow", "The Merrow", "about", 0.9)
     index.retag([replace(LAWSUIT, people=(merged,), mentions=(replace(LAWSUIT.mentions[0], person=merged.id),))])
-    assert stored(index).people == ()
+    assert load_story(index).people == ()
 
 
-def test_no_query_finds_a_hidden_story_but_the_retag_job_does(corrector: Corrector, index: Index) -> None:
+def test_only_the_retag_query_finds_a_hidden_story(corrector: Corrector, index: Index) -> None:
     corrector.correct("hide", LAWSUIT.id)
-    assert {story.id for story in index.scan(Everything())} == {story.id for story in OTHERS}
-    assert len(list(index.scan_fields(Everything(), ("id",)))) == len(index.top_clusters(Everything(), 10)) == 2
+    assert {story.id for story in index.scan(Everything())} == {story.id for story in UNRELATED_STORIES}
+    assert len(list(index.scan_fields(Everything(), ("id",)))) == 2
+    assert len(index.top_clusters(Everything(), 10)) == 2
     assert index.top_values(Everything(), "celebrity", 10) == ()
     assert index.timeline(Everything(), (NOON, NOON + timedelta(days=1))) == (2,)
     assert matches(index, RetagTask().query)
@@ -132,19 +114,19 @@ def test_no_query_finds_a_hidden_story_but_the_retag_job_does(corrector: Correct
     assert matches(index, Everything())
 
 
-def test_the_copies_of_a_story_are_corrected_with_it(corrector: Corrector, index: Index) -> None:
+def test_duplicates_are_corrected_with_their_original(corrector: Corrector, index: Index) -> None:
     (copy,) = index.put([make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))])
     index.refresh()
     change = corrector.correct("hide", LAWSUIT.id)
-    assert stored(index, copy.id).is_hidden
+    assert load_story(index, copy.id).is_hidden
     corrector.undo(change.id)
-    assert not stored(index, copy.id).is_hidden
+    assert not load_story(index, copy.id).is_hidden
 
 
 def test_a_copy_of_the_index_has_the_corrections_and_their_log(corrector: Corrector, other_index: Index) -> None:
     change = corrector.correct("hide", LAWSUIT.id)
     IndexCopier(corrector.index, other_index, "source", lambda _: None).fill()
-    assert stored(other_index).is_hidden
+    assert load_story(other_index).is_hidden
     replace(corrector, index=other_index).undo(change.id)
     assert matches(other_index, Everything())
 
@@ -152,69 +134,69 @@ def test_a_copy_of_the_index_has_the_corrections_and_their_log(corrector: Correc
 @pytest.mark.elasticsearch
 def test_a_migration_keeps_corrections_and_they_can_still_be_undone(elasticsearch: str, tmp_path: Path) -> None:
     with (
-        temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}") as address,
+        temporary_server_index(elasticsearch) as address,
         closing(open_index(address)) as index,
     ):
         config = Config.load().model_copy(update={"index": address, "digest_dir": tmp_path})
-        corrector = Corrector(config, index, people, "ada", NOON)
+        corrector = Corrector(config, index, make_web_gazetteer, "ada", NOON)
         index.put([LAWSUIT])
         change = corrector.correct("remove-topic", LAWSUIT.id, "lawsuit")
         corrector.correct("hide", LAWSUIT.id)
-        before = stored(index)
+        before = load_story(index)
         migrate_index(config, lambda _: None)
-        assert stored(index) == before
+        assert load_story(index) == before
         assert matches(index, Everything()) is False
         corrector.undo(change.id)
-        assert "lawsuit" in stored(index).happenings
+        assert "lawsuit" in load_story(index).happenings
 
 
 def test_merging_indexes_corrects_a_story_that_both_have(corrector: Corrector, other_index: Index) -> None:
     corrector.correct("hide", LAWSUIT.id)
     other_index.put([LAWSUIT])
     IndexCopier(corrector.index, other_index, "source", lambda _: None).merge()
-    assert stored(other_index).is_hidden
+    assert load_story(other_index).is_hidden
 
 
-def test_a_story_can_be_shown_again_without_the_entry_that_hid_it(corrector: Corrector, index: Index) -> None:
+def test_a_story_hidden_without_a_log_entry_can_be_shown_again(corrector: Corrector, index: Index) -> None:
     add_correction(index, LAWSUIT.id, Correction("of-another-index", "hide"))
     assert corrector.correct("show", LAWSUIT.id).text == "Showed a story again"
     assert matches(index, Everything())
 
 
 def test_stories_that_are_replayed_after_a_restore_get_their_corrections_back(corrector: Corrector) -> None:
-    index, (pier, dock) = corrector.index, OTHERS
+    index, (pier, dock) = corrector.index, UNRELATED_STORIES
     corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
     corrector.correct("merge-events", dock.id, pier.id)
     index.delete([LAWSUIT.id, pier.id, dock.id])  # the backup of a server has only the key-value store
-    index.put([LAWSUIT, *OTHERS])
+    index.put([LAWSUIT, *UNRELATED_STORIES])
     index.refresh()
-    assert stored(index).people == ()
-    assert stored(index, dock.id).event_id == pier.id
+    assert load_story(index).people == ()
+    assert load_story(index, dock.id).event_id == pier.id
 
 
 def test_events_are_merged_and_split_and_both_can_be_undone(corrector: Corrector, index: Index) -> None:
-    def events() -> list[str]:
-        return [stored(index, story.id).event_id for story in OTHERS]
+    def get_event_ids() -> list[str]:
+        return [load_story(index, story.id).event_id for story in UNRELATED_STORIES]
 
-    pier, dock = OTHERS
+    pier, dock = UNRELATED_STORIES
     merge = corrector.correct("merge-events", dock.id, pier.id)
-    assert events() == [pier.id, pier.id]
+    assert get_event_ids() == [pier.id, pier.id]
     split = corrector.correct("leave-event", pier.id)  # the story that gave the event its id
-    assert events() == [pier.id, dock.id]
+    assert get_event_ids() == [pier.id, dock.id]
     with pytest.raises(BadInput, match="undo the later correction first"):
         corrector.undo(merge.id)
     corrector.undo(split.id)
-    assert events() == [pier.id, pier.id]
+    assert get_event_ids() == [pier.id, pier.id]
     corrector.undo(merge.id)
-    assert events() == [pier.id, dock.id]
+    assert get_event_ids() == [pier.id, dock.id]
 
 
 def test_a_merge_of_threads_can_be_undone(corrector: Corrector, index: Index) -> None:
-    first, second = (corrector.move_event(story.id, "new") or "" for story in OTHERS)
+    first, second = (corrector.move_event(story.id, "new") or "" for story in UNRELATED_STORIES)
     change = corrector.correct("merge-threads", second, first)
-    assert [stored(index, story.id).thread for story in OTHERS] == [first, first]
+    assert [load_story(index, story.id).thread for story in UNRELATED_STORIES] == [first, first]
     corrector.undo(change.id)
-    assert [stored(index, story.id).thread for story in OTHERS] == [first, second]
+    assert [load_story(index, story.id).thread for story in UNRELATED_STORIES] == [first, second]
     assert current_thread_id(index, second) == second
 
 
@@ -227,8 +209,8 @@ def test_a_takedown_deletes_a_hidden_story_and_its_words_in_the_log(corrector: C
     assert [change.by for change in load_changes(index)] == ["ada", "ada"]
 
 
-def test_a_request_that_changes_nothing_is_refused_and_not_logged(corrector: Corrector, index: Index) -> None:
-    refusals: list[tuple[Action, str, str, str]] = [
+def test_a_correction_that_changes_nothing_is_rejected_and_not_logged(corrector: Corrector, index: Index) -> None:
+    invalid_requests: list[tuple[Action, str, str, str]] = [
         ("hide", "unknown", "", "no story 'unknown'"),
         ("show", LAWSUIT.id, "", "not hidden"),
         ("remove-person", LAWSUIT.id, "Tavi B", "choose one of: odalys-merrowick, Bo Reed"),
@@ -241,7 +223,7 @@ def test_a_request_that_changes_nothing_is_refused_and_not_logged(corrector: Cor
         ("merge-events", LAWSUIT.id, "", "no event"),
         ("merge-threads", "x", "y", "no thread"),
     ]
-    for action, target, value, message in refusals:
+    for action, target, value, message in invalid_requests:
         with pytest.raises(BadInput, match=message):
             corrector.correct(action, target, value)
     assert load_changes(index) == []

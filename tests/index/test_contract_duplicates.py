@@ -1,4 +1,4 @@
-"""Linking the copies of a story on every backend."""
+"""Linking duplicates to their original, on every backend."""
 
 from itertools import count
 
@@ -10,23 +10,23 @@ from aggregator.query.nodes import Exact
 from tests.support.backends import put_and_group
 from tests.support.stories import make_clusterable_story, make_story, make_wire_story
 
-_EXAMPLE = count()  # makes the ids of an example its own
+EXAMPLE_NUMBERS = count()  # gives each Hypothesis example its own story ids
 
 
-def _firsts(index: Index, *ids: str) -> list[str | None]:
-    found = index.get(ids)
-    assert None not in found
-    return [one.duplicate_of for one in found if one]
+def get_original_ids(index: Index, *ids: str) -> list[str | None]:
+    stories = index.get(ids)
+    assert None not in stories
+    return [story.duplicate_of for story in stories if story]
 
 
-def test_a_copy_is_linked_to_the_story_that_was_seen_first(index: Index) -> None:
-    first, copy, other = put_and_group(
+def test_a_duplicate_is_linked_to_the_story_that_was_seen_first(index: Index) -> None:
+    first, copy, unrelated = put_and_group(
         index,
-        [make_wire_story("first", "told", at=1), make_wire_story("copy", "told", at=2), make_wire_story("o", "else")],
+        [make_wire_story("first", "text", at=1), make_wire_story("copy", "text", at=2), make_wire_story("o", "else")],
     )
-    assert [one.duplicate_of for one in (first, copy, other)] == [None, "first", None]
-    assert [one.duplicate_kind for one in (first, copy, other)] == [None, "update", None]
-    assert index.get(["first", "copy", "o"]) == (first, copy, other)
+    assert [story.duplicate_of for story in (first, copy, unrelated)] == [None, "first", None]
+    assert [story.duplicate_kind for story in (first, copy, unrelated)] == [None, "update", None]
+    assert index.get(["first", "copy", "o"]) == (first, copy, unrelated)
     index.refresh()
     assert index.counts().duplicates == 1
     assert {hit.story.id for hit in index.search(Search()).hits} == {"first", "o"}
@@ -35,23 +35,23 @@ def test_a_copy_is_linked_to_the_story_that_was_seen_first(index: Index) -> None
     ]
 
 
-def test_the_earliest_is_the_first_also_when_it_comes_last(index: Index) -> None:
-    for key, at in (("b", 2), ("c", 3), ("a", 1)):
-        put_and_group(index, [make_wire_story(key, "told", at=at)])
-    assert _firsts(index, "a", "b", "c") == [None, "a", "a"]
-    assert [one and one.cluster for one in index.get(["a", "b", "c"])] == ["a"] * 3
+def test_the_earliest_story_is_the_original_even_if_it_is_stored_last(index: Index) -> None:
+    for story_id, at in (("b", 2), ("c", 3), ("a", 1)):
+        put_and_group(index, [make_wire_story(story_id, "text", at=at)])
+    assert get_original_ids(index, "a", "b", "c") == [None, "a", "a"]
+    assert [story and story.cluster for story in index.get(["a", "b", "c"])] == ["a"] * 3
     index.refresh()
     assert [hit.story.id for hit in index.search(Search()).hits] == ["a"]
     assert index.search(Search(Exact("duplicate_of", "a"), deduplicated=False)).total == 2
 
 
-def test_a_copy_that_turns_out_to_have_been_seen_first_is_the_first(index: Index) -> None:
-    for key, at in (("b", 2), ("c", 4), ("a", 3), ("a", 1)):
-        put_and_group(index, [make_wire_story(key, "told", at=at)])
-    assert _firsts(index, "a", "b", "c") == [None, "a", "a"]
+def test_a_duplicate_with_an_earlier_fetch_becomes_the_original(index: Index) -> None:
+    for story_id, at in (("b", 2), ("c", 4), ("a", 3), ("a", 1)):
+        put_and_group(index, [make_wire_story(story_id, "text", at=at)])
+    assert get_original_ids(index, "a", "b", "c") == [None, "a", "a"]
 
 
-def test_copies_differ_by_length_and_site(index: Index) -> None:
+def test_the_kind_of_a_duplicate_depends_on_its_length_and_site(index: Index) -> None:
     words = [f"word{n}" for n in range(120)]
     texts = {
         "whole": words,
@@ -62,16 +62,16 @@ def test_copies_differ_by_length_and_site(index: Index) -> None:
     stored = put_and_group(
         index,
         [
-            make_clusterable_story(key, "", " ".join(text), at=at, site=key)
-            for at, (key, text) in enumerate(texts.items())
+            make_clusterable_story(story_id, "", " ".join(text), at=at, site=story_id)
+            for at, (story_id, text) in enumerate(texts.items())
         ],
     )
-    assert [one.duplicate_of for one in stored] == [None, "whole", "whole", "whole"]
-    assert [one.duplicate_kind for one in stored] == [None, "copy", "excerpt", "update"]
+    assert [story.duplicate_of for story in stored] == [None, "whole", "whole", "whole"]
+    assert [story.duplicate_kind for story in stored] == [None, "copy", "excerpt", "update"]
 
 
-def test_a_text_that_holds_two_others_makes_no_copies_of_them(index: Index) -> None:
-    one, other = ([f"{name}{n}" for n in range(60)] for name in ("word", "other"))
+def test_a_text_that_contains_two_others_does_not_link_them(index: Index) -> None:
+    first_words, second_words = ([f"{name}{n}" for n in range(60)] for name in ("word", "other"))
     put_and_group(
         index,
         [
@@ -81,13 +81,13 @@ def test_a_text_that_holds_two_others_makes_no_copies_of_them(index: Index) -> N
             make_wire_story("a2", "other", at=4),
         ],
     )
-    assert _firsts(index, "a", "a2", "b", "b2") == [None, "a", None, "b"]
-    body = " ".join([*one, *other])
+    assert get_original_ids(index, "a", "a2", "b", "b2") == [None, "a", None, "b"]
+    body = " ".join([*first_words, *second_words])
     put_and_group(index, [make_clusterable_story("both", "", body, at=5)])
-    assert _firsts(index, "a", "a2", "b", "b2", "both") == [None, "a", None, "b", "a"]
+    assert get_original_ids(index, "a", "a2", "b", "b2", "both") == [None, "a", None, "b", "a"]
 
 
-def test_where_a_story_belongs_is_not_for_the_caller_to_say(index: Index) -> None:
+def test_put_ignores_duplicate_and_cluster_fields_of_the_caller(index: Index) -> None:
     (stored,) = put_and_group(
         index, [make_story("a", duplicate_of="b", duplicate_kind="copy", cluster="c", joined="so")]
     )
@@ -96,76 +96,81 @@ def test_where_a_story_belongs_is_not_for_the_caller_to_say(index: Index) -> Non
     assert stored.joined == ""
 
 
-def test_a_story_without_keys_is_nobodys_copy(index: Index) -> None:
+def test_a_story_without_keys_is_never_a_duplicate(index: Index) -> None:
     put_and_group(
         index,
         [
-            make_wire_story("a", "told"),
-            make_wire_story("b", "told", keys=()),
-            make_story("c", body="told0"),
-            make_story("d", body="told0"),
+            make_wire_story("a", "text"),
+            make_wire_story("b", "text", keys=()),
+            make_story("c", body="text0"),
+            make_story("d", body="text0"),
         ],
     )
-    assert _firsts(index, "a", "b", "c", "d") == [None] * 4
+    assert get_original_ids(index, "a", "b", "c", "d") == [None] * 4
 
 
-def test_a_text_put_again_stays_where_it_is(index: Index) -> None:
-    stories = [make_wire_story(key, "told", at=at) for at, key in enumerate("abc")]
+def test_storing_a_story_again_keeps_its_links(index: Index) -> None:
+    stories = [make_wire_story(story_id, "text", at=at) for at, story_id in enumerate("abc")]
     first = put_and_group(index, stories)
     assert put_and_group(index, stories) == first
     assert put_and_group(index, stories[::-1]) == first[::-1]
 
 
-def test_when_the_first_is_deleted_the_next_is_the_first(index: Index) -> None:
-    put_and_group(index, [make_wire_story(key, "told", at=at) for at, key in enumerate("abc")])
+def test_deleting_the_original_promotes_the_next_earliest_story(index: Index) -> None:
+    put_and_group(index, [make_wire_story(story_id, "text", at=at) for at, story_id in enumerate("abc")])
     assert index.delete(["a"]) == 1
     index.refresh()
-    assert _firsts(index, "b", "c") == [None, "b"]
-    put_and_group(index, [make_wire_story("d", "told", at=9)])
-    assert _firsts(index, "d") == ["b"]
+    assert get_original_ids(index, "b", "c") == [None, "b"]
+    put_and_group(index, [make_wire_story("d", "text", at=9)])
+    assert get_original_ids(index, "d") == ["b"]
     index.refresh()
     assert [hit.story.id for hit in index.search(Search()).hits] == ["b"]
 
 
-def test_a_story_with_another_text_is_no_copy_any_more(index: Index) -> None:
-    put_and_group(index, [make_wire_story(key, "told", at=at) for at, key in enumerate("abc")])
+def test_a_duplicate_whose_text_is_replaced_is_unlinked(index: Index) -> None:
+    put_and_group(index, [make_wire_story(story_id, "text", at=at) for at, story_id in enumerate("abc")])
     put_and_group(index, [make_wire_story("b", "else", at=5, title="Else")])
-    assert _firsts(index, "a", "b", "c") == [None, None, "a"]
+    assert get_original_ids(index, "a", "b", "c") == [None, None, "a"]
     put_and_group(index, [make_wire_story("a", "more", at=6, title="More")])
-    assert _firsts(index, "a", "b", "c") == [None, None, None]
-    put_and_group(index, [make_wire_story("d", "told", at=7)])
-    assert _firsts(index, "d") == ["c"]
+    assert get_original_ids(index, "a", "b", "c") == [None, None, None]
+    put_and_group(index, [make_wire_story("d", "text", at=7)])
+    assert get_original_ids(index, "d") == ["c"]
 
 
-def test_a_first_that_is_edited_a_little_stays_the_first(index: Index) -> None:
-    words = [f"told{n}" for n in range(60)]
-    put_and_group(index, [make_wire_story("a", "told", at=0), make_wire_story("b", "told", at=1)])
+def test_a_slightly_edited_original_stays_the_original(index: Index) -> None:
+    words = [f"text{n}" for n in range(60)]
+    put_and_group(index, [make_wire_story("a", "text", at=0), make_wire_story("b", "text", at=1)])
     edited = " ".join([*words[:58], "two", "words"])
     put_and_group(index, [make_clusterable_story("a", "", edited, at=2)])
-    assert _firsts(index, "a", "b") == [None, "a"]
+    assert get_original_ids(index, "a", "b") == [None, "a"]
 
 
 @settings(max_examples=12, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(data=st.data())
-def test_the_end_does_not_depend_on_the_order_nor_on_who_writes(
+def test_the_outcome_does_not_depend_on_the_order_or_the_writer(
     index: Index, address: str, data: st.DataObject
 ) -> None:
-    """Stories in any order, by two writers, some of it twice."""
-    names, texts = ("a", "b", "c"), ("h", "k")
-    fetches = data.draw(st.lists(st.tuples(st.sampled_from(names), st.sampled_from(texts)), min_size=1, max_size=6))
-    acts = [(key, text, at) for at, (key, text) in enumerate(fetches)]
-    ends = []
-    other = open_index(address)
-    for order in (acts, data.draw(st.permutations(acts + acts[:2]))):
-        run = next(_EXAMPLE)
-        for writer, (key, text, at) in zip([index, other] * len(order), order, strict=False):
-            writer.put([make_wire_story(f"{run}-{key}", f"{run}{text}", at=at)])
-        other.refresh()
-        found = index.get([f"{run}-{key}" for key in names])
-        ends.append([one and _without_run(run, one.duplicate_of, one.revision, len(one.revisions)) for one in found])
-    other.close()
-    assert ends[0] == ends[1]
+    """Two writers store the same stories in different orders, some of them twice."""
+    ids, texts = ("a", "b", "c"), ("h", "k")
+    fetches = data.draw(st.lists(st.tuples(st.sampled_from(ids), st.sampled_from(texts)), min_size=1, max_size=6))
+    writes = [(story_id, text, at) for at, (story_id, text) in enumerate(fetches)]
+    outcomes = []
+    second_index = open_index(address)
+    for order in (writes, data.draw(st.permutations(writes + writes[:2]))):
+        run = next(EXAMPLE_NUMBERS)
+        for writer, (story_id, text, at) in zip([index, second_index] * len(order), order, strict=False):
+            writer.put([make_wire_story(f"{run}-{story_id}", f"{run}{text}", at=at)])
+        second_index.refresh()
+        stories = index.get([f"{run}-{story_id}" for story_id in ids])
+        outcomes.append(
+            [
+                story and repr_without_prefix(run, story.duplicate_of, story.revision, len(story.revisions))
+                for story in stories
+            ]
+        )
+    second_index.close()
+    assert outcomes[0] == outcomes[1]
 
 
-def _without_run(run: int, *values: object) -> str:
+def repr_without_prefix(run: int, *values: object) -> str:
     return repr(values).replace(f"'{run}-", "'")

@@ -34,36 +34,36 @@ def fixed_labels(monkeypatch: pytest.MonkeyPatch) -> None:
     )
 
 
-def find(index: Index, query: str) -> list[str]:
+def search_ids(index: Index, query: str) -> list[str]:
     parsed = parse(query)
     assert not parsed.notes
     return sorted(hit.story.id for hit in index.search(Search(parsed.node, limit=50)).hits)
 
 
-def gallery(extra_text: str, at: float = 0.0, body: str = "Zora wore velvet", **fields: object) -> Story:
+def make_gallery(extra_text: str, at: float = 0.0, body: str = "Zora wore velvet", **fields: object) -> Story:
     return make_story("gallery", "Red carpet", body, at=at, extra_text=extra_text, **fields)
 
 
 def test_extra_text_is_searched_like_the_body(index: Index) -> None:
-    index.put([gallery("Silver boots by Mirabel_Studio"), make_story("other", "Weather", "Rain all day")])
+    index.put([make_gallery("Silver boots by Mirabel_Studio"), make_story("other", "Weather", "Rain all day")])
     index.refresh()
     for query in ("boots", "velvet boots", '"silver boots"', "mirab*", "botos~1", "studio"):
-        assert find(index, query) == ["gallery"], query
+        assert search_ids(index, query) == ["gallery"], query
     (hit,) = index.search(Search(parse("boots").node, highlighted=True)).hits
     assert hit.story.extra_text == "Silver boots by Mirabel_Studio"
     assert hit.excerpts == ("Silver \x02boots\x03 by Mirabel_Studio",)
 
 
 def test_no_phrase_spans_the_body_and_the_extra_text(index: Index) -> None:
-    index.put([gallery("Silver boots")])
+    index.put([make_gallery("Silver boots")])
     index.refresh()
-    assert find(index, '"velvet silver"') == find(index, '"velvet silver"~10') == []
+    assert search_ids(index, '"velvet silver"') == search_ids(index, '"velvet silver"~10') == []
 
 
 @pytest.mark.parametrize("order", [1, -1])
 def test_the_new_fields_belong_to_the_latest_text(index: Index, order: int) -> None:
-    first = gallery("Silver boots", evidence=Evidence("allegation", "She sued."), body_doubt="much shorter")
-    second = gallery("Golden gloves", at=1, body="Zora wore silk", evidence=Evidence("on_record", "She said so."))
+    first = make_gallery("Silver boots", evidence=Evidence("allegation", "She sued."), body_doubt="much shorter")
+    second = make_gallery("Golden gloves", at=1, body="Zora wore silk", evidence=Evidence("on_record", "She said so."))
     for version in [first, second][::order]:
         index.put([version])
         index.refresh()
@@ -72,24 +72,24 @@ def test_the_new_fields_belong_to_the_latest_text(index: Index, order: int) -> N
     assert stored.extra_text == "Golden gloves"
     assert stored.evidence == second.evidence
     assert stored.body_doubt == ""
-    assert find(index, "boots") == find(index, "is:allegation") == []
-    assert find(index, "gloves") == find(index, "is:on-record") == ["gallery"]
+    assert search_ids(index, "boots") == search_ids(index, "is:allegation") == []
+    assert search_ids(index, "gloves") == search_ids(index, "is:on-record") == ["gallery"]
 
 
 def test_a_paywalled_fetch_keeps_the_fields_of_the_full_text(index: Index) -> None:
-    full = gallery("Silver boots", body="Zora wore velvet. " * 50, evidence=NEW_EVIDENCE, body_doubt="much longer")
-    _, stored = index.put([full, gallery("", at=1, body="Zora wore velvet. " * 5)])
+    full = make_gallery("Silver boots", body="Zora wore velvet. " * 50, evidence=NEW_EVIDENCE, body_doubt="much longer")
+    _, stored = index.put([full, make_gallery("", at=1, body="Zora wore velvet. " * 5)])
     assert stored.extra_text == "Silver boots"
     assert stored.evidence == NEW_EVIDENCE
     assert stored.body_doubt == "much longer"
 
 
 def test_a_deleted_story_is_not_found_by_its_extra_text_or_label(index: Index) -> None:
-    index.put([gallery("Silver boots", evidence=Evidence("allegation", "She sued."))])
+    index.put([make_gallery("Silver boots", evidence=Evidence("allegation", "She sued."))])
     index.refresh()
     index.delete(["gallery"])
     index.refresh()
-    assert find(index, "boots") == find(index, "is:allegation") == []
+    assert search_ids(index, "boots") == search_ids(index, "is:allegation") == []
 
 
 def test_labels_and_statuses_are_filters(index: Index) -> None:
@@ -97,19 +97,19 @@ def test_labels_and_statuses_are_filters(index: Index) -> None:
         [
             make_story("sued", main_claim=Claim(None, "none"), evidence=Evidence("allegation", "She sued.")),
             make_story(
-                "said", main_claim=Claim("confirmed", "own_word"), evidence=Evidence("on_record", "She said so.")
+                "quoted", main_claim=Claim("confirmed", "own_word"), evidence=Evidence("on_record", "She said so.")
             ),
             make_story("plain", main_claim=Claim(None, "none")),
         ]
     )
     index.refresh()
-    assert find(index, "is:allegation") == ["sued"]
-    assert find(index, "is:on-record") == find(index, "is:confirmed") == ["said"]
-    assert find(index, "-is:confirmed") == ["plain", "sued"]
+    assert search_ids(index, "is:allegation") == ["sued"]
+    assert search_ids(index, "is:on-record") == search_ids(index, "is:confirmed") == ["quoted"]
+    assert search_ids(index, "-is:confirmed") == ["plain", "sued"]
 
 
 def test_retagging_replaces_the_evidence(index: Index) -> None:
-    (stored,) = index.put([gallery("Silver boots")])
+    (stored,) = index.put([make_gallery("Silver boots")])
     assert index.retag([replace(stored, extra_text="Other captions", evidence=NEW_EVIDENCE)]) == 0
     assert index.retag([replace(stored, main_claim=NEW_CLAIM, evidence=NEW_EVIDENCE)]) == 1
     assert index.get(["gallery"]) == (replace(stored, main_claim=NEW_CLAIM, evidence=NEW_EVIDENCE),)
@@ -119,8 +119,8 @@ def test_an_old_verdict_is_replaced_when_it_arrives(index: Index) -> None:
     index.put([make_story("put", main_claim=OLD_VERDICT)])
     index.load([make_story("loaded", main_claim=OLD_VERDICT)])
     index.refresh()
-    assert find(index, "is:confirmed") == []
-    assert find(index, "is:rumour") == ["loaded", "put"]
+    assert search_ids(index, "is:confirmed") == []
+    assert search_ids(index, "is:rumour") == ["loaded", "put"]
 
 
 def store_with_old_verdicts(address: str, count: int) -> list[Story]:
@@ -155,8 +155,8 @@ def _downgrade_elasticsearch(address: str, stories: Sequence[Story]) -> None:
         assert not json.load(response)["errors"]
 
 
-def stored_statuses(address: str) -> set[str]:
-    """The statuses in the backend's own storage, bypassing the index."""
+def read_raw_statuses(address: str) -> set[str]:
+    """Return the statuses in the backend's own storage, bypassing the index."""
     if address.startswith("embedded:"):
         with closing(sqlite3.connect(Path(address.removeprefix("embedded:")) / "record.sqlite")) as db:
             return {status for (status,) in db.execute("SELECT story ->> '$.main_claim.status' FROM stories")}
@@ -167,9 +167,9 @@ def stored_statuses(address: str) -> set[str]:
 def test_opening_migrates_old_verdicts_and_changes_nothing_else(address: str) -> None:
     expected = store_with_old_verdicts(address, 5)
     with closing(open_index(address)) as index:
-        assert stored_statuses(address) == {"rumour"}
-        assert find(index, "is:confirmed") == []
-        assert len(find(index, "is:rumour")) == 5
+        assert read_raw_statuses(address) == {"rumour"}
+        assert search_ids(index, "is:confirmed") == []
+        assert len(search_ids(index, "is:rumour")) == 5
         index.refresh()
         assert list(index.scan(Everything())) == expected
 
@@ -177,25 +177,25 @@ def test_opening_migrates_old_verdicts_and_changes_nothing_else(address: str) ->
 def test_an_unfinished_migration_shows_no_old_verdict_and_is_resumed(address: str) -> None:
     expected = store_with_old_verdicts(address, 5)
 
-    def refuse(*arguments: object) -> None:
+    def reject_write(*arguments: object) -> None:
         raise IndexUnavailable("this API key may not write")
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(ElasticStories, "rewrite", refuse)
+        patch.setattr(ElasticStories, "rewrite", reject_write)
         patch.setattr(indexer.FulltextIndexer, "check", lambda self: None)
         patch.setattr(indexer.FulltextIndexer, "wake_if_behind", lambda self: None)
         patch.setattr(indexer.FulltextIndexer, "close", lambda self: None)
         with closing(open_index(address)) as index:
             assert index.get(["s0"]) == (expected[0],)
-            assert stored_statuses(address) == {"confirmed"}
+            assert read_raw_statuses(address) == {"confirmed"}
             assert list(index.scan(Everything())) == expected
             assert [hit.story for hit in index.search(Search(limit=5)).hits] == expected[::-1]
             assert {row["main_claim"]["status"] for row in index.scan_fields(Everything(), ["main_claim"])} == {
                 "rumour"
             }
-            assert find(index, "is:confirmed") == []
+            assert search_ids(index, "is:confirmed") == []
     open_index(address).close()
-    assert stored_statuses(address) == {"rumour"}
+    assert read_raw_statuses(address) == {"rumour"}
 
 
 @pytest.mark.elasticsearch
@@ -206,4 +206,4 @@ def test_a_large_elasticsearch_index_is_migrated_in_a_thread(address: str, monke
     monkeypatch.setattr(story_upgrade, "BATCHES_AT_STARTUP", 1)
     with closing(open_index(address)) as index:
         index._upgrade._thread.join(30)  # type: ignore[attr-defined]
-        assert len(find(index, "is:rumour")) == 7
+        assert len(search_ids(index, "is:rumour")) == 7

@@ -20,16 +20,16 @@ from tests.support.stories import make_person, make_story
 DIVORCE = "Zora Quill files for divorce"
 
 
-def find(index: Index, query: str) -> list[str]:
+def search_ids(index: Index, query: str) -> list[str]:
     return sorted(hit.story.id for hit in index.search(Search(parse(query).node)).hits)
 
 
-def refuse(*arguments: object) -> None:
+def reject_write(*arguments: object) -> None:
     raise IndexUnavailable("this API key may not write")
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
-def labelled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
+def labelled_index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     with (
         temporary_index(request, tmp_path_factory.mktemp("labelled")) as address,
         closing(open_index(address)) as index,
@@ -59,16 +59,16 @@ def labelled(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFa
         ("is:history", ["again"]),
     ],
 )
-def test_labels_are_filters(labelled: Index, query: str, expected: list[str]) -> None:
-    assert find(labelled, query) == expected
+def test_labels_are_filters(labelled_index: Index, query: str, expected: list[str]) -> None:
+    assert search_ids(labelled_index, query) == expected
 
 
-def test_happenings_and_threads_are_counted(labelled: Index) -> None:
+def test_happenings_and_threads_are_counted(labelled_index: Index) -> None:
     expected = {"happening": (("arrest", 2), ("law", 2), ("split", 1)), "thread": (("t2", 2), ("t1", 1))}
-    facets = labelled.search(Search(facets=("happening", "thread"))).facets
+    facets = labelled_index.search(Search(facets=("happening", "thread"))).facets
     assert {facet.field: facet.counts for facet in facets} == expected
     for field in ("happening", "thread"):
-        buckets = labelled.top_values(Everything(), field, 10)
+        buckets = labelled_index.top_values(Everything(), field, 10)
         assert tuple((bucket.value, bucket.stories) for bucket in buckets) == expected[field]
 
 
@@ -77,7 +77,7 @@ def test_an_unknown_happening_is_an_error_that_lists_the_kinds() -> None:
         parse("happening:brunch")
 
 
-def test_the_field_names_are_words_in_a_headline() -> None:
+def test_a_field_name_in_a_headline_is_parsed_as_a_word() -> None:
     assert parse("It is happening: Zora returns").node == Words("It is happening Zora returns")
 
 
@@ -87,24 +87,24 @@ def test_happenings_follow_the_latest_headline(index: Index) -> None:
     assert first.happenings == ("split",)
     assert second.happenings == ()
     index.refresh()
-    assert find(index, "happening:split") == []
+    assert search_ids(index, "happening:split") == []
 
 
 def test_a_refetched_story_keeps_its_thread_and_a_new_one_has_none(index: Index) -> None:
     index.load([make_story("old", DIVORCE, cluster="old", thread="t1")])
     stored = index.put([make_story("old", DIVORCE, at=1), make_story("new", DIVORCE, thread="t1")])
-    assert [one.thread for one in stored] == ["t1", None]
+    assert [story.thread for story in stored] == ["t1", None]
     assert index.get(["old", "new"]) == stored
 
 
 @pytest.mark.elasticsearch
 @pytest.mark.parametrize("address", ["elasticsearch"], indirect=True)
-def test_a_search_says_how_far_an_unfinished_upgrade_is(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_search_reports_the_progress_of_an_unfinished_upgrade(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     with closing(open_index(address)) as index:
         index.put([make_story("a", DIVORCE), make_story("b")])
         index.refresh()
     downgrade(address)
-    monkeypatch.setattr(ElasticStories, "rewrite", refuse)
+    monkeypatch.setattr(ElasticStories, "rewrite", reject_write)
     with closing(open_index(address)) as read_only:
         (note,) = read_only.search(Search()).notes
         assert "0 of 2 are done" in note
@@ -120,17 +120,17 @@ def test_opening_labels_the_stories_of_an_older_schema(address: str) -> None:
         expected = index.get(["a", "b"])
     downgrade(address)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(ElasticStories, "rewrite", refuse)
+        patch.setattr(ElasticStories, "rewrite", reject_write)
         for method in ("check", "wake_if_behind", "close"):
             patch.setattr(FulltextIndexer, method, lambda self: None)
         with closing(open_index(address)) as unfinished:
             assert unfinished.get(["a", "b"]) == expected
     with closing(open_index(address)) as index:
-        assert find(index, "happening:split") == ["a"]
+        assert search_ids(index, "happening:split") == ["a"]
         assert index.get(["a", "b"]) == expected
 
 
-def test_the_table_of_labels_follows_migration_and_deletion(tmp_path: Path) -> None:
+def test_the_labels_table_is_updated_by_migration_and_deletion(tmp_path: Path) -> None:
     address = f"embedded:{tmp_path}"
     with closing(open_index(address)) as index:
         index.put(

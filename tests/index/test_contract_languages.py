@@ -36,7 +36,7 @@ STORIES = [make_story(language, title, body, language=language) for language, (t
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
-def multilingual(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
+def multilingual_index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
@@ -45,12 +45,12 @@ def search(index: Index, query: str) -> tuple[Hit, ...]:
     return index.search(Search(parse(query).node, highlighted=True)).hits
 
 
-def marked(hit: Hit) -> list[str]:
-    """The highlighted parts of the title and the excerpts."""
+def list_highlights(hit: Hit) -> list[str]:
+    """Return the highlighted parts of the title and the excerpts."""
     return [part.partition("\x03")[0] for part in " ".join([hit.title, *hit.excerpts]).split("\x02")[1:]]
 
 
-FOUND = {  # language → query → what is highlighted
+HIGHLIGHTS = {  # by language and query
     "fr": {
         "avignon": ["Avignon"], "hopital": ["hôpital"], "d’Avignon": ["d", "Avignon"], "avig*": ["Avignon"],
         "avignan~": ["Avignon"], '"ombeline varo"': ["Ombeline", "Varo"], "bijou": ["bijoux"],
@@ -84,31 +84,34 @@ FOUND = {  # language → query → what is highlighted
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("language", FOUND)
-def test_words_are_found_and_highlighted(multilingual: Index, language: str) -> None:
-    found = {query: [(hit.story.id, marked(hit)) for hit in search(multilingual, query)] for query in FOUND[language]}
-    assert found == {query: [(language, parts)] for query, parts in FOUND[language].items()}
+@pytest.mark.parametrize("language", HIGHLIGHTS)
+def test_words_are_found_and_highlighted(multilingual_index: Index, language: str) -> None:
+    actual = {
+        query: [(hit.story.id, list_highlights(hit)) for hit in search(multilingual_index, query)]
+        for query in HIGHLIGHTS[language]
+    }
+    assert actual == {query: [(language, parts)] for query, parts in HIGHLIGHTS[language].items()}
 
 
-def test_other_words_are_not_found(multilingual: Index) -> None:
+def test_other_words_are_not_found(multilingual_index: Index) -> None:
     queries = ("paolo", "hara", "d'connor", "body:traição", "zora -traição", "結婚", "도한", "शाद", '"nega traição"')
-    assert [query for query in queries if search(multilingual, query)] == []
+    assert [query for query in queries if search(multilingual_index, query)] == []
 
 
-def test_a_digraph_does_not_match_a_plain_vowel(multilingual: Index) -> None:
-    assert search(multilingual, "poet") == ()
+def test_a_digraph_does_not_match_a_plain_vowel(multilingual_index: Index) -> None:
+    assert search(multilingual_index, "poet") == ()
 
 
-def test_the_word_itself_ranks_above_its_other_forms(multilingual: Index) -> None:
-    hits = search(multilingual, "actriz OR hochzeiten OR juez")
+def test_the_word_itself_ranks_above_its_other_forms(multilingual_index: Index) -> None:
+    hits = search(multilingual_index, "actriz OR hochzeiten OR juez")
     assert [hit.story.id for hit in hits] == ["de", "es"]
     assert hits[1].score == pytest.approx(0.75)
 
 
-def test_the_stored_texts_are_unchanged(multilingual: Index) -> None:
-    stored = multilingual.get(list(TEXTS))
-    assert [one and (one.title, one.body) for one in stored] == list(TEXTS.values())
-    assert list(multilingual.scan_fields(Exact("id", "ru"), ["title"])) == [{"title": TEXTS["ru"][0]}]
+def test_the_stored_texts_are_unchanged(multilingual_index: Index) -> None:
+    stored = multilingual_index.get(list(TEXTS))
+    assert [story and (story.title, story.body) for story in stored] == list(TEXTS.values())
+    assert list(multilingual_index.scan_fields(Exact("id", "ru"), ["title"])) == [{"title": TEXTS["ru"][0]}]
 
 
 def test_stories_of_an_older_schema_are_analysed_again(address: str) -> None:

@@ -1,9 +1,8 @@
-"""What every backend finds, and how well."""
+"""Matching and scoring of queries on every backend."""
 
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
-from uuid import uuid4
 
 import pytest
 
@@ -33,10 +32,10 @@ from tests.support.backends import temporary_server_index
 from tests.support.stories import day, make_person, make_story, make_wire_story
 
 
-def _found(index: Index, query: Node) -> set[str]:
-    answer = index.search(Search(query))
-    assert answer.total == len(answer.hits)
-    return {hit.story.id for hit in answer.hits}
+def search_ids(index: Index, query: Node) -> set[str]:
+    response = index.search(Search(query))
+    assert response.total == len(response.hits)
+    return {hit.story.id for hit in response.hits}
 
 
 @pytest.mark.parametrize(
@@ -113,11 +112,11 @@ def _found(index: Index, query: Node) -> set[str]:
     ],
     ids=repr,
 )
-def test_a_query_finds_exactly_the_stories_that_it_means(filled: Index, query: Node, ids: str) -> None:
-    assert _found(filled, query) == set(ids.split())
+def test_a_query_finds_exactly_the_matching_stories(sample_index: Index, query: Node, ids: str) -> None:
+    assert search_ids(sample_index, query) == set(ids.split())
 
 
-def test_the_state_changes_when_a_story_arrives_and_not_when_somebody_searches(index: Index) -> None:
+def test_the_change_token_changes_on_a_write_but_not_on_a_search(index: Index) -> None:
     index.put([make_story("one", "A marathon")])
     index.refresh()
     before = index.change_token()
@@ -128,12 +127,12 @@ def test_the_state_changes_when_a_story_arrives_and_not_when_somebody_searches(i
     assert index.change_token() != before
 
 
-def test_duplicates_are_shown_when_asked_for(filled: Index) -> None:
-    answer = filled.search(Search(Words("zora"), deduplicated=False))
-    assert {hit.story.id for hit in answer.hits} == {"divorce", "wedding", "copy"}
+def test_duplicates_are_returned_on_request(sample_index: Index) -> None:
+    response = sample_index.search(Search(Words("zora"), deduplicated=False))
+    assert {hit.story.id for hit in response.hits} == {"divorce", "wedding", "copy"}
 
 
-def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None:
+def test_more_occurrences_of_a_word_rank_higher(unused_index: Index) -> None:
     index = unused_index
     filler = "nothing of note was said or seen in the town that day " * 3
     index.put(
@@ -145,9 +144,9 @@ def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None
         ]
     )
     index.refresh()
-    answer = index.search(Search(Words("zora")))
-    assert [hit.story.id for hit in answer.hits] == ["title", "often", "once"]
-    scores = [hit.score for hit in answer.hits]
+    response = index.search(Search(Words("zora")))
+    assert [hit.story.id for hit in response.hits] == ["title", "often", "once"]
+    scores = [hit.score for hit in response.hits]
     assert scores == sorted(scores, reverse=True)
     assert scores[-1] > 0
 
@@ -155,13 +154,13 @@ def test_a_story_with_more_of_the_words_comes_first(unused_index: Index) -> None
 def test_filters_add_nothing_to_a_score(index: Index) -> None:
     index.put([make_story("a", "Zora Quill"), make_story("b", "Else")])
     index.refresh()
-    (bare,) = index.search(Search(Words("zora"))).hits
-    wide = And((Words("zora"), Exact("site", "tattle"), Between(day(0)), Everything(), Not(Words("else"))))
-    (filtered,) = index.search(Search(wide)).hits
-    assert filtered.score == pytest.approx(bare.score)
+    (unfiltered,) = index.search(Search(Words("zora"))).hits
+    query = And((Words("zora"), Exact("site", "tattle"), Between(day(0)), Everything(), Not(Words("else"))))
+    (filtered,) = index.search(Search(query)).hits
+    assert filtered.score == pytest.approx(unfiltered.score)
 
 
-def test_what_is_preferred_adds_to_a_score_and_only_the_best_of_several_counts(index: Index) -> None:
+def test_each_kind_of_query_node_scores_as_specified(index: Index) -> None:
     index.put([make_story("a", "Zora Quill"), make_story("b", "Else", at=1), make_story("c", "A zora", at=2)])
     index.refresh()
 
@@ -176,36 +175,38 @@ def test_what_is_preferred_adds_to_a_score_and_only_the_best_of_several_counts(i
     assert scores(best) == {"a": 3.0, "c": 2.0, "b": 1.0}
     preferring = Preferring(Words("zora"), (Constant(Words("quill"), 3.0), Constant(Words("else"), 9.0)))
     assert scores(preferring) == pytest.approx({"a": zora["a"] + 3.0, "c": zora["c"]}, abs=0.02)
-    raised = Or((Constant(Words("zora"), 2.0), Constant(Words("quill"), 3.0)))
-    assert scores(raised) == {"a": 5.0, "c": 2.0}
+    either = Or((Constant(Words("zora"), 2.0), Constant(Words("quill"), 3.0)))
+    assert scores(either) == {"a": 5.0, "c": 2.0}
 
 
-def test_a_story_scores_by_how_much_it_is_about_a_person(index: Index) -> None:
+def test_a_salient_query_scores_by_salience(index: Index) -> None:
     people = {
         "a": make_person("zora", "about", 1.0),
         "b": make_person("zora", "mention", 0.32),
         "c": make_person("milo"),
     }
-    index.put([make_story(key, "Ober", people=(one,)) for key, one in people.items()])
+    index.put([make_story(story_id, "Ober", people=(person,)) for story_id, person in people.items()])
     index.refresh()
-    found = index.search(Search(Salient(("zora", "zora-of-old"), 8.0))).hits
-    assert {hit.story.id: round(hit.score, 2) for hit in found} == {"a": 8.0, "b": 2.4}
+    hits = index.search(Search(Salient(("zora", "zora-of-old"), 8.0))).hits
+    assert {hit.story.id: round(hit.score, 2) for hit in hits} == {"a": 8.0, "b": 2.4}
 
 
-def test_a_copy_is_found_as_one_and_an_updated_story_as_one(index: Index) -> None:
+def test_duplicates_and_updated_stories_can_be_filtered(index: Index) -> None:
     index.put([make_wire_story("first", "zora"), make_wire_story("second", "zora", at=1, site="gab")])
-    index.put([make_story("told", "Zora", "Quill said no.", at=2), make_story("told", "Zora", "Quill said yes.", at=3)])
+    index.put(
+        [make_story("edited", "Zora", "Quill said no.", at=2), make_story("edited", "Zora", "Quill said yes.", at=3)]
+    )
     index.refresh()
     copies = index.search(Search(Exact("is", "copy"), deduplicated=False))
     assert [hit.story.id for hit in copies.hits] == ["second"]
-    assert _found(index, Not(Exact("is", "copy"))) == {"first", "told"}
-    assert _found(index, Exact("is", "updated")) == {"told"}
+    assert search_ids(index, Not(Exact("is", "copy"))) == {"first", "edited"}
+    assert search_ids(index, Exact("is", "updated")) == {"edited"}
     index.delete(["first"])
     index.refresh()
     assert index.search(Search(Exact("is", "copy"), deduplicated=False)).total == 0
 
 
-_HOSTILE = (
+HOSTILE_VALUES = (
     "\x00",
     "\ud800",
     "a" * 10_000,
@@ -223,36 +224,39 @@ _HOSTILE = (
 )
 
 
-@pytest.mark.parametrize("value", _HOSTILE, ids=lambda value: ascii(value[:8]))
-def test_hostile_values_are_only_text(filled: Index, value: str) -> None:
+@pytest.mark.parametrize("value", HOSTILE_VALUES, ids=lambda value: ascii(value[:8]))
+def test_hostile_values_are_treated_as_plain_text(sample_index: Index, value: str) -> None:
     fields: tuple[ExactField, ...] = ("id", "site", "celebrity", "about", "author", "language", "kind", "section")
     for field in fields:
-        assert _found(filled, Exact(field, value)) == set()
+        assert search_ids(sample_index, Exact(field, value)) == set()
     nodes: tuple[Node, ...] = (Words(value), Phrase(value), Phrase(value, 3), Prefix(value), Fuzzy(value))
     for node in nodes:
-        with suppress(BadInput):  # "too large" is an answer, too
-            assert len(filled.search(Search(node, highlighted=True, facets=("site",))).hits) <= 4
+        with suppress(BadInput):  # the query may be rejected as too large
+            assert len(sample_index.search(Search(node, highlighted=True, facets=("site",))).hits) <= 4
 
 
-def _corpus() -> list[Story]:
-    """Stories whose lengths, words and times differ, the same ones every time."""
+def make_corpus() -> list[Story]:
+    """Return 240 stories with varying lengths, words and dates."""
     names = ("Zora Quill", "Milo Vance", "Ada Thorn", "Bo Rios", "Kit Ambrose")
-    acts = ("divorce", "wedding", "tour", "lawsuit", "gala dress", "baby news", "new film's premiere", "U.S. visit")
+    topics = ("divorce", "wedding", "tour", "lawsuit", "gala dress", "baby news", "new film's premiere", "U.S. visit")
     stories = []
     for n in range(240):
-        who, whom = names[n % 5], names[(n * 7 + 3) % 5]
-        title = f"{who}: {acts[n % 8]}" if n % 3 else f"{acts[(n * 5) % 8]} of {who}"
-        body = f"{who} spoke to {whom} about the {acts[(n * 3) % 8]}. " * (n % 4 + 1) + "They dined and danced. " * (
-            n % 11
+        subject, partner = names[n % 5], names[(n * 7 + 3) % 5]
+        title = f"{subject}: {topics[n % 8]}" if n % 3 else f"{topics[(n * 5) % 8]} of {subject}"
+        body = f"{subject} spoke to {partner} about the {topics[(n * 3) % 8]}. " * (
+            n % 4 + 1
+        ) + "They dined and danced. " * (n % 11)
+        people = (
+            make_person(subject.lower().replace(" ", "-")),
+            make_person(partner.lower().replace(" ", "-"), "mention"),
         )
-        people = (make_person(who.lower().replace(" ", "-")), make_person(whom.lower().replace(" ", "-"), "mention"))
         at = None if n % 17 == 0 else n % 40
         stories.append(make_story(f"{n * 7919 % 1000:03}", title, body, at=at, people=people))
     return stories
 
 
 @pytest.mark.elasticsearch
-def test_both_backends_give_the_same_answers(tmp_path: Path, elasticsearch: str) -> None:
+def test_both_backends_return_the_same_results(tmp_path: Path, elasticsearch: str) -> None:
     queries = (
         Words("zora"),
         Words("divorce zora quill"),
@@ -276,21 +280,18 @@ def test_both_backends_give_the_same_answers(tmp_path: Path, elasticsearch: str)
         Or((Words("lawsuit"), Constant(Words("lawsuit"), 6.0), Weighted(Fuzzy("zorra"), 0.6))),
         Everything(),
     )
-    name = f"parity-{uuid4().hex[:8]}"
-    with temporary_server_index(elasticsearch, name) as address:
+    with temporary_server_index(elasticsearch) as address:
         indexes = [open_index(f"embedded:{tmp_path}"), open_index(address)]
         for index in indexes:
-            index.put(_corpus())
+            index.put(make_corpus())
             index.refresh()
         for query in queries:
             for sort in ("relevance", "newest"):
-                here, there = (index.search(Search(query, sort, facets=("celebrity",))) for index in indexes)
-                assert query == query
-                assert here.total == there.total
-                assert here.facets == there.facets
-                assert query == query
-                assert [hit.story.id for hit in here.hits] == [hit.story.id for hit in there.hits]
-            assert [one.id for one in indexes[0].scan(query)] == [one.id for one in indexes[1].scan(query)]
+                embedded, elastic = (index.search(Search(query, sort, facets=("celebrity",))) for index in indexes)
+                assert embedded.total == elastic.total, query
+                assert embedded.facets == elastic.facets, query
+                assert [hit.story.id for hit in embedded.hits] == [hit.story.id for hit in elastic.hits], query
+            assert [story.id for story in indexes[0].scan(query)] == [story.id for story in indexes[1].scan(query)]
         for index in indexes:
             index.close()
 
@@ -301,12 +302,12 @@ def test_a_story_is_found_by_the_status_of_its_claim(index: Index) -> None:
         [
             make_story("judged", evidence=Evidence("denial", "Her publicist denied it."), main_claim=claim),
             make_story(
-                "told", evidence=Evidence("reportedly", "She reportedly left."), main_claim=Claim("rumour", "none")
+                "rumoured", evidence=Evidence("reportedly", "She reportedly left."), main_claim=Claim("rumour", "none")
             ),
             make_story("before"),
         ]
     )
     index.refresh()
-    assert [one and one.main_claim for one in index.get(["judged", "before"])] == [claim, None]
-    assert _found(index, Exact("is", "denied")) == {"judged"}
-    assert _found(index, Not(Exact("is", "rumour"))) == {"judged", "before"}
+    assert [story and story.main_claim for story in index.get(["judged", "before"])] == [claim, None]
+    assert search_ids(index, Exact("is", "denied")) == {"judged"}
+    assert search_ids(index, Not(Exact("is", "rumour"))) == {"judged", "before"}

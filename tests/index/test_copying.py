@@ -1,7 +1,7 @@
-"""An index copied into another, from and to each backend."""
+"""Copying and merging indexes, from and to every backend."""
 
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import ExitStack, closing
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -16,26 +16,38 @@ from aggregator.index.takedowns import Takedown, save_takedown
 from aggregator.model import UnlinkedName
 from aggregator.query.nodes import Everything, Exact, Words
 from aggregator.text.urls import story_id
-from tests.index.searched import STORIES
-from tests.support.backends import BACKENDS, temporary_index
+from tests.support.backends import BACKENDS, clear_server_index, temporary_index, temporary_server_index
+from tests.support.sample_stories import STORIES
 from tests.support.stories import day, make_page_record, make_person, make_story, make_wire_story
+
+
+@pytest.fixture(scope="module")
+def elasticsearch_target(elasticsearch: str) -> Iterator[str]:
+    """The address of a second index on Elasticsearch, which the tests use in turn."""
+    with temporary_server_index(elasticsearch) as address:
+        yield address
 
 
 @pytest.fixture(params=BACKENDS)
 def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Index]:
     """An empty index."""
-    with temporary_index(request, tmp_path / "target") as address, closing(open_index(address)) as target:
-        yield target
+    with ExitStack() as stack:
+        if request.param == "elasticsearch":
+            address = request.getfixturevalue("elasticsearch_target")
+            stack.callback(clear_server_index, address)
+        else:
+            address = stack.enter_context(temporary_index(request, tmp_path / "target"))
+        yield stack.enter_context(closing(open_index(address)))
 
 
 @pytest.fixture
-def stocked(index: Index) -> Index:
-    """An index with stories, copies, clusters, revisions, pages and a register."""
+def source(index: Index) -> Index:
+    """An index with stories, duplicates, clusters, revisions, page records and entries."""
     index.put(STORIES)
     index.put([make_wire_story(f"w{n}", f"wire{n % 7}of", at=n, title="Milo Vance") for n in range(40)])
-    index.put([make_story("told", "First", "Zora left.", at=1), make_story("told", "Second", "Zora came.", at=2)])
+    index.put([make_story("edited", "First", "Zora left.", at=1), make_story("edited", "Second", "Zora came.", at=2)])
     index.put([make_story("named", "Else", at=3, names=(UnlinkedName("Ida Umber", "about", 1.0),))])
-    index.regroup({"w1": "told"})
+    index.regroup({"w1": "edited"})
     index.put_pages(
         [make_page_record(f"https://news.example/{n}", checked=n, site=f"site{n % 3}", failures=n) for n in range(1200)]
     )
@@ -45,132 +57,137 @@ def stocked(index: Index) -> Index:
     return index
 
 
-def copied(source: Index, target: Index) -> CopyCounts:
-    return IndexCopier(source, target, "the source", lambda said: None).fill()
+def copy_index(source: Index, target: Index) -> CopyCounts:
+    return IndexCopier(source, target, "the source", lambda message: None).fill()
 
 
-def asked(index: Index) -> list[Any]:
-    """What an index answers to a few questions.
+def run_sample_queries(index: Index) -> list[Any]:
+    """Return the results of a few searches and aggregations.
 
-    By relevance without order: what was written over still counts in the scores of the source, until it is merged away.
+    The order by relevance is ignored, because overwritten stories still affect the scores in the source.
     """
-    searches = (Search(Exact("cluster", "told"), "newest", deduplicated=False), Search(sort="newest", limit=7))
-    newest = [index.search(one) for one in searches]
+    searches = (Search(Exact("cluster", "edited"), "newest", deduplicated=False), Search(sort="newest", limit=7))
+    newest = [index.search(search) for search in searches]
     facets: tuple[FacetField, ...] = ("celebrity", "site", "author", "language", "kind")
     best = index.search(
         Search(Words("milo vance zora"), "relevance", 60, facets=facets, deduplicated=False, highlighted=True)
     )
-    found = sorted((hit.story.id, hit.title, hit.excerpts) for hit in best.hits)
-    tallies = (
+    matches = sorted((hit.story.id, hit.title, hit.excerpts) for hit in best.hits)
+    top_values = (
         index.top_values(Everything(), "cluster", 50, deduplicated=False),
         index.top_values(Everything(), "name", 10),
     )
-    return [[(one.total, [hit.story for hit in one.hits]) for one in newest], best.total, best.facets, found, *tallies]
+    return [
+        [(response.total, [hit.story for hit in response.hits]) for response in newest],
+        best.total,
+        best.facets,
+        matches,
+        *top_values,
+    ]
 
 
-def test_a_copy_has_all_that_its_source_has_and_answers_the_same(stocked: Index, target: Index) -> None:
-    done = copied(stocked, target)
-    assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
-    assert [*target.scan_pages(None)] == [*stocked.scan_pages(None)]
-    assert done == CopyCounts(len([*stocked.scan(Everything())]), 1200, 3)
-    assert [one.value for one in target.list_entries("watch")] == [{"pace": 1}]
-    assert [(one.key, one.value) for one in target.list_entries("key")] == [("é", {"a": [1, None]})]
+def test_a_copy_has_the_same_contents_and_search_results_as_its_source(source: Index, target: Index) -> None:
+    counts = copy_index(source, target)
+    assert [*target.scan(Everything())] == [*source.scan(Everything())]
+    assert [*target.scan_pages(None)] == [*source.scan_pages(None)]
+    assert counts == CopyCounts(len([*source.scan(Everything())]), 1200, 3)
+    assert [entry.value for entry in target.list_entries("watch")] == [{"pace": 1}]
+    assert [(entry.key, entry.value) for entry in target.list_entries("key")] == [("é", {"a": [1, None]})]
     assert target.entry_kinds() == ("key", "threads", "watch")
-    assert asked(target) == asked(stocked)
-    assert target.due_pages("site1", day(5000), 5) == stocked.due_pages("site1", day(5000), 5)
+    assert run_sample_queries(target) == run_sample_queries(source)
+    assert target.due_pages("site1", day(5000), 5) == source.due_pages("site1", day(5000), 5)
 
 
-def test_a_copy_grows_as_its_source_does(stocked: Index, target: Index) -> None:
-    copied(stocked, target)
-    new = [make_wire_story("late", "wire3of", at=50), make_story("told", "Third", "Zora sings.", at=60)]
-    assert target.put(new) == stocked.put(new)
-    assert target.delete(["w3"]) == stocked.delete(["w3"]) == 1
-    stocked.refresh()  # until then the copies of what was deleted wait for a clusterer
+def test_a_copy_handles_later_writes_like_its_source(source: Index, target: Index) -> None:
+    copy_index(source, target)
+    new = [make_wire_story("late", "wire3of", at=50), make_story("edited", "Third", "Zora sings.", at=60)]
+    assert target.put(new) == source.put(new)
+    assert target.delete(["w3"]) == 1
+    assert source.delete(["w3"]) == 1
+    source.refresh()  # relinks the duplicates of the deleted story
     target.refresh()
-    assert [*target.scan(Words("milo"))] == [*stocked.scan(Words("milo"))]
-    assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
+    assert [*target.scan(Words("milo"))] == [*source.scan(Words("milo"))]
+    assert [*target.scan(Everything())] == [*source.scan(Everything())]
 
 
-def test_a_copy_that_was_broken_off_is_ended_by_the_next(
-    stocked: Index, target: Index, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_interrupted_copy_is_resumed(source: Index, target: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
         patch.setattr("aggregator.index.copying.BATCH_SIZE", 20)
         patch.setattr(target, "put_pages", lambda records: 1 / 0)
         with pytest.raises(ZeroDivisionError):
-            copied(stocked, target)
+            copy_index(source, target)
     assert target.counts().stories
-    stocked.put([make_story("told", "Third", at=70)])
-    stocked.refresh()
-    copied(stocked, target)
-    assert [*target.scan(Everything())] == [*stocked.scan(Everything())]
+    source.put([make_story("edited", "Third", at=70)])
+    source.refresh()
+    copy_index(source, target)
+    assert [*target.scan(Everything())] == [*source.scan(Everything())]
     with pytest.raises(BadInput, match="stories and 1200 pages"):
-        copied(stocked, target)
+        copy_index(source, target)
 
 
-def test_a_target_with_stories_of_its_own_is_left_alone(stocked: Index, target: Index) -> None:
+def test_a_target_that_has_stories_is_rejected(source: Index, target: Index) -> None:
     target.put([make_story("own")])
     target.refresh()
     with pytest.raises(
         BadInput, match="already has 1 stories and 0 pages; choose an empty index, or add --into-existing"
     ):
-        copied(stocked, target)
+        copy_index(source, target)
     assert target.counts().stories == 1
 
 
-def test_a_source_that_is_written_to_meanwhile_is_reported(stocked: Index, target: Index) -> None:
-    def write(said: str) -> None:
-        stocked.put([make_story("meanwhile")])
+def test_a_write_to_the_source_during_the_copy_raises_an_error(source: Index, target: Index) -> None:
+    def write(message: str) -> None:
+        source.put([make_story("meanwhile")])
 
     with pytest.raises(IndexUnavailable, match="one of them is being written to"):
-        IndexCopier(stocked, target, "the source", write).fill()
+        IndexCopier(source, target, "the source", write).fill()
 
 
-def test_into_an_existing_index_stories_are_merged_and_grouped_again(stocked: Index, target: Index) -> None:
+def test_a_merge_combines_stories_and_deduplicates_them_again(source: Index, target: Index) -> None:
     target.put(
         [
             make_wire_story("earliest", "wire2of", at=-1),
-            make_story("told", "Zeroth", at=0),
+            make_story("edited", "Zeroth", at=0),
             make_story("own", people=(make_person("z"),)),
         ]
     )
     target.put_entry("watch", "zora", {"pace": 9}, None)
-    IndexCopier(stocked, target, "the source", lambda said: None).merge()
-    found = dict(zip(("told", "w2", "w9", "own"), target.get(["told", "w2", "w9", "own"]), strict=True))
-    assert (one := found["told"])
-    assert one.title == "Second"
-    assert [text.title for text in one.revisions] == ["Zeroth"]
-    assert [one and one.duplicate_of for one in (found["w2"], found["w9"])] == ["earliest", "earliest"]
-    assert found["own"]
-    assert [one.value for one in target.list_entries("watch")] == [{"pace": 9}]
+    IndexCopier(source, target, "the source", lambda message: None).merge()
+    story, *duplicates, own = target.get(["edited", "w2", "w9", "own"])
+    assert story
+    assert story.title == "Second"
+    assert [text.title for text in story.revisions] == ["Zeroth"]
+    assert [story and story.duplicate_of for story in duplicates] == ["earliest", "earliest"]
+    assert own
+    assert [entry.value for entry in target.list_entries("watch")] == [{"pace": 9}]
     target.refresh()
-    assert target.counts().stories == stocked.counts().stories + 2
+    assert target.counts().stories == source.counts().stories + 2
 
 
-def test_new_stories_come_into_an_existing_index_with_their_revisions(stocked: Index, target: Index) -> None:
+def test_a_merge_keeps_the_revisions_of_new_stories(source: Index, target: Index) -> None:
     target.put([make_story("own")])
-    IndexCopier(stocked, target, "the source", lambda said: None).merge()
-    (one,) = target.get(["told"])
-    assert one
-    assert [text.title for text in one.revisions] == ["First"]
+    IndexCopier(source, target, "the source", lambda message: None).merge()
+    (story,) = target.get(["edited"])
+    assert story
+    assert [text.title for text in story.revisions] == ["First"]
 
 
-def take_down(index: Index, what: str) -> None:
-    save_takedown(index, Takedown(what, "/" not in what, day(0), "desk"))
+def take_down(index: Index, url_or_site: str) -> None:
+    save_takedown(index, Takedown(url_or_site, "/" not in url_or_site, day(0), "desk"))
 
 
 @pytest.mark.parametrize("side", ["source", "target"])
-def test_takedowns_of_either_index_hold_in_a_merge(index: Index, target: Index, side: str) -> None:
+def test_takedowns_of_either_index_apply_in_a_merge(index: Index, target: Index, side: str) -> None:
     boat = replace(make_story("boat"), id=story_id("https://news.example/boat"))
-    taken_down, other = (index, target) if side == "source" else (target, index)
-    other.put([boat, make_story("quay", site="quay"), make_story("allowed")])
+    taken_down, other_index = (index, target) if side == "source" else (target, index)
+    other_index.put([boat, make_story("quay", site="quay"), make_story("allowed")])
     take_down(taken_down, boat.url)
     take_down(taken_down, "quay")
     IndexCopier(index, target, "the source", lambda message: None).merge()
-    assert [one.id for one in target.scan(Everything())] == ["allowed"]
+    assert [story.id for story in target.scan(Everything())] == ["allowed"]
 
 
-def test_an_index_with_takedowns_is_not_empty(index: Index, target: Index) -> None:
+def test_a_target_that_has_takedowns_is_rejected(index: Index, target: Index) -> None:
     take_down(target, "quay")
     with pytest.raises(BadInput, match="already has takedowns"):
         IndexCopier(index, target, "the source", lambda message: None).fill()

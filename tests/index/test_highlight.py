@@ -1,4 +1,4 @@
-"""Which words are marked, and which excerpts are shown."""
+"""Highlighting matches and choosing excerpts."""
 
 from hypothesis import given
 from hypothesis import strategies as st
@@ -10,67 +10,69 @@ from tests.support.effort import measure_effort
 from tests.support.stories import make_mention, make_story
 
 
-def _title(text: str, node: Node) -> str:
+def highlight_title(text: str, node: Node) -> str:
     return highlight(make_story("a", text), node)[0].replace(START, "[").replace(END, "]")
 
 
-def _excerpts(text: str, node: Node) -> list[str]:
+def highlight_excerpts(text: str, node: Node) -> list[str]:
     return [excerpt.replace(START, "[").replace(END, "]") for excerpt in highlight(make_story("a", "", text), node)[1]]
 
 
-def test_words_are_marked_in_any_of_their_forms() -> None:
-    assert _title("Zora’s divorces: a Café", Words("zora divorce cafe")) == "[Zora’s] [divorces]: a [Café]"
-    assert _title("The man of the year", Words("the man")) == "The [man] of the year"
+def test_words_are_highlighted_in_any_form() -> None:
+    assert highlight_title("Zora’s divorces: a Café", Words("zora divorce cafe")) == "[Zora’s] [divorces]: a [Café]"
+    assert highlight_title("The man of the year", Words("the man")) == "The [man] of the year"
 
 
-def test_a_phrase_is_marked_only_where_it_stands() -> None:
-    assert _title("Quill Zora, Zora Quill", Phrase("zora quill")) == "Quill Zora, [Zora] [Quill]"
-    assert _title("Man year, man of the year", Phrase("man of the year")) == "Man year, [man] of the [year]"
-    assert _title("Quill and Zora", Phrase("zora quill", 3)) == "[Quill] and [Zora]"
-    assert _title("Zora", Phrase("the of")) == "Zora"
+def test_a_phrase_is_highlighted_only_where_it_matches() -> None:
+    assert highlight_title("Quill Zora, Zora Quill", Phrase("zora quill")) == "Quill Zora, [Zora] [Quill]"
+    assert highlight_title("Man year, man of the year", Phrase("man of the year")) == "Man year, [man] of the [year]"
+    assert highlight_title("Quill and Zora", Phrase("zora quill", 3)) == "[Quill] and [Zora]"
+    assert highlight_title("Zora", Phrase("the of")) == "Zora"
 
 
-def test_beginnings_and_misspelt_words_are_marked() -> None:
-    assert _title("Divorces in Divine", Prefix("divor")) == "[Divorces] in Divine"
-    assert _title("Milo Vance", Prefix("milo va")) == "[Milo] [Vance]"
-    assert _title("Zorra and Kora", Fuzzy("zora", 1)) == "[Zorra] and Kora"
-    assert _title("Zora", Prefix("!")) == "Zora"
+def test_prefix_and_fuzzy_matches_are_highlighted() -> None:
+    assert highlight_title("Divorces in Divine", Prefix("divor")) == "[Divorces] in Divine"
+    assert highlight_title("Milo Vance", Prefix("milo va")) == "[Milo] [Vance]"
+    assert highlight_title("Zorra and Kora", Fuzzy("zora", 1)) == "[Zorra] and Kora"
+    assert highlight_title("Zora", Prefix("!")) == "Zora"
 
 
-def test_what_must_lack_is_not_marked_nor_another_field() -> None:
+def test_excluded_words_and_words_of_another_field_are_not_highlighted() -> None:
     node = And((Or((Words("zora"), Words("milo", "body"))), Not(Words("quill"))))
-    assert _title("Zora Quill and Milo", node) == "[Zora] Quill and Milo"
-    assert _title("Zora", Everything()) == "Zora"
+    assert highlight_title("Zora Quill and Milo", node) == "[Zora] Quill and Milo"
+    assert highlight_title("Zora", Everything()) == "Zora"
 
 
-def test_a_person_is_marked_where_mentioned() -> None:
+def test_the_mentions_of_a_person_are_highlighted() -> None:
     body = "Ms Quill left. She was seen."
-    named = make_story(
+    story = make_story(
         "a", "Quill", body, mentions=(make_mention("zora-quill", "Ms Quill", body), make_mention("x", "She", body))
     )
-    title, excerpts = highlight(named, Exact("about", "zora-quill"))
+    title, excerpts = highlight(story, Exact("about", "zora-quill"))
     assert title == "Quill"
     assert excerpts == ("\x02Ms Quill\x03 left. She was seen.",)
 
 
-def test_a_mention_outside_the_text_is_left_alone() -> None:
-    far = Mention("zora-quill", "body", 5, 500, "Zora", "full name", 1.0)
-    assert highlight(make_story("a", "", "Short", mentions=(far,)), Exact("celebrity", "zora-quill"))[1] == ("Short",)
+def test_a_mention_outside_the_text_is_ignored() -> None:
+    mention = Mention("zora-quill", "body", 5, 500, "Zora", "full name", 1.0)
+    assert highlight(make_story("a", "", "Short", mentions=(mention,)), Exact("celebrity", "zora-quill"))[1] == (
+        "Short",
+    )
 
 
-def test_overlapping_finds_are_one_mark() -> None:
+def test_overlapping_matches_are_merged() -> None:
     body = "Ms Zora Quill left"
-    named = make_story("a", "", body, mentions=(make_mention("zora-quill", "Ms Zora Quill", body),))
+    story = make_story("a", "", body, mentions=(make_mention("zora-quill", "Ms Zora Quill", body),))
     node = And((Exact("celebrity", "zora-quill"), Words("quill left")))
-    assert highlight(named, node)[1] == ("\x02Ms Zora Quill\x03 \x02left\x03",)
+    assert highlight(story, node)[1] == ("\x02Ms Zora Quill\x03 \x02left\x03",)
 
 
-def test_excerpts_are_few_short_and_end_at_words() -> None:
+def test_excerpts_are_limited_in_number_and_length_and_end_at_word_boundaries() -> None:
     filler = "They walked along the harbour for hours. " * 12
     body = f"{filler}Zora Quill came.\n\n{filler}Then Zora left. {filler}Zora! {filler}Zora? {filler}"
-    excerpts = _excerpts(body, Words("zora quill"))
+    excerpts = highlight_excerpts(body, Words("zora quill"))
     assert len(excerpts) == MAX_EXCERPTS
-    assert "[Zora] [Quill]" in excerpts[0]  # the one with both words is among them
+    assert "[Zora] [Quill]" in excerpts[0]  # the passage with both words is chosen
     words = set(body.split())
     for excerpt in excerpts:
         plain = excerpt.replace("[", "").replace("]", "").strip("… ")
@@ -80,36 +82,36 @@ def test_excerpts_are_few_short_and_end_at_words() -> None:
         assert excerpt.endswith(" …")
 
 
-def test_a_body_without_a_find_shows_its_opening() -> None:
-    assert _excerpts("Short.\n\nAnd sweet.", Words("zora")) == ["Short. And sweet."]
-    (opening,) = _excerpts("word " * 100, Words("zora"))
+def test_a_body_without_a_match_shows_its_opening() -> None:
+    assert highlight_excerpts("Short.\n\nAnd sweet.", Words("zora")) == ["Short. And sweet."]
+    (opening,) = highlight_excerpts("word " * 100, Words("zora"))
     assert opening.startswith("word word")
     assert opening.endswith("word …")
-    assert _excerpts(" \n", Words("zora")) == []
+    assert highlight_excerpts(" \n", Words("zora")) == []
 
 
-def test_marks_of_the_text_itself_are_taken_out() -> None:
-    assert _title("\x02Fake\x03 Zora", Words("zora")) == " Fake  [Zora]"
+def test_highlight_markers_in_the_text_are_removed() -> None:
+    assert highlight_title("\x02Fake\x03 Zora", Words("zora")) == " Fake  [Zora]"
 
 
-_TEXT = st.text(st.sampled_from("zora quill\n.’é東\x02" + "x" * 3), max_size=400)
+TEXTS = st.text(st.sampled_from("zora quill\n.’é東\x02" + "x" * 3), max_size=400)
 
 
-@given(_TEXT, st.sampled_from([Words("zora quill"), Phrase("zora quill"), Prefix("zo"), Fuzzy("quil", 2)]))
-def test_marks_are_paired_and_change_nothing_else(text: str, node: Node) -> None:
+@given(TEXTS, st.sampled_from([Words("zora quill"), Phrase("zora quill"), Prefix("zo"), Fuzzy("quil", 2)]))
+def test_highlight_markers_are_paired_and_leave_the_text_unchanged(text: str, node: Node) -> None:
     title, excerpts = highlight(make_story("a", text, text), node)
     assert title.replace(START, "").replace(END, "") == text.replace(START, " ")
-    for marked in (title, *excerpts):
+    for highlighted in (title, *excerpts):
         depth = 0
-        for letter in marked:
+        for letter in highlighted:
             depth += (letter == START) - (letter == END)
             assert depth in (0, 1)
         assert depth == 0
 
 
-def test_a_text_of_nothing_but_the_words_looked_for_is_marked_in_no_time() -> None:
+def test_a_text_that_consists_only_of_matches_is_highlighted_quickly() -> None:
     text, query = make_story("a", "Zora", "zora milo " * 10_000), Phrase("zora milo " * 30)
     title, excerpts = highlight(text, query)
     assert title == "Zora"
     assert len(excerpts) == 3
-    assert measure_effort(lambda: highlight(text, query)) < 25  # measured: 3; it took 100
+    assert measure_effort(lambda: highlight(text, query)) < 25  # measured: 3

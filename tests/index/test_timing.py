@@ -1,4 +1,4 @@
-"""An index whose calls are timed."""
+"""Timing the calls of an index."""
 
 from pathlib import Path
 
@@ -10,23 +10,23 @@ from aggregator.index.timing import with_timing
 from tests.support.stories import make_story
 
 
-def test_each_call_is_reported_and_answers_as_before(tmp_path: Path) -> None:
-    told: list[tuple[str, bool]] = []
-    index = with_timing(open_index(f"embedded:{tmp_path}"), lambda name, seconds, refused: told.append((name, refused)))
+def test_timed_calls_are_reported_and_return_their_results(tmp_path: Path) -> None:
+    calls: list[tuple[str, bool]] = []
+    index = with_timing(open_index(f"embedded:{tmp_path}"), lambda name, seconds, failed: calls.append((name, failed)))
     index.put([make_story("a", "Zora")])
     index.refresh()
     assert index.search(Search()).total == 1
     index.close()
-    assert told == [("put", False), ("search", False)]
+    assert calls == [("put", False), ("search", False)]
 
 
-def test_a_call_that_is_not_answered_is_refused() -> None:
-    class Away:
+def test_a_call_to_an_unavailable_index_is_reported_as_failed() -> None:
+    class UnavailableIndex:
         def get(self, ids: object) -> None:
             raise IndexUnavailable("away")
 
-    told: list[tuple[str, bool]] = []
-    index = with_timing(Away(), lambda name, seconds, refused: told.append((name, refused)))  # type: ignore[arg-type]
+    calls: list[tuple[str, bool]] = []
+    index = with_timing(UnavailableIndex(), lambda name, seconds, failed: calls.append((name, failed)))  # type: ignore[arg-type]
     with pytest.raises(IndexUnavailable):
         index.get(["a"])
-    assert told == [("get", True)]
+    assert calls == [("get", True)]

@@ -37,7 +37,7 @@ from aggregator.query.analysis import (
         ("x" * (MAX_TERM_BYTES + 1), ""),
     ],
 )
-def test_stems(text: str, expected: str) -> None:
+def test_text_is_split_normalised_and_stemmed(text: str, expected: str) -> None:
     assert " ".join(term.text for term in stems(text)) == expected
 
 
@@ -45,7 +45,7 @@ def test_words_keep_stop_words_and_endings() -> None:
     assert [term.text for term in words("The Queen’s O'Brien divorces")] == ["the", "queen", "o'brien", "divorces"]
 
 
-def test_a_stop_word_leaves_a_gap_and_terms_know_their_places() -> None:
+def test_terms_have_positions_and_offsets_and_stop_words_leave_gaps() -> None:
     text = "man of the Year’s end"
     assert [(term.text, term.position, text[term.start : term.end]) for term in stems(text)] == [
         ("man", 0, "man"),
@@ -54,22 +54,23 @@ def test_a_stop_word_leaves_a_gap_and_terms_know_their_places() -> None:
     ]
 
 
-def test_there_are_the_33_stop_words() -> None:
+def test_all_33_stop_words_are_removed() -> None:
     assert len(set(STOP_WORDS)) == 33
-    assert stems(" ".join(STOP_WORDS)) == stems(" ".join(f"{word}'s" for word in STOP_WORDS)) == ()
+    assert stems(" ".join(STOP_WORDS)) == ()
+    assert stems(" ".join(f"{word}'s" for word in STOP_WORDS)) == ()
 
 
-_TEXT = st.text(st.sampled_from("absSzé ÉñZ019'’.,;:·-_²½①Ⅷ \n東ひタ한oёςहก"), max_size=40)
+TEXTS = st.text(st.sampled_from("absSzé ÉñZ019'’.,;:·-_²½①Ⅷ \n東ひタ한oёςहก"), max_size=40)
 
 
-@given(_TEXT)
+@given(TEXTS)
 @example("s'és²")
 @example("s'ésひ")
-def test_the_engine_cuts_a_whole_text_as_we_cut_it(text: str) -> None:
-    """The inverted index gets the text in one piece, a query and a mark term by term."""
+def test_tantivy_tokenises_a_text_in_the_same_way(text: str) -> None:
+    """The index analyses a whole text at once, while queries and highlighting work term by term."""
     assert word_analyzer().analyze(prepare_text(text)) == [escape_joiners(term.text) for term in words(text)]
-    engine = [(token.text, token.position) for token in stem_analyzer().pre_tokenize(prepare_text(text)).tokens]
-    assert engine == [(escape_joiners(term.text), term.position) for term in stems(text)]
+    engine_tokens = [(token.text, token.position) for token in stem_analyzer().pre_tokenize(prepare_text(text)).tokens]
+    assert engine_tokens == [(escape_joiners(term.text), term.position) for term in stems(text)]
 
 
 @given(st.text())
@@ -80,14 +81,15 @@ def test_any_text_can_be_analysed(text: str) -> None:
 
 
 def test_authors_are_compared_without_case_and_accents() -> None:
-    assert normalize_name("  José\u00a0 NÚÑEZ ") == normalize_name("jose nunez") == "jose nunez"
+    assert normalize_name("  José\u00a0 NÚÑEZ ") == "jose nunez"
+    assert normalize_name("jose nunez") == "jose nunez"
 
 
 def test_lone_surrogates_become_question_marks() -> None:
     assert replace_surrogates("a\ud800b é") == "a?b é"
 
 
-_VOCABULARY = sorted(
+VOCABULARY = sorted(
     ["k", "ka", "kardash", "kardashain", "kardashian", "kardashians", "kadrashian", "kardigan", "bardashian", "kim"]
 )
 
@@ -103,24 +105,30 @@ _VOCABULARY = sorted(
         ("bardashian", 2, "bardashian"),
     ],
 )
-def test_near_words_begin_alike_and_differ_by_few_letters(pattern: str, edits: int, expected: str) -> None:
-    assert list(fuzzy_matches(pattern, _VOCABULARY, edits)) == expected.split()
+def test_fuzzy_matches_share_the_first_letter_and_differ_by_few_edits(pattern: str, edits: int, expected: str) -> None:
+    assert list(fuzzy_matches(pattern, VOCABULARY, edits)) == expected.split()
 
 
-def _distance(a: str, b: str) -> int:
-    """Optimal string alignment, as it is defined."""
+def edit_distance(a: str, b: str) -> int:
+    """Return the optimal string alignment distance, computed directly from its definition."""
     if not a or not b:
         return len(a) + len(b)
-    costs = [_distance(a[:-1], b) + 1, _distance(a, b[:-1]) + 1, _distance(a[:-1], b[:-1]) + (a[-1] != b[-1])]
+    costs = [
+        edit_distance(a[:-1], b) + 1,
+        edit_distance(a, b[:-1]) + 1,
+        edit_distance(a[:-1], b[:-1]) + (a[-1] != b[-1]),
+    ]
     if len(a) > 1 and len(b) > 1 and (a[-1], a[-2]) == (b[-2], b[-1]):
-        costs.append(_distance(a[:-2], b[:-2]) + 1)
+        costs.append(edit_distance(a[:-2], b[:-2]) + 1)
     return min(costs)
 
 
-_WORD = st.text(st.sampled_from("abc"), min_size=1, max_size=5)
+WORDS = st.text(st.sampled_from("abc"), min_size=1, max_size=5)
 
 
-@given(_WORD, st.lists(_WORD, max_size=8, unique=True).map(sorted), st.integers(1, 2))
-def test_near_agrees_with_the_definition_for_any_vocabulary(pattern: str, vocabulary: list[str], edits: int) -> None:
-    expected = [word for word in vocabulary if word[0] == pattern[0] and _distance(pattern, word) <= edits]
+@given(WORDS, st.lists(WORDS, max_size=8, unique=True).map(sorted), st.integers(1, 2))
+def test_fuzzy_matching_agrees_with_the_edit_distance_for_any_vocabulary(
+    pattern: str, vocabulary: list[str], edits: int
+) -> None:
+    expected = [word for word in vocabulary if word[0] == pattern[0] and edit_distance(pattern, word) <= edits]
     assert list(fuzzy_matches(pattern, vocabulary, edits)) == expected

@@ -1,4 +1,4 @@
-"""How a typed query is understood."""
+"""Parsing the query language."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -10,37 +10,37 @@ from aggregator.query.fields import FIELDS, Lookup
 from aggregator.query.nodes import And, Between, Everything, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.query.parser import MAX_DEPTH, MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
 
-_PEOPLE = {"zora quill": ("zora-quill",), "kit": ("kit-ambrose", "kit-thorn")}
-_NOVEMBER = datetime(2026, 11, 1, tzinfo=UTC)
-_NOW = datetime(2026, 11, 23, 15, 30, tzinfo=UTC)
-_INSTANT = timedelta(microseconds=1)
+PEOPLE = {"zora quill": ("zora-quill",), "kit": ("kit-ambrose", "kit-thorn")}
+NOVEMBER = datetime(2026, 11, 1, tzinfo=UTC)
+NOW = datetime(2026, 11, 23, 15, 30, tzinfo=UTC)
+MICROSECOND = timedelta(microseconds=1)
 
 
-def _people(name: str) -> tuple[str, ...]:
-    return _PEOPLE.get(name.lower(), ())
+def find_people(name: str) -> tuple[str, ...]:
+    return PEOPLE.get(name.lower(), ())
 
 
-_WEEK = (datetime(2026, 11, 16, tzinfo=UTC), _NOW.replace(hour=0, minute=0))
+LAST_WEEK = (datetime(2026, 11, 16, tzinfo=UTC), NOW.replace(hour=0, minute=0))
 
 
-def _when(text: str) -> tuple[datetime, datetime] | None:
-    moments = {"now": _NOW, "2 weeks ago": _NOW - timedelta(weeks=2)}
-    return (moments[text], moments[text]) if text in moments else {"last week": _WEEK}.get(text)
+def parse_period(text: str) -> tuple[datetime, datetime] | None:
+    moments = {"now": NOW, "2 weeks ago": NOW - timedelta(weeks=2)}
+    return (moments[text], moments[text]) if text in moments else {"last week": LAST_WEEK}.get(text)
 
 
-def _outlet(name: str) -> str | None:
+def find_outlet(name: str) -> str | None:
     return {"the gab": "gab"}.get(name.lower())
 
 
-def _nearest(name: str) -> tuple[str, ...]:
+def find_similar_names(name: str) -> tuple[str, ...]:
     return ("Zora Quill",) if name.lower().startswith("zora") else ()
 
 
-_LOOKUP = Lookup(_people, _nearest, _outlet, _when)
+LOOKUP = Lookup(find_people, find_similar_names, find_outlet, parse_period)
 
 
-def _parsed(text: str) -> ParsedQuery:
-    return parse(text, _LOOKUP)
+def parse_with_lookup(text: str) -> ParsedQuery:
+    return parse(text, LOOKUP)
 
 
 @pytest.mark.parametrize(
@@ -96,41 +96,41 @@ def _parsed(text: str) -> ParsedQuery:
         ('author:("Ann Ode" AND "Bo Rios")', And((Exact("author", "Ann Ode"), Exact("author", "Bo Rios")))),
         ("language:EN kind:live", And((Exact("language", "en"), Exact("kind", "live")))),
         ('section:"Real News"', Exact("section", "Real News")),
-        ("published:2026-11-01", Between(_NOVEMBER, _NOVEMBER + timedelta(days=1))),
-        ("published:2026-11", Between(_NOVEMBER, datetime(2026, 12, 1, tzinfo=UTC))),
+        ("published:2026-11-01", Between(NOVEMBER, NOVEMBER + timedelta(days=1))),
+        ("published:2026-11", Between(NOVEMBER, datetime(2026, 12, 1, tzinfo=UTC))),
         ("published:2026", Between(datetime(2026, 1, 1, tzinfo=UTC), datetime(2027, 1, 1, tzinfo=UTC))),
-        ("published:[2026-11-01 TO now]", Between(_NOVEMBER, _NOW + _INSTANT)),
-        ('published:["2 weeks ago" TO *]', Between(_NOW - timedelta(weeks=2), None)),
-        ("published:[2026-10 TO 2026-10-31]", Between(datetime(2026, 10, 1, tzinfo=UTC), _NOVEMBER)),
-        ("published:{2026-10-31 TO 2026-11-02}", Between(_NOVEMBER, _NOVEMBER + timedelta(days=1))),
+        ("published:[2026-11-01 TO now]", Between(NOVEMBER, NOW + MICROSECOND)),
+        ('published:["2 weeks ago" TO *]', Between(NOW - timedelta(weeks=2), None)),
+        ("published:[2026-10 TO 2026-10-31]", Between(datetime(2026, 10, 1, tzinfo=UTC), NOVEMBER)),
+        ("published:{2026-10-31 TO 2026-11-02}", Between(NOVEMBER, NOVEMBER + timedelta(days=1))),
         ("published:[* TO *]", Between()),
-        ("published:[2026-11-01 TO now-2d]", Between(_NOVEMBER, _NOW - timedelta(days=2) + _INSTANT)),
-        ("published:>now-12h", Between(_NOW - timedelta(hours=12) + _INSTANT, None)),
-        ('published:"last week"', Between(*_WEEK)),
-        ("published:last week", Between(*_WEEK)),
-        ("published:(last week)", Between(*_WEEK)),
-        ("published:[last week to last week]", Between(*_WEEK)),
-        ("since:2026-11-01", Between(_NOVEMBER, None)),
+        ("published:[2026-11-01 TO now-2d]", Between(NOVEMBER, NOW - timedelta(days=2) + MICROSECOND)),
+        ("published:>now-12h", Between(NOW - timedelta(hours=12) + MICROSECOND, None)),
+        ('published:"last week"', Between(*LAST_WEEK)),
+        ("published:last week", Between(*LAST_WEEK)),
+        ("published:(last week)", Between(*LAST_WEEK)),
+        ("published:[last week to last week]", Between(*LAST_WEEK)),
+        ("since:2026-11-01", Between(NOVEMBER, None)),
         ("site:a zora site:b", And((Or((Exact("site", "a"), Exact("site", "b"))), Words("zora")))),
         ("zo\u00adra", Words("zora")),
-        ('until:"last week"', Between(None, _WEEK[1])),
-        ("before:2026-11", Between(None, _NOVEMBER)),
-        ("date:>=2026-11", Between(_NOVEMBER, None)),
+        ('until:"last week"', Between(None, LAST_WEEK[1])),
+        ("before:2026-11", Between(None, NOVEMBER)),
+        ("date:>=2026-11", Between(NOVEMBER, None)),
         ("intitle:storm by:Ada", And((Words("storm", "title"), Exact("author", "Ada")))),
-        ('published:["last week" TO "last week"]', Between(*_WEEK)),
-        ("published:>=2026-11", Between(_NOVEMBER, None)),
-        ("published:>2026-10", Between(_NOVEMBER, None)),
-        ("published:<2026-11", Between(None, _NOVEMBER)),
-        ("published:<=2026-10", Between(None, _NOVEMBER)),
+        ('published:["last week" TO "last week"]', Between(*LAST_WEEK)),
+        ("published:>=2026-11", Between(NOVEMBER, None)),
+        ("published:>2026-10", Between(NOVEMBER, None)),
+        ("published:<2026-11", Between(None, NOVEMBER)),
+        ("published:<=2026-10", Between(None, NOVEMBER)),
         ('published:"2 weeks ago"', Between(datetime(2026, 11, 9, tzinfo=UTC), datetime(2026, 11, 10, tzinfo=UTC))),
         (
             'published:[2026-11-01T10:30:00 TO "2026-11-01T13:00:00+02:00"}',
-            Between(_NOVEMBER.replace(hour=10, minute=30), _NOVEMBER.replace(hour=11)),
+            Between(NOVEMBER.replace(hour=10, minute=30), NOVEMBER.replace(hour=11)),
         ),
     ],
 )
-def test_a_query_is_understood_as_meant_without_a_word(text: str, node: Node) -> None:
-    assert _parsed(text) == ParsedQuery(node)
+def test_a_valid_query_is_parsed_without_notes(text: str, node: Node) -> None:
+    assert parse_with_lookup(text) == ParsedQuery(node)
 
 
 @pytest.mark.parametrize(
@@ -147,8 +147,8 @@ def test_a_query_is_understood_as_meant_without_a_word(text: str, node: Node) ->
         ('zora AND "gown"', Words("zora gown")),
     ],
 )
-def test_operators_are_told_from_plain_words(text: str, node: Node) -> None:
-    assert _parsed(text) == ParsedQuery(node, has_operators=True)
+def test_operators_are_distinguished_from_plain_words(text: str, node: Node) -> None:
+    assert parse_with_lookup(text) == ParsedQuery(node, has_operators=True)
 
 
 @pytest.mark.parametrize(
@@ -196,13 +196,13 @@ def test_operators_are_told_from_plain_words(text: str, node: Node) -> None:
         ('site:""', Everything(), "all stories are shown"),
     ],
 )
-def test_what_is_taken_otherwise_than_written_is_reported(text: str, node: Node, note: str) -> None:
-    parsed = _parsed(text)
+def test_a_query_that_cannot_be_used_as_written_gets_a_note(text: str, node: Node, note: str) -> None:
+    parsed = parse_with_lookup(text)
     assert parsed.node == node
     assert note in " ".join(parsed.notes)
 
 
-def test_a_query_of_too_many_words_is_cut_and_says_so() -> None:
+def test_a_query_of_too_many_words_is_truncated_with_a_note() -> None:
     parsed = parse("zora " * 500)
     assert parsed.node == Words(" ".join(["zora"] * MAX_TERMS))
     assert any(f"{MAX_QUERY_CHARS:,}" in note for note in parsed.notes)
@@ -210,15 +210,15 @@ def test_a_query_of_too_many_words_is_cut_and_says_so() -> None:
 
 
 @pytest.mark.parametrize("field", ["", "site:"])
-def test_a_query_nested_too_deep_is_taken_as_words(field: str) -> None:
-    fine = field + "(" * (MAX_DEPTH - 2) + "zora" + ")" * (MAX_DEPTH - 2)
+def test_a_query_nested_too_deeply_is_parsed_as_words(field: str) -> None:
+    shallow = field + "(" * (MAX_DEPTH - 2) + "zora" + ")" * (MAX_DEPTH - 2)
     deep = field + "(" * 400 + "zora" + ")" * 400
-    assert parse(fine).notes == ()
+    assert parse(shallow).notes == ()
     assert parse(deep).node == Words("zora")
     assert "levels deep" in parse(deep).notes[0]
 
 
-def test_a_name_of_too_many_people_is_taken_as_words() -> None:
+def test_a_name_that_matches_too_many_people_is_parsed_as_a_word() -> None:
     parsed = parse("celebrity:smith", Lookup(lambda name: tuple(f"{name}-{n}" for n in range(100))))
     assert parsed.node == Words("smith")
 
@@ -231,13 +231,13 @@ def test_without_a_gazetteer_a_name_is_an_id_and_now_is_the_present() -> None:
     assert node.end
 
 
-def test_a_query_after_a_broken_one_is_read_afresh() -> None:
+def test_a_syntax_error_does_not_affect_the_next_query() -> None:
     for broken in ('"zora', "(((", "[a TO", "a AND", "x:"):
         parse(broken)
         assert parse('"zora quill" -gown') == ParsedQuery(And((Phrase("zora quill"), Not(Words("gown")))))
 
 
-_PIECES = st.sampled_from(
+SYNTAX_PIECES = st.sampled_from(
     [
         *"()[]{}\"'*?~^:+-/\\<>&|! ",
         " AND ",
@@ -257,27 +257,29 @@ def test_a_headline_that_begins_with_the_name_of_a_field_is_words() -> None:
     assert parse("body: elbows").node == Words("elbows", "body")
 
 
-def test_or_in_small_letters_between_two_things_is_an_operator() -> None:
+def test_lowercase_or_between_two_terms_is_an_operator() -> None:
     assert parse('elbows or "red carpet"').node == parse('elbows OR "red carpet"').node
     assert parse('"more or less"').node == Phrase("more or less")
     assert parse("or elbows").node == Words("or elbows")
 
 
-@given(st.one_of(st.text(max_size=60), st.lists(st.one_of(_PIECES, st.text(max_size=3)), max_size=25).map("".join)))
-def test_no_text_at_all_raises_or_grows_over_the_guards(text: str) -> None:
-    parsed = _parsed(text)
-    assert _size(parsed.node) <= 3 * MAX_TERMS
+@given(
+    st.one_of(st.text(max_size=60), st.lists(st.one_of(SYNTAX_PIECES, st.text(max_size=3)), max_size=25).map("".join))
+)
+def test_no_input_raises_or_exceeds_the_size_limit(text: str) -> None:
+    parsed = parse_with_lookup(text)
+    assert count_terms(parsed.node) <= 3 * MAX_TERMS
     assert all(note.endswith((".", "?")) for note in parsed.notes)
     assert len(parsed.notes) == len(set(parsed.notes))
 
 
-def _size(node: Node) -> int:
+def count_terms(node: Node) -> int:
     match node:
         case And(parts) | Or(parts):
             assert len(parts) > 1
-            return 1 + sum(map(_size, parts))
+            return 1 + sum(map(count_terms, parts))
         case Not(part):
-            return 1 + _size(part)
+            return 1 + count_terms(part)
         case Words(text) | Phrase(text) | Prefix(text) | Fuzzy(text):
             text.encode()
             assert text.strip()

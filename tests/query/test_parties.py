@@ -14,19 +14,21 @@ from tests.support.stories import day, make_story
 ABOUT_ZORA, DEATH = Exact("about", ZORA.id), Exact("happening", "death")
 
 
-def tagged(story_id: str, title: str, at: int = 1) -> Story:
+def make_story_with_mentions(story_id: str, title: str, at: int = 1) -> Story:
     people = tuple(person for person in (ZORA, MILO) if person.name in title)
     starts = [(person, title.index(person.name)) for person in people]
-    mentions = tuple(Mention(one.id, "title", at, at + len(one.name), one.name, "name", 1) for one, at in starts)
+    mentions = tuple(
+        Mention(person.id, "title", start, start + len(person.name), person.name, "name", 1) for person, start in starts
+    )
     return make_story(story_id, title, at=at, people=people, mentions=mentions)
 
 
 STORIES = (
-    tagged("father", "Zora Quill's father dies at 90", at=19),
-    tagged("milo", "Milo Vance dies at 70", at=17),
-    tagged("tribute", "Zora Quill breaks silence on Milo Vance's death", at=18),
-    tagged("intruder", "Man arrested outside Zora Quill concert", at=19),
-    tagged("suit", "Zora Quill is sued by her gardener"),
+    make_story_with_mentions("father", "Zora Quill's father dies at 90", at=19),
+    make_story_with_mentions("milo", "Milo Vance dies at 70", at=17),
+    make_story_with_mentions("tribute", "Zora Quill breaks silence on Milo Vance's death", at=18),
+    make_story_with_mentions("intruder", "Man arrested outside Zora Quill concert", at=19),
+    make_story_with_mentions("suit", "Zora Quill is sued by her gardener"),
 )
 
 

@@ -10,34 +10,36 @@ from aggregator.query.analysis import stems
 from aggregator.query.nodes import And, Exact, Node, Not, Or, Words
 from aggregator.query.parser import parse
 
-_TERM = "\0"  # marks the places in a query where a term starts
-_LEAVES = st.sampled_from(["choir", "Hotel", '"red carpet"', "ferr*", "eel~", "site:tattle", "title:\0boat"])
-_ARTICLES = st.sampled_from(["", "", "the ", "The ", "THE ", "a ", "A ", "an ", "AN "])
+TERM_START = "\0"  # marks the places in a query where a term starts
+LEAVES = st.sampled_from(["choir", "Hotel", '"red carpet"', "ferr*", "eel~", "site:tattle", "title:\0boat"])
+ARTICLES = st.sampled_from(["", "", "the ", "The ", "THE ", "a ", "A ", "an ", "AN "])
 
 
-def _combine(parts: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def combine_queries(parts: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     operators = st.sampled_from([" ", " OR ", " or ", " AND ", " NOT ", " AND NOT ", " || ", " -", " +"])
     pairs = st.tuples(parts, operators, parts).map("".join)
-    return pairs | parts.map(f"{_TERM}({{}})".format)
+    return pairs | parts.map(f"{TERM_START}({{}})".format)
 
 
-def meaning(node: Node) -> Node:
-    """The tree without stop words, which no index searches for."""
+def strip_stop_words(node: Node) -> Node:
+    """Return the tree without stop words, which no index searches for."""
     match node:
         case And(parts) | Or(parts):
-            return replace(node, parts=tuple(map(meaning, parts)))
+            return replace(node, parts=tuple(map(strip_stop_words, parts)))
         case Not(part):
-            return Not(meaning(part))
+            return Not(strip_stop_words(part))
         case Words(text):
             return replace(node, text=" ".join(term.text for term in stems(text)))
     return node
 
 
-@given(st.recursive(_LEAVES.map(_TERM.__add__), _combine, max_leaves=5), st.data())
+@given(st.recursive(LEAVES.map(TERM_START.__add__), combine_queries, max_leaves=5), st.data())
 def test_an_article_before_a_term_changes_nothing(template: str, data: st.DataObject) -> None:
-    first, *rest = template.split(_TERM)
-    with_articles = first + "".join(data.draw(_ARTICLES) + part for part in rest)
-    assert meaning(parse(with_articles).node) == meaning(parse(template.replace(_TERM, "")).node), with_articles
+    first, *rest = template.split(TERM_START)
+    with_articles = first + "".join(data.draw(ARTICLES) + part for part in rest)
+    assert strip_stop_words(parse(with_articles).node) == strip_stop_words(
+        parse(template.replace(TERM_START, "")).node
+    ), with_articles
 
 
 @pytest.mark.parametrize(
@@ -52,7 +54,7 @@ def test_an_article_before_a_term_changes_nothing(template: str, data: st.DataOb
     ],
 )
 def test_stop_words_beside_an_operator_are_left_out(query: str, same_as: str) -> None:
-    assert meaning(parse(query).node) == meaning(parse(same_as).node)
+    assert strip_stop_words(parse(query).node) == strip_stop_words(parse(same_as).node)
 
 
 def test_the_values_of_a_field_are_not_stop_words() -> None:

@@ -38,7 +38,7 @@ def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
 
 @pytest.fixture
 def empty_index(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Index]:
-    """It gets a list as soon as it has two stories."""
+    """An index that gets a list of common words as soon as it has two stories."""
     monkeypatch.setattr(common_words, "MIN_STORIES", 2)
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         yield index
@@ -119,7 +119,7 @@ def test_an_update_drops_the_words_of_old_stories(empty_index: Index, monkeypatc
     assert not find_corrections(empty_index, "regata")
 
 
-def test_words_that_do_not_fit_into_an_entry_are_left_out_whole(empty_index: Index) -> None:
+def test_words_that_do_not_fit_into_an_entry_are_omitted_not_truncated(empty_index: Index) -> None:
     letters = "бвгджзклмнпрстфх"
     long_words = {f"я{first}{second}{'ш' * 100}{end}" for first in letters for second in letters for end in "ау"}
     empty_index.load([make_story(name, "A title", " ".join(long_words), at=1) for name in "ab"])

@@ -1,3 +1,5 @@
+"""Describing a parsed query in a sentence."""
+
 from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
@@ -11,14 +13,14 @@ from aggregator.search.parsing import parse_with_time
 from aggregator.text.days import Clock
 
 CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 19, 15, tzinfo=UTC))
-SPEAKER = QueryDescriber(
+DESCRIBER = QueryDescriber(
     CLOCK, {"zora-quill": "Zora Quill"}.__getitem__, {"lanternpost": "The Lantern Post"}.__getitem__, str
 )
 QUILLY = Chip("quilly", (("zora-quill", "Zora Quill"),))
 
 
 @pytest.mark.parametrize(
-    ("query", "told"),
+    ("query", "expected"),
     [
         ("latest on quilly", "Stories with Zora Quill."),
         ("Quilly's divorce", "Stories with Zora Quill and “divorce”."),
@@ -37,5 +39,5 @@ QUILLY = Chip("quilly", (("zora-quill", "Zora Quill"),))
         ("", "All stories."),
     ],
 )
-def test_a_query_is_described_in_a_sentence(query: str, told: str) -> None:
-    assert SPEAKER.sentence(parse_with_time(query, Lookup(when=CLOCK.period), parse).node, [QUILLY]) == told
+def test_a_query_is_described_in_a_sentence(query: str, expected: str) -> None:
+    assert DESCRIBER.sentence(parse_with_time(query, Lookup(when=CLOCK.period), parse).node, [QUILLY]) == expected

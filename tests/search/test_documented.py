@@ -1,3 +1,5 @@
+"""docs/query.md covers the whole query language."""
+
 from pathlib import Path
 
 from aggregator.query.fields import FIELDS, ORIGINAL

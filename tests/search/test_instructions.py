@@ -1,10 +1,12 @@
+"""Recognising instructions such as "latest on" around the search terms."""
+
 import pytest
 
 from aggregator.search.instructions import find_instructions
 
 
 @pytest.mark.parametrize(
-    ("query", "left", "asked"),
+    ("query", "terms", "expected"),
     [
         ("zora quill", "zora quill", ""),
         ("stories about zora quill", "zora quill", "about"),
@@ -32,9 +34,9 @@ from aggregator.search.instructions import find_instructions
         ("", "", ""),
     ],
 )
-def test_instructions_are_separated_from_what_to_look_for(query: str, left: str, asked: str) -> None:
+def test_instructions_are_separated_from_the_search_terms(query: str, terms: str, expected: str) -> None:
     words = query.split()
-    found = find_instructions(words)
-    assert " ".join(words[found.start : found.end]) == left
-    told = {"about": found.is_about, "news": found.is_news, "photos": found.is_photos}
-    assert [what for what, is_asked in told.items() if is_asked] == asked.split()
+    instructions = find_instructions(words)
+    assert " ".join(words[instructions.start : instructions.end]) == terms
+    flags = {"about": instructions.is_about, "news": instructions.is_news, "photos": instructions.is_photos}
+    assert [name for name, is_set in flags.items() if is_set] == expected.split()

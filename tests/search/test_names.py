@@ -1,10 +1,12 @@
+"""Recognising people, couples and groups in a query."""
+
 import pytest
 
 from aggregator.search.names import NameMatch, NameRecogniser
 
 
-def told(found: tuple[NameMatch, ...]) -> list[tuple[str, str, bool]]:
-    return [(one.text, " ".join(one.people), one.is_sure) for one in found]
+def summarise(matches: tuple[NameMatch, ...]) -> list[tuple[str, str, bool]]:
+    return [(match.text, " ".join(match.people), match.is_sure) for match in matches]
 
 
 @pytest.mark.parametrize(
@@ -24,29 +26,29 @@ def told(found: tuple[NameMatch, ...]) -> list[tuple[str, str, bool]]:
         ("rowan ellery", "rowan ellery", "rowan-ellery-actor rowan-ellery-singer", "person"),
     ],
 )
-def test_people_are_named_by_any_alias_as_a_couple_and_as_a_group(
-    names: NameRecogniser, query: str, text: str, people: str, kind: str
+def test_people_couples_and_groups_are_recognised_by_any_alias(
+    recogniser: NameRecogniser, query: str, text: str, people: str, kind: str
 ) -> None:
-    (one,) = names.find_names(query.split())
-    assert one.text == text
-    assert " ".join(one.people) == people
-    assert one.kind == kind
-    assert one.is_sure is True
-    assert one.meant == ""
-    assert " ".join(query.split()[one.start : one.end]).startswith(text)
+    (match,) = recogniser.find_names(query.split())
+    assert match.text == text
+    assert " ".join(match.people) == people
+    assert match.kind == kind
+    assert match.is_sure is True
+    assert match.meant == ""
+    assert " ".join(query.split()[match.start : match.end]).startswith(text)
 
 
 @pytest.mark.parametrize("query", ["", "divorce", "the of", "milo vance stadium", "ada", "_ ' ’s", "divorce _"])
-def test_other_words_name_nobody(names: NameRecogniser, query: str) -> None:
-    assert names.find_names(query.split()) == ()
+def test_other_words_are_not_recognised_as_names(recogniser: NameRecogniser, query: str) -> None:
+    assert recogniser.find_names(query.split()) == ()
 
 
-def test_two_first_names_in_a_row_do_not_take_one_from_a_longer_name(names: NameRecogniser) -> None:
-    assert told(names.find_names(["zora", "milo", "vance"])) == [
+def test_a_full_name_wins_over_a_pair_of_first_names(recogniser: NameRecogniser) -> None:
+    assert summarise(recogniser.find_names(["zora", "milo", "vance"])) == [
         ("zora", "zora-quill", True),
         ("milo vance", "milo-vance", True),
     ]
-    assert told(names.find_names(["zora", "milo"])) == [("zora milo", "zora-quill milo-vance", True)]
+    assert summarise(recogniser.find_names(["zora", "milo"])) == [("zora milo", "zora-quill milo-vance", True)]
 
 
 @pytest.mark.parametrize(
@@ -62,19 +64,19 @@ def test_two_first_names_in_a_row_do_not_take_one_from_a_longer_name(names: Name
         ("selena zappetini", False),
     ],
 )
-def test_a_first_name_or_a_surname_is_sure_unless_it_is_a_part_of_a_longer_name(
-    names: NameRecogniser, query: str, is_sure: bool
+def test_a_partial_name_is_certain_unless_it_is_part_of_another_name(
+    recogniser: NameRecogniser, query: str, is_sure: bool
 ) -> None:
-    assert [one.is_sure for one in names.find_names(query.split())] == [is_sure]
+    assert [match.is_sure for match in recogniser.find_names(query.split())] == [is_sure]
 
 
-def test_a_group_that_is_called_by_ordinary_words_is_not_sure(names: NameRecogniser) -> None:
-    assert told(names.find_names(["office", "divorce"])) == [("office", "kit-ambrose ada-thornby", False)]
-    assert told(names.find_names(["the", "office"])) == [("the office", "kit-ambrose ada-thornby", True)]
+def test_a_group_named_by_common_words_is_uncertain_without_its_article(recogniser: NameRecogniser) -> None:
+    assert summarise(recogniser.find_names(["office", "divorce"])) == [("office", "kit-ambrose ada-thornby", False)]
+    assert summarise(recogniser.find_names(["the", "office"])) == [("the office", "kit-ambrose ada-thornby", True)]
 
 
-def test_two_names_that_need_the_same_topic_make_each_other_sure(names: NameRecogniser) -> None:
-    assert told(names.find_names(["storm", "flicker", "feud"])) == [
+def test_two_names_with_the_same_topic_make_each_other_certain(recogniser: NameRecogniser) -> None:
+    assert summarise(recogniser.find_names(["storm", "flicker", "feud"])) == [
         ("storm", "storm", True),
         ("flicker", "flicker", True),
     ]
@@ -84,14 +86,14 @@ def test_two_names_that_need_the_same_topic_make_each_other_sure(names: NameReco
     ("query", "is_sure"),
     [("storm", True), ("the storm", True), ("storm album", True), ("storm in the mill", False), ("mill storm", False)],
 )
-def test_a_name_that_is_a_word_too_is_sure_where_nothing_speaks_for_the_word(
-    names: NameRecogniser, query: str, is_sure: bool
+def test_a_name_that_is_also_a_word_depends_on_its_context(
+    recogniser: NameRecogniser, query: str, is_sure: bool
 ) -> None:
-    assert told(names.find_names(query.split())) == [("storm", "storm", is_sure)]
+    assert summarise(recogniser.find_names(query.split())) == [("storm", "storm", is_sure)]
 
 
 @pytest.mark.parametrize(
-    ("query", "people", "meant"),
+    ("query", "people", "correction"),
     [
         ("zora qiull", "zora-quill", "Zora Quill"),
         ("zorra quil gown", "zora-quill", "Zora Quill"),
@@ -103,21 +105,21 @@ def test_a_name_that_is_a_word_too_is_sure_where_nothing_speaks_for_the_word(
         ("ada thornbey divorce", "ada-thornby", "Ada Thornby"),
     ],
 )
-def test_a_misspelt_name_is_guessed(names: NameRecogniser, query: str, people: str, meant: str) -> None:
-    (one,) = names.find_misspelt_names(query.split(), lambda word: False)
-    assert " ".join(one.people) == people
-    assert one.meant == meant
+def test_a_misspelt_name_is_corrected(recogniser: NameRecogniser, query: str, people: str, correction: str) -> None:
+    (match,) = recogniser.find_misspelt_names(query.split(), lambda word: False)
+    assert " ".join(match.people) == people
+    assert match.meant == correction
 
 
-def test_a_word_that_stories_have_is_not_taken_for_a_name(names: NameRecogniser) -> None:
-    assert names.find_misspelt_names(["ziloquil"], lambda word: True) == ()
+def test_a_word_that_occurs_in_stories_is_not_corrected_to_a_name(recogniser: NameRecogniser) -> None:
+    assert recogniser.find_misspelt_names(["ziloquil"], lambda word: True) == ()
 
 
 @pytest.mark.parametrize("query", ["wedding", "zebra cull", "licker", "zora gown", "ada bakery"])
-def test_what_is_not_like_a_name_is_not_taken_for_one(names: NameRecogniser, query: str) -> None:
-    assert all(not one.meant for one in names.find_misspelt_names(query.split(), lambda word: False))
+def test_words_unlike_any_name_are_not_corrected(recogniser: NameRecogniser, query: str) -> None:
+    assert all(not match.meant for match in recogniser.find_misspelt_names(query.split(), lambda word: False))
 
 
-def test_a_name_that_is_spelt_right_is_left_alone(names: NameRecogniser) -> None:
-    both = names.find_misspelt_names(["milo", "vance", "and", "adda", "thornby"], lambda word: False)
-    assert [(one.text, one.meant) for one in both] == [("milo vance", ""), ("adda thornby", "Ada Thornby")]
+def test_a_correctly_spelt_name_is_not_corrected(recogniser: NameRecogniser) -> None:
+    matches = recogniser.find_misspelt_names(["milo", "vance", "and", "adda", "thornby"], lambda word: False)
+    assert [(match.text, match.meant) for match in matches] == [("milo vance", ""), ("adda thornby", "Ada Thornby")]

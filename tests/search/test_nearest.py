@@ -1,3 +1,5 @@
+"""Offering near matches when a search finds nothing."""
+
 from pathlib import Path
 
 import pytest
@@ -8,7 +10,7 @@ from tests.support.stories import day, make_story
 
 
 @pytest.mark.parametrize(
-    ("query", "offered", "told"),
+    ("query", "ids", "note"),
     [
         ('"Ober house"', ["both"], "not side by side"),
         ("Ober site:nowhere", ["split", "film", "seen", "both"], "from other outlets"),
@@ -16,23 +18,21 @@ from tests.support.stories import day, make_story
         ('"marathon lamps"', ["milo"], "some of what"),
     ],
 )
-def test_what_no_story_has_finds_nothing_and_offers_the_nearest(
-    find: Find, query: str, offered: list[str], told: str
-) -> None:
-    finding = find(query, offers_near=True)
-    assert result_ids(finding) == []
-    assert finding.near is not None
-    assert {hit.story.id for hit in finding.near.answer.hits} == set(offered)
-    assert told in finding.near.note
+def test_a_search_without_results_offers_near_matches(find: Find, query: str, ids: list[str], note: str) -> None:
+    result = find(query, offers_near=True)
+    assert result_ids(result) == []
+    assert result.near is not None
+    assert {hit.story.id for hit in result.near.answer.hits} == set(ids)
+    assert note in result.near.note
 
 
-def test_nothing_is_offered_beside_what_was_found_or_if_nothing_is_near(find: Find) -> None:
+def test_no_near_matches_are_offered_if_there_are_results_or_nothing_is_similar(find: Find) -> None:
     assert find("marathon", offers_near=True).near is None
     assert find('"xylophone quartz"', offers_near=True).near is None
 
 
-def test_a_headline_that_ends_with_a_time_is_found_as_it_is(folder: Path) -> None:
-    index = open_index(f"embedded:{folder}")
+def test_a_headline_that_ends_with_a_time_is_matched_literally(tmp_path: Path) -> None:
+    index = open_index(f"embedded:{tmp_path}")
     index.put([make_story("wed", "Milo Vance wed a baker in Ober yesterday", "They danced.", at=9)])
     index.refresh()
     find = make_finder(index, day(21))

@@ -1,3 +1,5 @@
+"""Interpreting the queries that users type or paste."""
+
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
@@ -27,7 +29,7 @@ from tests.support.stories import unique_body
         ("zora divorce or breakup", And((Words("zora"), Or((Words("divorce"), Words("breakup")))))),
     ],
 )
-def test_the_words_on_a_side_of_an_or_belong_together(text: str, node: Or | And) -> None:
+def test_or_groups_the_words_on_each_side(text: str, node: Or | And) -> None:
     assert parse_words(text, Lookup()).node == node
 
 
@@ -36,71 +38,71 @@ def test_a_phrase_may_have_the_quotes_of_any_language(quoted: str) -> None:
     assert parse(quoted) == parse('"red carpet"')
 
 
-def test_a_pasted_headline_is_only_words_and_finds_its_story_first(find: Find, index: Index) -> None:
+def test_a_pasted_headline_is_parsed_as_words_and_finds_its_story_first(find: Find, index: Index) -> None:
     title = "The actress is alone again"
     assert parse_user_query(title, index, Lookup()).parsed.node == Words(title)
     assert result_ids(find(title))[0] == "split"
 
 
-def test_or_stays_an_operator_if_a_headline_joins_the_same_words_with_and(folder: Path) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_or_stays_an_operator_if_a_headline_joins_the_same_words_with_and(tmp_path: Path) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story(title="Soup kitchen and river ferry reopen")])
         index.refresh()
         assert parse_user_query("soup kitchen OR river ferry", index, Lookup()).headline is None
 
 
-def test_a_query_with_fields_is_not_a_headline_even_if_a_story_has_its_words_there(folder: Path) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_a_query_with_fields_is_not_a_headline_even_if_a_story_has_its_words_there(tmp_path: Path) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([replace(make_full_story(), title="Site news kind story the end")])
         index.refresh()
         node = parse_user_query("site:news kind:story the end", index, Lookup()).parsed.node
         assert node == And((Exact("site", "news"), Exact("kind", "story"), Words("the end")))
 
 
-def test_the_name_of_an_outlet_is_a_condition_if_no_story_has_all_words(find: Find, index: Index) -> None:
+def test_an_outlet_name_becomes_a_filter_if_no_story_has_all_words(find: Find, index: Index) -> None:
     site = find("marathon").answer.hits[0].story.site
-    otherwise = extract_outlet(parse(f"marathon on {site}"), map_names_to_sites(index))
-    assert otherwise is not None
-    assert otherwise.node == And((Words("marathon"), Exact("site", site)))
+    filtered = extract_outlet(parse(f"marathon on {site}"), map_names_to_sites(index))
+    assert filtered is not None
+    assert filtered.node == And((Words("marathon"), Exact("site", site)))
     assert result_ids(find(f"marathon on {site}")) == ["milo"]
     assert extract_outlet(parse("marathon on nowhere"), map_names_to_sites(index)) is None
 
 
 @pytest.mark.parametrize("query", ["ferry –eel", "ferry −eel", "ferry !eel"])
-def test_a_word_is_left_out_by_whatever_sign_a_program_or_a_habit_makes_of_a_minus(query: str) -> None:
+def test_other_dashes_and_an_exclamation_mark_exclude_a_word(query: str) -> None:
     assert parse(query) == parse("ferry -eel")
     assert parse("ferry – eel! 5–6").node == Words("ferry eel 5 6")
 
 
 @pytest.mark.parametrize("outlet", [" | The Lantern Post", " - Lantern", " — Lantern Post News"])
-def test_a_headline_is_found_with_the_outlet_that_a_browser_writes_after_it(index: Index, outlet: str) -> None:
+def test_a_pasted_headline_is_found_despite_an_outlet_suffix(index: Index, outlet: str) -> None:
     title = "The actress is alone again"
     assert parse_user_query(f"{title}{outlet}", index, Lookup()).parsed.node == Words(title)
 
 
-def test_words_that_no_story_has_may_be_the_name_of_an_author(folder: Path) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_words_without_matches_are_tried_as_an_author_name(tmp_path: Path) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([replace(make_full_story(), authors=("Perpetua Lindgarth",))])
         index.refresh()
         for query in ("perpetua lindgarth", "By Perpetua Lindgarth"):
-            finding = make_finder(index, NOON)(query)
-            assert finding.answer.total == 1
-            assert "by the author" in finding.notes[0]
+            result = make_finder(index, NOON)(query)
+            assert result.answer.total == 1
+            assert "by the author" in result.notes[0]
         assert make_finder(index, NOON)("flurbish lindgrom").answer.total == 0
 
 
-def test_a_field_whose_value_is_only_punctuation_asks_for_nothing(find: Find) -> None:
+def test_a_field_whose_value_is_only_punctuation_is_ignored(find: Find) -> None:
     assert result_ids(find("zora quill site:,")) == result_ids(find("zora quill"))
 
 
-@pytest.mark.parametrize("named", ["German", "deutsch", "de", "DE"])
-def test_a_language_is_found_by_its_names_and_its_code(named: str) -> None:
-    assert parse(f"language:{named}").node == Exact("language", "de")
-    assert [*build_filters({"language": [named]})] == [Exact("language", "de")]
+@pytest.mark.parametrize("language", ["German", "deutsch", "de", "DE"])
+def test_a_language_is_found_by_its_names_and_its_code(language: str) -> None:
+    assert parse(f"language:{language}").node == Exact("language", "de")
+    assert [*build_filters({"language": [language]})] == [Exact("language", "de")]
 
 
 @pytest.mark.parametrize("query", ["ferry but not eels", "ferry and not eels"])
-def test_but_not_leaves_a_word_out(query: str) -> None:
+def test_but_not_excludes_a_word(query: str) -> None:
     assert parse(query) == parse("ferry -eels")
     assert parse("ferry but not only eels").node == Words("ferry but not only eels")
 
@@ -111,16 +113,16 @@ def test_the_value_of_a_field_may_have_single_quotes(quoted: str) -> None:
 
 
 @pytest.mark.parametrize("query", ["author:perpetua lindgarth", "author:lindgarth", 'by:"Lindgarth, Perpetua"'])
-def test_an_author_is_found_by_a_part_of_the_name(folder: Path, query: str) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_an_author_is_found_by_a_part_of_the_name(tmp_path: Path, query: str) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story(), make_full_story("other", body=unique_body("other"), authors=["Bo Ek"])])
         index.refresh()
         assert result_ids(make_finder(index, NOON)(query)) == [make_full_story().id]
 
 
 @pytest.mark.parametrize("query", ["site:the quay street", "site:quaystreet,nowhere", "source:quaystreet"])
-def test_the_name_of_an_outlet_may_have_several_words_or_names(folder: Path, query: str) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_the_name_of_an_outlet_may_have_several_words_or_names(tmp_path: Path, query: str) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story(), make_full_story(site="harbourpost", body=unique_body("other"))])
         index.refresh()
         assert result_ids(make_finder(index, NOON)(query)) == [make_full_story().id]
@@ -138,20 +140,20 @@ def test_the_name_of_an_outlet_may_have_several_words_or_names(folder: Path, que
         ("rock 'n' roll", "rock’n’roll"),
     ],
 )
-def test_a_word_is_found_as_other_outlets_spell_it(folder: Path, printed: str, typed: str) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_a_word_is_found_as_other_outlets_spell_it(tmp_path: Path, printed: str, typed: str) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story("one", body=f"{printed} {unique_body('one')}"), make_full_story()])
         index.refresh()
         assert result_ids(make_finder(index, NOON)(typed)) == [make_full_story("one").id]
 
 
-@pytest.mark.parametrize("around", ["{}", "<{}>", '"{}"', "see {}.", "url:{}", "{} {}"])
-def test_a_url_is_found_in_whatever_stands_around_it(folder: Path, around: str) -> None:
+@pytest.mark.parametrize("template", ["{}", "<{}>", '"{}"', "see {}.", "url:{}", "{} {}"])
+def test_a_url_is_recognised_inside_surrounding_text(tmp_path: Path, template: str) -> None:
     url = "https://www.quaystreet.example/celebrity/bakery"
-    with closing(open_index(f"embedded:{folder}")) as index:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story(), make_full_story("other", body=unique_body("other"))])
         index.refresh()
-        assert result_ids(make_finder(index, NOON)(around.format(url, url))) == [make_full_story().id]
+        assert result_ids(make_finder(index, NOON)(template.format(url, url))) == [make_full_story().id]
 
 
 def test_a_date_that_is_ambiguous_gets_a_note() -> None:
@@ -160,33 +162,33 @@ def test_a_date_that_is_ambiguous_gets_a_note() -> None:
     assert note == "'5/12' is ambiguous; write 2026-12-05 or 2026-05-12."
 
 
-def test_a_phrase_of_which_one_word_is_looked_for_says_so(find: Find) -> None:
+def test_a_phrase_with_only_one_searchable_word_gets_a_note(find: Find) -> None:
     assert find('"a film"').notes[0] == "Searched only for 'film'. The other words of 'a film' are too common."
     assert find('"new film"').notes == ()
 
 
-@pytest.mark.parametrize("home", ["quay.example", "https://www.quay.example/", "www.quay.example"])
-def test_the_url_of_a_home_page_finds_the_stories_of_its_outlet(folder: Path, home: str) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+@pytest.mark.parametrize("url", ["quay.example", "https://www.quay.example/", "www.quay.example"])
+def test_the_url_of_a_home_page_finds_the_stories_of_its_outlet(tmp_path: Path, url: str) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([make_full_story(site="quay"), make_full_story("other", body=unique_body("other"))])
         index.refresh()
-        assert result_ids(make_finder(index, NOON)(home)) == [make_full_story(site="quay").id]
+        assert result_ids(make_finder(index, NOON)(url)) == [make_full_story(site="quay").id]
 
 
-def test_not_before_a_known_name_leaves_the_person_out(find: Find) -> None:
-    without = find("zora quill not milo vance")
-    assert without.parsed == find("zora quill -milo vance").parsed
-    assert "both" not in result_ids(without)
-    assert "film" in result_ids(without)
+def test_not_before_a_known_name_excludes_the_person(find: Find) -> None:
+    result = find("zora quill not milo vance")
+    assert result.parsed == find("zora quill -milo vance").parsed
+    assert "both" not in result_ids(result)
+    assert "film" in result_ids(result)
     assert find("the actress is not zora quill").parsed == Words("the actress is not zora quill")
     assert find("a house not sold").parsed == Words("a house not sold")
 
 
 @pytest.mark.parametrize("language", ["in spanish", "en español"])
-def test_a_language_is_a_condition_if_no_story_has_all_words(folder: Path, language: str) -> None:
-    with closing(open_index(f"embedded:{folder}")) as index:
+def test_a_language_name_becomes_a_filter_if_no_story_has_all_words(tmp_path: Path, language: str) -> None:
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
         index.put([replace(make_full_story(), title="Ferry", language=code, id=code) for code in ("es", "en")])
         index.refresh()
-        finding = make_finder(index, NOON)(f"ferry {language}", Search(deduplicated=False))
-        assert result_ids(finding) == ["es"]
-        assert "Filtered by the language" in finding.notes[0]
+        result = make_finder(index, NOON)(f"ferry {language}", Search(deduplicated=False))
+        assert result_ids(result) == ["es"]
+        assert "Filtered by the language" in result.notes[0]

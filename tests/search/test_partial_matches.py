@@ -1,4 +1,4 @@
-"""A search is filled up with partial matches only where they can't be taken for an answer."""
+"""Partial matches are added only where they can't be mistaken for complete ones."""
 
 from collections.abc import Iterator
 
@@ -34,12 +34,14 @@ def search(index: Index, text: str, limit: int = 10, after: str | None = None) -
     return Searcher(index, lambda: GAZETTEER, Lookup()).find(SearchRequest(text, Search(limit=limit, after=after)))
 
 
-def test_a_first_name_that_is_a_stop_word_finds_no_others_of_the_surname(index: Index) -> None:
+def test_a_first_name_that_is_a_stop_word_does_not_match_namesakes(index: Index) -> None:
     assert [hit.story.id for hit in search(index, "Will Thornby").answer.hits] == ["his"]
 
 
 @pytest.mark.parametrize(("typed", "is_corrected"), [("zora qiull", True), ("dora quill", False)])
-def test_a_printed_name_is_corrected_only_if_it_swaps_letters(index: Index, typed: str, is_corrected: bool) -> None:
+def test_a_name_that_occurs_in_a_story_is_corrected_only_for_swapped_letters(
+    index: Index, typed: str, is_corrected: bool
+) -> None:
     assert any(chip.meant for chip in search(index, typed).understood.chips) == is_corrected
 
 
@@ -49,6 +51,6 @@ def test_partial_matches_are_marked_and_come_last(index: Index) -> None:
     assert result.partial_ids == {"his", "namesake"}
 
 
-def test_a_later_page_still_knows_of_the_complete_matches(index: Index) -> None:
+def test_a_later_page_repeats_the_note_about_complete_matches(index: Index) -> None:
     second = search(index, "ferry lighthouse", 2, search(index, "ferry lighthouse", 2).answer.next)
     assert second.notes == ("1 story matches all terms. Partial matches follow.",)

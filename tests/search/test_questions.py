@@ -25,7 +25,7 @@ STORIES = (
 
 
 @pytest.fixture(scope="module", params=BACKENDS)
-def newsroom(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
+def index(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
     with open_filled_index(STORIES, request, tmp_path_factory) as index:
         yield index
 
@@ -55,11 +55,10 @@ def test_only_a_whole_question_asks_for_a_happening(text: str, kind: str | None)
 
 
 def test_any_words_give_a_known_happening_or_none() -> None:
-    generator = random.Random(7)
+    rng = random.Random(7)
     words = ["who", "is", "new", "broke", "up", "babies", "legal", "trouble", "(", "’", "", "死", "\ud800"]
     questions = [
-        find_question(generator.choices(words, k=generator.randint(0, 4)), has_name=generator.random() < 0.5)
-        for _ in range(2000)
+        find_question(rng.choices(words, k=rng.randint(0, 4)), has_name=rng.random() < 0.5) for _ in range(2000)
     ]
     assert any(questions)
     assert all(question.kind in HAPPENINGS and all(question.terms) for question in questions if question)
@@ -71,8 +70,8 @@ def test_a_filter_takes_only_known_happenings() -> None:
         list(build_filters({"happening": ["gossip"]}))
 
 
-def test_a_question_finds_the_news_before_old_splits_and_no_partial_matches(newsroom: Index) -> None:
-    result = make_finder(newsroom, day(21))("who broke up?")
+def test_a_question_finds_recent_news_first_and_no_partial_matches(index: Index) -> None:
+    result = make_finder(index, day(21))("who broke up?")
     assert result_ids(result) == ["divorce", "earlier", "aside"]
     assert "Filtered by the topic “Breakup talk” (happening:split)" in result.notes[0]
 
@@ -87,5 +86,5 @@ def test_a_question_finds_the_news_before_old_splits_and_no_partial_matches(news
         ('"broke up"', ["suit", "aside"]),
     ],
 )
-def test_a_question_takes_a_name_or_a_time(newsroom: Index, query: str, ids: list[str]) -> None:
-    assert result_ids(make_finder(newsroom, day(21))(query, Search(sort="newest"))) == ids
+def test_a_question_takes_a_name_or_a_time(index: Index, query: str, ids: list[str]) -> None:
+    assert result_ids(make_finder(index, day(21))(query, Search(sort="newest"))) == ids

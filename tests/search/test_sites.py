@@ -1,3 +1,5 @@
+"""Finding sites by the names of their outlets."""
+
 from dataclasses import replace
 
 import pytest
@@ -11,8 +13,8 @@ from tests.support.newsroom import make_full_story
 
 
 @pytest.fixture
-def stocked(index: Index) -> Index:
-    """Stories of two sites. One is known by the name in its spec, the other by what its pages say."""
+def index_with_sites(index: Index) -> Index:
+    """An index with two sites. One is named by its spec, the other by the publisher on its pages."""
     index.put(
         [make_full_story(site="lanternpost"), replace(make_full_story("other", site="hg"), publisher="Harbour Gazette")]
     )
@@ -33,28 +35,28 @@ def stocked(index: Index) -> Index:
         ("nobody", "nobody"),
     ],
 )
-def test_a_site_is_found_by_the_name_of_its_outlet(stocked: Index, name: str, site: str) -> None:
-    assert find_sites(stocked, name) == (site,)
+def test_a_site_is_found_by_the_name_of_its_outlet(index_with_sites: Index, name: str, site: str) -> None:
+    assert find_sites(index_with_sites, name) == (site,)
 
 
-def test_a_query_takes_the_name_of_an_outlet_for_a_site(stocked: Index) -> None:
-    def nobody() -> None:
-        raise AssertionError("no person was asked for")
+def test_the_site_field_accepts_the_name_of_an_outlet(index_with_sites: Index) -> None:
+    def fail_to_load_gazetteer() -> None:
+        raise AssertionError("this query does not need the gazetteer")
 
-    known = build_lookup(nobody, Clock.of("UTC").period, stocked)  # type: ignore[arg-type]
-    found = stocked.search(Search(parse('site:"The Lantern Post"', known).node, deduplicated=False))
-    assert [hit.story.site for hit in found.hits] == ["lanternpost"]
+    lookup = build_lookup(fail_to_load_gazetteer, Clock.of("UTC").period, index_with_sites)  # type: ignore[arg-type]
+    response = index_with_sites.search(Search(parse('site:"The Lantern Post"', lookup).node, deduplicated=False))
+    assert [hit.story.site for hit in response.hits] == ["lanternpost"]
 
 
-def test_names_of_other_sites_stay(stocked: Index) -> None:
-    store_site_names(stocked, {"hg": "HG"})
-    assert load_site_names(stocked) == {"lanternpost": "The Lantern Post of Lunde", "hg": "HG"}
+def test_storing_a_site_name_keeps_the_other_names(index_with_sites: Index) -> None:
+    store_site_names(index_with_sites, {"hg": "HG"})
+    assert load_site_names(index_with_sites) == {"lanternpost": "The Lantern Post of Lunde", "hg": "HG"}
 
 
 def test_a_story_without_a_publisher_gets_the_name_of_its_site() -> None:
     stories = [make_full_story(), replace(make_full_story(), publisher="Quay Street")]
     names = {"quaystreet": "The Quay"}
-    assert [one.publisher for one in add_publishers(stories, names)] == ["The Quay", "Quay Street"]
+    assert [story.publisher for story in add_publishers(stories, names)] == ["The Quay", "Quay Street"]
 
 
 def test_the_title_of_a_spec_ends_at_its_colon() -> None:

@@ -1,3 +1,5 @@
+"""Suggestions for a partly typed query."""
+
 import sys
 from collections.abc import Callable
 from functools import partial
@@ -8,20 +10,20 @@ import pytest
 
 from aggregator.people import Gazetteer, load
 from aggregator.search.suggest import LIMIT, CurrentTopics, Suggester
-from tests.people.conftest import entry
+from tests.support.gazetteer_entries import make_entry
 from tests.support.searching import GAZETTEER
 
 
 @pytest.fixture(scope="module")
 def suggester() -> Suggester:
-    told = CurrentTopics(
+    topics = CurrentTopics(
         ["zoranews", "tattle"], [("c1", "A Café opens in Ober"), ("c2", "Zora Quill in a café"), ("c3", "A tour")]
     )
-    return Suggester(GAZETTEER, lambda: told)
+    return Suggester(GAZETTEER, lambda: topics)
 
 
 @pytest.mark.parametrize(
-    ("typed", "found"),
+    ("typed", "expected"),
     [
         ("zora q", "celebrity:Zora Quill event:Zora Quill in a café"),
         ("QUILL", "celebrity:Zora Quill event:Zora Quill in a café"),
@@ -44,62 +46,68 @@ def suggester() -> Suggester:
         ("z" * 10_000, ""),
     ],
 )
-def test_what_is_typed_begins_a_name_an_alias_a_couple_a_group_a_word_of_an_event_or_a_site(
-    suggester: Suggester, typed: str, found: str
+def test_a_prefix_suggests_people_couples_groups_events_and_sites(
+    suggester: Suggester, typed: str, expected: str
 ) -> None:
-    assert " ".join(f"{one.kind}:{one.text}" for one in suggester.suggest(typed)) == found
+    assert " ".join(f"{suggestion.kind}:{suggestion.text}" for suggestion in suggester.suggest(typed)) == expected
 
 
-def test_the_best_known_come_first_and_a_name_before_a_part_of_one() -> None:
-    cast = [entry("Bo Ardley"), entry("Ardle Fen", fame=3), entry("Ardley Moss", fame=2), entry("Cy Ardlemore", fame=3)]
-    found = Suggester(Gazetteer.of(cast)).suggest("ardle")
-    assert [one.text for one in found] == ["Ardle Fen", "Cy Ardlemore", "Ardley Moss", "Bo Ardley"]
-
-
-def test_a_person_is_offered_once_with_the_alias_that_was_begun(suggester: Suggester) -> None:
-    (one,) = suggester.suggest("milo thorn")
-    assert one.value == "milo-vance"
-    assert one.text == "Milo Vance"
-    assert one.alias == "Milo Thorn"
-    assert [one.alias for one in suggester.suggest("milo")] == [""]
-
-
-def test_there_are_as_many_as_asked_for_and_events_and_sites_have_a_place_among_them() -> None:
-    gazetteer = Gazetteer.of(entry(f"Ardle Fen{'abcdefghijklmnop'[n]}") for n in range(16))
-    told = CurrentTopics(["ardlesite"], [(f"c{n}", f"Ardle {n}") for n in range(9)])
-    found = Suggester(gazetteer, lambda: told).suggest("ardle")
-    assert [one.kind for one in found] == ["celebrity"] * (LIMIT - 3) + ["event"] * 2 + ["site"]
-    assert [one.kind for one in Suggester(Gazetteer.of([]), lambda: told).suggest("ardle", 4)] == ["event"] * 3 + [
-        "site"
+def test_suggestions_are_ordered_by_fame_and_then_by_start_of_name() -> None:
+    people = [
+        make_entry("Bo Ardley"),
+        make_entry("Ardle Fen", fame=3),
+        make_entry("Ardley Moss", fame=2),
+        make_entry("Cy Ardlemore", fame=3),
     ]
+    suggestions = Suggester(Gazetteer.of(people)).suggest("ardle")
+    assert [suggestion.text for suggestion in suggestions] == ["Ardle Fen", "Cy Ardlemore", "Ardley Moss", "Bo Ardley"]
+
+
+def test_a_person_is_suggested_once_with_the_matching_alias(suggester: Suggester) -> None:
+    (suggestion,) = suggester.suggest("milo thorn")
+    assert suggestion.value == "milo-vance"
+    assert suggestion.text == "Milo Vance"
+    assert suggestion.alias == "Milo Thorn"
+    assert [suggestion.alias for suggestion in suggester.suggest("milo")] == [""]
+
+
+def test_the_limit_leaves_room_for_events_and_sites() -> None:
+    gazetteer = Gazetteer.of(make_entry(f"Ardle Fen{'abcdefghijklmnop'[n]}") for n in range(16))
+    topics = CurrentTopics(["ardlesite"], [(f"c{n}", f"Ardle {n}") for n in range(9)])
+    suggestions = Suggester(gazetteer, lambda: topics).suggest("ardle")
+    assert [suggestion.kind for suggestion in suggestions] == ["celebrity"] * (LIMIT - 3) + ["event"] * 2 + ["site"]
+    without_people = Suggester(Gazetteer.of([]), lambda: topics).suggest("ardle", 4)
+    assert [suggestion.kind for suggestion in without_people] == ["event"] * 3 + ["site"]
     assert len(Suggester(gazetteer).suggest("ardle", 3)) == 3
 
 
-def test_a_suggestion_of_all_who_are_known_takes_little_longer_than_to_sort_their_names() -> None:
+def test_suggesting_is_about_as_fast_as_sorting_all_names() -> None:
     gazetteer = load()
     names = [outline.names[0] for outline in gazetteer.outlines.values()][:: len(gazetteer.outlines) // 100]
-    told = CurrentTopics(
+    topics = CurrentTopics(
         [f"site{n}" for n in range(200)], [(f"c{n}", f"{names[n]} and {names[-n]} meet") for n in range(100)]
     )
-    suggester = Suggester(gazetteer, lambda: told)
+    suggester = Suggester(gazetteer, lambda: topics)
     suggester.suggest("a")
     typed = [text for name in names[::20] for text in (name[:1], name[:3], name[:6], f"{name[:2]}x{name[2:]}")]
-    took = [_least_s(partial(suggester.suggest, text)) for text in typed]
-    everybody = [outline.names[0] for outline in gazetteer.outlines.values()]
-    assert quantiles(took, n=20)[-1] < 3 * _least_s(lambda: sorted(everybody, key=str.casefold))  # measured: 1; 9 ms
+    durations_s = [measure_fastest_s(partial(suggester.suggest, text)) for text in typed]
+    all_names = [outline.names[0] for outline in gazetteer.outlines.values()]
+    assert quantiles(durations_s, n=20)[-1] < 3 * measure_fastest_s(
+        lambda: sorted(all_names, key=str.casefold)
+    )  # measured: 1; 9 ms
 
 
-def _least_s(do: Callable[[], object]) -> float:
-    """CPU time of the quickest of three times: the machine has more to do."""
+def measure_fastest_s(work: Callable[[], object]) -> float:
+    """Return the CPU time of the fastest of three runs, to reduce the effect of other load."""
     trace = sys.gettrace()
-    sys.settrace(None)  # whoever counts the lines that are run makes them three times as slow
+    sys.settrace(None)  # coverage tracing makes the code three times slower
     try:
-        return min(_once_s(do) for _ in range(3))
+        return min(measure_cpu_s(work) for _ in range(3))
     finally:
         sys.settrace(trace)
 
 
-def _once_s(do: Callable[[], object]) -> float:
-    began = process_time()
-    do()
-    return process_time() - began
+def measure_cpu_s(work: Callable[[], object]) -> float:
+    start = process_time()
+    work()
+    return process_time() - start

@@ -1,3 +1,5 @@
+"""The title and the turning points of a thread."""
+
 from contextlib import closing
 
 import pytest
@@ -7,7 +9,7 @@ from aggregator.ranking.turning_points import MAX_TURNING_POINTS
 from aggregator.search.threads import get_thread
 from tests.support.backends import put_and_group
 from tests.support.stories import day
-from tests.threads.saga import DIVORCE, ODALYS, TAVIAN, headline, saga
+from tests.support.threads import DIVORCE, ODALYS, TAVIAN, make_thread_stories, make_thread_story
 
 
 @pytest.fixture
@@ -16,15 +18,15 @@ def index(tmp_path):
         yield index
 
 
-def stored_thread(index, stories):
+def store_thread(index, stories):
     index.put_entry("threads", "threads", {}, None)
     index.load(stories)
     index.refresh()
     return get_thread(index, "t")
 
 
-def test_the_story_so_far_has_a_real_title_and_dated_turning_points(index):
-    thread = get_thread(index, put_and_group(index, saga())[0].thread)
+def test_a_thread_has_a_headline_as_title_and_dated_turning_points(index):
+    thread = get_thread(index, put_and_group(index, make_thread_stories())[0].thread)
     assert thread.title == DIVORCE[0][1]
     assert thread.main_event.site == "tattle"
     assert thread.main_event.outlets == 3
@@ -44,9 +46,10 @@ def test_the_story_so_far_has_a_real_title_and_dated_turning_points(index):
 
 def test_every_minor_event_is_folded_under_the_turning_point_before_it(index):
     stories = [
-        headline(f"s{n}", n, f"Odalys Merrowick sings song{n} in court", cluster=f"s{n}", thread="t") for n in range(45)
+        make_thread_story(f"s{n}", n, f"Odalys Merrowick sings song{n} in court", cluster=f"s{n}", thread="t")
+        for n in range(45)
     ]
-    points = stored_thread(index, stories).turning_points
+    points = store_thread(index, stories).turning_points
     assert len(points) == MAX_TURNING_POINTS
     listed = [event.id for point in points for event in (*point.related, point)]
     assert listed == [story.id for story in reversed(stories)]
@@ -59,5 +62,8 @@ def test_the_title_is_the_news_and_not_a_reaction_or_a_removed_story(index):
         ("Odalys Merrowick sued by her former drummer", {}),
         ("Why was Odalys Merrowick sued?", {}),
     )
-    stories = [headline(f"s{n}", n, title, cluster=f"s{n}", thread="t", **more) for n, (title, more) in enumerate(rows)]
-    assert stored_thread(index, stories).title == "Odalys Merrowick sued by her former drummer"
+    stories = [
+        make_thread_story(f"s{n}", n, title, cluster=f"s{n}", thread="t", **fields)
+        for n, (title, fields) in enumerate(rows)
+    ]
+    assert store_thread(index, stories).title == "Odalys Merrowick sued by her former drummer"

@@ -1,10 +1,12 @@
+"""Topics: groups of expressions with the same meaning."""
+
 import pytest
 
 from aggregator.search.topics import DATA, find_topic
 
 
 @pytest.mark.parametrize(
-    ("query", "at", "end", "other"),
+    ("query", "start", "end", "synonym"),
     [
         ("split", 0, 1, "divorce"),
         ("zora divorced", 1, 2, "breakup"),
@@ -15,20 +17,20 @@ from aggregator.search.topics import DATA, find_topic
         ("sues", 0, 1, "lawsuit"),
     ],
 )
-def test_an_expression_of_a_topic_is_known_by_what_else_it_is_called(query: str, at: int, end: int, other: str) -> None:
-    found = find_topic(query.split(), at)
-    assert found
-    assert found.start == at
-    assert found.end == end
-    assert other in found.others
+def test_an_expression_of_a_topic_is_found_with_its_synonyms(query: str, start: int, end: int, synonym: str) -> None:
+    topic = find_topic(query.split(), start)
+    assert topic
+    assert topic.start == start
+    assert topic.end == end
+    assert synonym in topic.others
 
 
-def test_a_word_of_no_topic_is_none() -> None:
+def test_other_words_have_no_topic() -> None:
     assert find_topic(["zora"], 0) is None
     assert find_topic(["the"], 0) is None
 
 
-def test_every_line_of_the_topics_has_several_expressions_and_none_twice() -> None:
+def test_every_topic_has_several_distinct_expressions() -> None:
     for line in DATA.read_text(encoding="utf-8").splitlines():
         if line and not line.startswith("#"):
             expressions = [text.strip() for text in line.split(";")]

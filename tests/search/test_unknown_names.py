@@ -42,16 +42,16 @@ def test_a_search_says_that_the_name_is_unknown(find: Find) -> None:
     assert find("Nora Quill").notes[0].startswith(NOTE)
 
 
-def test_a_name_that_a_story_prints_is_not_corrected(find: Find) -> None:
+def test_a_name_that_occurs_in_a_story_is_not_corrected(find: Find) -> None:
     assert not any(chip.meant for chip in find("zorra quill").understood.chips)
 
 
-def test_a_name_that_no_story_prints_is_still_corrected(find: Find) -> None:
+def test_a_name_that_occurs_in_no_story_is_corrected(find: Find) -> None:
     assert find("Dora Quill").notes == ("Showing results for Zora Quill instead of 'Dora Quill'.",)
 
 
 @pytest.mark.parametrize("query", ["nora wins", "Nora Wins", "zora quill", "selena ober"])
-def test_other_pairs_of_words_are_no_unknown_name(find: Find, query: str) -> None:
+def test_other_pairs_of_words_are_not_unknown_names(find: Find, query: str) -> None:
     assert find(query).understood.unknown_names == ()
 
 
@@ -63,7 +63,7 @@ def test_the_celebrity_filter_finds_the_phrase_and_says_so(index: Index) -> None
 
 
 @pytest.mark.parametrize("name", ["Dora Quill", "Nora", "", "? !"])
-def test_a_report_needs_a_full_name_that_a_story_prints(index: Index, name: str) -> None:
+def test_a_report_needs_a_full_name_that_occurs_in_a_story(index: Index, name: str) -> None:
     assert find_unknown_name(name, index) is None
 
 

@@ -1,5 +1,10 @@
-"""The clock of the tests of the schedule."""
+"""Fixtures for the tests of leases."""
 
-from tests.schedule.conftest import clock
+import pytest
 
-__all__ = ["clock"]
+from tests.support.clock import FakeClock
+
+
+@pytest.fixture
+def clock() -> FakeClock:
+    return FakeClock()

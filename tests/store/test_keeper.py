@@ -1,4 +1,4 @@
-"""Leases that are renewed."""
+"""Renewing leases automatically."""
 
 from collections.abc import Iterator
 
@@ -9,113 +9,115 @@ from aggregator.index import Index
 from aggregator.store.holder import LeaseHolder
 from aggregator.store.keeper import RENEW_AFTER, SAFETY_MARGIN, LeaseKeeper
 from aggregator.store.lease import LEASE_DURATION, LeaseHeld, LeaseLost, LeaseManager
-from tests.schedule.conftest import Hand
+from tests.support.clock import FakeClock
 
-NEVER_S = 3600.0  # its own thread does not look while a test lasts
+NEVER_S = 3600.0  # an interval so long that the keeper's thread never renews during a test
 
 
-class Away:
-    """An index that may be away."""
+class FlakyIndex:
+    """Wraps an index, and fails every call while `is_down` is set."""
 
     def __init__(self, index: Index) -> None:
         self._index = index
-        self.is_away = False
+        self.is_down = False
 
     def __getattr__(self, name: str) -> object:
-        if self.is_away:
-            raise IndexUnavailable("the index is away; try later")
+        if self.is_down:
+            raise IndexUnavailable("the index is down; try later")
         return getattr(self._index, name)
 
 
 @pytest.fixture
-def away(index: Index) -> Away:
-    """The index, which can be taken away."""
-    return Away(index)
+def flaky_index(index: Index) -> FlakyIndex:
+    return FlakyIndex(index)
 
 
 @pytest.fixture
-def lost() -> list[LeaseLost]:
-    """What was lost."""
+def losses() -> list[LeaseLost]:
+    """The errors for the leases that the keeper lost."""
     return []
 
 
 @pytest.fixture
-def keeper(away: Away, clock: Hand, lost: list[LeaseLost]) -> Iterator[LeaseKeeper]:
-    """It looks when it is told to."""
-    kept = LeaseKeeper(LeaseManager(away, LeaseHolder("first"), clock), lost.append, NEVER_S)  # type: ignore[arg-type]
-    yield kept
-    away.is_away = False
-    kept.close()
+def keeper(flaky_index: FlakyIndex, clock: FakeClock, losses: list[LeaseLost]) -> Iterator[LeaseKeeper]:
+    """A keeper that renews only when the test calls `renew_due`."""
+    keeper = LeaseKeeper(LeaseManager(flaky_index, LeaseHolder("first"), clock), losses.append, NEVER_S)  # type: ignore[arg-type]
+    yield keeper
+    flaky_index.is_down = False
+    keeper.close()
 
 
-def test_what_is_held_stays_held(keeper: LeaseKeeper, index: Index, clock: Hand, lost: list[LeaseLost]) -> None:
+def test_a_lease_is_renewed_before_it_expires(
+    keeper: LeaseKeeper, index: Index, clock: FakeClock, losses: list[LeaseLost]
+) -> None:
     keeper.acquire("a")
     for _ in range(20):
-        clock.pass_(seconds=RENEW_AFTER.total_seconds())
+        clock.advance(seconds=RENEW_AFTER.total_seconds())
         keeper.renew_due()
     with pytest.raises(LeaseHeld):
         LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
-    assert not lost
+    assert not losses
 
 
-def test_an_index_that_is_away_for_a_moment_is_asked_again(
-    keeper: LeaseKeeper, away: Away, clock: Hand, lost: list[LeaseLost]
+def test_a_renewal_is_retried_after_a_short_outage(
+    keeper: LeaseKeeper, flaky_index: FlakyIndex, clock: FakeClock, losses: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
-    away.is_away = True
-    clock.pass_(seconds=RENEW_AFTER.total_seconds())
+    flaky_index.is_down = True
+    clock.advance(seconds=RENEW_AFTER.total_seconds())
     keeper.renew_due()
-    away.is_away = False
-    clock.pass_(seconds=10)
+    flaky_index.is_down = False
+    clock.advance(seconds=10)
     keeper.renew_due()
-    held = keeper.held("a")
-    assert held is not None
-    assert held.until == clock() + LEASE_DURATION
-    assert lost == []
+    lease = keeper.held("a")
+    assert lease is not None
+    assert lease.until == clock() + LEASE_DURATION
+    assert losses == []
 
 
-def test_who_cannot_renew_stops_before_another_may_begin(
-    keeper: LeaseKeeper, away: Away, index: Index, clock: Hand, lost: list[LeaseLost]
+def test_a_holder_that_cannot_renew_gives_up_before_the_lease_expires(
+    keeper: LeaseKeeper, flaky_index: FlakyIndex, index: Index, clock: FakeClock, losses: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
-    away.is_away = True
-    while not lost:
-        clock.pass_(seconds=5)
+    flaky_index.is_down = True
+    while not losses:
+        clock.advance(seconds=5)
         keeper.renew_due()
     with pytest.raises(LeaseHeld):
         LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
-    clock.pass_(seconds=SAFETY_MARGIN.total_seconds())
+    clock.advance(seconds=SAFETY_MARGIN.total_seconds())
     assert LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     assert keeper.held("a") is None
 
 
-def test_a_holder_that_slept_too_long_notices_that_another_has_it(
-    keeper: LeaseKeeper, index: Index, clock: Hand, lost: list[LeaseLost]
+def test_a_suspended_holder_notices_that_another_took_the_lease(
+    keeper: LeaseKeeper, index: Index, clock: FakeClock, losses: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
-    clock.pass_(hours=8)
+    clock.advance(hours=8)
     LeaseManager(index, LeaseHolder("second"), clock).acquire("a")
     keeper.renew_due()
-    assert ["second" in str(error) for error in lost] == [True]
+    (error,) = losses
+    assert "second" in str(error)
 
 
-def test_a_holder_that_slept_and_was_not_missed_goes_on(
-    keeper: LeaseKeeper, clock: Hand, lost: list[LeaseLost]
+def test_a_suspended_holder_keeps_a_lease_that_nobody_took(
+    keeper: LeaseKeeper, clock: FakeClock, losses: list[LeaseLost]
 ) -> None:
     keeper.acquire("a")
-    clock.pass_(hours=8)
+    clock.advance(hours=8)
     keeper.renew_due()
     assert keeper.held("a")
-    assert not lost
+    assert not losses
 
 
-def test_one_process_does_not_begin_the_same_twice(keeper: LeaseKeeper) -> None:
+def test_a_process_cannot_acquire_the_same_lease_twice(keeper: LeaseKeeper) -> None:
     keeper.acquire("a")
     with pytest.raises(LeaseHeld, match="this process"):
         keeper.acquire("a")
 
 
-def test_all_is_released_at_the_end(keeper: LeaseKeeper, index: Index, clock: Hand) -> None:
+def test_closing_releases_all_leases(keeper: LeaseKeeper, index: Index, clock: FakeClock) -> None:
     keeper.acquire("a")
     keeper.acquire("b")
     keeper.close()
@@ -123,8 +125,8 @@ def test_all_is_released_at_the_end(keeper: LeaseKeeper, index: Index, clock: Ha
     assert {second.acquire(key).holder.name for key in "ab"} == {"second"}
 
 
-def test_a_release_while_the_index_is_away_is_no_error(keeper: LeaseKeeper, away: Away) -> None:
+def test_a_release_during_an_outage_does_not_raise(keeper: LeaseKeeper, flaky_index: FlakyIndex) -> None:
     keeper.acquire("a")
-    away.is_away = True
+    flaky_index.is_down = True
     keeper.release("a")
     assert keeper.held("a") is None

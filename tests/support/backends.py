@@ -66,3 +66,9 @@ def put_and_group(index: Index, stories: Sequence[Story]) -> tuple[Story, ...]:
     index.put(stories)
     index.refresh()
     return tuple(story for story in index.get([story.id for story in stories]) if story)
+
+
+def clear_server_index(address: str) -> None:
+    """Delete all documents of an index on a server. That takes 0.05 s of CPU, and creating an index takes 0.3 s."""
+    request_json(f"{address}*/_refresh", "POST")
+    request_json(f"{address}*/_delete_by_query?refresh=true", "POST", {"query": {"match_all": {}}})

@@ -11,12 +11,12 @@ from aggregator.index.elastic.address import ElasticAddress, node_urls
 @pytest.mark.parametrize(
     "address", ["http://127.0.0.1:9200/Upper", "http://127.0.0.1:9200/a b", "http://127.0.0.1:99999/a", "http://h/_a"]
 )
-def test_an_impossible_address_is_a_bad_setting(address: str) -> None:
+def test_an_invalid_address_raises_bad_setting(address: str) -> None:
     with pytest.raises(BadSetting):
         ElasticIndex(address)
 
 
-def test_a_missing_file_of_certificates_is_a_bad_setting() -> None:
+def test_a_missing_certificate_file_raises_bad_setting() -> None:
     with pytest.raises(BadSetting, match=r"certificate file .* does not exist"):
         ElasticIndex("https://127.0.0.1:9200", ca_certs="/nonexistent/ca.pem")
 
@@ -36,7 +36,7 @@ def test_several_nodes_share_the_user_the_prefix_and_the_name() -> None:
 @pytest.mark.parametrize(
     "address", ["https://a.example/news,https://b.example/news", "https://a.example/news,b.example", "https://a,/news"]
 )
-def test_nodes_in_another_form_are_refused_with_the_right_form(address: str) -> None:
+def test_a_malformed_list_of_nodes_is_rejected_with_an_example(address: str) -> None:
     with pytest.raises(BadSetting, match="https://A:9200,B:9200/NAME"):
         ElasticAddress.parse(address)
 
@@ -49,6 +49,6 @@ def test_only_https_without_a_port_may_be_a_hosted_service() -> None:
 
 @pytest.mark.parametrize("address", ["https://ada:sec/ret@search.example/news", "htps://ada:secret@search.example"])
 def test_an_error_does_not_show_the_password(address: str) -> None:
-    with pytest.raises(BadSetting) as caught:
+    with pytest.raises(BadSetting) as error:
         open_index(address)
-    assert "sec" not in str(caught.value)
+    assert "sec" not in str(error.value)

@@ -1,8 +1,6 @@
 """`aggregator index check` on Elasticsearch."""
 
-from collections.abc import Iterator
 from contextlib import closing
-from uuid import uuid4
 
 import pytest
 
@@ -10,58 +8,57 @@ from aggregator.index.elastic import ElasticIndex
 from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.mapping import SCHEMA
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
-from tests.support.backends import request_json, temporary_server_index
+from tests.support.backends import request_json
 from tests.support.stories import make_story, make_wire_story
 
 pytestmark = pytest.mark.elasticsearch
 
 
 @pytest.fixture
-def place(elasticsearch: str) -> Iterator[str]:
-    """Of an index with a story and its copy."""
-    with temporary_server_index(elasticsearch, f"test-{uuid4().hex[:12]}") as address:
-        with closing(ElasticIndex(address)) as index:
-            index.put(
-                [make_wire_story("first", "told", at=0), make_wire_story("copy", "told", at=1), make_story("else")]
-            )
-            index.refresh()  # a clusterer finds the copy
-        yield address
+def address(new_address: str) -> str:
+    """The address of a new index with a story, its duplicate and an unrelated story."""
+    with closing(ElasticIndex(new_address)) as index:
+        index.put([make_wire_story("first", "text", at=0), make_wire_story("copy", "text", at=1), make_story("else")])
+        index.refresh()  # links the duplicate
+    return new_address
 
 
-def told(place: str) -> list[str]:
-    where = ElasticAddress.parse(place)
-    with closing(ElasticServer(where, timeout_s=30)) as server:
-        return [fault.description.replace(where.name, "NAME") for fault in ElasticChecker(server, where.name).run()]
+def list_problems(address: str) -> list[str]:
+    parsed = ElasticAddress.parse(address)
+    with closing(ElasticServer(parsed, timeout_s=30)) as server:
+        return [
+            problem.description.replace(parsed.name, "NAME") for problem in ElasticChecker(server, parsed.name).run()
+        ]
 
 
-def test_all_is_well_in_an_index_that_was_only_used(place: str) -> None:
-    assert told(place) == []
+def test_a_healthy_index_has_no_problems(address: str) -> None:
+    assert list_problems(address) == []
 
 
-def test_names_that_stand_for_nothing_or_for_two_are_reported(place: str) -> None:
-    server, _, name = place.rpartition("/")
+def test_missing_and_ambiguous_aliases_are_reported(address: str) -> None:
+    server, _, name = address.rpartition("/")
     request_json(f"{server}/{name}-v{SCHEMA}/_alias/{name}", "DELETE")
     request_json(f"{server}/{name}-register-v{SCHEMA}/_alias/{name}-pages", "PUT")
-    assert told(place) == [
+    assert list_problems(address) == [
         f"'NAME' and 'NAME-write' point to nothing and NAME-v{SCHEMA}, not to one index",
         f"'NAME-pages' and 'NAME-pages-write' point to NAME-pages-v{SCHEMA}, NAME-register-v{SCHEMA} and "
         f"NAME-pages-v{SCHEMA}, not to one index",
     ]
 
 
-def test_a_block_another_schema_and_lacking_fields_are_reported(place: str) -> None:
-    server, _, name = place.rpartition("/")
+def test_a_write_block_a_wrong_schema_and_a_dynamic_mapping_are_reported(address: str) -> None:
+    server, _, name = address.rpartition("/")
     request_json(f"{server}/{name}-v{SCHEMA}/_block/write", "PUT")
     request_json(f"{server}/{name}-pages-v{SCHEMA}/_mapping", "PUT", {"_meta": {"schema": 2}, "dynamic": "true"})
-    assert told(place) == [
+    assert list_problems(address) == [
         f"'NAME-v{SCHEMA}' is blocked for writing",
         f"'NAME-pages-v{SCHEMA}' has schema 2, this program writes {SCHEMA}",
         f"'NAME-pages-v{SCHEMA}' accepts unknown fields (dynamic is not strict)",
     ]
 
 
-def test_duplicates_that_point_nowhere_or_are_apart_are_reported(place: str) -> None:
-    request_json(f"{place}/_update/copy", "POST", {"doc": {"cluster": "else"}})
-    assert told(place) == ["1 duplicates in another cluster than their original: copy"]
-    request_json(f"{place}/_doc/first", "DELETE")
-    assert told(place) == ["1 duplicates whose original is missing: copy"]
+def test_a_duplicate_with_a_wrong_cluster_or_a_missing_original_is_reported(address: str) -> None:
+    request_json(f"{address}/_update/copy", "POST", {"doc": {"cluster": "else"}})
+    assert list_problems(address) == ["1 duplicates in another cluster than their original: copy"]
+    request_json(f"{address}/_doc/first", "DELETE")
+    assert list_problems(address) == ["1 duplicates whose original is missing: copy"]

@@ -20,14 +20,14 @@ HEADINGS = {
 }
 
 
-def documented_fields(heading: str) -> list[tuple[str, str, str]]:
-    """The name, type and use of each field in the table under a heading."""
+def list_documented_fields(heading: str) -> list[tuple[str, str, str]]:
+    """Return the name, type and use of each field in the table under a heading."""
     section = DOCUMENT.partition(f"### {heading}\n")[2].partition("\n#")[0]
     rows = re.findall(r"^\| (`[^|]+) \| (\w+) \| (\w+) \|", section, re.MULTILINE)
     return [(name, kind, use) for names, kind, use in rows for name in re.findall(r"`(\w+)`", names)]
 
 
-def use_of(definition: dict[str, Any]) -> str:
+def classify_use(definition: dict[str, Any]) -> str:
     is_indexed = definition.get("index", True) and definition.get("enabled", True)
     if definition["type"] in ("text", "object"):
         return "search" if is_indexed else "display"
@@ -38,8 +38,8 @@ def use_of(definition: dict[str, Any]) -> str:
 
 @pytest.mark.parametrize("section", HEADINGS)
 def test_every_field_is_documented_once_with_its_type_and_use(section: str) -> None:
-    documented = [field for heading in HEADINGS[section] for field in documented_fields(heading)]
-    mapped = [(name, field["type"], use_of(field)) for name, field in mapping(section)["properties"].items()]
+    documented = [field for heading in HEADINGS[section] for field in list_documented_fields(heading)]
+    mapped = [(name, field["type"], classify_use(field)) for name, field in mapping(section)["properties"].items()]
     assert sorted(documented) == sorted(mapped)
 
 

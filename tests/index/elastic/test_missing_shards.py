@@ -1,4 +1,4 @@
-"""A cluster that has lost a node gives whole results or errors, and takes no write for done that is not."""
+"""A cluster that has lost a node returns complete results or errors, and never acknowledges a failed write."""
 
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
@@ -14,74 +14,82 @@ from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.index.elastic.writes import BulkAction, bulk_write
 from aggregator.query.nodes import Between, Words
-from tests.index.elastic.gateway import Intercept, Received, Reply, gateway
-from tests.index.elastic_place import index, place
+from tests.support.backends import temporary_server_index
+from tests.support.search_gateway import GatewayRequest, Intercept, Reply, run_gateway
 from tests.support.stories import make_story
-from tests.threads.saga import DIVORCE, headline, threads_of
-
-__all__ = ["index", "place"]
+from tests.support.threads import DIVORCE, get_threads, make_thread_story
 
 pytestmark = pytest.mark.elasticsearch
 
-# As OpenSearch 3.5 answers if no node has three of four shards.
+# What OpenSearch 3.5 returns if three of four shards are unassigned.
 UNASSIGNED = {"total": 4, "successful": 1, "skipped": 0, "failed": 0}
 
 
 @contextmanager
-def behind(intercept: Intercept, place: str) -> Iterator[str]:
-    """The INDEX for *place* through a gateway."""
-    server, _, name = place.rpartition("/")
-    with gateway(intercept, server) as url:
+def through_gateway(intercept: Intercept, address: str) -> Iterator[str]:
+    """Yield an address of the same index that goes through a gateway."""
+    server, _, name = address.rpartition("/")
+    with run_gateway(intercept, server) as url:
         yield f"{url}/{name}"
 
 
-def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, place: str) -> None:
+def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, address: str) -> None:
     replies: list[Reply] = []
-    with behind(lambda _: replies[0] if replies else None, place) as address, closing(ElasticIndex(address)) as other:
+    with (
+        through_gateway(lambda _: replies[0] if replies else None, address) as gateway_address,
+        closing(ElasticIndex(gateway_address)) as gateway_index,
+    ):
         replies.append(Reply(200, {"timed_out": False, "_shards": UNASSIGNED, "hits": {"hits": []}}))
         with pytest.raises(IndexUnavailable, match="partial results: a shard is unavailable"):
-            other.top_values(Words("zora"), "site", 3)
+            gateway_index.top_values(Words("zora"), "site", 3)
 
 
-def test_a_cursor_that_has_lost_a_node_says_to_start_again(index: ElasticIndex, place: str) -> None:
+def test_a_cursor_that_has_lost_a_node_says_to_start_again(index: ElasticIndex, address: str) -> None:
     index.put([make_story(f"s{number}", "Zora", at=number) for number in range(2)])
     index.refresh()
     search = Search(Words("zora"), limit=1)
     failures = [{"reason": {"reason": "[node2] Node not connected"}}]
-    lost = Reply(200, {"timed_out": False, "_shards": {"total": 3, "successful": 2, "failed": 1, "failures": failures}})
+    partial_reply = Reply(
+        200, {"timed_out": False, "_shards": {"total": 3, "successful": 2, "failed": 1, "failures": failures}}
+    )
     with (
-        behind(lambda request: lost if b'"pit"' in request.body else None, place) as address,
-        closing(ElasticIndex(address)) as other,
+        through_gateway(
+            lambda request: partial_reply if b'"pit"' in request.body else None, address
+        ) as gateway_address,
+        closing(ElasticIndex(gateway_address)) as gateway_index,
         pytest.raises(IndexUnavailable, match=r"Node not connected.*start again at the first page"),
     ):
-        other.search(replace(search, after=index.search(search).next))
+        gateway_index.search(replace(search, after=index.search(search).next))
 
 
-def test_a_count_that_misses_a_shard_is_an_error_and_the_check_reports_it(index: ElasticIndex, place: str) -> None:
-    def count_partly(request: Received) -> Reply | None:
+def test_a_count_that_misses_a_shard_is_an_error_and_the_check_reports_it(index: ElasticIndex, address: str) -> None:
+    def count_partly(request: GatewayRequest) -> Reply | None:
         return Reply(200, {"count": 0, "_shards": UNASSIGNED}) if "_count" in request.path else None
 
-    with behind(count_partly, place) as address, closing(ElasticIndex(address)) as other:
+    with (
+        through_gateway(count_partly, address) as gateway_address,
+        closing(ElasticIndex(gateway_address)) as gateway_index,
+    ):
         with pytest.raises(IndexUnavailable, match="partial results: a shard is unavailable"):
-            other.counts()
-        parsed = ElasticAddress.parse(address)
+            gateway_index.counts()
+        parsed = ElasticAddress.parse(gateway_address)
         with closing(ElasticServer(parsed)) as server:
             assert "has unavailable shards" in str(list(ElasticChecker(server, parsed.name).run()))
 
 
-def test_a_refresh_that_fails_on_a_shard_gives_the_reason_in_words() -> None:
+def test_a_refresh_that_fails_on_a_shard_reports_the_reason() -> None:
     failures = [{"shard": 0, "reason": {"type": "node_closed_exception", "reason": "node closed"}}]
     failed = Reply(500, {"_shards": {"total": 2, "successful": 1, "failed": 1, "failures": failures}})
     with (
-        gateway(lambda request: Reply(200, {}) if request.path == "/" else failed) as url,
+        run_gateway(lambda request: Reply(200, {}) if request.path == "/" else failed) as url,
         closing(ElasticServer(ElasticAddress.parse(url))) as server,
         pytest.raises(IndexUnavailable, match=r"\d: node closed \(500\)"),
     ):
         server.refresh("stories")
 
 
-def test_opensearch_is_asked_for_a_point_in_time_of_all_shards() -> None:
-    def answer(request: Received) -> Reply:
+def test_a_point_in_time_on_opensearch_requires_all_shards() -> None:
+    def respond(request: GatewayRequest) -> Reply:
         if request.path == "/":
             return Reply(200, {"version": {"distribution": "opensearch", "number": "3.5.0"}}, {})
         if "allow_partial_pit_creation=false" not in request.path:
@@ -90,33 +98,38 @@ def test_opensearch_is_asked_for_a_point_in_time_of_all_shards() -> None:
         return Reply(500, {"error": {"root_cause": [], "reason": "", "caused_by": cause}}, {})
 
     with (
-        gateway(answer) as url,
+        run_gateway(respond) as url,
         closing(ElasticServer(ElasticAddress.parse(url))) as server,
         pytest.raises(IndexUnavailable, match="missing shards"),
     ):
         server.open_point_in_time("stories", 60)
 
 
-@pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
-def test_a_shard_that_is_skipped_because_it_cannot_match_is_not_missing(address: str) -> None:
-    with closing(ElasticIndex(address, shards=3)) as sharded:
+@pytest.mark.parametrize("server", ["elasticsearch", "opensearch"])
+def test_a_shard_that_is_skipped_because_it_cannot_match_is_not_missing(
+    request: pytest.FixtureRequest, server: str
+) -> None:
+    with (
+        temporary_server_index(request.getfixturevalue(server)) as address,
+        closing(ElasticIndex(address, shards=3)) as sharded,
+    ):
         sharded.put([make_story("a", "Zora")])
         sharded.refresh()
-        found = sharded.search(Search(Between(datetime(2000, 1, 1, tzinfo=UTC), None), "newest"))
-    assert [hit.story.id for hit in found.hits] == ["a"]
+        response = sharded.search(Search(Between(datetime(2000, 1, 1, tzinfo=UTC), None), "newest"))
+    assert [hit.story.id for hit in response.hits] == ["a"]
 
 
-@pytest.mark.parametrize("lost", ["old", "new"])
+@pytest.mark.parametrize("lost_id", ["old", "new"])
 def test_a_thread_is_completed_after_only_some_of_its_stories_were_written(
-    index: ElasticIndex, monkeypatch: pytest.MonkeyPatch, lost: str
+    index: ElasticIndex, monkeypatch: pytest.MonkeyPatch, lost_id: str
 ) -> None:
     def write_others(server: ElasticServer, actions: Sequence[BulkAction]) -> object:
-        results = bulk_write(server, [action for action in actions if action.key != lost])
+        results = bulk_write(server, [action for action in actions if action.key != lost_id])
         if len(results) < len(actions):
             raise IndexUnavailable("its shard is unavailable")
         return results
 
-    old, new = headline("old", *DIVORCE[0]), headline("new", *DIVORCE[1])
+    old, new = make_thread_story("old", *DIVORCE[0]), make_thread_story("new", *DIVORCE[1])
     index.put([old])
     index.cluster_pending()
     index.put([new])
@@ -125,5 +138,6 @@ def test_a_thread_is_completed_after_only_some_of_its_stories_were_written(
         with pytest.raises(IndexUnavailable):
             index.cluster_pending()
     index.cluster_pending()
-    threads = threads_of(index, [old, new])
-    assert threads["old"] == threads["new"] is not None
+    threads = get_threads(index, [old, new])
+    assert threads["old"] is not None
+    assert threads["new"] == threads["old"]

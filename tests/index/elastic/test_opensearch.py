@@ -21,18 +21,18 @@ from aggregator.index.elastic.check import ElasticChecker
 from aggregator.index.elastic.migration import Migration
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.query.nodes import Everything, Words
-from tests.certificate import authority
-from tests.index.elastic.gateway import Received, Reply, error_reply, gateway
 from tests.support.backends import request_json, temporary_server_index
+from tests.support.certificates import make_tls_context
+from tests.support.search_gateway import GatewayRequest, Reply, error_reply, run_gateway
 from tests.support.stories import make_story, make_wire_story
 
 pytestmark = pytest.mark.elasticsearch
-on_opensearch = pytest.mark.parametrize("address", ["opensearch"], indirect=True)
+ON_OPENSEARCH = pytest.mark.parametrize("address", ["opensearch"], indirect=True)
 
 
 @dataclass(frozen=True, slots=True)
-class Hosted:
-    """location: an INDEX without scheme and user."""
+class HostedIndex:
+    """An index behind TLS. location: its address without scheme and user."""
 
     location: str
     ca_certs: str
@@ -45,25 +45,25 @@ def short_delays(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture
-def hosted(address: str, tmp_path: Path) -> Iterator[Hosted]:
+def hosted(address: str, tmp_path: Path) -> Iterator[HostedIndex]:
     """The user "ada" has the password "50%@home", and no privileges on the cluster."""
 
-    def check_user(request: Received) -> Reply | None:
+    def check_user(request: GatewayRequest) -> Reply | None:
         if request.headers.get("authorization") != f"Basic {base64.b64encode(b'ada:50%@home').decode()}":
             return Reply(401, "Unauthorized", {})
         if request.path == "/":
             return error_reply(403, "security_exception", "no permissions for [cluster:monitor/main] and User", {})
         return None
 
-    tls, certificate = authority()
+    tls, certificate = make_tls_context()
     (tmp_path / "ca.pem").write_bytes(certificate)
     fingerprint = hashlib.sha256(ssl.PEM_cert_to_DER_cert(certificate.decode())).hexdigest()
-    with gateway(check_user, address, tls) as url:
-        yield Hosted(urlsplit(url).netloc + urlsplit(address).path, str(tmp_path / "ca.pem"), fingerprint)
+    with run_gateway(check_user, address, tls) as url:
+        yield HostedIndex(urlsplit(url).netloc + urlsplit(address).path, str(tmp_path / "ca.pem"), fingerprint)
 
 
-@on_opensearch
-def test_opensearch_is_reached_over_tls_with_a_password(hosted: Hosted) -> None:
+@ON_OPENSEARCH
+def test_opensearch_is_reached_over_tls_with_a_password(hosted: HostedIndex) -> None:
     address = f"https://ada:50%25%40home@{hosted.location}"
     with closing(open_index(address, ca_certs=hosted.ca_certs)) as index:
         index.put([make_story("a")])
@@ -71,27 +71,27 @@ def test_opensearch_is_reached_over_tls_with_a_password(hosted: Hosted) -> None:
         assert all(index.get(["a"]))
     with pytest.raises(IndexUnavailable, match=r"certificate.*check INDEX_CA_CERTS"):
         open_index(address)
-    with pytest.raises(IndexUnavailable, match=r"refuses access \(401\).*check the user and password") as caught:
+    with pytest.raises(IndexUnavailable, match=r"refuses access \(401\).*check the user and password") as error:
         open_index(f"https://ada:wrong-secret@{hosted.location}", ca_certs=hosted.ca_certs)
-    assert "wrong-secret" not in str(caught.value)
+    assert "wrong-secret" not in str(error.value)
 
 
-@on_opensearch
-def test_a_busy_opensearch_is_asked_again_and_named_if_it_stays_busy(address: str) -> None:
-    refusals: list[Reply] = []
+@ON_OPENSEARCH
+def test_a_busy_opensearch_is_retried_and_then_reported(address: str) -> None:
+    rejections: list[Reply] = []
     busy = error_reply(429, "rejected_execution_exception", "the queue is full", {})
     with (
-        gateway(lambda _: refusals.pop() if refusals else None, address) as url,
+        run_gateway(lambda _: rejections.pop() if rejections else None, address) as url,
         closing(open_index(url + urlsplit(address).path)) as index,
     ):
-        refusals += [busy] * 3
+        rejections += [busy] * 3
         assert index.put([make_story("a")])
-        refusals += [busy] * 20
+        rejections += [busy] * 20
         with pytest.raises(IndexUnavailable, match=r"OpenSearch at .*: the queue is full \(429\); try again later"):
             index.get(["a"])
 
 
-@on_opensearch
+@ON_OPENSEARCH
 def test_abandoned_searches_do_not_use_up_the_points_in_time(address: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("aggregator.index.elastic.server.OPENSEARCH_POINTS_IN_TIME", 2)
     monkeypatch.setattr("aggregator.index.elastic.point_in_time.SHARING_WINDOW_S", 0)
@@ -119,7 +119,7 @@ def test_an_index_on_opensearch_is_migrated_and_checked(opensearch: str) -> None
         closing(open_index(address)) as index,
         closing(ElasticServer(ElasticAddress.parse(address))) as server,
     ):
-        index.put([make_wire_story("a", "told", at=0), make_wire_story("b", "told", at=1), make_story("c")])
+        index.put([make_wire_story("a", "text", at=0), make_wire_story("b", "text", at=1), make_story("c")])
         index.refresh()
 
         def delete_meanwhile(progress: str) -> None:

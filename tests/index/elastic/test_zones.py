@@ -8,27 +8,27 @@ import pytest
 from aggregator.errors import IndexUnavailable
 from aggregator.index.elastic.mapping import settings
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
-from tests.index.elastic.gateway import Received, Reply, error_reply, gateway
+from tests.support.search_gateway import GatewayRequest, Reply, error_reply, run_gateway
 
 MULTIPLE = "a multiple of total awareness attributes [3]"
 
 
 def create_index(replicas: int | None) -> int:
-    """Returns the number of replicas that the server accepted."""
+    """Create an index, and return the number of replicas that the server accepted."""
     accepted: list[int] = []
 
-    def three_zones(request: Received) -> Reply:
+    def three_zones(request: GatewayRequest) -> Reply:
         if request.path == "/":
             return Reply(200, {"version": {"number": "3.5.0", "distribution": "opensearch"}})
-        asked = json.loads(request.body)["settings"]
-        if asked.get("auto_expand_replicas"):
+        requested = json.loads(request.body)["settings"]
+        if requested.get("auto_expand_replicas"):
             return error_reply(400, "validation_exception", f"expected max cap on auto expand to be {MULTIPLE}")
-        if (asked["number_of_replicas"] + 1) % 3:
+        if (requested["number_of_replicas"] + 1) % 3:
             return error_reply(400, "validation_exception", f"expected total copies needs to be {MULTIPLE}")
-        accepted.append(asked["number_of_replicas"])
+        accepted.append(requested["number_of_replicas"])
         return Reply(200, {"acknowledged": True})
 
-    with gateway(three_zones) as url, closing(ElasticServer(ElasticAddress.parse(url))) as server, server.client():
+    with run_gateway(three_zones) as url, closing(ElasticServer(ElasticAddress.parse(url))) as server, server.client():
         server.create_index("stories", settings=settings(1, replicas))
     return accepted[0]
 

@@ -18,10 +18,10 @@ from aggregator.query.nodes import And, Between, Constant, Everything, Exact, No
 from aggregator.service.context import AppContext
 from aggregator.web.app import create_app
 from tests.support.stories import day, make_person, make_story
-from tests.web.conftest import NOW, client_of, people
+from tests.support.web import NOW, make_client, make_web_gazetteer
 
-STORIES = 40
-EXACT: tuple[Node, ...] = (
+STORY_COUNT = 40
+FILTER_QUERIES: tuple[Node, ...] = (
     Everything(),
     Between(day(10), day(20)),
     Between(),
@@ -39,8 +39,8 @@ EXACT: tuple[Node, ...] = (
 
 
 @pytest.fixture
-def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIndex]:
-    """An index whose full-text index was lost, of which three stories are taken over at once; nobody does the rest."""
+def lagging_index(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIndex]:
+    """An index whose full-text index was deleted. A query may backfill three stories; no background thread runs."""
     with closing(EmbeddedIndex(tmp_path)) as index:
         index.put(
             [
@@ -52,7 +52,7 @@ def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIn
                     site=("tattle", "quay")[n % 2],
                     people=(make_person("zora", "about" if n % 3 else "mention"),) if n % 4 else (),
                 )
-                for n in range(STORIES)
+                for n in range(STORY_COUNT)
             ]
         )
         index.refresh()
@@ -65,38 +65,40 @@ def left(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[EmbeddedIn
             yield index
 
 
-def test_words_are_refused_with_how_far_it_is(left: EmbeddedIndex) -> None:
+def test_a_word_search_raises_an_error_with_the_progress(lagging_index: EmbeddedIndex) -> None:
     with pytest.raises(IndexBehind, match="has 0 of 40 stories, newest first"):
-        left.search(Search(Words("zora")))
+        lagging_index.search(Search(Words("zora")))
     with pytest.raises(IndexBehind):
-        left.top_values(Everything(), "site", 10)
+        lagging_index.top_values(Everything(), "site", 10)
 
 
-def test_the_last_days_are_found_at_once(left: EmbeddedIndex) -> None:
-    answer = left.search(Search(And((Words("zora"), Between(day(37.5)))), facets=("site",)))
-    assert [hit.story.id for hit in answer.hits] == ["s39", "s38"]
+def test_recent_stories_are_searchable_at_once(lagging_index: EmbeddedIndex) -> None:
+    response = lagging_index.search(Search(And((Words("zora"), Between(day(37.5)))), facets=("site",)))
+    assert [hit.story.id for hit in response.hits] == ["s39", "s38"]
     with pytest.raises(IndexBehind, match=r"has 2 of 40 stories, newest first\. Stories published since 2026-12-09"):
-        left.search(Search(Phrase("zora 7")))
+        lagging_index.search(Search(Phrase("zora 7")))
 
 
-def test_the_database_alone_gives_the_same_stories(left: EmbeddedIndex, tmp_path: Path) -> None:
-    found = {repr(query): [one.id for one in left.scan(query)] for query in EXACT}
-    left.close()
-    EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda said: None)
-    assert {repr(query): [one.id for one in left.scan(query)] for query in EXACT} == found
-    assert left.search(Search(Words("zora"), limit=0)).total == STORIES
-
-
-def test_a_new_story_does_not_wait_for_the_old_ones(left: EmbeddedIndex) -> None:
-    left.put([make_story("new", "Milo Quill", at=50)])
-    left.refresh()
-    assert left.search(Search(And((Words("milo"), Between(day(49)))))).total == 1
-
-
-def test_the_rest_is_taken_over_in_the_background(
-    left: EmbeddedIndex, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_filter_queries_return_the_same_stories_before_and_after_the_rebuild(
+    lagging_index: EmbeddedIndex, tmp_path: Path
 ) -> None:
-    left.close()
+    from_database = {repr(query): [story.id for story in lagging_index.scan(query)] for query in FILTER_QUERIES}
+    lagging_index.close()
+    EmbeddedMaintenance(tmp_path).rebuild_fulltext(lambda message: None)
+    assert {repr(query): [story.id for story in lagging_index.scan(query)] for query in FILTER_QUERIES} == from_database
+    assert lagging_index.search(Search(Words("zora"), limit=0)).total == STORY_COUNT
+
+
+def test_a_new_story_does_not_wait_for_the_old_ones(lagging_index: EmbeddedIndex) -> None:
+    lagging_index.put([make_story("new", "Milo Quill", at=50)])
+    lagging_index.refresh()
+    assert lagging_index.search(Search(And((Words("milo"), Between(day(49)))))).total == 1
+
+
+def test_the_remaining_stories_are_indexed_in_the_background(
+    lagging_index: EmbeddedIndex, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    lagging_index.close()
     monkeypatch.undo()
     monkeypatch.setattr(indexer, "MAX_FOREGROUND_BACKFILL", 3)
     monkeypatch.setattr(indexer, "BACKFILL_BATCH_SIZE", 7)
@@ -105,20 +107,20 @@ def test_the_rest_is_taken_over_in_the_background(
         for thread in threading.enumerate():
             if thread.name == "fulltext":
                 thread.join(timeout=60)
-        assert index.search(Search(Words("zora"), limit=0)).total == STORIES
+        assert index.search(Search(Words("zora"), limit=0)).total == STORY_COUNT
 
 
-def test_an_fulltext_index_that_vanishes_under_a_question_gives_no_empty_answer(tmp_path: Path) -> None:
+def test_a_scan_still_finds_stories_if_the_fulltext_index_was_deleted(tmp_path: Path) -> None:
     with closing(EmbeddedIndex(tmp_path)) as index:
         index.put([make_story("a", "Zora")])
         index.refresh()
         shutil.rmtree(next(tmp_path.glob("fulltext-*")))
-        assert [one.id for one in index.scan(Words("zora"))] == ["a"]
+        assert [story.id for story in index.scan(Words("zora"))] == ["a"]
 
 
-def test_the_server_starts_and_explains_the_rebuild(left: EmbeddedIndex) -> None:
-    context = AppContext(Config.load(), left, people(), lambda: NOW)
+def test_the_server_starts_and_explains_the_rebuild(lagging_index: EmbeddedIndex) -> None:
+    context = AppContext(Config.load(), lagging_index, make_web_gazetteer(), lambda: NOW)
     context.prepare()
-    response = client_of(create_app(context)).get("/search?q=lamp")
+    response = make_client(create_app(context)).get("/search?q=lamp")
     assert response.status_code == 503
     assert "is being rebuilt" in response.text

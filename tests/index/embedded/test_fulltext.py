@@ -1,4 +1,4 @@
-"""The full-text index alone: what it holds that no put gives it."""
+"""The full-text index on its own, without the database."""
 
 from pathlib import Path
 
@@ -15,7 +15,12 @@ def test_the_stories_of_a_cluster_are_found(tmp_path: Path, cluster: str, rows: 
     fulltext = FulltextIndex(tmp_path)
     with fulltext.writer() as writer:
         writer.index_rows(
-            [{row: make_story(f"s{row}", cluster=its) for row, its in enumerate(("c", "c", "d", None), 1)}]
+            [
+                {
+                    row: make_story(f"s{row}", cluster=cluster_id)
+                    for row, cluster_id in enumerate(("c", "c", "d", None), 1)
+                }
+            ]
         )
     fulltext.reload()
     snapshot = fulltext.snapshot()

@@ -21,19 +21,19 @@ from tests.support.old_schemas import UNDO_SCHEMA_6
 from tests.support.stories import make_story
 
 
-def _folders(folder: Path) -> list[Path]:
+def list_fulltext_folders(folder: Path) -> list[Path]:
     return sorted(folder.glob("fulltext-*"))
 
 
-def _found(folder: Path, word: str = "zora") -> list[str]:
-    """What a fresh opener finds, without asking for a refresh."""
+def reopen_and_search(folder: Path, word: str = "zora") -> list[str]:
+    """Open the index, and return the ids that a search finds without a refresh."""
     index = EmbeddedIndex(folder)
     ids = [hit.story.id for hit in index.search(Search(Words(word), limit=1000)).hits]
     index.close()
     return sorted(ids)
 
 
-def _filled(folder: Path) -> None:
+def create_index(folder: Path) -> None:
     index = EmbeddedIndex(folder)
     index.put([make_story("a", "Zora"), make_story("b", "Zora"), make_story("c", "Else")])
     index.close()
@@ -41,70 +41,77 @@ def _filled(folder: Path) -> None:
 
 def test_a_kill_loses_nothing_acknowledged_and_leaves_no_lock(tmp_path: Path) -> None:
     acknowledged: list[str] = []
-    for name, enough in (("one", 12), ("two", 25)):
-        command = [sys.executable, "-m", "tests.index.writers", f"embedded:{tmp_path}", "until-killed", name]
+    for name, count in (("one", 12), ("two", 25)):
+        command = [
+            sys.executable,
+            "-m",
+            "tests.support.index_writers",
+            "write_until_killed",
+            f"embedded:{tmp_path}",
+            name,
+        ]
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
             assert process.stdout
-            acknowledged += [process.stdout.readline().strip() for _ in range(enough)]
+            acknowledged += [process.stdout.readline().strip() for _ in range(count)]
             process.kill()
             acknowledged += process.stdout.read().split("\n")[:-1]
-    found = _found(tmp_path)
-    assert set(acknowledged) <= set(found)
-    assert len(found) <= len(acknowledged) + 2  # the put that was killed may have been stored, unacknowledged
+    stored_ids = reopen_and_search(tmp_path)
+    assert set(acknowledged) <= set(stored_ids)
+    assert len(stored_ids) <= len(acknowledged) + 2  # the put that was killed may have been stored, unacknowledged
     index = EmbeddedIndex(tmp_path)
     index.put([make_story("after", "Zora")])
     index.refresh()
-    assert index.search(Search(Words("zora"))).total == len(found) + 1
+    assert index.search(Search(Words("zora"))).total == len(stored_ids) + 1
     index.close()
 
 
-def test_what_a_killed_process_left_behind_is_found_at_the_next_opening(tmp_path: Path) -> None:
-    _filled(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as record:  # as if it had not come to the full-text index
-        record.execute("INSERT INTO changes (row) SELECT row FROM stories")
-    record.close()
-    shutil.rmtree(_folders(tmp_path)[0])
-    assert _found(tmp_path) == ["a", "b"]
+def test_stories_that_a_killed_process_did_not_index_are_found_after_reopening(tmp_path: Path) -> None:
+    create_index(tmp_path)
+    with sqlite3.connect(tmp_path / "record.sqlite") as db:  # as if the rows were not indexed yet
+        db.execute("INSERT INTO changes (row) SELECT row FROM stories")
+    db.close()
+    shutil.rmtree(list_fulltext_folders(tmp_path)[0])
+    assert reopen_and_search(tmp_path) == ["a", "b"]
 
 
-@pytest.mark.parametrize("damage", ["missing", "emptied", "cut", "of another schema"])
+@pytest.mark.parametrize("damage", ["missing", "emptied", "truncated", "old schema"])
 def test_a_damaged_fulltext_index_is_rebuilt_at_opening(tmp_path: Path, damage: str) -> None:
-    _filled(tmp_path)
-    (folder,) = _folders(tmp_path)
+    create_index(tmp_path)
+    (folder,) = list_fulltext_folders(tmp_path)
     match damage:
         case "missing":
             shutil.rmtree(folder)
         case "emptied":
             shutil.rmtree(folder)
             FulltextIndex(folder)
-        case "cut":
+        case "truncated":
             (folder / "meta.json").write_bytes((folder / "meta.json").read_bytes()[:40])
         case _:
-            with sqlite3.connect(tmp_path / "record.sqlite") as record:
-                record.execute("UPDATE fulltext SET name = 'fulltext-v0-old'")
-            record.close()
+            with sqlite3.connect(tmp_path / "record.sqlite") as db:
+                db.execute("UPDATE fulltext SET name = 'fulltext-v0-old'")
+            db.close()
             folder.rename(tmp_path / "fulltext-v0-old")
-    assert _found(tmp_path) == ["a", "b"]
-    assert len(_folders(tmp_path)) == 1
+    assert reopen_and_search(tmp_path) == ["a", "b"]
+    assert len(list_fulltext_folders(tmp_path)) == 1
 
 
 @pytest.mark.parametrize("size", [0, 3, 17, 39])
-def test_any_file_of_it_that_is_cut_off_is_rebuilt(tmp_path: Path, size: int) -> None:
-    """Some of them make tantivy panic."""
-    _filled(tmp_path)
-    for number in range(len([*_folders(tmp_path)[0].iterdir()])):
-        file = sorted(_folders(tmp_path)[0].iterdir())[number]
-        kept = file.read_bytes()[:size]
+def test_a_truncated_fulltext_file_causes_a_rebuild(tmp_path: Path, size: int) -> None:
+    """Some truncated files make tantivy panic."""
+    create_index(tmp_path)
+    for number in range(len([*list_fulltext_folders(tmp_path)[0].iterdir()])):
+        file = sorted(list_fulltext_folders(tmp_path)[0].iterdir())[number]
+        truncated = file.read_bytes()[:size]
         file.unlink()  # a thread of tantivy may still read the file that it has mapped
-        file.write_bytes(kept)
-        assert _found(tmp_path) == ["a", "b"], file.name
+        file.write_bytes(truncated)
+        assert reopen_and_search(tmp_path) == ["a", "b"], file.name
 
 
-def test_an_fulltext_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -> None:
+def test_a_fulltext_index_that_is_deleted_while_open_is_rebuilt(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put([make_story("a", "Zora")])
     index.refresh()
-    shutil.rmtree(_folders(tmp_path)[0])
+    shutil.rmtree(list_fulltext_folders(tmp_path)[0])
     index.put([make_story("b", "Zora")])
     index.refresh()
     assert index.search(Search(Words("zora"))).total == 2
@@ -112,26 +119,26 @@ def test_an_fulltext_index_that_vanishes_while_open_is_rebuilt(tmp_path: Path) -
 
 
 def test_two_openers_agree_on_the_rebuilt_folder(tmp_path: Path) -> None:
-    index, other = EmbeddedIndex(tmp_path), EmbeddedIndex(tmp_path)
+    index, other_index = EmbeddedIndex(tmp_path), EmbeddedIndex(tmp_path)
     index.put([make_story("a", "Zora")])
     index.refresh()
-    assert other.search(Search(Words("zora"))).total == 1
-    shutil.rmtree(_folders(tmp_path)[0])
-    for one in (other, index):
-        one.refresh()
-        one.put([make_story("b", "Zora")])
-        one.refresh()
-    assert [one.search(Search(Words("zora"))).total for one in (index, other)] == [2, 2]
-    assert len(_folders(tmp_path)) == 1
+    assert other_index.search(Search(Words("zora"))).total == 1
+    shutil.rmtree(list_fulltext_folders(tmp_path)[0])
+    for opener in (other_index, index):
+        opener.refresh()
+        opener.put([make_story("b", "Zora")])
+        opener.refresh()
+    assert [opener.search(Search(Words("zora"))).total for opener in (index, other_index)] == [2, 2]
+    assert len(list_fulltext_folders(tmp_path)) == 1
     index.close()
-    other.close()
+    other_index.close()
 
 
-def test_only_reading_makes_no_writer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    _filled(tmp_path)
-    writer = Mock(side_effect=AssertionError("a writer was made"))
+def test_reading_opens_no_writer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    create_index(tmp_path)
+    writer = Mock(side_effect=AssertionError("a writer was opened"))
     monkeypatch.setattr(FulltextIndex, "writer", writer)
-    assert _found(tmp_path) == ["a", "b"]
+    assert reopen_and_search(tmp_path) == ["a", "b"]
     index = EmbeddedIndex(tmp_path)
     index.refresh()
     assert len(list(index.scan(Everything()))) == 3
@@ -147,11 +154,13 @@ def test_a_larger_index_waits_longer_for_another_writer() -> None:
     assert lock_timeout_s(storage) == 60
 
 
-def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    _filled(tmp_path)
-    busy = FulltextIndex(_folders(tmp_path)[0])
+def test_searches_work_while_another_process_holds_the_writer_lock(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    create_index(tmp_path)
+    other_fulltext = FulltextIndex(list_fulltext_folders(tmp_path)[0])
     index = EmbeddedIndex(tmp_path)
-    with busy.writer():
+    with other_fulltext.writer():
         index.put([make_story("d", "Zora")])
         assert index.get(["d"]) != (None,)
         assert index.search(Search(Words("zora"))).total == 2
@@ -164,82 +173,82 @@ def test_while_another_process_writes_search_goes_on(tmp_path: Path, monkeypatch
     index.close()
 
 
-def test_an_index_closed_while_another_process_writes_is_brought_up_later(tmp_path: Path) -> None:
-    _filled(tmp_path)
+def test_an_index_closed_while_another_process_writes_catches_up_after_reopening(tmp_path: Path) -> None:
+    create_index(tmp_path)
     index = EmbeddedIndex(tmp_path)
-    with FulltextIndex(_folders(tmp_path)[0]).writer():
+    with FulltextIndex(list_fulltext_folders(tmp_path)[0]).writer():
         index.put([make_story("d", "Zora")])
         index.close()
-    assert _found(tmp_path) == ["a", "b", "d"]
+    assert reopen_and_search(tmp_path) == ["a", "b", "d"]
 
 
 @pytest.mark.parametrize(("version", "advice"), [(99, "install the newer version"), (1, "replay --all")])
-def test_an_index_of_another_version_is_refused(tmp_path: Path, version: int, advice: str) -> None:
-    _filled(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as record:
-        record.execute(f"PRAGMA user_version = {version}")
-    record.close()
+def test_an_index_of_another_version_is_rejected(tmp_path: Path, version: int, advice: str) -> None:
+    create_index(tmp_path)
+    with sqlite3.connect(tmp_path / "record.sqlite") as db:
+        db.execute(f"PRAGMA user_version = {version}")
+    db.close()
     with pytest.raises(IndexVersionError, match=f"schema {version},.*{advice}"):
         EmbeddedIndex(tmp_path)
 
 
-def _older(folder: Path) -> None:
-    """Make the record one of schema 2, as if written before there was a register."""
-    _filled(folder)
-    with sqlite3.connect(folder / "record.sqlite") as record:
-        record.execute("DROP TABLE register")
-        record.executescript(f"{UNDO_SCHEMA_6} PRAGMA user_version = 2")
-    record.close()
+def create_schema_2_index(folder: Path) -> None:
+    """Create an index of schema 2, which had no key-value store."""
+    create_index(folder)
+    with sqlite3.connect(folder / "record.sqlite") as db:
+        db.execute("DROP TABLE register")
+        db.executescript(f"{UNDO_SCHEMA_6} PRAGMA user_version = 2")
+    db.close()
 
 
 def test_a_database_without_a_key_value_store_gets_one_and_keeps_its_stories(tmp_path: Path) -> None:
-    _older(tmp_path)
+    create_schema_2_index(tmp_path)
     for _ in range(2):
         index = EmbeddedIndex(tmp_path)
         assert index.get(["a"]) != (None,)
         entry = index.get_entry("watch", "a")
         assert index.put_entry("watch", "a", {}, entry.version if entry else None)
         index.close()
-    assert _found(tmp_path) == ["a", "b"]
+    assert reopen_and_search(tmp_path) == ["a", "b"]
 
 
-def test_many_that_open_an_older_database_at_once_give_it_one_key_value_store(tmp_path: Path) -> None:
-    _older(tmp_path)
+def test_concurrent_openers_of_an_older_database_create_one_key_value_store(tmp_path: Path) -> None:
+    create_schema_2_index(tmp_path)
 
-    def enter(number: int) -> None:
+    def add_entry(number: int) -> None:
         index = EmbeddedIndex(tmp_path)
         assert index.put_entry("watch", f"{number}", {}, None)
         index.close()
 
     with ThreadPoolExecutor(6) as pool:
-        list(pool.map(enter, range(6)))
+        list(pool.map(add_entry, range(6)))
     index = EmbeddedIndex(tmp_path)
     assert len(index.list_entries("watch")) == 6
     index.close()
 
 
-def test_a_file_that_is_no_record_is_named(tmp_path: Path) -> None:
+def test_the_error_for_an_invalid_database_names_the_file(tmp_path: Path) -> None:
     (tmp_path / "record.sqlite").write_text("nothing of the kind " * 100)
     with pytest.raises(IndexUnavailable, match=r"record\.sqlite"):
         EmbeddedIndex(tmp_path)
 
 
-def test_a_database_that_breaks_while_open_is_named(tmp_path: Path) -> None:
+def test_a_database_that_breaks_while_open_raises_index_unavailable(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path / "index")
-    with sqlite3.connect(tmp_path / "index" / "record.sqlite") as record:
-        record.execute("DROP TABLE stories")
-    record.close()
+    with sqlite3.connect(tmp_path / "index" / "record.sqlite") as db:
+        db.execute("DROP TABLE stories")
+    db.close()
     with pytest.raises(IndexUnavailable, match="stories"):
         index.get(["a"])
     with pytest.raises(IndexUnavailable, match="stories"):
         index.put([make_story("a")])
 
 
-def test_a_stored_story_that_does_not_fit_the_program_is_reported(tmp_path: Path) -> None:
-    _filled(tmp_path)
-    with sqlite3.connect(tmp_path / "record.sqlite") as record:
-        record.execute("UPDATE stories SET story = '{}' WHERE id = 'a'")
-    record.close()
+def test_a_stored_story_that_cannot_be_decoded_raises_a_version_error(tmp_path: Path) -> None:
+    create_index(tmp_path)
+    with sqlite3.connect(tmp_path / "record.sqlite") as db:
+        db.execute("UPDATE stories SET story = '{}' WHERE id = 'a'")
+    db.close()
     index = EmbeddedIndex(tmp_path)
     with pytest.raises(IndexVersionError, match="Story does not fit"):
         index.search(Search(Words("zora")))
@@ -248,16 +257,16 @@ def test_a_stored_story_that_does_not_fit_the_program_is_reported(tmp_path: Path
     index.close()
 
 
-def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    _filled(tmp_path)
+def test_a_full_disk_keeps_the_existing_fulltext_index(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    create_index(tmp_path)
     index = EmbeddedIndex(tmp_path)
-    before = _folders(tmp_path)
-    full = ValueError("An IO error occurred: No space left on device (os error 28)")
-    monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=full))
+    before = list_fulltext_folders(tmp_path)
+    disk_full = ValueError("An IO error occurred: No space left on device (os error 28)")
+    monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=disk_full))
     index.put([make_story("d", "Zora")])
     with pytest.raises(IndexUnavailable, match="free disk space"):
         index.refresh()
-    assert _folders(tmp_path) == before
+    assert list_fulltext_folders(tmp_path) == before
     assert index.search(Search(Words("zora"))).total == 2
     monkeypatch.undo()
     index.refresh()
@@ -265,7 +274,7 @@ def test_a_full_disk_keeps_what_there_is(tmp_path: Path, monkeypatch: pytest.Mon
     index.close()
 
 
-def test_an_fulltext_index_that_can_never_be_written_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_persistent_fulltext_write_error_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     monkeypatch.setattr(FulltextWriter, "index_rows", Mock(side_effect=ValueError("out of sorts")))
     index.put([make_story("a", "Zora")])
@@ -274,33 +283,34 @@ def test_an_fulltext_index_that_can_never_be_written_is_named(tmp_path: Path, mo
     assert index.get(["a"]) != (None,)
     monkeypatch.undo()
     index.close()
-    assert _found(tmp_path) == ["a"]
+    assert reopen_and_search(tmp_path) == ["a"]
 
 
-def test_an_fulltext_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    _filled(tmp_path)
+def test_a_fulltext_index_that_fails_in_a_search_is_rebuilt(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    create_index(tmp_path)
     index = EmbeddedIndex(tmp_path)
-    before = _folders(tmp_path)
-    found = index.search(Search(Words("zora")))
-    once = Mock(side_effect=[ValueError("a segment is corrupt"), (2, [])])
-    monkeypatch.setattr(FulltextSnapshot, "best", once)
-    assert index.search(Search(Words("zora"))).total == found.total == 2
-    assert _folders(tmp_path) != before
+    before = list_fulltext_folders(tmp_path)
+    response = index.search(Search(Words("zora")))
+    fail_once = Mock(side_effect=[ValueError("a segment is corrupt"), (2, [])])
+    monkeypatch.setattr(FulltextSnapshot, "best", fail_once)
+    assert index.search(Search(Words("zora"))).total == 2
+    assert response.total == 2
+    assert list_fulltext_folders(tmp_path) != before
     index.close()
 
 
-def test_a_query_that_tantivy_refuses_leaves_the_fulltext_index_as_it_is(tmp_path: Path) -> None:
-    _filled(tmp_path)
+def test_a_query_that_tantivy_rejects_causes_no_rebuild(tmp_path: Path) -> None:
+    create_index(tmp_path)
     index = EmbeddedIndex(tmp_path)
-    before = _folders(tmp_path)
+    before = list_fulltext_folders(tmp_path)
     with pytest.raises(BadInput, match="make it simpler"):
         index.search(Search(Between(field="no such field")))  # type: ignore[arg-type]
-    assert _folders(tmp_path) == before
+    assert list_fulltext_folders(tmp_path) == before
     assert index.search(Search(Words("zora"))).total == 2
     index.close()
 
 
-def test_a_writer_that_fails_in_the_background_is_tried_again(
+def test_a_failed_background_write_is_retried(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     index = EmbeddedIndex(tmp_path)

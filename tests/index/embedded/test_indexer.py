@@ -12,7 +12,7 @@ from aggregator.index.embedded.fulltext import FulltextWriter
 from tests.support.stories import make_story
 
 
-def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_full_batch_is_committed_without_delay(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in (
         ("COMMIT_DELAY_S", 0.01),
         ("CRAWL_COMMIT_DELAY_S", 3600.0),
@@ -20,15 +20,15 @@ def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatc
         ("EARLY_COMMIT_SIZE", 3),
     ):
         monkeypatch.setattr(f"aggregator.index.embedded.indexer.{name}", value)
-    index, commits, follow = EmbeddedIndex(tmp_path), threading.Semaphore(0), FulltextWriter.index_rows
+    index, commits, index_rows = EmbeddedIndex(tmp_path), threading.Semaphore(0), FulltextWriter.index_rows
 
-    def followed(writer: FulltextWriter, parts: Any) -> None:
-        follow(writer, parts)
+    def index_and_signal(writer: FulltextWriter, batches: Any) -> None:
+        index_rows(writer, batches)
         commits.release()
 
-    monkeypatch.setattr(FulltextWriter, "index_rows", followed)
+    monkeypatch.setattr(FulltextWriter, "index_rows", index_and_signal)
     try:
-        for batch in range(3):  # after the first commit, the pause is that of a crawl
+        for batch in range(3):  # after the first commit, the longer crawl delay applies
             index.put([make_story(f"{batch}-{number}", "Zora") for number in range(3)])
             assert commits.acquire(timeout=30)
             for thread in threading.enumerate():
@@ -38,15 +38,17 @@ def test_a_full_commit_does_not_wait_for_more_stories(tmp_path: Path, monkeypatc
         index.close()
 
 
-def test_what_comes_during_a_commit_waits_for_the_next_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_story_stored_during_a_commit_is_part_of_the_next_commit(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr("aggregator.index.embedded.indexer.COMMIT_DELAY_S", 3600.0)
-    index, follow, later = EmbeddedIndex(tmp_path), FulltextWriter.index_rows, [make_story("b", "Zora")]
+    index, index_rows, late_stories = EmbeddedIndex(tmp_path), FulltextWriter.index_rows, [make_story("b", "Zora")]
 
-    def followed(writer: FulltextWriter, parts: Any) -> None:
-        follow(writer, parts)
-        index.put([later.pop()] if later else [])
+    def index_and_put(writer: FulltextWriter, batches: Any) -> None:
+        index_rows(writer, batches)
+        index.put([late_stories.pop()] if late_stories else [])
 
-    monkeypatch.setattr(FulltextWriter, "index_rows", followed)
+    monkeypatch.setattr(FulltextWriter, "index_rows", index_and_put)
     try:
         index.put([make_story("a", "Zora")])
         for total in (1, 2):

@@ -19,17 +19,17 @@ from aggregator.query.nodes import Fuzzy, Prefix, Words
 from tests.support.stories import day, make_person, make_story
 
 
-def test_recency_keys_are_in_the_order_of_newest() -> None:
+def test_recency_keys_sort_newest_first() -> None:
     order = [(day(5), "b"), (day(1), "a"), (day(1), "b"), (day(-100_000), "a"), (None, "a"), (None, "b")]
-    places = [recency_key(published, key) for published, key in order]
-    assert places == sorted(places, reverse=True)
-    assert len(set(places)) == len(places)
+    keys = [recency_key(published, story_id) for published, story_id in order]
+    assert keys == sorted(keys, reverse=True)
+    assert len(set(keys)) == len(keys)
     assert all(
-        0 <= one < 2**63 for one in (*places, recency_key(day(2_000_000), "\ud800"), recency_key(day(-700_000), ""))
+        0 <= key < 2**63 for key in (*keys, recency_key(day(2_000_000), "\ud800"), recency_key(day(-700_000), ""))
     )
 
 
-def test_many_words_that_begin_alike_are_all_found(tmp_path: Path) -> None:
+def test_prefix_and_fuzzy_queries_find_hundreds_of_similar_words(tmp_path: Path) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put([make_story(f"s{n}", f"zor{n} kardashian{'abcdefgh'[n % 8]}") for n in range(300)])
     index.refresh()
@@ -62,9 +62,7 @@ def test_a_facet_of_thousands_of_values_is_exact(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("is_best", [lambda n: n % 3 == 0, lambda n: n < 150, lambda n: n >= 620])
-def test_of_many_stories_that_score_the_same_the_newest_come_first(
-    tmp_path: Path, is_best: Callable[[int], bool]
-) -> None:
+def test_ties_among_many_stories_are_sorted_newest_first(tmp_path: Path, is_best: Callable[[int], bool]) -> None:
     index = EmbeddedIndex(tmp_path)
     index.load([make_story(f"{n}", "zoraly" if is_best(n) else "", "zorable", at=n * 7 % 650) for n in range(650)])
     index.refresh()
@@ -77,13 +75,13 @@ def test_of_many_stories_that_score_the_same_the_newest_come_first(
 
 def test_a_closed_index_keeps_no_fulltext_index_open(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     opened: WeakSet[FulltextIndex] = WeakSet()
-    make = FulltextIndex.__init__
+    init = FulltextIndex.__init__
 
-    def noted(self: FulltextIndex, folder: Path) -> None:
+    def record_instance(self: FulltextIndex, folder: Path) -> None:
         opened.add(self)
-        make(self, folder)
+        init(self, folder)
 
-    monkeypatch.setattr(FulltextIndex, "__init__", noted)
+    monkeypatch.setattr(FulltextIndex, "__init__", record_instance)
     index = EmbeddedIndex(tmp_path)
     index.put([make_story("a"), make_story("b")])
     index.refresh()
@@ -93,37 +91,41 @@ def test_a_closed_index_keeps_no_fulltext_index_open(tmp_path: Path, monkeypatch
     assert not opened
 
 
-def test_opening_the_module_is_quick_and_takes_nothing_else_along() -> None:
+def test_importing_the_module_loads_no_heavy_library() -> None:
     heavy = ("scrapy", "elasticsearch", "luqum", "dateparser")
     code = f"import sys, aggregator.index.embedded.index; print([name for name in {heavy} if name in sys.modules])"
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
-    assert done.stdout.strip() == "[]"
+    process = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60)
+    assert process.stdout.strip() == "[]"
 
 
-def test_an_aggregation_of_many_stories_is_that_of_few(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_both_aggregation_strategies_give_the_same_result(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     index = EmbeddedIndex(tmp_path)
     index.put(
         [make_story(str(number), "Zora", published=day(1 + number % 5), site=f"s{number % 3}") for number in range(20)]
     )
     index.refresh()
     periods = [day(1), day(3), day(9)]
-    few = [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)]
+    single_pass = [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)]
     monkeypatch.setattr("aggregator.index.embedded.fulltext._MAX_SINGLE_PASS_STORIES", 0)
-    assert [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)] == few
-    assert [(one.value, one.stories, sum(one.over)) for one in few[2]] == [("s0", 7, 7), ("s1", 7, 7), ("s2", 6, 6)]
+    assert [index.top_values(Words("zora"), "site", limit, periods) for limit in (0, 2, 9)] == single_pass
+    assert [(bucket.value, bucket.stories, sum(bucket.over)) for bucket in single_pass[2]] == [
+        ("s0", 7, 7),
+        ("s1", 7, 7),
+        ("s2", 6, 6),
+    ]
     assert index.top_values(Words("nobody"), "site", 9) == ()
     index.close()
 
 
-def test_stories_are_decoded_once_while_they_are_asked_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_decoded_stories_are_cached(monkeypatch: pytest.MonkeyPatch) -> None:
     texts = [to_json(make_story(str(number), "Zora")).encode() for number in range(4)]
-    stories = DecodedStoryCache(max_size=3)
-    first = stories.decode([*texts[:2], texts[0]])
-    assert [one.id for one in first] == ["0", "1", "0"]
-    reading = Mock(side_effect=database.decode_objects)
-    monkeypatch.setattr(database, "decode_objects", reading)
-    assert stories.decode(texts) == [*first[:2], make_story("2", "Zora"), make_story("3", "Zora")]
-    stories.decode(texts[:1])
-    assert [call.args[1] for call in reading.call_args_list] == [texts[2:], texts[:1]]
+    cache = DecodedStoryCache(max_size=3)
+    first = cache.decode([*texts[:2], texts[0]])
+    assert [story.id for story in first] == ["0", "1", "0"]
+    decode = Mock(side_effect=database.decode_objects)
+    monkeypatch.setattr(database, "decode_objects", decode)
+    assert cache.decode(texts) == [*first[:2], make_story("2", "Zora"), make_story("3", "Zora")]
+    cache.decode(texts[:1])
+    assert [call.args[1] for call in decode.call_args_list] == [texts[2:], texts[:1]]
     with pytest.raises(IndexVersionError):
-        stories.decode(['{"id": 1}'])
+        cache.decode(['{"id": 1}'])

@@ -1,3 +1,5 @@
+"""The cache of full-text snapshots that paging uses."""
+
 from pathlib import Path
 
 import pytest
@@ -11,26 +13,26 @@ def fulltext(tmp_path: Path) -> FulltextIndex:
     return FulltextIndex(tmp_path)
 
 
-def test_a_state_is_kept_for_its_time_after_each_page(fulltext: FulltextIndex) -> None:
+def test_a_snapshot_expires_unless_it_is_renewed(fulltext: FulltextIndex) -> None:
     now = [0.0]
-    snapshots, one, other = SnapshotCache(lambda: now[0]), fulltext.snapshot(), fulltext.snapshot()
-    snapshots.keep(one)
-    snapshots.keep(other)
+    cache, renewed, unused = SnapshotCache(lambda: now[0]), fulltext.snapshot(), fulltext.snapshot()
+    cache.keep(renewed)
+    cache.keep(unused)
     now[0] = KEEP_ALIVE_S - 1
-    snapshots.keep(one)
-    assert snapshots.get(one.id) == one
-    assert snapshots.get(other.id) == other
-    assert snapshots.get("") is None
+    cache.keep(renewed)
+    assert cache.get(renewed.id) == renewed
+    assert cache.get(unused.id) == unused
+    assert cache.get("") is None
     now[0] = KEEP_ALIVE_S
-    assert snapshots.get(one.id) == one
-    assert snapshots.get(other.id) is None
+    assert cache.get(renewed.id) == renewed
+    assert cache.get(unused.id) is None
     now[0] = 2 * KEEP_ALIVE_S
-    assert snapshots.get(one.id) is None
+    assert cache.get(renewed.id) is None
 
 
-def test_no_more_states_are_kept_than_fit(fulltext: FulltextIndex) -> None:
-    snapshots = SnapshotCache(lambda: 0.0)
-    made: list[FulltextSnapshot] = [fulltext.snapshot() for _ in range(MAX_SNAPSHOTS + 1)]
-    for one in made:
-        snapshots.keep(one)
-    assert [snapshots.get(one.id) for one in made] == [None, *made[1:]]
+def test_the_oldest_snapshot_is_dropped_when_the_cache_is_full(fulltext: FulltextIndex) -> None:
+    cache = SnapshotCache(lambda: 0.0)
+    snapshots: list[FulltextSnapshot] = [fulltext.snapshot() for _ in range(MAX_SNAPSHOTS + 1)]
+    for snapshot in snapshots:
+        cache.keep(snapshot)
+    assert [cache.get(snapshot.id) for snapshot in snapshots] == [None, *snapshots[1:]]

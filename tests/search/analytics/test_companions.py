@@ -1,3 +1,5 @@
+"""Companions: the people who appear in stories with a person."""
+
 from datetime import UTC, date, datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
@@ -21,7 +23,7 @@ CLOCK = Clock(ZoneInfo("UTC"), datetime(2026, 11, 20, 12, tzinfo=UTC))
 ZORA, MILO, IDA = (make_person(slug) for slug in ("zora-quill", "milo-vance", "ida-umber"))
 
 
-def _company(folder: Path, between: Between = EVER, limit: int = 20) -> CompanionReport:
+def find_zoras_companions(folder: Path, between: Between = EVER, limit: int = 20) -> CompanionReport:
     index = open_index(f"embedded:{folder}")
     index.put(
         [
@@ -34,49 +36,49 @@ def _company(folder: Path, between: Between = EVER, limit: int = 20) -> Companio
         ]
     )
     index.refresh()
-    found = find_companions(index, ("zora-quill",), CLOCK, between, limit)
+    report = find_companions(index, ("zora-quill",), CLOCK, between, limit)
     index.close()
-    return found
+    return report
 
 
 def test_companions_are_counted_without_duplicates_and_over_the_months(tmp_path: Path) -> None:
-    found = _company(tmp_path)
-    assert found.stories == 4
-    assert found.companions == (
+    report = find_zoras_companions(tmp_path)
+    assert report.stories == 4
+    assert report.companions == (
         Companion("ida-umber", 2, 0.5, day(-40), day(2), (0,) * 9 + (1, 0, 1), "steady"),
         Companion("milo-vance", 2, 0.5, day(0), day(2), (0,) * 11 + (2,), "steady"),
     )
-    assert found.periods.names[0] == "2025-12"
-    assert found.periods.names[-1] == "2026-11"
+    assert report.periods.names[0] == "2025-12"
+    assert report.periods.names[-1] == "2026-11"
 
 
-def test_a_short_time_is_counted_day_by_day(tmp_path: Path) -> None:
-    found = _company(tmp_path, Between(day(-0.5), day(3.5)))
-    assert found.periods.names == ("2026-11-01", "2026-11-02", "2026-11-03", "2026-11-04")
-    assert [(one.id, one.stories, one.share, one.over) for one in found.companions] == [
+def test_a_short_period_is_counted_by_day(tmp_path: Path) -> None:
+    report = find_zoras_companions(tmp_path, Between(day(-0.5), day(3.5)))
+    assert report.periods.names == ("2026-11-01", "2026-11-02", "2026-11-03", "2026-11-04")
+    assert [(companion.id, companion.stories, companion.share, companion.over) for companion in report.companions] == [
         ("milo-vance", 2, 0.667, (1, 0, 1, 0)),
         ("ida-umber", 1, 0.333, (0, 0, 1, 0)),
     ]
 
 
-def test_a_limit_counts_companions_and_not_the_person(tmp_path: Path) -> None:
-    assert [one.id for one in _company(tmp_path, limit=1).companions] == ["ida-umber"]
+def test_the_limit_does_not_count_the_person(tmp_path: Path) -> None:
+    assert [companion.id for companion in find_zoras_companions(tmp_path, limit=1).companions] == ["ida-umber"]
 
 
-def test_somebody_in_no_story_has_no_company(tmp_path: Path) -> None:
-    found = _company(tmp_path, Between(day(100), None))
-    assert found.stories == 0
-    assert found.companions == ()
+def test_a_period_without_stories_has_no_companions(tmp_path: Path) -> None:
+    report = find_zoras_companions(tmp_path, Between(day(100), None))
+    assert report.stories == 0
+    assert report.companions == ()
 
 
-def test_a_long_time_has_its_latest_months_only() -> None:
+def test_a_long_period_is_limited_to_the_latest_36_months() -> None:
     names = split_into_periods(Between(datetime(1990, 1, 1, tzinfo=UTC), None), CLOCK).names
     assert len(names) == 36
     assert names[0] == "2023-12"
     assert names[-1] == "2026-11"
 
 
-def test_a_month_begins_at_midnight_of_the_zone() -> None:
+def test_a_month_begins_at_local_midnight() -> None:
     clock = Clock(ZoneInfo("America/New_York"), CLOCK.now)
     periods = split_into_periods(Between(None, datetime(2026, 11, 1, 2, tzinfo=UTC)), clock)
     assert periods.starts[-2:] == (date(2026, 10, 1), date(2026, 11, 1))

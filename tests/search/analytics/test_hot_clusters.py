@@ -1,4 +1,4 @@
-"""What a cluster tells of its event, on an index."""
+"""Loading, ranking and rebuilding clusters."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -32,36 +32,36 @@ def index(tmp_path: Path) -> Iterator[Index]:
 
 
 def test_a_cluster_lists_its_outlets_people_and_span_with_its_duplicates(index: Index) -> None:
-    found = load_cluster(index, "a", day(1))
-    assert found
-    assert found.size == 3
-    assert found.outlets == ("tattle", "gab", "echo")
-    assert found.span_hours == 4.8
-    assert [one.name for one in found.people] == ["Zora Quill"]
-    assert found.first_seen == day(0)
-    assert found.last_seen == day(0.2)
+    cluster = load_cluster(index, "a", day(1))
+    assert cluster
+    assert cluster.size == 3
+    assert cluster.outlets == ("tattle", "gab", "echo")
+    assert cluster.span_hours == 4.8
+    assert [person.name for person in cluster.people] == ["Zora Quill"]
+    assert cluster.first_seen == day(0)
+    assert cluster.last_seen == day(0.2)
     assert load_cluster(index, "nobody", day(1)) is None
 
 
 def test_the_hottest_cluster_comes_first(index: Index) -> None:
-    assert [one.id for one in find_hottest(index, Everything(), day(0.3), 5)] == ["a", "c"]
-    assert [one.id for one in find_hottest(index, Everything(), day(0.3), 1)] == ["a"]
-    assert [one.id for one in find_hottest(index, Exact("site", "tattle"), day(0.3), 5)] == ["a", "c"]
-    assert [one.id for one in find_hottest(index, Exact("site", "echo"), day(0.3), 5)] == ["a"]
+    assert [cluster.id for cluster in find_hottest(index, Everything(), day(0.3), 5)] == ["a", "c"]
+    assert [cluster.id for cluster in find_hottest(index, Everything(), day(0.3), 1)] == ["a"]
+    assert [cluster.id for cluster in find_hottest(index, Exact("site", "tattle"), day(0.3), 5)] == ["a", "c"]
+    assert [cluster.id for cluster in find_hottest(index, Exact("site", "echo"), day(0.3), 5)] == ["a"]
 
 
-def test_clusters_rebuilt_split_what_was_put_together(index: Index) -> None:
-    assert index.regroup({"a": "c", "b": "c"}) == 3  # the copy goes with its first
+def test_regrouping_splits_wrongly_merged_clusters(index: Index) -> None:
+    assert index.regroup({"a": "c", "b": "c"}) == 3  # the duplicate moves with its original
     index.refresh()
-    assert {one.cluster for one in index.get(["a", "b", "copy", "c"]) if one} == {"c"}
+    assert {story.cluster for story in index.get(["a", "b", "copy", "c"]) if story} == {"c"}
     assert regroup(index, Everything()) == (3, 3)
-    assert [one and one.cluster for one in index.get(["a", "b", "copy", "c"])] == ["a", "a", "a", "c"]
+    assert [story and story.cluster for story in index.get(["a", "b", "copy", "c"])] == ["a", "a", "a", "c"]
     assert regroup(index, Everything()) == (3, 0)
 
 
-def test_a_duplicate_is_not_put_into_another_cluster_than_its_first(index: Index) -> None:
+def test_a_duplicate_cannot_be_moved_away_from_its_original(index: Index) -> None:
     assert index.regroup({"copy": "c", "nobody": "c"}) == 0
-    assert [one and one.cluster for one in index.get(["copy"])] == ["a"]
+    assert [story and story.cluster for story in index.get(["copy"])] == ["a"]
 
 
 def test_a_story_without_a_profile_stays_where_it_is(index: Index) -> None:

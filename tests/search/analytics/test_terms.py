@@ -1,3 +1,5 @@
+"""The words that are typical of a person's stories."""
+
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -13,12 +15,12 @@ ZORA = Exact("celebrity", "zora-quill")
 
 @pytest.fixture(scope="module")
 def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
-    """Eight stories of Zora Quill, all of bakeries; forty of somebody else, of boats; each says "yesterday"."""
+    """Eight stories about Zora Quill and bakeries, and forty about Milo Vance and boats. All say "yesterday"."""
     index = open_index(f"embedded:{tmp_path_factory.mktemp('terms')}")
     body = "Zora Quill and her sister Zozo opened the bakeries yesterday. Only she wore a hat."
     zora = (make_person("zora-quill"),)
-    found = (make_mention("zora-quill", "Zozo", body),)
-    index.put([make_story(f"z{n}", "Bakery news", body, at=n, people=zora, mentions=found) for n in range(8)])
+    mentions = (make_mention("zora-quill", "Zozo", body),)
+    index.put([make_story(f"z{n}", "Bakery news", body, at=n, people=zora, mentions=mentions) for n in range(8)])
     index.put(
         [
             make_story(f"m{n}", "Boats", "A boat sank yesterday.", at=n, people=(make_person("milo-vance"),))
@@ -32,22 +34,22 @@ def index(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Index]:
 
 
 def test_typical_words_come_first_in_their_usual_spelling(index: Index) -> None:
-    found = find_typical_terms(index, ZORA, count_background(index), 20)
-    told = [term.text for term in found]
-    assert "bakery" in told[:4]
-    assert next(term for term in found if term.text == "bakery").stories == 8
-    assert all(term.weight > 0 for term in found)
+    terms = find_typical_terms(index, ZORA, count_background(index), 20)
+    words = [term.text for term in terms]
+    assert "bakery" in words[:4]
+    assert next(term for term in terms if term.text == "bakery").stories == 8
+    assert all(term.weight > 0 for term in terms)
 
 
 @pytest.mark.parametrize("word", ["zora", "quill", "zozo", "yesterday", "boat", "the", "she", "only", "zeppelin"])
-def test_names_common_words_and_what_stands_once_are_not_typical(index: Index, word: str) -> None:
+def test_names_common_words_and_single_occurrences_are_not_typical(index: Index, word: str) -> None:
     assert word not in [term.text for term in find_typical_terms(index, ZORA, count_background(index), 50)]
 
 
-def test_no_more_than_asked_for_and_none_for_nobody(index: Index) -> None:
-    behind = count_background(index)
-    assert len(find_typical_terms(index, ZORA, behind, 2)) == 2
-    assert find_typical_terms(index, Exact("celebrity", "nobody"), behind, 5) == ()
+def test_the_limit_applies_and_a_query_without_matches_has_no_terms(index: Index) -> None:
+    background = count_background(index)
+    assert len(find_typical_terms(index, ZORA, background, 2)) == 2
+    assert find_typical_terms(index, Exact("celebrity", "nobody"), background, 5) == ()
 
 
 def test_an_empty_index_has_no_words(tmp_path: Path) -> None:

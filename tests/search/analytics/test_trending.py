@@ -1,3 +1,5 @@
+"""Trending people: those who have more stories than usual."""
+
 import math
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
@@ -14,11 +16,11 @@ from tests.support.backends import temporary_server_index
 from tests.support.stories import day, make_person, make_story
 
 NOW = day(29)
-Counts = Mapping[str, tuple[int, int]]  # id → (stories of the last day, of the 28 days before it)
-Holding = Callable[[Counts], AbstractContextManager[Index]]
+Counts = Mapping[str, tuple[int, int]]  # by person id: stories on the last day, and in the 28 days before
+IndexFactory = Callable[[Counts], AbstractContextManager[Index]]
 
 
-def corpus(counts: Counts) -> list[Story]:
+def make_stories(counts: Counts) -> list[Story]:
     recent = [
         make_story(f"{slug}-now-{n}", at=28.2 + n / 1000, people=(make_person(slug),))
         for slug in counts
@@ -33,80 +35,82 @@ def corpus(counts: Counts) -> list[Story]:
 
 
 @pytest.fixture
-def holding(tmp_path: Path) -> Holding:
-    """An index with so many stories of each."""
+def index_with(tmp_path: Path) -> IndexFactory:
+    """Opens an index that has the given numbers of stories for each person."""
 
     @contextmanager
-    def held(counts: Counts) -> Iterator[Index]:
+    def open_index_with(counts: Counts) -> Iterator[Index]:
         index = open_index(f"embedded:{tmp_path / uuid4().hex}")
-        index.put(corpus(counts))
+        index.put(make_stories(counts))
         index.refresh()
         yield index
         index.close()
 
-    return held
+    return open_index_with
 
 
-def order(index: Index) -> list[str]:
-    return [one.id for one in find_trending(index, NOW, 10)]
+def list_trending_ids(index: Index) -> list[str]:
+    return [trend.id for trend in find_trending(index, NOW, 10)]
 
 
-def test_who_has_more_than_usual_comes_before_who_always_has_most(holding: Holding) -> None:
-    with holding({"star": (10, 280), "riser": (9, 28), "steady": (2, 56)}) as index:
-        found = find_trending(index, NOW, 10)
-        assert [one.id for one in found] == ["riser"]
-        assert found[0].stories == 9
-        assert found[0].before == 28
-        assert found[0].lift > 5
-        assert found[0].surprise > 3
+def test_a_rise_in_stories_trends_and_constant_fame_does_not(index_with: IndexFactory) -> None:
+    with index_with({"star": (10, 280), "riser": (9, 28), "steady": (2, 56)}) as index:
+        trends = find_trending(index, NOW, 10)
+        assert [trend.id for trend in trends] == ["riser"]
+        assert trends[0].stories == 9
+        assert trends[0].before == 28
+        assert trends[0].lift > 5
+        assert trends[0].surprise > 3
 
 
-def test_few_stories_of_a_newcomer_do_not_beat_many_of_somebody_known(holding: Holding) -> None:
-    with holding({"newcomer": (2, 0), "riser": (12, 28), "rest": (10, 350)}) as index:
-        assert order(index) == ["riser", "newcomer"]
+def test_a_large_rise_ranks_above_a_newcomer_with_few_stories(index_with: IndexFactory) -> None:
+    with index_with({"newcomer": (2, 0), "riser": (12, 28), "rest": (10, 350)}) as index:
+        assert list_trending_ids(index) == ["riser", "newcomer"]
 
 
-def test_what_is_too_improbable_for_a_float_is_rated_nevertheless() -> None:
+def test_a_probability_too_small_for_a_float_is_clamped() -> None:
     assert _rate("late-star", stories=500, before=0, windows=20.0).surprise == -math.log10(MIN_PROBABILITY)
 
 
-def test_one_story_is_not_a_trend(holding: Holding) -> None:
-    with holding({"once": (1, 0), "rest": (10, 280)}) as index:
-        assert order(index) == []
+def test_one_story_is_not_a_trend(index_with: IndexFactory) -> None:
+    with index_with({"once": (1, 0), "rest": (10, 280)}) as index:
+        assert list_trending_ids(index) == []
 
 
-def test_an_index_without_a_past_ranks_by_stories(holding: Holding) -> None:
-    with holding({"one": (1, 0), "few": (4, 0), "many": (9, 0)}) as index:
-        assert order(index) == ["many", "few"]
+def test_an_index_without_older_stories_ranks_by_count(index_with: IndexFactory) -> None:
+    with index_with({"one": (1, 0), "few": (4, 0), "many": (9, 0)}) as index:
+        assert list_trending_ids(index) == ["many", "few"]
 
 
-def test_an_index_that_has_grown_makes_nobody_trend(holding: Holding) -> None:
-    with holding({f"p{n}": (10, 28) for n in range(9)}) as index:
-        assert order(index) == []
+def test_nobody_trends_if_everybody_has_more_stories(index_with: IndexFactory) -> None:
+    with index_with({f"p{n}": (10, 28) for n in range(9)}) as index:
+        assert list_trending_ids(index) == []
 
 
-def test_nothing_now_is_nobody(holding: Holding) -> None:
-    with holding({"gone": (0, 30)}) as index:
-        assert order(index) == []
+def test_nobody_trends_without_recent_stories(index_with: IndexFactory) -> None:
+    with index_with({"gone": (0, 30)}) as index:
+        assert list_trending_ids(index) == []
 
 
-def test_a_burst_of_hundreds_is_still_distinguished_from_a_larger_one(holding: Holding) -> None:
-    with holding({"large": (400, 1), "larger": (500, 1), "rest": (10, 280)}) as index:
-        assert order(index) == ["larger", "large"]
+def test_a_burst_of_hundreds_is_still_distinguished_from_a_larger_one(index_with: IndexFactory) -> None:
+    with index_with({"large": (400, 1), "larger": (500, 1), "rest": (10, 280)}) as index:
+        assert list_trending_ids(index) == ["larger", "large"]
 
 
-def test_only_stories_that_match_are_looked_at(holding: Holding) -> None:
-    with holding({"a": (5, 0), "b": (5, 0), "rest": (10, 280)}) as index:
-        found = find_trending(index, NOW, 10, query=Exact("celebrity", "a"))
-        assert [one.id for one in found] == ["a"]
+def test_only_matching_stories_are_counted(index_with: IndexFactory) -> None:
+    with index_with({"a": (5, 0), "b": (5, 0), "rest": (10, 280)}) as index:
+        trends = find_trending(index, NOW, 10, query=Exact("celebrity", "a"))
+        assert [trend.id for trend in trends] == ["a"]
 
 
 @pytest.mark.elasticsearch
-def test_both_backends_find_the_same(holding: Holding, elasticsearch: str) -> None:
+def test_both_backends_find_the_same_trends(index_with: IndexFactory, elasticsearch: str) -> None:
     counts = {f"p{n}": (n % 9 + 1, n * 7 % 40) for n in range(20)}
-    with temporary_server_index(elasticsearch, f"trending-{uuid4().hex[:8]}") as address, holding(counts) as here:
-        there = open_index(address)
-        there.put(corpus(counts))
-        there.refresh()
-        assert find_trending(there, NOW, 20) == find_trending(here, NOW, 20) != ()
-        there.close()
+    with temporary_server_index(elasticsearch) as address, index_with(counts) as embedded:
+        elastic = open_index(address)
+        elastic.put(make_stories(counts))
+        elastic.refresh()
+        expected = find_trending(embedded, NOW, 20)
+        assert expected
+        assert find_trending(elastic, NOW, 20) == expected
+        elastic.close()

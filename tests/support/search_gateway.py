@@ -16,8 +16,8 @@ ELASTIC_HEADERS = {"X-Elastic-Product": "Elasticsearch"}
 
 
 @dataclass(frozen=True, slots=True)
-class Received:
-    """headers: with lower-case names."""
+class GatewayRequest:
+    """A request that the gateway received. The header names are in lower case."""
 
     method: str
     path: str
@@ -27,31 +27,31 @@ class Received:
 
 @dataclass(frozen=True, slots=True)
 class Reply:
-    """body: a string is sent as HTML, anything else as JSON."""
+    """A response for the gateway to send. A string body is sent as HTML, any other as JSON."""
 
     status: int
     body: Any
     headers: Mapping[str, str] = field(default_factory=lambda: ELASTIC_HEADERS)
 
 
-Intercept = Callable[[Received], Reply | None]  # None passes the request on
+Intercept = Callable[[GatewayRequest], Reply | None]  # returns None to forward the request
 
 
 def error_reply(status: int, kind: str, reason: str, headers: Mapping[str, str] = ELASTIC_HEADERS) -> Reply:
-    """An error in the form that both servers use."""
+    """Return an error in the form that both servers use."""
     cause = {"type": kind, "reason": reason}
     return Reply(status, {"error": {"root_cause": [cause], **cause}, "status": status}, headers)
 
 
 @contextmanager
-def gateway(intercept: Intercept, target: str = "", tls: ssl.SSLContext | None = None) -> Iterator[str]:
+def run_gateway(intercept: Intercept, target: str = "", tls: ssl.SSLContext | None = None) -> Iterator[str]:
     """Yield the gateway's URL. target: the real server; not needed if *intercept* answers every request."""
 
     class Handler(BaseHTTPRequestHandler):
         def handle_any(self) -> None:
             body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
             headers = {name.lower(): value for name, value in self.headers.items()}
-            request = Received(self.command, self.path, headers, body)
+            request = GatewayRequest(self.command, self.path, headers, body)
             reply = intercept(request) or _forward(request, target)
             is_html = isinstance(reply.body, str)
             content = (reply.body if is_html else json.dumps(reply.body)).encode()
@@ -83,13 +83,13 @@ def gateway(intercept: Intercept, target: str = "", tls: ssl.SSLContext | None =
 
 @contextmanager
 def closed_port() -> Iterator[int]:
-    """A port that refuses connections, and that no other process can take meanwhile."""
+    """Yield a port that refuses connections, and that no other process can take meanwhile."""
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield reserved.getsockname()[1]
 
 
-def _forward(request: Received, target: str) -> Reply:
+def _forward(request: GatewayRequest, target: str) -> Reply:
     headers = {name: value for name, value in request.headers.items() if name not in ("host", "authorization")}
     with closing(HTTPConnection(urlsplit(target).netloc, timeout=30)) as connection:
         connection.request(request.method, request.path, request.body or None, headers)

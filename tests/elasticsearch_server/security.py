@@ -1,4 +1,4 @@
-"""What a server with TLS and one user needs, made without starting a single Java program."""
+"""Creates the certificates and the user of a secured server, without running any Java tool."""
 
 import base64
 import hashlib
@@ -12,23 +12,23 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from tests.elasticsearch_server.node import Secured
+from tests.elasticsearch_server.node import SecuritySettings
 
 _USER = "tester"
-_ROUNDS = 10_000  # of the hash; the server's own default
+_ROUNDS = 10_000  # of PBKDF2; the server's default
 
 
-def secured(folder: Path) -> Secured:
-    """A server for 127.0.0.1, with a certificate by an authority whose own is put into *folder*."""
-    authority, authority_key = _certificate("authority", None)
-    own, own_key = _certificate("127.0.0.1", (authority, authority_key))
+def make_security_settings(folder: Path) -> SecuritySettings:
+    """Return the settings of a secured server on 127.0.0.1. Writes the authority's certificate into *folder*."""
+    authority, authority_key = _make_certificate("authority", None)
+    certificate, key = _make_certificate("127.0.0.1", (authority, authority_key))
     ca = folder / "authority.pem"
     ca.write_bytes(authority.public_bytes(serialization.Encoding.PEM))
     password = secrets.token_urlsafe(16)
-    private = own_key.private_bytes(
+    private_key_pem = key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, serialization.NoEncryption()
     )
-    return Secured(
+    return SecuritySettings(
         settings={
             "xpack.security.enabled": "true",
             "xpack.security.enrollment.enabled": "false",
@@ -37,9 +37,9 @@ def secured(folder: Path) -> Secured:
             "xpack.security.http.ssl.certificate": "http.pem",
         },
         files={
-            "http.key": private.decode(),
-            "http.pem": own.public_bytes(serialization.Encoding.PEM).decode(),
-            "users": f"{_USER}:{_hashed(password)}\n",
+            "http.key": private_key_pem.decode(),
+            "http.pem": certificate.public_bytes(serialization.Encoding.PEM).decode(),
+            "users": f"{_USER}:{_hash_password(password)}\n",
             "users_roles": f"superuser:{_USER}\n",
         },
         ca=str(ca),
@@ -47,21 +47,21 @@ def secured(folder: Path) -> Secured:
     )
 
 
-def _hashed(password: str) -> str:
+def _hash_password(password: str) -> str:
     salt = os.urandom(32)
     digest = hashlib.pbkdf2_hmac("sha512", password.encode(), salt, _ROUNDS, 32)
     return f"{{PBKDF2}}{_ROUNDS}${base64.b64encode(salt).decode()}${base64.b64encode(digest).decode()}"
 
 
-def _certificate(
+def _make_certificate(
     name: str, issuer: tuple[x509.Certificate, ec.EllipticCurvePrivateKey] | None
 ) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
-    """A certificate and its key, by the issuer or (None) by itself as an authority."""
+    """Return a certificate and its key. Without an issuer, it is a self-signed authority."""
     key = ec.generate_private_key(ec.SECP256R1())
     subject = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, name)])
     signer, signer_key = (issuer[0].subject, issuer[1]) if issuer else (subject, key)
     now = datetime.now(UTC)
-    draft = (
+    builder = (
         x509.CertificateBuilder(signer, subject, key.public_key(), x509.random_serial_number())
         .not_valid_before(now - timedelta(days=1))
         .not_valid_after(now + timedelta(days=1))
@@ -69,5 +69,5 @@ def _certificate(
     )
     if issuer:
         address = x509.IPAddress(ipaddress.ip_address(name))
-        draft = draft.add_extension(x509.SubjectAlternativeName([address]), critical=False)
-    return draft.sign(signer_key, hashes.SHA256()), key
+        builder = builder.add_extension(x509.SubjectAlternativeName([address]), critical=False)
+    return builder.sign(signer_key, hashes.SHA256()), key
