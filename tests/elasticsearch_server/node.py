@@ -34,7 +34,7 @@ _SETTINGS = {
     "discovery.type": "single-node",
     "network.host": "127.0.0.1",
     "action.auto_create_index": "false",  # a write to a wrong name must fail, not create an index
-    "cluster.routing.allocation.disk.threshold_enabled": "false",  # accept writes even if the developer's disk is nearly full
+    "cluster.routing.allocation.disk.threshold_enabled": "false",  # a developer's disk may be nearly full
 }
 _NO_SECURITY = {"xpack.security.enabled": "false"}
 # Its own options write logs into its home, which is read-only here, and load an agent that sandboxes plugins. This
@@ -45,7 +45,11 @@ _OPENSEARCH_JVM_OPTIONS = f"""-Djava.io.tmpdir=${{OPENSEARCH_TMPDIR}}
 -XX:+UnlockDiagnosticVMOptions
 -XX:-BytecodeVerificationRemote
 """
-_FAST_START_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC"  # starts in 21 s of CPU instead of 37
+# These roughly halve the CPU time of a start.
+_FAST_START_OPTIONS = (
+    "-XX:TieredStopAtLevel=1 -XX:-UseG1GC -XX:+UseSerialGC -XX:-AlwaysPreTouch "
+    "-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+)
 # Stops the server when its standard input is closed, which happens however this process ends.
 _STOP_WITH_PARENT = ("sh", "-c", '"$0" "$@" & read -r _; kill $!; wait $!')
 
@@ -138,6 +142,7 @@ def start(
         "HOME": str(folder),
         f"{prefix}_JAVA_HOME": str(java),
         f"{prefix}_JAVA_OPTS": f"-Xms{heap_mb}m -Xmx{heap_mb}m {'' if lasting else _FAST_START_OPTIONS}",
+        "CLI_JAVA_OPTS": "-XX:TieredStopAtLevel=1",  # for Elasticsearch's launcher, which is a JVM too
         f"{prefix}_PATH_CONF": str(folder / "config"),
         f"{prefix}_TMPDIR": str(folder / "tmp"),
     }

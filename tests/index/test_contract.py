@@ -98,7 +98,8 @@ def test_load_stores_stories_unchanged(index: Index) -> None:
 def test_two_versions_in_one_batch_are_merged(index: Index) -> None:
     stored = index.put([make_story("a", "First", at=1), make_story("b"), make_story("a", "Second", at=2)])
     assert [story.id for story in stored] == ["a", "b", "a"]
-    assert stored[0] == stored[2] == index.get(["a"])[0]
+    assert stored[0] == stored[2]
+    assert index.get(["a"]) == (stored[0],)
     assert stored[0].revision == 2
 
 

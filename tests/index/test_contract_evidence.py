@@ -57,7 +57,8 @@ def test_extra_text_is_searched_like_the_body(index: Index) -> None:
 def test_no_phrase_spans_the_body_and_the_extra_text(index: Index) -> None:
     index.put([make_gallery("Silver boots")])
     index.refresh()
-    assert search_ids(index, '"velvet silver"') == search_ids(index, '"velvet silver"~10') == []
+    assert search_ids(index, '"velvet silver"') == []
+    assert search_ids(index, '"velvet silver"~10') == []
 
 
 @pytest.mark.parametrize("order", [1, -1])
@@ -72,8 +73,10 @@ def test_the_new_fields_belong_to_the_latest_text(index: Index, order: int) -> N
     assert stored.extra_text == "Golden gloves"
     assert stored.evidence == second.evidence
     assert stored.body_doubt == ""
-    assert search_ids(index, "boots") == search_ids(index, "is:allegation") == []
-    assert search_ids(index, "gloves") == search_ids(index, "is:on-record") == ["gallery"]
+    assert search_ids(index, "boots") == []
+    assert search_ids(index, "is:allegation") == []
+    assert search_ids(index, "gloves") == ["gallery"]
+    assert search_ids(index, "is:on-record") == ["gallery"]
 
 
 def test_a_paywalled_fetch_keeps_the_fields_of_the_full_text(index: Index) -> None:
@@ -89,7 +92,8 @@ def test_a_deleted_story_is_not_found_by_its_extra_text_or_label(index: Index) -
     index.refresh()
     index.delete(["gallery"])
     index.refresh()
-    assert search_ids(index, "boots") == search_ids(index, "is:allegation") == []
+    assert search_ids(index, "boots") == []
+    assert search_ids(index, "is:allegation") == []
 
 
 def test_labels_and_statuses_are_filters(index: Index) -> None:
@@ -104,7 +108,8 @@ def test_labels_and_statuses_are_filters(index: Index) -> None:
     )
     index.refresh()
     assert search_ids(index, "is:allegation") == ["sued"]
-    assert search_ids(index, "is:on-record") == search_ids(index, "is:confirmed") == ["quoted"]
+    assert search_ids(index, "is:on-record") == ["quoted"]
+    assert search_ids(index, "is:confirmed") == ["quoted"]
     assert search_ids(index, "-is:confirmed") == ["plain", "sued"]
 
 

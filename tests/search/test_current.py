@@ -71,7 +71,7 @@ def test_filters_apply_and_the_latest_matching_month_counts_as_current(find: Fin
     assert result_ids(find("zora quill", Search(Exact("site", "site-suit-3")))) == ["suit-3"]
 
 
-def test_newest_and_literal_keep_their_order(find: Find) -> None:
+def test_sorting_by_date_and_literal_searches_ignore_current_events(find: Find) -> None:
     assert result_ids(find("zora quill", Search(sort="newest")))[:3] == ["guest", "gone", "hat"]
     assert result_ids(find("zora quill", is_literal=True))[0] == "teaser"
 
@@ -122,7 +122,7 @@ def test_the_id_of_a_merged_thread_finds_its_stories(tmp_path: Path) -> None:
         assert result_ids(make_finder(index, NOW)("-thread:rumour")) == ["hat"]
 
 
-def test_a_large_event_is_sampled_but_weighs_by_all_its_stories(tmp_path: Path) -> None:
+def test_a_large_event_is_sampled_but_weighted_by_all_its_stories(tmp_path: Path) -> None:
     sizes = {"large": 3 * current.MAX_EVENT_STORIES, "small": current.MAX_EVENT_STORIES}
     title = "Zora Quill sings at the harbour festival"
     stories = [
@@ -137,7 +137,7 @@ def test_a_large_event_is_sampled_but_weighs_by_all_its_stories(tmp_path: Path) 
 
 
 @pytest.mark.parametrize("shared", [{"thread": "trial"}, {"site": "tattle"}])
-def test_another_thread_or_outlet_comes_before_a_repeat_of_nearly_the_same_weight(shared: dict[str, Any]) -> None:
+def test_another_thread_or_outlet_ranks_above_a_similar_repeat(shared: dict[str, Any]) -> None:
     events = [
         WeightedEvent((make_zora_story("first", "", 60, **shared),), 1.0),
         WeightedEvent((make_zora_story("repeat", "", 60, **shared),), 0.99),

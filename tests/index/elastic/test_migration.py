@@ -91,7 +91,7 @@ def run_workload(address: str) -> Iterator[Workload]:
             workload.stop()
 
 
-def test_nothing_is_lost_or_doubled_by_a_migration_under_constant_writes(index: ElasticIndex, address: str) -> None:
+def test_a_migration_under_constant_writes_loses_and_duplicates_nothing(index: ElasticIndex, address: str) -> None:
     index.put([make_story(f"stays-{n}", "Zora", at=n / 1000, site="stays") for n in range(STABLE_STORY_COUNT)])
     index.refresh()
     written_ids: list[str] = []

@@ -44,7 +44,7 @@ def test_a_search_that_misses_a_shard_is_an_error(index: ElasticIndex, address: 
             gateway_index.top_values(Words("zora"), "site", 3)
 
 
-def test_a_cursor_that_has_lost_a_node_says_to_start_again(index: ElasticIndex, address: str) -> None:
+def test_paging_after_a_node_is_lost_advises_to_start_again(index: ElasticIndex, address: str) -> None:
     index.put([make_story(f"s{number}", "Zora", at=number) for number in range(2)])
     index.refresh()
     search = Search(Words("zora"), limit=1)

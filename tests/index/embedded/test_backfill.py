@@ -89,7 +89,7 @@ def test_filter_queries_return_the_same_stories_before_and_after_the_rebuild(
     assert lagging_index.search(Search(Words("zora"), limit=0)).total == STORY_COUNT
 
 
-def test_a_new_story_does_not_wait_for_the_old_ones(lagging_index: EmbeddedIndex) -> None:
+def test_a_new_story_is_searchable_before_the_backfill_ends(lagging_index: EmbeddedIndex) -> None:
     lagging_index.put([make_story("new", "Milo Quill", at=50)])
     lagging_index.refresh()
     assert lagging_index.search(Search(And((Words("milo"), Between(day(49)))))).total == 1

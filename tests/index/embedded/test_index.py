@@ -6,6 +6,7 @@ import subprocess
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -325,3 +326,15 @@ def test_a_failed_background_write_is_retried(
     index.refresh()
     assert index.search(Search(Words("zora"))).total == 1
     index.close()
+
+
+def test_opening_a_new_index_waits_for_another_process_that_is_creating_it(tmp_path: Path) -> None:
+    with closing(sqlite3.connect(tmp_path / "record.sqlite", isolation_level=None, check_same_thread=False)) as db:
+        db.execute("BEGIN IMMEDIATE")
+        release = threading.Timer(0.3, db.rollback)
+        release.start()
+        try:
+            with closing(EmbeddedIndex(tmp_path)) as index:
+                assert list(index.scan(Everything())) == []
+        finally:
+            release.join()
