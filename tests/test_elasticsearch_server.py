@@ -162,7 +162,7 @@ def test_no_server_is_started_if_the_environment_names_one(
 def test_a_stale_state_file_is_ignored(cache_dir: Path, state: str, capsys: pytest.CaptureFixture[str]) -> None:
     cache_dir.mkdir()
     (cache_dir / "running.json").write_text(state)
-    assert command.developers_node() is None
+    assert command.find_developer_node() is None
     assert command.main(["status"]) == 0
     assert command.main(["stop"]) == 0
     assert capsys.readouterr().out == "no server is running\n" * 2

@@ -118,7 +118,7 @@ def test_too_many_absences_at_once_are_ignored(index: Index) -> None:
 
 
 @settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-@given(acts=st.lists(st.sampled_from("pq!"), min_size=1, max_size=5), data=st.data())
+@given(actions=st.lists(st.sampled_from("pq!"), min_size=1, max_size=5), data=st.data())
 def test_the_outcome_does_not_depend_on_the_order_of_texts_and_absences(
     index: Index, actions: list[str], data: st.DataObject
 ) -> None:

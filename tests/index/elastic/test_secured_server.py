@@ -36,7 +36,7 @@ from tests.support.stories import day, make_page_record, make_story, make_wire_s
 DOCUMENT = (Path(__file__).parents[3] / "docs" / "elasticsearch.md").read_text(encoding="utf-8")
 API_KEY_REQUESTS = re.findall(r"POST /_security/api_key\n(\{.*?)\n```", DOCUMENT, re.DOTALL)
 
-pytestmark = pytest.mark.elasticsearch
+pytestmark = [pytest.mark.elasticsearch, pytest.mark.timeout(480)]
 
 
 @dataclass(slots=True)
@@ -81,7 +81,6 @@ def name() -> str:
     return f"test-{uuid4().hex[:12]}"
 
 
-@pytest.mark.timeout(480)
 def test_a_key_limited_to_the_index_name_works_over_tls(secured_server: SecuredServer, name: str) -> None:
     index = secured_server.open_index(name, api_key=secured_server.create_api_key(name))
     index.put([make_wire_story("a", "text", at=0, title="Zora"), make_wire_story("b", "text", at=1, title="Zora")])
@@ -217,7 +216,6 @@ def test_requests_to_a_hanging_server_time_out(secured_server: SecuredServer, na
     index.close()
 
 
-@pytest.mark.timeout(480)
 def test_acknowledged_writes_survive_a_killed_server(secured_server: SecuredServer, name: str) -> None:
     index = secured_server.open_index(name, api_key=secured_server.create_api_key(name), timeout_s=5)
     acknowledged: list[str] = []
