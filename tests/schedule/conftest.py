@@ -19,8 +19,3 @@ def config(tmp_path: Path) -> Config:
     return Config.load().model_copy(
         update={"jobs": {}, "digest_dir": tmp_path / "digests", "archive_dir": tmp_path / "archive"}
     )
-
-
-# Old names that tests/store imports.
-Hand, NOON = FakeClock, FakeClock().now
-FakeClock.pass_ = FakeClock.advance

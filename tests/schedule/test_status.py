@@ -62,6 +62,3 @@ def test_a_run_in_progress_is_ok_unless_the_previous_run_crashed(index: Index) -
     assert get_status_at(index, NOON).alerts.state == "ok"
     JobHistory(index).record_start("alerts", NOON, "test", 2)
     assert get_status_at(index, NOON).alerts.state == "failed"
-
-
-record_run = record_job_run  # the old name, which tests/web imports
