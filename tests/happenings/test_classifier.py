@@ -56,3 +56,33 @@ def test_a_headline_without_the_happening_has_no_features() -> None:
 def test_a_happening_is_news_only_if_it_is_also_the_persons_own(weights: tuple[float, float], verdict: str) -> None:
     classifier = HappeningClassifier(frozenset(), {"bias": weights}, {"own": 0.5, "death": 0.5})
     assert classifier.decide("death", *classifier.score(["bias", "unknown"])) == verdict
+
+
+@pytest.mark.parametrize(
+    ("title", "feature"),
+    [
+        ("[Odalys] dies", "couple:False"),
+        ("[Odalys] dies", "before cue:<person> ^"),
+        ("[Odalys] dies", "distance:left verb 0"),
+        ("[Odalys] dies at 70", "word:0"),
+        ("[Odalys] dies: report", "word::"),
+        ("[Odalys]'s son, Ysolde dies", "distance:left verb 3"),
+        ("[Odalys]'s son Ysolde dies", "path:left 's <other person> <rare>"),
+        ("[Odalys] and wife have died", "outline:left verb and <partner>"),
+        ("[Odalys]'s son of Ysolde, dies", "outline:left verb 's <other person> of <rare> ,"),
+        ("Death of [Odalys]", "path:right <preposition>"),
+    ],
+)
+def test_features_keep_the_form_that_the_weights_were_trained_on(title: str, feature: str) -> None:
+    assert feature in extract_death_features(title)
+
+
+def test_a_long_gap_between_name_and_happening_has_no_path_or_outline() -> None:
+    features = extract_death_features("[Odalys]'s son, friend of the man who was with her, dies")
+    assert not [feature for feature in features if feature.startswith(("path:", "outline:"))]
+
+
+@pytest.mark.parametrize(("own", "news", "verdict"), [(0.5, 0.4, "news"), (0.5, 0.39, "own"), (0.49, 0.39, "none")])
+def test_a_probability_that_reaches_its_threshold_counts(own: float, news: float, verdict: str) -> None:
+    classifier = HappeningClassifier(frozenset(), {}, {"own": 0.5, "death": 0.4})
+    assert classifier.decide("death", own, news) == verdict

@@ -29,6 +29,7 @@ HEADLINES = {
     "Odalys Merrowick and Tavian Brightwater part ways": ("split",),
     "Odalys Merrowick parts ways with her label": (),
     "Harbour Wives spoilers: Dex dies in the finale": (),
+    "Harbour Wives spoilers: new trailer released": ("release",),
     "Odalys Merrowick to host 'Dead Calm Kitchen'": (),
 }
 

@@ -7,10 +7,17 @@ from dataclasses import replace
 import pytest
 
 from aggregator.happenings.labels import label_story
-from aggregator.happenings.news import find_old_splits, happening_mentions, news_happenings, own_happenings
+from aggregator.happenings.news import (
+    find_old_splits,
+    happening_mentions,
+    has_classifier,
+    news_happenings,
+    own_happenings,
+    parse_opening,
+)
 from aggregator.model import Story, UnlinkedName
 from tests.support.happenings import IDS_BY_FIRST_NAME, make_labelled_story, tag_and_label
-from tests.support.newsroom import TAVIAN
+from tests.support.newsroom import ODALYS, TAVIAN
 from tests.support.watches import make_outlet_story
 
 
@@ -151,3 +158,61 @@ def test_random_headlines_give_consistent_results() -> None:
         story = make_labelled_story(rng.choice(("", " ")).join(rng.choices(words, k=rng.randrange(1, 90))))
         assert set(news_happenings(story, [TAVIAN.id])) <= set(news_happenings(story)) <= set(story.happenings)
         assert all(mention.people <= set(IDS_BY_FIRST_NAME.values()) for mention in happening_mentions(story))
+
+
+def test_own_happenings_of_an_empty_list_of_people_are_empty() -> None:
+    assert own_happenings(make_labelled_story("Odalys dies at 70"), []) == ()
+
+
+def test_a_story_without_a_split_is_not_an_old_split() -> None:
+    assert find_old_splits([make_labelled_story("Odalys opens a bakery")]) == set()
+
+
+@pytest.mark.parametrize(
+    ("title", "body"),
+    [
+        ("Tavian's driver dies at 70", "Odalys has died at 70."),
+        ("Fans gather after singer's death", "Odalys has died at 70."),
+        ("Singer dies at 70", "A singer has died at 70. Odalys has died too, it is feared."),
+    ],
+    ids=["the headline has a name", "the death is background", "the name is in the second sentence"],
+)
+def test_the_first_sentence_is_used_only_for_news_in_a_headline_without_a_name(title: str, body: str) -> None:
+    story = tag_and_label(make_outlet_story("quay", title=title, body=body))
+    assert "death" in story.happenings
+    assert own_happenings(story, [ODALYS.id]) == ()
+
+
+def test_the_opening_has_only_the_names_of_the_first_sentence() -> None:
+    story = tag_and_label(make_outlet_story("quay", title="Tavian speaks", body="She met Odalys. Tavian left."))
+    assert parse_opening(story).named() == {ODALYS.id}
+
+
+@pytest.mark.parametrize(
+    ("fields", "expected"),
+    [
+        ({"title": "Odalys Merrowick dies"}, True),
+        ({"title": "Odalys Merrowick dies", "language": None}, True),
+        ({"title": "Odalys Merrowick dies", "language": "de"}, False),
+        ({"title": "Singer dies", "people": ()}, True),
+        ({"title": "Singer dies"}, False),
+    ],
+)
+def test_the_classifier_needs_english_and_the_positions_of_the_names(fields: dict[str, object], expected: bool) -> None:
+    assert has_classifier(make_outlet_story("quay", **fields)) is expected
+
+
+def test_without_the_classifier_a_nameless_headline_is_about_the_subject_of_the_story() -> None:
+    story = label_story(make_outlet_story("quay", title="Singer dies at 70"))
+    assert news_happenings(story, [ODALYS.id]) == ("death",)
+
+
+def test_a_person_missing_from_the_gazetteer_has_no_id() -> None:
+    names = (UnlinkedName("Jo Doe", "about", 1.0),)
+    story = label_story(make_outlet_story("quay", title="Jo Doe dies at 70", people=(), names=names))
+    assert [mention.people for mention in happening_mentions(story)] == [frozenset()]
+
+
+def test_a_stored_happening_that_no_pattern_finds_belongs_to_the_subject_of_the_story() -> None:
+    story = replace(make_labelled_story("Odalys opens a bakery"), happenings=("award",))
+    assert news_happenings(story, [ODALYS.id]) == ("award",)
