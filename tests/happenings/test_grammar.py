@@ -150,3 +150,8 @@ def test_a_name_inside_another_name_is_ignored():
 def test_a_name_beyond_the_length_limit_is_ignored():
     title = "x" * (MAX_TITLE_CHARS - 1) + " Odalys"
     assert Headline.parse(title, [make_mention("Odalys", MAX_TITLE_CHARS, len(title))]).people == {}
+
+
+def test_a_rumour_is_not_stated_news():
+    assert read_happening("Odalys splits", "split").is_stated
+    assert not read_happening("Did Odalys split?", "split").is_stated

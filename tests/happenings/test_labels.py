@@ -89,3 +89,18 @@ def test_only_the_storys_own_label_or_markup_marks_a_page_as_sponsored(head, lab
     entry = Headline("A pillow for stars", section=category)
     reading = Reading.open(Page("https://news.example/a-pillow", page.encode(), "tattle", START, headline=entry))
     assert label_story(extract(reading)).promotion == promotion
+
+
+@pytest.mark.parametrize(
+    ("fields", "promotion"),
+    [
+        ({"title": "Odalys Merrowick sleeps | Tattle"}, None),
+        ({"title": "The Odalys Merrowick Show"}, None),
+        ({"kind": "horoscope"}, "horoscope"),
+        ({"body": "Sponsored content: Dozewell\n\nShe sleeps well."}, "sponsored"),
+        ({"body": "Sponsored content: " + "it is everywhere, she complains. " * 3}, None),
+        ({"body": "Subscribe to our podcast.\n\nShe sleeps well."}, "plug"),
+    ],
+)
+def test_a_title_suffix_a_page_kind_or_an_opening_can_mark_a_promotion(fields, promotion):
+    assert label_story(replace(make_story("a", "Odalys Merrowick sleeps"), **fields)).promotion == promotion

@@ -67,3 +67,23 @@ def test_a_format_is_not_listed_as_a_thread(store) -> None:
         make_tagged_story(f"suit{n}", "Zora Quill is sued by her gardener", 20 + n, thread="trial") for n in range(2)
     ]
     assert [thread.id for thread in find_threads(store(*quiz, *trial), Everything(), 1)] == ["trial"]
+
+
+def test_a_story_with_a_happening_is_not_part_of_a_format(store) -> None:
+    stories = make_series(QUIZ)
+    assert find_formats(store(*stories), [replace(stories[0], happenings=("death",))]) == set()
+
+
+def test_a_phrase_that_usually_comes_with_a_happening_is_not_a_format(store) -> None:
+    newest, *older = make_series("Maker of the famous {thing} dies at {age}")
+    assert find_formats(store(newest, *older), [replace(newest, happenings=())]) == set()
+
+
+def test_a_format_that_a_second_outlet_reports_keeps_its_weight(store) -> None:
+    quiz = make_series(QUIZ)
+    index = store(
+        *quiz,
+        replace(quiz[0], id="zz", site="gazette"),
+        make_tagged_story("pier", "Storm closes the old pier for a week", 30),
+    )
+    assert rank_events(index, Between(day(29), None), RankingCriteria())[0].id == "tattle-0"

@@ -13,9 +13,16 @@ from aggregator.index.embedded.assignments import SqliteAssignments
 from aggregator.index.thread_corrections import NEW, merge_threads, move_event
 from aggregator.query.nodes import Everything, Exact
 from aggregator.search.threads import find_threads, get_thread
-from tests.support.backends import put_and_group
+from tests.support.backends import BACKENDS, put_and_group, temporary_index
 from tests.support.threads import DIVORCE, get_threads, make_thread_stories, make_thread_story
 from tests.support.watches import Killed
+
+
+@pytest.fixture(params=BACKENDS)
+def index(request, tmp_path):
+    """An empty index on each backend."""
+    with temporary_index(request, tmp_path) as address, closing(open_index(address)) as index:
+        yield index
 
 
 def list_thread_members(threads, story):

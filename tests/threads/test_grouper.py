@@ -1,7 +1,7 @@
 from aggregator.happenings.detect import detect_happenings
 from aggregator.threads.grouper import SPAN_DAYS, ThreadGrouper
 from aggregator.threads.similarity import ThreadStory
-from tests.support.threads import DIVORCE, make_thread_story
+from tests.support.threads import DIVORCE, UNRELATED, make_thread_story
 
 
 def load_story(grouper, key, at, row, thread=None):
@@ -57,3 +57,63 @@ def test_a_story_that_moves_takes_the_thread_of_its_new_event():
     load_story(grouper, "b", 1, DIVORCE[1])
     grouper.move("b", "a")
     assert grouper.collect_changes().threads == {"b": "main"}
+
+
+def test_a_story_that_leaves_an_event_no_longer_counts_for_its_thread():
+    grouper = ThreadGrouper()
+    load_story(grouper, "divorce", 0, DIVORCE[0], "main")
+    load_story(grouper, "volcano", 0, UNRELATED[1], "main")
+    load_story(grouper, "bakery", 0, UNRELATED[0], "other")
+    link_story(grouper, "probe", 1, (0, "Odalys Merrowick waves to sailors", ""))  # summarises both threads
+    grouper.move("divorce", "bakery", is_duplicate=True)
+    grouper.collect_changes()
+    assert link_story(grouper, "later", 1, DIVORCE[1]).threads == {}
+
+
+def test_a_story_that_moves_counts_for_its_new_thread():
+    grouper = ThreadGrouper()
+    load_story(grouper, "divorce", 0, DIVORCE[0], "main")
+    grouper.load("follower", "follower", "other", None)
+    grouper.move("divorce", "follower")
+    grouper.collect_changes()
+    assert link_story(grouper, "later", 1, DIVORCE[1]).threads == {"later": "other"}
+
+
+def test_a_story_that_starts_a_new_event_stays_in_its_thread():
+    grouper = ThreadGrouper()
+    load_story(grouper, "a", 0, DIVORCE[0])
+    link_story(grouper, "b", 1, DIVORCE[1])
+    grouper.move("b", "new")
+    assert grouper.collect_changes().threads == {}
+
+
+def test_moving_an_unknown_story_changes_nothing():
+    grouper = ThreadGrouper()
+    grouper.move("unknown", "a")
+    assert grouper.collect_changes().threads == {}
+
+
+def test_a_thread_that_an_editor_corrected_still_takes_new_events():
+    grouper = ThreadGrouper({"a": "main"})
+    load_story(grouper, "a", 0, DIVORCE[0], "main")
+    assert link_story(grouper, "b", 1, DIVORCE[1]).threads == {"b": "main"}
+
+
+def test_a_chain_of_merges_leads_every_old_id_to_the_last_thread():
+    grouper = ThreadGrouper()
+    for number, thread in enumerate(("medium", "medium", "small")):
+        load_story(grouper, f"s{number}", number, DIVORCE[number], thread)
+    grouper.link("s2")
+    for number in range(4):
+        load_story(grouper, f"l{number}", 3, DIVORCE[number], "large")
+    grouper.link("l3")
+    assert grouper.collect_changes().merges == {"small": "large", "medium": "large"}
+
+
+def test_a_story_loaded_with_a_merged_thread_gets_the_new_id():
+    grouper = ThreadGrouper()
+    for number, thread in enumerate(("large", "large", "small")):
+        load_story(grouper, f"s{number}", number, DIVORCE[number], thread)
+    grouper.link("s2")
+    grouper.load("old", "old", "small", None)
+    assert grouper.collect_changes().threads["old"] == "large"

@@ -4,16 +4,18 @@ from typing import Any
 
 import pytest
 
-from aggregator.errors import UnknownWatch
+from aggregator.errors import BadInput, UnknownWatch
 from aggregator.index import Index
 from aggregator.model import Absence, Notice, Story
 from aggregator.threads.records import record_merge
 from aggregator.watch import pause_watch, remove_watch, resume_watch
-from aggregator.watch.checks import check_watches, preview
+from aggregator.watch.checks import check_watches, preview, send_test
+from aggregator.watch.state import ClaimedWatch
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
+from tests.support.mail import Mailbox, make_mail_config
 from tests.support.newsroom import NOON, make_full_story
-from tests.support.watches import Subscriber, make_credits, make_outlet_story, store_as_event
+from tests.support.watches import Subscriber, mail_settings, make_credits, make_outlet_story, store_as_event
 
 
 def test_a_new_watch_does_not_report_older_stories(subscriber: Subscriber) -> None:
@@ -353,3 +355,47 @@ def test_a_watch_that_is_removed_and_added_again_starts_afresh(subscriber: Subsc
     subscriber.watch(since=NOON + 2 * HOUR)
     assert subscriber.check(NOON + 3 * HOUR).told == 0
     assert index.list_entries("alert") != ()
+
+
+@pytest.mark.parametrize("fields", [{"pace": "digest"}, {"query": "title:nothing"}])
+def test_a_preview_has_no_message_for_a_digest_watch_or_without_matches(subscriber: Subscriber, fields: Any) -> None:
+    subscriber.watch(**fields)
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.index.refresh()
+    assert list(preview(subscriber.index, subscriber.config, NOON + HOUR)) == []
+
+
+def test_a_preview_has_the_id_of_the_next_real_message(subscriber: Subscriber) -> None:
+    subscriber.watch()
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check()
+    subscriber.index.put([make_outlet_story("port")])
+    subscriber.index.refresh()
+    (message,) = preview(subscriber.index, subscriber.config, NOON + 2 * HOUR)
+    subscriber.check(NOON + 2 * HOUR)
+    assert subscriber.messages()[-1]["id"] == message.id
+
+
+def test_an_unconfirmed_recipient_gets_neither_alerts_nor_tests(subscriber: Subscriber, mailbox: Mailbox) -> None:
+    channels = ("mail:ada@example.org",)
+    watch = subscriber.watch(channels=channels, unconfirmed=channels)
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check(**mail_settings(mailbox))
+    ((_, error),) = send_test(subscriber.index, make_mail_config(mailbox), watch, NOON)
+    assert "has not confirmed" in error
+    assert mailbox.raw == []
+
+
+def test_alerts_that_do_not_fit_into_a_stored_bulletin_go_into_the_next(subscriber: Subscriber, monkeypatch) -> None:
+    add = ClaimedWatch.add
+
+    def add_if_small(claimed, outgoing):
+        if len(outgoing.bulletin.alerts) > 2:
+            raise BadInput("too large")
+        return add(claimed, outgoing)
+
+    monkeypatch.setattr(ClaimedWatch, "add", add_if_small)
+    subscriber.watch()
+    subscriber.index.put([make_outlet_story(f"site{n}") for n in range(3)])
+    subscriber.check()
+    assert [len(titles) for titles in subscriber.titles()] == [2, 1]

@@ -290,3 +290,32 @@ def test_each_new_receiver_gets_its_own_key_and_existing_receivers_keep_theirs(s
     assert key_for(first_url) == secret
     assert key_for(second_url) == secret
     assert key_for(third_url) != secret
+
+
+def test_a_success_resets_the_failures_of_a_channel(subscriber: Subscriber, hook: WebhookReceiver) -> None:
+    subscriber.watch(channels=(hook.url,))
+    hook.statuses = [500, 204]
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check(NOON, webhook_private_hosts=(hook.host,))
+    (notice,) = subscriber.check(NOON, webhook_private_hosts=(hook.host,)).later
+    assert "will be retried in 1 min" in notice
+    assert subscriber.check(NOON + MINUTE, webhook_private_hosts=(hook.host,)).delivered == 1
+    assert state.load_state(subscriber.index, "harbour").health == ()
+
+
+def test_a_few_failures_over_many_days_do_not_suspend_a_channel(subscriber: Subscriber, hook: WebhookReceiver) -> None:
+    subscriber.watch(channels=(hook.url,))
+    hook.statuses = [500]
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check(NOON, webhook_private_hosts=(hook.host,))
+    assert subscriber.check(NOON + 4 * DAY, webhook_private_hosts=(hook.host,)).parked == ()
+
+
+def test_a_failure_recorded_by_a_wrong_clock_does_not_delay_the_retry(
+    subscriber: Subscriber, hook: WebhookReceiver
+) -> None:
+    subscriber.watch(channels=(hook.url,))
+    hook.statuses = [500, 204]
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check(NOON + DAY, webhook_private_hosts=(hook.host,))
+    assert subscriber.check(NOON, webhook_private_hosts=(hook.host,)).delivered == 1

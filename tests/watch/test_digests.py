@@ -234,3 +234,32 @@ def test_the_picture_of_the_first_event_is_embedded_in_the_mail(subscriber: Subs
     assert picture.get_content_type() == "image/png"
     assert picture.get_content() == PNG
     assert "quaystreet.example/bakery.png" not in page.get_content()
+
+
+@pytest.mark.parametrize(
+    "fields", [{"is_paused": True}, {"quiet": "06:00-08:00"}, {"unconfirmed": ("mail:bob@example.org",)}]
+)
+def test_a_paused_quiet_or_unconfirmed_watch_gets_no_digest(
+    subscriber: Subscriber, mailbox: Mailbox, fields: Any
+) -> None:
+    subscriber.watch(channels=("mail:bob@example.org",), pace="digest", **fields)
+    subscriber.index.put([make_outlet_story("quay")])
+    list(make_digest_service(subscriber, mailbox=mailbox).send_due())
+    assert mailbox.recipients == [["ada@example.org"]]
+
+
+@pytest.mark.parametrize(("days_from_today", "is_open"), [(-2, False), (-1, True), (1, True), (2, False)])
+def test_a_digest_can_be_edited_from_the_day_before_to_the_day_after(
+    subscriber: Subscriber, days_from_today: int, is_open: bool
+) -> None:
+    assert make_digest_service(subscriber, NOON).is_open(TODAY + days_from_today * DAY) is is_open
+
+
+@pytest.mark.parametrize(("digest_to", "is_open"), [((), False), (("mail:ada@example.org",), True)])
+def test_writing_a_digest_closes_it_only_if_it_has_no_recipients(
+    subscriber: Subscriber, digest_to: tuple[str, ...], is_open: bool
+) -> None:
+    subscriber.index.put([make_full_story()])
+    service = make_digest_service(subscriber, digest_to=digest_to)
+    service.get_digest(TODAY, None)
+    assert service.is_open(TODAY) is is_open

@@ -18,3 +18,13 @@ def test_followed_people_are_those_that_active_watches_search_for(subscriber: Su
     assert followed_people(subscriber.index, parser) == {ODALYS.id, TAVIAN.id}
     pause_watch(subscriber.index, "singer")
     assert followed_people(subscriber.index, parser) == {TAVIAN.id}
+
+
+@pytest.mark.usefixtures("small_gazetteer")
+def test_a_private_watch_counts_only_for_its_own_digest(subscriber: Subscriber) -> None:
+    parser = WatchQueryParser.from_config(subscriber.config, NOON)
+    private = subscriber.watch("private", query="celebrity:zendaya", owner="desk", is_private=True)
+    shared = subscriber.watch("shared")
+    assert followed_people(subscriber.index, parser, private) == {"zendaya"}
+    assert followed_people(subscriber.index, parser, shared) == frozenset()
+    assert followed_people(subscriber.index, parser) == frozenset()

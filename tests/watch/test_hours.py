@@ -10,13 +10,18 @@ from aggregator.watch.hours import normalise_quiet_hours, normalise_timezone
 
 @pytest.mark.parametrize(
     ("text", "expected"),
-    [("10pm-7am", "22:00-07:00"), ("12 a.m. to 12:30 PM", "00:00-12:30"), ("22-7am", "22:00-07:00")],
+    [
+        ("10pm-7am", "22:00-07:00"),
+        ("12 a.m. to 12:30 PM", "00:00-12:30"),
+        ("22-7am", "22:00-07:00"),
+        ("1am-23", "01:00-23:00"),
+    ],
 )
 def test_quiet_hours_may_have_am_and_pm(text: str, expected: str) -> None:
     assert normalise_quiet_hours(text) == expected
 
 
-@pytest.mark.parametrize("text", ["10-7am", "13pm-7am", "7am-7am", "24-7", "night"])
+@pytest.mark.parametrize("text", ["10-7am", "10pm-7", "13pm-7am", "7am-7am", "24-7", "night"])
 def test_unclear_quiet_hours_are_rejected(text: str) -> None:
     with pytest.raises(BadInput, match="quiet hours"):
         normalise_quiet_hours(text)

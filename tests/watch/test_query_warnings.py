@@ -54,3 +54,25 @@ def test_likely_mistakes_in_a_query_produce_warnings(index: Index, query: str, e
 
 def test_an_empty_index_produces_no_warnings(index: Index) -> None:
     assert list_warnings(index, "bakkery") == []
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        "the bakery",
+        "Odalys Merrowick Tavian Brightwater",
+        "Odalys Merrowick, bakery",
+        "Odalys Merrowick, OR Tavian Brightwater",
+    ],
+    ids=["stop word", "names without a comma", "a single name", "names with OR"],
+)
+def test_a_correct_query_produces_no_warning(index: Index, query: str) -> None:
+    index.put([make_full_story()])
+    index.refresh()
+    assert list_warnings(index, query) == []
+
+
+def test_an_unknown_site_without_a_similar_one_gets_no_suggestion(index: Index) -> None:
+    index.put([make_full_story()])
+    index.refresh()
+    assert list_warnings(index, "site:zzz bakery") == ["there is no story from the site 'zzz' yet."]

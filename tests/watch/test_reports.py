@@ -76,3 +76,25 @@ def test_a_report_needs_a_person_and_a_recipient(subscriber: Subscriber) -> None
         check_weekly(watch, parser.parse(BOTH).node, parser.gazetteer)
     with pytest.raises(BadInput, match="names nobody"):
         check_weekly(replace(watch, channels=("mail:a@example.org",)), parser.parse("ferry").node, parser.gazetteer)
+
+
+@pytest.mark.parametrize(
+    ("query", "first_item"), [(BOTH, "Odalys Merrowick"), ("Odalys Merrowick site:quay", "This report counts only ")]
+)
+def test_a_report_states_its_condition_unless_the_query_only_lists_people(
+    subscriber: Subscriber, query: str, first_item: str
+) -> None:
+    subscriber.watch(query=query, pace="weekly")
+    subscriber.index.refresh()
+    (message,) = preview(subscriber.index, subscriber.config, MONDAY)
+    assert message.headlines[0].title.startswith(first_item)
+
+
+def test_a_watch_added_on_monday_morning_waits_for_the_next_monday(subscriber: Subscriber) -> None:
+    subscriber.watch(query=BOTH, pace="weekly", since=MONDAY)
+    assert subscriber.check(MONDAY + HOUR).delivered == 0
+
+
+def test_the_feed_of_a_weekly_watch_gets_no_report(subscriber: Subscriber) -> None:
+    subscriber.watch(query=BOTH, pace="weekly", channels=("feed", f"file:{subscriber.folder}"))
+    assert subscriber.check(MONDAY).delivered == 1

@@ -14,6 +14,7 @@ from aggregator.watch import (
     pause_watch,
     remove_watch,
     resume_watch,
+    signing_keys,
     update_watch,
 )
 from aggregator.watch.store import ALERT_KIND, WATCH_KIND
@@ -90,3 +91,23 @@ def test_an_unknown_watch_raises_an_error(index: Index) -> None:
     for function in (get_watch, get_secret, pause_watch, remove_watch):
         with pytest.raises(UnknownWatch, match="no watch 'nobody'"):
             function(index, "nobody")
+
+
+def test_the_number_of_watches_is_limited(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("aggregator.watch.store.MAX_WATCHES", 1)
+    add_watch(index, WATCH)
+    with pytest.raises(BadInput, match="limit of 1 watches"):
+        add_watch(index, replace(WATCH, name="second"))
+
+
+def test_the_first_webhook_signs_with_the_secret_even_after_other_channels(index: Index) -> None:
+    url = "https://hooks.example/first"
+    secret = add_watch(index, replace(WATCH, channels=("feed", url)))
+    assert signing_keys(index, "harbour")(url) == secret
+
+
+def test_a_removal_that_conflicts_with_another_write_is_retried(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
+    add_watch(index, WATCH)
+    monkeypatch.setattr(index, "delete_entry", lambda *_: monkeypatch.undo())
+    remove_watch(index, "harbour")
+    assert list_watches(index) == ()

@@ -5,11 +5,12 @@ from dataclasses import replace
 import pytest
 
 from aggregator.model import Evidence, EvidenceLabel
-from aggregator.query.nodes import Words
+from aggregator.query.nodes import Exact, Words
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
+from aggregator.watch.scope import WatchScope
 from aggregator.watch.state import load_bulletins
-from aggregator.watch.urgency import is_spike
+from aggregator.watch.urgency import SPIKE_INTERVAL, SPIKE_WINDOW, RatedStory, choose_urgent, is_spike
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
@@ -194,3 +195,34 @@ def test_normal_coverage_is_not_a_spike(subscriber: Subscriber) -> None:
     subscriber.index.put([make_outlet_story(f"site{number}", NOON - number % 2 * DAY) for number in range(20)])
     subscriber.index.refresh()
     assert not is_spike(subscriber.index, Words("tells"), NOON)
+
+
+@pytest.mark.parametrize(("stories", "sites", "expected"), [(5, 3, True), (4, 3, False), (5, 2, False)])
+def test_a_spike_needs_five_stories_from_three_sites(
+    subscriber: Subscriber, stories: int, sites: int, expected: bool
+) -> None:
+    subscriber.index.put([make_outlet_story(f"old{number}", NOON - 2 * DAY, title="Other news") for number in range(8)])
+    subscriber.index.put([make_outlet_story(f"site{number % sites}", slug=f"s{number}x") for number in range(stories)])
+    subscriber.index.refresh()
+    assert is_spike(subscriber.index, Words("tells"), NOON) is expected
+
+
+@pytest.mark.parametrize(
+    ("person", "age", "sent_ago", "expected"),
+    [
+        (ODALYS, SPIKE_WINDOW, SPIKE_INTERVAL, ["spike"]),
+        (ODALYS, SPIKE_WINDOW + MINUTE, SPIKE_INTERVAL, []),
+        (ODALYS, HOUR, SPIKE_INTERVAL - MINUTE, []),
+        (replace(ODALYS, role="mention"), HOUR, SPIKE_INTERVAL, []),
+        (replace(TAVIAN, role="about"), HOUR, SPIKE_INTERVAL, []),
+    ],
+    ids=["spike", "old story", "recent urgent alert", "only mentioned", "not watched"],
+)
+def test_a_spike_is_sent_for_a_recent_story_about_a_watched_person(
+    index, monkeypatch, person, age, sent_ago, expected
+) -> None:
+    monkeypatch.setattr("aggregator.watch.urgency.is_spike", lambda *_: True)
+    scope = WatchScope.from_query(Exact("celebrity", ODALYS.id))
+    pending = RatedStory(make_outlet_story("quay", NOON - age, people=(person,)), "", NOON)
+    sent = RatedStory(LAWSUIT, "lawsuit", NOON - sent_ago)
+    assert [rated.urgency for rated in choose_urgent(index, scope, [pending], [sent], NOON)] == expected

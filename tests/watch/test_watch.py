@@ -6,6 +6,7 @@ import pytest
 
 from aggregator.errors import BadInput
 from aggregator.watch import Watch
+from aggregator.watch.watch import slugify
 from tests.support.newsroom import NOON
 
 WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
@@ -24,6 +25,8 @@ WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
         ({"channels": ()}, "1 to 10 different"),
         ({"channels": ("feed", "feed")}, "different channels"),
         ({"channels": ("pigeon",)}, "invalid channel"),
+        ({"channels": tuple(f"mail:reader{n}@example.org" for n in range(11))}, "1 to 10 different"),
+        ({"title": "a" * 61}, "up to 60 characters"),
         ({"pace": "monthly"}, "unknown pace"),
         ({"quiet": "at night"}, "invalid quiet hours"),
         ({"quiet": "22-27"}, "invalid quiet hours"),
@@ -80,3 +83,53 @@ def test_the_pace_sets_the_minimum_time_between_messages(pace: Any, after: timed
     watch = replace(WATCH, pace=pace)
     assert watch.may_send(NOON + after, NOON) is may_send
     assert watch.may_send(NOON, None) is (pace != "digest")
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"name": "a" * 40},
+        {"query": "a" * 1000},
+        {"title": "a" * 60},
+        {"channels": tuple(f"mail:reader{n}@example.org" for n in range(10))},
+    ],
+)
+def test_a_value_at_its_limit_is_accepted(changes: dict[str, Any]) -> None:
+    assert replace(WATCH, **changes).validated() == replace(WATCH, **changes)
+
+
+@pytest.mark.parametrize(
+    ("name", "suggestion"),
+    [
+        ("Harbour News", "harbour-news"),
+        ("A" * 40, "a" * 40),
+        ("A" * 41, "red-carpet"),
+        ("!", "red-carpet"),
+        ("Digest", "red-carpet"),
+    ],
+)
+def test_the_error_for_an_invalid_name_suggests_a_valid_one(name: str, suggestion: str) -> None:
+    with pytest.raises(BadInput, match=f"such as {suggestion}$"):
+        replace(WATCH, name=name).validated()
+
+
+def test_data_about_removed_channels_is_dropped() -> None:
+    channels = (*WATCH.channels, "mail:gone@example.org")
+    watch = replace(WATCH, added_by=dict.fromkeys(channels, "desk"), unconfirmed=channels).validated()
+    assert tuple(watch.added_by) == WATCH.channels
+    assert watch.unconfirmed == WATCH.channels
+
+
+@pytest.mark.parametrize(("hour", "is_quiet"), [(11, False), (12, True), (13, False)])
+def test_quiet_hours_include_their_start_and_exclude_their_end(hour: int, is_quiet: bool) -> None:
+    assert replace(WATCH, quiet="12:00-13:00").is_quiet(NOON.replace(hour=hour)) is is_quiet
+
+
+@pytest.mark.parametrize(("minutes_ahead", "may_send"), [(10, False), (11, True)])
+def test_a_last_message_from_the_future_is_ignored(minutes_ahead: int, may_send: bool) -> None:
+    assert WATCH.may_send(NOON, NOON + timedelta(minutes=minutes_ahead)) is may_send
+
+
+@pytest.mark.parametrize(("max_chars", "slug"), [(12, "harbour-news"), (11, "harbour"), (4, "harb")])
+def test_a_long_slug_is_cut_at_a_word(max_chars: int, slug: str) -> None:
+    assert slugify("Härbour News!", max_chars) == slug

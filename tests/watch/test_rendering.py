@@ -4,6 +4,7 @@ from typing import Any
 import pytest
 from lxml import etree
 
+from aggregator.digest.edition import StoryLink
 from aggregator.watch.bulletin import Alert, Bulletin
 from aggregator.watch.rendering import render_bulletin, render_feed, subject
 from tests.support.bulletins import ALERT, BULLETIN, UPDATE
@@ -103,3 +104,38 @@ def test_a_message_includes_the_query_of_its_watch() -> None:
     message = render_bulletin(BULLETIN, query='"red carpet" <b>')
     assert 'It looks for "red carpet" <b>.\n' in message.text
     assert '"red carpet" <b>' in xpath(message.html, "string(//footer)")
+
+
+def test_the_title_of_a_watch_replaces_its_name_in_every_format() -> None:
+    message = render_bulletin(BULLETIN, name="Harbour News")
+    assert message.subject.startswith("Harbour News: ")
+    assert message.data["watch_title"] == "Harbour News"
+    assert render_bulletin(BULLETIN).data["watch_title"] == "harbour"
+    assert "Harbour News" in feed_xpath(render_feed("harbour", [], NOON, "", name="Harbour News"), "string(a:title)")
+    assert "harbour" in feed_xpath(render_feed("harbour", [], NOON, ""), "string(a:title)")
+
+
+def test_a_story_that_names_the_person_only_in_its_text_is_marked() -> None:
+    alert = replace(ALERT, title="It burns", outlet="quay", named_in_text=("Odalys Merrowick",))
+    message = render_bulletin(replace(BULLETIN, alerts=(alert,)))
+    assert message.subject == "harbour: mentioned in: It burns"
+    assert message.headlines[0].note == "quay. Only the text of this story names Odalys Merrowick."
+
+
+def test_a_chat_item_shows_the_news_or_else_the_outlet() -> None:
+    assert [item.note for item in render_bulletin(BULLETIN).headlines] == [ALERT.outlet, *UPDATE.news]
+
+
+def test_an_update_credits_the_new_headlines_of_other_stories() -> None:
+    links = StoryLink(UPDATE.story, "It burns", "", "quay"), StoryLink("s2", "It is out", "", "port")
+    alert = replace(UPDATE, title="It burns", headlines=links, news=("quay corrected its story",))
+    message = render_bulletin(replace(BULLETIN, alerts=(alert,)))
+    assert message.subject == "harbour: update: It burns"
+    assert message.headlines[0].note == "quay corrected its story. “It is out” (port)"
+
+
+def test_the_json_of_an_alert_has_its_date_and_links_to_the_site_if_there_is_one() -> None:
+    (alert, _) = render_bulletin(BULLETIN, "https://news.example/").data["alerts"]
+    assert alert["published"] == "2026-11-20T12:00:00+00:00"
+    assert alert["page"] == "https://news.example/clusters/c1"
+    assert "page" not in render_bulletin(BULLETIN).data["alerts"][0]

@@ -1,0 +1,97 @@
+"""Which sentence is shown below a headline."""
+
+from dataclasses import replace
+
+import pytest
+
+from aggregator.ranking.summary import MAX_CHARS, MIN_CHARS, choose_summary
+from tests.support.stories import make_person, make_story
+
+TITLE = "Zora Quill buys an old mill"
+ZORA = make_person("zora-quill")
+RELEVANT = "The old mill was sold at an auction on Monday, and the singer paid twice the asking price for it."
+UNRELATED = "The harbour council met on Monday to discuss repairs to the pier, which storms damaged last winter."
+PUN = "Zora Quill is going through the mill these days, folks."
+
+
+def summarise(body, *others, **fields):
+    lead = make_story("lead", TITLE, body, **{"people": (ZORA,), **fields})
+    summary = choose_summary(others, lead)
+    return summary and summary.sentence
+
+
+def make_other_story(body, id="other", **fields):
+    return make_story(id, TITLE, body, at=1, **{"people": (ZORA,), **fields})
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        (UNRELATED, UNRELATED),
+        (f"What a day! {UNRELATED}", None),
+        ("The harbour council met on Monday to discuss repairs.", None),
+        ("What a day! The mill was auctioned on Monday at noon.", "The mill was auctioned on Monday at noon."),
+        ("Zora Quill has been buying the old mill, an old mill.", None),
+        (f"{PUN} {RELEVANT}", RELEVANT),
+        ("It was sold on Monday, the old mill by the river in her town.", None),
+        ("We saw that the old mill by the river was sold on Monday.", None),
+        ("The old mill was sold on Monday... And a surprise followed later.", None),
+    ],
+    ids=[
+        "a long opening needs no shared word",
+        "a later sentence does",
+        "a short opening does",
+        "one shared word is enough",
+        "it only repeats the headline",
+        "a pun is skipped",
+        "it depends on an earlier sentence",
+        "it is in the first person",
+        "it trails off",
+    ],
+)
+def test_a_summary_is_a_factual_sentence_that_adds_to_the_headline(body, expected):
+    assert summarise(body) == expected
+
+
+def test_the_check_for_puns_applies_only_to_english():
+    assert summarise(PUN, language="de") == PUN
+
+
+@pytest.mark.parametrize(
+    ("length", "is_chosen"), [(MIN_CHARS - 1, False), (MIN_CHARS, True), (MAX_CHARS, True), (MAX_CHARS + 1, False)]
+)
+def test_a_summary_has_a_minimum_and_a_maximum_length(length, is_chosen):
+    sentence = "The mill was sold on Monday for 1".ljust(length - 1, "0") + "."
+    assert (summarise(sentence) == sentence) is is_chosen
+
+
+@pytest.mark.parametrize("quotes", ["“”", '""'])
+def test_a_sentence_does_not_end_inside_a_quotation(quotes):
+    sentence = "The singer said on Monday: {}The old mill is mine. Nobody else can have the place.{}".format(*quotes)
+    assert summarise(sentence) == sentence
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [(RELEVANT, RELEVANT), (UNRELATED, None), ("The mill was auctioned on Monday at noon.", None)],
+)
+def test_a_sentence_from_another_story_must_share_two_words_with_the_headline(body, expected):
+    assert summarise("", make_other_story(body)) == expected
+
+
+def test_a_story_that_does_not_name_the_subject_is_not_quoted():
+    assert summarise("", make_other_story(RELEVANT, people=(make_person("milo-vance"),))) is None
+
+
+def test_any_story_can_be_quoted_if_the_lead_names_nobody():
+    assert summarise("", make_other_story(RELEVANT, people=()), people=()) == RELEVANT
+
+
+def test_an_original_is_quoted_before_its_duplicate():
+    original = make_other_story(RELEVANT, "original")
+    copy = replace(original, id="copy", duplicate_of="original")
+    assert choose_summary([copy, original], make_story("lead", TITLE)).story is original
+
+
+def test_the_lead_story_is_preferred_to_a_slightly_better_sentence():
+    assert summarise(RELEVANT, make_other_story(RELEVANT.replace("the singer", "Quill"))) == RELEVANT

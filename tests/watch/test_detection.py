@@ -1,0 +1,63 @@
+"""Which stories give an alert, and what the alert contains."""
+
+import pytest
+
+from aggregator.query.nodes import Words
+from aggregator.watch import Watch
+from aggregator.watch.bulletin import AlertHistory
+from aggregator.watch.detection import MAX_AGE, MAX_URL_CHARS, find_alerts
+from aggregator.watch.events import EventLoader
+from tests.support.durations import HOUR, MINUTE
+from tests.support.newsroom import BODY, NOON, ODALYS
+from tests.support.watches import make_outlet_story, store_as_event
+
+WATCH = Watch("harbour", "tells", ("feed",), NOON)
+
+
+def detect(index, *stories, fingerprints=None):
+    store_as_event(index, *stories)
+    index.refresh()
+    return find_alerts(EventLoader(index), WATCH, Words("tells"), AlertHistory(()), fingerprints or {}, NOON + HOUR)
+
+
+@pytest.mark.parametrize(
+    ("fields", "alerts"),
+    [
+        ({}, 1),
+        ({"first_seen": NOON - MINUTE}, 0),
+        ({"published": NOON - MAX_AGE}, 1),
+        ({"published": NOON - MAX_AGE - MINUTE}, 0),
+    ],
+)
+def test_a_story_must_be_recent_and_first_seen_since_the_watch_started(index, fields, alerts):
+    assert len(detect(index, make_outlet_story("quay", **fields)).alerts) == alerts
+
+
+def test_an_unchanged_event_is_skipped(index):
+    story = make_outlet_story("quay")
+    assert detect(index, story, fingerprints=detect(index, story).states).alerts == ()
+
+
+def test_an_alert_has_the_subjects_and_an_excerpt_of_its_story(index):
+    (alert,) = detect(index, make_outlet_story("quay", title="She tells of her small bakery", body=BODY)).alerts
+    assert alert.people == (ODALYS.name,)
+    assert alert.excerpt == "Odalys Merrowick opened a small bakery in the harbour on Friday."
+    assert alert.broke == ""
+
+
+def test_a_promotion_does_not_count_as_an_outlet_of_the_event(index):
+    (alert,) = detect(index, make_outlet_story("quay"), make_outlet_story("shop", promotion="sponsored")).alerts
+    assert alert.outlets == 1
+
+
+def test_the_alert_links_to_a_story_that_matches_the_query(index):
+    better = make_outlet_story("port", title="Odalys Merrowick opens a bakery by the harbour")
+    (alert,) = detect(index, better, make_outlet_story("quay")).alerts
+    assert alert.title == "quay tells"
+
+
+@pytest.mark.parametrize(("length", "has_url"), [(MAX_URL_CHARS, True), (MAX_URL_CHARS + 1, False)])
+def test_an_overlong_url_is_left_out(index, length, has_url):
+    url = "https://www.quay.example/".ljust(length, "a")
+    (alert,) = detect(index, make_outlet_story("quay", url=url)).alerts
+    assert alert.url == (url if has_url else "")

@@ -1,0 +1,41 @@
+"""Stories that match a watch only after they were tagged again are not reported."""
+
+import pytest
+
+from aggregator.watch.muting import WatchBusy, mute_events
+from aggregator.watch.state import ClaimedWatch, load_state
+from tests.support.durations import DAY
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story
+
+STORY = make_outlet_story("quay")
+
+
+def mute(subscriber, now=NOON):
+    """Store and mute STORY, and return the events that the watch counts as checked."""
+    subscriber.index.put([STORY])
+    subscriber.index.refresh()
+    mute_events(subscriber.index, subscriber.config, [STORY], now)
+    return load_state(subscriber.index, "harbour").states
+
+
+@pytest.mark.parametrize(("query", "muted"), [("title:tells", set()), ("title:nothing", {STORY.id})])
+def test_only_events_that_do_not_match_yet_are_muted(subscriber, query, muted):
+    subscriber.watch(query=query)
+    assert mute(subscriber).keys() == muted
+
+
+def test_an_event_that_was_checked_before_keeps_its_fingerprint(subscriber):
+    subscriber.watch(query="title:nothing")
+    claimed = ClaimedWatch.claim(subscriber.index, "harbour", NOON)
+    claimed.update_state(lambda state: state.with_fingerprints({STORY.id: "earlier"}))
+    claimed.release()
+    assert mute(subscriber) == {STORY.id: "earlier"}
+
+
+def test_a_busy_watch_raises_an_error_unless_the_stories_are_too_old_to_be_reported(subscriber):
+    subscriber.watch()
+    ClaimedWatch.claim(subscriber.index, "harbour", NOON + 2 * DAY)
+    with pytest.raises(WatchBusy):
+        mute(subscriber, NOON + 2 * DAY)
+    assert mute(subscriber, NOON + 2.001 * DAY) == {}
