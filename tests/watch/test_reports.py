@@ -79,7 +79,11 @@ def test_a_report_needs_a_person_and_a_recipient(subscriber: Subscriber) -> None
 
 
 @pytest.mark.parametrize(
-    ("query", "first_item"), [(BOTH, "Odalys Merrowick"), ("Odalys Merrowick site:quay", "This report counts only ")]
+    ("query", "first_item"),
+    [
+        (f"about:{ODALYS.id} OR celebrity:{TAVIAN.id}", "Odalys Merrowick"),
+        ("Odalys Merrowick site:quay", "This report counts only "),
+    ],
 )
 def test_a_report_states_its_condition_unless_the_query_only_lists_people(
     subscriber: Subscriber, query: str, first_item: str
