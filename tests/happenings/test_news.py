@@ -21,9 +21,6 @@ from tests.support.newsroom import ODALYS, TAVIAN
 from tests.support.watches import make_outlet_story
 
 
-headline = make_labelled_story
-
-
 def find_names(story: Story, find: Callable[[Story, list[str]], tuple[str, ...]]) -> list[str]:
     assert story.happenings
     return [name for name, person in IDS_BY_FIRST_NAME.items() if find(story, [person])]

@@ -117,3 +117,11 @@ def test_a_story_loaded_with_a_merged_thread_gets_the_new_id():
     grouper.link("s2")
     grouper.load("old", "old", "small", None)
     assert grouper.collect_changes().threads["old"] == "large"
+
+
+def test_a_thread_that_an_editor_corrected_does_not_merge():
+    grouper = ThreadGrouper({"a": "main"})
+    load_story(grouper, "a", 0, DIVORCE[0], "main")
+    load_story(grouper, "b", 1, DIVORCE[1], "other")
+    grouper.link("b")
+    assert grouper.collect_changes().merges == {}

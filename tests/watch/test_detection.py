@@ -1,12 +1,16 @@
 """Which stories give an alert, and what the alert contains."""
 
+from dataclasses import replace
+
 import pytest
 
+from aggregator.model import Absence, Revision
 from aggregator.query.nodes import Words
 from aggregator.watch import Watch
 from aggregator.watch.bulletin import AlertHistory
-from aggregator.watch.detection import MAX_AGE, MAX_URL_CHARS, find_alerts
+from aggregator.watch.detection import MAX_AGE, MAX_URL_CHARS, UPDATE_PERIOD, find_alerts, news_since
 from aggregator.watch.events import EventLoader
+from tests.support.digests import with_evidence
 from tests.support.durations import HOUR, MINUTE
 from tests.support.newsroom import BODY, NOON, ODALYS
 from tests.support.watches import make_outlet_story, store_as_event
@@ -61,3 +65,30 @@ def test_an_overlong_url_is_left_out(index, length, has_url):
     url = "https://www.quay.example/".ljust(length, "a")
     (alert,) = detect(index, make_outlet_story("quay", url=url)).alerts
     assert alert.url == (url if has_url else "")
+
+
+@pytest.mark.parametrize(("since", "is_new"), [(NOON + HOUR, True), (NOON + HOUR + MINUTE, False), (NOON, False)])
+def test_a_removal_is_news_if_it_happened_since_the_reader_knew_the_event(index, since, is_new):
+    story = make_outlet_story("quay", absences=(Absence(NOON + HOUR, "http 410"),))
+    store_as_event(index, story, make_outlet_story("shop", promotion="sponsored", absences=story.absences))
+    assert news_since(EventLoader(index), story.id, since) == (("quay took its story down",) if is_new else ())
+
+
+@pytest.mark.parametrize(("edited", "alerts"), [(NOON, 1), (NOON - MINUTE, 0)])
+def test_a_denial_added_to_an_older_story_is_an_update_if_the_watch_had_started(index, edited, alerts):
+    old = make_outlet_story("quay", NOON - 2 * HOUR)
+    revision = Revision(1, old.fetched, old.title, old.body, old.text_hash)
+    denial = replace(with_evidence(old, "denial", "She denied it."), revisions=(revision,), revised=edited)
+    index.load([replace(story, cluster=old.id) for story in (denial, make_outlet_story("port"))])
+    index.refresh()
+    result = find_alerts(EventLoader(index), WATCH, Words("tells"), AlertHistory(()), {}, NOON + HOUR)
+    assert len(result.alerts) == alerts
+
+
+@pytest.mark.parametrize(("later", "alerts"), [(UPDATE_PERIOD, 1), (UPDATE_PERIOD + MINUTE, 0)])
+def test_a_reported_event_is_checked_for_updates_for_a_week(subscriber, later, alerts):
+    subscriber.watch()
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check(NOON)
+    subscriber.index.put([make_outlet_story("quay", absences=(Absence(NOON + later, "http 410"),))])
+    assert subscriber.check(NOON + later).told == alerts

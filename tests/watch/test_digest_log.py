@@ -81,3 +81,15 @@ def test_a_write_that_conflicts_with_another_process_is_retried(log, index, monk
     fail_next_write()
     log.record_end(TODAY, "delivered", NOON)
     assert not log.is_unfinished(TODAY)
+
+
+def test_a_user_can_retry_a_failed_digest_at_once():
+    assert not DigestAttempt("failed", "id", NOON, failures=1).blocks_sending(NOON, resend=False, ignore_backoff=True)
+
+
+def test_each_failure_doubles_the_backoff(log):
+    for _ in range(2):
+        start(log)
+        log.record_end(TODAY, "failed", NOON)
+    assert not log.should_send(TODAY, NOON + FIRST_BACKOFF, resend=False, ignore_backoff=False)
+    assert log.should_send(TODAY, NOON + 2 * FIRST_BACKOFF, resend=False, ignore_backoff=False)

@@ -4,6 +4,8 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from aggregator.channels import parse_channel
 from aggregator.digest.edits import DigestEdits, update_edits
 from aggregator.watch.digests import DigestService
@@ -123,3 +125,14 @@ def test_a_watch_catches_up_only_since_it_was_resumed(subscriber: Subscriber) ->
     publish(subscriber, fri=0, sat=1, sun=2, mon=3)
     run_job(subscriber, 0, 3)
     assert list_lead_outlets(subscriber, "harbour")[-1] == {"sun", "mon"}
+
+
+@pytest.mark.parametrize(("again", "expected"), [(False, {"sat", "sun"}), (True, {"sun"})])
+def test_yesterdays_digest_includes_missed_days_unless_it_is_sent_again(
+    subscriber: Subscriber, again: bool, expected: set[str]
+) -> None:
+    publish(subscriber, fri=0, sat=1, sun=2)
+    run_job(subscriber, 0)
+    channels = [parse_channel(f"file:{subscriber.folder}")]
+    list(make_service_for_morning_after(subscriber, 2).send(FRIDAY + 2 * DAY, None, channels, again=again))
+    assert list_lead_outlets(subscriber)[-1] == expected

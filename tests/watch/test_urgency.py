@@ -226,3 +226,33 @@ def test_a_spike_is_sent_for_a_recent_story_about_a_watched_person(
     pending = RatedStory(make_outlet_story("quay", NOON - age, people=(person,)), "", NOON)
     sent = RatedStory(LAWSUIT, "lawsuit", NOON - sent_ago)
     assert [rated.urgency for rated in choose_urgent(index, scope, [pending], [sent], NOON)] == expected
+
+
+def test_an_urgent_update_credits_the_outlet_of_its_headline(subscriber: Subscriber) -> None:
+    subscriber.watch(pace="urgent")
+    first = make_outlet_story("quay")
+    subscriber.index.put([first])
+    subscriber.check(MORNING)
+    lawsuit = make_outlet_story("port", MORNING + HOUR, body="Odalys was sued on Monday.")
+    store_as_event(subscriber.index, first, tag_and_label(lawsuit))
+    subscriber.check(MORNING + HOUR)
+    assert subscriber.news() == ["“port tells” (port)"]
+
+
+def test_other_paces_mark_nothing_as_urgent(subscriber: Subscriber) -> None:
+    subscriber.watch(since=NOON - DAY)
+    subscriber.index.put([LAWSUIT])
+    subscriber.check()
+    (message,) = subscriber.messages()
+    assert message["subject"] == f"harbour: {LAWSUIT.title}"
+    assert message["alerts"][0]["urgency"] == ""
+
+
+def test_events_that_do_not_fit_into_the_morning_messages_follow_at_the_next_check(
+    subscriber: Subscriber, monkeypatch
+) -> None:
+    monkeypatch.setattr("aggregator.watch.checks.MAX_DAILY_ALERTS", 1)
+    subscriber.watch(pace="urgent")
+    subscriber.index.put([make_outlet_story(f"site{number}") for number in range(4)])
+    assert subscriber.check(MORNING).told == 3
+    assert subscriber.check(MORNING + HOUR).told == 1
