@@ -1,5 +1,1 @@
 """Tests of the hostile server's routes: each misbehaves in the way that other tests rely on."""
-
-from tests.support.hostile_routes import ROUTES
-
-ANSWERS = ROUTES
