@@ -102,6 +102,3 @@ def test_a_shared_promotional_footer_does_not_make_a_copy() -> None:
         get_duplicate_probability(f"{stories[0]} {PROMOTION}", f"{stories[0]} {PROMOTION}", titles[0], titles[0])
         >= NEAR_DUPLICATE
     )
-
-
-WIRE, EDITED, OTHER_WRITER = WIRE_TEXT, EDITED_WIRE_TEXT, INDEPENDENT_TEXT

@@ -167,6 +167,3 @@ def test_politics_weighs_less_unless_it_is_about_an_entertainer() -> None:
     )
     with_singer = news_weight(make_event_stories(PLAIN_HEADLINE, people=(senator, ODALYS)), gazetteer)
     assert politics < with_singer == news_weight(make_event_stories(PLAIN_HEADLINE), gazetteer)
-
-
-PLAIN, SENTENCE, event = PLAIN_HEADLINE, SUMMARY_SENTENCE, make_event_stories

@@ -4,10 +4,7 @@ import pytest
 
 from aggregator.people import Gazetteer, Tagger, load
 from aggregator.people.gazetteer.entry import Couple
-from tests.support.gazetteer_entries import CAST, TODAY, make_entry
-
-entry = make_entry
-__all__ = ["CAST", "TODAY", "entry"]
+from tests.support.gazetteer_entries import CAST
 
 
 @pytest.fixture(scope="session")
