@@ -243,9 +243,8 @@ def make_corpus() -> list[Story]:
     for n in range(240):
         subject, partner = names[n % 5], names[(n * 7 + 3) % 5]
         title = f"{subject}: {topics[n % 8]}" if n % 3 else f"{topics[(n * 5) % 8]} of {subject}"
-        body = f"{subject} spoke to {partner} about the {topics[(n * 3) % 8]}. " * (
-            n % 4 + 1
-        ) + "They dined and danced. " * (n % 11)
+        body = f"{subject} spoke to {partner} about the {topics[(n * 3) % 8]}. " * (n % 4 + 1)
+        body += "They dined and danced. " * (n % 11)
         people = (
             make_person(subject.lower().replace(" ", "-")),
             make_person(partner.lower().replace(" ", "-"), "mention"),

@@ -26,15 +26,14 @@ def test_concurrent_writers_give_the_same_outcome_as_sequential_ones(index: Inde
     counts = index.counts()
     assert counts.stories == shared_count + own_count * len(WRITER_NAMES)
     assert counts.duplicates == own_count * (len(WRITER_NAMES) - 1)
-    shared = index.get([f"shared-{n}" for n in range(1, STORIES_PER_WRITER, 2)])
-    assert {story and (story.revision, story.byline, story.duplicate_of) for story in shared} == {(1, "cy", None)}
-    own = index.get([f"{name}-{n}" for name in WRITER_NAMES for n in range(0, STORIES_PER_WRITER, 2)])
-    assert [story and story.duplicate_of for story in own[:own_count]] == [
-        None
-    ] * own_count  # ann's fetches are the earliest
-    assert [story and story.duplicate_of for story in own[own_count:]] == [
-        f"ann-{n}" for n in range(0, STORIES_PER_WRITER, 2)
-    ] * 2
+    shared_stories = index.get([f"shared-{n}" for n in range(1, STORIES_PER_WRITER, 2)])
+    assert {story and (story.revision, story.byline, story.duplicate_of) for story in shared_stories} == {
+        (1, "cy", None)
+    }
+    own_stories = index.get([f"{name}-{n}" for name in WRITER_NAMES for n in range(0, STORIES_PER_WRITER, 2)])
+    original_ids = [story and story.duplicate_of for story in own_stories]
+    assert original_ids[:own_count] == [None] * own_count  # ann's fetches are the earliest
+    assert original_ids[own_count:] == [f"ann-{n}" for n in range(0, STORIES_PER_WRITER, 2)] * 2
     assert index.search(Search(Words("zora"))).total == shared_count + own_count
 
 

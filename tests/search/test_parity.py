@@ -111,7 +111,7 @@ def make_searcher(index: Index) -> Searcher:
 
 @contextmanager
 def open_embedded_index(folder: Path, stories: Sequence[Story]) -> Iterator[Index]:
-    """Yield an embedded index of the stories. In the large one, every fourth story joins the previous event."""
+    """Yield an embedded index of the stories. In the large index, every fourth story joins the previous event."""
     source = open_index(f"embedded:{folder / 'first'}")
     source.put(stories)
     if stories is not STORIES:

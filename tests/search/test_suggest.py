@@ -92,9 +92,8 @@ def test_suggesting_is_about_as_fast_as_sorting_all_names() -> None:
     typed = [text for name in names[::20] for text in (name[:1], name[:3], name[:6], f"{name[:2]}x{name[2:]}")]
     durations_s = [measure_fastest_s(partial(suggester.suggest, text)) for text in typed]
     all_names = [outline.names[0] for outline in gazetteer.outlines.values()]
-    assert quantiles(durations_s, n=20)[-1] < 3 * measure_fastest_s(
-        lambda: sorted(all_names, key=str.casefold)
-    )  # measured: 1; 9 ms
+    sorting_s = measure_fastest_s(lambda: sorted(all_names, key=str.casefold))
+    assert quantiles(durations_s, n=20)[-1] < 3 * sorting_s  # measured: both take about 9 ms
 
 
 def measure_fastest_s(work: Callable[[], object]) -> float:

@@ -89,9 +89,8 @@ def test_an_upgradable_index_gets_the_missing_fields_and_keeps_its_stories(new_a
     )
     index = ElasticIndex(new_address)
     index.put([make_story("b", "New", names=(UnlinkedName("Ida Umber", "about", 1.0),))])
-    index.put(
-        [make_wire_story("a", "text", title="Kept"), make_wire_story("c", "text", at=1)]
-    )  # "a" now gets a profile
+    # Storing "a" again gives it a profile.
+    index.put([make_wire_story("a", "text", title="Kept"), make_wire_story("c", "text", at=1)])
     index.refresh()
     assert [story and (story.duplicate_of, story.cluster) for story in index.get(["a", "c"])] == [
         (None, "a"),
