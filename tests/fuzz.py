@@ -10,7 +10,6 @@ import time
 from itertools import count
 
 from tests.support.fuzzing import EXAMPLES_VARIABLE
-from tests.support.fuzzing import fuzz_settings as tried  # noqa: F401
 
 EXAMPLES_PER_RUN = 2_000
 FILES = ("tests/test_parsers.py",)
