@@ -12,12 +12,10 @@ from aggregator.index import Index, open_index
 from aggregator.people.gazetteer import loading
 from tests.support.skipping import skip_unless_ci
 from tests.support.web import (
-    NOW,
     add_stories,
     make_app,
     make_client,
     make_sample_stories,
-    make_web_gazetteer,
     run_web_server,
 )
 
@@ -102,7 +100,3 @@ def empty_gazetteer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     ):
         (folder / f"{name}.csv").write_text(f"{header}\n", encoding="utf-8")
     monkeypatch.setattr(loading, "DATA", folder)
-
-
-people, client_of = make_web_gazetteer, make_client  # old names that tests/index still imports
-__all__ = ["NOW"]
