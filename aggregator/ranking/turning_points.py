@@ -35,8 +35,7 @@ class RatedEvent:
     def from_stories(cls, event_id: str, stories: Sequence[Story], people: Collection[str], title: Story) -> Self:
         """stories: at least one. people: the ids of the thread's main people. title: the story with its title."""
         standing = [story for story in stories if not story.is_withdrawn] or stories
-        originals = [story for story in standing if not story.duplicate_of] or standing
-        lead = title if title in stories else choose_headline(originals)
+        lead = title if title in stories else choose_headline(standing)
         event = ThreadEvent(
             id=event_id,
             headline=lead.title,
