@@ -33,3 +33,12 @@ def test_only_a_reversal_of_the_main_news_overtakes_other_headlines(titles, over
 
 def test_titles_without_words_can_be_compared():
     assert best_title(["", "…"]) == 0
+
+
+def test_a_headline_about_reactions_is_less_clear():
+    assert clarity(f"Fans cheer as {PLAN}") < clarity(PLAN)
+
+
+def test_a_major_happening_breaks_a_tie():
+    assert best_title([PLAN, PLAN]) == 0
+    assert best_title([PLAN, PLAN], major={1}) == 1

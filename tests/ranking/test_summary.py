@@ -95,3 +95,10 @@ def test_an_original_is_quoted_before_its_duplicate():
 
 def test_the_lead_story_is_preferred_to_a_slightly_better_sentence():
     assert summarise(RELEVANT, make_other_story(RELEVANT.replace("the singer", "Quill"))) == RELEVANT
+
+
+def test_a_long_sentence_in_the_present_tense_is_not_a_pun():
+    sentence = (
+        f"{PUN[:-1]}, with a new roof, a new wheel, a tea room for walkers and a small stage for the local choir."
+    )
+    assert summarise(sentence) == sentence

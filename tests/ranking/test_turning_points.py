@@ -60,3 +60,8 @@ def test_an_event_must_add_a_new_day_and_new_words(at, word, expected):
         expected,
         "last",
     }
+
+
+def test_a_duplicate_is_not_the_headline_of_an_event():
+    copy = make_tagged_story("copy", TITLE, 1, duplicate_of="original")
+    assert rate(copy, make_tagged_story("original", TITLE, 2)).event.headline_id == "original"

@@ -62,12 +62,11 @@ def test_a_story_that_moves_takes_the_thread_of_its_new_event():
 def test_a_story_that_leaves_an_event_no_longer_counts_for_its_thread():
     grouper = ThreadGrouper()
     load_story(grouper, "divorce", 0, DIVORCE[0], "main")
-    load_story(grouper, "volcano", 0, UNRELATED[1], "main")
-    load_story(grouper, "bakery", 0, UNRELATED[0], "other")
-    link_story(grouper, "probe", 1, (0, "Odalys Merrowick waves to sailors", ""))  # summarises both threads
-    grouper.move("divorce", "bakery", is_duplicate=True)
+    load_story(grouper, "bakery", 0, UNRELATED[0], "main")
+    load_story(grouper, "volcano", 0, UNRELATED[1], "other")
+    grouper.move("divorce", "volcano", is_duplicate=True)
     grouper.collect_changes()
-    assert link_story(grouper, "later", 1, DIVORCE[1]).threads == {}
+    assert link_story(grouper, "later", 1, DIVORCE[0]).threads == {}
 
 
 def test_a_story_that_moves_counts_for_its_new_thread():

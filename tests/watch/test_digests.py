@@ -263,3 +263,12 @@ def test_writing_a_digest_closes_it_only_if_it_has_no_recipients(
     service = make_digest_service(subscriber, digest_to=digest_to)
     service.get_digest(TODAY, None)
     assert service.is_open(TODAY) is is_open
+
+
+def test_the_notes_of_the_editor_are_in_the_chat_message() -> None:
+    (event,) = EDITION.events
+    edition = replace(EDITION, editor_note="Good morning", events=(replace(event, editor_note="Read this"),))
+    introduction, first_event, *_ = digest_message(edition).headlines
+    assert introduction.title == "Editor’s note: Good morning"
+    assert first_event.note.endswith("Editor’s note: Read this")
+    assert "Editor’s note" not in digest_message(EDITION).headlines[0].title

@@ -16,6 +16,7 @@ FIRST = make_outlet_story("quay", title="Odalys Merrowick plans a harbour concer
 LAWSUIT = make_outlet_story(
     "port", NOON + HOUR, title="Odalys Merrowick sued over her harbour concert", happenings=("law", "lawsuit")
 )
+OWN_SOURCE = '"She never wanted to move out of the old house by the sea," a friend told us. '
 SENTENCE = "She denied it."
 DENIAL = with_evidence(make_outlet_story("pier", NOON + 2 * HOUR), "denial", SENTENCE)
 
@@ -83,3 +84,17 @@ def test_a_statement_is_dated_by_the_revision_that_added_it(index, versions, add
     (fact,) = find_facts(index, replace(DENIAL, revisions=revisions))
     assert fact.at == revisions[added_in or 0].fetched
     assert fact.is_edit is (added_in is not None)
+
+
+@pytest.mark.parametrize(
+    ("title", "source", "is_fact"),
+    [
+        ("Odalys Merrowick plans a harbour concert with Norwegian lighthouse keepers", OWN_SOURCE, True),
+        ("Odalys Merrowick plans a harbour concert with lighthouse keepers", OWN_SOURCE, False),
+        ("Odalys Merrowick plans a harbour concert with Norwegian lighthouse keepers", "", False),
+    ],
+    ids=["three new words", "two new words", "no source of its own"],
+)
+def test_new_words_are_a_fact_only_from_an_outlet_with_its_own_source(index, title, source, is_fact):
+    body = source + LAWSUIT.body
+    assert bool(find_facts(index, replace(LAWSUIT, title=title, body=body, happenings=()))) is is_fact

@@ -89,3 +89,17 @@ def test_a_promotion_has_no_grave_news():
 
 def test_happy_news_is_not_grave():
     assert find_news("Odalys is pregnant") == []
+
+
+@pytest.mark.parametrize(
+    ("title", "label", "kinds"),
+    [
+        ("Odalys denies theft, arrested", "denial", ["denial"]),
+        ("Odalys's lawyer accused of theft", "allegation", []),
+        ("Odalys buys a castle", "denial", []),
+    ],
+    ids=["a denial in a court case", "an allegation against a representative", "the headline has no denial"],
+)
+def test_a_labelled_claim_is_grave_only_if_the_headline_ties_it_to_the_person(title, label, kinds):
+    news = find_news(title, evidence=Evidence(label, title, "title"))
+    assert [item.kind for item in news if item.kind == label] == kinds

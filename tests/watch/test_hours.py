@@ -41,7 +41,7 @@ def test_a_time_zone_may_be_a_city(text: str, expected: str) -> None:
     assert normalise_timezone(text) == expected
 
 
-@pytest.mark.parametrize("text", ["West", "GMT+2", "America", "../etc/passwd", ""])
+@pytest.mark.parametrize("text", ["West", "GMT+2", "GMT-14", "America", "../etc/passwd", ""])
 def test_an_unknown_or_ambiguous_time_zone_is_rejected(text: str) -> None:
     with pytest.raises(BadInput, match="time zone"):
         normalise_timezone(text)

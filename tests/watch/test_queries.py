@@ -88,3 +88,8 @@ def test_a_relative_date_is_ignored_with_a_note(parser: WatchQueryParser) -> Non
 def test_a_story_url_is_rejected(parser: WatchQueryParser) -> None:
     with pytest.raises(BadInput, match="use words from its headline"):
         parser.parse("https://www.quaystreet.example/celebrity/bakery")
+
+
+@pytest.mark.parametrize("query", ["bakery published:>2026-11-01", "bakery since last week"])
+def test_a_period_without_an_end_is_accepted(parser: WatchQueryParser, query: str) -> None:
+    assert parser.parse(query).node

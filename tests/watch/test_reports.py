@@ -9,7 +9,7 @@ import pytest
 from aggregator.errors import BadInput
 from aggregator.watch import Watch, WatchQueryParser
 from aggregator.watch.checks import preview, send_test
-from aggregator.watch.reports import check_weekly
+from aggregator.watch.reports import check_weekly, delivery_log
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.mail import Mailbox
 from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
@@ -102,3 +102,9 @@ def test_a_watch_added_on_monday_morning_waits_for_the_next_monday(subscriber: S
 def test_the_feed_of_a_weekly_watch_gets_no_report(subscriber: Subscriber) -> None:
     subscriber.watch(query=BOTH, pace="weekly", channels=("feed", f"file:{subscriber.folder}"))
     assert subscriber.check(MONDAY).delivered == 1
+
+
+def test_weekly_reports_and_digests_have_separate_delivery_logs(subscriber: Subscriber) -> None:
+    watch = subscriber.watch(pace="digest")
+    assert delivery_log(subscriber.index, watch, "feed").series == "harbour"
+    assert delivery_log(subscriber.index, replace(watch, pace="weekly"), "feed").series == "harbour:weekly"

@@ -2,6 +2,7 @@
 
 import pytest
 
+from aggregator.watch.bulletin import OutgoingBulletin
 from aggregator.watch.state import (
     CLAIM_TIMEOUT,
     MAX_CLAIM_AHEAD,
@@ -10,8 +11,11 @@ from aggregator.watch.state import (
     ClaimLost,
     WatchState,
     last_bulletin_times,
+    load_bulletins,
     load_state,
+    suspended_channels,
 )
+from tests.support.bulletins import BULLETIN
 from tests.support.durations import HOUR, MINUTE
 from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story
@@ -71,3 +75,20 @@ def test_only_watches_with_a_bulletin_have_a_last_bulletin_time(subscriber):
     subscriber.index.put([make_outlet_story("quay")])
     subscriber.check(NOON + HOUR)
     assert last_bulletin_times(subscriber.index) == {"harbour": NOON + HOUR}
+
+
+def test_suspended_channels_can_be_listed_for_named_watches(subscriber):
+    failure = ChannelFailure("mail:ada@example.org", 8, NOON, NOON, "timeout", parked=NOON)
+    for name in ("first", "second"):
+        subscriber.watch(name)
+        claimed = ClaimedWatch.claim(subscriber.index, name, NOON)
+        claimed.update_state(lambda state: state.with_failure(failure.channel, failure))
+    assert len(list(suspended_channels(subscriber.index))) == 2
+    assert list(suspended_channels(subscriber.index, ["second"])) == ["second mail:ada@example.org: timeout"]
+
+
+def test_no_bulletin_is_stored_for_a_watch_that_was_removed(index):
+    claimed = ClaimedWatch.claim(index, "harbour", NOON)
+    with pytest.raises(ClaimLost, match="was removed"):
+        claimed.add(OutgoingBulletin(BULLETIN, ()))
+    assert load_bulletins(index, "harbour") == []

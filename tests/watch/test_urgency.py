@@ -6,11 +6,13 @@ import pytest
 
 from aggregator.model import Evidence, EvidenceLabel
 from aggregator.query.nodes import Exact, Words
+from aggregator.watch.bulletin import AlertHistory
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.state import load_bulletins
-from aggregator.watch.urgency import SPIKE_INTERVAL, SPIKE_WINDOW, RatedStory, choose_urgent, is_spike
+from aggregator.watch.urgency import SPIKE_INTERVAL, SPIKE_WINDOW, RatedStory, choose_urgent, is_spike, select_urgent
+from tests.support.bulletins import ALERT, BULLETIN
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
@@ -256,3 +258,12 @@ def test_events_that_do_not_fit_into_the_morning_messages_follow_at_the_next_che
     subscriber.index.put([make_outlet_story(f"site{number}") for number in range(4)])
     assert subscriber.check(MORNING).told == 3
     assert subscriber.check(MORNING + HOUR).told == 1
+
+
+@pytest.mark.parametrize(("urgency", "spikes"), [("", 1), ("lawsuit", 0)])
+def test_only_an_urgent_alert_suppresses_the_next_spike(index, monkeypatch, urgency: str, spikes: int) -> None:
+    monkeypatch.setattr("aggregator.watch.urgency.is_spike", lambda *_: True)
+    index.put([LAWSUIT])
+    alert = replace(ALERT, story=LAWSUIT.id)
+    history = AlertHistory([replace(BULLETIN, alerts=(replace(alert, urgency=urgency),))])
+    assert len(select_urgent(index, WatchScope.from_query(Words("tells")), [alert], history, NOON)) == spikes

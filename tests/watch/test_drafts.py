@@ -1,0 +1,48 @@
+"""The draft of the next digest."""
+
+import pytest
+
+from aggregator.digest.edits import load_edits
+from aggregator.errors import BadInput
+from aggregator.watch.drafts import change_clips, open_days, send_draft, unused_clips
+from tests.support.durations import DAY
+from tests.support.newsroom import NOON
+from tests.support.watches import make_digest_service, make_outlet_story
+
+TODAY = NOON.date()
+QUAY, PORT = make_outlet_story("quay"), make_outlet_story("port")
+
+
+@pytest.fixture
+def service(subscriber):
+    subscriber.index.put([QUAY, PORT])
+    return make_digest_service(subscriber, NOON, digest_to=(f"file:{subscriber.folder}",))
+
+
+def test_yesterday_is_open_only_if_it_has_stories(service):
+    assert open_days(service) == [TODAY, TODAY + DAY]
+    service.index.put([make_outlet_story("pier", NOON - DAY)])
+    service.index.refresh()
+    assert open_days(service) == [TODAY - DAY, TODAY, TODAY + DAY]
+
+
+def test_a_day_that_was_sent_early_is_closed(service):
+    (outcome,) = send_draft(service, TODAY)
+    assert outcome.is_delivered
+    assert open_days(service) == [TODAY + DAY]
+
+
+def test_a_future_day_cannot_be_sent(service):
+    with pytest.raises(BadInput, match="has not begun"):
+        send_draft(service, TODAY + DAY)
+
+
+def test_only_known_events_are_clipped_and_only_up_to_the_limit(service, monkeypatch):
+    monkeypatch.setattr("aggregator.watch.drafts.MAX_KEPT_EVENTS", 1)
+    change_clips(service, ["unknown", QUAY.id, PORT.id])
+    assert list(load_edits(service.index, TODAY).added) == [QUAY.id]
+
+
+def test_a_clip_that_is_already_in_a_digest_is_not_offered_again(service):
+    change_clips(service, [QUAY.id])
+    assert unused_clips(service, [QUAY.id, PORT.id]) == [PORT.id]
