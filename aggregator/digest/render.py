@@ -8,13 +8,14 @@ from datetime import UTC, date, datetime, tzinfo
 from functools import cache
 from textwrap import fill
 from typing import Literal, get_args
-from urllib.parse import quote
 
-from jinja2 import ChoiceLoader, Environment, PackageLoader, StrictUndefined, select_autoescape
+from jinja2 import ChoiceLoader, Environment, PackageLoader, select_autoescape
 
 from aggregator.digest.edition import DigestEntry, Edition
 from aggregator.search.analytics.trending import MIN_SHOWN_STORIES
+from aggregator.text.counts import pluralize
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import format_date, make_environment
 
 Format = Literal["html", "markdown", "text", "json", "atom"]
 FORMATS: tuple[Format, ...] = get_args(Format)
@@ -71,15 +72,15 @@ def describe_people(edition: Edition) -> tuple[str, ...]:
     """One line each for the trends, the comebacks and the new names, if there are any."""
     groups = {
         "In the news more than usual": [
-            f"{trend.name} ({_pluralise(trend.stories, 'story', 'stories')})"
+            f"{trend.name} ({pluralize(trend.stories, 'story', 'stories')})"
             for trend in edition.trends
             if trend.stories >= MIN_SHOWN_STORIES
         ],
         "Back after a while": [
-            f"{person.name} (the last story was on {_format_date(person.last)})" for person in edition.returns
+            f"{person.name} (the last story was on {format_date(person.last)})" for person in edition.returns
         ],
         "New names": [
-            f"{person.name} ({_pluralise(len(person.outlets), 'outlet', 'outlets')})" for person in edition.newcomers
+            f"{person.name} ({pluralize(len(person.outlets), 'outlet', 'outlets')})" for person in edition.newcomers
         ],
     }
     return tuple(f"{heading}: {', '.join(people)}." for heading, people in groups.items() if people)
@@ -97,17 +98,12 @@ def file_name(edition: Edition, form: Format) -> str:
 @cache
 def templates(package: str) -> Environment:
     """The Jinja environment for a package's templates, which can include those of the digest."""
-    environment = Environment(
-        loader=ChoiceLoader([PackageLoader(name) for name in dict.fromkeys((package, "aggregator.digest"))]),
+    environment = make_environment(
+        ChoiceLoader([PackageLoader(name) for name in dict.fromkeys((package, "aggregator.digest"))]),
         autoescape=select_autoescape(enabled_extensions=("html.jinja", "atom.jinja")),
-        trim_blocks=True,
-        lstrip_blocks=True,
-        undefined=StrictUndefined,
     )
     environment.filters |= {
-        "visible": sanitize,
         "markdown": _escape_markdown,
-        "safe_url": safe_url,
         "sentence": as_sentence,
         "wrapped": _wrap,
         "headline": headline,
@@ -116,15 +112,11 @@ def templates(package: str) -> Environment:
         "text_direction": text_direction,
         "utc": _format_utc,
     }
-    environment.globals |= {"pluralise": _pluralise, "other_day": _other_day, "local_time": _format_local_time}
+    environment.globals |= {"other_day": _other_day, "local_time": _format_local_time}
+    # Names that templates written for an earlier release use
+    environment.filters["visible"] = sanitize
+    environment.globals["pluralise"] = pluralize
     return environment
-
-
-def safe_url(url: str) -> str:
-    """A link target with special characters percent-encoded. Anything but http and https becomes "#"."""
-    if not url.startswith(("https://", "http://")):
-        return "#"
-    return quote(url, safe="%/:?#[]@!$&'*+,;=~", errors="replace")
 
 
 def as_sentence(text: str) -> str:
@@ -134,7 +126,7 @@ def as_sentence(text: str) -> str:
 
 def format_day(day: date) -> str:
     """Such as "Friday, 20 November 2026"."""
-    return f"{day:%A}, {_format_date(day)}"
+    return f"{day:%A}, {format_date(day)}"
 
 
 def format_period(edition: Edition) -> str:
@@ -167,10 +159,6 @@ def _escape_markdown(text: str) -> str:
     return _MARKDOWN_SPECIAL.sub(escape, sanitize(text))
 
 
-def _format_date(day: date) -> str:
-    return f"{day.day} {day:%B %Y}"
-
-
 def _other_day(entry: DigestEntry, day: date) -> str:
     """The date of a story if it differs from that of the digest, otherwise empty."""
     if entry.published is None or entry.published.date() == day:
@@ -189,7 +177,3 @@ def _format_utc(timestamp: datetime) -> str:
 
 def _wrap(text: str) -> str:
     return fill(text, LINE_CHARS, break_long_words=False, break_on_hyphens=False)
-
-
-def _pluralise(count: int, singular: str, plural: str) -> str:
-    return f"{count:,} {singular if count == 1 else plural}"

@@ -7,10 +7,10 @@ from typing import Any, Final, Protocol, Self, overload
 
 from aggregator import model
 from aggregator.digest.excerpt import excerpt
-from aggregator.digest.render import safe_url
 from aggregator.errors import BadInput
 from aggregator.pipeline.exports import story_to_dict
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 
 DATE_COLUMNS: Final = ("published", "updated", "fetched", "removed", "first_seen", "last_seen")
 

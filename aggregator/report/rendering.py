@@ -4,14 +4,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
-from urllib.parse import quote, urlencode
+from urllib.parse import urlencode
 
-from jinja2 import Environment, PackageLoader, StrictUndefined, select_autoescape
+from jinja2 import Environment, PackageLoader, select_autoescape
 
 from aggregator.model import to_dict
 from aggregator.report.sections import CoverageReport
+from aggregator.text.counts import pluralize, sparkline
+from aggregator.text.templates import make_environment
 
-BLOCKS = "▁▂▃▄▅▆▇█"
 MAX_SPARKLINE_CHARS = 100
 
 
@@ -57,26 +58,14 @@ def _render(template: str, report: CoverageReport, web: str, name: str) -> str:
 
 @cache
 def _environment() -> Environment:
-    environment = Environment(
-        loader=PackageLoader("aggregator.report"),
+    environment = make_environment(
+        PackageLoader("aggregator.report"),
         autoescape=select_autoescape(["html.jinja"]),
-        trim_blocks=True,
-        lstrip_blocks=True,
         keep_trailing_newline=True,
-        undefined=StrictUndefined,
     )
     environment.filters |= {
         "day": lambda moment: f"{moment.day} {moment:%b %Y}",
-        "stories": lambda count: f"{count:,} {'story' if count == 1 else 'stories'}",
-        "segment": lambda text: quote(text, safe=""),
-        "sparkline": _sparkline,
+        "stories": lambda count: pluralize(count, "story", "stories"),
+        "sparkline": lambda counts: sparkline(counts) if len(counts) <= MAX_SPARKLINE_CHARS else "",
     }
     return environment
-
-
-def _sparkline(counts: list[int]) -> str:
-    """One character for each count. Empty if they would not fit on a line."""
-    if len(counts) > MAX_SPARKLINE_CHARS:
-        return ""
-    peak = max(counts)
-    return "".join(BLOCKS[(count * len(BLOCKS) - 1) // peak] if count else "·" for count in counts)

@@ -14,11 +14,11 @@ from fastapi import APIRouter, Query, Request, Response
 from feedgenerator import Atom1Feed, Enclosure, Rss201rev2Feed
 from feedgenerator.django.utils.feedgenerator import SyndicationFeed
 
-from aggregator.digest.render import safe_url
 from aggregator.model import EVIDENCE_HEADINGS
 from aggregator.query.nodes import Exact
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.web.api.responses import error_responses
 from aggregator.web.requests.dependencies import CurrentContext, Slug, ThreadId
 from aggregator.web.requests.forwarded import public_url

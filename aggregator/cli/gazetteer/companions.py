@@ -16,9 +16,9 @@ from aggregator.model import to_dict
 from aggregator.people.gazetteer.changes.operations import AddCompanions
 from aggregator.search.analytics.companions import Companion, CompanionReport, find_companions, frequent_companions
 from aggregator.text import jsonlines
+from aggregator.text.counts import sparkline
 from aggregator.text.days import Clock
 
-BARS = "▁▂▃▄▅▆▇█"
 MAX_LIMIT = 200
 
 
@@ -90,12 +90,6 @@ def _print_table(result: CompanionReport, names: PersonLookup, clock: Clock) -> 
             format_day(companion.first, clock),
             format_day(companion.last, clock),
             companion.trend,
-            _sparkline(companion.over),
+            sparkline(companion.over),
         )
     stdout_console().print(table)
-
-
-def _sparkline(counts: tuple[int, ...]) -> str:
-    """One bar per count, with a dot for zero."""
-    largest = max(counts, default=0)
-    return "".join(BARS[(count * len(BARS) - 1) // largest] if count else "·" for count in counts)

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import datetime
+from functools import partial
 
 from rich.console import Console
 from rich.padding import Padding
@@ -9,17 +10,13 @@ from rich.table import Table
 from rich.text import Text
 
 from aggregator.model import Evidence, Story
+from aggregator.text import counts
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 
 INDENT = 4
 
-
-def pluralize(count: int, singular: str, plural: str = "") -> str:
-    """A count with its noun, such as "1 story" or "2 stories". The default plural adds an s."""
-    if count == 1:
-        return f"1 {singular}"
-    return f"{count} {plural or singular + 's'}"
+pluralize = partial(counts.pluralize, separator="")  # scripts read these numbers
 
 
 def format_size(size_bytes: float) -> str:

@@ -2,22 +2,20 @@
 
 import re
 from collections.abc import Iterable, Sequence
-from datetime import date, datetime
+from datetime import datetime
 from functools import cache, partial
 from hashlib import blake2b
 from importlib.resources import files
-from urllib.parse import quote
 
-from jinja2 import Environment, PackageLoader, StrictUndefined
+from jinja2 import Environment, PackageLoader
 from markupsafe import Markup
 from starlette.responses import HTMLResponse
 
-from aggregator.digest.render import safe_url
 from aggregator.search.analytics.timeline import Period, is_worth_charting
 from aggregator.search.analytics.trending import MIN_SHOWN_STORIES
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
-from aggregator.text.printable import sanitize
+from aggregator.text.templates import make_environment
 from aggregator.web.html.times import format_day, format_exact, format_relative, zone_name
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.current_session import current_session
@@ -61,20 +59,13 @@ def render_page(template: str, context: AppContext, status: int = 200, **values:
 
 @cache
 def _environment() -> Environment:
-    environment = Environment(
-        loader=PackageLoader("aggregator.web"),
+    environment = make_environment(
+        PackageLoader("aggregator.web"),
         autoescape=True,
         auto_reload=False,  # or each request would check the files for changes
-        trim_blocks=True,
-        lstrip_blocks=True,
-        undefined=StrictUndefined,
     )
     environment.filters |= {
-        "printable": sanitize,
-        "safe_url": safe_url,
-        "segment": _path_segment,
         "local": _local_time,
-        "day": _format_date,
         "short_day": format_day,
         "ago": format_relative,
         "exact": format_exact,
@@ -84,7 +75,6 @@ def _environment() -> Environment:
     }
     environment.globals |= {
         "bar_heights": _bar_heights,
-        "pluralize": _pluralize,
         "is_worth_charting": is_worth_charting,
         "min_trending_stories": MIN_SHOWN_STORIES,
     }
@@ -106,20 +96,8 @@ def _listed_subjects(context: AppContext, people: Iterable[PersonTag]) -> list[P
     return [person for person in people if person.role == "about" and (not person.id or context.is_listed(person.id))]
 
 
-def _path_segment(text: str) -> str:
-    return quote(text, safe="")
-
-
 def _local_time(when: datetime, clock: Clock) -> datetime:
     return when.astimezone(clock.zone)
-
-
-def _format_date(day: date) -> str:
-    return f"{day.day} {day:%B %Y}"
-
-
-def _pluralize(number: int, singular: str, plural: str) -> str:
-    return f"{number:,} {singular if number == 1 else plural}"
 
 
 def _bar_heights(periods: Sequence[Period]) -> list[tuple[Period, int]]:

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from aggregator.digest.render import safe_url
 from aggregator.index import Search
 from aggregator.model import Person, Story
 from aggregator.query.nodes import Exact, any_of
@@ -12,6 +11,7 @@ from aggregator.ranking.summary import MIN_INFORMATIVE_CHARS, Summary, choose_su
 from aggregator.ranking.wording import stems
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary
 from aggregator.web.views.quotations import QuotedEvidence, latest_denials, quote_story
 from aggregator.web.views.schemas import HighlightedText, PersonTag, StorySummary

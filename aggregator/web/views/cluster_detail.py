@@ -8,13 +8,13 @@ from functools import partial
 
 from aggregator.clusters.citations import group_citations
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
-from aggregator.digest.render import safe_url
 from aggregator.index import Hit
 from aggregator.model import EVIDENCE_HEADINGS, ClaimStatus, Story
 from aggregator.ranking.summary import choose_summary
 from aggregator.service.context import AppContext
 from aggregator.text.languages import english_name
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.web.views.changes import TextChange, text_changes
 from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_stories, cluster_summary
 from aggregator.web.views.lookup import ResourceNotFound

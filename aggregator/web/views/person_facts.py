@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from itertools import islice
 
-from aggregator.digest.render import safe_url
 from aggregator.happenings.news import news_happenings
 from aggregator.index import Search
 from aggregator.model import Person, Story
@@ -16,6 +15,7 @@ from aggregator.query.parties import match_news
 from aggregator.ranking.describe import choose_headline
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 
 RELATIONSHIP_HAPPENINGS = ("split", "married")
 REPORT_AGE = timedelta(days=90)

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from aggregator.clusters.citations import cite, denial_of, latest_denial
-from aggregator.digest.render import safe_url
 from aggregator.index import Search
 from aggregator.model import EVIDENCE_HEADINGS, Citation, EvidenceLabel, Story
 from aggregator.query.nodes import Exact, all_of, any_of
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.web.requests.parameters import ClaimFilter
 from aggregator.web.views.schemas import StorySummary
 from aggregator.web.views.serializers import clean_sentence

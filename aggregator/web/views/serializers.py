@@ -7,7 +7,6 @@ from textwrap import shorten
 from types import MappingProxyType
 
 from aggregator.digest.excerpt import MAX_SHARE, excerpt, strip_dateline
-from aggregator.digest.render import safe_url
 from aggregator.index import Hit
 from aggregator.index.base import ClusterBucket
 from aggregator.index.highlight import END, START
@@ -16,6 +15,7 @@ from aggregator.revisions.marks import story_marks
 from aggregator.search import SearchResult
 from aggregator.search.searcher import Reasons
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.web.views.changes import text_changes
 from aggregator.web.views.schemas import (
     ClaimSummary,

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from aggregator.digest.render import safe_url
 from aggregator.index import Search
 from aggregator.model import Thread, ThreadEvent
 from aggregator.query.nodes import Between, Exact, Node, all_of
@@ -11,6 +10,7 @@ from aggregator.search.analytics.timeline import Period, count_over_time
 from aggregator.search.threads import find_threads, get_thread
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.text.templates import safe_url
 from aggregator.threads.records import current_thread_id
 from aggregator.web.requests.api_keys import ApiKey
 from aggregator.web.requests.dependencies import log_write
