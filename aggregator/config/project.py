@@ -37,10 +37,13 @@ For example, `aggregator crawl example` runs this spiders/example.py:
 """
 _README = """# A celebrity-news aggregator
 
-    aggregator sites add https://news.example/celebrity/   # writes spiders/NAME.py
-    aggregator crawl                                        # all sites; or: aggregator crawl NAME
-    aggregator search --celebrity "Kim Kardashian"
-    aggregator digest
+    aggregator doctor   # check the setup
+    aggregator crawl    # fetch the stories of all sites; or: aggregator crawl NAME
+    aggregator search   # list the newest stories; add a name or other words to narrow the list
+    aggregator digest   # write the daily digest
+    aggregator serve    # read the stories in a browser
+
+`aggregator sites list` shows the sites, and `aggregator sites add URL` adds another.
 
 - `settings/` contains the settings. CONTACT in `settings/crawl.py` is sent to the sites you crawl.
 - `settings/people.toml` adds your own people to the gazetteer.
@@ -48,7 +51,7 @@ _README = """# A celebrity-news aggregator
 - `pipelines/` contains the stages that each page goes through.
 - `var/` is created by the first crawl. It contains the index, the archive and the digests.
 
-Run `aggregator doctor` to check the setup.
+`aggregator --help` lists all commands.
 """
 
 

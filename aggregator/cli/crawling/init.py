@@ -58,8 +58,14 @@ def create_project(
     contact = contact.strip()
     user_agent(contact)  # rejects one that cannot be sent
     print_lines(map(str, project.write(folder, _spider_modules(sites or (), languages or ()), contact=contact)))
-    reminder = "" if contact else ", set CONTACT in settings/crawl.py"
-    print_message(f"next: cd {quote(str(folder))}{reminder}, then run `aggregator doctor`")
+    _print_next_steps(folder, contact)
+
+
+def _print_next_steps(folder: Path, contact: str) -> None:
+    print_message(f"created the project; next: cd {quote(str(folder))}")
+    if not contact:
+        print_message("set CONTACT in settings/crawl.py to your URL or mail address, so that sites can reach you")
+    print_message("check the setup with `aggregator doctor`, then fetch stories with `aggregator crawl`")
 
 
 def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple[str, ...]:

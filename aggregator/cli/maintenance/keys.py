@@ -38,7 +38,9 @@ def add_key(
     """
     with open_project_index(Config.load()) as index:
         print_lines([api_keys.add(index, name, permissions, datetime.now(UTC).date())])
-    print_message("store this key now, it is not shown again; send it as `Authorization: Bearer KEY`")
+    print_message(f"created key {name}; copy it now, because it is not shown again")
+    print_message('in a browser: run `aggregator serve`, and paste the key under "Sign in"')
+    print_message("in a program: send the header `Authorization: Bearer KEY`")
 
 
 @app.command("list")

@@ -53,7 +53,7 @@ def add_command(
 ) -> None:
     """Create a watch that sends alerts for new stories that match a query.
 
-    Prints the signing key for the first webhook. `watch keys` shows the keys for all webhooks.
+    Prints the secret key that signs the messages to the first webhook. `watch keys` shows the keys for all webhooks.
 
     Examples:
 
@@ -69,10 +69,20 @@ def add_command(
     with open_project_index(config) as index:
         _explain_query(watch, config, now, index)
         secret = store.add_watch(index, watch)
+    print_message(f"created watch {name}")
     if "feed" in watch.channels:
         print_message(f"its feed: {config.web_address.rstrip('/')}{feed_path(secret)}, served by `aggregator serve`")
-    print_message(f"created watch {name}; send a test message with `aggregator watch test {name}`")
+    print_message(_describe_secret(watch))
     print_lines([secret])
+    print_message(f"next: send a test message with `aggregator watch test {name}`")
+    print_message("alerts are sent while `aggregator run` is running, or each time you run `aggregator watch check`")
+
+
+def _describe_secret(watch: Watch) -> str:
+    webhook = next((channel for channel in watch.parsed_channels if channel.kind == "webhook"), None)
+    if webhook is None:
+        return "its secret key, which you can ignore because the watch has no webhook:"
+    return f"its secret key, with which {webhook.display_name} can verify that a message comes from you:"
 
 
 def build_watch(

@@ -1,11 +1,12 @@
 import json
 import os
 import pty
+import shlex
 import subprocess
 import sys
 from pathlib import Path
 
-from tests.support.cli import CliRunner, run_in_subprocess
+from tests.support.cli import CliRunner, parse_slugs, run_in_subprocess
 
 ROOT = Path(__file__).parents[3]
 SPIDER = '''"""Own desk."""
@@ -63,7 +64,20 @@ def test_a_file_is_rejected_as_the_project_folder(run: CliRunner, tmp_path: Path
 
 
 def test_the_suggested_command_quotes_the_folder_name(run: CliRunner, tmp_path: Path) -> None:
-    assert f"next: cd '{tmp_path / 'my gossip'}', set CONTACT" in run("init", str(tmp_path / "my gossip")).stderr
+    assert f"next: cd '{tmp_path / 'my gossip'}'\n" in run("init", str(tmp_path / "my gossip")).stderr
+
+
+def test_the_next_steps_mention_the_contact_only_if_it_is_missing(run: CliRunner, tmp_path: Path) -> None:
+    assert "set CONTACT" in run("init", str(tmp_path / "anonymous")).stderr
+    result = run("init", str(tmp_path / "known"), "--contact", "desk@news.example")
+    assert "CONTACT" not in result.stderr
+    assert "`aggregator crawl`" in result.stderr
+
+
+def test_the_search_in_the_readme_finds_stories(run: CliRunner, project: Path, populated_dir: Path) -> None:
+    lines = (project / "README.md").read_text(encoding="utf-8").splitlines()
+    (command,) = (line for line in lines if line.startswith("    aggregator search"))
+    assert parse_slugs(run(*shlex.split(command, comments=True)[1:]).stdout)
 
 
 def test_a_project_starts_with_the_sites_and_languages_that_were_chosen(run: CliRunner, tmp_path: Path) -> None:

@@ -8,6 +8,7 @@ def test_a_key_is_shown_once_and_then_only_its_name(run: CliRunner) -> None:
     assert result.returncode == 0
     assert re.fullmatch(r"agg_newsdesk_[0-9a-f]{64}\n", result.stdout)
     assert "not shown again" in result.stderr
+    assert '"Sign in"' in result.stderr
     secret = result.stdout.strip().rpartition("_")[2]
     listing = run("keys", "list")
     assert re.fullmatch(r"newsdesk  review, watch  created \d{4}-\d\d-\d\d  never used\n", listing.stdout)

@@ -45,6 +45,25 @@ def test_a_watch_is_added_checked_shown_and_removed(run: CliRunner, data_dir: Pa
     assert "there are no watches" in run("watch", "list").stderr
 
 
+def test_add_prints_only_the_secret_to_stdout_and_the_next_steps_to_stderr(run: CliRunner) -> None:
+    result = run(*ADD_WATCH, "feed")
+    (secret,) = result.stdout.splitlines()
+    assert secret.startswith("whsec_")
+    assert secret not in result.stderr
+    assert "you can ignore because the watch has no webhook" in result.stderr
+    assert "`aggregator watch test harbour`" in result.stderr
+    assert "`aggregator run`" in result.stderr
+
+
+def test_add_names_the_webhook_that_the_secret_is_for(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
+    with run_webhook_server() as hook:
+        monkeypatch.setenv("AGGREGATOR_WEBHOOK_PRIVATE_HOSTS", hook.host)
+        result = run(*ADD_WATCH, "feed", "--to", hook.url)
+    secret, receiver = run("watch", "keys", "harbour").stdout.split()
+    assert result.stdout == f"{secret}\n"
+    assert f"with which {receiver} can verify" in result.stderr
+
+
 @pytest.mark.parametrize("folder", ["alerts", "~/alerts"])
 def test_a_file_channel_is_stored_as_an_absolute_path(
     run: CliRunner, data_dir: Path, monkeypatch: pytest.MonkeyPatch, folder: str
