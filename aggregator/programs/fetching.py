@@ -6,7 +6,7 @@ import sys
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.model import Page
-from aggregator.spiders import visit
+from aggregator.spiders.support import visit
 
 
 def fetch_page(url: str) -> Page | str:

@@ -24,7 +24,7 @@ from aggregator.spiders.discovery.feeds import new_feed_url
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.scope import section_of
 from aggregator.spiders.discovery.sitemaps import reading_order
-from aggregator.spiders.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
+from aggregator.spiders.support.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
 from aggregator.text.urls import canonical, strip_trackers
 
 MAX_TRIES = 3  # links to try until one yields a story

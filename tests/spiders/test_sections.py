@@ -7,7 +7,7 @@ import pytest
 
 from aggregator.config import Config
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.outlets import OtherOutlets
+from aggregator.spiders.support.outlets import OtherOutlets
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_blog import Post, declare_feed, publish
 from tests.support.mock_site import MockResponse, MockSite

@@ -13,7 +13,7 @@ from aggregator.index import open_index
 from aggregator.operations.health.stale import check_stale_sources
 from aggregator.query.nodes import Everything
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.outlets import OtherOutlets
+from aggregator.spiders.support.outlets import OtherOutlets
 from tests.support.crawl_runner import CrawlRunner
 from tests.support.mock_blog import FULL_PIPELINE, Post, add_rss_feed, declare_feed, publish
 from tests.support.mock_site import MockResponse, MockSite

@@ -135,7 +135,7 @@ def _read_bytes(source: str, max_bytes: int) -> bytes:
 
 def _fetch_pages(config: Config, urls: Sequence[str]) -> dict[str, PageInput]:
     """Fetch the URLs as a crawl does. A page that cannot be fetched has an error instead."""
-    from aggregator.spiders import visit  # imports Scrapy
+    from aggregator.spiders.support import visit  # imports Scrapy
 
     pages = {url: PageInput(url, url, None, "not fetched: interrupted") for url in urls}
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.pipeline.exports import READ_FIELDS
-from aggregator.spiders import visit
+from aggregator.spiders.support import visit
 from tests.support.cli import CliRunner
 
 URL = "https://www.quaystreet.example/celebrity/odalys-merrowick-opens-a-bakery"
