@@ -13,12 +13,12 @@ from typing import Any
 import typer.main
 
 from aggregator.cli import app
+from aggregator.cli.commands import COMMANDS_BY_TASK
 from docs.python_reference import generate_reference
 
 DOCS = Path(__file__).parent
 SETTINGS = DOCS.parent / "settings"
 BEGIN, END = "<!-- `make docs` writes what follows -->", "<!-- end -->"
-_METAVARS = {" <int range>": " N", " <str>": " TEXT", " <list[str]>": " TEXT", " <path>": " PATH"}
 _CODE_OR_MARKUP = re.compile(r"(`[^`]*`)|([*|]|<(?=[a-zA-Z/]))")
 
 
@@ -65,18 +65,25 @@ def _walk_commands(group: Any, path: str) -> Iterator[tuple[str, Any]]:
 
 
 def _command_reference() -> Iterator[str]:
-    for path, command in commands().items():
-        description = (command.help or "").partition("Examples:")[0].strip().replace("\n\n", "\n")
-        heading_marks = "#" * len(path.split())
-        yield f"{heading_marks} {path}\n{_escape_markdown(description)}"
-        context = typer.Context(command)
-        for parameter in command.params:
-            name, help_text = parameter.get_help_record(context)
-            if parameter.param_type_name == "argument":
-                name = name.partition(" <")[0]
-            for type_name, metavar in _METAVARS.items():
-                name = name.replace(type_name, metavar)
-            yield f"- `{name}`: {_escape_markdown(help_text)}"
+    all_commands = commands()
+    for task, names in COMMANDS_BY_TASK.items():
+        yield f"## {task}\n"
+        for path, command in all_commands.items():
+            if path.split()[1] in names:
+                yield from _command_section(path, command)
+
+
+def _command_section(path: str, command: Any) -> Iterator[str]:
+    heading_marks = "#" * (len(path.split()) + 1)
+    description = (command.help or "").partition("Examples:")[0].strip()
+    yield f"{heading_marks} {path}\n\n{_escape_markdown(description)}\n"
+    context = typer.Context(command)
+    for parameter in command.params:
+        name, help_text = parameter.get_help_record(context)
+        if parameter.param_type_name == "argument":
+            name = name.partition(" <")[0]
+        yield f"- `{name}`: {_escape_markdown(help_text)}"
+    if command.params:
         yield ""
 
 

@@ -4,7 +4,7 @@ from typing import Annotated
 
 import typer
 
-from aggregator.cli.commands import MARKUP, LazyGroup, normalize_token
+from aggregator.cli.commands import HELP_OPTIONS, MARKUP, LazyGroup, normalize_token
 from aggregator.version import __version__
 
 app = typer.Typer(
@@ -13,7 +13,7 @@ app = typer.Typer(
     no_args_is_help=True,
     pretty_exceptions_enable=False,
     rich_markup_mode=MARKUP,
-    context_settings={"help_option_names": ["-h", "--help"], "token_normalize_func": normalize_token},
+    context_settings={"help_option_names": HELP_OPTIONS, "token_normalize_func": normalize_token},
 )
 
 
@@ -30,6 +30,9 @@ def program(
     ] = False,
 ) -> None:
     """Crawl celebrity news sites, search the stories by celebrity, and build a daily digest.
+
+    Start with "aggregator demo", which needs no network. Then create your own project with "aggregator init DIR". Add
+    --help to any command to see its options and examples.
 
     Settings come from the nearest directory, at or above the current one, that contains scrapy.cfg, settings/ and
     pipelines/. Outside a project, the defaults apply. The environment variable AGGREGATOR_NAME overrides setting NAME.
