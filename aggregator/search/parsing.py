@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from aggregator.index import Index, Search
 from aggregator.people.english import FUNCTION_WORDS
 from aggregator.query.analysis import split_words, stems
-from aggregator.query.fields import FIELDS, Lookup
+from aggregator.query.fields import FIELD_ALIASES, FIELDS, FIELDS_AND_ALIASES, TEXT_FIELDS, Lookup
 from aggregator.query.nodes import (
     And,
     Constant,
@@ -38,7 +38,9 @@ _EITHER = re.compile(r"\beither (?=.+ or )", re.IGNORECASE)
 _ALTERNATIVE_SEPARATOR = re.compile(r",? or |, (?=.* or )")
 _TAB_TITLE_SUFFIX = re.compile(r"\s[|–—·-]\s[^|–—·]+$")  # what the title of a browser's tab has after the headline
 _GROUPING = re.compile(r"[\"“”„«»():]|\b(?:AND|OR|NOT)\b")
-_PHRASE = re.compile(r"\"([^\"]+)\"")
+_TEXT_FIELD_NAMES = {name for name in FIELDS_AND_ALIASES if FIELD_ALIASES.get(name, name) in TEXT_FIELDS}
+_FIELD_VALUE = re.compile(r'(?:\b(\w+):[<>=]*)?("[^"]*"|(?<=:)[(\[{][^()\[\]{}]*[)\]}])')  # phrase, group or range
+_PHRASE = re.compile(r'"([^"]+)"')
 _FIELD = re.compile(rf"\b(?:{'|'.join(FIELDS)}):\S", re.IGNORECASE)
 _BY = re.compile(r"^by ", re.IGNORECASE)
 _NOT = re.compile(r"(?<=\w) not (?=\w)")
@@ -94,11 +96,18 @@ def _follow_merged_threads(node: Node, index: Index) -> Node:
 
 def _note_stop_words(text: str) -> Iterator[str]:
     """A note on each quoted phrase in which all words but one are stop words."""
-    for phrase in _PHRASE.findall(text.translate(QUOTES)):
+    for phrase in _find_text_phrases(text):
         stemmed = stems(phrase)
         if len(split_words(phrase)) > 1 and len(stemmed) == 1:
             word = phrase[stemmed[0].start : stemmed[0].end]
             yield f"Searched only for {word!r}. The other words of {phrase!r} are too common."
+
+
+def _find_text_phrases(text: str) -> Iterator[str]:
+    """The quoted phrases of a query, without the values of filters such as published:"this month"."""
+    for field, value in _FIELD_VALUE.findall(text.translate(QUOTES)):
+        if not field or field.lower() in _TEXT_FIELD_NAMES:
+            yield from _PHRASE.findall(value)
 
 
 def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], ParsedQuery]) -> ParsedQuery:

@@ -167,6 +167,29 @@ def test_a_phrase_with_only_one_searchable_word_gets_a_note(find: Find) -> None:
     assert find('"new film"').notes == ()
 
 
+@pytest.mark.parametrize(
+    "query", ['title:"a film"', 'Headline:("a film" OR ferry)', '("a film")', 'published:"this month" "a film"']
+)
+def test_a_phrase_in_a_text_field_or_a_group_gets_the_note_on_common_words(find: Find, query: str) -> None:
+    notes = [note for note in find(query).notes if note.startswith("Searched only")]
+    assert notes == ["Searched only for 'film'. The other words of 'a film' are too common."]
+
+
+@pytest.mark.parametrize(
+    "query",
+    [
+        'film -kind:gallery published:"this month"',
+        'film published:>="this month"',
+        'film published:["last month" TO "this month"]',
+        'film since:"this month"',
+        'film Outlet:"The Quay"',
+        'film cites:("The Sun" OR "The Mirror")',
+    ],
+)
+def test_the_value_of_a_filter_gets_no_note_on_common_words(find: Find, query: str) -> None:
+    assert [note for note in find(query).notes if note.startswith("Searched only")] == []
+
+
 @pytest.mark.parametrize("url", ["quay.example", "https://www.quay.example/", "www.quay.example"])
 def test_the_url_of_a_home_page_finds_the_stories_of_its_outlet(tmp_path: Path, url: str) -> None:
     with closing(open_index(f"embedded:{tmp_path}")) as index:
