@@ -21,6 +21,7 @@ from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Story, to_dict
 from aggregator.query.nodes import Exact
+from aggregator.ranking.describe import choose_headline
 from aggregator.search.sites import add_publishers, load_site_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -87,9 +88,9 @@ def _to_json(coverage: Coverage, stories: Sequence[Story]) -> dict[str, Any]:
 def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) -> None:
     console = stdout_console()
     entries = {entry.story: entry for entry in coverage.timeline}
-    lead_story = coverage.origin.story or coverage.origin.earliest or coverage.timeline[0].story
-    console.print(Text(sanitize(entries[lead_story].title), "bold"))
-    if marks := entries[lead_story].marks:
+    lead = choose_headline(stories)
+    console.print(Text(sanitize(lead.title), "bold"))
+    if marks := entries[lead.id].marks:
         console.print(Text(f"marked as: {', '.join(marks)}"))
     if coverage.origin_note:
         console.print(Text(sanitize(coverage.origin_note)))
@@ -120,7 +121,8 @@ def _timeline_cells(entry: TimelineEntry, clock: Clock) -> tuple[str, ...]:
         published = format_time(entry.dated, clock)
     is_explained_above = entry.role in ("broke", "undecided")
     reason = "" if is_explained_above else entry.reason
-    return published, format_time(entry.seen, clock), entry.name, entry.role, reason, "; ".join(entry.news)
+    outlet = f"{entry.name} ({', '.join(entry.marks)})" if entry.marks else entry.name
+    return published, format_time(entry.seen, clock), outlet, entry.role, reason, "; ".join(entry.news)
 
 
 def _format_citations(stories: Sequence[Story], outlets: dict[str, str], clock: Clock) -> Iterator[str]:

@@ -1,15 +1,19 @@
 from collections.abc import Iterator, Sequence
-from contextlib import nullcontext
+from contextlib import closing, nullcontext
 from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
 from aggregator.attribution import Attributor, load
 from aggregator.cli.events import show
+from aggregator.index import open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Exact
 from tests.support.cli import CliRunner
 from tests.support.coverage import make_story_at_url
+from tests.support.watches import NOON, make_outlet_story, store_as_event
 
 ORIGINAL_BODY = (
     "Odalys Merrowick rowed across the lake of Ober in a tin boat. Nobody on the shore believed it at first."
@@ -36,7 +40,7 @@ class FakeIndex:
 
 
 @pytest.fixture
-def stories(monkeypatch: pytest.MonkeyPatch) -> Sequence[Story]:
+def stories(monkeypatch: pytest.MonkeyPatch) -> list[Story]:
     """Two stories in one cluster, and a third without a cluster."""
     attributor = Attributor(load())
     first = make_story_at_url(
@@ -52,8 +56,9 @@ def stories(monkeypatch: pytest.MonkeyPatch) -> Sequence[Story]:
     )
     clustered = [replace(story, cluster=first.id) for story in (first, second)]
     unclustered = make_story_at_url("https://a.example/", "Alone", ORIGINAL_BODY)
-    monkeypatch.setattr(show, "open_project_index", lambda _: nullcontext(FakeIndex([*clustered, unclustered])))
-    return [*clustered, unclustered]
+    stories = [*clustered, unclustered]
+    monkeypatch.setattr(show, "open_project_index", lambda _: nullcontext(FakeIndex(stories)))
+    return stories
 
 
 def test_a_cluster_is_shown_as_a_timeline_with_roles_and_reasons(run: CliRunner, stories: Sequence[Story]) -> None:
@@ -68,6 +73,29 @@ def test_a_cluster_is_shown_as_a_timeline_with_roles_and_reasons(run: CliRunner,
     assert "broke" in first_row
     assert "repeats" in second_row
     assert second_row.rstrip().endswith("credits People and adds little  credits People")
+
+
+def test_a_cluster_has_the_same_headline_as_in_the_list(run: CliRunner, data_dir: Path) -> None:
+    titles = ("You won't believe this", "Odalys Merrowick rows across lake", "Odalys Merrowick crosses lake in a boat")
+    stories = [
+        make_outlet_story(f"site{number}", NOON + timedelta(minutes=number), title=title)
+        for number, title in enumerate(titles)
+    ]
+    with closing(open_index(f"embedded:{data_dir / 'index'}")) as index:
+        store_as_event(index, *stories)
+        index.refresh()
+    (event,) = run("clusters", "list", "--format", "jsonl").records
+    assert event["headline"] in titles[1:]
+    assert run("clusters", "show", event["id"]).stdout.splitlines()[0] == event["headline"]
+
+
+def test_a_removed_story_is_marked_in_the_timeline_and_does_not_give_the_headline(
+    run: CliRunner, stories: list[Story]
+) -> None:
+    stories[0] = replace(stories[0], removed=stories[0].fetched)
+    output = run("clusters", "show", stories[0].id).stdout
+    assert stories[0].title not in output
+    assert "People (removed)" in output
 
 
 def test_a_cluster_is_found_by_the_id_of_any_of_its_stories(run: CliRunner, stories: Sequence[Story]) -> None:
