@@ -1,7 +1,6 @@
 """`aggregator forget`."""
 
 import getpass
-from dataclasses import asdict
 from datetime import UTC, datetime
 from typing import Annotated
 
@@ -11,7 +10,7 @@ from rich.console import Console
 from aggregator.cli.arguments.options import Yes
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.formatting import format_day, format_time
+from aggregator.cli.terminal.formatting import format_day, format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message, spinner
 from aggregator.config import Config
 from aggregator.errors import BadInput
@@ -71,14 +70,17 @@ def forget_stories(
 
 def _apply_takedown(config: Config, index: Index, takedown: Takedown, dry_run: bool) -> None:
     with spinner("scanning the archive") as progress:
-        counts = asdict(take_down(config, index, takedown, dry_run=dry_run, progress=progress))
-    duplicates = counts.pop("copies")
-    summary = ", ".join(f"{count} {kind}" for kind, count in counts.items())
-    print_message(f"would delete: {summary}" if dry_run else f"deleted: {summary}")
-    if not any(counts.values()):
+        result = take_down(config, index, takedown, dry_run=dry_run, progress=progress)
+    counts = {"note": result.notes, "page": result.pages, "digest": result.digests, "alert": result.alerts}
+    parts = [pluralize(result.stories, "story", "stories"), *(pluralize(count, noun) for noun, count in counts.items())]
+    action = "would delete" if dry_run else "deleted"
+    print_message(f"{action}: {', '.join(parts)}")
+    if not result.stories and not any(counts.values()):
         print_message(f"nothing is stored for {takedown.what}; use `aggregator search WORDS` to find a story's URL")
-    if duplicates:
-        print_message(f"{duplicates} duplicates at other URLs remain; forget each by its own URL")
+    if result.copies == 1:
+        print_message("1 duplicate at another URL remains; forget it by its own URL")
+    elif result.copies:
+        print_message(f"{result.copies} duplicates at other URLs remain; forget each by its own URL")
 
 
 def _undo_takedown(index: Index, takedown: Takedown) -> None:

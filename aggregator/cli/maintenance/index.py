@@ -7,7 +7,7 @@ import typer
 
 from aggregator.cli import exit_status
 from aggregator.cli.arguments.project_index import open_project_index
-from aggregator.cli.terminal.formatting import format_size
+from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_lines, print_message, spinner
 from aggregator.config import Config
 from aggregator.index import maintenance
@@ -72,11 +72,11 @@ def add(
     with open_project_index(config) as index, spinner("importing") as progress:
         for step in import_stories(index, config, files, site):
             total += step.stories
-            progress(f"{total:,} stories added")
+            progress(f"{pluralize(total, 'story', 'stories', separator=',')} added")
             has_errors |= bool(step.error)
             if message := step.error or step.note:
                 print_message(message)
-    print_lines([f"{total} stories added"])
+    print_lines([f"{pluralize(total, 'story', 'stories')} added"])
     if has_errors:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
 
@@ -109,7 +109,7 @@ def rebuild() -> None:
     """
     with spinner("rebuilding") as progress:
         count = maintenance.embedded_maintenance(Config.load()).rebuild_fulltext(progress)
-    print_lines([f"rebuilt the full-text index with {count} stories"])
+    print_lines([f"rebuilt the full-text index with {pluralize(count, 'story', 'stories')}"])
 
 
 @app.command()

@@ -8,7 +8,7 @@ from rich.console import Console
 
 from aggregator.cli.arguments.project_index import open_project_index
 from aggregator.cli.terminal import log
-from aggregator.cli.terminal.formatting import format_size
+from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_message
 from aggregator.config import Config
 from aggregator.operations.retention import apply_retention
@@ -35,6 +35,6 @@ def delete_expired(
     with open_project_index(config) as index:
         expired = apply_retention(index, config, datetime.now(UTC), dry_run=dry_run)
     action = "would delete" if dry_run else "deleted"
-    print_message(
-        f"{action}: {expired.runs} archive runs ({format_size(expired.size_bytes)}), {expired.stories} stories"
-    )
+    runs = pluralize(expired.runs, "archive run")
+    stories = pluralize(expired.stories, "story", "stories")
+    print_message(f"{action}: {runs} ({format_size(expired.size_bytes)}), {stories}")

@@ -17,8 +17,8 @@ def test_a_story_is_deleted_by_a_variant_of_its_url(run: CliRunner, populated_di
     result = run("forget", URL, "--reason", "asked\x1b[31m to", "--yes")
     assert result.returncode == 0
     assert result.stdout == ""
-    assert "deleted: 1 stories, 0 notes, 0 pages, 0 digests, 0 alerts\n" in result.stderr
-    assert "1 duplicates at other URLs remain" in result.stderr
+    assert "deleted: 1 story, 0 notes, 0 pages, 0 digests, 0 alerts\n" in result.stderr
+    assert "1 duplicate at another URL remains" in result.stderr
     assert list_stored_slugs(run) == {"copy", "divorce", "undated", "hostile"}
     (line,) = run("forget", "--list").stdout.splitlines()
     assert "quaystreet.example/celebrity/bakery  asked to" in line
@@ -35,7 +35,7 @@ def test_all_stories_of_a_site_without_a_spider_are_deleted(run: CliRunner, popu
 
 
 def test_a_dry_run_changes_nothing_and_needs_no_confirmation(run: CliRunner, populated_dir: Path) -> None:
-    assert "would delete: 1 stories" in run("forget", URL, "--dry-run").stderr
+    assert "would delete: 1 story" in run("forget", URL, "--dry-run").stderr
     assert "bakery" in list_stored_slugs(run)
     assert run("forget", "--list").stdout == ""
 
@@ -59,7 +59,7 @@ def test_a_written_digest_is_redacted(run: CliRunner, populated_dir: Path) -> No
     before = (populated_dir / "digests" / "digest-2026-11-20.html").read_text()
     assert "opens a bakery" in before
     result = run("forget", URL, "--yes")
-    assert "1 digests" in result.stderr
+    assert "1 digest," in result.stderr
     after = (populated_dir / "digests" / "digest-2026-11-20.html").read_text()
     assert "removed on request" in after
     assert "quaystreet.example/celebrity/bakery" not in after

@@ -32,7 +32,7 @@ def test_records_with_other_field_names_are_imported(run: CliRunner, data_dir: P
     (data_dir / "others.jsonl").write_text(f"{FOREIGN_RECORD}\n\n{{}}\nnonsense\n", encoding="utf-8")
     result = run("index", "add", str(data_dir / "others.jsonl"), "--site", "quay")
     assert result.returncode == 3
-    assert result.stdout == "1 stories added\n"
+    assert result.stdout == "1 story added\n"
     assert "record 3: it has no url" in result.stderr
     assert "record 4: line 4 is not JSON" in result.stderr
     (record,) = run("export").records
@@ -46,7 +46,7 @@ def test_records_with_other_field_names_are_imported(run: CliRunner, data_dir: P
 def test_a_utf16_csv_with_semicolons_is_read(run: CliRunner, data_dir: Path) -> None:
     table = "Title;URL;Text\r\nCafé Été opens;https://quay.example/cafe;A quiet place.\r\n"
     (data_dir / "table.csv").write_bytes(table.encode("utf-16"))
-    assert run("index", "add", str(data_dir / "table.csv")).stdout == "1 stories added\n"
+    assert run("index", "add", str(data_dir / "table.csv")).stdout == "1 story added\n"
     assert run("export").records[0]["title"] == "Café Été opens"
 
 
@@ -82,7 +82,7 @@ def test_stories_are_imported_from_a_nested_api_response(run: CliRunner, data_di
         "content": "<p>The lamp is <b>lit</b>.</p><p>It is new.</p>",
     }
     (data_dir / "answer.json").write_text(json.dumps({"status": "ok", "articles": [article]}, indent=2))
-    assert run("index", "add", str(data_dir / "answer.json")).stdout == "1 stories added\n"
+    assert run("index", "add", str(data_dir / "answer.json")).stdout == "1 story added\n"
     (record,) = run("export").records
     assert record["title"] == "The quay & the lamp"
     assert record["authors"] == ["Ada Marsh"]

@@ -22,7 +22,7 @@ def test_a_dry_run_reports_what_would_be_deleted(
     monkeypatch.setenv("AGGREGATOR_INDEX_MONTHS", "1")
     old = NOON - timedelta(days=1000)
     fill_index(data_dir / "index", [make_full_story(published=old, fetched=old)])
-    assert run("retain", "--dry-run").stderr == "would delete: 0 archive runs (0 bytes), 1 stories\n"
+    assert run("retain", "--dry-run").stderr == "would delete: 0 archive runs (0 bytes), 1 story\n"
     assert len(run("export").records) == 1
     assert run("retain").stderr.startswith("deleted: ")
     assert run("export").records == []
