@@ -13,7 +13,8 @@ from aggregator.model import Story
 from aggregator.query.nodes import Exact
 from tests.support.cli import CliRunner
 from tests.support.coverage import make_story_at_url
-from tests.support.watches import NOON, make_outlet_story, store_as_event
+from tests.support.newsroom import NOON
+from tests.support.watches import make_outlet_story, store_as_event
 
 ORIGINAL_BODY = (
     "Odalys Merrowick rowed across the lake of Ober in a tin boat. Nobody on the shore believed it at first."
