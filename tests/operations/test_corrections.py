@@ -105,7 +105,19 @@ def test_a_message_without_any_alert_left_is_not_sent(corrector: Corrector, subs
     assert subscriber.check().failed == 1
     corrector.correct("hide", LAWSUIT.id)
     subscriber.folder.unlink()
-    assert subscriber.check(NOON + 2 * HOUR).delivered == 0
+    result = subscriber.check(NOON + 2 * HOUR)
+    assert result.delivered == 0
+    assert result.faults == ()
+
+
+def test_the_stored_digest_of_a_watch_loses_a_story_that_no_longer_matches(
+    corrector: Corrector, digests: DigestService, subscriber: Subscriber
+) -> None:
+    watch = subscriber.watch(query=f"about:{ODALYS.id}", pace="digest")
+    assert LAWSUIT.title in render(digests.get_digest(NOON.date(), watch).edition, "text")
+    corrector.correct("remove-person", LAWSUIT.id, ODALYS.id)
+    corrector.index.refresh()
+    assert LAWSUIT.title not in render(digests.get_digest(NOON.date(), watch).edition, "text")
 
 
 def test_the_feed_of_a_watch_loses_a_story_that_no_longer_matches(corrector: Corrector, subscriber: Subscriber) -> None:

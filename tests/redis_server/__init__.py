@@ -11,7 +11,7 @@ from threading import Event
 from types import TracebackType
 from typing import Self
 
-from tests.ports import free_ports
+from tests.support.ports import find_free_ports
 
 START_LIMIT_S = 30.0
 
@@ -29,7 +29,7 @@ class RedisServer:
     def __init__(self, folder: Path, *, persistent: bool = True) -> None:
         self.folder = folder
         self.password = secrets.token_hex(8)
-        self.port = free_ports(1)
+        self.port = find_free_ports(1)
         self._persistent = persistent
         self._process: subprocess.Popen[bytes] | None = None
 

@@ -59,7 +59,7 @@ def test_an_empty_index_produces_no_warnings(index: Index) -> None:
 @pytest.mark.parametrize(
     "query",
     [
-        "bakery of",
+        "bakery their",
         "Odalys Merrowick Tavian Brightwater",
         "Odalys Merrowick, bakery",
         "Odalys Merrowick, OR Tavian Brightwater",
