@@ -1,9 +1,9 @@
-"""The cost of a day of crawling: `python -m benchmarks.day [--crawls N] [--pages N] [--no-peers]`.
+"""The cost of a day of crawling: `python -m benchmarks.day [--crawls N] [--pages N] [--cron] [--no-peers]`.
 
 Ten outlets on loopback publish real pages over 20 crawls. Each page is rechecked in the four crawls after its first,
 with other advertisements and teasers. One page in 20 is edited, one in 40 gets a correction notice, and one in 40 is
-removed. The minimal spider requests the same pages, and extracts all of them. Exits with status 1 if a
-result misses its floor.
+removed. The minimal spider requests the same pages, and extracts all of them. Exits with status 1 if a result
+misses its floor.
 """
 
 import argparse
@@ -20,8 +20,12 @@ from itertools import islice
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
+import psutil
+
+from aggregator.config import Config
 from aggregator.index import Index, open_index
 from aggregator.model import Story
+from aggregator.schedule.forking import ForkServer
 from aggregator.text.urls import canonical
 from benchmarks import labelled
 from benchmarks.crawl_setup import ROOT, SETS
@@ -31,6 +35,7 @@ from benchmarks.results import Results
 
 SITES = 10
 RECHECKS = 4
+CRAWL_LIMIT_S = 600
 CHANGES = ("edit", "notice", "edit", "removal")  # in turn
 PAGES_PER_CHANGE = 10
 PHRASE = re.compile(r"(?<= )(?:[a-z]+ ){4}")
@@ -86,32 +91,47 @@ class Day:
         if story and _apply_change(page, story, change):
             self._changes[url] = change
 
-    def crawl(self) -> float:
-        """The CPU seconds of `aggregator crawl`."""
-        environment = {
+    def environment(self) -> dict[str, str]:
+        """The settings of the crawls."""
+        return {
             "PYTHONPATH": f"{self._folder}{os.pathsep}{ROOT}",
             "AGGREGATOR_SPIDER_MODULES": "day_sites",
             "AGGREGATOR_ALLOWED_PRIVATE_HOSTS": ",".join(outlet.address for outlet in self._outlets),
+            "AGGREGATOR_CONTACT": "https://benchmark.example/",
             "AGGREGATOR_DOWNLOAD_DELAY": "0",
             "AGGREGATOR_AUTOTHROTTLE_ENABLED": "false",
             "AGGREGATOR_INDEX": self._index_url,
             "AGGREGATOR_ARCHIVE_DIR": str(self._folder / "archive"),
         }
-        return self._measure(["aggregator", "crawl"], environment)
+
+    def crawl_forked(self, server: ForkServer) -> float:
+        """Crawl as the scheduler does. Returns the CPU seconds of the crawl, of the server and of its start."""
+        before_s = _descendants_cpu_s()
+        with tempfile.TemporaryFile() as output:
+            status = server.start(["crawl", "--format", "json"], output).wait(CRAWL_LIMIT_S)
+        self._check_crawl("aggregator", status, output="")
+        return _descendants_cpu_s() - before_s
+
+    def crawl(self) -> float:
+        """Crawl as cron does, with a new interpreter. Returns the CPU seconds."""
+        return self._measure(["aggregator", "crawl"])
 
     def crawl_with_minimal_spider(self) -> float:
         """The CPU seconds of the minimal spider."""
         feeds = [outlet.url(DUE_FEED) for outlet in self._outlets]
-        return self._measure(["benchmarks.peers.baseline", str(self._folder / "baseline.jsonl"), *feeds], {})
+        return self._measure(["benchmarks.peers.baseline", str(self._folder / "baseline.jsonl"), *feeds])
 
-    def _measure(self, arguments: Sequence[str], environment: dict[str, str]) -> float:
+    def _measure(self, arguments: Sequence[str]) -> float:
+        cost = measure_command([sys.executable, "-m", *arguments], cwd=ROOT)
+        self._check_crawl(arguments[0], cost.status, cost.output)
+        return cost.cpu_s
+
+    def _check_crawl(self, program: str, status: int, output: str) -> None:
+        missing = sum(max(len(outlet.due) - outlet.requests, 0) for outlet in self._outlets)
+        if status or missing:
+            sys.exit(f"{program}: exit status {status}, {missing} pages not requested\n{output[-3000:]}")
         for outlet in self._outlets:
             outlet.requests = 0
-        cost = measure_command([sys.executable, "-m", *arguments], environment, ROOT)
-        missing = sum(max(len(outlet.due) - outlet.requests, 0) for outlet in self._outlets)
-        if cost.status or missing:
-            sys.exit(f"{arguments[0]}: exit status {cost.status}, {missing} pages not requested\n{cost.output[-3000:]}")
-        return cost.cpu_s
 
     def check_changes(self, results: Results) -> None:
         """Compare the changes that the index shows with those that were made."""
@@ -124,6 +144,12 @@ class Day:
         results.record(f"{len(found)} stories; changes: {counts}")
         results.record(f"missed changes: {len(missed)} {' '.join(missed)}", missed_changes=len(missed))
         results.record(f"false changes: {len(false)} {' '.join(false)}", false_changes=len(false))
+
+
+def _descendants_cpu_s() -> float:
+    """The CPU seconds of all processes below this one, with those of the children that they have waited for."""
+    times = [process.cpu_times() for process in psutil.Process().children(recursive=True)]
+    return float(sum(time.user + time.system + time.children_user + time.children_system for time in times))
 
 
 def _stored_story(index: Index, url: str) -> Story | None:
@@ -173,6 +199,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("--crawls", type=int, default=20, help=f"more than {RECHECKS}")
     parser.add_argument("--pages", type=int, default=160, help="different pages")
+    parser.add_argument("--cron", action="store_true", help="start a new interpreter for each crawl")
     parser.add_argument("--no-peers", action="store_true", help="without the minimal spider")
     options = parser.parse_args()
     if options.crawls <= RECHECKS:
@@ -185,14 +212,17 @@ def main() -> None:
             servers.callback(servers.enter_context(outlet.start()).shutdown)
         day = Day(Path(folder), outlets)
         day.write_spiders()
+        os.environ.update(day.environment())
+        fork_server = servers.enter_context(closing(ForkServer(Config.load())))
         for crawl in range(options.crawls):
             day.advance(crawl)
-            ours_s += day.crawl()
+            ours_s += day.crawl() if options.cron else day.crawl_forked(fork_server)
             minimal_s += 0.0 if options.no_peers else day.crawl_with_minimal_spider()
             print(f"after crawl {crawl + 1}: {ours_s:.1f} CPU s, the minimal spider {minimal_s:.1f}", flush=True)
         day.check_changes(results)
     if minimal_s:
-        results.record(f"a day: {ours_s / minimal_s:.2f} x the minimal spider's CPU", cpu_ratio=ours_s / minimal_s)
+        ratio = {"cron_cpu_ratio" if options.cron else "cpu_ratio": ours_s / minimal_s}
+        results.record(f"a day: {ours_s / minimal_s:.2f} x the minimal spider's CPU", **ratio)
     results.check_floors("day")
 
 

@@ -62,13 +62,18 @@ class ReusableStages:
 
 def analysis_version(config: Config, stages: Sequence[ReadStage]) -> str:
     """A hash that changes with the files of the program and of the stages, with the settings and with the people."""
+    parts = (__version__, code_signature(stages), config, file_signature(config.people_file))
+    return sha256(repr(parts).encode()).hexdigest()
+
+
+def code_signature(stages: Sequence[ReadStage] = ()) -> list[tuple[int, int]]:
+    """The size and modification time of each file of the program and of the stages."""
     signatures = []
     for path in (*_program_files(), *_stage_files(stages)):
         with suppress(OSError):  # a broken link
             status = os.stat(path)
             signatures.append((status.st_size, status.st_mtime_ns))
-    parts = (__version__, sorted(signatures), config, file_signature(config.people_file))
-    return sha256(repr(parts).encode()).hexdigest()
+    return sorted(signatures)
 
 
 def _program_files() -> Iterator[str]:

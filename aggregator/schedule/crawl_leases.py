@@ -47,7 +47,7 @@ class CrawlLeases:
         self._last_clustered_s = time.monotonic()
 
     def start_site(self, site: str) -> None:
-        """Raises Held if another process is crawling the site or just has. Raises IndexUnavailable."""
+        """Raises LeaseHeld if another process is crawling the site or just has. Raises IndexUnavailable."""
         job = crawl_job_name(site)
         try:
             lease = self._keeper.acquire(job)

@@ -10,8 +10,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from tempfile import TemporaryFile
 from threading import Lock
+from typing import IO
 
-from aggregator.schedule.job import command
+from aggregator.schedule.forking import ForkedProcess, ForkServer
+from aggregator.schedule.job import CRAWL, command
 from aggregator.schedule.work.summary import summarise_output
 
 log = logging.getLogger(__name__)
@@ -37,25 +39,36 @@ class JobExit:
         return self.status in NORMAL_STATUSES and not self.was_stopped
 
 
-class JobRunner:
-    """Runs jobs in child processes with a time limit. Thread-safe."""
+class _ProcessGroup(subprocess.Popen[bytes]):
+    """A process in a session of its own. `kill` ends its children too."""
 
-    def __init__(self, limit_s: float, drain_s: float = DRAIN_S) -> None:
+    def kill(self) -> None:
+        with suppress(ProcessLookupError):
+            os.killpg(self.pid, signal.SIGKILL)
+
+
+class JobRunner:
+    """Runs jobs in child processes with a time limit. Thread-safe.
+
+    fork_server: starts the crawls. Without it, each crawl starts a new interpreter, as other jobs do.
+    """
+
+    def __init__(self, limit_s: float, drain_s: float = DRAIN_S, fork_server: ForkServer | None = None) -> None:
         self._limit_s = limit_s
         self._drain_s = drain_s
-        self._processes: set[subprocess.Popen[bytes]] = set()
+        self._fork_server = fork_server
+        self._processes: set[_ProcessGroup | ForkedProcess] = set()
         self._lock = Lock()
         self._is_stopping = False
 
     def run(self, job: str) -> JobExit:
         """Run a job and wait for it."""
         start = time.monotonic()
-        arguments = [sys.executable, "-m", "aggregator.schedule.child_process", str(os.getpid()), *command(job)]
         with TemporaryFile() as output:  # a pipe would stay open if the child left a process behind
             with self._lock:
                 if self._is_stopping:
                     return JobExit(job, -signal.SIGTERM, "was not started", 0.0, was_stopped=True)
-                process = subprocess.Popen(arguments, stdin=subprocess.DEVNULL, stdout=output, start_new_session=True)
+                process = self._start(job, output)
                 self._processes.add(process)
             try:
                 timed_out = self._wait(process)
@@ -75,8 +88,16 @@ class JobRunner:
             self._is_stopping = True
             for process in self._processes:
                 process.terminate()
+            if self._fork_server:
+                self._fork_server.close()
 
-    def _wait(self, process: subprocess.Popen[bytes]) -> bool:
+    def _start(self, job: str, output: IO[bytes]) -> _ProcessGroup | ForkedProcess:
+        if self._fork_server and job.startswith(CRAWL):
+            return self._fork_server.start(command(job), output)
+        arguments = [sys.executable, "-m", "aggregator.schedule.child_process", str(os.getpid()), *command(job)]
+        return _ProcessGroup(arguments, stdin=subprocess.DEVNULL, stdout=output, start_new_session=True)
+
+    def _wait(self, process: _ProcessGroup | ForkedProcess) -> bool:
         """Returns whether the process was stopped for exceeding the time limit."""
         deadline = time.monotonic() + self._limit_s
         kill_at: float | None = None
@@ -88,8 +109,7 @@ class JobRunner:
             now = time.monotonic()
             if kill_at is not None:
                 if now > kill_at:
-                    with suppress(ProcessLookupError):
-                        os.killpg(process.pid, signal.SIGKILL)
+                    process.kill()
             elif self._is_stopping:  # `stop` has sent SIGTERM; after a second one Scrapy drops its open requests
                 kill_at = now + self._drain_s
             elif now > deadline:

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadSetting
+from aggregator.schedule.forking import ForkServer
 from aggregator.schedule.job import Job
 from aggregator.schedule.queue import EXPIRY
 from aggregator.schedule.runner import DRAIN_S, JobRunner
@@ -110,7 +111,7 @@ def run_worker(config: Config, arguments: tuple[str, ...] = ()) -> None:
     """Run jobs from the queue until stopped. Running jobs then end within half a minute."""
     from celery.signals import worker_shutting_down
 
-    app, runner = create_celery_app(config), JobRunner(config.crawl_limit_s)
+    app, runner = create_celery_app(config), JobRunner(config.crawl_limit_s, fork_server=ForkServer(config))
 
     def run_task(task: Any, job: str) -> None:
         result = runner.run(job)

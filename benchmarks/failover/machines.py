@@ -80,11 +80,11 @@ class Machines:
                     cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 )  # fmt: skip
 
-    def find_crawling_worker(self, site: str) -> str | None:
-        """Return the name of the worker that is running the crawl of a site."""
+    def find_worker(self, pid: int) -> str | None:
+        """Return the name of the worker that a process belongs to."""
         for name, worker in self._running.items():
             with suppress(psutil.NoSuchProcess):
-                if any(site in job.cmdline() for job in worker.children()):
+                if any(job.pid == pid for job in worker.children(recursive=True)):
                     return name
         return None
 

@@ -11,7 +11,9 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index import Search, open_index
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Everything, Words, all_of
+from aggregator.schedule.job import crawl_job_name
 from aggregator.schedule.timing.history import JobHistory
+from aggregator.store.lease import active_leases
 from aggregator.watch import Watch, add_watch
 from aggregator.watch.state import load_state
 from benchmarks.failover.checks import ReceivedAlert, SearchOutcome
@@ -63,7 +65,7 @@ class FailoverRun:
         self._started_s = time.monotonic()
 
     def run(self, *, with_failures: bool) -> Observations:
-        """Return a client searches for the stories of the first wave while the others are crawled."""
+        """Crawl all waves. A client searches for the stories of the first wave while the others are crawled."""
         webhook = f"http://{self._receiver.address}/alerts"
         add_watch(self._index, Watch(WATCH, "sues", (webhook,), datetime.now(UTC), pace="urgent"))
         self._publish(0)
@@ -104,10 +106,11 @@ class FailoverRun:
 
     def _kill_worker(self) -> None:
         def try_to_kill() -> bool:
+            leases = active_leases(self._index, datetime.now(UTC))
             for outlet in self._outlets:
-                if outlet.count_unfetched() in UNFETCHED_AT_KILL and (
-                    name := self._machines.find_crawling_worker(outlet.name)
-                ):
+                lease = leases.get(crawl_job_name(outlet.name))
+                name = self._machines.find_worker(lease.holder.pid) if lease else None
+                if name and outlet.count_unfetched() in UNFETCHED_AT_KILL:
                     self._machines.kill(name)
                     self._log(
                         f"killed {name}, which had {outlet.count_unfetched()} pages of {outlet.name} left to fetch"

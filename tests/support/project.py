@@ -105,6 +105,10 @@ class Project:
         inherited = {
             name: value for name, value in os.environ.items() if not name.startswith(("AGGREGATOR_", "SCRAPY_"))
         }
+        return RunningCommand(arguments, inherited | self.environment(**settings), self.folder, file_bytes)
+
+    def environment(self, **settings: str) -> dict[str, str]:
+        """Return the environment variables that make a command use this project."""
         values = {
             "SPIDER_MODULES": SITES_PACKAGE,
             "ALLOWED_PRIVATE_HOSTS": ",".join(self._hosts),
@@ -118,7 +122,7 @@ class Project:
         }
         environment = {f"AGGREGATOR_{name}": value for name, value in values.items()}
         environment["PYTHONPATH"] = f"{self.folder}{os.pathsep}{ROOT}"
-        return RunningCommand(arguments, inherited | environment, self.folder, file_bytes)
+        return environment
 
     def run(self, *arguments: str, file_bytes: int = 0, **settings: str) -> CommandResult:
         """Run a command and wait until it exits."""

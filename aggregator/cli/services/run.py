@@ -17,6 +17,7 @@ from aggregator.operations.metrics import MetricsExporter
 from aggregator.operations.metrics.exporter import serve_metrics
 from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.daemon import Daemon
+from aggregator.schedule.forking import ForkServer
 from aggregator.schedule.runner import JobRunner
 
 
@@ -43,7 +44,7 @@ def run_scheduler(
     config = Config.load()
     log.start_dated("INFO")
     sites = build_plan(config).sites
-    runner = JobRunner(config.crawl_limit_s)
+    runner = JobRunner(config.crawl_limit_s, fork_server=ForkServer(config))
     daemon = Daemon(partial(open_project_index, config), partial(build_plan, config), runner, config.crawls_at_once)
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: daemon.stop())

@@ -1,15 +1,14 @@
 """The pool of worker processes that extract stories from pages, so that the event loop never blocks."""
 
 import asyncio
-import ctypes
 import multiprocessing
 import os
 import signal
-import sys
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from dataclasses import dataclass
 from functools import partial
+from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
@@ -18,7 +17,7 @@ from aggregator.drops import Drop
 from aggregator.errors import AggregatorError, BadSetting
 from aggregator.model import Page, Story
 from aggregator.pipeline.reuse import AnalysedStory
-from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool
+from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers, signal_on_parent_exit
 
 if TYPE_CHECKING:
     from aggregator.pipeline.read_stages import ReadPipeline
@@ -33,7 +32,6 @@ PRELOADED = (  # the fork server imports these once for all workers
     "aggregator.cli",  # otherwise each worker imports it again, as part of the main module
 )
 NICE = 5  # workers have a lower priority than the event loop
-PR_SET_PDEATHSIG = 1  # asks Linux for a signal when the parent ends, so that kill -9 leaves no worker running
 
 
 class UnreadablePage(AggregatorError):
@@ -56,7 +54,7 @@ class ReaderPool:
     """
 
     def __init__(self, config: Config) -> None:
-        self.processes = config.read_processes or os.cpu_count() or 1
+        self.processes = _count_workers(config)
         self._timeout_s = config.read_timeout_s
         context = multiprocessing.get_context("forkserver")  # fork would copy the event loop and its threads
         context.set_forkserver_preload(list(PRELOADED))
@@ -114,6 +112,18 @@ class ReaderPool:
         return UnreadablePage(f"reading failed ({type(error).__name__}: {error}) {url}")
 
 
+def fork_workers(config: Config) -> None:
+    """Fork the workers of the next ReaderPool from this process, which is faster if it has imported their code."""
+    project.activate()
+    for module in PRELOADED:
+        import_module(module)
+    fork_spare_workers(_count_workers(config))
+
+
+def _count_workers(config: Config) -> int:
+    return config.read_processes or os.cpu_count() or 1
+
+
 # The rest of this module runs in the workers. Only they import the stages, and with them trafilatura.
 
 _pipeline: "ReadPipeline | BadSetting | None" = None  # or the reason why it could not be built
@@ -125,8 +135,7 @@ def _init_worker(config: Config, project_dir: Path) -> None:
 
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the main process handles Ctrl-C
     os.nice(NICE)
-    if sys.platform == "linux":
-        ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+    signal_on_parent_exit(signal.SIGKILL)
     project.activate(project_dir)
     try:
         _pipeline = ReadPipeline.of(config)

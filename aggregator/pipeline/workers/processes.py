@@ -4,13 +4,15 @@ Each worker has its own pipe. Pools that share one queue, such as `concurrent.fu
 a worker is killed at the wrong moment, for example by the out-of-memory killer.
 """
 
+import ctypes
+import multiprocessing
 import pickle
 import signal
+import sys
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import partial
 from multiprocessing.connection import Connection
 from multiprocessing.context import BaseContext
 from queue import SimpleQueue
@@ -18,6 +20,24 @@ from threading import Lock, Thread
 from typing import Any
 
 MAX_TASKS_PER_WORKER = 500  # then it is replaced, because it keeps the memory that its largest pages needed
+PR_SET_PDEATHSIG = 1
+
+_spare_workers: "list[_WorkerProcess]" = []
+
+
+def signal_on_parent_exit(signal_number: int) -> None:
+    """Ask Linux for a signal when the parent exits, so that kill -9 leaves no process running."""
+    if sys.platform == "linux":
+        ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal_number)
+
+
+def fork_spare_workers(count: int) -> None:
+    """Fork workers from this process, for the next pool to use. They share all that it has loaded.
+
+    Call this before any thread is started and any file is opened.
+    """
+    context = multiprocessing.get_context("fork")
+    _spare_workers.extend(_WorkerProcess(context, signal_on_parent_exit, (signal.SIGKILL,)) for _ in range(count))
 
 
 class ProcessExpired(Exception):
@@ -33,7 +53,7 @@ class _Task:
     function: Callable[..., Any]
     arguments: tuple[Any, ...]
     timeout_s: float | None
-    convert_error: Callable[[BaseException], BaseException]
+    convert_error: Callable[[BaseException], BaseException] = lambda error: error
     future: "Future[Any]" = field(default_factory=Future)
 
 
@@ -51,7 +71,8 @@ class ProcessPool:
         arguments: tuple[Any, ...] = (),
     ) -> None:
         self._context = context
-        self._new_worker = partial(_WorkerProcess, context, start, arguments)
+        self._start = start
+        self._arguments = arguments
         self._tasks: SimpleQueue[_Task | None] = SimpleQueue()
         self._workers: dict[int, _WorkerProcess] = {}  # by the number of their thread
         self._threads = [Thread(target=self._supervise, args=(number,), daemon=True) for number in range(count)]
@@ -126,12 +147,20 @@ class ProcessPool:
             worker.process.kill()
             worker.process.join()
         if worker is None or worker.has_died:
-            worker = self._new_worker()
-            with self._lock:
-                self._workers[number] = worker
-                if self._is_closed:
-                    worker.process.kill()
-            worker.receive(timeout_s=None)  # wait until it has started
+            worker = self._start_worker(number)
+        return worker
+
+    def _start_worker(self, number: int) -> "_WorkerProcess":
+        with self._lock:
+            spare = _spare_workers.pop() if _spare_workers else None
+        worker = spare or _WorkerProcess(self._context, self._start, self._arguments)
+        with self._lock:
+            self._workers[number] = worker
+            if self._is_closed:
+                worker.process.kill()
+        worker.receive(timeout_s=None)  # wait until it has started
+        if spare and self._start:
+            spare.run(_Task(self._start, self._arguments, timeout_s=None))
         return worker
 
 

@@ -53,7 +53,7 @@ class JobHistory:
         return {entry.key: from_dict(JobRecord, entry.value) for entry in self._index.list_entries(KIND)}
 
     def get(self, job: str) -> JobRecord | None:
-        """None if the job has never run."""
+        """Return the job's record, or None if it has never run."""
         return _parse(self._index.get_entry(KIND, job))
 
     def record_start(self, job: str, now: datetime, by: str, token: int) -> None:

@@ -88,7 +88,7 @@ def run_job(
     is_due: Callable[[datetime], bool] = lambda _: True,
     jobs: Mapping[str, JobFunction] = MAINTENANCE_JOBS,
 ) -> JobResult:
-    """Run a job under its lease and record the result. Raises Held if another process is running it.
+    """Run a job under its lease and record the result. Raises LeaseHeld if another process is running it.
 
     is_due: called once the lease is held, because another process may have run the job meanwhile.
     """

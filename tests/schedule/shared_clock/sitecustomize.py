@@ -1,8 +1,8 @@
 """Shifts the clock of every Python process that the scheduler's tests start.
 
 The file that SHARED_CLOCK names holds the offset in seconds, as an 8-byte float. Only the wall clock is shifted, so
-timeouts are not affected. Each crawl gets a unique user agent, so that the mock sites can tell crawls apart. Crawls are
-forked, because a new interpreter needs 2 s to import the program.
+timeouts are not affected. Each crawl gets a unique user agent, so that the mock sites can tell crawls apart. Other jobs
+are forked by the tests, because a new interpreter needs 2 s to import the program.
 """
 
 import mmap
@@ -21,10 +21,14 @@ if "SHARED_CLOCK" in os.environ:
     def _time_ns(_: object) -> int:
         return int(time_machine.escape_hatch.time.time_ns()) + int(struct.unpack("d", _seconds[:8])[0] * 1e9)
 
+    def _set_unique_contact() -> None:
+        os.environ["AGGREGATOR_CONTACT"] = f"process-{os.getpid()}-{time.monotonic_ns()}"
+
     time_machine.Traveller.time_ns = _time_ns  # type: ignore[assignment]
     time_machine.travel(0).start()
+    if "aggregator.pipeline.fork_server" in sys.orig_argv:
+        os.register_at_fork(after_in_child=_set_unique_contact)
     if "aggregator.schedule.child_process" in sys.orig_argv:
         from tests.support import forked
 
-        os.environ["AGGREGATOR_CONTACT"] = f"process-{os.getpid()}-{time.monotonic_ns()}"
         runpy.run_module = forked.run_module_forked  # type: ignore[assignment]

@@ -1,0 +1,88 @@
+"""Starts crawls through `aggregator.pipeline.fork_server`, because loading the program takes longer than a crawl."""
+
+import json
+import signal
+import socket
+import subprocess
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import IO
+
+from aggregator.config import Config
+
+MAX_STATUS_BYTES = 16
+
+
+class ForkedProcess:
+    """A command that the server runs, with the methods of `subprocess.Popen` that the scheduler uses."""
+
+    def __init__(self, connection: socket.socket, arguments: Sequence[str]) -> None:
+        self.returncode = 0  # valid once `wait` has returned
+        self._connection = connection
+        self._arguments = list(arguments)
+        self._send(self._arguments)
+
+    def wait(self, timeout_s: float) -> int:
+        """Return the exit status, which is -SIGKILL if the server died. Raises subprocess.TimeoutExpired."""
+        self._connection.settimeout(timeout_s)
+        try:
+            status = self._connection.recv(MAX_STATUS_BYTES)
+        except TimeoutError:
+            raise subprocess.TimeoutExpired(self._arguments, timeout_s) from None
+        except ConnectionResetError:
+            status = b""
+        self._connection.close()
+        self.returncode = json.loads(status) if status else -signal.SIGKILL
+        return self.returncode
+
+    def terminate(self) -> None:
+        """Send SIGTERM to the command."""
+        self._send(signal.SIGTERM)
+
+    def kill(self) -> None:
+        """Kill the command with its children. `wait` then returns, even if the server hangs."""
+        self._send(signal.SIGKILL)
+        with suppress(OSError):
+            self._connection.shutdown(socket.SHUT_RD)
+
+    def _send(self, message: object) -> None:
+        with suppress(OSError):  # the command has exited, which `wait` reports
+            self._connection.sendall(json.dumps(message).encode() + b"\n")
+
+
+class ForkServer:
+    """Starts the server on first use, and again if it has died. Not thread-safe."""
+
+    def __init__(self, config: Config) -> None:
+        self._config = config
+        self._process: subprocess.Popen[bytes] | None = None
+        self._requests: socket.socket | None = None
+
+    def start(self, arguments: Sequence[str], output: IO[bytes]) -> ForkedProcess:
+        """Run `aggregator` with these arguments. output: the file for its standard output."""
+        requests = self._ensure_running()
+        connection, server_end = socket.socketpair()
+        with server_end, suppress(OSError):  # the server has just died, which `wait` reports
+            socket.send_fds(requests, [b"\n"], [server_end.fileno(), output.fileno()])
+        return ForkedProcess(connection, arguments)
+
+    def close(self) -> None:
+        """End the server. Running commands continue."""
+        if self._process and self._requests:
+            self._requests.close()
+            self._process.kill()
+            self._process.wait()
+        self._process = self._requests = None
+
+    def _ensure_running(self) -> socket.socket:
+        if self._process and self._requests and self._process.poll() is None:
+            return self._requests
+        self.close()
+        self._requests, server_end = socket.socketpair()
+        with server_end:
+            command = [sys.executable, "-m", "aggregator.pipeline.fork_server", str(self._config.people_file)]
+            self._process = subprocess.Popen(
+                command, stdin=server_end.fileno(), stdout=subprocess.DEVNULL, start_new_session=True
+            )
+        return self._requests
