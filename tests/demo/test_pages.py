@@ -54,7 +54,7 @@ def test_every_picture_that_a_story_shows_exists(outlets: DemoOutlets, drafts: t
 def test_the_magazine_surrounds_its_story_with_boilerplate(outlets: DemoOutlets, drafts: tuple[Draft, ...]) -> None:
     page = fetch_text(outlets, "glimmer", f"/celebrity/{MAIN_SLUG}/")
     page_text = get_visible_text(page)
-    for phrase in ("About PollyHarrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
+    for phrase in ("About Polly Harrow", "Check Also", "Related Articles", "Leave a Reply", "newsletter", "Pin it"):
         assert phrase in page_text
     (teaser,) = xpath_strings(page, "//*[@id='check-also-box']//h2/a/text()")
     (teaser_draft,) = (draft for draft in filter_drafts(drafts, "glimmer") if draft.title == teaser)
@@ -66,7 +66,7 @@ def test_the_main_story_uses_short_names_and_cites_two_papers(drafts: tuple[Draf
     body = " ".join(block.text for block in draft.blocks)
     for phrase in ("Vance, 43", "her husband", "an insider told Velvet magazine", "The Morning Ledger’s source said"):
         assert phrase in body
-    assert draft.author == "PollyHarrow"
+    assert draft.author == "Polly Harrow"
 
 
 def test_the_amp_version_names_the_story_as_canonical_and_has_the_same_text(
