@@ -18,7 +18,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
         "--port", type=int, default=FIRST_PORT, help="first of four ports, or 0 for free ports (default: %(default)s)"
     )
     parser.add_argument(
-        "--now", type=_parse_time, help="date the stories relative to this ISO 8601 time (default: now)"
+        "--now",
+        type=_parse_time,
+        help="date the stories relative to this ISO 8601 time, or to `midnight`, the start of today in UTC "
+        "(default: now)",
     )
     options = parser.parse_args(arguments)
     stop = threading.Event()
@@ -37,6 +40,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 
 def _parse_time(text: str) -> datetime:
+    if text == "midnight":
+        return datetime.now(UTC).replace(hour=0, minute=0, second=0, microsecond=0)
     moment = datetime.fromisoformat(text)
     return moment if moment.tzinfo else moment.replace(tzinfo=UTC)
 

@@ -1,0 +1,62 @@
+"""The commands in the tutorial print the output that it shows."""
+
+import os
+import shlex
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from tests.support import forked
+from tests.support.console_examples import Example, Shell, read_examples
+from tests.support.ports import find_free_ports
+
+SETTINGS = {
+    "SPIDER_MODULES": "spiders",  # no command can reach a real site
+    "DOWNLOAD_DELAY": "0",  # the default pauses would add a minute
+    "AUTOTHROTTLE_ENABLED": "false",
+}
+
+
+@contextmanager
+def run_outlets(example: Example, port: int, shell: Shell) -> Iterator[None]:
+    """Run the example that serves the outlets in the background, and check the lines that it prints first."""
+    _, _, module, *arguments = shlex.split(f"{example.command} --port {port}")
+    read_end, write_end = os.pipe()
+    with open(write_end, "wb") as pipe:
+        process = forked.ForkedProcess(arguments, shell.folder, shell.environment, pipe, pipe, program=module)
+    try:
+        with open(read_end, encoding="utf-8") as pipe:
+            output = "".join(pipe.readline() for _ in example.output.splitlines())
+            assert example.matches(output), output
+            yield
+    finally:
+        process.kill()
+        process.wait()
+
+
+def test_the_commands_print_the_output_shown(tmp_path: Path) -> None:
+    port = find_free_ports(4)
+    start_outlets, *examples = read_examples("docs/tutorial.md", port)
+    shell = Shell(tmp_path, **SETTINGS)
+    with run_outlets(start_outlets, port, shell):
+        for example in examples:
+            shell.check(example)
+    assert any((shell.folder / "var" / "alerts").iterdir())
+
+
+@pytest.mark.parametrize(
+    ("output", "expected"),
+    [
+        ("first, 2027-01-05 09:30\nlast\n", True),
+        ("first, 2027-01-05 09:30\nsecond\nthird\nlast\n", True),
+        ("other, 2027-01-05 09:30\nlast\n", False),
+        ("first, 2027-01-05 09:30\n", False),
+        ("first, 2027-01-05 09:30\nlast\nextra\n", False),
+    ],
+    ids=["other date", "omitted lines", "changed line", "missing line", "extra line"],
+)
+def test_output_may_differ_only_in_dates_and_omitted_lines(output: str, expected: bool) -> None:
+    example = Example("aggregator search", "first, 2026-12-26 14:12\n...\nlast\n")
+    assert example.matches(output) is expected
