@@ -43,7 +43,7 @@ def test_the_commands_print_the_output_shown(tmp_path: Path) -> None:
     with run_outlets(start_outlets, port, shell):
         for example in examples:
             shell.check(example)
-    assert any((shell.folder / "var" / "alerts").iterdir())
+    assert "Kit Marrowby" in shell.run("cat var/alerts/kit.jsonl")
 
 
 @pytest.mark.parametrize(
