@@ -45,6 +45,7 @@ validation:
 nav:
   - Getting started:
       - Overview: index.md
+      - tutorial.md
   - For editors:
       - Reading the news:
           - web.md
