@@ -431,7 +431,7 @@ class Story:
 
     @property
     def is_news(self) -> bool:
-        """False for a promotion, and for a story that was imported from another program's archive."""
+        """Whether it counts as news: it is neither a promotion nor imported from another program's archive."""
         return self.promotion is None and not self.is_history
 
     @property

@@ -101,7 +101,7 @@ class AliasFinder:
     def find_spec(
         self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """None leaves the module to the next finder."""
+        """Return the spec of a module that has aliases, or None to leave the module to the next finder."""
         if name in REMOVED_NAMES:
             raise ModuleNotFoundError(f"{name} was removed; see docs/python-reference.md", name=name)
         if moved_path(name):
@@ -213,7 +213,7 @@ def _find_overriders(subclass: type, name: str, alias: NameAlias) -> list[type]:
 
 
 def _can_replace(override: object, original: object) -> bool:
-    """False for a member that only shares the old name, such as a tuple `names` where that was a method."""
+    """Whether a member is an override. A tuple `names`, where that was a method, only shares the old name."""
     if isinstance(override, _OldMember):
         return False
     if not inspect.isfunction(original):

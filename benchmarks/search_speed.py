@@ -171,7 +171,7 @@ def compare_backends(results: Results, first: Index, second: Index, corpus: Corp
     overlaps, differing = [], 0
     searchers = [make_searcher(index, corpus) for index in (first, second)]
     for query in corpus.queries(PARITY_QUERIES):
-        first_response, second_response = (searcher.find(make_request(query)).answer for searcher in searchers)
+        first_response, second_response = (searcher.find(make_request(query)).response for searcher in searchers)
         differing += first_response.total != second_response.total
         first_ids, second_ids = (
             {hit.story.id for hit in response.hits} for response in (first_response, second_response)

@@ -2,7 +2,7 @@
 
 A duplicate is kept, not dropped. Once stories are stored, `aggregator.dedupe` compares their fingerprints and sets
 `duplicate_of` on the later one; searches then list only the original. The comparison runs after indexing because the
-original may come from another crawl or another machine. See "Deduplication" in docs/indexes.md.
+original may come from another crawl or another machine. See "Deduplication" in docs/internals/grouping.md.
 """
 
 from dataclasses import replace

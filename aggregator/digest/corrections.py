@@ -68,7 +68,7 @@ def _story_ids(item: Any) -> Iterator[str]:
 
 
 def _correct(item: Any, corrected: dict[str, Story], dropped: set[str]) -> Any:
-    """None for an item that is left out."""
+    """Return the item with the corrections applied, or None if it is left out."""
     if isinstance(item, tuple):
         parts = (_correct(part, corrected, dropped) for part in item)
         return tuple(part for part in parts if part is not None)

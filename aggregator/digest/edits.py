@@ -94,7 +94,7 @@ class DigestEdits:
 
 
 def load_edits(index: Index, day: date) -> DigestEdits | None:
-    """None if nobody has edited that day's digest."""
+    """Return the edits of a day's digest, or None if nobody has edited it."""
     entry = index.get_entry(KIND, day.isoformat())
     return _follow_merges(index, from_dict(DigestEdits, entry.value)) if entry else None
 

@@ -63,7 +63,7 @@ class CreditedSummary:
 
 
 def summarise_event(stories: Iterable[Story], shown: Story) -> CreditedSummary | None:
-    """None if none of the stories has a suitable sentence."""
+    """Return a sentence that sums up the event, with its source, or None if no story has a suitable one."""
     summary = choose_summary(stories, shown)
     if summary is None:
         return None
@@ -73,7 +73,7 @@ def summarise_event(stories: Iterable[Story], shown: Story) -> CreditedSummary |
 
 
 def quote_story(story: Story) -> CreditedQuote | None:
-    """None if the story has no evidence, or was removed or retracted."""
+    """Return the story's evidence as a credited quote, or None if it has none, or was removed or retracted."""
     evidence = story.evidence
     if evidence is None or len(evidence.sentence) > MAX_SENTENCE_CHARS or story.is_withdrawn:
         return None

@@ -64,7 +64,7 @@ class DigestStore:
         return self.folder / FOLDER / blake2b(series.encode(), digest_size=8).hexdigest() / f"{day.isoformat()}.json"
 
     def load(self, day: date) -> StoredDigest | None:
-        """None if the day has no digest. Raises BadInput if it can't be read."""
+        """Return the digest of a day, or None if it has none. Raises BadInput if it can't be read."""
         path = self.path(day)
         try:
             return StoredDigest.from_json(path.read_bytes())

@@ -62,7 +62,7 @@ def _parse_line(value: str) -> Iterator[ContentSignal]:
 
 
 def allows(signals: Iterable[ContentSignal], url: str, use: str) -> bool:
-    """False if a signal forbids this use of the URL. The longest matching path decides, and "no" wins a tie."""
+    """Whether the signals allow this use of the URL. The longest matching path decides, and "no" wins a tie."""
     for_use = [signal for signal in signals if signal.use == use]
     if not for_use:
         return True

@@ -48,7 +48,7 @@ class PublisherSignals:
         return cls({entry.key: from_dict(HostSignals, entry.value) for entry in store.list_entries(KIND)})
 
     def allows(self, url: str, use: str) -> bool:
-        """False if the URL's publisher forbids a use, such as `content_signals.AI_INPUT`."""
+        """Whether the URL's publisher allows a use, such as `content_signals.AI_INPUT`."""
         if not self._hosts:
             return True
         host = _host(url)

@@ -54,8 +54,8 @@ class Run:
 
     error: what stopped the run. The spiders are then closed, and the archive file stays in `incoming/`.
     is_interrupted: the user stopped the crawl before it was done.
-    tallies: the statistics, by site. spending: the time spent in stages and index calls.
-    gate: blocks pages that were taken down with `aggregator forget`.
+    site_counts: the statistics, by site. timings: the time spent in stages and index calls.
+    takedown_gate: blocks pages that were taken down with `aggregator forget`.
     signals: what publishers declare about the use of their pages.
     """
 
@@ -66,10 +66,10 @@ class Run:
         self._is_crawl = is_crawl
         self.error: AggregatorError | None = None
         self.is_interrupted = False
-        self.tallies: dict[str, CrawlCounts] = defaultdict(CrawlCounts)
-        self.spending = TimingRecorder()
-        self.index: Index = with_timing(open_configured_index(config), self.spending.record_index_call)
-        self.gate = TakedownGate(self.index)
+        self.site_counts: dict[str, CrawlCounts] = defaultdict(CrawlCounts)
+        self.timings = TimingRecorder()
+        self.index: Index = with_timing(open_configured_index(config), self.timings.record_index_call)
+        self.takedown_gate = TakedownGate(self.index)
         self.signals = PublisherSignals() if is_crawl else PublisherSignals.load(self.index)
         self._archive = ArchiveWriter(config.archive_dir) if archives else None
         if self._archive:
@@ -124,7 +124,7 @@ class Run:
         """Release the site of a crawler that has ended. The last crawler closes the run."""
         self._holders.remove(crawler)
         site = crawler.spidercls.name
-        self._leases.finish_site(site, self.tallies[site], is_complete=is_finished and self.error is None)
+        self._leases.finish_site(site, self.site_counts[site], is_complete=is_finished and self.error is None)
         self._store_outlet_name(site, crawler.spidercls.__doc__)
         if not self._holders:
             self.close()
@@ -146,10 +146,10 @@ class Run:
         if self._quarantine:
             self._quarantine.close(is_done=False)
         files = [archive.path for archive in (self._archive, self._quarantine) if archive]
-        self.gate.close(files, index_answers=self.error is None)
+        self.takedown_gate.close(files, index_answers=self.error is None)
         if self._archive:
             if self._is_crawl:
-                crawl_history.record_run(self.index, self.tallies, self.spending.timings(), datetime.now(UTC))
+                crawl_history.record_run(self.index, self.site_counts, self.timings.timings(), datetime.now(UTC))
             run_name.end(self._archive.run)
         self._leases.close()
         self.index.close()
@@ -165,9 +165,9 @@ class Run:
             if engine and engine.running:
                 asyncio.get_running_loop().create_task(engine.stop_async())
 
-    def tally(self, site: str) -> CrawlCounts:
+    def counts_for(self, site: str) -> CrawlCounts:
         """The statistics of a site."""
-        return self.tallies[site]
+        return self.site_counts[site]
 
     # Used by spiders
 
@@ -180,7 +180,7 @@ class Run:
             await asyncio.to_thread(self._leases.start_site, site)
         except LeaseHeld as held:
             log.info("%s", held)
-            self.tallies[site].held = str(held)
+            self.site_counts[site].held = str(held)
             return False
         return True
 
@@ -212,8 +212,8 @@ class Run:
     # Used by stages
 
     async def archive_page(self, page: Page) -> None:
-        """Append the page to the run's archive file. Raises KeptAway, ArchiveFull, IndexUnavailable."""
-        await self.gate.check_page(page)
+        """Append the page to the run's archive file. Raises TakedownRequested, ArchiveFull, IndexUnavailable."""
+        await self.takedown_gate.check_page(page)
         if self._archive:
             self._unfinished[page.site, page.fetched] += 1
             await asyncio.to_thread(self._archive.write, page)
@@ -228,9 +228,12 @@ class Run:
         return replace(item, story=result.story, record=replace(record, analysis_checksum=result.checksum))
 
     async def index_item(self, item: Item) -> Story:
-        """Index the item's story and count it. Returns the story as stored. Raises KeptAway, IndexUnavailable."""
+        """Index the item's story and count it. Returns the story as stored.
+
+        Raises TakedownRequested, IndexUnavailable.
+        """
         story = clamp_future_date(item.read, item.record)
-        self.gate.check_story(story)
+        self.takedown_gate.check_story(story)
         if not self.signals.allows(story.url, SEARCH):  # not even as a headline from another host's feed
             raise SearchRefused(f"{story.url}: the site's robots.txt has search=no")
         if item.page.is_history:
@@ -244,7 +247,7 @@ class Run:
         outcome = classify_outcome(story, stored)
         await self._finish_page(item, replace(item.record, story=stored.id, published=stored.published), outcome)
         item.state.outcome = "indexed"
-        count_indexed(self.tallies[item.page.site], item.page, story, outcome)
+        count_indexed(self.site_counts[item.page.site], item.page, story, outcome)
         log.info("indexed %s people=%d %s", outcome, len(stored.people), stored.url)
         return stored
 
@@ -252,7 +255,7 @@ class Run:
         """Record and count a page that is not indexed."""
         item.state.outcome = "rejected"
         if isinstance(drop, TakedownRequested):
-            self.gate.mark_rejected(item.record.url)
+            self.takedown_gate.mark_rejected(item.record.url)
             item = replace(item, record=PageRecord(item.record.url, item.record.site, item.record.first_seen))
         absence = detect_absence(item.page, drop)
         if (
@@ -260,7 +263,7 @@ class Run:
         ):  # only the URL of a story gives `Gone`
             self._removals.add_absence(item.record, absence)
         if await self._try_finish_page(item, drop.reason):
-            count_dropped(self.tallies[item.page.site], item.page, drop)
+            count_dropped(self.site_counts[item.page.site], item.page, drop)
 
     async def quarantine_item(self, item: Item, error: Exception) -> None:
         """Keep a page that could not be processed, with its error, for `aggregator quarantine`."""
@@ -272,7 +275,7 @@ class Run:
             self.stop(full)
             return
         if await self._try_finish_page(item, "quarantined"):
-            self.tallies[item.page.site].quarantined += 1
+            self.site_counts[item.page.site].quarantined += 1
 
     def flush_removals(self) -> None:
         """Mark the stories that went missing since the last call, unless it looks like an outage.
@@ -285,7 +288,7 @@ class Run:
             self.stop(error)
             return
         for site, count in ignored.items():
-            self.tallies[site].doubted += count
+            self.site_counts[site].doubted += count
 
     async def _try_finish_page(self, item: Item, outcome: str) -> bool:
         try:
@@ -322,7 +325,7 @@ class Run:
         """A failure is only logged, because the next run clusters the stories."""
         try:
             for site, count in self._writer.finish().items():
-                self.tallies[site].moved += count
+                self.site_counts[site].moved += count
             self._leases.update_rhythms()
         except AggregatorError as error:
             log.warning("the stories are stored but not yet grouped into events: %s", error)

@@ -59,7 +59,7 @@ class Stage(ABC):
             await self.run.quarantine_item(item, error)
             raise DropItem(f"quarantined {item.page.url}") from None
         finally:
-            self.run.spending.record_stage(type(self).__name__.lower(), time.perf_counter() - start)
+            self.run.timings.record_stage(type(self).__name__.lower(), time.perf_counter() - start)
 
 
 class _LazyRun:

@@ -139,14 +139,14 @@ class NewsIndex:
         filters = all_of(*self._filters(celebrity, site, author, language), self._between(since, until))
         search = Search(filters, sort or ("relevance" if query.strip() else "newest"), min(limit, PAGE))
         result = self._context.searcher.find(SearchRequest(query, search))
-        hits, cursor = list(result.answer.hits), result.answer.next
+        hits, cursor = list(result.response.hits), result.response.next
         while cursor and len(hits) < limit:
             next_search = Search(filters, search.sort, min(limit - len(hits), PAGE), cursor)
-            page = self._context.searcher.find(SearchRequest(query, next_search)).answer
+            page = self._context.searcher.find(SearchRequest(query, next_search)).response
             hits += page.hits
             cursor = page.next
         notes = (*lookup.describe_unknown_names(filters, lambda: self._context.gazetteer), *result.notes)
-        return Stories(tuple(Story.of(hit.story) for hit in hits), result.answer.total, notes)
+        return Stories(tuple(Story.of(hit.story) for hit in hits), result.response.total, notes)
 
     def story(self, which: str) -> Story:
         """The story with this URL or id. Raises BadInput if it is not in the index."""
@@ -250,20 +250,17 @@ class NewsIndex:
         for_ai: give only the headlines and links of publishers that have `Content-Signal: ai-input=no`.
         """
         clock, context, index = self._clock, self._context, self._index
-        shelf, parsed_day = (
-            DigestStore(self._config.digest_dir, str(clock.zone), ()),
-            clock.day(_as_text(day) or "yesterday"),
-        )
-        meanings = WatchQueryParser.from_gazetteer(lambda: context.gazetteer, clock, index)
-        hears_rumours = self._config.digest_rumours
+        store = DigestStore(self._config.digest_dir, str(clock.zone), ())
+        parsed_day = clock.day(_as_text(day) or "yesterday")
+        parser = WatchQueryParser.from_gazetteer(lambda: context.gazetteer, clock, index)
         reader = ReaderProfile.from_gazetteer(
-            context.gazetteer, followed_people(index, meanings), include_rumours=hears_rumours
+            context.gazetteer, followed_people(index, parser), include_rumours=self._config.digest_rumours
         )
         build = partial(
-            compose_day, index, shelf, parsed_day, clock,
+            compose_day, index, store, parsed_day, clock,
             per_person=self._config.digest_stories, is_known=context.gazetteer.is_known_or_ignored, reader=reader,
         )  # fmt: skip
-        digest, _ = load_or_compose(shelf, parsed_day, clock.now, build, save=False)
+        digest, _ = load_or_compose(store, parsed_day, clock.now, build, save=False)
         edition = withhold_from_digest(digest.edition, self.publisher_signals()) if for_ai else digest.edition
         return render(edition, form, web=self._config.web_address, name=self._config.web_name)
 

@@ -25,9 +25,9 @@ def choose_title(stories: Sequence[Story]) -> Story:
     The headline of an event that many outlets report is preferred.
     stories: those of the thread's largest events; at least one.
     """
-    standing = [story for story in stories if not story.is_withdrawn and not story.duplicate_of] or stories
-    language = Counter(story.language for story in standing).most_common(1)[0][0]
-    candidates = sorted((story for story in standing if story.language == language), key=lambda story: story.time)
+    quotable = [story for story in stories if not story.is_withdrawn and not story.duplicate_of] or stories
+    language = Counter(story.language for story in quotable).most_common(1)[0][0]
+    candidates = sorted((story for story in quotable if story.language == language), key=lambda story: story.time)
     people = _relative(Counter(person for story in stories for person in story.subject_ids))
     happenings = Counter(kind for story in stories for kind in story.happenings)
     words = _relative(Counter(word for story in candidates for word in stems(story.title)))

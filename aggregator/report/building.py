@@ -57,7 +57,7 @@ class UnknownName:
 
 
 def find_unknown_name(name: str, index: Index) -> UnknownName | None:
-    """None unless this is a full name that a story prints."""
+    """Return the name as an `UnknownName` if it is a full name that a story prints, otherwise None."""
     name = " ".join(name.split())
     if is_full_name(name) and index.search(Search(match_unknown_name(name), limit=0)).total:
         return UnknownName(name)

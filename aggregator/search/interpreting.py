@@ -106,7 +106,7 @@ class _Interpreter:
         return Interpretation(
             node=self._with_bonuses(all_of(*[part.node for part in parts])),
             wider=None if self.is_question or is_one_name else self._partial_query(parts),
-            chips=tuple(self.chips),
+            names=tuple(self.chips),
             parts=(*_label_parts(parts), *self.bonuses),
             subjects=subjects,
             subject_filter=all_of(*[part.tagged or part.node for part in parts if subjects]),

@@ -37,6 +37,7 @@ class Interpretation:
     node: matches stories that have all its parts.
     wider: matches stories with any part, and scores those with most parts highest. None if it is the same as `node`,
         and for a question or a known name, where a partial match would be a wrong answer.
+    names: the people who were recognised in the words.
     parts: the parts that add to the score, each with its words.
     subjects: if the query is only names and filters, the ids with which those people may be tagged.
     subject_filter: for such a query, a faster form of `node` that goes by tags alone and doesn't score.
@@ -47,7 +48,7 @@ class Interpretation:
 
     node: Node
     wider: Node | None = None
-    chips: tuple[Chip, ...] = ()
+    names: tuple[Chip, ...] = ()
     parts: tuple[tuple[str, Node], ...] = ()
     subjects: tuple[str, ...] = ()
     subject_filter: Node = field(default_factory=Everything)

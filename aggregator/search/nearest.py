@@ -22,7 +22,7 @@ _NOTES = {
 class NearMatches:
     """Stories that nearly match a query. note: a sentence on what they lack."""
 
-    answer: IndexResponse
+    response: IndexResponse
     note: str
 
 
@@ -30,9 +30,9 @@ def find_near_matches(index: Index, search: Search) -> NearMatches | None:
     """The hits of the first weaker query that has any, for a search that found nothing. None if none has."""
     for weaker, lacks in _weaken(search.query):
         weaker_search = replace(search, query=weaker, limit=MAX_STORIES, after=None, facets=())
-        answer = index.search(weaker_search)
-        if answer.total:
-            return NearMatches(replace(answer, next=None), _NOTES[lacks])
+        response = index.search(weaker_search)
+        if response.total:
+            return NearMatches(replace(response, next=None), _NOTES[lacks])
     return None
 
 

@@ -11,7 +11,7 @@ def describe_interpretation(meaning: Interpretation) -> Iterator[str]:
     for _, kind in meaning.happenings:
         topic = f"“{HAPPENINGS[kind].topic}” (happening:{kind})"
         yield f"Filtered by the topic {topic}. Put the words in quotes to search for them."
-    for chip in meaning.chips:
+    for chip in meaning.names:
         if chip.meant:
             yield f"Showing results for {chip.meant} instead of {chip.text!r}."
         elif not chip.is_used:

@@ -103,9 +103,9 @@ class SearchResult:
     partial_ids: the hits that match only parts of the query. They come last.
     """
 
-    answer: IndexResponse
+    response: IndexResponse
     search: Search
-    understood: Interpretation
+    interpretation: Interpretation
     notes: tuple[str, ...] = ()
     events: Mapping[str, ClusterBucket] = field(default_factory=dict)
     parsed: Node = field(default_factory=Everything)
@@ -211,7 +211,7 @@ class Searcher:
         return interpret_query(parsed, self._names, plan.now, plan.request.off, is_indexed, corrections)
 
     def _run(self, attempt: _Attempt, plan: _Plan) -> _Run | None:
-        """None if the cursor belongs to another attempt. Raises BadInput if it is not a cursor at all."""
+        """Run an attempt. Return None if the cursor belongs to another one, and raise BadInput if it is invalid."""
         search = replace(plan.search, query=all_of(plan.query.ranked(attempt.node), plan.search.query))
         try:
             decode_cursor(search)
@@ -256,7 +256,9 @@ class Searcher:
         hits = tuple(sorted(response.hits, key=lambda hit: hit.story.id in partial_ids))
         events = count_coverage(self._index, (hit.story for hit in hits)) if plan.is_by_event else {}
         cursor = response.next and f"{int(plan.now.timestamp())}.{response.next}"
-        return replace(result, answer=replace(response, hits=hits, next=cursor), events=events, partial_ids=partial_ids)
+        return replace(
+            result, response=replace(response, hits=hits, next=cursor), events=events, partial_ids=partial_ids
+        )
 
     def _find_partial(self, hits: Sequence[Hit], run: _Run, *, has_complete: bool) -> frozenset[str]:
         """The ids of the hits that match only a part of the query. has_complete: an original matches all of it."""
@@ -271,11 +273,11 @@ class Searcher:
 
     def _leading_hits(self, result: SearchResult, filters: Node, hour: datetime) -> Iterable[Hit]:
         """The hits that come first because their events are important and recent."""
-        meaning = result.understood
-        if not result.answer.total:
+        meaning = result.interpretation
+        if not result.response.total:
             return ()
         if not meaning.subjects:
-            hits = rerank_hits(result.answer.hits, asks_who=not meaning.chips)
+            hits = rerank_hits(result.response.hits, asks_who=not meaning.names)
             asks_for_splits = any(kind == "split" for _, kind in meaning.happenings)
             old = find_old_splits([hit.story for hit in hits]) if asks_for_splits else set()
             return [hit for hit in hits if hit.story.id not in old]
@@ -371,16 +373,16 @@ def explain_scores(index: Index, result: SearchResult) -> Mapping[str, Reasons]:
 
     The index is queried for each part alone, so these are the figures by which it ranks.
     """
-    ids = [hit.story.id for hit in result.answer.hits]
+    ids = [hit.story.id for hit in result.response.hits]
     only_hits = Or(tuple(Exact("id", key) for key in ids))
     totals: dict[str, dict[str, float]] = {key: {} for key in ids}
-    for label, node in result.understood.parts:
+    for label, node in result.interpretation.parts:
         search = Search(And((only_hits, node)), limit=len(ids), deduplicated=False)
         for hit in index.search(search).hits:
             scores = totals[hit.story.id]
             scores[label] = scores.get(label, 0.0) + hit.score
-    if ids and _prefers_current(result.understood, result.search):
-        final_scores = {hit.story.id: hit.score for hit in result.answer.hits}
+    if ids and _prefers_current(result.interpretation, result.search):
+        final_scores = {hit.story.id: hit.score for hit in result.response.hits}
         for hit in index.search(Search(And((only_hits, result.search.query)), limit=len(ids), deduplicated=False)).hits:
             if (bonus := final_scores[hit.story.id] - hit.score) >= MIN_EXPLAINED_SCORE:
                 totals[hit.story.id]["how important and recent its event is"] = bonus

@@ -94,7 +94,7 @@ def find_authors(index: Index, name: str) -> tuple[str, ...]:
         return (name,)
     wanted = set(key(name.replace(",", " ")).split())
     all_authors = index.top_values(Everything(), "author", MAX_BUCKETS, deduplicated=False) if wanted else ()
-    return tuple(tally.value for tally in all_authors if wanted <= set(key(tally.value).split()))
+    return tuple(bucket.value for bucket in all_authors if wanted <= set(key(bucket.value).split()))
 
 
 def map_names_to_sites(index: Index) -> Mapping[str, Sequence[str]]:

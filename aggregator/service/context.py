@@ -94,7 +94,7 @@ class AppContext:
         if isinstance(result.parsed, Words | Everything):
             return ""
         describer = QueryDescriber(self.now(), self.person_name, self.site_name, self.outlet_name)
-        return describer.sentence(result.parsed, result.understood.chips)
+        return describer.sentence(result.parsed, result.interpretation.names)
 
     def person(self, slug: str) -> Person:
         """The person with this id, or the one that it was merged into. Raises UnknownPerson."""

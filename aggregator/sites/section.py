@@ -18,7 +18,7 @@ class SectionPage:
 
     @classmethod
     def from_page(cls, url: str, story_urls: Iterable[str] = ()) -> Self | None:
-        """None if the page stands for the whole site, as the home page or a story does."""
+        """Return the section of a page, or None if it stands for the whole site, as the home page or a story does."""
         page = cls(section_of(url), frozenset(map(canonical, story_urls)) - {canonical(url)})
         if not page.name or (is_story_like(url) and not page.has_own_folder):
             return None

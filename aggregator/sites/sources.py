@@ -9,7 +9,7 @@ from aggregator.spiders.discovery.links import Link
 def extract_links(kind: str, body: bytes, url: str, max_bytes: int, content_type: str = "") -> tuple[Link, ...]:
     """The links in a "feed", "sitemap" or "listing". For a sitemap index, these are links to sitemaps.
 
-    max_bytes: the limit for a decompressed sitemap. Raises Undiscoverable, TooLarge or BadEncoding.
+    max_bytes: the limit for a decompressed sitemap. Raises UnreadableSource, TooLarge or BadEncoding.
     """
     if kind == "feed":
         return feeds.parse_feed(body, url, content_type)

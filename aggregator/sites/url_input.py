@@ -62,7 +62,7 @@ def extract_url(text: str) -> str:
 
 
 def _is_host(name: str) -> bool:
-    """True for "news.example.com", false for "Mr.Smith"."""
+    """Whether the text is a host name, such as "news.example.com" but not "Mr.Smith"."""
     return name.lower().startswith("www.") or bool(registered_domain(name))
 
 

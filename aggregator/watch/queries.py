@@ -101,9 +101,9 @@ def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Loo
     if not has_words(parsed.node):
         return WatchQuery(parsed.node, parsed=parsed.node, notes=(*notes, *name_notes))
     query = interpret_query(parsed, NameRecogniser(gazetteer()), now)
-    people = tuple(_describe_name(chip) for chip in query.chips if chip.is_used)
+    people = tuple(_describe_name(chip) for chip in query.names if chip.is_used)
     notes += describe_unknown_names(query.node, gazetteer)
-    return WatchQuery(query.node, people, parsed.node, query.chips, notes, text)
+    return WatchQuery(query.node, people, parsed.node, query.names, notes, text)
 
 
 def _follow_merges(index: Index, node: Node) -> Node:

@@ -30,7 +30,7 @@ def list_visible_watches(index: Index, key_name: str) -> tuple[Watch, ...]:
 
 
 def find_visible_watch(index: Index, name: str, key_name: str) -> Watch | None:
-    """None both for an unknown name and for another key's private watch."""
+    """Return the watch with this name, or None if it doesn't exist or is another key's private watch."""
     try:
         watch = get_watch(index, name)
     except UnknownWatch:

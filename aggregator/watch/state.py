@@ -59,7 +59,7 @@ class WatchState:
         return next((failure for failure in self.health if failure.channel == channel), None)
 
     def with_failure(self, channel: str, failure: ChannelFailure | None) -> "WatchState":
-        """None marks the channel as working."""
+        """Return the state with the channel's latest failure. None marks the channel as working."""
         others = tuple(other for other in self.health if other.channel != channel)
         return replace(self, health=(*others, failure) if failure else others)
 

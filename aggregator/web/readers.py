@@ -72,7 +72,7 @@ class ReaderState:
         return dict(zip(reversed(self.read), reversed(self.times), strict=False))
 
     def read_at(self, event: str) -> datetime | None:
-        """None if the event is unread, or the time was not recorded."""
+        """Return when the reader read an event, or None if it is unread or the time was not recorded."""
         seconds = self.read_times().get(event)
         return datetime.fromtimestamp(seconds, UTC) if seconds else None
 

@@ -45,7 +45,7 @@ class EventSearch:
 
     def find(self, text: str, search: Search, *, is_by_event: bool = True) -> IndexResponse:
         searcher = Searcher(self.index, lambda: GAZETTEER, Lookup(), day(60))
-        return searcher.find(SearchRequest(text, search, is_literal=True, is_by_event=is_by_event)).answer
+        return searcher.find(SearchRequest(text, search, is_literal=True, is_by_event=is_by_event)).response
 
     def pages(self, text: str, search: Search) -> Iterator[IndexResponse]:
         after: str | None = None
@@ -152,7 +152,7 @@ def test_a_large_event_needs_few_queries(event_search: EventSearch, monkeypatch:
 def test_the_result_has_the_size_of_each_event(event_search: EventSearch) -> None:
     searcher = Searcher(event_search.index, lambda: GAZETTEER, Lookup(), day(60))
     result = searcher.find(SearchRequest("title:boat", Search(limit=3), is_literal=True, is_by_event=True))
-    assert set(result.events) == set(list_event_ids(result.answer.hits))
+    assert set(result.events) == set(list_event_ids(result.response.hits))
     assert result.events["00-00"] == ClusterBucket("00-00", 90, 7)
     assert not searcher.find(SearchRequest("title:boat", Search(limit=3), is_literal=True)).events
 

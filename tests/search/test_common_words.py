@@ -82,7 +82,7 @@ def test_a_fuzzy_word_finds_rare_words_too(index: Index) -> None:
 
 def test_a_corrected_search_has_a_second_page(index: Index) -> None:
     find = make_finder(index, NOW)
-    cursor = find("harbuor", Search(limit=1)).answer.next
+    cursor = find("harbuor", Search(limit=1)).response.next
     assert result_ids(find("harbuor", Search(limit=1, after=cursor))) == result_ids(find("harbuor"))[1:]
 
 

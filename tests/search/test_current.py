@@ -58,7 +58,7 @@ def test_a_name_gives_the_best_headline_of_each_current_event_first(find: Find) 
     result = find("zora quill")
     assert result_ids(result)[:4] == ["suit-2", "hat", "house", "teaser"]
     assert sorted(result_ids(result)) == sorted(story.id for story in STORIES)
-    scores = [hit.score for hit in result.answer.hits]
+    scores = [hit.score for hit in result.response.hits]
     assert scores == sorted(scores, reverse=True)
 
 
@@ -84,7 +84,7 @@ def test_pages_neither_repeat_nor_lose_a_result(find: Find, query: str, is_by_ev
     while not ids or after:
         result = find(query, Search(limit=3, after=after), is_by_event=is_by_event)
         ids += result_ids(result)
-        after = result.answer.next
+        after = result.response.next
     assert ids == result_ids(find(query, Search(limit=20), is_by_event=is_by_event))
     assert len(set(ids)) == (7 if is_by_event else 9)
 
@@ -97,7 +97,7 @@ def test_a_story_that_arrives_between_pages_repeats_nothing(tmp_path: Path) -> N
         first = find("zora quill", Search(limit=2))
         index.load([make_zora_story("late", "Zora Quill is arrested at the ferry terminal", 60.9)])
         index.refresh()
-        rest = find("zora quill", Search(limit=20, after=first.answer.next))
+        rest = find("zora quill", Search(limit=20, after=first.response.next))
     assert sorted(result_ids(first) + result_ids(rest)) == sorted(["late", *(story.id for story in STORIES)])
 
 

@@ -22,7 +22,7 @@ def test_a_search_without_results_offers_near_matches(find: Find, query: str, id
     result = find(query, offers_near=True)
     assert result_ids(result) == []
     assert result.near is not None
-    assert {hit.story.id for hit in result.near.answer.hits} == set(ids)
+    assert {hit.story.id for hit in result.near.response.hits} == set(ids)
     assert note in result.near.note
 
 

@@ -139,8 +139,8 @@ def test_both_backends_return_the_same_results_for_any_query(small_searchers: tu
     embedded, elastic = (
         searcher.find(SearchRequest(text, Search(facets=("celebrity",), limit=20))) for searcher in small_searchers
     )
-    assert embedded.answer.total == elastic.answer.total
-    assert embedded.answer.facets == elastic.answer.facets
+    assert embedded.response.total == elastic.response.total
+    assert embedded.response.facets == elastic.response.facets
     assert embedded.notes == elastic.notes
     assert result_ids(embedded) == result_ids(elastic)
 
@@ -149,8 +149,8 @@ def test_both_backends_return_the_same_results_for_any_query(small_searchers: tu
 @given(QUERIES)
 def test_any_query_returns_results_and_every_note_is_a_sentence(small_index: Index, text: str) -> None:
     result = Searcher(small_index, lambda: GAZETTEER, LOOKUP).find(SearchRequest(text, Search(highlighted=True)))
-    assert len(result.answer.hits) == min(result.answer.total, 10)
-    assert result.answer.total <= len(STORIES)
+    assert len(result.response.hits) == min(result.response.total, 10)
+    assert result.response.total <= len(STORIES)
     assert all(note.endswith((".", "?")) for note in result.notes)
 
 
@@ -164,8 +164,8 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
     embedded, elastic = (
         searcher.find(SearchRequest(text, search, is_by_event=is_by_event)) for searcher in large_searchers
     )
-    assert embedded.answer.total == elastic.answer.total
-    assert embedded.answer.facets == elastic.answer.facets
+    assert embedded.response.total == elastic.response.total
+    assert embedded.response.facets == elastic.response.facets
     assert embedded.notes == elastic.notes
     assert result_ids(embedded) == result_ids(elastic)
     assert embedded.events == elastic.events
@@ -175,7 +175,7 @@ def test_both_backends_find_the_same_among_hundreds_of_stories(
 @settings(max_examples=100, deadline=None)
 @given(QUERIES)
 def test_both_backends_count_the_same_by_relevance(large_searchers: tuple[Searcher, ...], text: str) -> None:
-    embedded, elastic = (searcher.find(SearchRequest(text, Search(limit=5))).answer for searcher in large_searchers)
+    embedded, elastic = (searcher.find(SearchRequest(text, Search(limit=5))).response for searcher in large_searchers)
     assert embedded.total == elastic.total
     assert bool(embedded.next) == bool(elastic.next)
 
@@ -185,12 +185,12 @@ def test_both_backends_count_the_same_by_relevance(large_searchers: tuple[Search
 def test_no_query_raises_and_the_number_of_hits_equals_the_total(large_index: Index, text: str) -> None:
     result = make_searcher(large_index).find(SearchRequest(text, Search(limit=500)))
     by_event = make_searcher(large_index).find(SearchRequest(text, Search(limit=500), is_by_event=True))
-    assert len(result.answer.hits) == result.answer.total
-    assert by_event.answer.total == result.answer.total
-    assert result.answer.total <= 300
+    assert len(result.response.hits) == result.response.total
+    assert by_event.response.total == result.response.total
+    assert result.response.total <= 300
     if by_event.events:
-        events = {hit.story.cluster for hit in result.answer.hits}
-        assert sorted(map(str, events)) == sorted(str(hit.story.cluster) for hit in by_event.answer.hits)
+        events = {hit.story.cluster for hit in result.response.hits}
+        assert sorted(map(str, events)) == sorted(str(hit.story.cluster) for hit in by_event.response.hits)
 
 
 @pytest.mark.parametrize("injection", INJECTIONS, ids=lambda text: ascii(text[:12]))
@@ -199,5 +199,5 @@ def test_injection_attempts_are_treated_as_plain_text(large_index: Index, inject
     queries = [f"{field}{text}" for text in (injection, f'"{injection}"', f"({injection})") for field in fields]
     for text in queries[INJECTIONS.index(injection) % STEP :: STEP]:
         result = make_searcher(large_index).find(SearchRequest(text, Search(highlighted=True), is_by_event=True))
-        assert result.answer.total <= 300
+        assert result.response.total <= 300
         assert all(note.endswith((".", "?")) for note in result.notes), result.notes

@@ -60,7 +60,7 @@ def test_a_query_with_fields_is_not_a_headline_even_if_a_story_has_its_words_the
 
 
 def test_an_outlet_name_becomes_a_filter_if_no_story_has_all_words(find: Find, index: Index) -> None:
-    site = find("marathon").answer.hits[0].story.site
+    site = find("marathon").response.hits[0].story.site
     filtered = extract_outlet(parse(f"marathon on {site}"), map_names_to_sites(index))
     assert filtered is not None
     assert filtered.node == And((Words("marathon"), Exact("site", site)))
@@ -86,9 +86,9 @@ def test_words_without_matches_are_tried_as_an_author_name(tmp_path: Path) -> No
         index.refresh()
         for query in ("perpetua lindgarth", "By Perpetua Lindgarth"):
             result = make_finder(index, NOON)(query)
-            assert result.answer.total == 1
+            assert result.response.total == 1
             assert "by the author" in result.notes[0]
-        assert make_finder(index, NOON)("flurbish lindgrom").answer.total == 0
+        assert make_finder(index, NOON)("flurbish lindgrom").response.total == 0
 
 
 def test_a_field_whose_value_is_only_punctuation_is_ignored(find: Find) -> None:

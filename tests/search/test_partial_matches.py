@@ -35,22 +35,22 @@ def search(index: Index, text: str, limit: int = 10, after: str | None = None) -
 
 
 def test_a_first_name_that_is_a_stop_word_does_not_match_namesakes(index: Index) -> None:
-    assert [hit.story.id for hit in search(index, "Will Thornby").answer.hits] == ["his"]
+    assert [hit.story.id for hit in search(index, "Will Thornby").response.hits] == ["his"]
 
 
 @pytest.mark.parametrize(("typed", "is_corrected"), [("zora qiull", True), ("dora quill", False)])
 def test_a_name_that_occurs_in_a_story_is_corrected_only_for_swapped_letters(
     index: Index, typed: str, is_corrected: bool
 ) -> None:
-    assert any(chip.meant for chip in search(index, typed).understood.chips) == is_corrected
+    assert any(chip.meant for chip in search(index, typed).interpretation.names) == is_corrected
 
 
 def test_partial_matches_are_marked_and_come_last(index: Index) -> None:
     result = search(index, "ferry lighthouse")
-    assert result.answer.hits[0].story.id == "both"
+    assert result.response.hits[0].story.id == "both"
     assert result.partial_ids == {"his", "namesake"}
 
 
 def test_a_later_page_repeats_the_note_about_complete_matches(index: Index) -> None:
-    second = search(index, "ferry lighthouse", 2, search(index, "ferry lighthouse", 2).answer.next)
+    second = search(index, "ferry lighthouse", 2, search(index, "ferry lighthouse", 2).response.next)
     assert second.notes == ("1 story matches all terms. Partial matches follow.",)

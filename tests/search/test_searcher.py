@@ -76,14 +76,14 @@ def test_sorting_by_date_or_an_explicit_and_gives_no_partial_matches(find: Find)
 
 
 def test_recognised_people_are_reported_and_can_be_switched_off(find: Find) -> None:
-    (chip,) = find("zq divorce").understood.chips
+    (chip,) = find("zq divorce").interpretation.names
     assert chip.text == "zq"
     assert chip.people == (("zora-quill", "Zora Quill"),)
     assert chip.is_used is True
     for off in ("zq", "ZQ", "zora-quill"):
         result = find("zq divorce", off=[off])
         assert result_ids(result) == ["other", "split"]
-        assert result.understood.chips == ()
+        assert result.interpretation.names == ()
 
 
 def test_a_literal_search_recognises_no_names(find: Find) -> None:
@@ -99,7 +99,7 @@ def test_corrections_and_ambiguous_names_get_a_note(find: Find) -> None:
 
 def test_latest_on_ranks_newer_stories_first(find: Find) -> None:
     assert result_ids(find("latest on zora quill"))[0] == "film"
-    (labels,) = {tuple(label for label, _ in find("latest on zora").understood.parts)}
+    (labels,) = {tuple(label for label, _ in find("latest on zora").interpretation.parts)}
     assert labels[0] == "Zora Quill"
     assert set(labels[1:]) == {"how new it is"}
 
@@ -118,7 +118,7 @@ def test_paging_is_consistent_for_every_kind_of_query(find: Find, query: str) ->
     ids: list[str] = []
     after = None
     while not ids or after:
-        response = find(query, Search(limit=2, after=after)).answer
+        response = find(query, Search(limit=2, after=after)).response
         ids += [hit.story.id for hit in response.hits]
         after = response.next
     assert ids == all_ids
@@ -126,7 +126,7 @@ def test_paging_is_consistent_for_every_kind_of_query(find: Find, query: str) ->
 
 def test_paging_through_news_is_consistent_as_time_passes(find: Find, index: Index) -> None:
     query, find_later = "latest on zora quill", make_finder(index, day(400))
-    first = find(query, Search(limit=2)).answer
+    first = find(query, Search(limit=2)).response
     rest = find_later(query, Search(limit=20, after=first.next))
     assert [*(hit.story.id for hit in first.hits), *result_ids(rest)] == result_ids(find(query, Search(limit=20)))
 
@@ -139,7 +139,7 @@ def test_an_invalid_cursor_is_rejected(find: Find, after: str) -> None:
 
 @pytest.mark.parametrize("query", ["milo vance", "storm AND tour"])
 def test_the_cursor_of_another_query_is_rejected(find: Find, query: str) -> None:
-    after = find("zora quill", Search(limit=1)).answer.next
+    after = find("zora quill", Search(limit=1)).response.next
     with pytest.raises(BadInput, match="cursor"):
         find(query, Search(limit=1, after=after))
     with pytest.raises(BadInput, match="cursor"):
@@ -147,13 +147,13 @@ def test_the_cursor_of_another_query_is_rejected(find: Find, query: str) -> None
 
 
 def test_an_empty_query_matches_all_stories(find: Find) -> None:
-    assert find("").answer.total == 9
+    assert find("").response.total == 9
 
 
 def test_the_parts_of_a_score_are_reported_for_each_story(find: Find, index: Index) -> None:
     result = find("zq divorce")
     explanations = explain_scores(index, result)
-    assert list(explanations) == [hit.story.id for hit in result.answer.hits]
+    assert list(explanations) == [hit.story.id for hit in result.response.hits]
     assert [label for label, _ in explanations["split"]] == [
         "Zora Quill",
         "divorce",
@@ -166,7 +166,7 @@ def test_the_parts_of_a_score_are_reported_for_each_story(find: Find, index: Ind
 
 def test_the_parts_of_a_score_add_up_if_all_terms_match(find: Find, index: Index) -> None:
     result = find("latest on zora quill")
-    for hit in result.answer.hits:
+    for hit in result.response.hits:
         assert abs(sum(score for _, score in explain_scores(index, result)[hit.story.id]) - hit.score) < 0.1
 
 

@@ -43,7 +43,7 @@ def test_a_search_says_that_the_name_is_unknown(find: Find) -> None:
 
 
 def test_a_name_that_occurs_in_a_story_is_not_corrected(find: Find) -> None:
-    assert not any(chip.meant for chip in find("zorra quill").understood.chips)
+    assert not any(chip.meant for chip in find("zorra quill").interpretation.names)
 
 
 def test_a_name_that_occurs_in_no_story_is_corrected(find: Find) -> None:
@@ -52,7 +52,7 @@ def test_a_name_that_occurs_in_no_story_is_corrected(find: Find) -> None:
 
 @pytest.mark.parametrize("query", ["nora wins", "Nora Wins", "zora quill", "selena ober"])
 def test_other_pairs_of_words_are_not_unknown_names(find: Find, query: str) -> None:
-    assert find(query).understood.unknown_names == ()
+    assert find(query).interpretation.unknown_names == ()
 
 
 def test_the_celebrity_filter_finds_the_phrase_and_says_so(index: Index) -> None:

@@ -127,4 +127,4 @@ def _crawl(
     with capture_warnings() as warnings, clock, Run(Config.load(values)) as run:
         crawl = asyncio.wait_for(AsyncCrawlerRunner(dict(values)).crawl(spider, **arguments), 60)
         asyncio.get_event_loop().run_until_complete(crawl)
-    return CrawlResult(CollectPages.pages, run.tally(spider.name), warnings, run.error)
+    return CrawlResult(CollectPages.pages, run.counts_for(spider.name), warnings, run.error)

@@ -58,4 +58,4 @@ def make_finder(index: Index, now: datetime) -> Find:
 
 def result_ids(result: SearchResult) -> list[str]:
     """Return the ids of the stories in the result, best first."""
-    return [hit.story.id for hit in result.answer.hits]
+    return [hit.story.id for hit in result.response.hits]

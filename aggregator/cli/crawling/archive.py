@@ -149,7 +149,7 @@ class _ImportDisplay:
             self.failures += 1
         print_message(self._describe(position))
         self._skipped.update(report.scan.skipped)
-        for site, counts in report.tallies.items():
+        for site, counts in report.site_counts.items():
             self._totals[site].add(counts)
 
     def print_summary(self) -> None:
@@ -172,6 +172,6 @@ class _ImportDisplay:
         line = f"{position} {sanitize(report.source.partition('?')[0].rpartition('/')[2])}: "
         if report.damage and not report.scan.size_bytes:
             return line + report.damage
-        stories = sum(counts.new + counts.changed + counts.unchanged for counts in tuple(report.tallies.values()))
+        stories = sum(counts.new + counts.changed + counts.unchanged for counts in tuple(report.site_counts.values()))
         line += f"{format_size(report.scan.size_bytes)} read, {pluralize(report.scan.pages, 'page')}, {stories} indexed"
         return f"{line}; stopped early, because {report.damage}" if report.damage else line

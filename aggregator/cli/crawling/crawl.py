@@ -74,14 +74,14 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], output_format
         names = _due_sites(config, names, due_at, quiet=quiet)
         if quiet and not names:
             return
-    with Run(config, due=due_at) as run, progress.live_table(console, run.tallies):
+    with Run(config, due=due_at) as run, progress.live_table(console, run.site_counts):
         if names:
             crawling.crawl(run, names)
-    status = exit_status.INTERRUPTED if run.is_interrupted else _check_results(run.tallies)
+    status = exit_status.INTERRUPTED if run.is_interrupted else _check_results(run.site_counts)
     if output_format == "json":
-        print_lines([json.dumps({site: counts.to_dict() for site, counts in run.tallies.items()}, indent=2)])
+        print_lines([json.dumps({site: counts.to_dict() for site, counts in run.site_counts.items()}, indent=2)])
     elif not quiet or status or run.error:
-        progress.print_report(console, run.tallies)
+        progress.print_report(console, run.site_counts)
     if run.error:
         raise run.error
     if status:

@@ -36,7 +36,7 @@ def run_queries(config: Config, stories_file: str | None, queries_file: str, sea
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": request.error})])
                 continue
             try:
-                hits = searcher.find(SearchRequest(request.query, search)).answer.hits
+                hits = searcher.find(SearchRequest(request.query, search)).response.hits
             except BadInput as error:
                 print_lines([jsonlines.dump({"qid": request.qid, "ids": [], "error": str(error)})])
                 continue

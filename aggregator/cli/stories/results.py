@@ -50,8 +50,8 @@ def print_results(
     reasons: the components of each story's score, by story id. outlets: outlet names, by site.
     """
     console = stdout_console()
-    first_partial = next((hit for hit in result.answer.hits if hit.story.id in result.partial_ids), None)
-    for hit in result.answer.hits:
+    first_partial = next((hit for hit in result.response.hits if hit.story.id in result.partial_ids), None)
+    for hit in result.response.hits:
         story = hit.story
         if hit is first_partial:
             console.print(Text("Partial matches\n", "bold underline"))
@@ -68,10 +68,10 @@ def print_results(
         # The URL and, below, the cursor are never wrapped, so that they can be clicked or copied.
         console.print(indent(Text(sanitize(story.url), "dim underline")), soft_wrap=True)
         console.print()
-    for facet_line in format_facets(result.answer, names, outlets):
+    for facet_line in format_facets(result.response, names, outlets):
         console.print(facet_line)
     one_per_event = any(event.stories > 1 for event in result.events.values())
-    console.print(format_total(result.answer, one_per_event=one_per_event), soft_wrap=True)
+    console.print(format_total(result.response, one_per_event=one_per_event), soft_wrap=True)
 
 
 def format_near_matches(
@@ -79,7 +79,7 @@ def format_near_matches(
 ) -> Iterator[str]:
     """Lines that list the closest stories for a query without results."""
     yield f"no exact matches. {matches.note}"
-    for hit in matches.answer.hits:
+    for hit in matches.response.hits:
         story = hit.story
         heading = sanitize(f"{story.title} · {outlets.get(story.site, story.site)} · {format_published(story, clock)}")
         yield f"  {heading}\n  {sanitize(story.url)}"

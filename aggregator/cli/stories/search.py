@@ -139,7 +139,7 @@ def search_stories(
     sites, celebrities = [*(sites or ()), *attached_sites], [*(celebrities or ()), *attached_names]
     query = " ".join(words)
     default_sort: Literal["relevance", "newest"] = "relevance" if query.strip() or queries_file else "newest"
-    request = Search(
+    search = Search(
         sort=sort or default_sort,
         limit=limit,
         after=page_after,
@@ -148,28 +148,28 @@ def search_stories(
         highlighted=output_format == "table",
     )
     if queries_file or stories_file:
-        _search_batch(config, queries_file, stories_file, request)
+        _search_batch(config, queries_file, stories_file, search)
         return
     clock, names = Clock.of(config.timezone), PersonLookup(config)
     selection = Selection(celebrities, sites, authors or (), languages or (), since, until, happenings or ())
     is_row_format = output_format in ("jsonl", "csv")
     with open_project_index(config) as index:
         searcher = Searcher(index, lambda: names.gazetteer, make_query_lookup(names, clock, index), clock.now)
-        question = SearchRequest(
+        request = SearchRequest(
             query,
-            replace(request, query=selection.to_query(names, clock, index)),
+            replace(search, query=selection.to_query(names, clock, index)),
             is_literal=literal,
             is_by_event=not is_row_format and not all_stories,
             offers_near=not is_row_format,
         )
         skipped = int(page_after) if page_after and _RESULT_COUNT.fullmatch(page_after) else None
-        result = searcher.find(question) if skipped is None else _find_after(searcher, question, skipped)
-        if output_format == "table" and result.answer.next and (page_after is None or skipped is not None):
-            shown = (skipped or 0) + len(result.answer.hits)
-            result = replace(result, answer=replace(result.answer, next=str(shown)))
+        result = searcher.find(request) if skipped is None else _find_after(searcher, request, skipped)
+        if output_format == "table" and result.response.next and (page_after is None or skipped is not None):
+            shown = (skipped or 0) + len(result.response.hits)
+            result = replace(result, response=replace(result.response, next=str(shown)))
         for note in _query_notes(result, clock, names, index):
             print_message(f"note: {note}")
-        shown_hits = result.near.answer.hits if result.near else result.answer.hits
+        shown_hits = result.near.response.hits if result.near else result.response.hits
         outlets = find_outlet_names(index, (hit.story for hit in shown_hits if output_format == "table"))
         if over:
             date_range = parse_date_range(since, until, clock)
@@ -177,7 +177,7 @@ def search_stories(
         else:
             reasons = explain_scores(index, result) if explain else {}
             _print_result(result, output_format, clock, names, reasons, outlets)
-        if not result.answer.total:
+        if not result.response.total:
             for line in _no_results_messages(result, index, query, selection, config, names):
                 print_message(line)
         if result.near and output_format == "table":
@@ -185,32 +185,32 @@ def search_stories(
                 print_message(line)
 
 
-def _find_after(searcher: Searcher, question: SearchRequest, skipped: int) -> SearchResult:
+def _find_after(searcher: Searcher, request: SearchRequest, skipped: int) -> SearchResult:
     """The page that follows this many results. Raises BadInput if there are no more."""
     cursor, seen = None, 0
     while seen < skipped:
         search = replace(
-            question.search, limit=min(skipped - seen, MAX_LIMIT), after=cursor, facets=(), highlighted=False
+            request.search, limit=min(skipped - seen, MAX_LIMIT), after=cursor, facets=(), highlighted=False
         )
-        answer = searcher.find(replace(question, search=search)).answer
-        cursor, seen = answer.next, seen + len(answer.hits)
+        response = searcher.find(replace(request, search=search)).response
+        cursor, seen = response.next, seen + len(response.hits)
         if cursor is None:
             raise BadInput(f"--page-after {skipped} is past the end; this search has {pluralize(seen, 'result')}")
-    return searcher.find(replace(question, search=replace(question.search, after=cursor)))
+    return searcher.find(replace(request, search=replace(request.search, after=cursor)))
 
 
-def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, request: Search) -> None:
+def _search_batch(config: Config, queries_file: str | None, stories_file: str | None, search: Search) -> None:
     from aggregator.cli.stories.batch import run_queries  # loads the tagger, which would slow down every search
 
     if queries_file is None:
         raise BadInput("--from-jsonl requires --queries FILE")
-    hide_duplicates = request.deduplicated and stories_file is None
-    run_queries(config, stories_file, queries_file, replace(request, deduplicated=hide_duplicates, facets=()))
+    hide_duplicates = search.deduplicated and stories_file is None
+    run_queries(config, stories_file, queries_file, replace(search, deduplicated=hide_duplicates, facets=()))
 
 
 def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index: Index) -> Iterator[str]:
     """How the query was interpreted: the aliases in it, any warnings, and a paraphrase if it is not just words."""
-    for alias in result.understood.chips:
+    for alias in result.interpretation.names:
         people = [name for _, name in alias.people]
         if alias.is_used and not alias.meant and alias.text.casefold() != people[0].casefold():
             listed = ", ".join(people[:MAX_PEOPLE_IN_NOTE])
@@ -219,7 +219,7 @@ def _query_notes(result: SearchResult, clock: Clock, names: PersonLookup, index:
             yield f"{alias.text!r} is {listed}; use --literal to search for the words only."
     yield from result.notes
     if not isinstance(result.parsed, Words | Everything):
-        yield build_describer(clock, names.display_name, index).sentence(result.parsed, result.understood.chips)
+        yield build_describer(clock, names.display_name, index).sentence(result.parsed, result.interpretation.names)
 
 
 def _print_result(
@@ -236,11 +236,11 @@ def _print_result(
     if output_format == "json":
         print_lines([jsonlines.dump(_result_to_json(result, reasons))])
         return
-    stories = [hit.story for hit in result.answer.hits]
+    stories = [hit.story for hit in result.response.hits]
     write_stdout(exports.json_lines(stories) if output_format == "jsonl" else exports.csv_lines(stories))
-    for line in format_facets(result.answer, names):
+    for line in format_facets(result.response, names):
         print_message(line)
-    print_message(format_total(result.answer))
+    print_message(format_total(result.response))
 
 
 def _result_to_json(result: SearchResult, reasons: Mapping[str, Reasons]) -> dict[str, object]:
@@ -248,19 +248,19 @@ def _result_to_json(result: SearchResult, reasons: Mapping[str, Reasons]) -> dic
     if result.near:
         near = {
             "told": result.near.note,
-            "stories": [exports.story_to_dict(hit.story) for hit in result.near.answer.hits],
+            "stories": [exports.story_to_dict(hit.story) for hit in result.near.response.hits],
         }
     return {
-        "total": result.answer.total,
-        "next": result.answer.next,
+        "total": result.response.total,
+        "next": result.response.next,
         "notes": list(result.notes),
         "people": [
             {"text": alias.text, "people": dict(alias.people), "meant": alias.meant or None, "used": alias.is_used}
-            for alias in result.understood.chips
+            for alias in result.interpretation.names
         ],
         "near": near,
-        "facets": {facet.field: dict(facet.counts) for facet in result.answer.facets},
-        "stories": [_hit_to_json(hit, result, reasons) for hit in result.answer.hits],
+        "facets": {facet.field: dict(facet.counts) for facet in result.response.facets},
+        "stories": [_hit_to_json(hit, result, reasons) for hit in result.response.hits],
     }
 
 
@@ -282,7 +282,7 @@ def _no_results_messages(
     yield from selection.describe_search(index, query)
     if not query.strip():
         return
-    if any(alias.is_used for alias in result.understood.chips):
+    if any(alias.is_used for alias in result.interpretation.names):
         yield "that person is in the gazetteer, but in no matching story; `aggregator stats` lists who is in the index"
     elif similar := names.similar_names(query):
         yield f"celebrities with a similar name: {', '.join(similar)}; search with --celebrity NAME"

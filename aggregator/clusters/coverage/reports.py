@@ -140,7 +140,10 @@ def _merge_credits(outlet: str, credits: Sequence[Attribution], story: Story, pu
 
 
 def _is_for_the_news(credit: Attribution, story: Story, outlet_kind: str) -> bool:
-    """False for the credit of a picture, an old interview or background, and for a broadcaster's own announcement."""
+    """Whether the credit is for the news itself.
+
+    It is not if it is for a picture, an old interview, background, or a broadcaster's own announcement.
+    """
     text = (story.title if credit.field == "title" else story.body)[: credit.end]
     paragraph = text.rpartition("\n")[2]
     sentence = paragraph[max(sentence_starts(paragraph)) :]

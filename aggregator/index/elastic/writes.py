@@ -50,7 +50,7 @@ class DocumentVersion:
 
     @property
     def exists(self) -> bool:
-        """False for MISSING and ANY_VERSION."""
+        """Whether this is the version of a stored document, unlike MISSING and ANY_VERSION."""
         return self.seq_no >= 0
 
 

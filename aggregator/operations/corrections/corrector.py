@@ -218,7 +218,7 @@ class Corrector:
 
 
 def can_be_undone(change: LoggedChange) -> bool:
-    """False for a change of a watch or a digest, and for a correction that is already undone."""
+    """Whether the change is a correction that is still in effect. Changes of watches and digests can't be undone."""
     is_correction = change.topic in ("story", "event", "person") and not _UNDO_DETAILS.isdisjoint(change.details)
     return is_correction and change.undone is None
 

@@ -27,14 +27,14 @@ class TakedownGate:
         self._rejected_urls: set[str] = set()  # canonical
 
     async def check_page(self, page: Page) -> None:
-        """Drop a page whose site or URL was taken down. Raises KeptAway, IndexUnavailable."""
+        """Drop a page whose site or URL was taken down. Raises TakedownRequested, IndexUnavailable."""
         if self.takedowns.is_stale:
             await asyncio.to_thread(self.takedowns.load)
         if self.takedowns.has_page(page):
             raise _drop(page.url)
 
     def check_story(self, story: Story) -> None:
-        """Drop a story whose declared canonical URL was taken down. Raises KeptAway."""
+        """Drop a story whose declared canonical URL was taken down. Raises TakedownRequested."""
         if self.takedowns.has(story.site, story.canonical_url):
             self._rejected_urls.add(story.canonical_url)
             raise _drop(story.url)

@@ -158,7 +158,7 @@ def _fits_name(name: Sequence[_Token], index: int, vocabulary: Vocabulary) -> bo
 
 
 def _is_written_like_name(token: _Token) -> bool:
-    """False for acronyms and for words in other scripts. Initials and suffixes such as "III" are allowed."""
+    """Whether a word is capitalised like a name. Initials and "III" are; acronyms and other scripts are not."""
     if not token.text[0].isupper() or not token.folded:
         return False
     letters = token.text.replace(".", "")

@@ -68,7 +68,7 @@ class WikidataItem:
 
 
 def parse_item(entity: object) -> WikidataItem | None:
-    """None for a missing item, and for anything that is not an entity."""
+    """Parse an entity from Wikidata's JSON. Return None for a missing item, or anything that is not an entity."""
     if not isinstance(entity, dict) or "missing" in entity:
         return None
     try:  # an empty map is sometimes written as []

@@ -30,13 +30,13 @@ MAX_BATCH_BYTES = 16 << 20
 class ArchiveReport:
     """The progress and the result of importing one file.
 
-    source: its path or URL. scan: what it contains. tallies: what became of its pages, by site.
+    source: its path or URL. scan: what it contains. site_counts: what became of its pages, by site.
     damage: why it could not be read to its end; empty if it could.
     """
 
     source: str
     scan: ScanCounts = field(default_factory=ScanCounts)
-    tallies: dict[str, CrawlCounts] = field(default_factory=lambda: defaultdict(CrawlCounts))
+    site_counts: dict[str, CrawlCounts] = field(default_factory=lambda: defaultdict(CrawlCounts))
     damage: str = ""
 
 
@@ -75,7 +75,7 @@ class ArchiveImporter:
         config = self._config
         reader = ForeignReader(self._finder.find, config.download_maxsize, config.archive_dir)
         with self._open(source) as file, Run(config, is_crawl=False) as run, asyncio.Runner() as runner:
-            report = ArchiveReport(source, reader.counts, run.tallies)
+            report = ArchiveReport(source, reader.counts, run.site_counts)
             self._on_start(report)
             replay = Replay(run)
             try:
@@ -136,7 +136,7 @@ async def _import_pages(replay: Replay, pages: Sequence[Page]) -> None:
     items = await replay.to_items(pages)
     for item in items:
         if item.record.story:
-            stats = replay.run.tally(item.page.site)
+            stats = replay.run.counts_for(item.page.site)
             stats.discovered += 1
             stats.not_due += 1
     await replay.process_items([item for item in items if not item.record.story])

@@ -27,7 +27,7 @@ def replay(config: Config, paths: Sequence[Path]) -> Mapping[str, CrawlCounts]:
         asyncio.run(Replay(run).replay_files(paths))
     if run.error:
         raise run.error
-    return run.tallies
+    return run.site_counts
 
 
 class Replay:
@@ -59,7 +59,7 @@ class Replay:
             if self.run.error:
                 return
             if has_lock:  # remove the pages that were taken down
-                await asyncio.to_thread(self.run.gate.clean_archive_file, path)
+                await asyncio.to_thread(self.run.takedown_gate.clean_archive_file, path)
 
     async def _replay_file(self, path: Path) -> Path:
         """Returns the path of the file, which may have moved."""
@@ -96,7 +96,7 @@ class Replay:
         """Send the items through the pipelines concurrently, and count them. Raises BadSetting."""
         for item in items:
             await self._pipelines.open(item.page.site)
-            stats = self.run.tally(item.page.site)
+            stats = self.run.counts_for(item.page.site)
             stats.discovered += 1
             stats.fetched += 1
         await asyncio.gather(*map(self._pipelines.process, items))

@@ -83,9 +83,9 @@ def find_companions(
         query = And((query, between))
     periods = split_into_periods(between, clock)
     stories = index.search(Search(query, limit=0)).total
-    tallies = index.top_values(query, "celebrity", limit + len(people), periods.borders(clock))
+    buckets = index.top_values(query, "celebrity", limit + len(people), periods.borders(clock))
     totals = index.timeline(query, periods.borders(clock))
-    others = [_companion(tally, stories, totals) for tally in tallies if tally.value not in people]
+    others = [_companion(bucket, stories, totals) for bucket in buckets if bucket.value not in people]
     return CompanionReport(stories, periods, tuple(others[: max(0, limit)]))
 
 
@@ -98,10 +98,10 @@ def frequent_companions(report: CompanionReport) -> tuple[str, ...]:
     )
 
 
-def _companion(tally: ValueBucket, stories: int, totals: Sequence[int]) -> Companion:
-    share = round(tally.stories / stories, 3) if stories else 0.0
-    trend = classify_trend(tally.over, totals)
-    return Companion(tally.value, tally.stories, share, tally.first, tally.last, tally.over, trend)
+def _companion(bucket: ValueBucket, stories: int, totals: Sequence[int]) -> Companion:
+    share = round(bucket.stories / stories, 3) if stories else 0.0
+    trend = classify_trend(bucket.over, totals)
+    return Companion(bucket.value, bucket.stories, share, bucket.first, bucket.last, bucket.over, trend)
 
 
 def split_into_periods(between: Between, clock: Clock) -> Periods:

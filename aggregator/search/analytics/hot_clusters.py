@@ -30,7 +30,7 @@ def find_hottest(index: Index, query: Node, now: datetime, limit: int) -> tuple[
 
 def find_largest(index: Index, query: Node, limit: int) -> tuple[str, ...]:
     """The ids of the clusters that most matching stories are in, most first."""
-    return tuple(tally.value for tally in index.top_values(query, "cluster", limit, deduplicated=False))
+    return tuple(bucket.value for bucket in index.top_values(query, "cluster", limit, deduplicated=False))
 
 
 def recent_headlines(index: Index, now: datetime, limit: int) -> list[tuple[str, str]]:

@@ -92,9 +92,9 @@ class Proposals:
         person.
         """
         frequent = (
-            tally for tally in self._index.top_values(Everything(), "name", MAX_BUCKETS) if tally.stories >= MIN_DAYS
+            bucket for bucket in self._index.top_values(Everything(), "name", MAX_BUCKETS) if bucket.stories >= MIN_DAYS
         )
-        undecided = (tally for tally in frequent if not self._gazetteer.is_known_or_ignored(tally.value))
+        undecided = (bucket for bucket in frequent if not self._gazetteer.is_known_or_ignored(bucket.value))
         while batch := list(islice(undecided, BATCH_SIZE)):
             for candidate in sorted(map(self._build_proposal, batch), key=lambda proposal: -proposal.worth):
                 if _is_supported(candidate):
@@ -103,31 +103,33 @@ class Proposals:
     def of(self, name: str) -> Proposal | None:
         """The proposal for one name, even if only one story has it. None if no story does."""
         wanted = normalize_name(name)
-        tallies = self._index.top_values(Exact("name", name), "name", MAX_BUCKETS)
-        return next((self._add_guess(self._build_proposal(tally)) for tally in tallies if tally.value == wanted), None)
+        buckets = self._index.top_values(Exact("name", name), "name", MAX_BUCKETS)
+        return next(
+            (self._add_guess(self._build_proposal(bucket)) for bucket in buckets if bucket.value == wanted), None
+        )
 
     def _add_guess(self, proposal: Proposal) -> Proposal:
         """Add the known person who may be meant. This is a separate step because it is slow."""
         return replace(proposal, guess=self._likeness.guess(proposal.name))
 
-    def _build_proposal(self, tally: ValueBucket) -> Proposal:
-        query = Exact("name", tally.value)
+    def _build_proposal(self, bucket: ValueBucket) -> Proposal:
+        query = Exact("name", bucket.value)
         answer = self._index.search(Search(query, sort="newest", limit=MAX_STORIES_READ, facets=("site",)))
         stories = [hit.story for hit in answer.hits]
-        printed = [name for story in stories for name in story.names if normalize_name(name.name) == tally.value]
-        name = _most_common([item.name for item in printed]) or tally.value
+        printed = [name for story in stories for name in story.names if normalize_name(name.name) == bucket.value]
+        name = _most_common([item.name for item in printed]) or bucket.value
         introductions = [find_introduction(name, story) for story in stories]
         is_about = [
-            any(item.role == "about" for item in story.names if normalize_name(item.name) == tally.value)
+            any(item.role == "about" for item in story.names if normalize_name(item.name) == bucket.value)
             for story in stories
         ]
         return Proposal(
             name=name,
-            stories=tally.stories,
+            stories=bucket.stories,
             about=sum(is_about),
             outlets=tuple(site for facet in answer.facets for site, _ in facet.counts),
-            first=tally.first,
-            last=tally.last,
+            first=bucket.first,
+            last=bucket.last,
             people=tuple(item.value for item in self._index.top_values(query, "celebrity", MAX_COMPANIONS)),
             guess=None,
             contexts=_choose_contexts(stories, introductions),

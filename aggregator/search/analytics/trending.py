@@ -59,14 +59,14 @@ def find_trending(
     before, recent = index.timeline(And((query, Between(borders[0], now))), borders)
     if not recent:
         return ()
-    tallies = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
+    buckets = index.top_values(And((query, Between(borders[1], now))), "celebrity", MAX_CANDIDATES)
     counts = {
-        tally.value: tally.stories for tally in tallies if tally.stories >= MIN_STORIES and is_listed(tally.value)
+        bucket.value: bucket.stories for bucket in buckets if bucket.stories >= MIN_STORIES and is_listed(bucket.value)
     }
     if not counts:
         return ()
     earlier = index.top_values(And((query, Between(*borders[:2]))), "celebrity", len(counts), among=counts)
-    past_counts = {tally.value: tally.stories for tally in earlier}
+    past_counts = {bucket.value: bucket.stories for bucket in earlier}
     rated = [_rate(slug, count, past_counts.get(slug, 0), windows=before / recent) for slug, count in counts.items()]
     surprising = (person for person in rated if person.stories > person.expected and person.surprise >= MIN_SURPRISE)
     return tuple(sorted(surprising, key=lambda person: (-person.surprise, -person.stories, person.id))[:limit])

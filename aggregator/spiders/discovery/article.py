@@ -10,7 +10,10 @@ MIN_WORDS = 100  # a shorter text is a summary
 
 
 def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text: str) -> Page | None:
-    """None if the text is too short to be the full story. text: the HTML from the feed."""
+    """Build a page from a feed entry, or return None if the text is too short to be the full story.
+
+    text: the HTML from the feed.
+    """
     if len(text.split()) < MIN_WORDS:
         return None
     body = "".join(_render_html(headline, text)).encode("utf-8", "replace")

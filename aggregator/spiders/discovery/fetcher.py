@@ -144,12 +144,12 @@ class SourceFetcher:
         level = logging.INFO if poll.is_trial or reason in HOST_FAILURES else logging.WARNING
         log.log(level, "source failed site=%s reason=%s %s", self._spider.name, reason, url)
         if not poll.is_trial:
-            self._run.tally(self._spider.name).discovery_failed[reason] += 1
+            self._run.counts_for(self._spider.name).discovery_failed[reason] += 1
 
     async def finish(self, poll: SourcePoll) -> None:
         """Write the documents' records. After a failure they get no validators, so the next crawl reads them all."""
         if poll.works and (poll.stories > 0 or not poll.is_trial):
-            self._run.tally(self._spider.name).sources += 1
+            self._run.counts_for(self._spider.name).sources += 1
         for record in poll.documents:
             if not poll.is_complete:
                 record = replace(record, content_hash=None, etag=None, last_modified=None)

@@ -23,7 +23,7 @@ def _was_missing_last_time(record: PageRecord) -> bool:
 
 
 def decode_header(header: bytes | None) -> str | None:
-    """None for a missing or empty header."""
+    """Return the header as text, or None if it is missing or empty."""
     return header.decode("latin-1") if header else None
 
 

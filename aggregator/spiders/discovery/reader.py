@@ -212,7 +212,7 @@ class SourceReader:
         return await self.fetcher.parse(poll, url, feeds.parse_feed, page.body, page.url, content_type(page))
 
     async def parse_listing(self, poll: SourcePoll, url: str, page: Response) -> ListingLinks | None:
-        """None if the page is not HTML."""
+        """Return the links of a listing page, or None if the page is not HTML."""
         return await self.fetcher.parse(poll, url, listings.parse_listing, page.body, page.url, content_type(page))
 
     @property

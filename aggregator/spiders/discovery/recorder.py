@@ -85,7 +85,7 @@ class LinkRecorder:
             is_new = since is None or (link.published is not None and link.published >= since)
             if is_new and self.is_recent(link) and self._spider.accepts(link):
                 url = canonical(link.url)  # `accepts` has checked that it is valid
-                is_taken_down = self._run.gate.takedowns.has(self._spider.name, url)
+                is_taken_down = self._run.takedown_gate.takedowns.has(self._spider.name, url)
                 if not is_taken_down:
                     stories.setdefault(url, link)
         return stories

@@ -270,7 +270,7 @@ def _have_same_path(first_url: str, second_url: str) -> bool:
 
 
 def _domain(url: str) -> str | None:
-    """None for an invalid URL, which is reported when it is requested."""
+    """Return the URL's domain, or None for an invalid URL, which is reported when it is requested."""
     try:
         return site_of(url)
     except BadUrl:

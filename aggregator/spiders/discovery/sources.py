@@ -39,7 +39,7 @@ class Discovery:
         self.spider = spider
         self.run = run
         self.now = datetime.now(UTC)
-        self._stats = run.tally(spider.name)
+        self._stats = run.counts_for(spider.name)
         self._recorder = LinkRecorder(spider, run, self.now)
         self._fetcher = SourceFetcher(spider, run, self.now, unconditional=unconditional)
         self._state = DiscoveryState()

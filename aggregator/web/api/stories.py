@@ -28,7 +28,7 @@ def search_stories(params: Annotated[ApiSearchParams, Query()], context: Current
     `stories=true` and `q=cluster:ID` return every story. The total and the facets count stories.
     """
     result = run_search(params, context, limit=params.limit, after=params.after, facets=FACETS if params.facets else ())
-    facets = facet_counts(context, result.answer) if params.facets else None
+    facets = facet_counts(context, result.response) if params.facets else None
     reasons = explain_scores(context.index, result) if params.explain else {}
     return serialize_results(result, facets, reasons, context.describe_query(result))
 

@@ -56,7 +56,7 @@ def search_page(
 ) -> Response:
     """Search results. The URL holds the complete search."""
     result = run_search(params, context, limit=RESULTS_PER_PAGE, after=params.after, facets=lookup.FACETS)
-    facets = {"claim": lookup.claim_counts(context, result)} | lookup.facet_counts(context, result.answer)
+    facets = {"claim": lookup.claim_counts(context, result)} | lookup.facet_counts(context, result.response)
     page = serialize_results(result, facets, meaning=context.describe_query(result))
     result_cards = cards.story_cards(context, page.stories, is_by_event=params.granularity == "event")
     people = [person for name in page.people for person in name.people][:MAX_QUERY_PEOPLE]
@@ -247,7 +247,7 @@ def _celebrity_path(slug: str) -> str:
 def _watch_query(params: SearchParams, result: SearchResult) -> str:
     """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
     words = params.q
-    for chip in result.understood.chips:
+    for chip in result.interpretation.names:
         if chip.is_used and chip.meant:
             words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
     return params.model_copy(update={"q": words}).query

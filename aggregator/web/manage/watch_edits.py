@@ -35,7 +35,7 @@ def write_original(form: WatchForm) -> str:
 
 
 def read_original(submitted: SubmittedForm) -> WatchForm | None:
-    """None if the field is missing or invalid."""
+    """Return the form's values from before the edit, or None if the field "original" is missing or invalid."""
     try:
         return from_dict(WatchForm, json.loads(submitted["original"]))
     except (ValueError, TypeError, RecursionError):

@@ -58,7 +58,7 @@ def is_list_of_names(gazetteer: Gazetteer, text: str) -> bool:
 
 
 def _is_balanced(search: str) -> bool:
-    """False for the inside of "(a) OR (b)", whose outer brackets are no pair."""
+    """Whether no bracket closes before it opens, as one does in the inside of "(a) OR (b)"."""
     return min(accumulate({"(": 1, ")": -1}.get(char, 0) for char in search), default=0) >= 0
 
 

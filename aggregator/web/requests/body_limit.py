@@ -43,7 +43,7 @@ class BodyLimitMiddleware:
 
 
 async def _read_body(receive: Receive, limit_bytes: int) -> bytes | None:
-    """None if the body is too large. If the client disconnects, the part that arrived."""
+    """Return the request's body, or None if it is too large. After a disconnect, return the part that arrived."""
     body = b""
     while True:
         message = await receive()

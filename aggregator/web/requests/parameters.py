@@ -198,7 +198,7 @@ def run_search(
             params.q, search, params.off, params.literal, one_per_event, offers_near=highlighted and not after
         )
     )
-    events = result.events or count_coverage(context.index, (hit.story for hit in result.answer.hits))
+    events = result.events or count_coverage(context.index, (hit.story for hit in result.response.hits))
     notes = lookup.describe_unknown_names(search.query, lambda: context.gazetteer)
     return replace(result, events=events, notes=(*notes, *result.notes))
 

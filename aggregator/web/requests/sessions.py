@@ -40,7 +40,7 @@ def start_session(index: Index, key_token: str, now: datetime) -> str | None:
 
 
 def load_session(index: Index, token: str, now: datetime) -> Session | None:
-    """None if the session is unknown or has expired, or if its key was revoked."""
+    """Return the token's session, or None if it is unknown or has expired, or if its key was revoked."""
     entry = index.get_entry(KIND, _entry_key(token)) if _TOKEN.fullmatch(token) else None
     if entry is None or _expiry(entry) <= now:
         return None

@@ -98,7 +98,7 @@ def weightiest_clusters(
 
 
 def cluster_summary(context: AppContext, id: str | None) -> ClusterSummary | None:
-    """None if there is no such cluster."""
+    """Return the cluster's summary, or None if it doesn't exist."""
     return next(iter(cluster_summaries(context, [id] if id else [])), None)
 
 

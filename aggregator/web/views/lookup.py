@@ -44,7 +44,7 @@ def load_story(context: AppContext, key: str) -> StoryDetail:
 
 
 def story_summary(context: AppContext, key: str | None) -> StorySummary | None:
-    """None if there is no story with this id."""
+    """Return the story's summary, or None if it doesn't exist or is hidden."""
     story = context.index.get([key])[0] if key else None
     return serialize_hit(Hit(story, 0.0)) if story and not story.is_hidden else None
 

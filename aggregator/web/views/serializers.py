@@ -81,21 +81,21 @@ def serialize_results(
 ) -> StoryPage:
     """reasons: the components of each story's score, by id. meaning: how the query was understood."""
     stories = []
-    for hit in result.answer.hits:
+    for hit in result.response.hits:
         story = serialize_hit(hit, result.events)
         stories.append(replace(story, why=dict(reasons[story.id])) if story.id in reasons else story)
     closest = result.near
     return StoryPage(
-        total=result.answer.total,
+        total=result.response.total,
         stories=tuple(stories),
-        next=result.answer.next,
+        next=result.response.next,
         notes=result.notes,
         facets=facets,
         people=_recognised_names(result),
         meaning=meaning,
         partial=result.is_partial,
         partial_ids=tuple(story.id for story in stories if story.id in result.partial_ids),
-        near=tuple(map(serialize_hit, closest.answer.hits)) if closest else (),
+        near=tuple(map(serialize_hit, closest.response.hits)) if closest else (),
         lacks=closest.note if closest else "",
     )
 
@@ -149,7 +149,7 @@ def _recognised_names(result: SearchResult) -> tuple[RecognisedName, ...]:
             meant=chip.meant or None,
             used=chip.is_used,
         )
-        for chip in result.understood.chips
+        for chip in result.interpretation.names
     )
 
 

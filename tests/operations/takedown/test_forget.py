@@ -196,7 +196,7 @@ def test_a_blocked_page_is_dropped_before_it_is_archived(config: Config, index: 
 
     with Run(config) as run:
         asyncio.run(send_to_archive_stage(run, make_archived_page("a", "one"), make_archived_page("b", "two")))
-        assert run.tallies["news"].dropped == {"forgotten": 1}
+        assert run.site_counts["news"].dropped == {"forgotten": 1}
     assert list_archived_urls(config) == ["https://news.example/b"]
 
 

@@ -82,7 +82,7 @@ def test_an_imported_story_is_marked_as_history_until_a_crawl_fetches_it(
     (live,) = list_stored_stories(config)
     assert live.is_history is False
     assert live.first_seen == datetime(2026, 11, 2, 10, tzinfo=UTC)
-    assert importer.import_archive(source).tallies["quay"].not_due == 1
+    assert importer.import_archive(source).site_counts["quay"].not_due == 1
     assert list_stored_stories(config) == [live]
 
 
