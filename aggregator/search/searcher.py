@@ -1,4 +1,4 @@
-"""Runs the queries that users type, and explains why each story was found."""
+"""Runs the queries that users type."""
 
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -42,9 +42,6 @@ from aggregator.text.named_times import IN_OPTION
 
 _SECONDS = re.compile(r"[0-9]{1,11}")  # seconds since 1970
 ENOUGH_HITS = 10  # with fewer complete matches, looser interpretations are tried
-MIN_EXPLAINED_SCORE = 0.05  # a smaller bonus comes from rounding
-
-Reasons = tuple[tuple[str, float], ...]  # each part of a query, and what it adds to a score
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,7 +214,7 @@ class Searcher:
             decode_cursor(search)
         except ForeignCursor:
             return None
-        has_leading = _prefers_current(attempt.meaning, search)
+        has_leading = prefers_current(attempt.meaning, search)
         if not plan.is_by_event and not has_leading:
             return _Run(attempt, search, self._index.search(search), None)
         collapser = EventCollapser(search, is_by_event=plan.is_by_event, has_leading=has_leading)
@@ -331,7 +328,8 @@ class Searcher:
         return self._index.search(Search(any_of(map(match_word, texts)), limit=0)).total > 0
 
 
-def _prefers_current(meaning: Interpretation, search: Search) -> bool:
+def prefers_current(meaning: Interpretation, search: Search) -> bool:
+    """Whether important and recent events rank higher in this search."""
     return meaning.prefers_current and search.sort == "relevance" and search.limit > 0
 
 
@@ -366,24 +364,3 @@ def _is_duplicate_filter(node: Node) -> bool:
 
 def _is_cluster_filter(node: Node) -> bool:
     return isinstance(node, Exact) and node.field == "cluster"
-
-
-def explain_scores(index: Index, result: SearchResult) -> Mapping[str, Reasons]:
-    """By story id: the parts of the query that add to its score, and how much each adds.
-
-    The index is queried for each part alone, so these are the figures by which it ranks.
-    """
-    ids = [hit.story.id for hit in result.response.hits]
-    only_hits = Or(tuple(Exact("id", key) for key in ids))
-    totals: dict[str, dict[str, float]] = {key: {} for key in ids}
-    for label, node in result.interpretation.parts:
-        search = Search(And((only_hits, node)), limit=len(ids), deduplicated=False)
-        for hit in index.search(search).hits:
-            scores = totals[hit.story.id]
-            scores[label] = scores.get(label, 0.0) + hit.score
-    if ids and _prefers_current(result.interpretation, result.search):
-        final_scores = {hit.story.id: hit.score for hit in result.response.hits}
-        for hit in index.search(Search(And((only_hits, result.search.query)), limit=len(ids), deduplicated=False)).hits:
-            if (bonus := final_scores[hit.story.id] - hit.score) >= MIN_EXPLAINED_SCORE:
-                totals[hit.story.id]["how important and recent its event is"] = bonus
-    return {key: tuple((label, round(score, 2)) for label, score in scores.items()) for key, scores in totals.items()}

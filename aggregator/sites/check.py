@@ -1,4 +1,4 @@
-"""Checks a site by fetching its sources (feeds, sitemaps, listings) and one story. Finds the sources of a new site."""
+"""Checks a site by fetching its sources (feeds, sitemaps, listings) and one story."""
 
 import asyncio
 from collections.abc import Sequence
@@ -15,20 +15,14 @@ from aggregator.fetch.reasons import failure_reason
 from aggregator.model import HEADLINE, Page, Story
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.script_pages import needs_javascript
-from aggregator.sites.section import SectionPage
-from aggregator.sites.sources import extract_links, is_feed
+from aggregator.sites.sources import extract_links
 from aggregator.spiders.base import NewsSpider
-from aggregator.spiders.discovery.candidates import SourceCandidates, default_candidates, discover
-from aggregator.spiders.discovery.credentials import strip_credentials
-from aggregator.spiders.discovery.feeds import new_feed_url
 from aggregator.spiders.discovery.links import Link
-from aggregator.spiders.discovery.scope import section_of
 from aggregator.spiders.discovery.sitemaps import reading_order
 from aggregator.spiders.support.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
-from aggregator.text.urls import canonical, strip_trackers
+from aggregator.text.urls import strip_trackers
 
 MAX_TRIES = 3  # links to try until one yields a story
-MAX_ROBOTS_BYTES = 512 * 1024
 REQUIRED_FIELDS = ("title", "published", "body")  # the check fails if the story lacks one of these
 FIELDS = ("title", "authors", "published", "body", "image", "section", "language", "people")
 FORBIDDEN_BY_ROBOTS = "the host's robots.txt forbids it, and the crawler obeys that"
@@ -75,55 +69,27 @@ class SiteCheck:
         return not any(finding.problem and _is_required(finding) for finding in self.findings)
 
 
-@dataclass(slots=True)
-class SiteInspection:
-    """The sources of a new site that had links to stories, and the check of these sources and of one story."""
-
-    sources: SourceCandidates
-    check: SiteCheck
-
-
 def check_sites(config: Config, sites: Sequence[type[NewsSpider]]) -> tuple[SiteCheck, ...]:
     """Fetch the sources and one story of each site.
 
     Blocks and runs Scrapy, so a process can call it only once and cannot also crawl.
     """
     pipeline = ReadPipeline.of(config)
-    checkers = [_SiteChecker(config, pipeline, site(), SiteCheck(site.name)) for site in sites]
+    checkers = [SiteChecker(config, pipeline, site(), SiteCheck(site.name)) for site in sites]
     with_browser = [checker.check for checker in checkers if checker.site.needs_browser]
     run_visits(config, [checker.check for checker in checkers], with_browser)
     return tuple(checker.result for checker in checkers)
 
 
-def inspect_site(config: Config, url: str) -> SiteInspection:
-    """Discover the sources of a new site from its home page, a section page or a feed. Blocks like `check_sites`.
+class SiteChecker:
+    """Fetches the sources and one story of a site, and adds what it finds to *result*."""
 
-    Raises BadUrl if *url* is invalid. Failed requests are reported in the findings.
-    """
-    canonical(url)  # raises BadUrl
-    checker = _SiteChecker(
-        config, ReadPipeline.of(config), NewsSpider(name="new", listings=(url,)), SiteCheck(strip_credentials(url))
-    )
-    run_visits(config, [checker.inspect])
-    found, with_password = checker.sources, checker.site.with_password
-    sources = replace(
-        found,
-        feeds=tuple(map(with_password, found.feeds)),
-        sitemaps=tuple(map(with_password, found.sitemaps)),
-        listings=tuple(map(with_password, found.listings)),
-    )
-    return SiteInspection(sources, checker.result)
-
-
-class _SiteChecker:
     def __init__(self, config: Config, pipeline: ReadPipeline, site: NewsSpider, result: SiteCheck) -> None:
         self.config = config
         self.pipeline = pipeline
         self.site = site
         self.result = result
-        self.sources = SourceCandidates()
         self._story_links: list[Link] = []
-        self._section: SectionPage | None = None  # the page that is inspected, if it is that of one section
         self._forbidden_feeds: list[str] = []
 
     async def check(self, fetch: FetchPage) -> None:
@@ -134,108 +100,8 @@ class _SiteChecker:
         if self.result.story and self.site.is_ours(self.result.story.url):
             self.result.reserves_mining = await _reserves_mining(fetch, self.result.story.url)
 
-    async def inspect(self, fetch: FetchPage) -> None:
-        """Look for sources on the given page and, if it has none, on the home page. Then extract one story."""
-        fetch = self._with_password(fetch)
-        url = self.site.sources[0].url
-        self._section = SectionPage.from_page(url)
-        await self._discover_sources(fetch, url)
-        home_url = urljoin(url, "/")
-        page_findings = list(self.result.findings)
-        only_page_failed = all(finding.field == f"page {url}" for finding in page_findings)
-        is_forbidden = any(FORBIDDEN_BY_ROBOTS in finding.problem for finding in page_findings)
-        if not self._story_links and home_url != url and only_page_failed and not is_forbidden:
-            self.result.findings.clear()
-            await self._discover_sources(fetch, home_url)
-            if self._story_links:
-                self.result.findings.insert(0, Finding(f"page {url}", "no feed found; used the home page instead"))
-            else:
-                self.result.findings[:] = page_findings
-        await self._check_story(fetch)
-
     def _with_password(self, fetch: FetchPage) -> FetchPage:
         return lambda url: fetch(self.site.with_password(url))
-
-    async def _discover_sources(self, fetch: FetchPage, url: str) -> None:
-        try:
-            page = await fetch(url)
-        except PageUnavailable as error:
-            if str(error).startswith("http "):  # the server responds, and may have a feed at a common path
-                self.sources = default_candidates(await self._fetch_robots(fetch, url), url)
-                await self._keep_working_sources(fetch, url)
-            if not self._story_links:
-                self.result.findings.append(Finding(f"page {url}", problem=_explain_error(error)))
-            return
-        content_type = page.headers.get("content-type", "")
-        if moved_to := new_feed_url(page.body, page.url):
-            self.sources, self._section = SourceCandidates(feeds=(moved_to,)), None
-        elif is_feed(page.body, page.url, content_type):
-            self.sources, self._section = SourceCandidates(feeds=(page.url,)), None
-        else:
-            try:
-                self.sources = discover(page.body, page.url, await self._fetch_robots(fetch, page.url), content_type)
-            except AggregatorError as error:
-                self.result.findings.append(Finding(f"page {url}", problem=str(error)))
-                return
-            if url == self.site.sources[0].url:
-                links = extract_links("listing", page.body, page.url, self.config.download_maxsize, content_type)
-                self._section = SectionPage.from_redirect(url, page.url, [link.url for link in links])
-        await self._keep_working_sources(fetch, url)
-
-    async def _keep_working_sources(self, fetch: FetchPage, page_url: str) -> None:
-        """Keep the first feed and the first sitemap that work. Use a listing only if there is neither.
-
-        A section needs only its own feed. If it has none, the paper's sources are limited to its folders.
-        """
-        sitemaps: tuple[str, ...] = ()
-        listings: tuple[str, ...] = ()
-        is_fallback = page_url != self.site.sources[0].url  # to the home page
-        feeds = await self._find_section_feed(fetch, self._section) if self._section else ()
-        if not feeds:
-            self.site.sections = self._section.folders if self._section else ()
-            feeds = await self._first_working_source(fetch, "feed", self.sources.feeds)
-            sitemaps = await self._first_working_source(fetch, "sitemap", self.sources.sitemaps)
-        if not feeds and not sitemaps:
-            if self._section and self._section.story_urls and not self._section.has_own_folder and not is_fallback:
-                self.site.sections = ()  # the section's page is all that tells its stories from others
-            listings = await self._first_working_source(fetch, "listing", self.sources.listings)
-        urls = feeds + sitemaps + listings
-        is_hosted_elsewhere = not all(self.site.is_ours(url) for url in urls)
-        home = page_url if is_hosted_elsewhere else ""
-        self.sources = SourceCandidates(feeds, sitemaps, listings, self.sources.title, home, self.site.sections)
-        if not feeds and self._forbidden_feeds:
-            self.result.findings.append(Finding("feed", problem=f"{self._forbidden_feeds[0]}: {FORBIDDEN_BY_ROBOTS}"))
-        if not urls:
-            subject = f" of the section {self._section.name!r}" if self._section else ""
-            problem = f"no feed, sitemap or listing{subject} was found"
-            self.result.findings.append(Finding(f"page {self.result.site}", problem=problem))
-
-    async def _find_section_feed(self, fetch: FetchPage, section: SectionPage) -> tuple[str, ...]:
-        """A tuple of the feed that lists only this section, or an empty one."""
-        self.site.sections = ()
-        for url in filter(section_of, self.sources.feeds):
-            finding = await self._check_source(fetch, "feed", url)
-            if not finding.problem and section.is_own_feed(url, [link.url for link in self._story_links]):
-                self.result.findings.append(finding)
-                return (url,)
-            self._story_links.clear()
-        return ()
-
-    async def _first_working_source(self, fetch: FetchPage, kind: str, urls: Sequence[str]) -> tuple[str, ...]:
-        """A tuple of the first URL that has story links, or an empty one."""
-        for url in urls:
-            finding = await self._check_source(fetch, kind, url)
-            if not finding.problem:
-                self.result.findings.append(finding)
-                return (url,)
-        return ()
-
-    async def _fetch_robots(self, fetch: FetchPage, url: str) -> str:
-        try:
-            page = await fetch(urljoin(url, "/robots.txt"))
-        except PageUnavailable:
-            return ""
-        return page.body[:MAX_ROBOTS_BYTES].decode("utf-8", "replace")
 
     async def _check_source(self, fetch: FetchPage, kind: str, url: str) -> Finding:
         label = f"{kind} {url}"
@@ -244,7 +110,7 @@ class _SiteChecker:
         except AggregatorError as error:
             if kind == "feed" and str(error) == RobotsForbidden.reason:
                 self._forbidden_feeds.append(url)
-            return Finding(label, problem=_explain_error(error))
+            return Finding(label, problem=explain_error(error))
         if kind == "feed":
             links = tuple(self.site.resolve_feed_links(links))
         story_links = [link for link in links if self.site.accepts(link)]
@@ -335,7 +201,8 @@ async def _reserves_mining(fetch: FetchPage, url: str) -> bool | None:
         return False if str(error).startswith("http 4") else None
 
 
-def _explain_error(error: AggregatorError) -> str:
+def explain_error(error: AggregatorError) -> str:
+    """The reason for a failed request, as a finding states it."""
     return FORBIDDEN_BY_ROBOTS if str(error) == RobotsForbidden.reason else str(error)
 
 

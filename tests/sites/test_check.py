@@ -7,7 +7,8 @@ import pytest
 
 from aggregator.demo.outlets import DemoOutlets
 from aggregator.errors import BadInput
-from aggregator.sites.check import Finding, SiteCheck, inspect_site
+from aggregator.sites.check import Finding, SiteCheck
+from aggregator.sites.inspection import inspect_site
 from aggregator.sites.spec import generate_spider
 from tests.support.forbidden_targets import FORBIDDEN_FILE_URL, FORBIDDEN_PORT
 from tests.support.hostile_server import HostileServer

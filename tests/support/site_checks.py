@@ -14,7 +14,8 @@ from typing import Any
 
 import settings
 from aggregator.config import Config
-from aggregator.sites.check import SiteCheck, SiteInspection, check_sites, inspect_site
+from aggregator.sites.check import SiteCheck, check_sites
+from aggregator.sites.inspection import SiteInspection, inspect_site
 from aggregator.spiders.base import NewsSpider
 from tests.support import forked
 

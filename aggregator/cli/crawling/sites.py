@@ -27,10 +27,11 @@ from aggregator.pipeline.crawl import select_sites
 from aggregator.sites import spec
 from aggregator.sites.catalogue import SiteInfo, load_news_spiders
 from aggregator.sites.catalogue import list_sites as load_site_list
-from aggregator.sites.check import FORBIDDEN_BY_ROBOTS, REQUIRED_FIELDS, SiteCheck, inspect_site
+from aggregator.sites.check import FORBIDDEN_BY_ROBOTS, REQUIRED_FIELDS, SiteCheck
 from aggregator.sites.check import check_sites as check_spiders
 from aggregator.sites.extension import is_same_outlet, sites_by_source
 from aggregator.sites.feed_list import read_feed_list
+from aggregator.sites.inspection import inspect_site
 from aggregator.sites.opml import Subscription, feed_key, write_opml
 from aggregator.sites.url_input import extract_url
 from aggregator.sites.verified import load_verified_dates, save_verified_dates

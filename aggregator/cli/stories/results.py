@@ -23,8 +23,8 @@ from aggregator.model import Story
 from aggregator.revisions.marks import Mark, story_marks
 from aggregator.search import SearchResult
 from aggregator.search.analytics.coverage_counts import describe_other_coverage
+from aggregator.search.explanations import Reasons
 from aggregator.search.nearest import NearMatches
-from aggregator.search.searcher import Reasons
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
 

@@ -27,8 +27,8 @@ from aggregator.pipeline import exports
 from aggregator.query.nodes import Everything, Words
 from aggregator.search import Searcher, SearchRequest, SearchResult
 from aggregator.search.analytics.timeline import Unit
+from aggregator.search.explanations import Reasons, explain_scores
 from aggregator.search.lookup import build_describer
-from aggregator.search.searcher import Reasons, explain_scores
 from aggregator.search.sites import find_outlet_names
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock

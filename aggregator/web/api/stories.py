@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from aggregator.search.searcher import explain_scores
+from aggregator.search.explanations import explain_scores
 from aggregator.web.api.responses import documented
 from aggregator.web.requests.dependencies import CurrentContext, StoryId
 from aggregator.web.requests.parameters import ApiSearchParams, SearchParams, run_search

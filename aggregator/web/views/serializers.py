@@ -13,7 +13,7 @@ from aggregator.index.highlight import END, START
 from aggregator.model import Notice, Story
 from aggregator.revisions.marks import story_marks
 from aggregator.search import SearchResult
-from aggregator.search.searcher import Reasons
+from aggregator.search.explanations import Reasons
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
 from aggregator.web.views.changes import text_changes
