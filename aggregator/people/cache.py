@@ -1,6 +1,7 @@
 """Loads the gazetteer through a cache: one SQLite file with all people and the name tables derived from them."""
 
 import logging
+import os
 import sqlite3
 import zlib
 from collections.abc import Callable, Iterable
@@ -69,7 +70,7 @@ def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = T
     if own is None or not loading.has_user_data(own):
         return shipped(loading.DATA)
     sources = [*_files_in(loading.DATA), own, record.journal_path(own), *_files_in(imported.imports_directory(own))]
-    return _load_cached(hash_sources(sources), partial(loading.load, own), write_cache=keeps)
+    return _load_cached(hash_sources(sources), partial(loading.load, own), write_cache=keeps, people_file=own)
 
 
 @cache
@@ -100,14 +101,19 @@ def _files_in(folder: Path) -> list[Path]:
     return sorted(path for path in folder.glob("*") if path.is_file())
 
 
-def _load_cached(cache_key: str, build: Callable[[], Gazetteer], *, write_cache: bool) -> Gazetteer:
-    if path := find_cache_file(cache_key):
+def _load_cached(
+    shared_key: str, build: Callable[[], Gazetteer], *, write_cache: bool, people_file: Path | None = None
+) -> Gazetteer:
+    """Projects with the same sources share a cache file, unless it has faults, whose messages contain paths."""
+    project_key = sha256(os.fsencode(f"{shared_key} {people_file}")).hexdigest()[:32]
+    if path := find_cache_file(shared_key) or find_cache_file(project_key):
         try:
             return _read_database(path)
         except sqlite3.Error as error:  # another process may just have deleted the file
             log.info("Could not read the gazetteer cache %s: %s", path, error)
     gazetteer = build()
     if write_cache:
+        cache_key = project_key if gazetteer.faults else shared_key
         try:
             gazetteer.derived.cache_file = create_cache_file(cache_key, partial(_write_database, gazetteer))
         except (sqlite3.Error, UnicodeEncodeError) as error:  # a full disk, or a name with a lone surrogate

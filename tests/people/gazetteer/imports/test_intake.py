@@ -1,3 +1,4 @@
+import shutil
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from pathlib import Path
@@ -13,6 +14,7 @@ from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.imports.importing import ImportReport
 from aggregator.people.gazetteer.imports.intake import import_people
 from aggregator.people.gazetteer.journal import Journal
+from aggregator.people.gazetteer.sqlite_table import SqliteTable
 from tests.support.gazetteer_entries import TODAY
 from tests.support.wikidata_exports import make_row, to_csv, to_json, to_sparql_results
 
@@ -303,10 +305,21 @@ def test_a_missing_file_is_an_error(people_file: Path) -> None:
         import_people(people_file, people_file.parent / "none.csv")
 
 
-def test_an_import_with_a_missing_or_damaged_file_is_skipped_and_reported(
-    people_file: Path, monkeypatch: pytest.MonkeyPatch
+def test_a_cached_message_does_not_name_the_file_of_another_project(
+    people_file: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setenv("XDG_CACHE_HOME", str(people_file.parent / "cache"))  # cached messages contain the path
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path_factory.mktemp("cache")))
+    run_import(people_file, to_csv(ROWS))
+    (people_file.parent / "people.imports" / "rows-0001.jsonl").unlink()
+    copy = shutil.copytree(people_file.parent, tmp_path_factory.mktemp("copy"), dirs_exist_ok=True)
+    original = load(people_file)
+    assert str(copy) in load(copy / people_file.name).faults[0]
+    reloaded = load(people_file)
+    assert reloaded.faults == original.faults
+    assert isinstance(reloaded.derived.bearers, SqliteTable)  # it came from the cache
+
+
+def test_an_import_with_a_missing_or_damaged_file_is_skipped_and_reported(people_file: Path) -> None:
     run_import(people_file, to_csv(ROWS))
     file = people_file.parent / "people.imports" / "rows-0001.jsonl"
     with file.open("a") as stream:
