@@ -34,8 +34,8 @@ class RatedEvent:
     @classmethod
     def from_stories(cls, event_id: str, stories: Sequence[Story], people: Collection[str], title: Story) -> Self:
         """stories: at least one. people: the ids of the thread's main people. title: the story with its title."""
-        standing = [story for story in stories if not story.is_withdrawn] or stories
-        lead = title if title in stories else choose_headline(standing)
+        quotable = [story for story in stories if not story.is_withdrawn] or stories
+        lead = title if title in stories else choose_headline(quotable)
         event = ThreadEvent(
             id=event_id,
             headline=lead.title,
@@ -48,7 +48,7 @@ class RatedEvent:
             outlets=len({story.site for story in stories}),
             denial=denial_of(lead, stories),
         )
-        weight = news_weight(standing) * 2 ** clarity(lead.title) if not lead.is_withdrawn else 0.0
+        weight = news_weight(quotable) * 2 ** clarity(lead.title) if not lead.is_withdrawn else 0.0
         if not any(mention.person in people for mention in title_mentions(lead)):
             weight *= OFF_TOPIC_FACTOR
         return cls(event, weight, frozenset(stems(lead.title)))

@@ -41,7 +41,7 @@ def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gaze
 
     misspelt: set[str] = set()
     if unmatched and has_words(query.parsed):
-        for chip in interpret_query(ParsedQuery(query.parsed), NameRecogniser(gazetteer()), now, (), is_in_index).chips:
+        for chip in interpret_query(ParsedQuery(query.parsed), NameRecogniser(gazetteer()), now, (), is_in_index).names:
             if chip.meant:
                 yield f"{chip.text!r} is not a known name; did you mean {chip.meant}?"
                 misspelt.update(chip.text.split())
