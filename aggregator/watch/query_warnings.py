@@ -6,7 +6,6 @@ from difflib import get_close_matches
 
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
-from aggregator.query.analysis import stems
 from aggregator.query.nodes import And, Exact, Node, Or, Words
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.interpreting import interpret_query
@@ -33,7 +32,7 @@ def _is_list_of_names(query: WatchQuery) -> bool:
 
 def _word_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
     name_words = {word for chip in query.chips if chip.is_used for word in chip.text.split()}
-    other_words = [word for word in _required_words(query.parsed) if word not in name_words and stems(word)]
+    other_words = [word for word in _required_words(query.parsed) if word not in name_words]
     unmatched = [word for word in other_words if not _has_matches(index, Words(word))]
 
     def is_in_index(*words: str) -> bool:
