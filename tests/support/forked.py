@@ -131,9 +131,6 @@ def run_module_forked(module: str, **_: object) -> NoReturn:
     sys.exit(process.wait())
 
 
-_servers: "list[subprocess.Popen[bytes]]" = []
-
-
 @cache
 def _server_socket() -> str:
     """Start the server and return the path of its socket. The server exits when this process does."""
@@ -144,7 +141,8 @@ def _server_socket() -> str:
         with socket.socket(socket.AF_UNIX) as listener:
             listener.bind(f"{folder}/socket")
             listener.listen()
-            _servers.append(_start_server(listener.fileno()))
+            server = _start_server(listener.fileno())
+            atexit.register(server.communicate, timeout=5)  # it exits when its stdin is closed
     except BaseException:  # pytest.Skipped, too, where no process may be started
         rmtree(folder)
         raise
