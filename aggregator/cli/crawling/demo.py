@@ -38,7 +38,7 @@ cd {folder}
 {program} clusters show ID          # how outlets covered an event from the list above
 {program} stats
 
-cd {original_folder} && {program} crawl       # crawl the real sites
+cd {original_folder} && {program} init gossip    # create a project of your own, for real sites
 """
 
 

@@ -53,7 +53,7 @@ def test_the_demo_finds_a_celebrity_and_fetches_nothing_twice(tmp_path: Path) ->
 
 
 def assert_suggested_commands_work(output: str) -> None:
-    """Run the commands that the demo suggests, except those that start a server or crawl real sites."""
+    """Run the commands that the demo suggests, except those that start a server or create a project."""
     (event, *_) = re.findall(r"aggregator clusters show (\w+)", output)
     cd_command, *lines = output.partition("what to type next")[2].strip("─ \n").splitlines()
     commands = [line for line in lines[: lines.index("")] if " serve " not in line]
