@@ -7,10 +7,10 @@ import sys
 from typing import NoReturn
 
 from aggregator.cli.commands import LazyCommands
-from aggregator.cli.imports import fast_imports
 from aggregator.cli.program import app as app
 from aggregator.cli.terminal.output import print_message
 from aggregator.errors import AggregatorError
+from aggregator.imports import fast_imports
 
 
 def main() -> None:

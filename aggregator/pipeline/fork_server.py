@@ -7,7 +7,6 @@ socket, the supervisor receives the arguments and then signal numbers, and sends
 The server imports nothing from the project, so each crawl sees the current settings, pipelines and spiders.
 """
 
-import gc
 import json
 import os
 import runpy
@@ -23,11 +22,12 @@ from typing import BinaryIO, NoReturn
 
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
+from aggregator.imports import fast_imports
+from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.people.gazetteer.loading import file_signature
 from aggregator.people.tagger import tagger
 from aggregator.pipeline.reuse import code_signature
 from aggregator.pipeline.workers.pool import fork_workers
-from aggregator.pipeline.workers.processes import signal_on_parent_exit
 from aggregator.pipeline.workers.warm_up import warm_up
 
 PRELOADED = (  # what a crawl would spend most time importing; none of them installs Twisted's reactor
@@ -52,15 +52,13 @@ def main() -> None:
     runpy.run_module("aggregator", run_name="__main__")
 
 
+@fast_imports()
 def _load(people_file: Path) -> None:
-    gc.disable()  # as in `workers.preload`
     for module in PRELOADED:
         import_module(module)
     story = warm_up()
     with suppress(AggregatorError):  # each crawl reports an invalid people file
         tagger(people_file).tag_story(story)
-    gc.freeze()
-    gc.enable()
 
 
 def _serve(people_file: Path) -> tuple[socket.socket, int]:

@@ -14,7 +14,7 @@ from aggregator.config import Config
 MAX_STATUS_BYTES = 16
 
 
-class ForkedProcess:
+class ForkedCommand:
     """A command that the server runs, with the methods of `subprocess.Popen` that the scheduler uses."""
 
     def __init__(self, connection: socket.socket, arguments: Sequence[str]) -> None:
@@ -59,13 +59,13 @@ class ForkServer:
         self._process: subprocess.Popen[bytes] | None = None
         self._requests: socket.socket | None = None
 
-    def start(self, arguments: Sequence[str], output: IO[bytes]) -> ForkedProcess:
+    def start(self, arguments: Sequence[str], output: IO[bytes]) -> ForkedCommand:
         """Run `aggregator` with these arguments. output: the file for its standard output."""
         requests = self._ensure_running()
         connection, server_end = socket.socketpair()
         with server_end, suppress(OSError):  # the server has just died, which `wait` reports
             socket.send_fds(requests, [b"\n"], [server_end.fileno(), output.fileno()])
-        return ForkedProcess(connection, arguments)
+        return ForkedCommand(connection, arguments)
 
     def close(self) -> None:
         """End the server. Running commands continue."""

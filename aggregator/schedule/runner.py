@@ -12,7 +12,7 @@ from tempfile import TemporaryFile
 from threading import Lock
 from typing import IO
 
-from aggregator.schedule.forking import ForkedProcess, ForkServer
+from aggregator.schedule.forking import ForkedCommand, ForkServer
 from aggregator.schedule.job import CRAWL, command
 from aggregator.schedule.work.summary import summarise_output
 
@@ -57,7 +57,7 @@ class JobRunner:
         self._limit_s = limit_s
         self._drain_s = drain_s
         self._fork_server = fork_server
-        self._processes: set[_ProcessGroup | ForkedProcess] = set()
+        self._processes: set[_ProcessGroup | ForkedCommand] = set()
         self._lock = Lock()
         self._is_stopping = False
 
@@ -91,13 +91,13 @@ class JobRunner:
             if self._fork_server:
                 self._fork_server.close()
 
-    def _start(self, job: str, output: IO[bytes]) -> _ProcessGroup | ForkedProcess:
+    def _start(self, job: str, output: IO[bytes]) -> _ProcessGroup | ForkedCommand:
         if self._fork_server and job.startswith(CRAWL):
             return self._fork_server.start(command(job), output)
         arguments = [sys.executable, "-m", "aggregator.schedule.child_process", str(os.getpid()), *command(job)]
         return _ProcessGroup(arguments, stdin=subprocess.DEVNULL, stdout=output, start_new_session=True)
 
-    def _wait(self, process: _ProcessGroup | ForkedProcess) -> bool:
+    def _wait(self, process: _ProcessGroup | ForkedCommand) -> bool:
         """Returns whether the process was stopped for exceeding the time limit."""
         deadline = time.monotonic() + self._limit_s
         kill_at: float | None = None

@@ -1,10 +1,8 @@
 """Scheduled crawls are forked from a server that has loaded the program."""
 
 import signal
-import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from threading import Event
 
 import psutil
 import pytest
@@ -14,10 +12,9 @@ from aggregator.schedule.forking import ForkServer
 from aggregator.schedule.runner import JobRunner
 from tests.support.mock_site import MockSite
 from tests.support.pages import make_article
-from tests.support.project import Project
+from tests.support.project import Project, wait_until
 
 LIMIT_S = 120
-POLL_S = 0.02
 HANGING_SPIDER = """
 import os, pathlib, signal, threading
 signal.signal(signal.SIGTERM, signal.{on_sigterm})
@@ -54,13 +51,6 @@ def find_server_process():
     return process
 
 
-def wait_until(condition):
-    deadline = time.monotonic() + LIMIT_S
-    while not condition():
-        assert time.monotonic() < deadline
-        Event().wait(POLL_S)
-
-
 def has_exited(process):
     try:
         return process.status() == psutil.STATUS_ZOMBIE
@@ -74,7 +64,7 @@ def add_hanging_spider(project, on_sigterm="SIG_DFL"):
 
 def wait_for_hanging_crawl(project):
     pid_file = project.sites_dir / "pid"
-    wait_until(pid_file.exists)
+    wait_until(pid_file.exists, LIMIT_S)
     return psutil.Process(int(pid_file.read_text()))
 
 
@@ -107,7 +97,7 @@ def test_a_server_that_has_died_is_replaced(server):
     runner.run("crawl unknown")
     process = find_server_process()
     process.kill()
-    wait_until(lambda: has_exited(process))
+    wait_until(lambda: has_exited(process), LIMIT_S)
 
     assert runner.run("crawl first").is_normal
 
@@ -123,7 +113,7 @@ def test_a_crawl_that_ignores_sigterm_is_killed_with_its_workers(project, server
 
     assert future.result().was_stopped
     assert len(workers) == 2
-    wait_until(lambda: all(map(has_exited, [crawl, *workers])))
+    wait_until(lambda: all(map(has_exited, [crawl, *workers])), LIMIT_S)
 
 
 def test_a_crawl_that_crashes_reports_its_signal_and_leaves_no_workers(project, server):
@@ -135,4 +125,4 @@ def test_a_crawl_that_crashes_reports_its_signal_and_leaves_no_workers(project, 
         crawl.send_signal(signal.SIGUSR1)
 
     assert future.result().status == -signal.SIGUSR1
-    wait_until(lambda: all(map(has_exited, workers)))
+    wait_until(lambda: all(map(has_exited, workers)), LIMIT_S)

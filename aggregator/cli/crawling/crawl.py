@@ -13,12 +13,12 @@ from rich.console import Console
 from aggregator.cli import exit_status
 from aggregator.cli.arguments.options import SiteNames
 from aggregator.cli.arguments.project_index import open_project_index, outside_project_note
-from aggregator.cli.imports import fast_imports
 from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import BadSetting
 from aggregator.fetch.identity import warn_if_anonymous
+from aggregator.imports import fast_imports
 from aggregator.operations.crawl_counts import CrawlCounts
 from aggregator.pipeline import crawl as crawling
 from aggregator.pipeline.run import Run

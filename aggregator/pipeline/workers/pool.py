@@ -16,8 +16,9 @@ from aggregator.config import Config, project
 from aggregator.drops import Drop
 from aggregator.errors import AggregatorError, BadSetting
 from aggregator.model import Page, Story
+from aggregator.parent_exit import signal_on_parent_exit
 from aggregator.pipeline.reuse import AnalysedStory
-from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers, signal_on_parent_exit
+from aggregator.pipeline.workers.processes import ProcessExpired, ProcessPool, fork_spare_workers
 
 if TYPE_CHECKING:
     from aggregator.pipeline.read_stages import ReadPipeline

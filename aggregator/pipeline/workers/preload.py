@@ -8,6 +8,7 @@ import gc
 from contextlib import suppress
 
 from aggregator.config import Config, project
+from aggregator.imports import fast_imports
 
 GC_THRESHOLD = 20_000  # new objects between two collections; with Python's 700, reading takes 1.5 % longer
 
@@ -21,9 +22,6 @@ def _preload() -> None:
     warm_up()
 
 
-gc.disable()  # nothing that is loaded here is garbage
-with suppress(Exception):  # a worker reports the same error when it starts
+with fast_imports(), suppress(Exception):  # a worker reports the same error when it starts
     _preload()
-gc.freeze()  # the collector writes to the objects that it visits, which would copy them into each worker
-gc.enable()
 gc.set_threshold(GC_THRESHOLD, 20, 20)

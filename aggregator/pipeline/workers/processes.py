@@ -4,11 +4,9 @@ Each worker has its own pipe. Pools that share one queue, such as `concurrent.fu
 a worker is killed at the wrong moment, for example by the out-of-memory killer.
 """
 
-import ctypes
 import multiprocessing
 import pickle
 import signal
-import sys
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
 from contextlib import suppress
@@ -19,16 +17,11 @@ from queue import SimpleQueue
 from threading import Lock, Thread
 from typing import Any
 
+from aggregator.parent_exit import signal_on_parent_exit
+
 MAX_TASKS_PER_WORKER = 500  # then it is replaced, because it keeps the memory that its largest pages needed
-PR_SET_PDEATHSIG = 1
 
 _spare_workers: "list[_WorkerProcess]" = []
-
-
-def signal_on_parent_exit(signal_number: int) -> None:
-    """Ask Linux for a signal when the parent exits, so that kill -9 leaves no process running."""
-    if sys.platform == "linux":
-        ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal_number)
 
 
 def fork_spare_workers(count: int) -> None:

@@ -1,4 +1,4 @@
-"""Loads the tables and patterns that extraction would otherwise load for its first page, which takes 0.4 s."""
+"""Loads the tables and patterns that extraction would otherwise load for its first page."""
 
 from datetime import UTC, datetime
 
