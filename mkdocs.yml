@@ -104,5 +104,5 @@ nav:
       - internals/grouping.md
       - internals/ranking.md
       - why.md
-      - assumptions.md
+      - internals/assumptions.md
       - benchmarks.md
