@@ -70,7 +70,12 @@ def is_listed(gazetteer: Gazetteer, slug: str, today: date) -> bool:
     An id that the gazetteer doesn't know is listed.
     """
     entry = _find_entry(gazetteer, slug)
-    return entry is None or not (_may_be_minor(entry, today) or _is_private(entry))
+    return entry is None or is_entry_listed(entry, today)
+
+
+def is_entry_listed(entry: Entry, today: date) -> bool:
+    """Like `is_listed`, for an entry that is at hand."""
+    return not (_may_be_minor(entry, today) or _is_private(entry))
 
 
 def get_facts(gazetteer: Gazetteer, slug: str, today: date) -> PersonFacts:

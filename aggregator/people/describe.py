@@ -1,0 +1,24 @@
+"""Says which person of a name is meant, so that a reader can spot a story about a namesake."""
+
+from datetime import UTC, date, datetime
+
+from aggregator.people.facts import NO_OCCUPATION, is_entry_listed
+from aggregator.people.gazetteer.entry import BAND, Entry
+
+# The occupations that are no noun for a person.
+_NOUNS = {"reality": "reality TV personality", "radio": "radio presenter", "dj": "DJ"}
+
+
+def describe_person(entry: Entry, today: date | None = None) -> str:
+    """A phrase such as "Mara Quill, the singer born in 1958", with as much of it as the gazetteer knows.
+
+    Minors and private people get only their name, as in `get_facts`.
+    """
+    person = entry.person
+    if not is_entry_listed(entry, today or datetime.now(UTC).date()):
+        return person.name
+    occupation = next((word for word in person.occupations if word != NO_OCCUPATION), "")
+    details = [f"the {_NOUNS.get(occupation, occupation)}"] if occupation else []
+    if person.born and occupation != BAND:
+        details.append(f"born in {person.born}")
+    return f"{person.name}, {' '.join(details)}" if details else person.name
