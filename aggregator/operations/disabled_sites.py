@@ -1,0 +1,19 @@
+"""The sites that are not crawled unless they are named. The choice is in the index, so that all workers share it."""
+
+from collections.abc import Iterable
+
+from aggregator.store.entries import KeyValueStore, update_entry
+
+KIND = "site-choice"  # of the entries in the key-value store, one for each site that was disabled or enabled
+
+
+def load_disabled(store: KeyValueStore, by_default: Iterable[str] = ()) -> frozenset[str]:
+    """by_default: the sites that are disabled until the user enables them. Raises IndexUnavailable."""
+    choices = dict.fromkeys(by_default, True)
+    choices.update((entry.key, entry.value["is_disabled"]) for entry in store.list_entries(KIND))
+    return frozenset(site for site, is_disabled in choices.items() if is_disabled)
+
+
+def set_disabled(store: KeyValueStore, site: str, *, is_disabled: bool) -> None:
+    """Disable or enable a site. Raises IndexUnavailable."""
+    update_entry(store, KIND, site, lambda entry: {"is_disabled": is_disabled})
