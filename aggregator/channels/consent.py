@@ -3,7 +3,7 @@
 import hmac
 import secrets
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from hashlib import blake2b
 from typing import Literal
 from uuid import uuid4
@@ -18,6 +18,8 @@ from aggregator.store.entries import KeyValueStore, update_entry
 
 KIND = "consent"  # of the entries in the key-value store
 OPERATOR_SERIES = frozenset({"digest", "health"})  # all other series of mails are watches
+MAX_REQUESTS = 3  # mails to one address, in all
+REQUEST_INTERVAL = timedelta(days=1)
 Answer = Literal["not asked", "asked", "confirmed", "declined"]
 _REQUEST = """\
 The user "{user}" of {service} wants to send news alerts to {address}.
@@ -26,17 +28,26 @@ To receive them, open this link and choose "Confirm":
 
 {url}
 
-If you don't want them, ignore this mail. You will get no other.
+If you don't want them, ignore this mail. You get no alerts then, and this request at most three times.
 """
 
 
 @dataclass(frozen=True, slots=True)
 class MailConsent:
-    """secret: proves that a link is from a mail to the address."""
+    """secret: proves that a link is from a mail to the address.
+
+    requests: how many mails have asked. asked_at: the time of the last one, if it was recorded.
+    """
 
     address: str
     secret: str
     answer: Answer
+    requests: int = 1
+    asked_at: datetime | None = None
+
+    def may_ask_again(self, now: datetime) -> bool:
+        is_recent = self.asked_at is not None and now - self.asked_at < REQUEST_INTERVAL
+        return self.answer == "asked" and self.requests < MAX_REQUESTS and not is_recent
 
     @property
     def path(self) -> str:
@@ -57,6 +68,12 @@ def get_answer(store: KeyValueStore, config: Config, channel: Channel) -> Answer
     if answer != "declined" and channel.where.rpartition("@")[2] in trusted:
         return "confirmed"
     return answer
+
+
+def may_ask_again(store: KeyValueStore, channel: Channel, now: datetime) -> bool:
+    """Whether the channel has not answered its confirmation mail, and may be sent another one now."""
+    consent = load_consent(store, channel.where)
+    return consent is not None and consent.may_ask_again(now)
 
 
 def load_consent(store: KeyValueStore, address: str) -> MailConsent | None:
@@ -80,12 +97,16 @@ def set_answer(store: KeyValueStore, address: str, answer: Answer) -> MailConsen
 
 
 def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user: str, now: datetime) -> None:
-    """Mail the link, unless the address was asked before. It needs WEB_ADDRESS. Raises NotDelivered.
+    """Mail the link, if the address is new or may be asked again. It needs WEB_ADDRESS. Raises NotDelivered.
 
     The mail has no text that a user typed, so it can carry neither spam nor the names of clients.
     """
-    consent = _new_consent(channel.where)
-    entry = store.put_entry(KIND, _key(consent.address), to_dict(consent), None)
+    previous = store.get_entry(KIND, _key(channel.where))
+    consent = from_dict(MailConsent, previous.value) if previous else replace(_new_consent(channel.where), requests=0)
+    if not consent.may_ask_again(now):
+        return
+    consent = replace(consent, requests=consent.requests + 1, asked_at=now)
+    entry = store.put_entry(KIND, _key(consent.address), to_dict(consent), previous.version if previous else None)
     if entry is None:
         return
     url = config.web_address.rstrip("/") + consent.path
@@ -94,7 +115,10 @@ def ask_for_consent(store: KeyValueStore, config: Config, channel: Channel, user
     try:
         Sender(config).send(message, channel, "", now)
     except NotDelivered:
-        store.delete_entry(KIND, entry.key, entry.version)
+        if previous:
+            store.put_entry(KIND, entry.key, previous.value, entry.version)
+        else:
+            store.delete_entry(KIND, entry.key, entry.version)
         raise
 
 

@@ -2,7 +2,7 @@
 
 import logging
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 from pathlib import Path
@@ -10,6 +10,7 @@ from pathlib import Path
 from aggregator.channels.address import Channel
 from aggregator.channels.folder import append
 from aggregator.channels.mail import MailServer, with_unsubscribe_link
+from aggregator.channels.mail_batch import MailBatch
 from aggregator.channels.message import MailRejected, MailUnavailable, Message, NotDelivered, Unsubscribed
 from aggregator.channels.subscriptions import get_subscription
 from aggregator.channels.webhook import WebhookClient
@@ -28,17 +29,19 @@ class Sender:
     mail_error: why no mail can be sent, once the server has failed.
     subscriptions: with this store and WEB_ADDRESS, mails have a link to unsubscribe.
     mail_rejection: the last failure of a single mail that was not its recipient's fault.
+    batch: within `with sender.batch:`, all mails share one connection.
     """
 
     config: Config
     mail_error: str = ""
     subscriptions: KeyValueStore | None = None
     mail_rejection: str = ""
+    batch: MailBatch = field(default_factory=MailBatch, compare=False, repr=False)
 
     @cached_property
     def mail_server(self) -> MailServer:
         """Raises BadSetting."""
-        return MailServer.from_config(self.config)
+        return replace(MailServer.from_config(self.config), batch=self.batch)
 
     @cached_property
     def webhook_client(self) -> WebhookClient:
@@ -46,7 +49,10 @@ class Sender:
         return WebhookClient(allowed_hosts(self.config.webhook_private_hosts))
 
     def send(self, message: Message, channel: Channel, secret: str, now: datetime) -> None:
-        """secret: signs a webhook. Does nothing for a feed. Raises NotDelivered; it is then safe to try again."""
+        """Does nothing for a feed. Raises NotDelivered; it is then safe to try again.
+
+        secret: signs a webhook. now: the date of a mail, and the timestamp of a webhook.
+        """
         try:
             self._send(message, channel, secret, now)
         except (NotDelivered, IndexUnavailable):
@@ -62,7 +68,7 @@ class Sender:
     def _send(self, message: Message, channel: Channel, secret: str, now: datetime) -> None:
         match channel.kind:
             case "mail":
-                self._send_mail(message, channel.where)
+                self._send_mail(replace(message, at=now), channel.where)
             case "webhook":
                 self.webhook_client.post(message, channel.where, secret, now)
             case "file":

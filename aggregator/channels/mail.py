@@ -3,7 +3,7 @@
 import re
 import smtplib
 import ssl
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from email.errors import MessageError
 from email.message import EmailMessage
@@ -15,6 +15,7 @@ from urllib.parse import quote, urlsplit
 import css_inline
 
 from aggregator.channels.address import parse_channel
+from aggregator.channels.mail_batch import MailBatch
 from aggregator.channels.mail_headers import POLICY, literal_header, mailbox_header, text_header
 from aggregator.channels.mail_login import TokenSource, log_in_with_password, log_in_with_token
 from aggregator.channels.message import PICTURE, MailRejected, MailUnavailable, Message, NotDelivered
@@ -38,6 +39,11 @@ _LOOPBACK = re.compile(r"127\.\d+\.\d+\.\d+|::1|localhost")
 _NOT_ABOUT_RECIPIENT = re.compile(
     r"\b[45]\.(?:7\.\d+|1\.[78])\b|\b(?:sender|send ?as|relay|not verified)", re.IGNORECASE
 )
+_SENDER_LIMIT = re.compile(
+    r"\b[45]\.(?:3\.2|4\.5)\b|submission.*quota|\b(?:sending|daily|hourly)\b.*\b(?:limit|quota|rate)\b|\bper hour\b",
+    re.IGNORECASE,
+)
+_ABOUT_RECIPIENT_OR_SIZE = re.compile(r"\b5\.(?:1\.\d+|3\.4)\b|\b(?:user|recipient|size|large|big)\b", re.IGNORECASE)
 _CLOSING, _LOGIN_REQUIRED, _TOO_LARGE = 421, 530, 552
 _LINK_STYLE = "margin: 8px 0; font: 14px/20px system-ui, Arial, sans-serif"
 _INLINER = css_inline.CSSInliner(keep_at_rules=True, load_remote_stylesheets=False)
@@ -48,6 +54,7 @@ class MailServer:
     """An SMTP server. sender, name: the From address and its display name. tls: None trusts the system's CAs.
 
     token_source: log in with OAuth 2 instead of the password.
+    batch: while it is open, mails share its connection.
     """
 
     host: str
@@ -59,6 +66,7 @@ class MailServer:
     name: str = DEFAULT_SENDER_NAME
     tls: ssl.SSLContext | None = field(default=None, repr=False)
     token_source: TokenSource | None = None
+    batch: MailBatch = field(default_factory=MailBatch, compare=False, repr=False)
 
     @classmethod
     def from_config(cls, config: Config) -> Self:
@@ -81,32 +89,43 @@ class MailServer:
     def send(self, message: Message, recipient: str) -> None:
         """Raises NotDelivered. It is a MailUnavailable unless the recipient or the size of the mail is at fault."""
         mail = build_email(message, self.sender, recipient, self.name)
-        connection = self._log_in()
-        try:
-            connection.send_message(mail, self.sender, [recipient])
-        except (smtplib.SMTPException, OSError) as error:
-            raise self._classify_failure(error, recipient) from error
-        finally:
-            with suppress(smtplib.SMTPException, OSError):  # an accepted mail is sent even if QUIT fails
-                connection.quit()
-            connection.close()
+        batch = self.batch if self.batch.depth else MailBatch()
+        with batch:
+            try:
+                self._transmit(batch, mail, recipient)
+            except OSError as error:  # which includes SMTPException
+                raise self._classify_failure(error, recipient) from error
+
+    def _transmit(self, batch: MailBatch, mail: EmailMessage, recipient: str) -> None:
+        if batch.connection:
+            try:
+                batch.connection.send_message(mail, self.sender, [recipient])
+                return
+            except OSError as error:
+                if not _has_connection_ended(error):
+                    raise
+                batch.disconnect()
+        batch.connection = self._log_in()
+        batch.connection.send_message(mail, self.sender, [recipient])
 
     def _classify_failure(self, error: OSError, recipient: str) -> NotDelivered:
         server = f"{self.host}:{self.port}"
-        if isinstance(error, smtplib.SMTPRecipientsRefused):
-            code, reply = error.recipients[recipient]
-        elif isinstance(error, smtplib.SMTPResponseException):
-            code, reply = error.smtp_code, error.smtp_error  # type: ignore[assignment]  # a server's reply is bytes
-        else:
+        code, text = _parse_reply(error)
+        if not code:
             return MailRejected(f"the connection to the mail server {server} failed ({_describe(error)})")
-        text = sanitize(reply.decode(errors="replace"))
-        reason = f"{code} {text[:200]}"
+        reason, wording = f"{code} {text[:200]}", text.replace(recipient, "")
+        if _SENDER_LIMIT.search(wording):
+            advice = "wait, or check the quota and the mailbox of MAIL_USER"
+            return MailUnavailable(f"{server} takes no more mail from {self.sender} for now ({reason}); {advice}")
         advice = "check MAIL_FROM, and that MAIL_USER may send as that address"
         if code == _LOGIN_REQUIRED or (isinstance(error, smtplib.SMTPSenderRefused) and code != _TOO_LARGE):
             return MailUnavailable(f"{server} rejected the sender {self.sender} ({reason}); {advice}")
         # Many servers check the sender only after they have seen the recipient or the whole mail.
-        if code == _CLOSING or _NOT_ABOUT_RECIPIENT.search(text.replace(recipient, "")):
+        if code == _CLOSING or _NOT_ABOUT_RECIPIENT.search(wording):
             return MailRejected(f"{server} rejected the mail from {self.sender} ({reason}); {advice}")
+        # After the whole mail, the recipient has been accepted. A "mailbox full" is then probably the sender's.
+        if isinstance(error, smtplib.SMTPDataError) and not _ABOUT_RECIPIENT_OR_SIZE.search(wording):
+            return MailRejected(f"{server} rejected the mail from {self.sender} ({reason})")
         return NotDelivered(f"{server} rejected the mail ({reason})")
 
     def _log_in(self) -> smtplib.SMTP:
@@ -147,7 +166,7 @@ class MailServer:
 
 
 def build_email(message: Message, sender: str, recipient: str, sender_name: str = DEFAULT_SENDER_NAME) -> EmailMessage:
-    """The mail to one recipient, with the same bytes at every attempt. Raises NotDelivered."""
+    """The mail to one recipient, dated `message.at`. The same message gives the same bytes. Raises NotDelivered."""
     mail = EmailMessage(policy=POLICY)
     host = sender.rpartition("@")[2]
     try:
@@ -188,6 +207,24 @@ def with_unsubscribe_link(message: Message, url: str) -> Message:
 def inline_css(page: str) -> str:
     """Move styles into the tags, where mail clients expect them. Media queries stay in the style sheet."""
     return _INLINER.inline(page)
+
+
+def _parse_reply(error: OSError) -> tuple[int, str]:
+    """The code and the text with which the server refused a mail. The code is 0 if the connection failed."""
+    if isinstance(error, smtplib.SMTPRecipientsRefused):
+        ((code, reply),) = error.recipients.values()
+    elif isinstance(error, smtplib.SMTPResponseException):
+        code, reply = error.smtp_code, error.smtp_error  # type: ignore[assignment]  # a server's reply is bytes
+    else:
+        return 0, ""
+    return code, sanitize(reply.decode(errors="replace"))
+
+
+def _has_connection_ended(error: OSError) -> bool:
+    """Whether a connection that has carried a mail takes no other. Servers limit its age and its number of mails."""
+    code, text = _parse_reply(error)
+    is_about_connection = code in (0, _CLOSING) or re.search(r"\b(?:connection|session)\b", text, re.IGNORECASE)
+    return bool(is_about_connection) or isinstance(error, smtplib.SMTPSenderRefused)
 
 
 def _shorten_subject(subject: str) -> str:

@@ -41,7 +41,7 @@ class ChatItem:
 
 @dataclass(frozen=True, slots=True)
 class Message:
-    """A message, identical at every attempt to deliver it.
+    """A message, identical at every attempt to deliver it. Only the date of a mail is that of the attempt.
 
     id: letters, digits and "-". Receivers use it to recognise a repeated message.
     at: when it was composed.

@@ -118,18 +118,20 @@ def check_watches(index: Index, config: Config, now: datetime, names: Collection
     context = CheckContext.create(index, config, now)
     watches = _active_watches(index, names)
     result = WatchCheckResult(watches=len(watches))
-    for watch in watches:
-        try:
-            result = _check_watch(context, watch, result)
-        except ClaimLost:
-            result = replace(result, busy=result.busy + 1)
-        except IndexUnavailable:
-            raise
-        except AggregatorError as error:
-            result = replace(result, faults=(*result.faults, f"{watch.name}: {error}"))
-        except Exception as error:  # one watch never stops the others
-            log.exception("unexpected error watch=%s", watch.name)
-            result = replace(result, faults=(*result.faults, f"{watch.name}: unexpected {type(error).__name__}"))
+    with context.sender.batch:
+        for watch in watches:
+            try:
+                result = _check_watch(context, watch, result)
+            except ClaimLost:
+                result = replace(result, busy=result.busy + 1)
+            except IndexUnavailable:
+                raise
+            except AggregatorError as error:
+                result = replace(result, faults=(*result.faults, f"{watch.name}: {error}"))
+            except Exception as error:  # one watch never stops the others
+                log.exception("unexpected error watch=%s", watch.name)
+                fault = f"{watch.name}: unexpected {type(error).__name__}"
+                result = replace(result, faults=(*result.faults, fault))
     if context.sender.mail_error:
         result = replace(result, faults=(*result.faults, f"no mail is sent: {context.sender.mail_error}"))
     elif context.sender.mail_rejection:
@@ -162,16 +164,17 @@ def send_test(index: Index, config: Config, watch: Watch, now: datetime) -> Iter
         report = context.report(watch)
         data = {**report.data, **message.data}
         message = replace(report, id=message.id, subject=f"[test] {report.subject}", heading="", data=data)
-    for channel in watch.parsed_channels:
-        if channel.text in watch.unconfirmed:
-            yield channel, "the recipient has not confirmed the address"
-            continue
-        try:
-            context.sender.send(message, channel, signing_key(channel.text), now)
-        except NotDelivered as error:
-            yield channel, str(error)
-        else:
-            yield channel, ""
+    with context.sender.batch:
+        for channel in watch.parsed_channels:
+            if channel.text in watch.unconfirmed:
+                yield channel, "the recipient has not confirmed the address"
+                continue
+            try:
+                context.sender.send(message, channel, signing_key(channel.text), now)
+            except NotDelivered as error:
+                yield channel, str(error)
+            else:
+                yield channel, ""
 
 
 def _active_watches(index: Index, names: Collection[str]) -> list[Watch]:

@@ -193,10 +193,11 @@ class DigestService:
             has_mail = any(parse_channel(log.channel).kind == "mail" for log in group)
             message = self.message(replace(edition, watch_title=watch.title if watch else ""), with_picture=has_mail)
             key_for = signing_keys(self.index, watch.name) if watch else lambda _: ""
-            for log in group:
-                message_id = log.record_start(day, message.id, self.now, resend=again, ignore_backoff=at_once)
-                if message_id:
-                    yield self._deliver(log, edition, replace(message, id=message_id), key_for(log.channel))
+            with self._sender.batch:
+                for log in group:
+                    message_id = log.record_start(day, message.id, self.now, resend=again, ignore_backoff=at_once)
+                    if message_id:
+                        yield self._deliver(log, edition, replace(message, id=message_id), key_for(log.channel))
 
     def _first_unsent_day(self, log: DigestLog, day: date, watch: Watch | None) -> date:
         """A watch doesn't catch up on the time in which it was paused, or had another query."""
@@ -220,13 +221,14 @@ class DigestService:
 
         Safe to call from several processes at any time. Raises IndexUnavailable, BadSetting.
         """
-        try:
-            channels = digest_channels(self.config)
-        except BadSetting:
-            yield from self._send_watches()  # they don't depend on DIGEST_TO
-            raise
-        yield from self._send_series(None, channels)
-        yield from self._send_watches()
+        with self._sender.batch:
+            try:
+                channels = digest_channels(self.config)
+            except BadSetting:
+                yield from self._send_watches()  # they don't depend on DIGEST_TO
+                raise
+            yield from self._send_series(None, channels)
+            yield from self._send_watches()
 
     def _send_watches(self) -> Iterator[DigestOutcome]:
         for watch in list_watches(self.index):

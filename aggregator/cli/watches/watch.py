@@ -20,7 +20,8 @@ from aggregator.text import jsonlines
 from aggregator.text.days import Clock
 from aggregator.watch import Watch, store
 from aggregator.watch.feed import current_feed_path
-from aggregator.watch.state import last_bulletin_times, load_bulletins, load_state, suspended_channels
+from aggregator.watch.state import load_bulletins, load_state, suspended_channels
+from aggregator.watch.status import last_delivery_times
 
 MAX_RECENT_MESSAGES = 10
 
@@ -39,7 +40,7 @@ def group() -> None:
 
 @app.command("list")
 def list_command(output_format: ListFormat = "table") -> None:
-    """List the watches with the time of their last message, and any suspended channels.
+    """List the watches with the time of their last delivered message, and any suspended channels.
 
     Examples:
 
@@ -49,7 +50,7 @@ def list_command(output_format: ListFormat = "table") -> None:
     with open_project_index(config) as index:
         watches = store.list_watches(index)
         suspended = list(suspended_channels(index))
-        last_messages = last_bulletin_times(index)
+        last_messages = last_delivery_times(index)
         unsubscribed = [(watch, channel) for watch in watches for channel in store.unsubscribed_channels(index, watch)]
     if output_format != "table":
         print_lines(jsonlines.dump(_watch_fields(watch)) for watch in watches)

@@ -8,6 +8,7 @@ from fastapi import APIRouter, Response
 
 from aggregator.schedule.status import load_delivery_status
 from aggregator.service.context import AppContext
+from aggregator.watch.status import load_deliveries
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.html.rendering import MANAGE_STYLE, render_page
 from aggregator.web.requests.sessions import Session
@@ -40,6 +41,7 @@ def render_private_page(
         "notice": "",
         "errors": (),
         "load_delivery_status": partial(load_delivery_status, context.index, context.config, context.now()),
+        "load_deliveries": partial(load_deliveries, context.index, session.key.name if session else ""),
     }
     response = render_page(f"manage/{template}", context, status, **(defaults | values))
     response.headers["Cache-Control"] = "no-store"

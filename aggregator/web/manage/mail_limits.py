@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any, Literal
 
 from aggregator.channels import Channel
-from aggregator.channels.consent import ask_for_consent, get_answer
+from aggregator.channels.consent import ask_for_consent, get_answer, may_ask_again
 from aggregator.channels.message import NotDelivered
 from aggregator.errors import BadInput
 from aggregator.service.context import AppContext
@@ -61,12 +61,20 @@ def allow_test_mail(context: AppContext, key: ApiKey, channel: Channel) -> None:
         return
     if answer == "declined":
         raise BadInput(f"{channel.label} has unsubscribed")
-    _ask(context, key, channel)
+    _ask(context, key, channel, again=True)
     raise BadInput(f"{channel.label} got a mail with a link, and must confirm there first")
 
 
-def _ask(context: AppContext, key: ApiKey, channel: Channel) -> None:
-    if get_answer(context.index, context.config, channel) != "not asked":
+def ask_again(context: AppContext, key: ApiKey, channel: Channel) -> None:
+    """Repeat a confirmation mail that was lost. Raises BadInput."""
+    if not may_ask_again(context.index, channel, context.now().now):
+        raise BadInput(f"nothing was sent to {channel.label}: an address is asked once a day, and three times in all")
+    _ask(context, key, channel, again=True)
+
+
+def _ask(context: AppContext, key: ApiKey, channel: Channel, *, again: bool = False) -> None:
+    is_new = get_answer(context.index, context.config, channel) == "not asked"
+    if not is_new and not (again and may_ask_again(context.index, channel, context.now().now)):
         return
     _require_web_address(context, channel)
     try:

@@ -11,7 +11,7 @@ from fastapi import APIRouter, Depends, Path, Query, Response
 from fastapi.responses import RedirectResponse
 
 from aggregator.channels import Channel
-from aggregator.channels.consent import get_answer
+from aggregator.channels.consent import get_answer, may_ask_again
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.service.context import AppContext
 from aggregator.watch import Watch, WatchQueryParser, store
@@ -20,11 +20,12 @@ from aggregator.watch.descriptions import describe_query
 from aggregator.watch.feed import current_feed_path
 from aggregator.watch.reports import delivery_log
 from aggregator.watch.sharing import find_visible_watch, list_visible_watches, log_watch_change
-from aggregator.watch.state import last_bulletin_times, load_state
+from aggregator.watch.state import load_state
+from aggregator.watch.status import last_delivery_times
 from aggregator.watch.watch import MAX_NAME_CHARS
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.manage.layout import render_private_page
-from aggregator.web.manage.mail_limits import ask_recipients, count_messages, with_unconfirmed
+from aggregator.web.manage.mail_limits import ask_again, ask_recipients, count_messages, with_unconfirmed
 from aggregator.web.manage.watch_edits import describe_changes, merge_forms, read_original, write_original
 from aggregator.web.manage.watch_form import (
     PACE_NAMES,
@@ -60,12 +61,16 @@ WatchName = Annotated[str, Path(max_length=MAX_NAME_CHARS)]
 
 @dataclass(frozen=True, slots=True)
 class ChannelStatus:
-    """id: for forms. problem: why it gets no messages; empty if it works. is_suspended: it is no longer retried."""
+    """id: for forms. problem: why it gets no messages; empty if it works. is_suspended: it is no longer retried.
+
+    may_ask_again: its confirmation mail may be repeated now.
+    """
 
     id: str
     channel: Channel
     problem: str = ""
     is_suspended: bool = False
+    may_ask_again: bool = False
 
 
 def _load_watch(session: WatchSession, name: WatchName, context: CurrentContext) -> Watch:
@@ -191,6 +196,20 @@ def send_test_message(session: WatchSession, watch: NamedWatch, context: Current
     return _render_list(context, session, "" if errors else "This watch has only a feed, which needs no test.", errors)
 
 
+@router.post("/{name}/ask-again/{recipient}")
+def repeat_confirmation(session: WatchSession, watch: NamedWatch, recipient: str, context: CurrentContext) -> Response:
+    """Send a confirmation mail again. recipient: the id of the channel."""
+    channel = next((channel for channel in watch.parsed_channels if channel_id(channel) == recipient), None)
+    if channel is None or channel.text not in watch.unconfirmed:
+        return _render_list(context, session, "Nothing was sent: this address has confirmed, or was removed.")
+    try:
+        ask_again(context, session.key, channel)
+    except BadInput as error:
+        return _render_list(context, session, "", [str(error)], status=400)
+    _log(context, session, "Repeated a confirmation mail of", watch, f"sent to {channel.label}")
+    return _render_list(context, session, f"The confirmation mail was sent again to {channel.label}.")
+
+
 def _edit(
     context: AppContext, session: Session, before: Watch, typed: WatchForm, original: WatchForm, *, is_preview: bool
 ) -> Response:
@@ -277,7 +296,7 @@ def _render_list(
         watches=[(watch, _channel_statuses(context, watch)) for watch in watches],
         meanings={watch.name: describe_query(index, parser, watch.query, clock) for watch in watches},
         feeds={watch.name: current_feed_path(index, watch.name) for watch in watches if "feed" in watch.channels},
-        last_messages=last_bulletin_times(index),
+        last_messages=last_delivery_times(index),
         paces=PACE_NAMES,
     )
 
@@ -323,7 +342,9 @@ def _channel_statuses(context: AppContext, watch: Watch) -> list[ChannelStatus]:
         if channel.text in unsubscribed:
             status = replace(status, problem="unsubscribed")
         elif channel.text in watch.unconfirmed:
-            status = replace(status, problem=_WAITING[get_answer(context.index, context.config, channel)])
+            problem = _WAITING[get_answer(context.index, context.config, channel)]
+            may_ask = may_ask_again(context.index, channel, context.now().now)
+            status = replace(status, problem=problem, may_ask_again=may_ask)
         elif failure := state.failure_of(channel.text):
             condition = "suspended" if failure.parked else "failing"
             status = replace(status, problem=f"{condition}: {failure.error}", is_suspended=bool(failure.parked))

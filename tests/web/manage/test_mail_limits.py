@@ -5,6 +5,8 @@ from typing import Any
 
 import pytest
 
+from aggregator.channels import parse_channel
+from aggregator.channels.consent import ask_for_consent
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.watch import Watch, add_watch, remove_watch, update_watch
@@ -146,3 +148,18 @@ def test_a_test_of_the_digest_goes_only_to_a_confirmed_address(user: FormUser, m
     user.press(user.open(find_link_in_last_mail(mailbox, "confirm")), "Confirm")
     user.press(user.open("/editor"), "Send a test", to=EXTERNAL_ADDRESS)
     assert str(mailbox.mails[1]["Subject"]).startswith("[test]")
+
+
+def test_a_lost_confirmation_mail_can_be_sent_again_on_the_next_day(
+    user: FormUser, mailbox: Mailbox, settings: dict[str, Any]
+) -> None:
+    user.sign_in()
+    config = Config.load().model_copy(update=settings)
+    ask_for_consent(user.index, config, parse_channel(EXTERNAL_ADDRESS), "ada", NOON - 2 * DAY)
+    page = save_watch(user)
+    assert len(mailbox.mails) == 1
+    after = user.press(page, "Send the confirmation again")
+    assert f"sent again to {EXTERNAL_ADDRESS}" in get_notices(after)
+    assert "Send the confirmation again" not in get_text(after)
+    assert "once a day" in get_notices(user.press(page, "Send the confirmation again", 400))
+    assert len(mailbox.mails) == 2
