@@ -292,6 +292,7 @@ class Correction:
 
     id: that of its entry in the log of changes. value: the id of the person or the topic that is removed.
     name: the removed person's name as the story prints it. person: the one who is added.
+    occupation: that of the other person whom the story means by the removed name, if the editor gave it.
     """
 
     id: str
@@ -299,6 +300,7 @@ class Correction:
     value: str = ""
     name: str = ""
     person: TaggedPerson | None = None
+    occupation: str = ""
 
 
 @dataclass(frozen=True, slots=True)
