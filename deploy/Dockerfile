@@ -21,7 +21,10 @@ RUN XDG_CACHE_HOME=/opt/aggregator/cache /opt/aggregator/bin/python -c "from agg
     && chmod -R a+rX /opt/aggregator/cache
 
 FROM python:${PYTHON}-slim
-RUN groupadd --gid 10001 aggregator \
+# tini is process 1: it passes signals on, and collects the processes that a killed job leaves behind.
+# hadolint ignore=DL3008
+RUN apt-get update && apt-get install --yes --no-install-recommends tini && rm -rf /var/lib/apt/lists/* \
+    && groupadd --gid 10001 aggregator \
     && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent --shell /usr/sbin/nologin aggregator \
     && install --directory --owner=10001 --group=10001 /project /project/var
 COPY --from=build /opt/aggregator /opt/aggregator
@@ -41,5 +44,5 @@ EXPOSE 8900
 # Checks the default command. Run other commands with --no-healthcheck.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=30s --retries=3 \
     CMD ["python", "-c", "from urllib.request import urlopen; urlopen('http://127.0.0.1:8900/healthz', timeout=4)"]
-ENTRYPOINT ["aggregator"]
+ENTRYPOINT ["/usr/bin/tini", "--", "aggregator"]
 CMD ["serve", "--host", "0.0.0.0"]

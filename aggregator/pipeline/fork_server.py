@@ -23,7 +23,7 @@ from typing import BinaryIO, NoReturn
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.imports import fast_imports
-from aggregator.parent_exit import signal_on_parent_exit
+from aggregator.parent_exit import adopt_orphans, reap_process_group, signal_on_parent_exit
 from aggregator.people.gazetteer.loading import file_signature
 from aggregator.people.tagger import tagger
 from aggregator.pipeline.reuse import code_signature
@@ -95,6 +95,7 @@ def _fork_command(connection: socket.socket, output: int) -> list[str]:
     """Fork the process of the command, and return its arguments in that process."""
     with connection, connection.makefile("rb") as messages:
         arguments: list[str] = json.loads(messages.readline())
+        adopt_orphans()
         if pid := os.fork():
             _supervise(pid, connection, messages)
     os.setsid()
@@ -110,6 +111,7 @@ def _supervise(pid: int, connection: socket.socket, messages: BinaryIO) -> NoRet
     status = os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
     with suppress(OSError):
         connection.sendall(f"{status}\n".encode())
+    reap_process_group(pid)
     os._exit(0)
 
 

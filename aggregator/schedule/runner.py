@@ -9,9 +9,10 @@ import time
 from contextlib import suppress
 from dataclasses import dataclass
 from tempfile import TemporaryFile
-from threading import Lock
+from threading import Lock, Thread
 from typing import IO
 
+from aggregator.parent_exit import reap_process_group
 from aggregator.schedule.forking import ForkedCommand, ForkServer
 from aggregator.schedule.job import CRAWL, command
 from aggregator.schedule.work.summary import summarise_output
@@ -75,6 +76,8 @@ class JobRunner:
             finally:
                 with self._lock:
                     self._processes.discard(process)
+            if isinstance(process, _ProcessGroup):  # as process 1 of a container, we inherit the job's orphans
+                Thread(target=reap_process_group, args=(process.pid,), daemon=True).start()
             if timed_out:
                 summary = f"stopped after CRAWL_LIMIT_S = {self._limit_s:g} s"
             else:

@@ -43,6 +43,11 @@ def test_the_image_runs_as_an_unprivileged_user() -> None:
     assert get_arguments("USER") == ["10001:10001"]
 
 
+def test_the_first_process_is_an_init_that_the_image_installs() -> None:
+    assert json.loads(get_arguments("ENTRYPOINT")[-1]) == ["/usr/bin/tini", "--", "aggregator"]
+    assert re.search(r"apt-get install [^&]*\btini\b", TEXT.rpartition("\nFROM ")[2])
+
+
 def test_dependencies_are_pinned_by_hash_and_no_registry_is_named() -> None:
     first, second = (line for line in get_arguments("RUN") if "pip install" in line)
     assert "--require-hashes" in first

@@ -1,0 +1,43 @@
+"""As process 1 of a container, the scheduler inherits the orphans of its jobs, and must leave no zombie."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import psutil
+import pytest
+
+from tests.support.mock_site import MockSite
+from tests.support.project import Project, wait_until
+
+SCHEDULER = """
+import sys
+from aggregator.config import Config
+from aggregator.parent_exit import adopt_orphans
+from aggregator.schedule.forking import ForkServer
+from aggregator.schedule.runner import JobRunner
+
+adopt_orphans()
+runner = JobRunner(200, fork_server=ForkServer(Config.load()) if sys.argv[1] == "forked" else None)
+print(runner.run("crawl paper").summary, flush=True)
+sys.stdin.read()
+runner.stop()
+"""
+
+
+@pytest.mark.parametrize(("kind", "lasting_children"), [("forked", 1), ("spawned", 0)])
+def test_a_crawl_leaves_no_process_behind(tmp_path: Path, kind: str, lasting_children: int) -> None:
+    with MockSite() as site:
+        project = Project(tmp_path, site.address)
+        project.add_site("paper", feeds=(site.add_feed("/feed", "/story/lighthouse"),))
+        with subprocess.Popen(
+            [sys.executable, "-c", SCHEDULER, kind],
+            env=os.environ | project.environment(READ_PROCESSES="1"),
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        ) as scheduler:
+            assert scheduler.stdout
+            assert "1 fetched" in scheduler.stdout.readline()
+            wait_until(lambda: len(psutil.Process(scheduler.pid).children()) == lasting_children, 60)
