@@ -3,10 +3,9 @@
 # Security is off: only this machine can reach the ports. A server that others reach needs TLS, an API key and a password.
 # Your settings: a file .env beside this one with AGGREGATOR_CONTACT=… and any other setting of docs/settings.md.
 x-aggregator: &aggregator
-  build:
+  build: # each service gets a tag of its own, because builds of the same tag collide; they share all layers
     context: .
     dockerfile: deploy/Dockerfile
-  image: aggregator
   env_file:
     - path: .env
       required: false
@@ -71,6 +70,7 @@ services:
 
   serve:
     <<: *aggregator
+    image: aggregator
     ports:
       - "127.0.0.1:8900:8900"
 

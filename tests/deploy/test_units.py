@@ -37,6 +37,12 @@ def test_the_compose_services_start_existing_commands() -> None:
         assert_command_accepts(name, options)
 
 
+def test_no_two_compose_services_build_or_use_the_same_tag() -> None:
+    services = yaml.safe_load((ROOT / "compose.yaml").read_text(encoding="utf-8"))["services"]
+    tags = [service["image"] for service in services.values() if "image" in service]
+    assert len(tags) == len(set(tags))
+
+
 @pytest.mark.parametrize("unit", UNITS, ids=lambda unit: str(unit.name))
 def test_a_unit_passes_systemd_analyze(unit: Path, tmp_path: Path) -> None:
     if not shutil.which("systemd-analyze"):
