@@ -16,11 +16,25 @@ from tests.elasticsearch_server.node import SecuritySettings
 
 _USER = "tester"
 _ROUNDS = 10_000  # of PBKDF2; the server's default
+_SIGNS_CERTIFICATES = x509.KeyUsage(
+    digital_signature=False,
+    content_commitment=False,
+    key_encipherment=False,
+    data_encipherment=False,
+    key_agreement=False,
+    key_cert_sign=True,
+    crl_sign=True,
+    encipher_only=False,
+    decipher_only=False,
+)
 
 
-def make_security_settings(folder: Path) -> SecuritySettings:
-    """Return the settings of a secured server on 127.0.0.1. Writes the authority's certificate into *folder*."""
-    authority, authority_key = _make_certificate("authority", None)
+def make_security_settings(folder: Path, *, has_key_usage: bool = True) -> SecuritySettings:
+    """Return the settings of a secured server on 127.0.0.1. Writes the authority's certificate into *folder*.
+
+    has_key_usage: False for an authority like those that older versions of Elasticsearch generated.
+    """
+    authority, authority_key = _make_certificate("authority", None, has_key_usage)
     certificate, key = _make_certificate("127.0.0.1", (authority, authority_key))
     ca = folder / "authority.pem"
     ca.write_bytes(authority.public_bytes(serialization.Encoding.PEM))
@@ -54,7 +68,7 @@ def _hash_password(password: str) -> str:
 
 
 def _make_certificate(
-    name: str, issuer: tuple[x509.Certificate, ec.EllipticCurvePrivateKey] | None
+    name: str, issuer: tuple[x509.Certificate, ec.EllipticCurvePrivateKey] | None, has_key_usage: bool = False
 ) -> tuple[x509.Certificate, ec.EllipticCurvePrivateKey]:
     """Return a certificate and its key. Without an issuer, it is a self-signed authority."""
     key = ec.generate_private_key(ec.SECP256R1())
@@ -66,7 +80,11 @@ def _make_certificate(
         .not_valid_before(now - timedelta(days=1))
         .not_valid_after(now + timedelta(days=1))
         .add_extension(x509.BasicConstraints(ca=issuer is None, path_length=None), critical=True)
+        .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+        .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(signer_key.public_key()), critical=False)
     )
+    if has_key_usage:
+        builder = builder.add_extension(_SIGNS_CERTIFICATES, critical=True)
     if issuer:
         address = x509.IPAddress(ipaddress.ip_address(name))
         builder = builder.add_extension(x509.SubjectAlternativeName([address]), critical=False)

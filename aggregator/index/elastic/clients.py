@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from elastic_transport import ApiResponse
-from elasticsearch import ApiError, Elasticsearch, SerializationError
+from elasticsearch import ApiError, Elasticsearch, SerializationError, SSLError, TransportError
 
 from aggregator.errors import BadSetting
 from aggregator.index.elastic.address import node_urls
@@ -17,6 +17,8 @@ PORT_TIMEOUT_S = 2.0  # for finding out whether a port is open; a firewall may d
 OLDEST_OPENSEARCH = (3, 3)  # the first that sorts by `_shard_doc`
 OLDEST_ELASTICSEARCH = (8, 19)
 _SUPPORTED = "use Elasticsearch 8.19 or 9, or OpenSearch 3.3 or later"
+# What OpenSSL says with VERIFY_X509_STRICT, the default from Python 3.13 on.
+_STRICT_CHECKS = ("key usage extension", "Key Identifier", "not marked critical")
 
 
 class ServerKind(Enum):
@@ -98,6 +100,19 @@ def accepts_connections(url: str) -> bool:
     except OSError:
         return False
     return True
+
+
+def connection_advice(error: TransportError) -> str:
+    """What to do about a request that got no response."""
+    if not isinstance(error, SSLError):
+        return "is it running?"
+    if any(reason in str(error) for reason in _STRICT_CHECKS):
+        return (
+            "Python 3.13 and later require extensions that certificates from older versions of Elasticsearch lack. "
+            "Issue new certificates, or set INDEX_CA_FINGERPRINT instead of INDEX_CA_CERTS, to the SHA-256 of the "
+            "server's certificate"
+        )
+    return "check INDEX_CA_CERTS or INDEX_CA_FINGERPRINT"
 
 
 def _check_elasticsearch_8(client: Elasticsearch, url: str) -> ServerKind:

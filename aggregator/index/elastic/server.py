@@ -14,7 +14,6 @@ from elasticsearch import (
     Elasticsearch,
     NotFoundError,
     SerializationError,
-    SSLError,
     TransportError,
     UnsupportedProductError,
 )
@@ -24,7 +23,13 @@ from msgspec.json import decode
 from aggregator.errors import AggregatorError, BadInput, BadSetting, IndexUnavailable
 from aggregator.index.elastic.address import ElasticAddress as ElasticAddress
 from aggregator.index.elastic.address import node_urls
-from aggregator.index.elastic.clients import ClientFactory, ServerKind, accepts_connections, detect_server
+from aggregator.index.elastic.clients import (
+    ClientFactory,
+    ServerKind,
+    accepts_connections,
+    connection_advice,
+    detect_server,
+)
 
 log = logging.getLogger(__name__)
 logging.getLogger("elastic_transport").setLevel(logging.ERROR)  # it logs a traceback for every failed attempt
@@ -134,8 +139,7 @@ class ElasticServer:
         except SerializationError:
             raise self._wrong_server_error() from None
         except TransportError as error:
-            advice = "check INDEX_CA_CERTS or INDEX_CA_FINGERPRINT" if isinstance(error, SSLError) else "is it running?"
-            raise IndexUnavailable(f"{self.label}: {error_reason(error)}; {advice}") from None
+            raise IndexUnavailable(f"{self.label}: {error_reason(error)}; {connection_advice(error)}") from None
 
     def _detect(self) -> None:
         """Choose the port and the client. After a failure, the next request tries again."""
