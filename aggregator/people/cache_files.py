@@ -29,7 +29,7 @@ def cache_directories() -> list[Path]:
         directories.append(user_cache / "celebrity-aggregator" / "gazetteer")
     with suppress(OSError):
         home = project.home()
-        if project.is_project(home):
+        if project.is_project(home) or (home / "var").is_dir():  # a container has only var/
             directories.append(home / "var" / "cache" / "gazetteer")
     return directories
 
