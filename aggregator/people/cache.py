@@ -69,7 +69,8 @@ def load(own: Path | None = None, folder: Path | None = None, *, keeps: bool = T
         return loading.load(own, folder)
     if own is None or not loading.has_user_data(own):
         return shipped(loading.DATA)
-    sources = [*_files_in(loading.DATA), own, record.journal_path(own), *_files_in(imported.imports_directory(own))]
+    journals = dict.fromkeys((own.with_suffix(".jsonl"), record.journal_path(own)))  # two if it has moved
+    sources = [*_files_in(loading.DATA), own, *journals, *_files_in(imported.imports_directory(own))]
     return _load_cached(hash_sources(sources), partial(loading.load, own), write_cache=keeps, people_file=own)
 
 

@@ -163,7 +163,8 @@ def _files_to_back_up(config: Config) -> Iterator[tuple[str, Path]]:
         yield from _walk(f"project/{part}", project_dir / part)
     people_file = config.people_file
     for path in (people_file, record.journal_path(people_file), imported.imports_directory(people_file)):
-        yield from _walk(f"people/{path.name}", path)
+        part = "people" if path.parent == people_file.parent else "journal"
+        yield from _walk(f"{part}/{path.name}", path)
     yield from _walk("digests", config.digest_dir)
     for part in (INCOMING, QUARANTINE, DONE):  # the order in which a file moves, so that none is missed
         for path in runs.unlocked_files(config.archive_dir, part):

@@ -17,6 +17,7 @@ from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
 from aggregator.operations.backup.creating import DATABASE_PATH, KEY_VALUES_PATH, list_backups
 from aggregator.operations.backup.manifest import MANIFEST_NAME, Manifest
+from aggregator.people.gazetteer.changes.location import fallback_directory
 
 MAX_REPORTED_PROBLEMS = 5
 
@@ -57,11 +58,12 @@ def restore(folder: Path, manifest: Manifest, config: Config) -> None:
     index comes last, so an interrupted restore never looks complete.
     """
     _check_targets_are_empty(manifest, config)
-    targets = {"archive": config.archive_dir, "digests": config.digest_dir, "people": config.people_file.parent}
+    people_targets = {"people": config.people_file.parent, "journal": fallback_directory(config.people_file)}
+    targets = {"archive": config.archive_dir, "digests": config.digest_dir, **people_targets}
     for part, target in targets.items():
         for name in manifest.files_under(part):
             path = target / name.removeprefix(f"{part}/")
-            if part != "people" or not path.exists():
+            if part not in people_targets or not path.exists():
                 _copy_file(folder / name, path)
     if DATABASE_PATH in manifest.files:
         _copy_file(folder / DATABASE_PATH, _database_target(config))

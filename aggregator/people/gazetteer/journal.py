@@ -23,13 +23,17 @@ class ChangeRefused(BadGazetteer):
 
 
 class Journal:
-    """The journal next to a people file. Several processes can use it at once, because writers take a lock."""
+    """The journal of a people file. Several processes can use it at once, because writers take a lock."""
 
     def __init__(self, people_file: Path, folder: Path | None = None) -> None:
         """people_file: the PEOPLE_FILE setting; the file need not exist. folder: replaces the shipped data files."""
-        self.path = record.journal_path(people_file)
         self._people_file = people_file
         self._folder = folder
+
+    @property
+    def path(self) -> Path:
+        """The journal's file, which may not exist yet."""
+        return record.journal_path(self._people_file)
 
     def read(self) -> JournalContents:
         """Raises BadInput if the file cannot be read at all."""
@@ -40,7 +44,7 @@ class Journal:
 
         Raises ChangeRefused, without writing, if it is invalid. Raises BadGazetteer or BadInput if a file is unusable.
         """
-        with record.locked(self.path):
+        with record.open_for_change(self._people_file):
             contents = self.read()
             return self._append(contents, contents.create_entry(operation, reason, at))
 
@@ -51,7 +55,7 @@ class Journal:
 
         Raises BadInput if there is no such entry, and ChangeRefused if a later entry depends on it.
         """
-        with record.locked(self.path):
+        with record.open_for_change(self._people_file):
             contents = self.read()
             if number is None:
                 if not contents.active_entries:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from aggregator.errors import BadGazetteer
 from aggregator.people.gazetteer import people_toml, table
-from aggregator.people.gazetteer.changes import imported, record
+from aggregator.people.gazetteer.changes import imported, location, record
 from aggregator.people.gazetteer.changes.draft import GazetteerDraft, merge_entries, with_aliases
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.record import JournalContents, JournalEntry
@@ -97,7 +97,8 @@ def apply_journal(draft: GazetteerDraft, entries: Iterable[JournalEntry]) -> tup
 
 def _build_with_journal(draft: GazetteerDraft, people_file: Path | None) -> Gazetteer:
     journal = JournalContents() if people_file is None else record.read(record.journal_path(people_file))
-    problems = (*draft.problems, *journal.errors, *apply_journal(draft, journal.active_entries))
+    ignored = () if people_file is None else location.find_ignored_changes(people_file)
+    problems = (*draft.problems, *ignored, *journal.errors, *apply_journal(draft, journal.active_entries))
     for problem in problems:
         log.warning("Ignored while loading the gazetteer: %s", problem)
     return draft.build(problems)

@@ -75,7 +75,8 @@ def sync_people(
     on_progress: is called after each batch, with the number of people fetched and to be fetched.
     """
     today = now.date()
-    progress_path = people_file.with_suffix(".sync")
+    with record.open_for_change(people_file) as journal_path:
+        progress_path = journal_path.with_suffix(".sync")
     with _open_progress(progress_path) as progress:
         gazetteer = load(people_file)
         wanted = list(dict.fromkeys(gazetteer.merged.get(slug, slug) for slug in slugs))
@@ -145,8 +146,7 @@ def _find_last_checks(people_file: Path, now: datetime) -> dict[str, date]:
 
 
 def _record(people_file: Path, people: Sequence[SyncedPerson], reason: str, now: datetime) -> JournalEntry:
-    journal_path = record.journal_path(people_file)
-    with record.locked(journal_path):
+    with record.open_for_change(people_file) as journal_path:
         journal = record.read(journal_path)
         file_name = f"wikidata-{journal.next_number:04}.jsonl"
         imports_directory(people_file).mkdir(exist_ok=True)

@@ -5,6 +5,7 @@ from pathlib import Path
 
 from aggregator.errors import BadGazetteer
 from aggregator.model import from_dict
+from aggregator.people.gazetteer.changes.location import locate
 from aggregator.people.gazetteer.entry import Alias, Entry
 from aggregator.people.gazetteer.notation import parse_alias
 from aggregator.text import jsonlines
@@ -44,8 +45,8 @@ class ImportedPerson:
 
 
 def imports_directory(people_file: Path) -> Path:
-    """`people.imports/` next to `people.toml`."""
-    return people_file.with_suffix(".imports")
+    """`people.imports/` next to the journal."""
+    return locate(people_file, ".imports")
 
 
 def read(path: Path) -> tuple[ImportedPerson, ...]:

@@ -13,6 +13,7 @@ from typing import Any
 
 from aggregator.errors import BadInput
 from aggregator.model import from_dict, to_dict
+from aggregator.people.gazetteer.changes import location
 from aggregator.people.gazetteer.changes.operations import KINDS, Operation, Undo
 from aggregator.text import jsonlines
 
@@ -77,8 +78,8 @@ class JournalContents:
 
 
 def journal_path(people_file: Path) -> Path:
-    """`people.jsonl` next to `people.toml`."""
-    return people_file.with_suffix(".jsonl")
+    """`people.jsonl` next to `people.toml`, unless it has moved to var/journal/."""
+    return location.locate(people_file, ".jsonl")
 
 
 def read(path: Path) -> JournalContents:
@@ -129,6 +130,17 @@ def locked(path: Path) -> Iterator[None]:
         yield
     finally:
         os.close(descriptor)
+
+
+@contextmanager
+def open_for_change(people_file: Path) -> Iterator[Path]:
+    """Lock the journal, move it if its directory is read-only, and yield its path. Raises BadInput."""
+    with locked(people_file):
+        try:
+            location.move_if_read_only(people_file)
+        except OSError as error:
+            raise BadInput(f"Could not copy the journal of people: {error}. Check the permissions of var/") from error
+        yield journal_path(people_file)
 
 
 def _parse_lines(lines: Iterable[jsonlines.Line], path: Path) -> JournalContents:

@@ -1,4 +1,4 @@
-"""Runs an import: reads the file, saves the new data next to the people file, and adds a journal entry."""
+"""Runs an import: reads the file, saves the new data next to the journal, and adds a journal entry."""
 
 import os
 from collections.abc import Callable, Iterable
@@ -36,9 +36,8 @@ def import_people(
     preview: for a dry run. It is called with each change, and nothing is written.
     Returns the report and the journal entry, which is None if nothing was written.
     """
-    journal_path = record.journal_path(people_file)
     report = ImportReport()
-    with record.locked(journal_path):
+    with record.open_for_change(people_file) as journal_path:
         journal = record.read(journal_path)
         draft = loading.load_draft(people_file)
         loading.apply_journal(draft, journal.active_entries)

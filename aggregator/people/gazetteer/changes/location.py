@@ -1,0 +1,47 @@
+"""Where the journal and its imports are: next to the people file, or in var/journal/.
+
+settings/ holds Python code, so a server keeps it read-only. The first change there copies the journal to var/journal/,
+and from then on every process uses that copy.
+"""
+
+import logging
+import os
+import shutil
+from pathlib import Path
+
+from aggregator.text.files import save
+
+log = logging.getLogger(__name__)
+
+
+def fallback_directory(people_file: Path) -> Path:
+    """var/journal/ for a people file in settings/. Any other has no fallback, and gets its own directory."""
+    directory = people_file.parent
+    return directory.parent / "var" / "journal" if directory.name == "settings" else directory
+
+
+def locate(people_file: Path, suffix: str) -> Path:
+    """The path of the journal (".jsonl"), or of something that belongs beside it."""
+    fallback = fallback_directory(people_file) / people_file.name
+    return (fallback if os.path.exists(fallback.with_suffix(".jsonl")) else people_file).with_suffix(suffix)
+
+
+def move_if_read_only(people_file: Path) -> None:
+    """Copy the journal to the fallback directory if its own is read-only. Raises OSError or BadInput."""
+    journal, target = locate(people_file, ".jsonl"), fallback_directory(people_file)
+    if journal.parent == target or os.access(journal.parent, os.W_OK):
+        return
+    imports = target / journal.with_suffix(".imports").name
+    for path in journal.with_suffix(".imports").glob("*"):
+        imports.mkdir(parents=True, exist_ok=True)
+        shutil.copyfile(path, imports / path.name)
+    save(target / journal.name, journal.read_bytes() if journal.exists() else b"")  # last: it makes the copy count
+    log.info("%s is read-only, so the journal of people continues in %s", journal.parent, target)
+
+
+def find_ignored_changes(people_file: Path) -> tuple[str, ...]:
+    """A message if the journal in settings/ has changed since it was copied, as by a `git pull`."""
+    original, current = people_file.with_suffix(".jsonl"), locate(people_file, ".jsonl")
+    if original == current or not original.exists() or current.read_bytes().startswith(original.read_bytes()):
+        return ()
+    return (f"{original} has entries that {current} lacks, and only that one is used. Merge them, and copy it back",)
