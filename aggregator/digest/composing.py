@@ -49,7 +49,10 @@ def compose(
         until=gathered.end,
         stories=len(gathered.stories),
         duplicates=len(gathered.duplicates),
-        sections=tuple(build_section(person, stories, zone, per_person) for person, stories in people[:MAX_SECTIONS]),
+        sections=tuple(
+            build_section(person, stories, zone, per_person, is_requested=bool(gathered.people))
+            for person, stories in people[:MAX_SECTIONS]
+        ),
         others=tuple((person_name(person, stories), len(stories)) for person, stories in people[MAX_SECTIONS:]),
         people=gathered.people,
         changes=find_changes(index, gathered),

@@ -269,5 +269,5 @@ class Edition:
         if self.watch:
             return f"matches the watch {self.watch_label}"
         if self.people:
-            return "names them in its headline"
+            return "is about them or names them in its headline"
         return "is about a celebrity" if self.stories else "is in the index"

@@ -20,7 +20,7 @@ from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.ranking.describe import Member, choose_headline, describe, heat, main_thread
 from aggregator.ranking.events import RankingCriteria, WeightedEvent, rank_stories
-from aggregator.ranking.people import keep_naming
+from aggregator.ranking.people import headline_describes, keep_naming
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile, is_foreign, main_language, subjects_of
 from aggregator.ranking.repeats import drop_repeats
 from aggregator.ranking.variety import Slot, line_up
@@ -92,7 +92,7 @@ def _rank(index: Index, day: DayStories, reader: ReaderProfile, language: str) -
     """Events without a story in the reader's language get no weight, so they come last, in the order of the ranking."""
     events = rank_stories(index, (*day.stories, *day.duplicates), RankingCriteria(reader, start=day.start))
     if day.people:
-        events = keep_naming(events, day.people)
+        events = _keep_about(events, day.people)
     readable, foreign = [], []
     for event in events:
         if not reader.include_rumours and _has_only_unnamed_sources(event.stories):
@@ -102,6 +102,15 @@ def _rank(index: Index, day: DayStories, reader: ReaderProfile, language: str) -
         else:
             readable.append(event)
     return readable + foreign
+
+
+def _keep_about(events: Sequence[WeightedEvent], people: Collection[str]) -> list[WeightedEvent]:
+    """The events with a headline that names one of the people, and then those whose headlines only describe one."""
+    kept = {event.id: event for event in keep_naming(events, people)}
+    for event in events:
+        if stories := tuple(story for story in event.stories if headline_describes(story, people)):
+            kept.setdefault(event.id, replace(event, stories=stories))
+    return list(kept.values())
 
 
 def _choose_watched(

@@ -10,7 +10,7 @@ from aggregator.digest.excerpt import excerpt
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.selection import DayStories
 from aggregator.model import HEADLINE, Story, TaggedPerson
-from aggregator.ranking.people import headline_names
+from aggregator.ranking.people import headline_describes, headline_names
 from aggregator.ranking.summary import choose_summary
 
 StoriesByPerson = Sequence[tuple[str, list[Story]]]  # pairs of a person's id and the stories that name them
@@ -27,11 +27,18 @@ def rank_people(day: DayStories) -> StoriesByPerson:
     return sorted(people, key=lambda pair: _person_rank(*pair))
 
 
-def build_section(person: str, stories: Sequence[Story], zone: ZoneInfo, limit: int) -> Section:
-    """It counts all the stories, and lists those whose headline names the person."""
-    naming = (story for story in stories if headline_names(story, [person]))
-    best = sorted(naming, key=lambda story: _story_rank(story, person))[:limit]
-    entries = tuple(build_entry(story, find_tag(story, person).role, zone) for story in best)
+def build_section(
+    person: str, stories: Sequence[Story], zone: ZoneInfo, limit: int, *, is_requested: bool = False
+) -> Section:
+    """It counts all the stories, and lists those whose headline names the person.
+
+    is_requested: the reader asked for this person, so the headlines that only describe them follow.
+    """
+    ranked = sorted(stories, key=lambda story: _story_rank(story, person))
+    best = [story for story in ranked if headline_names(story, [person])]
+    if is_requested:
+        best += [story for story in ranked if headline_describes(story, [person])]
+    entries = tuple(build_entry(story, find_tag(story, person).role, zone) for story in best[:limit])
     return Section(person, person_name(person, stories), len(stories), entries)
 
 

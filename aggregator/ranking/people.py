@@ -1,4 +1,4 @@
-"""Decides which headlines may stand under a person's name: only those that name the person."""
+"""Decides which headlines may stand under a person's name."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -35,6 +35,18 @@ def headline_names(story: Story, people: Collection[str]) -> bool:
     if any(mention.person in people for mention in title_mentions(story)):
         return True
     return any(person.id in people and person.name in story.title for person in story.people)
+
+
+def headline_describes(story: Story, people: Collection[str]) -> bool:
+    """Whether a story is about one of these people, and its headline names nobody whom it is more about.
+
+    "Harbour Lights star arrested" is such a headline.
+    """
+    named = (person.salience for person in story.people if headline_names(story, [person.id]))
+    threshold = max(named, default=-1.0)
+    return any(
+        person.id in people and person.role == "about" and person.salience > threshold for person in story.people
+    )
 
 
 def keep_naming(events: Iterable[WeightedEvent], people: Collection[str]) -> list[WeightedEvent]:
