@@ -2,26 +2,30 @@
 
 from collections.abc import Callable, Iterator
 from dataclasses import fields, is_dataclass, replace
+from functools import partial
 from typing import Any, TypeVar
+from zoneinfo import ZoneInfo
 
-from aggregator.digest.edition import DigestEntry, DigestEvent, Edition, Section
+from aggregator.digest.editing import compose_event, shorten_event
+from aggregator.digest.edition import BriefEvent, DigestEntry, DigestEvent, Edition, Section
 from aggregator.digest.quotes import CreditedQuote
-from aggregator.digest.selection import EVERYTHING
+from aggregator.digest.selection import EVERYTHING, NEWS, people_query, story_time
 from aggregator.index.base import Index, Search
 from aggregator.model import Story
-from aggregator.query.nodes import Exact, Node, all_of, any_of
+from aggregator.query.nodes import Exact, Node, all_of
 from aggregator.revisions.corrections import without_corrections
+from aggregator.search.sites import add_publishers, load_site_names
+from aggregator.text.days import Clock
 
 T = TypeVar("T")
 _NAME_FIELDS = ("people", "named_in_text")  # of an event or an alert
 
 
 def correct_edition(index: Index, edition: Edition, get_query: Callable[[], Node] = lambda: EVERYTHING) -> Edition:
-    """get_query: returns the query of the edition's watch."""
+    """An event whose lead is left out gets another, if it has one. get_query: returns the query of the watch."""
     if edition.people:
-        people = any_of(Exact("celebrity", person) for person in edition.people)
-        return correct_items(index, edition, lambda: people)
-    return correct_items(index, edition, get_query)
+        get_query = partial(people_query, edition.people)
+    return correct_items(index, _replace_leads(index, edition, get_query), get_query)
 
 
 def correct_items(index: Index, items: T, get_query: Callable[[], Node]) -> T:
@@ -37,6 +41,42 @@ def correct_items(index: Index, items: T, get_query: Callable[[], Node]) -> T:
     dropped = {story.id for story in corrected.values() if _is_dropped(index, story, get_query)}
     result: T = _correct(items, corrected, dropped)
     return result
+
+
+def _replace_leads(index: Index, edition: Edition, get_query: Callable[[], Node]) -> Edition:
+    """Each event whose lead is dropped is composed again, from its other stories of the digest's days."""
+    ids = [*(event.lead.id for event in edition.events), *(brief.id for brief in (*edition.also, *edition.watched))]
+    successors = {
+        lead.id: _compose_without(index, edition, lead, get_query())
+        for lead in index.get(ids)
+        if lead and lead.corrections and _is_dropped(index, lead, get_query)
+    }
+
+    def correct_event(event: DigestEvent) -> DigestEvent:
+        successor = successors.get(event.lead.id)
+        return replace(successor, id=event.id, related=event.related) if successor else event
+
+    def correct_brief(brief: BriefEvent) -> BriefEvent:
+        successor = successors.get(brief.id)
+        return replace(shorten_event(successor), event=brief.event, related=brief.related) if successor else brief
+
+    return replace(
+        edition,
+        events=tuple(map(correct_event, edition.events)),
+        also=tuple(map(correct_brief, edition.also)),
+        watched=tuple(map(correct_brief, edition.watched)),
+    )
+
+
+def _compose_without(index: Index, edition: Edition, lead: Story, query: Node) -> DigestEvent | None:
+    clock = Clock(ZoneInfo(edition.timezone), edition.until)
+    start = min(clock.span(edition.first_day or edition.day)[0], story_time(lead, clock))  # it may have come late
+    others = (
+        story
+        for story in index.scan(all_of(query, NEWS, Exact("cluster", lead.event_id)))
+        if story.id != lead.id and start <= story_time(story, clock) < edition.until
+    )
+    return compose_event(index, edition, list(add_publishers(others, load_site_names(index))), clock)
 
 
 def _is_dropped(index: Index, story: Story, get_query: Callable[[], Node]) -> bool:

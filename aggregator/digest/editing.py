@@ -50,7 +50,7 @@ def apply_edits(index: Index, edition: Edition, edits: DigestEdits, clock: Clock
             if is_full:
                 events.append(event)
             else:
-                also.append(_shorten(event))
+                also.append(shorten_event(event))
     hidden = {*sequence, *edits.dropped}
     edited = replace(
         edition,
@@ -70,6 +70,14 @@ def event_stories(index: Index, event: str) -> list[Story]:
     """The latest stories of an event that may be shown, oldest first."""
     stories = deque((story for story in index.scan(Exact("cluster", event)) if not story.is_withdrawn), MAX_STORIES)
     return list(add_publishers(stories, load_site_names(index)))
+
+
+def compose_event(index: Index, edition: Edition, stories: Sequence[Story], clock: Clock) -> DigestEvent | None:
+    """The item for these stories of one event. None if they are all duplicates, or don't suit the digest's people."""
+    originals = tuple(story for story in stories if not story.duplicate_of)
+    duplicates = tuple(story for story in stories if story.duplicate_of)
+    day = DayStories(edition.day, clock, edition.people, stories=originals, duplicates=duplicates)
+    return next(iter(select_events(index, day).events), None)
 
 
 def item_ids(edition: Edition) -> tuple[str, ...]:
@@ -93,12 +101,7 @@ def _build_event(index: Index, edition: Edition, id: str, clock: Clock) -> Diges
     stories = event_stories(index, id)
     start, end = clock.span(edition.first_day or edition.day)[0], clock.span(edition.day)[1]
     of_day = [story for story in stories if start <= story_time(story, clock) < end]
-    if any(not story.duplicate_of for story in of_day):
-        stories = of_day
-    originals = tuple(story for story in stories if not story.duplicate_of)
-    duplicates = tuple(story for story in stories if story.duplicate_of)
-    selection = select_events(index, DayStories(edition.day, clock, stories=originals, duplicates=duplicates))
-    return next(iter(selection.events), None)
+    return compose_event(index, edition, of_day, clock) or compose_event(index, edition, stories, clock)
 
 
 def _with_headline(index: Index, event: DigestEvent, story_id: str | None, clock: Clock) -> DigestEvent:
@@ -123,7 +126,7 @@ def _with_headline(index: Index, event: DigestEvent, story_id: str | None, clock
     )
 
 
-def _shorten(event: DigestEvent) -> BriefEvent:
+def shorten_event(event: DigestEvent) -> BriefEvent:
     lead = event.lead
     other_outlets = {link.outlet for link in (event.first, *event.others) if link} - {lead.outlet}
     return BriefEvent(

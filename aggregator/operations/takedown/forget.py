@@ -70,7 +70,7 @@ def take_down(
             else:
                 pages += remove_pages(path, target.covers_record)
     digests = redact_digests(config.digest_dir, target.covers_story, dry_run=dry_run)
-    if digests and not dry_run:  # their files were written from the stored digests, which lack the corrections
+    if not dry_run:  # the stored digests lack the corrections, and the stories that replace a hidden lead
         render_digests_again(config, index, takedown.at, [entry.key for entry in index.list_entries(corrections.KIND)])
     alerts = redaction.redact_alerts(index, target.covers_story, dry_run=dry_run)
     return TakedownResult(len(target.stories), len(target.logged_urls), pages, digests, alerts, duplicates)
