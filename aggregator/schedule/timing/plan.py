@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from aggregator.config import Config
 from aggregator.config.times import QuietHours, Recurrence, parse_duration
 from aggregator.index.base import Index
+from aggregator.operations.disabled_sites import load_disabled
 from aggregator.operations.metrics.lag import Lag
 from aggregator.schedule import queue
 from aggregator.schedule.job import Job, crawl_job_name
@@ -26,10 +27,15 @@ MAX_RETAG_PAUSE = timedelta(minutes=10)
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """The jobs of a project. sites: the fixed schedule of each site, or "" if its intervals are learned."""
+    """The jobs of a project.
+
+    sites: the fixed schedule of each site, or "" if its intervals are learned.
+    disabled_by_default: sites that are crawled only if the user has enabled them.
+    """
 
     config: Config
     sites: Mapping[str, str]
+    disabled_by_default: frozenset[str] = frozenset()
 
     def due(self, index: Index, now: datetime) -> tuple[Job, ...]:
         """The due jobs that are neither running nor queued: hot sites first, then the longest overdue."""
@@ -55,12 +61,14 @@ class Plan:
         return tuple(lags)
 
     def _schedule(self, index: Index, now: datetime, records: Mapping[str, JobRecord]) -> tuple[Job, ...]:
+        disabled = load_disabled(index, self.disabled_by_default)
+        sites = {site: every for site, every in self.sites.items() if site not in disabled}
         hot = hot_sites(index, now) if self.config.hot_faster else frozenset()
         limits = self._limits()
-        rhythms = [_rhythm(records.get(crawl_job_name(site))) for site, every in self.sites.items() if not every]
+        rhythms = [_rhythm(records.get(crawl_job_name(site))) for site, every in sites.items() if not every]
         budget = CrawlBudget.from_rhythms(rhythms, self.config.crawls_a_day, limits)
         jobs = []
-        for site, every in self.sites.items():
+        for site, every in sites.items():
             name, is_hot = crawl_job_name(site), site in hot
             jobs.append(Job(name, _crawl_due(every, records.get(name), budget, now, is_hot), is_hot))
         for name, every in self.config.jobs.items():
