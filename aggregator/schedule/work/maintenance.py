@@ -18,6 +18,7 @@ from aggregator.schedule.work.digests import write_and_send, write_newcomers
 from aggregator.schedule.work.wikidata import sync_indexed_people
 from aggregator.store.keeper import LeaseKeeper
 from aggregator.store.lease import LeaseLost, LeaseManager, Now
+from aggregator.text.counts import pluralize
 from aggregator.watch.checks import check_watches
 
 JobFunction = Callable[[Index, Config, datetime], str]
@@ -60,7 +61,7 @@ def compaction(index: Index, config: Config, now: datetime) -> str:
 def retention(index: Index, config: Config, now: datetime) -> str:
     """Delete what is older than the settings allow."""
     result = apply_retention(index, config, now)
-    return f"{result.runs} runs and {result.stories} stories removed"
+    return f"{pluralize(result.runs, 'run')} and {pluralize(result.stories, 'story', 'stories')} removed"
 
 
 def wikidata(index: Index, config: Config, now: datetime) -> str:
