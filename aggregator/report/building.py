@@ -27,10 +27,12 @@ from aggregator.report.sections import (
     ReportPeriod,
     ReportStatement,
     ReportStory,
+    SubjectKind,
 )
+from aggregator.report.subjects import Topic, find_printed_title, find_topic
 from aggregator.revisions.marks import story_marks
 from aggregator.search.analytics.timeline import Unit, count_over_time
-from aggregator.search.lookup import NEAREST
+from aggregator.search.lookup import NEAREST, resolve_names
 from aggregator.search.sites import find_outlet_names
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -64,10 +66,23 @@ def find_unknown_name(name: str, index: Index) -> UnknownName | None:
     return None
 
 
+ReportSubject = str | UnknownName | Topic  # a string is the id of a person
+
+
+def find_subjects(name: str, gazetteer: Gazetteer, index: Index, *, means_people: bool = False) -> list[ReportSubject]:
+    """What a typed name stands for. Empty if neither the gazetteer nor a story has it. See `find_topic`."""
+    if topic := find_topic(name, gazetteer, means_people=means_people):
+        return [topic]
+    if id_groups := resolve_names(name, gazetteer):
+        return [person_id for ids in id_groups for person_id in ids]
+    printed = find_printed_title(name, gazetteer, index) or find_unknown_name(name, index)
+    return [printed] if printed else []
+
+
 def build_report(
     index: Index,
     gazetteer: Gazetteer,
-    people: Sequence[str | UnknownName],
+    people: Sequence[ReportSubject],
     period: Between,
     clock: Clock,
     query: Node = EVERYTHING,
@@ -77,12 +92,16 @@ def build_report(
 ) -> CoverageReport:
     """A report with a section for each person, in the given order. Raises BadInput, UnknownPerson.
 
-    people: their ids, or unknown names. query: a further condition for all stories.
+    people: their ids, unknown names or topics. A group has a section for each member if there is room for all of them.
+    query: a further condition for all stories.
     site_name: gives the name of a site's outlet. with_stories: list every story, as the workbook does.
     """
-    subjects = {subject.id: subject for subject in (_to_subject(person, gazetteer) for person in people)}
+    members = [member for person in people for member in _members(person)]
+    subjects = _to_subjects(members, gazetteer)
+    if len(subjects) > MAX_PEOPLE:
+        subjects = _to_subjects(people, gazetteer)
     if not 0 < len(subjects) <= MAX_PEOPLE:
-        raise BadInput(f"a report is about 1 to {MAX_PEOPLE} people, not {len(subjects)}")
+        raise BadInput(f"a report is about 1 to {MAX_PEOPLE} people, titles or groups, not {len(subjects)}")
     current = close_period(period, clock)
     unit: Unit = "day" if current.end - current.start <= MAX_DAILY_PERIOD else "week"
     outlet = cache(site_name or partial(_find_outlet_name, index))
@@ -112,13 +131,28 @@ class _Subject:
     about: Node
     in_headline: Node
     note: str = ""
+    kind: SubjectKind = "person"
+    text: str = ""
 
     def heads(self, story: Story) -> bool:
-        """Whether the headline names the person."""
-        return headline_names(story, self.ids) if self.ids else self.name.casefold() in story.title.casefold()
+        """Whether the headline of a story that matches `in_headline` names the subject."""
+        return not self.ids or headline_names(story, self.ids)
 
 
-def _to_subject(person: str | UnknownName, gazetteer: Gazetteer) -> _Subject:
+def _members(subject: ReportSubject) -> Sequence[ReportSubject]:
+    return subject.people if isinstance(subject, Topic) and subject.kind == "group" else (subject,)
+
+
+def _to_subjects(people: Sequence[ReportSubject], gazetteer: Gazetteer) -> dict[str, _Subject]:
+    return {subject.id: subject for subject in (_to_subject(person, gazetteer) for person in people)}
+
+
+def _to_subject(person: ReportSubject, gazetteer: Gazetteer) -> _Subject:
+    if isinstance(person, Topic):
+        about = person.about
+        return _Subject(
+            person.id, person.name, person.people, person.query, about, about, person.note, person.kind, person.text
+        )
     if isinstance(person, UnknownName):
         name = sanitize(person.name)
         note = describe_unknown_name(name, gazetteer.nearest(name, NEAREST))
@@ -165,7 +199,9 @@ class _SectionBuilder:
             statements=tuple(islice(self._statements(own_statements), MAX_STATEMENTS)),
             statement_stories=statements.total,
             note=subject.note,
-            story_list=tuple(self._list_stories(stories, subject)) if with_stories else (),
+            story_list=tuple(self._list_stories(stories, headlined, subject)) if with_stories else (),
+            kind=subject.kind,
+            query=subject.text,
         )
 
     def _count(self, named: Node, period: ReportPeriod) -> CoverageTotals:
@@ -204,17 +240,23 @@ class _SectionBuilder:
         outlet, url = self.outlet(story.site), join_url("", story.url)
         return ReportHeadline(id, sanitize(story.title), outlet, url, self._local_time(story), self._total(counted))
 
-    def _list_stories(self, stories: Node, subject: _Subject) -> Iterator[ReportStory]:
+    def _list_stories(self, stories: Node, headlined: Node, subject: _Subject) -> Iterator[ReportStory]:
+        if subject.ids:
+            return (self._list_story(story, subject.heads(story)) for story in self._read_newest(stories))
+        headlined_ids = {story.id for story in self._read_newest(headlined)}
+        return (self._list_story(story, story.id in headlined_ids) for story in self._read_newest(stories))
+
+    def _read_newest(self, stories: Node) -> Iterator[Story]:
         """The newest MAX_LISTED_STORIES. They are read a page at a time, because their texts are large."""
         search = Search(stories, "newest", STORIES_PER_PAGE)
         for _ in range(MAX_LISTED_STORIES // STORIES_PER_PAGE):
             page = self.index.search(search)
-            yield from (self._list_story(hit.story, subject) for hit in page.hits)
+            yield from (hit.story for hit in page.hits)
             if page.next is None:
                 return
             search = replace(search, after=page.next)
 
-    def _list_story(self, story: Story, subject: _Subject) -> ReportStory:
+    def _list_story(self, story: Story, is_in_headline: bool) -> ReportStory:
         evidence = None if story.is_withdrawn else story.evidence
         return ReportStory(
             at=self._local_time(story),
@@ -222,7 +264,7 @@ class _SectionBuilder:
             headline=sanitize(story.title or story.url),
             url=join_url("", story.url),
             authors=sanitize(", ".join(story.authors)),
-            is_in_headline=subject.heads(story),
+            is_in_headline=is_in_headline,
             label=evidence.heading if evidence else "",
             sentence=sanitize(evidence.sentence) if evidence else "",
             withdrawal=next(story_marks(story), "") if story.is_withdrawn else "",

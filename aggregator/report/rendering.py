@@ -44,7 +44,10 @@ def report_mail(report: CoverageReport, web: str = "", name: str = "") -> Report
 
 def report_query(report: CoverageReport) -> str:
     """The query string of the report's page."""
-    people = [("celebrity", person.id) for person in report.people]
+    people = [
+        ("q" if person.kind == "search" else "celebrity", person.query if person.kind == "title" else person.id)
+        for person in report.people
+    ]
     period = [("since", report.period.start.isoformat()), ("until", report.period.end.isoformat())]
     condition = [("q", report.query)] if report.query else []
     return urlencode([*people, *period, *condition])

@@ -2,9 +2,12 @@
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from typing import Literal
 
 from aggregator.model import EVIDENCE_HEADINGS, EvidenceLabel
 from aggregator.search.analytics.timeline import Period, Unit, is_worth_charting
+
+SubjectKind = Literal["person", "title", "group", "search"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,13 +104,14 @@ class ReportStory:
 
 @dataclass(frozen=True, slots=True)
 class PersonCoverage:
-    """The section of one person.
+    """The section of one person, title, group or search.
 
     share: their stories divided by the sum over all people of the report, 0..1.
     timeline: the stories of each day or week.
     statements: the newest; statement_stories says how many stories have one.
-    note: only for a name that is not in the gazetteer, which is then the id too. It says how the stories were found.
+    note: how the stories were found, unless by a known person's tag. A name that is not in the gazetteer is its own id.
     story_list: the stories, newest first, if they were asked for.
+    query: the search for its stories; empty for a person.
     """
 
     id: str
@@ -124,6 +128,8 @@ class PersonCoverage:
     statement_stories: int
     note: str = ""
     story_list: tuple[ReportStory, ...] = ()
+    kind: SubjectKind = "person"
+    query: str = ""
 
     @property
     def other_events(self) -> tuple[ReportHeadline, ...]:
@@ -157,6 +163,11 @@ class CoverageReport:
     def is_empty(self) -> bool:
         """Whether no story of the period names any of the people."""
         return not any(person.totals.stories for person in self.people)
+
+    @property
+    def is_about_people(self) -> bool:
+        """Whether each section is about one person."""
+        return all(section.kind == "person" for section in self.people)
 
     @property
     def names(self) -> str:

@@ -12,7 +12,7 @@ from aggregator.cli.arguments.options import Since, Until
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
-from aggregator.errors import BadInput
+from aggregator.errors import BadInput, UnknownPerson
 from aggregator.index import Index
 from aggregator.model import to_json
 from aggregator.report import (
@@ -23,8 +23,8 @@ from aggregator.report import (
     render_text,
     report_workbook,
 )
-from aggregator.report.building import UnknownName, find_unknown_name
-from aggregator.search.lookup import resolve_names
+from aggregator.report.building import ReportSubject, find_subjects
+from aggregator.report.subjects import title_topic
 from aggregator.text.days import Clock
 from aggregator.text.files import save
 
@@ -42,7 +42,9 @@ STDOUT = Path("-")
 def write_report(
     people: Annotated[
         list[str] | None,
-        typer.Argument(metavar="NAME", help="The people, each in quotes.", autocompletion=complete_celebrity),
+        typer.Argument(
+            metavar="NAME", help="People, titles or groups, each in quotes.", autocompletion=complete_celebrity
+        ),
     ] = None,
     celebrities: Annotated[
         list[str] | None,
@@ -50,7 +52,7 @@ def write_report(
             "--celebrity",
             "-c",
             metavar="NAME",
-            help="The same as NAME. Can be repeated.",
+            help="Like NAME, but a show's name means its cast. Can be repeated.",
             autocompletion=complete_celebrity,
         ),
     ] = None,
@@ -73,10 +75,13 @@ def write_report(
     out: Annotated[
         Path | None, typer.Option("--out", "-o", metavar="FILE", help="Output file. Default: stdout.")
     ] = None,
+    titles: Annotated[
+        list[str] | None, typer.Option("--title", help="A title, even if a person has that name. Can be repeated.")
+    ] = None,
 ) -> None:
-    """Write a coverage report on one or several people.
+    """Write a coverage report on people, titles or groups.
 
-    Each person has a section with stories, events and outlets beside the period before, the main threads and events,
+    Each has a section with stories, events and outlets beside the period before, the main threads and events,
     top outlets and authors, and allegations and denials.
 
     Examples:
@@ -84,6 +89,8 @@ def write_report(
         aggregator report "Ariana Grande" "Taylor Swift" --period "last week"
 
         aggregator report "Kanye West" --since 2026-10-01 --until 2026-10-31 --out october.xlsx
+
+        aggregator report "Love Island" "British royal family"
     """
     out = None if out == STDOUT else out
     output_format = output_format or _format_from_extension(out)
@@ -91,11 +98,12 @@ def write_report(
         raise BadInput("cannot print a workbook to the terminal; use --out report.xlsx")
     config = Config.load()
     clock, names = Clock.of(config.timezone), PersonLookup(config)
-    if not people and not celebrities:
-        raise BadInput('name at least one person, for example: aggregator report "Taylor Swift"')
+    people, celebrities, titles = people or [], celebrities or [], titles or []
+    if not any(map(str.strip, (*people, *celebrities, *titles))):
+        raise BadInput('name at least one person or title, for example: aggregator report "Taylor Swift"')
     between = parse_report_period(clock, period, since, until)
     with open_project_index(config) as index:
-        ids = _find_ids(people or [], celebrities or [], names, index)
+        ids = [*_find_subjects(people, celebrities, names, index), *map(title_topic, titles)]
         report = build_report(
             index, names.gazetteer, ids, between, clock, with_stories=output_format in ("xlsx", "json")
         )
@@ -111,16 +119,24 @@ def write_report(
         write_stdout([content])
 
 
-def _find_ids(people: list[str], celebrities: list[str], names: PersonLookup, index: Index) -> list[str | UnknownName]:
-    """Words without quotes are one name, if somebody has it. A couple stands for both people."""
+def _find_subjects(people: list[str], celebrities: list[str], names: PersonLookup, index: Index) -> list[ReportSubject]:
+    """Words without quotes are one name, if somebody or something has it. A couple stands for both people."""
     joined = " ".join(people)
-    if names.find_people(joined) or (not all(map(names.find_people, people)) and find_unknown_name(joined, index)):
+    are_separate = all(map(names.find_people, people)) and not names.find_people(joined)
+    if not are_separate and find_subjects(joined, names.gazetteer, index):
         people = [joined]
-    ids: list[str | UnknownName] = []
+    elif len(people) > 1 and " " not in "".join(people) and not any(map(names.find_people, people)):
+        raise _unknown_subject_error(joined, names)
+    subjects: list[ReportSubject] = []
     for name in (*people, *celebrities):
-        unknown = None if resolve_names(name, names.gazetteer) else find_unknown_name(name, index)
-        ids += [unknown] if unknown else names.require_ids(name)
-    return ids
+        if not (found := find_subjects(name, names.gazetteer, index, means_people=name in celebrities)):
+            raise _unknown_subject_error(name, names)
+        subjects += found
+    return subjects
+
+
+def _unknown_subject_error(name: str, names: PersonLookup) -> UnknownPerson:
+    return UnknownPerson(f"{names.unknown_name_error(name)} (no story prints it as a title either)")
 
 
 def _render(report: CoverageReport, output_format: ReportFormat, config: Config) -> str | bytes:

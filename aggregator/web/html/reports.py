@@ -1,7 +1,7 @@
 """The page and the workbook of a coverage report."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Annotated
 from urllib.parse import urlencode
@@ -12,8 +12,9 @@ from pydantic import Field
 from aggregator.errors import BadInput, UnknownPerson
 from aggregator.query.parser import MAX_QUERY_CHARS
 from aggregator.report import CoverageReport, build_report, parse_report_period, report_workbook
-from aggregator.report.building import EVERYTHING, MAX_PEOPLE, UnknownName, find_unknown_name
+from aggregator.report.building import EVERYTHING, MAX_PEOPLE, ReportSubject, find_subjects
 from aggregator.report.rendering import report_query
+from aggregator.report.subjects import find_printed_title, find_topic, query_topic
 from aggregator.search.lookup import resolve_names
 from aggregator.service.context import AppContext
 from aggregator.watch.descriptions import describe_query
@@ -25,13 +26,15 @@ from aggregator.web.requests.dependencies import CurrentContext
 from aggregator.web.requests.parameters import DateText, TimeRangeParams
 
 router = APIRouter(include_in_schema=False)
+_LIST_ITEM = re.compile(r'(?:["“][^"”]*["”]|[^,;])+')
+_CONJUNCTION = re.compile(r" (?:and|&|or|OR) ")
 
 
 class ReportParams(TimeRangeParams):
-    """celebrity: names or ids; one value may have several, separated by commas. period: such as "last month".
+    """celebrity: names, ids or titles; one value may have several, separated by commas. period: such as "last month".
 
     preset: a period from a button of the form. It overrides the dates, which the form sends too.
-    q: a further condition for all stories, written as the query of a watch.
+    q: a further condition for all stories, written as the query of a watch. Alone, it is the subject of the report.
     """
 
     celebrity: tuple[Annotated[str, Field(max_length=500)], ...] = Field(default=(), max_length=MAX_PEOPLE)
@@ -44,7 +47,7 @@ class ReportParams(TimeRangeParams):
 def report_page(params: Annotated[ReportParams, Query()], context: CurrentContext) -> Response:
     """A form, and the report once it names somebody. After a mistake, the form keeps what was typed."""
     report, error = None, ""
-    if any(name.strip() for name in params.celebrity):
+    if any(text.strip() for text in (*params.celebrity, params.q)):
         try:
             report = _build(params, context)
         except (BadInput, UnknownPerson) as problem:
@@ -76,10 +79,13 @@ def _build(params: ReportParams, context: AppContext, *, with_stories: bool = Fa
     clock = context.now()
     words = (params.preset,) if params.preset else (params.period, params.since, params.until)
     period = parse_report_period(clock, *words)
-    people = _find_ids(params.celebrity, context)
+    people = _find_subjects(params.celebrity, context)
     index, query = context.index, params.q.strip()
     parser = _parser(context)
     condition = parser.parse(query).node if query else EVERYTHING
+    if query and not people:
+        people = [query_topic(query, condition, list(people_in_query(condition)), context.gazetteer)]
+        query, condition = "", EVERYTHING
     report = build_report(
         index,
         context.gazetteer,
@@ -93,38 +99,45 @@ def _build(params: ReportParams, context: AppContext, *, with_stories: bool = Fa
     return replace(report, query=query, condition=describe_query(index, parser, query, clock)) if query else report
 
 
-def _find_ids(values: Sequence[str], context: AppContext) -> list[str | UnknownName]:
+def _find_subjects(values: Sequence[str], context: AppContext) -> list[ReportSubject]:
     """Raises UnknownPerson, for the first name that is in neither the gazetteer nor a story."""
-    ids: list[str | UnknownName] = []
-    for value in values:
-        names = [value] if resolve_names(value, context.gazetteer) else re.split("[,;]", value)
-        names = [part for name in names for part in _split_pair(name, context)]
-        for name in filter(None, map(str.strip, names)):
-            if groups := resolve_names(name, context.gazetteer):
-                ids += [person_id for group in groups for person_id in group]
-            elif unknown := find_unknown_name(name, context.index):
-                ids.append(unknown)
-            else:
-                raise context.unknown_person(name)
-    return ids
+    subjects: list[ReportSubject] = []
+    for name in (name for value in values for name in _split_names(value, context)):
+        is_group_id = bool(context.gazetteer.members(name))
+        if not (found := find_subjects(name, context.gazetteer, context.index, means_people=is_group_id)):
+            raise context.unknown_person(name)
+        subjects += found
+    return subjects
 
 
-def _split_pair(text: str, context: AppContext) -> list[str]:
-    """The names on both sides of "and", unless the whole is the name of a couple or a band."""
-    return [text] if resolve_names(text.strip(), context.gazetteer) else re.split(r" (?:and|&|or|OR) ", text)
+def _split_names(text: str, context: AppContext) -> Iterator[str]:
+    """Split at commas, and at "and" beside a known name. A known name and a title in quotation marks stay whole."""
+
+    def is_known(name: str) -> bool:
+        return bool(resolve_names(name, context.gazetteer) or find_topic(name, context.gazetteer))
+
+    parts = [text] if is_known(text.strip()) else _LIST_ITEM.findall(text)
+    for part in filter(None, map(str.strip, parts)):
+        pair = [name.strip() for name in _CONJUNCTION.split(part)]
+        is_title = not any(map(is_known, pair)) and find_printed_title(part, context.gazetteer, context.index)
+        yield from [part] if is_known(part) or is_title else pair
 
 
 def _form_names(report: CoverageReport, context: AppContext) -> str:
-    """Names that give the same people when the form is sent again. A shared name is replaced by the id."""
-    is_unique = [len(context.gazetteer.lookup(person.name)) == 1 and "," not in person.name for person in report.people]
-    return ", ".join(
-        person.name if unique else person.id for person, unique in zip(report.people, is_unique, strict=True)
-    )
+    """Names that give the same report when the form is sent again. A shared name is replaced by the id."""
+    names = []
+    for person in report.people:
+        is_unique = len(context.gazetteer.lookup(person.name)) == 1 or person.kind == "group"
+        name = person.name if is_unique and "," not in person.name else person.id
+        names.append(person.query if person.kind == "title" else name)
+    return ", ".join(names)
 
 
 def _watch_query(report: CoverageReport, context: AppContext) -> str:
-    """The query of a weekly watch that sends this report."""
+    """The query of a weekly watch that sends this report. Empty if there is none."""
     ids = [person.id for person in report.people]
+    if not report.is_about_people:
+        return "" if len(ids) > 1 or report.query else report.people[0].query
     people = " OR ".join(f'about:"{person.name}"' if person.note else f"about:{person.id}" for person in report.people)
     if not report.query:
         return people

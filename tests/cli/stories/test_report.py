@@ -28,6 +28,7 @@ def test_the_extension_chooses_the_format(run: CliRunner, populated_dir: Path, n
     [
         (["report"], "name at least one person"),
         (["report", "Odalys Merowick"], "did you mean Odalys Merrowick"),
+        (["report", "odalys", "merowick"], "did you mean Odalys Merrowick"),
         (["report", "tavi b", "--out", "report.pdf"], "print it from a browser"),
         (["report", "tavi b", "--period", "2020-01-01"], "no story of 1 January 2020 names Tavian Brightwater"),
         (["digest", "--date", "last week", "-c", "tavi b"], "run: aggregator report 'tavi b' --period 'last week'"),
@@ -37,3 +38,11 @@ def test_an_invalid_or_empty_report_is_explained(
     run: CliRunner, populated_dir: Path, arguments: list[str], message: str
 ) -> None:
     assert message in run(*arguments).stderr
+
+
+def test_a_title_counts_the_stories_that_a_search_for_the_phrase_finds(run: CliRunner, populated_dir: Path) -> None:
+    report = run("report", "bakery", "--title", "Odalys Merrowick", *NOVEMBER, "--format", "json").json
+    assert [section["kind"] for section in report["people"]] == ["title", "title"]
+    for section in report["people"]:
+        search = run("search", section["query"], *NOVEMBER, "--format", "json").json
+        assert section["totals"]["stories"] == search["total"] > 0

@@ -1,7 +1,9 @@
 """The page of a coverage report."""
 
 from io import BytesIO
+from urllib.parse import urlencode
 
+import pytest
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
 
@@ -45,3 +47,26 @@ def test_an_unknown_name_shows_an_error_and_the_form_keeps_its_input(client: Tes
     assert "'Odalis Merowick' is known; did you mean Odalys Merrowick?" in get_text(page.cssselect("[role=alert]")[0])
     assert page.cssselect("input[name=celebrity]")[0].value == "Tavi B, Odalis Merowick"
     assert client.get("/report.xlsx").status_code == 400
+
+
+@pytest.mark.parametrize("subject", ["q=%22harbour%22", "celebrity=harbour", "q=harbour+OR+ferry"])
+def test_a_title_or_a_search_has_a_report_that_its_links_and_its_form_agree_with(
+    client: TestClient, subject: str
+) -> None:
+    page = get_page(client, f"/report?{subject}&since=2026-11-01&until=2026-11-20")
+    count = int(get_text(page.cssselect(".totals td b")[0]))
+    assert count > 0
+    (link,) = page.xpath("//a[starts-with(., 'List ')]/@href")
+    assert get_text(get_page(client, link).cssselect(".tabs b")[0]).startswith(f"{count} stor")
+    workbook = load_workbook(BytesIO(client.get(page.cssselect("a[download]")[0].get("href")).content))
+    assert workbook["Summary"]["B2"].value == count
+    second_page = get_page(client, f"/report?{urlencode(dict(page.cssselect('.report form')[0].fields))}")
+    assert get_text(second_page.cssselect(".totals")[0]) == get_text(page.cssselect(".totals")[0])
+
+
+def test_a_title_in_quotation_marks_may_have_a_comma_and_stand_beside_a_person(client: TestClient) -> None:
+    page = get_page(client, f"/report?{urlencode({'celebrity': 'Tavi B, “Salt, Smoke and Ember”'})}")
+    assert [get_text(row) for row in page.cssselect(".totals tbody th")] == [
+        "Tavian Brightwater",
+        "Salt, Smoke and Ember",
+    ]

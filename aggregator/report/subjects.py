@@ -1,0 +1,133 @@
+"""Decides what a typed name or a query means for a report: people, a title, a group or a search."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from aggregator.index import Index, Search
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import Group
+from aggregator.people.spelling.fold import key
+from aggregator.query.nodes import (
+    And,
+    Best,
+    Constant,
+    Everything,
+    Exact,
+    Fuzzy,
+    Node,
+    Or,
+    Phrase,
+    Preferring,
+    Prefix,
+    Weighted,
+    Words,
+    all_of,
+    any_of,
+)
+from aggregator.query.parser import parse
+from aggregator.report.sections import SubjectKind
+from aggregator.search.lookup import NEAREST, resolve_names
+from aggregator.text.printable import sanitize
+
+_QUOTED = re.compile(r'\s*["“„«]([^"“”„«»]*\w[^"“”„«»]*)["”“»]\s*')
+_PERSON_FIELD = re.compile(r'\s*(?:about|celebrity):"?([^"]+)"?\s*')
+_CAST = re.compile(r"(.+) cast", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Topic:
+    """One section for all stories that match a query. text: the query as a user would type it.
+
+    people: their ids. If there are any, only headlines that name one of them are shown.
+    """
+
+    kind: SubjectKind
+    id: str
+    name: str
+    text: str
+    query: Node
+    people: tuple[str, ...] = ()
+    note: str = ""
+
+    @property
+    def about(self) -> Node:
+        """The matching stories that are about one of its people, or else have its words in the headline."""
+        if self.people:
+            return all_of(self.query, any_of(Exact("about", id) for id in self.people))
+        return _in_headline(self.query)
+
+
+def title_topic(title: str) -> Topic:
+    """The stories that print these words."""
+    title = " ".join(sanitize(re.sub(r'["“”„«»\\]', " ", title)).split())
+    note = f"These are the stories that print “{title}”, whatever they mean by it."
+    return Topic("title", title, title, f'"{title}"', parse(f'"{title}"').node, note=note)
+
+
+def find_topic(name: str, gazetteer: Gazetteer, *, means_people: bool = False) -> Topic | None:
+    """The title in quotation marks, or the group with this name or id. None for any other name.
+
+    A show's name is a title, unless it ends with "cast" or *means_people* is set.
+    """
+    if quoted := _QUOTED.fullmatch(name):
+        return title_topic(quoted[1])
+    cast = _CAST.fullmatch(name)
+    group = _find_group(name, gazetteer) or (_find_group(cast[1], gazetteer) if cast else None)
+    if group is None:
+        return None
+    group_name = sanitize(group.aliases[0].text)
+    if group.kind == "cast" and not (means_people or cast or name == group.id != group_name.lower()):
+        show = title_topic(group_name if key(name) == key(group_name) else name)
+        return replace(show, note=f"{show.note} For its people, ask for “{group_name} cast”.")
+    own_entry = (group.id,) if group.id in gazetteer.entries else ()
+    people = tuple(id for member in (*own_entry, *group.members) for id in gazetteer.ids(member))
+    query = any_of(Exact("celebrity", id) for id in people)
+    heading = f"{group_name} cast" if group.kind == "cast" else group_name
+    note = "These are the stories that name any of its members."
+    return Topic("group", group.id, heading, f'celebrity:"{group_name}"', query, people, note)
+
+
+def find_printed_title(name: str, gazetteer: Gazetteer, index: Index) -> Topic | None:
+    """A name that nobody in the gazetteer has, as a title. None if no story prints it, or takes it for a person."""
+    title = title_topic(name)
+    if isinstance(title.query, Everything) or not _has_stories(index, title.query):
+        return None
+    if " " in title.name and _has_stories(index, Exact("name", title.name)):
+        return None
+    similar = gazetteer.nearest(name, NEAREST)
+    return replace(title, note=f"{title.note} If you meant a person, try {' or '.join(similar)}.") if similar else title
+
+
+def query_topic(text: str, query: Node, people: Sequence[str], gazetteer: Gazetteer) -> Topic:
+    """The topic of a search or a watch. query: the parsed text. people: the ids of those whom it looks for."""
+    text = " ".join(sanitize(text).split())
+    field = _PERSON_FIELD.fullmatch(text)
+    topic = find_topic(field[1] if field else text, gazetteer, means_people=bool(field))
+    return topic or Topic("search", text, text, text, query, tuple(people))
+
+
+def _find_group(name: str, gazetteer: Gazetteer) -> Group | None:
+    """A person with the same name comes first, unless the name is the group's id."""
+    folded = key(name)
+    people = {id for ids in resolve_names(name, gazetteer) for id in ids}
+    for group in gazetteer.groups:
+        has_name = any(key(alias.text) == folded for alias in group.aliases) and people.issuperset(group.members)
+        if group.members and (has_name or (name == group.id and not people)):
+            return group
+    return None
+
+
+def _in_headline(node: Node) -> Node:
+    match node:
+        case Words() | Phrase() | Prefix() | Fuzzy():
+            return replace(node, field=node.field or "title")
+        case And(parts) | Or(parts) | Best(parts):
+            return replace(node, parts=tuple(map(_in_headline, parts)))
+        case Weighted(part) | Constant(part) | Preferring(part):
+            return _in_headline(part)
+    return node
+
+
+def _has_stories(index: Index, query: Node) -> bool:
+    return index.search(Search(query, limit=0)).total > 0
