@@ -51,6 +51,7 @@ class Relationship:
     kind: what the other person is, one of `KINDS`. person: their id.
     since, until: years, if known. A link with `until` has ended: a spouse until 2022 is a former spouse.
     ended: it has ended in an unknown year. origin: None if it is that of the entry that declares the link.
+    is_doubtful: no end is recorded, but the source has a sign of one, such as a later marriage.
     """
 
     kind: str
@@ -59,6 +60,7 @@ class Relationship:
     until: int | None = None
     ended: bool = False
     origin: Provenance | None = field(default=None, compare=False)
+    is_doubtful: bool = False
 
     @property
     def is_over(self) -> bool:
