@@ -2,7 +2,7 @@
 
 import inspect
 import warnings
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, fields
 from importlib import invalidate_caches
 from traceback import walk_tb
@@ -29,11 +29,17 @@ class Spec:
     every: str = ""
     closed_since: str = ""
     is_news: bool = True
+    disabled_because: str = ""
 
 
 def load_specs(modules: Sequence[str]) -> dict[str, Spec]:
     """The spec of each spider, by name. Raises BadSetting if a module cannot be imported."""
-    return {name: _describe(name, spider) for name, spider in load_spiders(modules).items()}
+    return {name: _describe(name, spider, modules) for name, spider in load_spiders(modules).items()}
+
+
+def disabled_by_default(specs: Mapping[str, Spec]) -> frozenset[str]:
+    """The sites that are disabled until the user enables them."""
+    return frozenset(name for name, spec in specs.items() if spec.disabled_because)
 
 
 def load_spiders(modules: Sequence[str]) -> dict[str, type]:
@@ -65,9 +71,11 @@ def _failed_module(package: str, error: Exception) -> str:
     return next((module for module in modules if module.startswith(f"{package}.")), package)
 
 
-def _describe(name: str, spider: type) -> Spec:
+def _describe(name: str, spider: type, modules: Sequence[str]) -> Spec:
     attributes = {field.name: getattr(spider, field.name) for field in fields(Spec) if hasattr(spider, field.name)}
     first_paragraph = inspect.cleandoc(spider.__doc__ or "").partition("\n\n")[0]
     attributes["title"] = " ".join(first_paragraph.split()) or name
     attributes["is_news"] = hasattr(spider, "closed_since")
+    if spider.__module__ in modules:  # the project asks for this very site
+        attributes["disabled_because"] = ""
     return Spec(**attributes)

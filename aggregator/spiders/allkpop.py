@@ -7,5 +7,5 @@ class AllKpop(NewsSpider):
     """allkpop: Korean pop news and gossip. English, South Korea."""
 
     name = "allkpop"
-    feeds = ("https://www.allkpop.com/feed",)
+    feeds = ("https://www.allkpop.com/rss_xml/lab.php",)
     country = "KR"

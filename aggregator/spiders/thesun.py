@@ -10,3 +10,4 @@ class TheSun(NewsSpider):
     feeds = ("https://www.thesun.co.uk/tvandshowbiz/feed/",)
     sections = ("tvandshowbiz", "tv", "celebrity", "royals")
     country = "GB"
+    disabled_because = "its robots.txt forbids all crawlers"

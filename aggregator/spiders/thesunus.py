@@ -9,3 +9,4 @@ class TheSunUs(NewsSpider):
     name = "thesunus"
     feeds = ("https://www.the-sun.com/entertainment/feed/",)
     sections = ("entertainment", "royals")
+    disabled_because = "its robots.txt forbids all crawlers"

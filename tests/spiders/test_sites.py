@@ -91,7 +91,7 @@ def test_the_docs_list_exactly_the_shipped_sites() -> None:
     rows = [line for line in page.partition("## Shipped sites")[2].splitlines() if "`" in line]
     expected = [
         f"| {(site.__doc__ or '').partition(':')[0]} | `{site.name}` | {site.language} | {site.country} "
-        f"| {site.closed_since} |"
+        f"| {f'closed since {site.closed_since}' if site.closed_since else site.disabled_because} |"
         for site in sorted(SHIPPED_SITES, key=lambda site: site.name)
     ]
     assert rows == expected

@@ -44,7 +44,7 @@ def create_project(
 
     Inside the new directory, `aggregator` and `scrapy` use the project's settings and spiders. Without `--site` or
     `--language`, the command asks which built-in sites to include, and for your contact address. Without a terminal,
-    it includes all sites.
+    it includes all sites. A site that forbids all crawlers is crawled only if you name it.
 
     Examples:
 
@@ -76,8 +76,8 @@ def _spider_modules(sites: Collection[str], languages: Collection[str]) -> tuple
     available_languages = sorted({spider.language for spider in spiders.values()})
     _reject_unknown("site", sites, spiders, "see `aggregator sites list`")
     _reject_unknown("language", languages, available_languages, f"there are sites in {', '.join(available_languages)}")
-    selected = (spider for name, spider in spiders.items() if name in sites or spider.language in languages)
-    return tuple(sorted(spider.__module__ for spider in selected))
+    by_language = (name for name, spec in spiders.items() if spec.language in languages and not spec.disabled_because)
+    return tuple(sorted({spiders[name].__module__ for name in (*sites, *by_language)}))
 
 
 def _builtin_spiders() -> "Mapping[str, type[NewsSpider]]":
@@ -97,6 +97,6 @@ def _prompt_for_sites() -> tuple[list[str], list[str]]:
     """Returns (sites, languages). Any word that is not a language code counts as a site name."""
     spiders = _builtin_spiders()
     codes = sorted({spider.language for spider in spiders.values()})
-    question = f"Which sites? Enter names or languages ({', '.join(codes)}), or nothing for all {len(spiders)}"
+    question = f"Which sites? Enter names or languages ({', '.join(codes)}), or nothing for all"
     words = typer.prompt(question, default="", show_default=False, err=True).replace(",", " ").lower().split()
     return [word for word in words if word not in codes], [word for word in words if word in codes]

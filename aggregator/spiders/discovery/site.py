@@ -56,6 +56,7 @@ class Site(Spider):
     has_whole_feed: the feeds carry the full text, which is used instead of fetching the pages.
     needs_browser: the pages are rendered by JavaScript, so they are loaded in Chromium. See docs/javascript.md.
     closed_since: the month ("2025-06") in which the outlet stopped publishing. The site is listed but not crawled.
+    disabled_because: why the site is disabled until the user enables it, or names its module in SPIDER_MODULES.
     """
 
     outlet: str = ""
@@ -77,6 +78,7 @@ class Site(Spider):
     has_whole_feed: bool = False
     needs_browser: bool = False
     closed_since: str = ""
+    disabled_because: str = ""
 
     @cached_property
     def config(self) -> Config:
