@@ -29,6 +29,8 @@ def get_final_status(body: str, status: int = 200, **headers: str) -> int:
         "<title>Captcha</title><h1>Help us verify you as a real visitor</h1><p>You may be a program.</p>",
         "<title>Please wait</title><p>Verifying you are human. This may take a few seconds.</p>",
         "<p>Are you a robot?</p>",
+        """<meta http-equiv="refresh" content="5; URL='/story/1?bm-verify=AAQ'">""",
+        '<title>Client Challenge</title><script src="/_fs-ch-7Qx/script.js"></script>',
         "<p>Checking your browser before accessing news.example.com.</p>",
         '<meta http-equiv="refresh" content="0;/.well-known/sgcaptcha/?r=%2Ffeed">',
         "<noscript>Please enable JavaScript and cookies to continue</noscript>",
@@ -75,3 +77,7 @@ def test_an_inspected_response_is_freed_without_the_garbage_collector(
         assert page_ref() is None
     finally:
         gc.enable()
+
+
+def test_vercels_challenge_is_a_block_and_not_a_busy_server() -> None:
+    assert get_final_status("<title>Checkpoint</title>", 429, x_vercel_mitigated="challenge") == 403
