@@ -53,7 +53,7 @@ def test_a_listing_needs_at_least_three_story_links() -> None:
 
 def test_the_title_is_og_site_name_or_else_the_page_title() -> None:
     assert discover(HOME.encode(), URL).title == "Example News"
-    assert discover(HOME.replace("og:site_name", "x").encode(), URL).title == "Celebrity | Example"
+    assert discover(HOME.replace("og:site_name", "x").encode(), URL).title == "Example"
 
 
 def test_the_number_of_candidate_feeds_is_limited() -> None:
@@ -110,3 +110,20 @@ def test_a_feed_is_found_however_the_page_declares_it(link: str) -> None:
 def test_a_feed_that_is_only_linked_in_the_footer_is_a_candidate(anchor: str) -> None:
     page = f'<html><body><footer><a href="/syndication/latest.xml" {anchor}</a></footer></body></html>'
     assert discover(page.encode(), URL).feeds[0].endswith("/syndication/latest.xml")
+
+
+@pytest.mark.parametrize(
+    ("title", "path", "name"),
+    [
+        ("Quay Street | Celebrity news, photos and gossip", "/", "Quay Street"),
+        ("Celebrity News - The Quay Street Post - Always first", "/", "The Quay Street Post"),
+        ("Quay Street: all the stars", "/", "Quay Street"),
+        ("Home » Harbour Post", "/", "Harbour Post"),
+        ("Harbour Post – Always first", "/", "Harbour Post"),
+        ("Showbiz | Harbour Post", "/showbiz/", "Harbour Post"),
+        ("All the news about the stars that you love", "/", "quaystreet.example"),
+    ],
+)
+def test_an_outlet_without_a_declared_name_is_named_by_a_part_of_its_title(title: str, path: str, name: str) -> None:
+    page = f'<meta charset="utf-8"><title>{title}</title>'.encode()
+    assert discover(page, f"https://www.quaystreet.example{path}").title == name
