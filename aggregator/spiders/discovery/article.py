@@ -1,24 +1,41 @@
 """Builds a page from the full text in a feed, so that it is processed like a fetched one."""
 
+import re
 from collections.abc import Iterator
 from datetime import datetime
-from html import escape
+from html import escape, unescape
 
 from aggregator.model import Headline, Page
+from aggregator.text.urls import BadUrl, canonical, join_url
 
 MIN_WORDS = 100  # a shorter text is a summary
+MAX_ENDING_CHARS = 1500  # with its markup
+_LAST_LINK = re.compile(  # only tags and punctuation follow it
+    r"""<a\s[^<>]*?href=["']([^"'<>]++)[^<>]*+>(?:(?!</?a\b).)*+</a>(?:<[^<>]*+>|[^\w<])*+\Z""", re.DOTALL
+)
 
 
 def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text: str) -> Page | None:
-    """Build a page from a feed entry, or return None if the text is too short to be the full story.
+    """Build a page from a feed entry, or return None if the text is not the full story.
 
     text: the HTML from the feed.
     """
-    if len(text.split()) < MIN_WORDS:
+    if len(text.split()) < MIN_WORDS or _is_teaser(text, link):
         return None
     body = "".join(_render_html(headline, text)).encode("utf-8", "replace")
     headers = {"content-type": "text/html; charset=utf-8"}
     return Page(link, body, site, now, headers=headers, listed=headline.published, headline=headline)
+
+
+def _is_teaser(text: str, story_url: str) -> bool:
+    """Whether the text ends in a link to its own story, such as "Continue reading"."""
+    last_link = _LAST_LINK.search(unescape(text[-MAX_ENDING_CHARS:]))
+    if last_link is None:
+        return False
+    try:
+        return canonical(join_url(story_url, last_link[1]) or "") == canonical(story_url)
+    except BadUrl:
+        return False
 
 
 def _render_html(headline: Headline, text: str) -> Iterator[str]:

@@ -180,7 +180,7 @@ def _media_url(medium: Mapping[str, Any]) -> str:
 
 def _is_image(medium: Mapping[str, Any]) -> bool:
     media_type = medium.get("medium") or medium.get("type") or guess_type(urlsplit(_media_url(medium)).path)[0]
-    return not media_type or str(media_type).startswith("image")
+    return bool(_media_url(medium)) and (not media_type or str(media_type).startswith("image"))
 
 
 def _image_rank(medium: Mapping[str, Any]) -> tuple[bool, int]:
