@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import lru_cache
 
 from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_kind, duplicate_probability
@@ -16,6 +16,7 @@ MAX_CANDIDATES = 10  # each text is compared with the stories that have the most
 CACHED_STORIES = 500  # hundreds of consecutive stories may be about one event
 CACHED_TEXTS = 50  # a text prepared for comparison takes 40 kB, a long one 400 kB
 CHUNK_SIZE = 100  # full stories that are in memory at once
+ROUND = timedelta(minutes=15)  # the default limit of a crawl; within it, chance decides which site is fetched first
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +26,7 @@ class _ComparedStory:
     id: str
     site: str
     first_seen: datetime
+    published: datetime  # or first seen, if the time of day is unknown
     cluster: str
     body: str
     is_long_enough: bool
@@ -98,10 +100,8 @@ class DuplicateFinder:
 
     def _link(self, story_id: str, originals: list[str]) -> list[str]:
         """Pick the original among these stories. Returns the ids of those that now point to it."""
-        if self._precedence(story_id) < self._precedence(originals[0]):
-            original_id, later_ids = story_id, originals
-        else:
-            original_id, later_ids = originals[0], [story_id]
+        original_id = self._choose_original(story_id, originals[0])
+        later_ids = originals if original_id == story_id else [story_id]
         later_ids = [*later_ids, *sorted(self.duplicates_of(later_ids))]
         self._load(later_ids)
         linked_ids = [later_id for later_id in later_ids if later_id in self._stories]
@@ -112,6 +112,12 @@ class DuplicateFinder:
             self.add(Assignment(later.id, original.cluster, f"{kind} of {original.id}", original.id, kind))
         return linked_ids
 
+    def _choose_original(self, story_id: str, other_id: str) -> str:
+        """The story that takes precedence, unless the other was found in the same round and published earlier."""
+        first, second = (self._stories[id] for id in sorted((story_id, other_id), key=self._precedence))
+        is_same_round = first.is_reprint == second.is_reprint and second.first_seen - first.first_seen <= ROUND
+        return second.id if is_same_round and second.published < first.published else first.id
+
     def _load(self, ids: Collection[str]) -> None:
         self._cache(read_in_chunks(self._get_stories, sorted(set(ids) - self._stories.keys())))
 
@@ -121,6 +127,7 @@ class DuplicateFinder:
                 story.id,
                 story.site,
                 story.first_seen,
+                story.first_seen if story.published_precision == "day" else story.time,
                 story.cluster or story.id,
                 story.body,
                 bool(story.keys),
@@ -131,7 +138,7 @@ class DuplicateFinder:
         return self._prepare_text(self._stories[story_id].body)
 
     def _precedence(self, story_id: str) -> tuple[bool, datetime, str]:
-        """The smallest is the original: the story seen first, unless its canonical link points to another site."""
+        """The smallest comes first: the story seen first, unless its canonical link points to another site."""
         story = self._stories[story_id]
         return story.is_reprint, story.first_seen, story_id
 

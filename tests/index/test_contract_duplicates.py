@@ -1,11 +1,16 @@
 """Linking duplicates to their original, on every backend."""
 
+from dataclasses import replace
+from datetime import timedelta
 from itertools import count
+from typing import Any
 
+import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from aggregator.index import Index, Search, open_index
+from aggregator.model import Story
 from aggregator.query.nodes import Exact
 from tests.support.backends import put_and_group
 from tests.support.stories import make_clusterable_story, make_story, make_wire_story
@@ -174,3 +179,27 @@ def test_the_outcome_does_not_depend_on_the_order_or_the_writer(
 
 def repr_without_prefix(run: int, *values: object) -> str:
     return repr(values).replace(f"'{run}-", "'")
+
+
+def make_copy(story_id: str, *, seen_minute: int, published_minute: int, **fields: Any) -> Story:
+    story = make_wire_story(story_id, "text")
+    seen, published = (story.first_seen + timedelta(minutes=minute) for minute in (seen_minute, published_minute))
+    return replace(story, first_seen=seen, fetched=seen, published=published, **fields)
+
+
+@pytest.mark.parametrize("seen_minutes", [(0, 1), (1, 0)])
+@pytest.mark.parametrize("is_one_batch", [True, False])
+def test_of_copies_found_in_one_round_the_one_published_first_is_the_original(index, seen_minutes, is_one_batch):
+    early = make_copy("early", seen_minute=seen_minutes[0], published_minute=-600)
+    late = make_copy("late", seen_minute=seen_minutes[1], published_minute=-300)
+    stories = sorted([early, late], key=lambda story: story.first_seen)
+    for batch in [stories] if is_one_batch else [[story] for story in stories]:
+        put_and_group(index, batch)
+    assert get_original_ids(index, "early", "late") == [None, "early"]
+
+
+@pytest.mark.parametrize("fields", [{"seen_minute": 60}, {"seen_minute": 1, "published_precision": "day"}])
+def test_an_earlier_date_does_not_win_in_a_later_round_or_without_a_time_of_day(index, fields):
+    put_and_group(index, [make_copy("first", seen_minute=0, published_minute=-5)])
+    put_and_group(index, [make_copy("backdated", published_minute=-600, **fields)])
+    assert get_original_ids(index, "first", "backdated") == [None, "first"]
