@@ -17,7 +17,7 @@ SALIENCE_LEVELS = 10
 
 
 def story_states(story: Story) -> Iterator[str]:
-    """Yield the values of STATES that apply to the story, except COPY, and HIDDEN if it does."""
+    """Yield the values of STATES that apply to the story, except COPY; also HIDDEN and each `removal_term`."""
     if story.revision > 1:
         yield "updated"
     yield from story_marks(story)
@@ -28,6 +28,14 @@ def story_states(story: Story) -> Iterator[str]:
         yield HISTORY
     if story.is_hidden:
         yield HIDDEN
+    for correction in story.corrections:
+        if correction.kind == "remove-person" and correction.value:
+            yield removal_term(correction.value)
+
+
+def removal_term(person: str) -> str:
+    """The value of `is` for the stories from which an editor has removed the person with this id."""
+    return f"not:{person}"
 
 
 def claim_states(story: Story) -> Iterator[str]:

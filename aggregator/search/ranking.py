@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 
 from aggregator.query.analysis import stems
 from aggregator.query.nodes import (
+    And,
     Best,
     Between,
     Constant,
@@ -27,6 +28,7 @@ from aggregator.query.nodes import (
     any_of,
 )
 from aggregator.query.parties import match_news
+from aggregator.query.states import removal_term
 
 NAMED = 1.0  # the story names a person in the query
 ABOUT = 6.0  # the story is about them
@@ -48,17 +50,18 @@ def match_person(ids: Sequence[str], names: Sequence[str], *, is_about: bool = F
     """Stories that name a person. Those about the person score highest.
 
     ids: all ids with which the person may be tagged.
-    names: stories that print one of these match too, even without a tag.
+    names: stories that print one of these match too, even without a tag, unless an editor has removed the tag.
     is_about: match only stories about the person.
     weighs: add the person's salience to the score.
     """
     about = any_of([Exact("about", person_id) for person_id in ids])
     tagged = any_of([Exact("celebrity", person_id) for person_id in ids])
     bonuses = (Salient(tuple(ids), MOST_SALIENT),) if weighs else ()
+    removed = any_of([Exact("is", removal_term(person_id)) for person_id in ids])
+    printed = And((match_printed_name(names, "title" if is_about else None), Not(removed)))
     if is_about:
-        in_title = match_printed_name(names, "title")
-        return Preferring(Or((Constant(about, NAMED + ABOUT), in_title)), bonuses)
-    named = Or((Constant(tagged, NAMED), match_printed_name(names)))
+        return Preferring(Or((Constant(about, NAMED + ABOUT), printed)), bonuses)
+    named = Or((Constant(tagged, NAMED), printed))
     return Preferring(named, (Constant(about, ABOUT), *bonuses))
 
 

@@ -15,7 +15,7 @@ from msgspec import defstruct
 from msgspec.json import Decoder
 from msgspec.structs import asdict
 
-from aggregator.dedupe.assignments import clustering_inputs, fallback_profile
+from aggregator.dedupe.assignments import StoryLabels, clustering_inputs, fallback_profile
 from aggregator.happenings.labels import label_story
 from aggregator.index import corrections
 from aggregator.index.base import MAX_BUCKETS, CorrectionEdit, IndexCounts
@@ -339,7 +339,8 @@ def _save_profiles(db: sqlite3.Connection, stories: Iterable[Story]) -> None:
 def _save_labels(db: sqlite3.Connection, stories: Iterable[Story]) -> None:
     insert = "INSERT OR REPLACE INTO labels SELECT row, ?, ?, ? FROM stories WHERE id = ?"
     values = (
-        (json.dumps(story.happenings), story.promotion, json.dumps(story.subject_ids), story.id) for story in stories
+        (json.dumps(story.happenings), story.promotion, json.dumps(StoryLabels.from_story(story).about), story.id)
+        for story in stories
     )
     db.executemany(insert, values)
 
