@@ -32,6 +32,12 @@ def warn_if_project_is_missing(index: Index, config: Config) -> None:
         print_message(note)
 
 
+def print_empty_result(config: Config, message: str = "") -> None:
+    """Say that there is nothing in the project's files, and whether that may be for lack of a project."""
+    for line in filter(None, (outside_project_note(config), message)):
+        print_message(line)
+
+
 def outside_project_note(config: Config) -> str:
     """A message for the user if the current directory is not in a project; otherwise an empty string."""
     if project.is_inside_project(Path.cwd()):

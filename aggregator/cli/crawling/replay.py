@@ -10,6 +10,7 @@ from aggregator.archive import runs as archive
 from aggregator.archive.runs import DONE, QUARANTINE
 from aggregator.cli import exit_status
 from aggregator.cli.arguments.options import Verbose
+from aggregator.cli.arguments.project_index import print_empty_result
 from aggregator.cli.terminal import log, progress
 from aggregator.config import Config
 from aggregator.errors import BadInput
@@ -53,7 +54,7 @@ def replay_archive(
         return
     paths = _select_files(config.archive_dir, tuple(runs or ()), everything, quarantined)
     if not paths:
-        console.print("nothing to replay")
+        print_empty_result(config, "nothing to replay")
         return
     progress.print_report(console, replay_files(config, paths))
 
@@ -61,6 +62,8 @@ def replay_archive(
 def _retag_stories(config: Config, console: Console) -> None:
     with console.status("tagging the indexed stories") as status:
         total = retag_index(config, lambda counts: status.update(f"{counts.read} stories, {counts.changed} changed"))
+    if not total.read:
+        print_empty_result(config)
     console.print(f"{total.read} stories, {total.changed} changed, {total.failed} could not be tagged", highlight=False)
     if total.failed:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)

@@ -7,7 +7,7 @@ import typer
 
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import DetailFormat
-from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.arguments.project_index import open_project_index, print_empty_result
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
@@ -180,6 +180,8 @@ def show_log(output_format: DetailFormat = "text") -> None:
         aggregator people log --format json
     """
     history = _open_journal().read()
+    if not history.entries:
+        print_empty_result(Config.load())
     if output_format == "text":
         print_lines(_format_history(history))
     else:

@@ -9,6 +9,7 @@ from aggregator.archive import quarantine, runs
 from aggregator.archive.quarantine import QuarantinedPage
 from aggregator.archive.runs import QUARANTINE
 from aggregator.cli.arguments.options import DetailFormat, ListFormat, Verbose, Yes
+from aggregator.cli.arguments.project_index import print_empty_result
 from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import format_time, pluralize
 from aggregator.cli.terminal.output import ask_confirmation, print_lines, print_message
@@ -48,7 +49,7 @@ def list_pages(output_format: ListFormat = "table") -> None:
         else:
             print_lines([jsonlines.dump(_to_json(item))])
     if is_empty:
-        print_message("nothing is in quarantine")
+        print_empty_result(config, "nothing is in quarantine")
 
 
 @app.command("show")
@@ -93,7 +94,7 @@ def replay_pages(
     folder = config.archive_dir
     paths = (quarantine.move_to_new_file(folder, ids),) if ids else runs.unlocked_files(folder, QUARANTINE)
     if not paths:
-        print_message("nothing is in quarantine")
+        print_empty_result(config, "nothing is in quarantine")
         return
     progress.print_report(console, replay_files(config, paths))
 

@@ -6,7 +6,7 @@ from typing import Annotated
 import typer
 from rich.console import Console
 
-from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.arguments.project_index import open_project_index, print_empty_result
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.formatting import format_size, pluralize
 from aggregator.cli.terminal.output import print_message
@@ -30,7 +30,9 @@ def delete_expired(
     config = Config.load()
     log.start(Console(stderr=True), config.log_level)
     if not config.archive_days and not config.index_months:
-        print_message("everything is kept forever; set ARCHIVE_DAYS or INDEX_MONTHS in settings/operations.py")
+        print_empty_result(
+            config, "everything is kept forever; set ARCHIVE_DAYS or INDEX_MONTHS in settings/operations.py"
+        )
         return
     with open_project_index(config) as index:
         expired = apply_retention(index, config, datetime.now(UTC), dry_run=dry_run)
