@@ -17,14 +17,14 @@ READ_FIELDS = (
     "id", "url", "canonical_url", "kind", "dropped", "error", "title", "authors", "author_urls", "published",
     "published_precision", "published_source", "updated", "body", "language", "image", "media", "publisher",
     "is_free", "people", "attributions", "notices", "status", "basis", "denied", "label", "sentence", "speaker",
-    "extra_text", "happenings", "promotion",
+    "extra_text", "happenings", "promotion", "section",
 )  # fmt: skip
 EXPORT_FIELDS = (
     "id", "url", "canonical_url", "kind", "title", "authors", "author_urls", "published", "published_precision",
     "published_source", "updated", "body", "language", "image", "media", "publisher", "is_free", "people",
     "attributions", "site", "fetched", "revision", "cluster", "duplicate_of", "duplicate_kind", "notices", "edits",
     "removed", "marks", "status", "basis", "denied", "label", "sentence", "speaker", "extra_text",
-    "happenings", "promotion", "thread",
+    "happenings", "promotion", "thread", "section",
 )  # fmt: skip
 
 _CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals obey these; line feeds and tabs stay

@@ -23,7 +23,7 @@ log = logging.getLogger(__name__)
 TEXT_FIELDS: Final = frozenset({"title", "body", "extra_text", "language", "authors"})  # the input of the analysis
 EDITABLE_FIELDS: Final = TEXT_FIELDS | {
     "url", "site", "kind", "author_urls", "published", "published_precision", "published_source", "updated", "image",
-    "media", "publisher", "is_free", "people", "attributions", "notices",
+    "media", "publisher", "is_free", "people", "attributions", "notices", "section",
 }  # fmt: skip
 
 

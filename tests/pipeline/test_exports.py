@@ -3,14 +3,27 @@
 import csv
 import io
 import json
+from dataclasses import fields as dataclass_fields
 from dataclasses import replace
 from datetime import timedelta
 
-from aggregator.model import Attribution, Claim, Edit, Evidence, Notice, UnlinkedName
+from aggregator.model import Attribution, Claim, Edit, Evidence, Notice, Story, UnlinkedName
 from aggregator.pipeline import exports
 from tests.support.newsroom import NOON, make_full_story
 
 CREDIT = Attribution(outlet="Harbour Post", kind="insider", start=0, end=5, text="a baker")
+FLATTENED_FIELDS = {"names", "main_claim", "evidence"}  # exported in `people`, and as `status` to `speaker`
+INTERNAL_FIELDS = {
+    *("byline", "body_doubt", "original_url", "published_confidence", "published_offset", "mentions"),  # of extraction
+    *("text_hash", "keys", "profile", "joined"),  # of deduplication and clustering
+    *("first_seen", "fetches", "revised", "revisions", "absences", "is_history"),  # summed up by `edits` and `marks`
+    *("corrections", "uncorrected"),  # the other fields reflect them
+}
+
+
+def test_each_field_of_a_story_is_exported_or_listed_as_internal() -> None:
+    names = {field.name for field in dataclass_fields(Story)}
+    assert names - set(exports.EXPORT_FIELDS) == FLATTENED_FIELDS | INTERNAL_FIELDS
 
 
 def test_an_exported_story_has_the_documented_fields_in_order() -> None:
@@ -118,10 +131,10 @@ def test_evidence_and_extra_text_follow_the_older_columns() -> None:
     assert list(exports.read_result(1, "", denial).items())[24:29] == expected
 
 
-def test_happenings_promotion_and_thread_are_the_last_columns() -> None:
+def test_happenings_promotion_and_thread_keep_their_columns() -> None:
     labelled = replace(make_full_story(), happenings=("wedding", "split"), promotion="sponsored", thread="1f")
     cells = list(exports.story_to_cells(labelled).items())
-    assert cells[36:] == [("happenings", "wedding; split"), ("promotion", "sponsored"), ("thread", "1f")]
+    assert cells[36:39] == [("happenings", "wedding; split"), ("promotion", "sponsored"), ("thread", "1f")]
     result = list(exports.read_result(1, "", labelled).items())
     assert result[29:] == [("happenings", ["wedding", "split"]), ("promotion", "sponsored")]
     assert exports.read_result(1, "", error="no page")["happenings"] == []
