@@ -81,7 +81,8 @@ _HTML_TAG = re.compile(
 _WEB_ADDRESS = re.compile(r"https?://", re.IGNORECASE)
 _SCHEME = re.compile(r"[a-z][a-z0-9+]*://", re.IGNORECASE)
 _FULL_URL = re.compile(r"https?://[^/\s]+/\S+(?<!…)(?<!\.\.\.)", re.IGNORECASE)  # with a path, and not shortened
-_SPREADSHEET_DATE = re.compile(r"[3-6][0-9]{4}(?:\.[0-9]+)?")  # days since the epoch below, from 1982 to 2091
+_SPREADSHEET_DATE = re.compile(r"[3-6][0-9]{4}(?:[.,]([0-9]+))?")  # days since the epoch below, from 1982 to 2091
+_DECIMALS_FOR_SECONDS = 5  # of a day; fewer only tell the minute
 _SPREADSHEET_EPOCH = datetime(1899, 12, 30, tzinfo=UTC)
 _NUMERIC_DATE = re.compile(r"\s*([0-9]{1,2})[/-]([0-9]{1,2})[/-](?:[0-9]{4}|[0-9]{2})\b")  # day or month first
 
@@ -305,8 +306,10 @@ def _html_to_text(text: str) -> str:
 
 def _parse_date(text: str, now: datetime, is_day_first: bool | None) -> ParsedDate:
     """Raises BadInput if the text is not a date, or if day and month cannot be told apart."""
-    if _SPREADSHEET_DATE.fullmatch(text):
-        return ParsedDate(_SPREADSHEET_EPOCH + timedelta(days=float(text)), "." in text, False)
+    if serial := _SPREADSHEET_DATE.fullmatch(text):
+        step_s = 1 if len(serial[1] or "") >= _DECIMALS_FOR_SECONDS else 60
+        seconds = step_s * round(timedelta(days=float(text.replace(",", "."))).total_seconds() / step_s)
+        return ParsedDate(_SPREADSHEET_EPOCH + timedelta(seconds=seconds), bool(serial[1]), False)
     numeric = _NUMERIC_DATE.match(text)
     if numeric and is_day_first is None and int(numeric[1]) != int(numeric[2]):
         if int(numeric[1]) <= 12 and int(numeric[2]) <= 12:

@@ -1,6 +1,7 @@
 """Reads the records of a JSON file in any common layout: JSON Lines, a list, or an object that holds the list."""
 
 import json
+import re
 from collections.abc import Callable, Iterator, Mapping
 from io import BytesIO
 from pathlib import Path
@@ -12,6 +13,8 @@ from aggregator.text.encodings import decode_text
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for the list
 
+_STRING_OR_LAST_COMMA = re.compile(r'("(?:[^"\\]|\\.)*+"?)|,(?=\s*[\]}])')
+
 IsRecord = Callable[[Mapping[str, Any]], bool]
 
 
@@ -19,7 +22,7 @@ def read_json_records(path: Path, is_record: IsRecord) -> Iterator[jsonlines.Lin
     """The numbered records of a file. A bad record does not stop the others.
 
     is_record: whether an object is a record rather than a container of records.
-    Raises OSError, and BadInput for an unknown encoding.
+    Raises OSError, and BadInput for an unknown encoding or a document that is not valid JSON.
     """
     with path.open("rb") as file:
         first_line = next((line for line in file if line.strip()), b"")
@@ -32,9 +35,12 @@ def read_json_records(path: Path, is_record: IsRecord) -> Iterator[jsonlines.Lin
     if text is None:
         raise BadInput(f"{str(path)!r} is neither UTF-8 nor Windows-1252; save it as UTF-8")
     try:
-        records = _find_records(json.loads(text), is_record)
-    except (ValueError, RecursionError):
-        yield from jsonlines.load(BytesIO(text.encode("utf-8", "replace")))
+        records = _find_records(json.loads(_STRING_OR_LAST_COMMA.sub(r"\1", text)), is_record)
+    except (ValueError, RecursionError) as error:
+        lines = list(jsonlines.load(BytesIO(text.encode("utf-8", "replace"))))
+        if sum(line.fields is None for line in lines) > max(1, len(lines) / 2):  # a document, and not JSON Lines
+            raise BadInput(f"{str(path)!r} is not valid JSON ({error}); correct it there") from None
+        yield from lines
         return
     for number, record in enumerate(records, 1):
         if isinstance(record, dict):

@@ -26,7 +26,7 @@ Warn = Callable[[str], object]
 _NumberedRow = tuple[int, list[str]]
 
 SEPARATORS = (",", ";", "\t", "|")
-HEADER_SEARCH_ROWS = 30
+HEADER_SEARCH_ROWS = 30  # above the header
 MAX_CELL_CHARS = 16 << 20  # the whole text of a story may be in one cell
 ZIP_MAGIC = b"PK\x03\x04"
 UNSUPPORTED_FORMATS = {  # by their first bytes
@@ -151,7 +151,7 @@ def _open_csv(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_Heade
         warn(encoding.warning)
     csv.field_size_limit(MAX_CELL_CHARS)
     with path.open(encoding=encoding.charset, errors=encoding.errors, newline="") as file:
-        first_lines = list(islice(file, HEADER_SEARCH_ROWS))
+        first_lines = list(islice(file, HEADER_SEARCH_ROWS + 1))
         headers = {separator: _find_header(_parse_csv(first_lines, separator), columns) for separator in SEPARATORS}
         best = max(SEPARATORS, key=lambda separator: headers[separator].score)
         file.seek(0)
@@ -183,7 +183,7 @@ def _open_workbook(path: Path, columns: Columns, warn: Warn) -> Iterator[tuple[_
         best_rows: Iterable[_NumberedRow] = ()
         for sheet in sheets:
             rows = enumerate(sheet, 1)
-            first_rows = list(islice(rows, HEADER_SEARCH_ROWS))
+            first_rows = list(islice(rows, HEADER_SEARCH_ROWS + 1))
             header = _find_header(first_rows, columns)
             if header.score > best_header.score:
                 best_header, best_rows = header, chain(first_rows, rows)
@@ -214,7 +214,8 @@ def _check_required_columns(path: Path, header: _Header, columns: Columns, requi
     present = ", ".join(repr(name.strip()[:40]) for name in header.names[:8] if name.strip()) or "nothing"
     raise BadInput(
         f"{str(path)!r}: column {required[0]!r} is missing; line {header.line or 1} has {present}. "
-        f"Write a header with {', '.join(names[0] for names in columns.values())}, of which some may be missing"
+        f"Write a header with {', '.join(names[0] for names in columns.values())}, of which some may be missing, "
+        f"below at most {HEADER_SEARCH_ROWS} other rows"
     )
 
 

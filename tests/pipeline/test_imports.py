@@ -255,3 +255,24 @@ def test_a_wordpress_post_has_its_embedded_author() -> None:
 @pytest.mark.parametrize("user_id", ["7", 7.0, [7]])
 def test_a_numeric_author_is_ignored(user_id: object) -> None:
     assert parse_authors(user_id) == ()
+
+
+@pytest.mark.parametrize("write", [exports.json_lines, exports.csv_lines])
+def test_the_section_survives_an_export_and_an_import(import_file: Importer, tmp_path: Path, write: Callable) -> None:
+    (tmp_path / "export").write_text("".join(write([make_full_story(section="Film & TV")])), encoding="utf-8")
+    assert [story.section for story in import_file(tmp_path / "export")] == ["Film & TV"]
+
+
+@pytest.mark.parametrize(
+    ("serial", "time"),
+    [
+        ("45974.3333333333", "08:00:00"),
+        ("45974.6666666667", "16:00:00"),
+        ("45974,3333333333", "08:00:00"),
+        ("45974.3333", "08:00:00"),
+        ("45974.333681", "08:00:30"),
+    ],
+)
+def test_the_time_of_a_spreadsheet_is_rounded(serial: str, time: str) -> None:
+    story = imports.parse_story({"title": "A ferry", "url": f"{SITE}/ferry", "date": serial}, "", NOON)
+    assert story.published.isoformat() == f"2025-11-13T{time}+00:00"

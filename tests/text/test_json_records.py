@@ -3,6 +3,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from hypothesis import HealthCheck, given, settings, strategies
 
 from aggregator.errors import BadInput
 from aggregator.text.json_records import read_json_records
@@ -47,3 +48,24 @@ def test_an_undetectable_charset_is_rejected(tmp_path: Path) -> None:
     (tmp_path / "file").write_bytes('[{"title": "Милена купила старый маяк"}]'.encode("koi8-r"))
     with pytest.raises(BadInput, match="save it as UTF-8"):
         [*read_json_records(tmp_path / "file", lambda record: "title" in record)]
+
+
+def read_text(tmp_path: Path, text: str) -> list[object]:
+    (tmp_path / "file").write_text(text, encoding="utf-8")
+    return [line.fields for line in read_json_records(tmp_path / "file", lambda record: "title" in record)]
+
+
+@settings(max_examples=40, derandomize=True, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@given(title=strategies.text('a ,]}"\\'))
+def test_a_comma_after_the_last_item_is_ignored_except_in_a_string(tmp_path: Path, title: str) -> None:
+    assert read_text(tmp_path, f'[\n{{"title": {dumps(title)}, }},\n{dumps(BO)},\n]') == [{"title": title}, BO]
+
+
+@pytest.mark.parametrize(("right", "wrong", "line"), [("},\n {", "}\n {", 10), ('"Bo"\n }\n]', '"Bo', 11)])
+def test_a_mistake_in_an_array_gives_one_error_with_its_line(tmp_path: Path, right: str, wrong: str, line: int) -> None:
+    with pytest.raises(BadInput, match=f"is not valid JSON .*line {line} "):
+        read_text(tmp_path, dumps([ADA, BO], indent=1).replace(right, wrong))
+
+
+def test_json_lines_may_start_with_an_invalid_line(tmp_path: Path) -> None:
+    assert read_text(tmp_path, f"{{oops\n{dumps(BO)}\n") == [None, BO]
