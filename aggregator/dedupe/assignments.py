@@ -1,7 +1,7 @@
 """The cluster and duplicate link of a stored story, and what an index must provide to have them computed."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import lru_cache
 from types import MappingProxyType
@@ -16,13 +16,17 @@ NO_THREADS: Mapping[str, str | None] = MappingProxyType({})
 
 @dataclass(frozen=True, slots=True)
 class Assignment:
-    """The fields of a `Story` that deduplication and clustering set. joined: why the story is in its cluster."""
+    """The fields of a `Story` that deduplication and clustering set. joined: why the story is in its cluster.
+
+    is_undo: it takes back a user's choice of the cluster.
+    """
 
     id: str
     cluster: str
     joined: str = ""
     duplicate_of: str | None = None
     duplicate_kind: CopyKind | None = None
+    is_undo: bool = field(default=False, compare=False)
 
     @property
     def is_manual(self) -> bool:
@@ -32,11 +36,15 @@ class Assignment:
     def replaces(self, stored: "Assignment") -> bool:
         """Whether this computed assignment should be written. It overrides a manual one only for a duplicate."""
         may_override = not stored.is_manual or self.joined == stored.joined or self.duplicate_of is not None
-        return self != stored and may_override
+        return self != stored and (may_override or self.is_undo)
 
 
 class StoryLabels(NamedTuple):
-    """The fields of a `Story` that threading needs. about: the ids of the people whom it is about."""
+    """The fields of a `Story` that threading needs.
+
+    about: the ids of the people whom it is about. Those whom an editor has removed still count, because the next story
+    about their namesake is tagged with them too, and must find the thread to be corrected.
+    """
 
     happenings: Sequence[str] = ()
     promotion: str | None = None
@@ -45,7 +53,9 @@ class StoryLabels(NamedTuple):
     @classmethod
     def from_story(cls, story: Story) -> Self:
         """The labels that are stored with a story."""
-        return cls(story.happenings, story.promotion, story.subject_ids)
+        automatic = story.uncorrected.people if story.uncorrected else ()
+        about = (*story.subject_ids, *(person.id for person in automatic if person.role == "about"))
+        return cls(story.happenings, story.promotion, list(dict.fromkeys(about)))
 
 
 class ClusteredStory(NamedTuple):
@@ -75,6 +85,10 @@ class AssignmentStore(Protocol):
 
     def first_time_from(self, since: datetime) -> datetime | None:
         """Return the earliest `Story.time` from *since* on, among the stories that are not pending."""
+        ...
+
+    def stories_in_event(self, event: str) -> list[str]:
+        """Return the ids of the stories of an event, including duplicates."""
         ...
 
     def stories_in_thread(self, thread: str) -> list[str]:

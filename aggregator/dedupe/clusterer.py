@@ -15,6 +15,7 @@ from typing import Protocol
 
 from aggregator.clusters.events import EventGrouper
 from aggregator.clusters.window import MAX_SPAN, ClusterInput
+from aggregator.dedupe import event_corrections
 from aggregator.dedupe.assignments import (
     Assignment,
     AssignmentStore,
@@ -43,12 +44,8 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _LEASE_KEY = "clusters"
 
 
-class ClusteredIndex(KeyValueStore, Protocol):
+class ClusteredIndex(event_corrections.CorrectableIndex, Protocol):
     """What the clusterer needs from an index, apart from the assignments."""
-
-    def get(self, ids: Sequence[str]) -> tuple[Story | None, ...]:
-        """Return the stories with these ids, and None for each unknown id."""
-        ...
 
 
 class Clusterer:
@@ -87,6 +84,13 @@ class Clusterer:
         self._assignments.save((), {}, threads)
         self.invalidate_caches()
 
+    def unpin(self, reasons: Mapping[str, str]) -> None:
+        """See `Index.unpin`."""
+        stories = filter(None, self._index.get(list(reasons)))
+        restored = [replace(assignment_of(story), joined=reasons[story.id], is_undo=True) for story in stories]
+        self._assignments.save(restored, {})
+        self.invalidate_caches()
+
     def invalidate_caches(self) -> None:
         """Make every process reload its cache. Call this after deleting or moving stories."""
         marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
@@ -94,7 +98,9 @@ class Clusterer:
             self._index.delete_entry(CACHE_MARKER, CACHE_MARKER, marker.version)
 
     def _has_work(self) -> bool:
-        return bool(self._assignments.pending(1)) or ThreadWriter(self._index, self._assignments).has_unfinished_work()
+        if self._assignments.pending(1) or self._index.get_entry(*event_corrections.DUE):
+            return True
+        return ThreadWriter(self._index, self._assignments).has_unfinished_work()
 
     def _process(self, leases: LeaseManager, lease: Lease) -> None:
         writer = ThreadWriter(self._index, self._assignments)
@@ -105,16 +111,21 @@ class Clusterer:
             self._cache = None
             marker = self._index.put_entry(CACHE_MARKER, CACHE_MARKER, {}, marker.version if marker else None)
         self._marker_version = None  # after a failure the cache holds unsaved assignments, and must be reloaded
+        corrections = event_corrections.list_event_corrections(self._index)
         while pending := self._assignments.pending(BATCH_SIZE):
             for week, stories in self._read_by_week(list(pending)):
                 lease = leases.renew_if_due(lease)
                 cache = self._cache_for(week)
                 assignments = cache.assign(stories)
                 processed = {story.id: pending[story.id] for story in stories}
-                writer.save(assignments, processed, cache.assign_threads(stories, assignments))
+                threads = cache.assign_threads(stories, assignments)
+                ids = _changed_ids(assignments, threads)
+                event_corrections.mark_due(self._index, (each for each in corrections if each.involves(ids)))
+                writer.save(assignments, processed, threads)
             if len(pending) < BATCH_SIZE:
                 break
         writer.finish_merges()
+        event_corrections.apply_due(self._index, self._assignments)
         self._marker_version = marker.version if marker else None
 
     def _read_by_week(self, ids: Sequence[str]) -> Iterator[tuple[int, list[Story]]]:
@@ -243,6 +254,12 @@ class _WeekCache:
                 has_event = not assignment.duplicate_of and bool(profile.lookup)
                 event = assignment.cluster if has_event else ""
                 yield ClusterInput(assignment.id, profile, at, first_seen, event, has_event and assignment.is_manual)
+
+
+def _changed_ids(assignments: Iterable[Assignment], changes: ThreadChanges) -> set[str | None]:
+    """The ids of the stories that move, and of the events and threads that gain stories or end."""
+    ids = {id for assignment in assignments for id in (assignment.id, assignment.cluster)}
+    return {*ids, *changes.threads, *changes.threads.values(), *changes.merges, *changes.merges.values()}
 
 
 def _week_number(timestamp: datetime) -> int:

@@ -49,6 +49,19 @@ def printed_name(story: Story, person_id: str) -> str:
     return max((mention.text for mention in story.mentions if mention.person == person_id), key=len, default="")
 
 
+def with_printed_name(correction: Correction, story: Story) -> Correction:
+    """The removal of a person, with the name by which this story calls them and nobody else."""
+    if correction.kind != "remove-person" or not correction.value:
+        return correction
+    name = printed_name(story, correction.value)
+    is_shared = sum(printed_name(story, person.id) == name for person in story.people) > 1  # as in "the Quills"
+    return replace(correction, name="" if is_shared else name)
+
+
+def has_correction(story: Story, correction_id: str) -> bool:
+    return any(correction.id == correction_id for correction in story.corrections)
+
+
 def _apply_all(story: Story, corrections: Sequence[Correction]) -> Story:
     for correction in corrections:
         story = _apply(story, correction)

@@ -24,7 +24,7 @@ from aggregator.model import Profile
 
 BATCH_SIZE = 200  # whole stories that are read at once
 _ASSIGNMENT_FIELDS = ("duplicate_of", "duplicate_kind", "cluster", "joined")
-_LABEL_FIELDS = ("happenings", "promotion", "about")
+_LABEL_FIELDS = ("happenings", "promotion", "about", "corrections.id")
 _PENDING = "waits"  # the stored field that says whether a story still has to be clustered
 
 
@@ -79,11 +79,13 @@ class ElasticAssignments:
         hits = self._server.search(body, self._index)["hits"]["hits"]
         return from_microseconds(hits[0]["_source"]["told_us"]) if hits else None
 
+    def stories_in_event(self, event: str) -> list[str]:
+        """See `AssignmentStore.stories_in_event`."""
+        return self._find_ids("cluster", event)
+
     def stories_in_thread(self, thread: str) -> list[str]:
         """See `AssignmentStore.stories_in_thread`."""
-        self._server.refresh(self._index)
-        body = {"query": {"term": {"thread": thread}}, "sort": "id", "_source": False}
-        return [hit["_id"] for hit in self._server.iter_hits(body, self._index)]
+        return self._find_ids("thread", thread)
 
     def save(
         self,
@@ -158,13 +160,19 @@ class ElasticAssignments:
                 break
         return changed_ids
 
+    def _find_ids(self, field: str, value: str) -> list[str]:
+        self._server.refresh(self._index)
+        body = {"query": {"term": {field: value}}, "sort": "id", "_source": False}
+        return [hit["_id"] for hit in self._server.iter_hits(body, self._index)]
+
     def _read_labels(self, sources: Mapping[str, JsonObject]) -> dict[str, StoryLabels]:
-        """A story of an older schema has no labels until the migration reaches it, so the whole story is read."""
+        """The whole story is read if it was corrected, or is of an older schema and has no labels yet."""
         labels = {
             story_id: StoryLabels(fields.get("happenings", ()), fields.get("promotion"), fields.get("about", ()))
             for story_id, fields in sources.items()
         }
-        keys = [(self._index, story_id) for story_id, fields in sources.items() if "happenings" not in fields]
+        ids = [id for id, fields in sources.items() if "happenings" not in fields or "corrections" in fields]
+        keys = [(self._index, story_id) for story_id in ids]
         old_stories = (parse_story(old.fields) for old in read_documents(self._server, keys) if old.fields)
         return labels | {story.id: StoryLabels.from_story(story) for story in old_stories}
 

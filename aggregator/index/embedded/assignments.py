@@ -65,6 +65,11 @@ class SqliteAssignments:
         with self._database.connection() as db:
             return optional_datetime(db.execute(select, (to_microseconds(since),)).fetchone()[0])
 
+    def stories_in_event(self, event: str) -> list[str]:
+        """See `AssignmentStore.stories_in_event`."""
+        with self._database.connection() as db:
+            return [story_id for (story_id,) in db.execute("SELECT id FROM stories WHERE cluster = ?", (event,))]
+
     def stories_in_thread(self, thread: str) -> list[str]:
         """See `AssignmentStore.stories_in_thread`."""
         with self._database.connection() as db:
