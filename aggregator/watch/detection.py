@@ -10,7 +10,7 @@ from aggregator.digest.edition import StoryLink
 from aggregator.digest.quotes import choose_quote
 from aggregator.digest.sections import display_title
 from aggregator.model import Story
-from aggregator.query.nodes import Between, Node, all_of
+from aggregator.query.nodes import Between, Exact, Node, all_of
 from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.people import headline_names, prefer_naming
 from aggregator.ranking.summary import choose_summary
@@ -24,6 +24,7 @@ from aggregator.watch.watch import Watch
 
 MAX_DELAY = timedelta(days=2)  # a story or statement that was first seen longer ago is not news
 MAX_AGE = timedelta(days=7)  # nor is a story that was older when it was first seen
+MAX_BACKLOG_AGE = timedelta(days=1)  # nor one that was older when its site was added
 UPDATE_PERIOD = timedelta(days=7)  # after an alert, during which its event is checked for updates
 MAX_NEWS = 6  # sentences in one alert
 MAX_STATEMENTS = 3
@@ -74,12 +75,18 @@ def find_alerts(
         knowledge = _knowledge_from(earlier_alerts) or _knowledge_at(events, watch.since, cluster, stories)
         match_ids = {story.id for story in matches.get(cluster, ())}
         candidates = [story for story in stories if story.id in match_ids]
+        sent = {alert.story for alert in earlier_alerts}
+        relevant = _relevant_stories(events, event, scope, sent) if len(stories) > 1 else {stories[0].id}
+        sources = {id for id in relevant if id in sent or not _is_backlog(events, event.stories[id], now)}
         if knowledge:
+            event = replace(event, facts=tuple(fact for fact in event.facts if fact.story in sources))
             alert = _update(event, candidates, knowledge, judge, now)
         else:
             alert = _first_alert(event, candidates, judge, scope.people)
         if alert:
-            alerts.append(replace(alert, named_in_text=_named_only_in_text(event.stories[alert.story], scope.people)))
+            lead = event.stories[alert.story]
+            quote = choose_quote((story for story in stories if story.id in relevant), lead)
+            alerts.append(replace(alert, quote=quote, named_in_text=_named_only_in_text(lead, scope.people)))
     alerts.sort(key=lambda alert: (alert.is_update, -news_weight(events.stories(alert.cluster)), alert.cluster))
     return DetectedAlerts(tuple(alerts), current)
 
@@ -102,9 +109,38 @@ def _matching_stories(
     matches: dict[str, list[Story]] = defaultdict(list)
     for story in events.index.scan(all_of(scope.reportable, Between(start, None, "fetched"))):
         was_recent = story.published is None or story.first_seen - story.published <= MAX_AGE
-        if story.first_seen >= start and was_recent and not story.is_withdrawn:
+        if story.first_seen >= start and was_recent and not story.is_withdrawn and not _is_backlog(events, story, now):
             matches[story.event_id].append(story)
     return matches
+
+
+def _is_backlog(events: EventLoader, story: Story, now: datetime) -> bool:
+    """Whether the story was already old when its site was added. One that was missed during an outage is not."""
+    if story.first_seen - story.time <= MAX_BACKLOG_AGE:
+        return False
+    first_crawl = events.first_crawl(story.site, now - MAX_DELAY - MAX_AGE)
+    return first_crawl is not None and first_crawl - story.time > MAX_BACKLOG_AGE
+
+
+def _relevant_stories(events: EventLoader, event: AnalysedEvent, scope: WatchScope, sent: Collection[str]) -> set[str]:
+    """The ids of the event's stories that concern the watch, because an event may also hold stories about others.
+
+    A follow-up often lacks the words of the query. So unless the query excludes it, a story also counts if it is about
+    a watched person or, without any, about the subject of a match. A denial need only name them.
+    """
+
+    def find(query: Node) -> set[str]:
+        matches = events.index.scan_fields(all_of(query, Exact("cluster", event.cluster)), ["id"])
+        return {fields["id"] for fields in matches}.intersection(event.stories)
+
+    relevant = find(scope.query) | set(sent).intersection(event.stories)
+    people = set(scope.people) or {person for id in relevant for person in event.stories[id].subject_ids}
+    follow_ups = set()
+    for story in event.stories.values():
+        is_denial = story.evidence is not None and story.evidence.label == "denial"
+        if any(person.id in people and (is_denial or person.role == "about") for person in story.people):
+            follow_ups.add(story.id)
+    return relevant | (follow_ups & find(scope.exclusions) if follow_ups - relevant else set())
 
 
 def _first_alert(
@@ -187,7 +223,6 @@ def _build_alert(event: AnalysedEvent, lead: Story, news: Sequence[Fact], urgenc
         people=tuple(person.name[:MAX_TEXT_CHARS] for person in lead.people if person.role == "about")[:MAX_PEOPLE],
         stories=event.short_ids,
         facts=keys_to_store(event.facts),
-        quote=choose_quote(event.stories.values(), lead),
         statements=tuple(fact.quote for fact in news if fact.quote)[:MAX_STATEMENTS],
         headlines=tuple(links[fact.story] for fact in news if fact.is_headline)[:MAX_HEADLINES],
         urgency=urgency,

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import UTC, tzinfo
+from datetime import UTC, datetime, tzinfo
 from functools import cached_property
 from hashlib import blake2b
 
@@ -48,6 +48,7 @@ class EventLoader:
     zone: tzinfo = UTC
     _stories: dict[str, tuple[Story, ...]] = field(default_factory=dict)
     _events: dict[tuple[str, frozenset[str]], AnalysedEvent] = field(default_factory=dict)
+    _first_crawls: dict[str, datetime | None] = field(default_factory=dict)
 
     @cached_property
     def outlets(self) -> Outlets:
@@ -89,6 +90,17 @@ class EventLoader:
         if not stories:
             return frozenset()
         return frozenset(story.event_id for story in self.index.get(sorted(stories)) if story)
+
+    def first_crawl(self, site: str, horizon: datetime) -> datetime | None:
+        """When a site was first crawled, or any time before *horizon* if it is older. None if it was never crawled."""
+        if site not in self._first_crawls:
+            first = None
+            for page in self.index.scan_pages(site):
+                first = min(first or page.first_seen, page.first_seen)
+                if first < horizon:
+                    break
+            self._first_crawls[site] = first
+        return self._first_crawls[site]
 
 
 def _first_and_last(stories: Sequence[Story]) -> tuple[Story, ...]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Self
 
 from aggregator.model import Story
-from aggregator.query.nodes import And, Best, Constant, Exact, Node, Not, Or, Preferring, Weighted, all_of
+from aggregator.query.nodes import And, Best, Constant, Exact, Node, Not, Or, Preferring, Weighted, all_of, conditions
 from aggregator.query.states import HISTORY, PROMOTION
 
 
@@ -27,6 +27,12 @@ class WatchScope:
         """The query without the stories that are never in an alert."""
         excluded = (HISTORY,) if self.wants_promotions else (HISTORY, PROMOTION)
         return all_of(self.query, *(Not(Exact("is", state)) for state in excluded))
+
+    @property
+    def exclusions(self) -> Node:
+        """Matches the stories that no NOT of the query rules out."""
+        query = self.query.part if isinstance(self.query, Preferring) else self.query
+        return all_of(*(part for part in conditions(query) if isinstance(part, Not)))
 
     def allows(self, story: Story) -> bool:
         """Whether a story may be in an alert."""
