@@ -27,6 +27,7 @@ from tests.support.archived_pages import (
     make_replay_config,
     write_unfinished_file,
 )
+from tests.support.warc_files import make_http_response, make_warc_gz, make_warc_record
 
 
 @pytest.fixture
@@ -243,3 +244,12 @@ def test_a_file_that_another_process_has_locked_is_skipped(config: Config) -> No
     assert replay_files(config, path)["news"].new == 1
     with runs.try_lock(path) as is_locked:
         assert not is_locked  # it is in done/ by now
+
+
+def test_the_pages_of_another_programs_archive_get_the_site_of_their_url(config: Config) -> None:
+    path = config.archive_dir / INCOMING / "wget.warc.gz"
+    path.parent.mkdir(parents=True)
+    response = make_http_response(make_archived_page("ferry", make_long_text(1)).body)
+    path.write_bytes(make_warc_gz(make_warc_record("response", "https://quay.example/2026/11/a-new-ferry", response)))
+    replay_files(config, path)
+    assert [(story.site, story.is_history) for story in list_stored_stories(config)] == [("quay.example", True)]

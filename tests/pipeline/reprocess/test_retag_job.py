@@ -205,3 +205,9 @@ def test_a_custom_stage_without_retag_changes_the_claim_but_no_other_field(confi
     assert story.people == ()
     assert story.main_claim == Claim("opinion", "none")
     assert story.section is None
+
+
+def test_the_new_tags_are_searchable_when_the_job_ends(upgraded_index: Index, config: Config) -> None:
+    assert list_tagged_ids(upgraded_index, "odalys-merrowick") == []
+    retag_job.retag_job()(upgraded_index, config, NOW)
+    assert list_tagged_ids(upgraded_index, "odalys-merrowick") == [UNTAGGED.id]
