@@ -48,10 +48,12 @@ def split_sentences(text: str) -> list[str]:
 
 
 def _ends_abbreviation(text: str, offset: int) -> bool:
-    if text[offset] != ".":
+    if text[offset] not in ".!":
         return False
     word = _LAST_WORD.search(text[max(0, offset - _ABBREVIATION_CHARS) : offset])
     if word is None:
         return False
+    if text[offset] == "!":
+        return f"{word[0]}!" in _ABBREVIATIONS
     is_initial = len(word[0]) == 1 and word[0].isalpha()
     return is_initial or word[0] in _ABBREVIATIONS

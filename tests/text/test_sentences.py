@@ -12,6 +12,7 @@ from aggregator.text.sentences import split_sentences
     [
         ["Mara Quill sang.", "“It was cold,” she said.", "2,000 people came!"],
         ["Dr. Vane met Otto J. Vane at 5 p.m. Monday.", "He left."],
+        ["Harbour Bros. Pictures has Fog Vol. 2, feat. Otto Vane.", "It rained!", "She told E! News so."],
         ["“Is it over?” she asked.", "¿Quién sabe?"],
     ],
 )
