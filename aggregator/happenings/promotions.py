@@ -39,19 +39,29 @@ def detect_promotion(story: Story) -> Promotion | None:
     first_paragraph = story.body[:MAX_OPENING_CHARS].partition("\n\n")[0]
     if is_sponsored_label(first_paragraph) or is_sponsored_label(title.partition(":")[0]):
         return "sponsored"
-    opening = first_paragraph.lower()
-    earns_commission = story.promotion == "shopping" or _pattern("shopping opening").search(opening)
+    earns_commission = story.promotion == "shopping" or discloses_commission(first_paragraph)
     # Some outlets have such notes and links on every page, and a death must not be hidden as shopping.
     if earns_commission and set(detect_happenings(story.title)) <= _SHOP_HAPPENINGS:
         return "shopping"
-    return "plug" if _pattern("plug opening").search(opening) else None
+    return "plug" if _pattern("plug opening").search(first_paragraph.lower()) else None
+
+
+def discloses_commission(paragraph: str) -> bool:
+    """Whether the start of a paragraph says that the outlet earns from what its readers buy."""
+    opening = paragraph[:MAX_OPENING_CHARS].lower().replace("’", "'")
+    if _pattern("shopping opening").search(opening):
+        return True
+    return any(_pattern("purchases").search(part) and _pattern("earnings").search(part) for part in opening.split(". "))
 
 
 def is_sponsored_label(text: str) -> bool:
     """Whether a short text says that a post was paid for, as "Sponsored content: Dozewell" does."""
     if len(text) > MAX_LABEL_CHARS:
         return False
-    return _pattern("sponsored label").fullmatch(_normalise(text.partition(":")[0])) is not None
+    return (
+        _pattern("sponsored label").fullmatch(_normalise(text.partition(":")[0].partition(". ")[0]).rstrip("."))
+        is not None
+    )
 
 
 def _normalise(label: str) -> str:

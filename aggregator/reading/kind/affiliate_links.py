@@ -1,20 +1,29 @@
 """Recognises a shop post by the links for which its outlet is paid."""
 
 import re
+from collections.abc import Sequence
+from itertools import takewhile
 
+from aggregator.happenings.promotions import discloses_commission
 from aggregator.reading.data import any_of
 from aggregator.reading.page import Reading
 
 MIN_LINKS = 4  # a news story may link the book or the series that it mentions
 MIN_PRICES = 2
+MAX_PREFACE_LINES = 3
 MIN_LINK_CHARS, MAX_LINK_CHARS = 4, 60  # of a link's text, by which it is found in the body
 MAX_URL_CHARS = 500
 AFFILIATE_URL = re.compile(any_of("affiliate_links", "url patterns"))
 PRICE = re.compile(r"[$£€]\d{1,4}(?:\.\d\d)?\b(?![,.]\d| ?[mb]illion)|\b\d{1,4}(?:,\d\d)? ?€")
 
 
-def is_shop_post(reading: Reading, body: str) -> bool:
-    """Whether the body names prices and has several different affiliate links."""
+def is_shop_post(reading: Reading, body: str, lines: Sequence[str] = ()) -> bool:
+    """Whether a disclosure was removed from the start of the body, or it has prices and several affiliate links.
+
+    lines: those of the body before it was cleaned.
+    """
+    if any(map(discloses_commission, takewhile(lambda line: line not in body, lines[:MAX_PREFACE_LINES]))):
+        return True
     if len(PRICE.findall(body)) < MIN_PRICES:
         return False
     urls = set()
