@@ -10,11 +10,12 @@ from pathlib import Path
 
 from aggregator.channels.message import MailUnavailable
 from aggregator.config import project
+from aggregator.text.encodings import decode_text
 from aggregator.text.printable import sanitize
 
 COMMAND_TIMEOUT_S = 30.0
 MAX_TOKEN_BYTES = 16_384
-_TOKEN = re.compile(rb"[\w.~+/=!*$-]+")  # the characters of RFC 6750, and three more that Microsoft uses
+_TOKEN = re.compile(r"[\w.~+/=!*$-]+", re.ASCII)  # the characters of RFC 6750, and three more that Microsoft uses
 _NON_ASCII_SPACE = re.compile(r"(?![\x00-\x7f])\s")
 _CONTINUE, _AUTHENTICATED = 334, 235
 
@@ -28,16 +29,16 @@ class TokenSource:
 
     def read(self) -> str:
         """The current token. Tokens expire, so call this for each login. Raises MailUnavailable."""
-        token = (self._run_command() if self.command else self._read_file()).strip()
+        token = (decode_text(self._run_command() if self.command else self._read_file()) or "").strip()
         if len(token) > MAX_TOKEN_BYTES or not _TOKEN.fullmatch(token):
             setting = "MAIL_TOKEN_COMMAND must print" if self.command else "MAIL_TOKEN_FILE must contain"
             raise MailUnavailable(f"{setting} an access token and nothing else")
-        return token.decode()
+        return token
 
     def _read_file(self) -> bytes:
         try:
             with (project.home() / Path(self.file).expanduser()).open("rb") as file:
-                return file.read(2 * MAX_TOKEN_BYTES)
+                return file.read(8 * MAX_TOKEN_BYTES)  # a character may take four bytes
         except OSError as error:
             raise MailUnavailable(
                 f"MAIL_TOKEN_FILE: cannot read {self.file!r} ({error.strerror}); check the path and its permissions"
