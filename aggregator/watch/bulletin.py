@@ -3,7 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from hashlib import blake2b
 from typing import Any, Literal
@@ -35,6 +35,7 @@ class Alert:
     headlines: for an update, the stories whose headlines say something new. The story to read may be one of them.
     urgency: for the pace "urgent", why it is worth a message of its own; otherwise empty.
     named_in_text: the watched people whom the story names, if its headline names none of them.
+    watched: for urgent news, the watched people whom it concerns: by id, a phrase that tells each from a namesake.
     """
 
     cluster: str
@@ -56,6 +57,12 @@ class Alert:
     headlines: tuple[StoryLink, ...] = ()
     urgency: str = ""
     named_in_text: tuple[str, ...] = ()
+    watched: Mapping[str, str] = field(default_factory=dict, hash=False)
+
+    @property
+    def identity_note(self) -> str:
+        """Says whom the watch means, so that the reader can spot a namesake. It asserts nothing about the story."""
+        return f"This watch follows {'; and '.join(self.watched.values())}." if self.watched else ""
 
     @property
     def mention_note(self) -> str:
@@ -81,10 +88,25 @@ class Alert:
 
 
 @dataclass(frozen=True, slots=True)
+class AlertCorrection:
+    """Takes back an urgent alert.
+
+    story, title, story_url, outlet: from that alert. alerted: its time. reason: a clause on what an editor found.
+    """
+
+    story: str
+    title: str
+    story_url: str
+    outlet: str
+    alerted: datetime
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
 class Bulletin:
     """number: counts the watch's bulletins from 1. at: when it was composed. is_test: it only tests the channels.
 
-    is_urgent: it is sent ahead of the daily message.
+    is_urgent: it is sent ahead of the daily message. corrections: a bulletin has either these or alerts.
     """
 
     watch: str
@@ -93,6 +115,7 @@ class Bulletin:
     alerts: tuple[Alert, ...]
     is_test: bool = False
     is_urgent: bool = False
+    corrections: tuple[AlertCorrection, ...] = ()
 
     @property
     def id(self) -> str:

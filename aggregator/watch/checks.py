@@ -15,12 +15,13 @@ from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, IndexUnavailable
 from aggregator.index import Index
+from aggregator.people.describe import describe_person
 from aggregator.text.days import Clock
-from aggregator.watch.bulletin import AlertHistory, Bulletin, Delivery, OutgoingBulletin
-from aggregator.watch.corrections import correct_pending
+from aggregator.watch.bulletin import Alert, AlertHistory, Bulletin, Delivery, OutgoingBulletin
+from aggregator.watch.corrections import correct_pending, queue_corrections
 from aggregator.watch.delivery import BulletinSender
 from aggregator.watch.descriptions import describe_query
-from aggregator.watch.detection import DetectedAlerts, find_alerts
+from aggregator.watch.detection import MAX_PEOPLE, DetectedAlerts, find_alerts
 from aggregator.watch.events import EventLoader
 from aggregator.watch.following import people_in_query
 from aggregator.watch.queries import WatchQueryParser
@@ -196,9 +197,13 @@ def _check_watch(context: CheckContext, watch: Watch, result: WatchCheckResult) 
     if claimed is None:
         return replace(result, busy=result.busy + 1)
     try:
+        queue_corrections(claimed, watch, context.now)
         correct_pending(claimed, watch, context.parser)
         is_due = watch.may_send(context.now, claimed.last_bulletin_at)
         new_alerts = _queue_alerts(context, watch, claimed) if is_due else 0
+        if new_alerts:  # a story that was stored during this check gets its event's corrections only now
+            context.index.refresh()
+            correct_pending(claimed, watch, context.parser)
         keys = signing_keys(context.index, watch.name)
         render = partial(context.render, watch)
         sender = BulletinSender(context.sender, watch, keys, render, context.now, context.current_time)
@@ -242,6 +247,7 @@ def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) ->
         scope = WatchScope.from_query(context.parser.parse(watch.query).node)
         urgent = select_urgent(context.index, scope, alerts, claimed.history, context.now)
         alerts = urgent if is_urgent else tuple({alert.cluster: alert for alert in (*urgent, *alerts)}.values())
+        alerts = tuple(_with_watched(context, scope, alert) if alert.urgency else alert for alert in alerts)
     stored = 0
     for _ in range(MAX_NEW_BULLETINS):
         if batch := alerts[stored:][: MAX_DAILY_ALERTS if has_morning_come else MAX_ALERTS]:
@@ -253,6 +259,17 @@ def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) ->
     if has_morning_come and not postponed:
         claimed.update_state(lambda state: replace(state, morning=morning))
     return stored
+
+
+def _with_watched(context: CheckContext, scope: WatchScope, alert: Alert) -> Alert:
+    """The alert with the watched people whom its story is about, or else those whom it names."""
+    (story,) = context.index.get([alert.story])
+    named = [person for person in story.people if person.id in scope.people] if story else []
+    watched = {}
+    for person in ([person for person in named if person.role == "about"] or named)[:MAX_PEOPLE]:
+        entry = context.parser.gazetteer().entries.get(person.id)
+        watched[person.id] = describe_person(entry, context.now.date()) if entry else person.name
+    return replace(alert, watched=watched)
 
 
 def _store_bulletin(watch: Watch, claimed: ClaimedWatch, bulletin: Bulletin) -> int:

@@ -1,11 +1,20 @@
 """Applies editors' corrections to the alerts of a watch that were composed before them."""
 
+from collections import defaultdict
+from collections.abc import Iterator
 from dataclasses import replace
+from datetime import datetime, timedelta
 
 from aggregator.digest.corrections import correct_items
+from aggregator.happenings.kinds import BROADER
+from aggregator.model import Story
+from aggregator.revisions.corrections import without_corrections
+from aggregator.watch.bulletin import Alert, AlertCorrection, Bulletin, Delivery, OutgoingBulletin
 from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.state import ClaimedWatch
 from aggregator.watch.watch import Watch
+
+CORRECTION_PERIOD = timedelta(days=7)  # after an urgent alert, during which its recipients are told of a correction
 
 
 def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParser) -> None:
@@ -18,3 +27,64 @@ def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParse
         if alerts != stored:
             outgoing = slot.outgoing.with_alerts(alerts)
             claimed.update_slot(slot, outgoing if alerts else replace(outgoing, deliveries=()))
+
+
+def queue_corrections(claimed: ClaimedWatch, watch: Watch, now: datetime) -> None:
+    """Tell each channel, once and in one message, which of the urgent alerts that it got an editor has corrected."""
+    _cancel_undone(claimed)
+    done = {
+        (delivery.channel, correction.story)
+        for slot in claimed.slots
+        for correction in slot.outgoing.bulletin.corrections
+        for delivery in slot.outgoing.deliveries
+    }
+    due: dict[str, list[AlertCorrection]] = defaultdict(list)
+    for channel, correction in _find_corrections(claimed, now):
+        if channel in watch.channels and (channel, correction.story) not in done:
+            done.add((channel, correction.story))
+            due[channel].append(correction)
+    for corrections in dict.fromkeys(map(tuple, due.values())):
+        deliveries = tuple(Delivery(channel) for channel in due if tuple(due[channel]) == corrections)
+        bulletin = Bulletin(watch.name, claimed.next_number, now, (), corrections=corrections)
+        claimed.add(OutgoingBulletin(bulletin, deliveries))
+
+
+def _cancel_undone(claimed: ClaimedWatch) -> None:
+    """Don't deliver a waiting correction that an editor has undone. The others in its message are queued again."""
+    for slot in list(claimed.slots):
+        ids = [correction.story for correction in slot.outgoing.bulletin.corrections]
+        delivered = tuple(delivery for delivery in slot.outgoing.deliveries if delivery.state == "delivered")
+        is_waiting = ids and delivered != slot.outgoing.deliveries
+        if is_waiting and any(story and not story.corrections for story in claimed.index.get(ids)):
+            claimed.update_slot(slot, replace(slot.outgoing, deliveries=delivered))
+
+
+def _find_corrections(claimed: ClaimedWatch, now: datetime) -> Iterator[tuple[str, AlertCorrection]]:
+    """Each correction with each channel that its alert has reached, or may have before a crash."""
+    recent = [slot.outgoing for slot in claimed.slots if now - slot.outgoing.bulletin.at <= CORRECTION_PERIOD]
+    urgent = [(outgoing, alert) for outgoing in recent for alert in outgoing.bulletin.alerts if alert.urgency]
+    stories = claimed.index.get([alert.story for _, alert in urgent]) if urgent else ()
+    for (outgoing, alert), story in zip(urgent, stories, strict=True):
+        if story and story.corrections and (reason := _describe_mistake(alert, story)):
+            correction = AlertCorrection(story.id, alert.title, alert.url, alert.outlet, outgoing.bulletin.at, reason)
+            yield from (
+                (delivery.channel, correction) for delivery in outgoing.deliveries if delivery.state != "queued"
+            )
+
+
+def _describe_mistake(alert: Alert, story: Story) -> str:
+    """What the story's corrections change about an urgent alert. Empty if it still holds."""
+    before = without_corrections(story)
+    removed = {person.id for person in before.people} - {person.id for person in story.people}
+    removed |= set(before.subject_ids) - set(story.subject_ids)
+    people = alert.watched or {person.id: person.name for person in before.people if person.name in alert.people}
+    if names := [name for id, name in people.items() if id in removed]:
+        return f"the story is not about {' or '.join(names)}"
+    if story.promotion and not before.promotion:
+        return "the story is a promotion, not news"
+    lost_kinds = set(before.happenings) - set(story.happenings)
+    if before.evidence and not story.evidence:
+        lost_kinds.add(before.evidence.label)
+    if lost_kinds & {alert.urgency, BROADER.get(alert.urgency)}:
+        return f"the story was wrongly classed as “{alert.urgency}”"
+    return "the story should not have been sent" if story.is_hidden else ""

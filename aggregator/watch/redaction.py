@@ -22,7 +22,12 @@ def redact_alerts(index: Index, is_unwanted: StoryFilter, *, dry_run: bool = Fal
         if entry is None:
             return None
         outgoing = OutgoingBulletin.from_stored(entry.value)
-        redacted = outgoing.with_alerts([_redact_alert(alert, is_unwanted) for alert in outgoing.bulletin.alerts])
+        alerts = tuple(_redact_alert(alert, is_unwanted) for alert in outgoing.bulletin.alerts)
+        corrections = tuple(
+            replace(item, title=PLACEHOLDER, story_url="") if is_unwanted(item.story, item.story_url) else item
+            for item in outgoing.bulletin.corrections
+        )
+        redacted = replace(outgoing, bulletin=replace(outgoing.bulletin, alerts=alerts, corrections=corrections))
         return None if redacted == outgoing else to_dict(redacted)
 
     keys = [entry.key for entry in index.list_entries(ALERT_KIND) if "/" in entry.key and redact_entry(entry)]
@@ -40,5 +45,5 @@ def _redact_alert(alert: Alert, is_unwanted: StoryFilter) -> Alert:
     if alert.quote and is_unwanted(alert.quote.story, alert.quote.url):
         alert = replace(alert, quote=None)
     if is_unwanted(alert.story, alert.url):
-        alert = replace(alert, title=PLACEHOLDER, url="", published=None, excerpt="", news=(), people=())
+        alert = replace(alert, title=PLACEHOLDER, url="", published=None, excerpt="", news=(), people=(), watched={})
     return alert

@@ -12,7 +12,7 @@ from aggregator.channels.mail import inline_css
 from aggregator.digest.edition import StoryLink
 from aggregator.digest.render import XML_FORBIDDEN, templates
 from aggregator.text.printable import sanitize
-from aggregator.watch.bulletin import Alert, Bulletin
+from aggregator.watch.bulletin import Alert, AlertCorrection, Bulletin
 
 MAX_FEED_ENTRIES = 50
 MAX_SUBJECT_NEWS_CHARS = 90
@@ -39,6 +39,14 @@ def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query:
         "query": query,
         "name": name,
     }
+    data = {
+        "type": "test" if bulletin.is_test else "alerts",
+        "watch": bulletin.watch,
+        "watch_title": name,
+        "alerts": [_alert_json(alert, web) for alert in bulletin.alerts],
+    }
+    if bulletin.corrections:
+        data |= {"type": "correction", "corrections": list(map(_correction_json, bulletin.corrections))}
     environment = templates("aggregator.watch")
     return Message(
         id=bulletin.id,
@@ -47,13 +55,9 @@ def render_bulletin(bulletin: Bulletin, web: str = "", zone: str = "UTC", query:
         subject=title,
         text=environment.get_template("bulletin.txt.jinja").render(context).strip() + "\n",
         html=inline_css(environment.get_template("bulletin.html.jinja").render(context)),
-        data={
-            "type": "test" if bulletin.is_test else "alerts",
-            "watch": bulletin.watch,
-            "watch_title": name,
-            "alerts": [_alert_json(alert, web) for alert in bulletin.alerts],
-        },
-        headlines=tuple(map(_chat_item, bulletin.alerts)),
+        data=data,
+        headlines=(*map(_chat_item, bulletin.alerts), *map(_correction_chat_item, bulletin.corrections)),
+        heading=f"[correction] {name}" if bulletin.corrections else "",
     )
 
 
@@ -61,6 +65,8 @@ def subject(bulletin: Bulletin, name: str = "") -> str:
     name = name or bulletin.watch
     if bulletin.is_test:
         return f"[test] {name}: test message"
+    if bulletin.corrections:
+        return f"[correction] {name}: {sanitize(bulletin.corrections[0].reason)}"
     count = f"{len(bulletin.alerts)} events: " if len(bulletin.alerts) > 1 else ""
     prefix = "[urgent] " if bulletin.is_urgent else ""
     first = bulletin.alerts[0]
@@ -74,11 +80,15 @@ def render_feed(
     """The newest alerts of a watch as Atom. since: when the watch started. name: its title, if it has one."""
     newest = sorted(bulletins, key=lambda bulletin: -bulletin.number)
     entries = [(bulletin, alert, _alert_title(alert)) for bulletin in newest for alert in bulletin.alerts]
+    corrections = {
+        correction.story: (bulletin, correction) for bulletin in newest for correction in bulletin.corrections
+    }
     template = templates("aggregator.watch").get_template("feed.atom.jinja")
     text = template.render(
         watch=watch,
         name=name or watch,
         entries=entries[:MAX_FEED_ENTRIES],
+        corrections=list(corrections.values())[:MAX_FEED_ENTRIES],
         updated=newest[0].at if newest else since,
         address=feed_url,
         web=web.rstrip("/"),
@@ -102,9 +112,24 @@ def _chat_item(alert: Alert) -> ChatItem:
         *(quote.text_below(alert.title) for quote in alert.quotations if quote.adds_to(alert.title)),
     ]
     notes += map(_credit_headline, alert.other_headlines)
-    if alert.mention_note:
-        notes.append(alert.mention_note)
+    if ours := f"{alert.mention_note} {alert.identity_note}".strip():
+        notes.append(ours)
     return ChatItem(sanitize(alert.title), alert.url, ". ".join(notes))
+
+
+def _correction_chat_item(correction: AlertCorrection) -> ChatItem:
+    title = f"Our urgent alert “{sanitize(correction.title)}” ({sanitize(correction.outlet)})"
+    return ChatItem(title, "", f"An editor found that {correction.reason}.")
+
+
+def _correction_json(correction: AlertCorrection) -> dict[str, str]:
+    return {
+        "title": correction.title,
+        "url": correction.story_url,
+        "outlet": correction.outlet,
+        "alerted": correction.alerted.astimezone(UTC).isoformat(),
+        "reason": correction.reason,
+    }
 
 
 def _credit_headline(link: StoryLink) -> str:
@@ -129,6 +154,7 @@ def _alert_json(alert: Alert, web: str) -> dict[str, Any]:
         "statements": [asdict(statement) for statement in alert.statements],
         "headlines": [asdict(link) for link in alert.headlines],
         "urgency": alert.urgency,
+        "watched": list(alert.watched.values()),
     }
     if web:
         fields["page"] = f"{web}/clusters/{alert.cluster}"

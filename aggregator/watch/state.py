@@ -109,7 +109,9 @@ class ClaimedWatch:
 
     @property
     def last_bulletin_at(self) -> datetime | None:
-        return self.slots[-1].outgoing.bulletin.at if self.slots else None
+        """A correction doesn't count, so that it delays no alert."""
+        bulletins = (slot.outgoing.bulletin for slot in reversed(self.slots))
+        return next((bulletin.at for bulletin in bulletins if not bulletin.corrections), None)
 
     def update_state(self, update: Callable[[WatchState], WatchState]) -> None:
         for _ in range(MAX_ATTEMPTS):
