@@ -93,6 +93,7 @@ class ElasticIndex:
 
         self._clusterer = Clusterer(self, self._stories.assignments)
         self.cluster_pending = self._clusterer.cluster_pending
+        self.unpin = self._clusterer.unpin
         self.set_threads = self._clusterer.set_threads
         self._upgrade = StoryUpgrade(self._server, self._aliases["stories"], self._stories)
         if self._upgrade.start():

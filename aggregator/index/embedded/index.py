@@ -53,6 +53,7 @@ class EmbeddedIndex:
         self._searcher = EmbeddedSearcher(self._storage)
         self._clusterer = Clusterer(self, self._storage.assignments)
         self.cluster_pending = self._clusterer.cluster_pending
+        self.unpin = self._clusterer.unpin
         self.get = self._storage.get
         self.sites = self._storage.sites
 
