@@ -170,7 +170,7 @@ def _find_status(gazetteer: Gazetteer, slug: str, link: Relationship, today: dat
         return "former"
     if link.origin == FROM_USER:
         return "current"
-    if not _is_from_wikidata(link) or (link.kind == "spouse" and link.since is None):
+    if link.is_doubtful or not _is_from_wikidata(link) or (link.kind == "spouse" and link.since is None):
         return "unknown"
     rivals = (
         other
