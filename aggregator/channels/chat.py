@@ -52,6 +52,11 @@ def chat_payload(url: str, message: Message) -> Payload | None:
     return next(iter(chat_payloads(url, message)), None)
 
 
+def is_chat(url: str) -> bool:
+    """Whether a webhook URL belongs to a known chat service. None of them verifies signatures."""
+    return any(_matches(service.url_pattern, url) for service in _SERVICES)
+
+
 def endpoint(url: str) -> str:
     """The URL to post to. For ntfy that is the root of the server, because the topic is in the payload."""
     return str(URL(url, encoded=True).with_path("/", keep_query=True)) if _matches(_NTFY, url) else url

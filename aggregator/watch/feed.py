@@ -41,4 +41,4 @@ def _find_watch(index: Index, path: str) -> Watch:
             continue
         if hmac.compare_digest(current_feed_path(index, watch.name).encode(), path.encode()):
             return watch
-    raise UnknownWatch("There is no feed at this address; `aggregator watch show NAME` prints the right one")
+    raise UnknownWatch("There is no feed at this address; the list of watches links to the right one")

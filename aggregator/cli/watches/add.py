@@ -1,5 +1,6 @@
 """`aggregator watch add` and `aggregator watch change`."""
 
+import sys
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -8,6 +9,7 @@ from typing import Annotated, cast
 import typer
 
 from aggregator.channels import Sender
+from aggregator.channels.chat import is_chat
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.options import Channels, absolute_channel
 from aggregator.cli.arguments.project_index import open_project_index
@@ -53,7 +55,8 @@ def add_command(
 ) -> None:
     """Create a watch that sends alerts for new stories that match a query.
 
-    Prints the secret key that signs the messages to the first webhook. `watch keys` shows the keys for all webhooks.
+    Prints the key that signs the messages to the first webhook, if that is your own program or the output is piped.
+    `watch keys` shows the keys for all webhooks.
 
     Examples:
 
@@ -72,17 +75,18 @@ def add_command(
     print_message(f"created watch {name}")
     if "feed" in watch.channels:
         print_message(f"its feed: {config.web_address.rstrip('/')}{feed_path(secret)}, served by `aggregator serve`")
-    print_message(_describe_secret(watch))
-    print_lines([secret])
+    _print_secret(watch, secret)
     print_message(f"next: send a test message with `aggregator watch test {name}`")
-    print_message("alerts are sent while `aggregator run` is running, or each time you run `aggregator watch check`")
+    print_message("alerts are sent while `aggregator serve --schedule` is running")
 
 
-def _describe_secret(watch: Watch) -> str:
+def _print_secret(watch: Watch, secret: str) -> None:
     webhook = next((channel for channel in watch.parsed_channels if channel.kind == "webhook"), None)
-    if webhook is None:
-        return "its secret key, which you can ignore because the watch has no webhook:"
-    return f"its secret key, with which {webhook.display_name} can verify that a message comes from you:"
+    is_needed = webhook is not None and not is_chat(webhook.where)
+    if webhook and is_needed:
+        print_message(f"its secret key, with which {webhook.display_name} can verify that a message comes from you:")
+    if is_needed or not sys.stdout.isatty():  # scripts read the secret of any watch from the standard output
+        print_lines([secret])
 
 
 def build_watch(

@@ -125,7 +125,7 @@ def _definition(watch: Watch) -> tuple[object, ...]:
 def _validate(context: AppContext, watch: Watch) -> WatchQuery:
     """Return the parsed query. Raises BadInput if it can't be taken as written, or a channel is not allowed."""
     if any(channel.kind == "file" for channel in watch.validated().parsed_channels):
-        raise BadInput("file: writes on the server itself; add such a watch there, with `aggregator watch add`")
+        raise BadInput("file: writes on the server itself; only its operator can add such a watch")
     query = WatchQueryParser.from_gazetteer(lambda: context.gazetteer, context.now(), context.index).parse(watch.query)
     check_weekly(watch, query.node, lambda: context.gazetteer)
     try:

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from aggregator.cli.watches.add import add_command
 from aggregator.index import open_index
 from tests.support.cli import CliRunner
 from tests.support.watches import make_outlet_story
@@ -50,9 +51,22 @@ def test_add_prints_only_the_secret_to_stdout_and_the_next_steps_to_stderr(run: 
     (secret,) = result.stdout.splitlines()
     assert secret.startswith("whsec_")
     assert secret not in result.stderr
-    assert "you can ignore because the watch has no webhook" in result.stderr
+    assert "secret" not in result.stderr
     assert "`aggregator watch test harbour`" in result.stderr
-    assert "`aggregator run`" in result.stderr
+    assert "`aggregator serve --schedule`" in result.stderr
+
+
+@pytest.mark.usefixtures("data_dir")
+@pytest.mark.parametrize(
+    ("channel", "is_shown"),
+    [("feed", False), ("https://hooks.slack.com/services/T1/B1/x", False), ("https://hooks.example/news", True)],
+)
+def test_add_shows_the_secret_in_a_terminal_only_if_a_receiver_can_use_it(
+    channel: str, is_shown: bool, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    add_command("harbour", "title:tells", [channel])
+    assert ("whsec_" in capsys.readouterr().out) is is_shown
 
 
 def test_add_names_the_webhook_that_the_secret_is_for(run: CliRunner, monkeypatch: pytest.MonkeyPatch) -> None:
