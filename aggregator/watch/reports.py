@@ -1,4 +1,4 @@
-"""The pace "weekly": each Monday, a watch sends the coverage report on its people for the week before."""
+"""The pace "weekly": each Monday, a watch sends the coverage report on its people or title for the week before."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -14,7 +14,8 @@ from aggregator.people import Gazetteer
 from aggregator.query.nodes import Between, Everything, Exact, Node, Or
 from aggregator.query.unknown_names import find_unknown_names
 from aggregator.report import CoverageReport, build_report, report_mail
-from aggregator.report.building import MAX_PEOPLE, UnknownName
+from aggregator.report.building import MAX_PEOPLE, ReportSubject, UnknownName
+from aggregator.report.subjects import query_topic
 from aggregator.text.days import Clock
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.digest_log import DigestLog
@@ -28,23 +29,13 @@ MAX_CHAT_EVENTS = 3  # of each person
 
 
 def report_people(query: Node, gazetteer: Gazetteer) -> tuple[str, ...]:
-    """The ids of the known people who get a section in the report. Raises BadInput."""
-    people = tuple(dict.fromkeys(gazetteer.person(id).id for id in WatchScope.from_query(query).people))
-    count = len(people) + len(find_unknown_names(query))
-    if not 0 < count <= MAX_PEOPLE:
-        raise BadInput(
-            f"a weekly report is about 1 to {MAX_PEOPLE} people, and this query names {count or 'nobody'}; "
-            "write their names with OR between them"
-        )
-    return people
+    """The ids of the known people whom a query looks for."""
+    return tuple(dict.fromkeys(gazetteer.person(id).id for id in WatchScope.from_query(query).people))
 
 
 def check_weekly(watch: Watch, query: Node, gazetteer: Callable[[], Gazetteer]) -> None:
-    """Raises BadInput if the watch has the pace "weekly" but could not send a report."""
-    if watch.pace != "weekly":
-        return
-    report_people(query, gazetteer())
-    if watch.channels == ("feed",):
+    """Raises BadInput if the watch has the pace "weekly" but could not send a report. Any query can have one."""
+    if watch.pace == "weekly" and watch.channels == ("feed",):
         raise BadInput("a feed has no weekly report; add a mail address or a webhook")
 
 
@@ -55,11 +46,17 @@ def last_monday(watch: Watch, now: datetime) -> date:
 
 
 def weekly_report(index: Index, gazetteer: Gazetteer, watch: Watch, query: Node, now: datetime) -> CoverageReport:
-    """From Monday to Sunday before `last_monday`. Raises BadInput."""
+    """From Monday to Sunday before `last_monday`. Raises BadInput.
+
+    Each person has a section. A query that names nobody or too many people has one for all its stories.
+    """
     clock, monday = Clock(watch.zone, now), last_monday(watch, now)
     week = Between(clock.span(monday - WEEK)[0], clock.span(monday)[0])
     condition = Everything() if _only_lists_people(query) else query
-    people: list[str | UnknownName] = [*report_people(query, gazetteer), *map(UnknownName, find_unknown_names(query))]
+    ids = report_people(query, gazetteer)
+    people: list[ReportSubject] = [*ids, *map(UnknownName, find_unknown_names(query))]
+    if not 0 < len(people) <= MAX_PEOPLE:
+        people, condition = [query_topic(watch.query, query, ids, gazetteer)], Everything()
     report = build_report(index, gazetteer, people, week, clock, condition)
     if isinstance(condition, Everything):
         return report

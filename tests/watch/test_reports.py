@@ -69,13 +69,11 @@ def test_a_failed_mail_is_reported_and_retried(subscriber: Subscriber, mailbox: 
         assert "https://news.example/unsubscribe/" in part.get_content()  # type: ignore[attr-defined]
 
 
-def test_a_report_needs_a_person_and_a_recipient(subscriber: Subscriber) -> None:
+def test_a_report_needs_a_recipient(subscriber: Subscriber) -> None:
     parser = WatchQueryParser.from_config(subscriber.config, NOON)
     watch = Watch("clients", BOTH, ("feed",), NOON, "weekly")
     with pytest.raises(BadInput, match="a feed has no weekly report"):
         check_weekly(watch, parser.parse(BOTH).node, parser.gazetteer)
-    with pytest.raises(BadInput, match="names nobody"):
-        check_weekly(replace(watch, channels=("mail:a@example.org",)), parser.parse("ferry").node, parser.gazetteer)
 
 
 @pytest.mark.parametrize(

@@ -38,7 +38,7 @@ PACE_NAMES: Mapping[Pace, tuple[str, str]] = {  # a name and an explanation
     "hourly": ("Hourly", "At most one message an hour."),
     "daily": ("Daily", "At most one message a day."),
     "digest": ("Daily digest", "Yesterday’s main events, laid out like the digest."),
-    "weekly": ("Weekly report", "On Mondays, a coverage report on each person."),
+    "weekly": ("Weekly report", "On Mondays, a coverage report on each person, or on the title or group."),
 }
 NAME_BYTES = 6  # random ones in the name of a new watch
 _ADDRESS_SEPARATOR = re.compile(r"[\r\n]+|[,;]\s+|[,;](?=[^/\s]+@)")

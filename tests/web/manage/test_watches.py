@@ -111,7 +111,6 @@ def test_invalid_input_is_explained_and_stays_in_the_form(user: FormUser) -> Non
         "Nobody called “Xyzzy”": {"people": "Xyzzy"},
         "several people": {"people": "Odavian"},
         "pace": {"pace": "never"},
-        "names nobody": {"pace": "weekly"},
     }
     for explanation, fields in invalid_inputs.items():
         fields = {"query": "boat", "to": "ada@example.org"} | fields
