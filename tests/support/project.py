@@ -155,9 +155,9 @@ class Project:
         return [page.url for path in runs.list_files(self.archive, INCOMING) for page in runs.read_pages(path)]
 
 
-def wait_until(condition: Callable[[], object], timeout_s: float = COMMAND_TIMEOUT_S) -> None:
+def wait_until(condition: Callable[[], object], timeout_s: float = COMMAND_TIMEOUT_S, poll_s: float = POLL_S) -> None:
     """Poll until a running command has made the condition true."""
     deadline = time.monotonic() + timeout_s
     while not condition():
         assert time.monotonic() < deadline, "timed out waiting for the condition"
-        time.sleep(POLL_S)
+        time.sleep(poll_s)

@@ -9,12 +9,13 @@ import tempfile
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 from urllib.request import Request, urlopen
 from uuid import uuid4
 
+import httpx2
 import pytest
 from elasticsearch import AuthorizationException
 
@@ -30,6 +31,11 @@ from tests.elasticsearch_server import Missing, Node, start
 from tests.elasticsearch_server.node import SecuritySettings
 from tests.elasticsearch_server.security import make_security_settings
 from tests.elasticsearch_server.session import find_memory_folder
+from tests.support.forms import FormUser, get_notices
+from tests.support.mock_site import MockSite
+from tests.support.pages import make_article
+from tests.support.ports import find_free_ports
+from tests.support.project import Project, RunningCommand, wait_until
 from tests.support.skipping import skip_unless_ci
 from tests.support.stories import day, make_page_record, make_story, make_wire_story
 
@@ -166,6 +172,94 @@ def test_the_admin_key_can_migrate_and_drop_indices(secured_server: SecuredServe
         assert len(Migration(server, name, lambda message: None).run(2, 0).left) == 3
         assert len(Migration(server, name, lambda message: None).drop_old()) == 3
         assert all(index.get(["a"]))
+
+
+def list_documented_commands(role: str) -> set[str]:
+    """Return the commands in the paragraph before the request for a key."""
+    (paragraph,) = re.findall(rf'^To \*\*((?:.+\n)+)\n```\n.*\n{{"name": "stories-{role}"', DOCUMENT, re.MULTILINE)
+    return set(re.findall("`(.+?)`", paragraph))
+
+
+@dataclass(slots=True)
+class KeyHolder:
+    """Runs commands with one key, and remembers them."""
+
+    project: Project
+    settings: dict[str, str]
+    commands: set[str] = field(default_factory=set)
+
+    def start(self, command: str, *arguments: str) -> RunningCommand:
+        self.commands.add(command)
+        return self.project.start(*command.split(), *arguments, file_bytes=0, **self.settings)
+
+    def run(self, command: str, *arguments: str) -> str:
+        result = self.start(command, *arguments).wait()
+        assert result.status == 0, result.err
+        assert "refuses access" not in result.err
+        return result.out
+
+
+def use_the_pages(holder: KeyHolder, key: str, story_id: str) -> None:
+    port = find_free_ports(1)
+    server = holder.start("serve", "--port", str(port))
+    try:
+        wait_until(lambda: "serving" in server.read_stderr() or server.process.poll() is not None)
+        with httpx2.Client(base_url=f"http://127.0.0.1:{port}", timeout=100, trust_env=False) as client:
+            editor = FormUser(client, None)  # type: ignore[arg-type]
+            editor.open("/")
+            editor.press(editor.open("/sign-in"), "Sign in", key=key)
+            assert "promotion" in get_notices(editor.press(editor.open(f"/stories/{story_id}/correct"), "Mark as a"))
+    finally:
+        server.interrupt()
+    assert "refuses access" not in server.wait().err
+
+
+def test_each_key_can_run_the_commands_that_the_docs_name_for_it(
+    secured_server: SecuredServer, name: str, tmp_path: Path
+) -> None:
+    with MockSite() as site:
+        project = Project(tmp_path, site.address)
+        site.put("/story/lighthouse", make_article())
+        project.add_site("paper", feeds=(site.add_feed("/feed", "/story/lighthouse"),))
+        settings = {
+            "INDEX": f"{secured_server.node.url}/{name}",
+            "INDEX_CA_CERTS": secured_server.security.ca,
+            "INDEX_TIMEOUT_S": "60",
+            "DIGEST_DIR": str(tmp_path / "digests"),
+            "JOBS": "{}",
+        }
+        holders = {
+            role: KeyHolder(project, settings | {"INDEX_API_KEY": secured_server.create_api_key(name, role)})
+            for role in ("admin", "crawl", "read")
+        }
+        admin, writer, reader = holders.values()
+        secured_server.open_index(name, api_key=admin.settings["INDEX_API_KEY"]).close()  # the first start
+        admin.run("index migrate")
+
+        writer.run("watch add", "coast", "lighthouse", "--to", f"file:{tmp_path / 'alerts'}")
+        scheduler = writer.start("run")
+        try:
+            wait_until(lambda: "crawl paper: " in scheduler.read_stderr() or scheduler.process.poll() is not None)
+        finally:
+            scheduler.interrupt()
+        assert "1 new" in scheduler.wait().err
+        writer.run("crawl")
+    writer.run("replay", "--all")
+    writer.run("watch check")
+    assert "Lighthouse" in (tmp_path / "alerts" / "coast.jsonl").read_text()
+    writer.run("job", "digest")
+
+    assert "Lighthouse" in reader.run("search", "lighthouse")
+    assert "Lighthouse" in reader.run("digest", "--date", "today", "--format", "text", "--out", "-")
+    assert "paper" in reader.run("stats")
+    reader.run("backup", str(tmp_path / "backups"))
+    reader.run("index check")
+    story_id = json.loads(reader.run("export"))["id"]
+
+    use_the_pages(writer, re.findall(r"agg_\w+", writer.run("keys add", "ada", "--may", "review"))[0], story_id)
+    writer.run("correct", story_id, "--hide")
+    for role, holder in holders.items():
+        assert holder.commands == list_documented_commands(role)
 
 
 def test_a_certificate_may_be_pinned_by_its_fingerprint(secured_server: SecuredServer, name: str) -> None:
