@@ -15,6 +15,14 @@ from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 RECORDING = Path(__file__).parents[1] / "people" / "wikidata" / "recorded.json.xz"
+# The recorded items refer to "writer". The other ids are invented.
+OCCUPATIONS = {
+    "writer": "Q36180",
+    "singer": "Q804",
+    "film actor": "Q801",
+    "cricketer": "Q802",
+    "television personality": "Q803",
+}
 
 
 @cache
@@ -24,7 +32,9 @@ def load_recorded_entities() -> dict[str, Any]:
     return entities
 
 
-def make_entity(qid: str, name: str, born: int | None = None, spouse: str = "", *, kind: str = "Q5") -> dict[str, Any]:
+def make_entity(
+    qid: str, name: str, born: int | None = None, spouse: str = "", *, kind: str = "Q5", occupation: str = ""
+) -> dict[str, Any]:
     """Return an invented entity. `spouse` is the id of a former spouse; the year of the divorce is unknown."""
 
     def make_statement(value: dict[str, Any], **fields: Any) -> list[dict[str, Any]]:
@@ -33,6 +43,8 @@ def make_entity(qid: str, name: str, born: int | None = None, spouse: str = "", 
     claims = {"P31": make_statement({"id": kind})}
     if born:
         claims["P569"] = make_statement({"time": f"+{born}-00-00T00:00:00Z", "precision": 9})
+    if occupation:
+        claims["P106"] = make_statement({"id": OCCUPATIONS[occupation]})
     if spouse:
         claims["P26"] = make_statement({"id": spouse}, qualifiers={"P582": [{"snaktype": "somevalue"}]})
     return {"id": qid, "labels": {"en": {"value": name}}, "aliases": [], "claims": claims}
@@ -49,6 +61,7 @@ class MockWikidata(HTTPServer):
         self.host = f"127.0.0.1:{self.server_port}"
         self.url = f"http://{self.host}/w/api.php"
         self.entities = dict(load_recorded_entities())
+        self.add(*(make_entity(qid, name, kind="Q800") for name, qid in OCCUPATIONS.items()))
         self.faults: list[str] = []
         self.requests: list[dict[str, str]] = []
 

@@ -14,7 +14,7 @@ from aggregator.cli.gazetteer import edit
 from aggregator.cli.gazetteer.bulk_import import import_command
 from aggregator.cli.gazetteer.companions import list_companions
 from aggregator.cli.gazetteer.newcomers import review_newcomers
-from aggregator.cli.gazetteer.sync import sync_command
+from aggregator.cli.gazetteer.sync import set_item, sync_command
 from aggregator.cli.gazetteer.words import list_typical_words
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
@@ -42,6 +42,7 @@ app.command("undo")(edit.undo)
 app.command("log")(edit.show_log)
 app.command("import")(import_command)
 app.command("sync")(sync_command)
+app.command("item")(set_item)
 app.command("with")(list_companions)
 app.command("words")(list_typical_words)
 app.command("newcomers")(review_newcomers)

@@ -8,9 +8,10 @@ import typer
 
 from aggregator.cli.arguments.names import PersonLookup
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
-from aggregator.cli.gazetteer.edit import Reason, update_stories
+from aggregator.cli.gazetteer.edit import ExistingPerson, Reason, apply_change, update_stories
 from aggregator.cli.terminal.output import print_lines, print_message
 from aggregator.config import Config
+from aggregator.people.gazetteer.changes.operations import SetItem
 from aggregator.text.printable import sanitize
 
 
@@ -66,10 +67,27 @@ def sync_command(
     )
     print_lines(sanitize(f"{person.id}: {'; '.join(person.changes)}") for person in report.people if person.changes)
     print_message(report.describe())
+    if report.unidentified:
+        print_message("look the candidates up at wikidata.org, and run `aggregator people item PERSON QID`")
     if report.entry is not None:
         print_lines([f"{report.entry.number} {report.entry.operation.describe()}"])
-        if any(person.changes for person in report.people):
+        if any(person.outcome == "changed" for person in report.people):
             update_stories()
+
+
+def set_item(
+    person: ExistingPerson,
+    qid: Annotated[str, typer.Argument(metavar="QID", help="The id of the item, or `none` if the person has none.")],
+    reason: Reason = "",
+) -> None:
+    """Say which Wikidata item is a person's. A death and relationships that came from another item are dropped.
+
+    Examples:
+
+        aggregator people item "Mara Quill" Q900000001
+    """
+    slug = PersonLookup(Config.load(), write_cache=False).require_one(person).id
+    apply_change(SetItem(slug, None if qid.lower() == "none" else qid.upper()), reason)
 
 
 def _print_progress(done: int, total: int) -> None:

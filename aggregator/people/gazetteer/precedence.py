@@ -15,12 +15,22 @@ def choose_link(links: Sequence[Relationship]) -> Relationship:
     got together again afterwards, or the user says otherwise.
     """
     links = [link for link in links if link.origin == FROM_USER] or links
+    links = [link for link in links if not any(_led_to_marriage(link, other) for other in links)]
     ended = [link for link in links if link.kind in ROMANTIC_KINDS and link.is_over]
     if ended:
         end_years = [link.until for link in ended if link.until]
         resumed = [link for link in links if not link.is_over and end_years and (link.since or 0) >= max(end_years)]
         links = resumed or ended
     return max(reversed(links), key=_rank_link)
+
+
+def _led_to_marriage(link: Relationship, other: Relationship) -> bool:
+    """Whether *link* is a partnership, and the same source says that the two then married. Its end is no separation."""
+    if (link.kind, other.kind) != ("partner", "spouse"):
+        return False
+    wedding_year = other.since or other.until
+    is_earlier = wedding_year is None or (link.until or link.since or 0) <= wedding_year
+    return is_earlier and (link.origin or FROM_LIST).source == (other.origin or FROM_LIST).source
 
 
 def _rank_link(link: Relationship) -> tuple[int, str, bool, int, int]:

@@ -1,25 +1,28 @@
-"""Finds the Wikidata items of known people, and what they change. A name alone never identifies an item."""
+"""Finds the Wikidata items of known people, and what they change. A name and a year never identify an item."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
+from aggregator.people.facts import PRIVATE
 from aggregator.people.gazetteer.changes.synced import SyncedPerson, is_users_fact
 from aggregator.people.gazetteer.check import EARLIEST_YEAR, check_link
 from aggregator.people.gazetteer.entry import FROM_USER, IN_STORY, ROMANTIC_KINDS, Alias, Entry, Relationship
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.imports.importing import BIRTH_YEAR_TOLERANCE
+from aggregator.people.gazetteer.imports.occupations import OTHER, normalize_occupations
 from aggregator.people.gazetteer.notation import format_alias, format_link
 from aggregator.people.gazetteer.precedence import choose_link
 from aggregator.people.gazetteer.rows import Rows
 from aggregator.people.matching.names import surname
 from aggregator.people.spelling.fold import key
 from aggregator.people.wikidata.client import WikidataClient
-from aggregator.people.wikidata.items import WikidataItem
+from aggregator.people.wikidata.items import WikidataItem, may_be_over
 
 MAX_ALIASES = 20  # of one item
 MIN_ALIAS_CHARS = 3
 RECORD_AGAIN_AFTER = timedelta(days=90)  # facts that have not changed, so that their date stays recent
+_PERSONALITIES = {"reality", "presenter", "influencer"}  # to Wikidata, a television or internet "personality"
 
 
 class WikidataComparer:
@@ -33,6 +36,7 @@ class WikidataComparer:
         all_entries = map(entries.get_uncached, entries) if isinstance(entries, Rows) else entries.values()
         self._id_by_qid = {entry.person.qid: entry.person.id for entry in all_entries if entry.person.qid}
         self._reserved_names = gazetteer.ignored_names | set(map(key, gazetteer.phrases))
+        self._occupation_names: dict[str, str] = {}  # by the id of the occupation's item
 
     def compare(self, slugs: Sequence[str]) -> list[SyncedPerson]:
         """Fetch the items of a few people. Raises WikidataUnavailable."""
@@ -47,7 +51,15 @@ class WikidataComparer:
             if link.person not in self._id_by_qid
         )
         relatives = self._client.get_items(unknown_relatives, names_only=True)
-        return [self._compare_person(entry, candidates[entry.person.id], relatives) for entry in entries]
+        items = [item for own_items in candidates.values() for item in own_items]
+        self._fetch_occupations(items)
+        partners = self._client.get_items(link.person for item in items for link in item.links if _is_open(link))
+        return [self._compare_person(entry, candidates[entry.person.id], relatives, partners) for entry in entries]
+
+    def _fetch_occupations(self, items: Sequence[WikidataItem]) -> None:
+        qids = (qid for item in items for qid in item.occupations if qid not in self._occupation_names)
+        occupations = self._client.get_items(qids, names_only=True)
+        self._occupation_names |= {qid: item.names[0] for qid, item in occupations.items() if item.names}
 
     def _fetch_candidates(self, entries: Sequence[Entry]) -> dict[str, list[WikidataItem]]:
         """For each id, the person's own item, or else the humans who have one of their names."""
@@ -66,16 +78,26 @@ class WikidataComparer:
         }
 
     def _compare_person(
-        self, entry: Entry, candidates: Sequence[WikidataItem], relatives: Mapping[str, WikidataItem]
+        self,
+        entry: Entry,
+        candidates: Sequence[WikidataItem],
+        relatives: Mapping[str, WikidataItem],
+        partners: Mapping[str, WikidataItem],
     ) -> SyncedPerson:
         slug = entry.person.id
         if entry.person.qid and any(_is_somebody_else(entry, item) for item in candidates):
             note = f"{entry.person.qid} has another name and birth year, so it was ignored; check the id"
             return SyncedPerson(slug, self._today, "unidentified", changes=(note,))
-        matches = [item for item in candidates if entry.person.qid or self._agrees(entry, item, relatives)]
+        matches = [item for item in candidates if self._agrees(entry, item, relatives)]
         if len(matches) != 1 or self._id_by_qid.setdefault(matches[0].qid, slug) != slug:
-            return SyncedPerson(slug, self._today, "unidentified")
+            note = f"not identified; candidates: {'; '.join(map(self._describe_item, candidates)) or 'none'}"
+            return SyncedPerson(slug, self._today, "unidentified", changes=(note,))
         (item,) = matches
+        marked = (
+            replace(link, is_doubtful=_is_open(link) and may_be_over(link, item, partners.get(link.person)))
+            for link in item.links
+        )
+        item = replace(item, links=tuple(marked))
         born = item.born if item.born and EARLIEST_YEAR <= item.born <= self._today.year else None
         is_possible_death = item.died and (born or entry.person.born or 0) <= item.died <= self._today.year
         links = [
@@ -92,6 +114,7 @@ class WikidataComparer:
             item.died if is_possible_death else None,
             tuple(map(format_alias, self._select_aliases(entry, item))),
             tuple(map(format_link, links)),
+            doubtful=tuple(format_link(link) for link in links if link.is_doubtful),
         )
         if changes := tuple(self._describe_changes(entry, synced)):
             return replace(synced, changes=changes)
@@ -101,13 +124,27 @@ class WikidataComparer:
         return replace(synced, outcome="confirmed")
 
     def _agrees(self, entry: Entry, item: WikidataItem, relatives: Mapping[str, WikidataItem]) -> bool:
-        """Whether the birth year is the same, or a relative is and the years are not far apart."""
+        """Whether birth year and occupation are the same, or a relative is and the years are not far apart.
+
+        An item that the user has set always agrees. One that was matched before does unless the occupations differ.
+        """
         born = entry.person.born
-        if born and item.born == born:
+        ours, theirs = _occupation_terms(entry.person.occupations), _occupation_terms(self._list_occupations(item))
+        if entry.person.qid:
+            if entry.origin_of("qid").source != "wikidata" or ours & theirs or not (ours and theirs):
+                return True
+        elif born and item.born == born and ours & theirs:
             return True
         if born and item.born and abs(item.born - born) > BIRTH_YEAR_TOLERANCE:
             return False
         return any(self._is_known_link(entry, link) for link in self._resolve_links(entry, item, relatives))
+
+    def _list_occupations(self, item: WikidataItem) -> list[str]:
+        return [self._occupation_names[qid] for qid in item.occupations if qid in self._occupation_names]
+
+    def _describe_item(self, item: WikidataItem) -> str:
+        details = ", ".join((f"born {item.born or '?'}", *self._list_occupations(item)[:3]))
+        return f"{item.qid} ({details})"
 
     def _is_known_link(self, entry: Entry, link: Relationship) -> bool:
         kind = self._gazetteer.relation(entry.person.id, link.person)
@@ -156,15 +193,26 @@ class WikidataComparer:
             elif fetched and fetched != old and is_users_fact(entry, fact, old):
                 yield f"{fact} {fetched} (not applied: your own entry wins)"
         yield from (f"alias {alias}" for alias in synced.aliases)
-        yield from (f"no longer {format_link(link)}" for link in entry.links if link not in after.links)
+        remaining = set(map(format_link, after.links))
+        yield from (f"no longer {text}" for text in map(format_link, entry.links) if text not in remaining)
         for link in after.links:
             if link in entry.links:
                 continue
             current = self._gazetteer.link(entry.person.id, link.person)
             if current is None or choose_link([current, link]) != current:
-                yield format_link(link)
+                yield format_link(link) + (" (may be over)" if link.is_doubtful else "")
             elif current.origin == FROM_USER and link.is_over and not current.is_over:
                 yield f"{format_link(link)} (not applied: your own entry wins)"
+
+
+def _is_open(link: Relationship) -> bool:
+    return link.kind in ROMANTIC_KINDS and not link.is_over
+
+
+def _occupation_terms(names: Sequence[str]) -> set[str]:
+    """The gazetteer's occupations for these names, and their last words, for the many that it has no synonyms of."""
+    terms = {*normalize_occupations(names), *(key(name).rpartition(" ")[2] for name in names)}
+    return (terms | _PERSONALITIES if "personality" in terms else terms) - {OTHER, PRIVATE}
 
 
 def _is_somebody_else(entry: Entry, item: WikidataItem) -> bool:

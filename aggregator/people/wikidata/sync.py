@@ -44,12 +44,17 @@ class SyncReport:
     waiting: int
     entry: JournalEntry | None
 
+    @property
+    def unidentified(self) -> list[str]:
+        """The ids of the people whose item was not found."""
+        return [person.id for person in self.people if person.outcome == "unidentified"]
+
     def describe(self) -> str:
         """The counts in one line."""
         outcomes = [person.outcome for person in self.people]
         counts = {
             "changed": outcomes.count("changed"),
-            "not identified": outcomes.count("unidentified"),
+            "not identified": len(self.unidentified),
             "checked in the last week": self.fresh,
             "skipped (bands, private, or known only by name)": self.skipped,
             "left for the next run": self.waiting,

@@ -8,6 +8,7 @@ from aggregator.index.base import Index
 from aggregator.query.nodes import Everything
 
 MAX_PEOPLE = 300  # per run, which then takes a few minutes and fits into CRAWL_LIMIT_S
+MAX_NAMES = 5  # of unidentified people in the summary
 
 
 def find_indexed_people(index: Index) -> list[str]:
@@ -22,4 +23,7 @@ def sync_indexed_people(index: Index, config: Config, now: datetime) -> str:
     from aggregator.people.wikidata import client, sync  # imports Scrapy
 
     wikidata = client.WikidataClient(config, client.API_URL)
-    return sync.sync_people(config.people_file, find_indexed_people(index), wikidata, now, limit=MAX_PEOPLE).describe()
+    report = sync.sync_people(config.people_file, find_indexed_people(index), wikidata, now, limit=MAX_PEOPLE)
+    if names := " ".join(report.unidentified[:MAX_NAMES]):
+        return f"{report.describe()}; for candidates, run `aggregator people sync {names}`"
+    return report.describe()

@@ -14,10 +14,10 @@ from aggregator.errors import BadInput, ForbiddenAddress
 from aggregator.people import load
 from aggregator.people.facts import PersonFacts, get_facts
 from aggregator.people.gazetteer import loading
-from aggregator.people.gazetteer.changes.operations import RemoveAlias
+from aggregator.people.gazetteer.changes.operations import Add, RemoveAlias, SetItem
 from aggregator.people.gazetteer.check import find_problems
 from aggregator.people.gazetteer.entry import Provenance
-from aggregator.people.gazetteer.journal import Journal
+from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.people.gazetteer.version import version
 from aggregator.people.wikidata import sync
 from aggregator.people.wikidata.client import WikidataClient, WikidataUnavailable
@@ -94,7 +94,7 @@ def test_the_client_sends_its_contact_and_honours_retry_after(project: SyncProje
     project.server.faults = ["429", "cut", "maxlag", "", "html"]
     project.sync("adams")
     assert project.load_facts("adams").died == 2001
-    assert project.waits == [0, 42, 10, 20, 0.5, 5]
+    assert project.waits[:6] == [0, 42, 10, 20, 0.5, 5]
     assert all("me@a.test" in request["agent"] for request in project.server.requests)
 
 
@@ -128,9 +128,8 @@ def test_an_interrupted_sync_changes_nothing_and_can_be_resumed(
     project: SyncProject, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(sync, "BATCH_SIZE", 1)
-    project.server.faults = ["", *["cut"] * 5]
     with pytest.raises(WikidataUnavailable, match="continues where it stopped"):
-        project.sync("wife", "adams")
+        project.sync("wife", "adams", on_progress=lambda done, total: project.server.faults.extend(["cut"] * 5))
     assert not Journal(project.people_file).read().entries
     with project.people_file.with_suffix(".sync").open("a") as progress:
         progress.write('{"id": "ada')
@@ -143,9 +142,9 @@ def test_an_interrupted_sync_changes_nothing_and_can_be_resumed(
 def test_a_name_alone_does_not_identify_a_person(project: SyncProject) -> None:
     project.server.add(
         make_entity("Q11", "Mara Quill", 1970),
-        make_entity("Q12", "Otto Vane", 1931),
-        make_entity("Q13", "Otto Vane", 1960, kind="Q95074"),
-        make_entity("Q14", "Ivo Rell", 1965),
+        make_entity("Q12", "Otto Vane", 1931, occupation="film actor"),
+        make_entity("Q13", "Otto Vane", 1960, kind="Q95074", occupation="film actor"),
+        make_entity("Q14", "Ivo Rell", 1965, occupation="film actor"),
     )
     report = project.sync("mara", "otto", "ivo", "pip")
     assert [person.outcome for person in report.people] == ["unidentified"] * 2
@@ -164,7 +163,7 @@ def test_a_marriage_of_the_list_is_current_once_a_sync_confirms_it(project: Sync
 
 
 def test_two_matching_items_leave_the_person_unidentified(project: SyncProject) -> None:
-    project.server.add(make_entity("Q12", "Otto Vane", 1960), make_entity("Q13", "Otto Vane", 1960))
+    project.server.add(*(make_entity(qid, "Otto Vane", 1960, occupation="film actor") for qid in ("Q12", "Q13")))
     assert project.sync("otto").people[0].outcome == "unidentified"
 
 
@@ -216,3 +215,119 @@ def test_neither_a_private_address_nor_a_redirect_is_followed(project: SyncProje
     with pytest.raises(WikidataUnavailable, match="status 302"):
         project.sync("adams")
     assert len(project.server.requests) == 1
+
+
+def make_year(year: int) -> dict[str, Any]:
+    return {"snaktype": "value", "datavalue": {"value": {"time": f"+{year}-00-00T00:00:00Z", "precision": 9}}}
+
+
+def make_reference(qid: str) -> dict[str, Any]:
+    return {"snaktype": "value", "datavalue": {"value": {"id": qid}}} if qid else {"snaktype": "somevalue"}
+
+
+def with_statements(entity: dict[str, Any], statements: str) -> dict[str, Any]:
+    """Add statements such as "partner Q12 2005 2010; spouse Q13 2015". An end may be "?" or "marriage"."""
+    for statement in filter(None, statements.split("; ")):
+        kind, other, since, end, *_ = [*statement.split(), "", ""]
+        qualifiers = {"P580": [make_year(int(since))]} if since.isdecimal() else {}
+        if end == "marriage":
+            qualifiers["P1534"] = [make_reference("Q8445")]
+        elif end:
+            qualifiers["P582"] = [make_reference("") if end == "?" else make_year(int(end))]
+        claims = entity["claims"].setdefault({"spouse": "P26", "partner": "P451"}[kind], [])
+        claims.append({"mainsnak": make_reference(other.strip("?")), "qualifiers": qualifiers})
+    return entity
+
+
+CURRENT, UNKNOWN = "partner, since 2005, as of January 2027", "a relationship began in 2005"
+MARRIED = "spouse, since 2012, as of January 2027"
+
+
+@pytest.mark.parametrize(
+    ("hers", "his", "description"),
+    [
+        ("partner Q22 2005", "partner Q21 2005", CURRENT),
+        ("partner Q22 2005; spouse Q99 1999 2004; partner Q98 1995", "spouse Q97 - 2005", CURRENT),
+        ("partner Q22 2005; spouse Q99 2015", "partner Q21 2005", UNKNOWN),
+        ("partner Q22 2005; partner Q99 2010 2012", "", UNKNOWN),
+        ("partner Q22 2005; spouse ? 2015", "", UNKNOWN),
+        ("partner Q22 2005; partner Q99 2005", "", UNKNOWN),
+        ("partner Q22 2005; partner Q99", "", UNKNOWN),
+        ("partner Q22 2005", "spouse Q99 2015", UNKNOWN),
+        ("partner Q22; spouse Q99 1999 2004", "", "a relationship, dates unknown"),
+        ("spouse Q22 2012; partner Q99 2020", "", "married in 2012"),
+        ("partner Q22 2005 marriage; spouse Q22 2012", "", MARRIED),
+        ("partner Q22 2005 ?; spouse Q22 2012", "partner Q21 2005 2012", MARRIED),
+        ("spouse Q22 2012", "partner Q21 2005 ?", MARRIED),
+        ("partner Q22 2012 2012; spouse Q22 2012", "", "married in 2012"),
+        ("partner Q22 2005 marriage", "", UNKNOWN),
+        ("partner Q22 2005; spouse Q22 2012 2020", "", "former spouse, 2012\N{EN DASH}2020"),
+        ("partner Q22 2005 2010", "", "former partner, 2005\N{EN DASH}2010"),
+        ("spouse Q22 1999 2003; partner Q22 2005", "", CURRENT),
+    ],
+)
+def test_a_relationship_is_current_only_if_nothing_in_either_item_follows_it(
+    project: SyncProject, hers: str, his: str, description: str
+) -> None:
+    project.people_file.write_text(
+        '[[person]]\nname = "Ines Calloway"\nqid = "Q21"\n[[person]]\nname = "Ravi Oakhollow"\nqid = "Q22"\n'
+    )
+    project.server.add(
+        with_statements(make_entity("Q21", "Ines Calloway"), hers),
+        with_statements(make_entity("Q22", "Ravi Oakhollow"), his),
+    )
+    for slug in ("ines-calloway", "ravi-oakhollow"):
+        project.sync(slug)
+        assert [other.description for other in project.load_facts("ravi-oakhollow").related] == [description]
+
+
+def test_a_later_marriage_ends_what_an_earlier_sync_confirmed(project: SyncProject) -> None:
+    project.server.add(with_statements(make_entity("Q11", "Mara Quill"), "spouse Q12 2001"))
+    project.server.add(make_entity("Q12", "Otto Vane"))
+    project.sync("mara")
+    project.server.add(with_statements(make_entity("Q12", "Otto Vane"), "spouse Q99 2026"))
+    assert project.sync("mara", days=7).people[0].changes == ("spouse:otto@2001- (may be over)",)
+    assert project.load_facts("mara").related[0].status == "unknown"
+
+
+def add_namesake(project: SyncProject, occupation: str) -> None:
+    """Add the reality star Theo Marsh, and an item with his name and year of birth whose person has died."""
+    Journal(project.people_file).write(Add("Theo Marsh", occupations=("reality",), born=1992))
+    entity = make_entity("Q31", "Theo Marsh", 1992, occupation=occupation)
+    entity["claims"]["P570"] = [{"mainsnak": make_year(2019)}]
+    project.server.add(entity)
+
+
+@pytest.mark.parametrize(("occupation", "died"), [("cricketer", None), ("", None), ("television personality", 2019)])
+def test_a_name_and_a_birth_year_need_the_occupation_too(
+    project: SyncProject, occupation: str, died: int | None
+) -> None:
+    add_namesake(project, occupation)
+    project.sync("theo-marsh")
+    assert project.load_facts("theo-marsh").died == died
+
+
+def test_an_unidentified_person_is_named_with_the_candidates_and_can_be_given_an_item(project: SyncProject) -> None:
+    add_namesake(project, "cricketer")
+    report = project.sync("theo-marsh")
+    assert report.unidentified == ["theo-marsh"]
+    assert report.people[0].changes == ("not identified; candidates: Q31 (born 1992, cricketer)",)
+    Journal(project.people_file).write(SetItem("theo-marsh", "Q31"))
+    project.sync("theo-marsh", force=True)
+    assert project.load_facts("theo-marsh").died == 2019
+
+
+def test_an_earlier_match_with_another_occupation_is_reported_and_can_be_removed(project: SyncProject) -> None:
+    add_namesake(project, "television personality")
+    project.sync("theo-marsh")
+    project.server.add(make_entity("Q31", "Theo Marsh", 1992, occupation="cricketer"))
+    assert project.sync("theo-marsh", force=True).unidentified == ["theo-marsh"]
+    Journal(project.people_file).write(SetItem("theo-marsh", None))
+    assert project.load_facts("theo-marsh").died is None
+    assert project.sync("theo-marsh", force=True).skipped == 1
+
+
+@pytest.mark.parametrize(("qid", "reason"), [("Q7747", "also used by"), ("cricketer", "not a Wikidata id")])
+def test_an_item_that_is_taken_or_malformed_is_refused(project: SyncProject, qid: str, reason: str) -> None:
+    with pytest.raises(ChangeRefused, match=reason):
+        Journal(project.people_file).write(SetItem("mara", qid))

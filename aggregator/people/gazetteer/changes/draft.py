@@ -10,6 +10,7 @@ from aggregator.people.gazetteer.contradictions import describe_invalid_link
 from aggregator.people.gazetteer.entry import FROM_USER, KINDS, Alias, Couple, Entry, Group, Relationship
 from aggregator.people.gazetteer.gazetteer import Gazetteer
 from aggregator.people.gazetteer.notation import parse_alias
+from aggregator.people.gazetteer.precedence import with_corrections
 from aggregator.people.spelling.fold import key
 
 
@@ -180,6 +181,13 @@ class GazetteerDraft:
         aliases = (replace(parse_alias(text, source), source=source) for text in synced.aliases)
         wanted = (alias for alias in aliases if (entry.person.id, key(alias.text)) not in self._removed_aliases)
         self.enrich(entry.person.id, wanted, None, None)
+
+    def set_item(self, slug: str, qid: str | None) -> None:
+        """Set a person's Wikidata item, and drop the death and the links that came from another one."""
+        entry = self.get_entry(slug)
+        origins = {fact: origin for fact, origin in entry.origins.items() if origin == FROM_USER} | {"qid": FROM_USER}
+        self._remove(entry)
+        self._put(with_corrections(entry, replace(entry, person=replace(entry.person, qid=qid), origins=origins)))
 
     def merge_into_shipped(self, entry: Entry) -> None:
         """Keep the id and aliases of a person whom the user added, and whom a later release also ships."""

@@ -191,6 +191,18 @@ class Sync(Operation):
 
 
 @dataclass(frozen=True, slots=True)
+class SetItem(Operation):
+    """Say which Wikidata item is a person's. qid: None if they have none."""
+
+    method = "set_item"
+    person: str
+    qid: str | None
+
+    def describe(self) -> str:
+        return f"set the Wikidata item of {self.person} to {self.qid or 'none'}"
+
+
+@dataclass(frozen=True, slots=True)
 class Undo(Operation):
     """Cancel the journal entry with this number."""
 
@@ -212,6 +224,7 @@ KINDS: Mapping[str, type[Operation]] = {
     "meet": AddCompanions,
     "import": Import,
     "sync": Sync,
+    "item": SetItem,
     "undo": Undo,
 }
 """The operation for each value of the journal's `do` field."""

@@ -19,6 +19,7 @@ class SyncedPerson:
 
     outcome: "changed" and "confirmed" have facts. "unchanged" has none, because a recent sync recorded the same.
     aliases, links: in the gazetteer's notation. changes: what is new, for display.
+    doubtful: those of the links that may be over, although they have no end.
     """
 
     id: str
@@ -30,6 +31,7 @@ class SyncedPerson:
     aliases: tuple[str, ...] = ()
     links: tuple[str, ...] = ()
     changes: tuple[str, ...] = ()
+    doubtful: tuple[str, ...] = ()
 
     @property
     def has_facts(self) -> bool:
@@ -41,7 +43,10 @@ class SyncedPerson:
         known = {"qid": entry.person.qid, "born": entry.person.born, "died": entry.died}
         fetched = {"qid": self.qid, "born": self.born, "died": self.died}
         facts = [fact for fact in fetched if not is_users_fact(entry, fact, known[fact])]
-        links = [replace(parse_link(text, entry.source), origin=origin) for text in self.links]
+        links = [
+            replace(parse_link(text, entry.source), origin=origin, is_doubtful=text in self.doubtful)
+            for text in self.links
+        ]
         linked_ids = {link.person for link in links}
         other_links = (
             link
