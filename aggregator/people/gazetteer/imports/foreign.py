@@ -158,6 +158,8 @@ def _parse_person(number: int, row: TableRow) -> Row:
     name = _full_name(*map(_strip_notes, (name or person, row.text("first"), row.text("last"))))
     if row.text("is_group").casefold() in ("true", "t", "1"):
         return InvalidRow(number, f"is the group {name[:80]!r}, not a person", row.line)
+    if len(name) > LONGEST_NAME:
+        return InvalidRow(number, f"has a name of more than {LONGEST_NAME} characters: {name[:40]!r}…", row.line)
     if not is_name(name):
         return InvalidRow(number, f"has an invalid name {name[:80]!r}", row.line)
 
@@ -170,11 +172,14 @@ def _parse_person(number: int, row: TableRow) -> Row:
     aliases = dict.fromkeys(
         _strip_notes(alias) for text in row.fields.get("aliases", ()) for alias in split_names(text)
     )
+    usable = tuple(alias for alias in aliases if alias != name and is_name(alias))
+    if not warning and (len(usable) > MOST_ALIASES or any(len(alias) > LONGEST_NAME for alias in aliases)):
+        warning = f"{name}: only {MOST_ALIASES} other names of up to {LONGEST_NAME} characters are kept"
     return PersonRow(
         row=number,
         name=name,
         qid=qid,
-        aliases=tuple(alias for alias in aliases if alias != name and is_name(alias))[:MOST_ALIASES],
+        aliases=usable[:MOST_ALIASES],
         occupations=normalize_occupations(row.fields.get("occupations", ())),
         born=born,
         sitelinks=parse_integer(row.text("editions")),

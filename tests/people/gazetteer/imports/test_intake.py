@@ -287,7 +287,7 @@ def test_malformed_rows_are_reported_and_the_rest_imported(people_file: Path) ->
         (1, "has an invalid Wikidata item"),
         (2, "has no English name for Q900000021"),
         (3, "has an invalid name"),
-        (4, "has an invalid name"),
+        (4, "has a name of more than 80 characters:"),
         (6, "has an invalid Wikidata item"),
     ]
     assert load(people_file).entries["bettany-bellwether"].person.aliases == ("Bet B. One",)
