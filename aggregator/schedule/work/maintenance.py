@@ -37,7 +37,8 @@ def digest(index: Index, config: Config, now: datetime) -> str:
 def alerts(index: Index, config: Config, now: datetime) -> str:
     """Check all watches and send their alerts."""
     result = check_watches(index, config, now)
-    counts = f"{result.watches} watches, {result.told} alerts, {result.delivered} delivered, {result.failed} failed"
+    watches, found = pluralize(result.watches, "watch", "watches"), pluralize(result.told, "alert")
+    counts = f"{watches}, {found}, {result.delivered} delivered, {result.failed} failed"
     return "; ".join((counts, *result.faults, *(f"suspended: {channel}" for channel in result.parked)))
 
 
