@@ -10,9 +10,12 @@ from aggregator.model import from_dict, to_dict
 from aggregator.query.nodes import Exact, Node, Phrase, any_of
 from aggregator.query.visibility import ALL_STORED, including_hidden
 from aggregator.store.entries import KeyValueStore, StoreEntry, update_entry
+from aggregator.version import __version__
 
 KIND = "retag"
-UPGRADE = "upgrade"  # the key of the task that opening an index of an older schema adds
+UPGRADE = "upgrade"  # the key of the task that a new version adds, and so does opening an index of an older schema
+VERSION_ENTRY = ("retag-version", "version")  # kind and key
+FIRST_RECORDED_VERSION = "0.5.0"  # an index without that entry has this version's tags, or had an older schema
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +51,19 @@ class QueuedTask:
 def add_task(store: KeyValueStore, key: str, task: RetagTask) -> None:
     """Replaces a task that has the same key."""
     update_entry(store, KIND, key, lambda _: to_dict(task))
+
+
+def has_version_changed(store: KeyValueStore) -> bool:
+    """Whether another version of the program, with other rules and people, may have tagged the stored stories."""
+    entry = store.get_entry(*VERSION_ENTRY)
+    return (entry.value["version"] if entry else FIRST_RECORDED_VERSION) != __version__
+
+
+def queue_version_change(store: KeyValueStore) -> None:
+    """Queue all stories, once for each change of the version."""
+    if has_version_changed(store):
+        add_task(store, UPGRADE, RetagTask())
+        update_entry(store, *VERSION_ENTRY, lambda _: {"version": __version__})
 
 
 def list_tasks(store: KeyValueStore) -> list[QueuedTask]:
