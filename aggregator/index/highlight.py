@@ -10,7 +10,7 @@ from operator import attrgetter
 
 from aggregator.index.base import Hit
 from aggregator.model import Field, Mention, Story
-from aggregator.query.analysis import TextTerm, fuzzy_matches, split_words, stems, words
+from aggregator.query.analysis import TextTerm, fuzzy_matches, split_words, stems, words, words_among
 from aggregator.query.forms import StoryForms, query_forms
 from aggregator.query.nodes import (
     And,
@@ -26,6 +26,7 @@ from aggregator.query.nodes import (
     Weighted,
     Words,
 )
+from aggregator.query.spellings import add_spellings
 
 START, END = "\x02", "\x03"
 MAX_EXCERPTS = 3
@@ -64,17 +65,28 @@ def highlight_hit(hit: Hit, node: Node) -> Hit:
 
 @dataclass(frozen=True, slots=True)
 class _HighlightQuery:
-    """leaves: the conditions that are not negated. stems: of all their words, so that a text is scanned only once."""
+    """leaves: the conditions that are not negated, with the terms of each phrase.
 
-    leaves: tuple[Node, ...]
+    stems, words: all that they need, so that a text is scanned only once for each kind.
+    """
+
+    leaves: Mapping[Node, tuple[TextTerm, ...]]
     stems: frozenset[str]
+    words: frozenset[str]
 
 
 @lru_cache(maxsize=64)  # all hits of a page share one query
 def _analyze_query(node: Node) -> _HighlightQuery:
-    leaves = tuple(dict.fromkeys(_positive_leaves(node)))
-    texts = (leaf.text for leaf in leaves if isinstance(leaf, Words | Phrase))
-    return _HighlightQuery(leaves, frozenset(term.text for text in texts for term in _query_stems(text)))
+    leaves: dict[Node, tuple[TextTerm, ...]] = dict.fromkeys(_positive_leaves(add_spellings(node)), ())
+    stemmed, exact = set[str](), set[str]()
+    for leaf in leaves:
+        if isinstance(leaf, Phrase) and leaf.is_exact:
+            leaves[leaf] = words(leaf.text)
+            exact.update(term.text for term in leaves[leaf])
+        elif isinstance(leaf, Words | Phrase):
+            leaves[leaf] = _query_stems(leaf.text)
+            stemmed.update(term.text for term in leaves[leaf])
+    return _HighlightQuery(leaves, frozenset(stemmed), frozenset(exact))
 
 
 @lru_cache(maxsize=1024)  # the texts of stories would evict a query from the small cache of `stems`
@@ -104,10 +116,8 @@ class _FieldMatcher:
         self._forms = forms
         self._leaves = query.leaves
         self._mentions = [mention for mention in mentions if mention.field == field]
-        self._terms_by_stem: defaultdict[str, list[TextTerm]] = defaultdict(list)
-        if query.stems:
-            for term in stems(self.text, query.stems):
-                self._terms_by_stem[term.text].append(term)
+        self._terms_by_stem = _group_terms(stems(self.text, query.stems) if query.stems else ())
+        self._terms_by_word = _group_terms(words_among(self.text, query.words) if query.words else ())
 
     def find_spans(self) -> list[Span]:
         """Return the matches in order, with overlapping and adjacent ones merged."""
@@ -134,8 +144,10 @@ class _FieldMatcher:
 
     def _match_text(self, leaf: Words | Phrase | Prefix | Fuzzy) -> Iterable[TextTerm]:
         match leaf:
-            case Phrase(text, 0):
-                return self._match_phrase(_query_stems(text))
+            case Phrase(is_exact=True):
+                return _match_phrase(self._leaves[leaf], self._terms_by_word)
+            case Phrase(slop=0):
+                return _match_phrase(self._leaves[leaf], self._terms_by_stem)
             case Words(text):
                 return chain.from_iterable(map(self._match_word, split_words(text)))
             case Phrase(text):
@@ -165,27 +177,39 @@ class _FieldMatcher:
 
     def _match_word(self, word: str) -> Iterator[TextTerm]:
         terms = _query_stems(word)
-        yield from self._match_phrase(terms)
+        yield from _match_phrase(terms, self._terms_by_stem)
         if terms:
             for form in query_forms(word, (self._forms.language,)):
                 yield from self._terms_by_form.get(form, ())
 
-    def _match_phrase(self, phrase: tuple[TextTerm, ...]) -> Iterator[TextTerm]:
-        if len(phrase) < 2:
-            yield from chain.from_iterable(self._terms_by_stem.get(term.text, ()) for term in phrase)
-            return
-        for first in self._terms_by_stem.get(phrase[0].text, [])[:_MAX_START_POSITIONS]:
-            offset = first.position - phrase[0].position
-            terms = [self._term_at(offset + term.position, term.text) for term in phrase]
-            if all(terms):
-                yield from filter(None, terms)
 
-    def _term_at(self, position: int, stem: str) -> TextTerm | None:
-        terms = self._terms_by_stem.get(stem, [])
-        index = bisect_left(terms, position, key=attrgetter("position"))
-        if index < len(terms) and terms[index].position == position:
-            return terms[index]
-        return None
+def _group_terms(terms: Iterable[TextTerm]) -> Mapping[str, list[TextTerm]]:
+    groups = defaultdict(list)
+    for term in terms:
+        groups[term.text].append(term)
+    return groups
+
+
+def _match_phrase(phrase: tuple[TextTerm, ...], found: Mapping[str, list[TextTerm]]) -> Sequence[TextTerm]:
+    """The terms of a text that form the phrase. found: those terms, by their stem or word."""
+    if not phrase or any(term.text not in found for term in phrase):
+        return ()
+    if len(phrase) == 1:
+        return found[phrase[0].text]
+    matches: list[TextTerm] = []
+    for first in found[phrase[0].text][:_MAX_START_POSITIONS]:
+        offset = first.position - phrase[0].position
+        terms = [_term_at(offset + term.position, found[term.text]) for term in phrase]
+        if all(terms):
+            matches += filter(None, terms)
+    return matches
+
+
+def _term_at(position: int, terms: Sequence[TextTerm]) -> TextTerm | None:
+    index = bisect_left(terms, position, key=attrgetter("position"))
+    if index < len(terms) and terms[index].position == position:
+        return terms[index]
+    return None
 
 
 def _choose_windows(text: str, spans: list[Span]) -> list[Span]:

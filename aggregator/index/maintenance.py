@@ -11,7 +11,9 @@ from typing import TYPE_CHECKING
 
 from aggregator.config import Config
 from aggregator.errors import BadInput
+from aggregator.index.base import Index
 from aggregator.index.copying import CopyCounts, IndexCopier
+from aggregator.index.embedded.index import EmbeddedIndex
 from aggregator.index.embedded.maintenance import EmbeddedMaintenance
 from aggregator.index.open import open_configured_index, without_credentials
 from aggregator.index.problem import IndexProblem
@@ -50,6 +52,12 @@ def migrate_index(config: Config, on_progress: Callable[[str], None]) -> "Migrat
             add_task(index, UPGRADE, RetagTask())
         index.refresh()  # gives threads to the stories of an older schema
     return result
+
+
+def upgrade_fulltext(index: Index) -> None:
+    """Rebuild the outdated full-text index of an embedded index. Elasticsearch is upgraded by opening it."""
+    if isinstance(index, EmbeddedIndex):
+        index.upgrade_fulltext()
 
 
 def drop_old(config: Config) -> tuple[str, ...]:

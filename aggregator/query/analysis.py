@@ -1,8 +1,8 @@
 """Text analysis that matches Elasticsearch's, so that both backends find and rank the same stories.
 
 A text is indexed in two forms. *Words* are split at Unicode word boundaries (UAX #29) and have no case, accents or
-possessive; they serve prefix and fuzzy queries. *Stems* are the Snowball English stems of those words, without stop
-words, which leave a gap in the positions. `scripts` and `forms` add what other languages need.
+possessive; they serve quoted, prefix and fuzzy queries. *Stems* are the Snowball English stems of those words, without
+stop words, which leave a gap in the positions. `scripts` and `forms` add what other languages need.
 """
 
 import re
@@ -41,11 +41,11 @@ _NUMERALS = re.compile(
 _compiled: Callable[[str], re.Pattern[str]] = cache(re.compile)
 _LETTER = rf"[^\W_{UNSPACED}]"  # or digit
 _IN_WORD = r"(?:[.'’‘＇:·](?<=[^\W\d_].)(?=[^\W\d_])|[.'’‘＇,;](?<=\d.)(?=\d))"
-_TOKEN = rf"({_LETTER}++(?:{_IN_WORD}(?<!(?={ELISION}).){_LETTER}++|[{MARKS}]++{_LETTER}*+)*+|[{UNSPACED}][{MARKS}]*)"
+_TOKEN = rf"({_LETTER}++(?:{_IN_WORD}(?<!(?={ELISION}).){_LETTER}++|[{MARKS}]++{_LETTER}*+)*+|[{UNSPACED}][{MARKS}]*|&)"
 # Japanese changes its script between words. More than four Han characters are several words, whose ends are unknown.
 _WRITTEN_WORD = (
     rf"{_LETTER}+(?:{_IN_WORD}{_LETTER}+|[{MARKS}]+{_LETTER}*)*|(?<![{HAN}])[{HAN}]{{2,4}}(?![{HAN}])|[{HAN}]"
-    rf"|[{HIRAGANA}]+|[{KATAKANA}]+|[{HANGUL}]+|[{THAI}][{THAI}{MARKS}]*"
+    rf"|[{HIRAGANA}]+|[{KATAKANA}]+|[{HANGUL}]+|[{THAI}][{THAI}{MARKS}]*|&"
 )
 
 
@@ -94,6 +94,11 @@ def _base_analyzer() -> TextAnalyzerBuilder:
 def words(text: str) -> tuple[TextTerm, ...]:
     """Split a text into normalised words, including stop words."""
     return tuple(_tokenize(text, normalize_word))
+
+
+def words_among(text: str, wanted: Container[str]) -> Iterator[TextTerm]:
+    """Yield only some of the `words` of a text."""
+    return _tokenize(text, normalize_word, wanted)
 
 
 @lru_cache(maxsize=64)

@@ -46,11 +46,15 @@ class Words:
 
 @dataclass(frozen=True, slots=True)
 class Phrase:
-    """Matches the words in this order, or up to `slop` moves away from it. With a slop it scores like `Words`."""
+    """Matches the stems in this order, or up to `slop` moves away from it. With a slop it scores like `Words`.
+
+    is_exact: match the words themselves, stop words too, in any of their `spellings`. There is no slop then.
+    """
 
     text: str
     slop: int = 0
     field: TextField | None = None
+    is_exact: bool = False
 
 
 @dataclass(frozen=True, slots=True)

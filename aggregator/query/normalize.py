@@ -18,6 +18,7 @@ _SITE_URL = re.compile(r"(?<=site:)https?://[^\s\"()]+", re.IGNORECASE)
 _SINGLE_QUOTED_VALUE = re.compile(r"(?<=:)['‘‚]([^'’‘\"]+)['’‘]")  # author:'Ada Lind'
 # Punctuation that Lucene would read as syntax: "?", a dash between spaces, and a slash or apostrophe before a word.
 _PUNCTUATION = re.compile(r"\?|(?<!\S)[-+–—]+(?!\S)|(?<![\w.])[/']")
+_PHRASE_OR_INITIALS = re.compile(r'"[^"]*"|(?<![^\s(:-])([^\W\d_]{1,2}&[^\W\d_])(?![^\s)])')  # "R&B" is one name
 # "ferry but not dogs" excludes dogs, whereas "but not only" excludes nothing.
 _BUT_NOT = re.compile(
     r"(?<=\w) (?:(?:and|but) not|except|excluding) (?!(?:an? |the )?(?:just|only|as|for|passing|mention\w*)\b)(?=\w)",
@@ -38,6 +39,7 @@ def normalize_query(text: str) -> str:
     text = _SINGLE_QUOTED_VALUE.sub(r'"\1"', text)
     text = _NEGATION_SIGN.sub("-", text)
     text = _PUNCTUATION.sub(" ", text)
+    text = _PHRASE_OR_INITIALS.sub(lambda match: f'"{match[1]}"' if match[1] else match[0], text)
     text = _HEADLINE_PREFIX.sub(r"\1 ", text)
     text = _WORD_BEFORE_COLON.sub(r"\1", text)
     return _normalize_operators(_normalize_fields(text))

@@ -1,5 +1,6 @@
 """Parses the query that a user types into the tree that both backends compile."""
 
+import dataclasses
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -36,6 +37,7 @@ SINGLE_VALUED_FIELDS = ("site", "language", "kind", "cluster", "thread")
 
 _FIELD_PREFIX = re.compile(rf"\b({'|'.join(FIELDS)}):", re.IGNORECASE)
 _ONLY_WORDS = re.compile(r"(?:\s*(?!(?:AND|OR|NOT|TO)\b)[^\W_]+(?=\s|$))+\s*")
+_COMPOUND = re.compile(r"\b\w++(?:-\w++)+")
 # Phrases and field groups are matched only to skip the operators inside them.
 _OPERATOR = re.compile(r'"[^"]*"|\w+:\([^)]*\)|(?<!\S)(?P<operator>AND|OR|NOT|\+(?=\S))')
 
@@ -47,12 +49,14 @@ class ParsedQuery:
     notes: messages for the user about parts that were ignored or changed.
     has_operators: the query uses AND, OR, NOT or +.
     has_informal_operators: all of those were typed in another form, such as a lowercase "or".
+    hyphenated: the words that were typed as part of a compound, such as "co" and "star".
     """
 
     node: Node
     notes: tuple[str, ...] = ()
     has_operators: bool = False
     has_informal_operators: bool = False
+    hyphenated: frozenset[str] = dataclasses.field(default=frozenset(), compare=False)
 
 
 class _QueryTooComplex(Exception):
@@ -82,7 +86,9 @@ def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
     if node is None and text.strip():
         notes.append("Nothing in the query can be searched for, so all stories are shown.")
     has_informal_operators = has_operators and not _has_operators(text)
-    return ParsedQuery(node or Everything(), tuple(dict.fromkeys(notes)), has_operators, has_informal_operators)
+    hyphenated = frozenset(word for compound in _COMPOUND.findall(normalized) for word in compound.split("-"))
+    unique_notes = tuple(dict.fromkeys(notes))
+    return ParsedQuery(node or Everything(), unique_notes, has_operators, has_informal_operators, hyphenated)
 
 
 def _has_operators(text: str) -> bool:
@@ -118,7 +124,8 @@ class _TreeBuilder:
         if not text.strip():
             return None
         if _ONLY_WORDS.fullmatch(text):  # the usual case; running the parser takes as long as the search
-            return _unless_stop_words(self._words(text, None))
+            node = _unless_stop_words(self._words(text, None))
+            return self._phrase(text, 0, None) if node is None and len(words(text)) > 1 else node  # "As If"
         return _unless_stop_words(self._convert(parse_lucene(drop_stop_words_at_operators(text)), None, 0))
 
     def _convert(self, item: tree.Item, field: TextField | None, depth: int) -> Node | None:
@@ -168,13 +175,16 @@ class _TreeBuilder:
             raise _QueryTooComplex(f"it has more than {MAX_TERMS} terms")
 
     def _phrase(self, text: str, slop: int, field: TextField | None) -> Node | None:
+        if not slop:
+            self._count_terms(len(words(text)))
+            return Phrase(text.strip(), field=field, is_exact=True) if words(text) else None
         if slop > MAX_SLOP:
             self.notes.append(f"A phrase's words may be at most ~{MAX_SLOP} apart.")
         terms = [term.text for term in stems(text)]
         if len(terms) < 2:
             return self._words(text, field)
         self._count_terms(len(terms))
-        if slop and max(Counter(terms).values()) > MAX_REPEATS_WITH_SLOP:
+        if max(Counter(terms).values()) > MAX_REPEATS_WITH_SLOP:
             self.notes.append(
                 f"A phrase that repeats a word more than {MAX_REPEATS_WITH_SLOP} times is matched exactly."
             )

@@ -5,6 +5,7 @@ A query has no language, so the same rules apply to every story and every query,
 - An elided word is separated from the next: "l'actrice" becomes "l" and "actrice".
 - In scripts where spaces don't delimit words, each character is a term. A word of a query is then matched as a phrase.
 - Marks and letter variants that writers often leave out are removed: "ё" becomes "е", and "ά" becomes "α".
+- "&", which the tokenizers would drop, becomes the word "and".
 """
 
 import re
@@ -58,7 +59,7 @@ def normalize_scripts(text: str) -> str:
         )  # in lower case, the dot would be a second character
         if _compiled(_OTHER_SCRIPT).search(text):
             text = _compiled(_UNSPACED_BOUNDARY).sub(rf"\g<0>{_BREAK}", text.translate(_folding_table()))
-    return _ELISION.sub(rf"\g<0>{_BREAK}", text)
+    return _ELISION.sub(rf"\g<0>{_BREAK}", text).replace(" & ", " and ").replace("&", " and ")
 
 
 @cache

@@ -26,10 +26,7 @@ def find_unknown_names(node: Node) -> tuple[str, ...]:
 def describe_unknown_name(name: str, similar: Sequence[str] = ()) -> str:
     """A note for the user. similar: known names that the user may have meant."""
     method = "a phrase" if " " in name else "text"
-    if similar:
-        hint = f"did you mean {' or '.join(similar)}?"
-    else:
-        hint = "check the spelling, or add it with `aggregator people add`."
+    hint = f"did you mean {' or '.join(similar)}?" if similar else "check the spelling, or add the person."
     return f"No celebrity called {name!r} is known, so the name was searched for as {method}; {hint}"
 
 

@@ -54,7 +54,7 @@ HIGHLIGHTS = {  # by language and query
     "fr": {
         "avignon": ["Avignon"], "hopital": ["hôpital"], "d’Avignon": ["d", "Avignon"], "avig*": ["Avignon"],
         "avignan~": ["Avignon"], '"ombeline varo"': ["Ombeline", "Varo"], "bijou": ["bijoux"],
-        '"va à l\'hôpital"': ["va", "l", "hôpital"], "l'arrivé": ["Arrivée"],
+        '"va à l\'hôpital"': ["va", "à", "l", "hôpital"], "l'arrivé": ["Arrivée"],
     },
     "it": {"incidente": ["incidente"], "fidanzata figlio": ["fidanzate", "figli"], "paola": ["Paola"]},
     "es": {"actriz": ["actrices"], "operado": ["operadas"], "canción juez": ["canciones", "jueces"]},

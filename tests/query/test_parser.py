@@ -55,15 +55,18 @@ def parse_with_lookup(text: str) -> ParsedQuery:
         ("duchess of ober", Words("duchess of ober")),
         ("zora - divorce", Words("zora divorce")),
         ("'90s /tmp", Words("90s tmp")),
-        ('"zora quill"', Phrase("zora quill")),
-        ("“zora quill”", Phrase("zora quill")),
+        ('"zora quill"', Phrase("zora quill", is_exact=True)),
+        ("“zora quill”", Phrase("zora quill", is_exact=True)),
+        ('"gown"', Phrase("gown", is_exact=True)),
+        ("as if", Phrase("as if", is_exact=True)),
+        ("r&b", Phrase("r&b", is_exact=True)),
         ('"man of the year"~3', Phrase("man of the year", 3)),
-        ('"the zora"', Words("the zora")),
+        ('"the zora"', Phrase("the zora", is_exact=True)),
         ('say \\"zora', Words("say zora")),
         ("zora -kit", And((Words("zora"), Not(Words("kit"))))),
         ("gown -zora quill", And((Words("gown"), Not(Words("zora quill"))))),
         ("zora -quill", And((Words("zora"), Not(Words("quill"))))),
-        ('-"zora quill"', Not(Phrase("zora quill"))),
+        ('-"zora quill"', Not(Phrase("zora quill", is_exact=True))),
         ("divor*", Prefix("divor")),
         ("jean-cl*", Prefix("jean-cl")),
         ("zora*", Prefix("zora")),
@@ -144,7 +147,7 @@ def test_a_valid_query_is_parsed_without_notes(text: str, node: Node) -> None:
         ("(zora OR milo) AND gown", And((Or((Words("zora"), Words("milo"))), Words("gown")))),
         ("+zora NOT quill", And((Words("zora"), Not(Words("quill"))))),
         ("the OR zora", Words("zora")),
-        ('zora AND "gown"', Words("zora gown")),
+        ('zora AND "gown"', And((Words("zora"), Phrase("gown", is_exact=True)))),
     ],
 )
 def test_operators_are_distinguished_from_plain_words(text: str, node: Node) -> None:
@@ -234,7 +237,9 @@ def test_without_a_gazetteer_a_name_is_an_id_and_now_is_the_present() -> None:
 def test_a_syntax_error_does_not_affect_the_next_query() -> None:
     for broken in ('"zora', "(((", "[a TO", "a AND", "x:"):
         parse(broken)
-        assert parse('"zora quill" -gown') == ParsedQuery(And((Phrase("zora quill"), Not(Words("gown")))))
+        assert parse('"zora quill" -gown') == ParsedQuery(
+            And((Phrase("zora quill", is_exact=True), Not(Words("gown"))))
+        )
 
 
 SYNTAX_PIECES = st.sampled_from(
@@ -259,7 +264,7 @@ def test_a_headline_that_begins_with_the_name_of_a_field_is_words() -> None:
 
 def test_lowercase_or_between_two_terms_is_an_operator() -> None:
     assert parse('elbows or "red carpet"').node == parse('elbows OR "red carpet"').node
-    assert parse('"more or less"').node == Phrase("more or less")
+    assert parse('"more or less"').node == Phrase("more or less", is_exact=True)
     assert parse("or elbows").node == Words("or elbows")
 
 

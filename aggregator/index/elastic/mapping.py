@@ -16,8 +16,8 @@ from aggregator.query.states import claim_states, credited_outlets, salience_ter
 
 T = TypeVar("T", Story, PageRecord)
 
-SCHEMA = 11  # increase it whenever a field or the analysis changes; it is part of the name of a new index
-UPGRADABLE_SCHEMAS = range(1, 11)  # these only lack fields, which are added when the index is opened
+SCHEMA = 12  # increase it whenever a field or the analysis changes; it is part of the name of a new index
+UPGRADABLE_SCHEMAS = range(1, 12)  # these only lack fields, which are added when the index is opened
 SECTIONS = {"stories": "", "pages": "-pages", "register": "-register"}  # the suffix of each index's name
 
 _MAX_KEYWORD_CHARS = 1024  # longer values are not indexed; Lucene rejects a document that has a term of 32 kB
@@ -55,7 +55,7 @@ _DATE = {"type": "date", "index": False}  # for Kibana and the like; this progra
 _TEXT = {
     "type": "text",
     "analyzer": "stems",
-    "fields": {"words": {"type": "text", "analyzer": "words", "norms": False, "index_options": "docs"}},
+    "fields": {"exact": {"type": "text", "analyzer": "words"}},  # older indices also have `words`, without positions
 }
 _STORY_FIELDS = {
     "id": {"type": "keyword", "index": False},  # for sorting; lookups use `_id`

@@ -31,6 +31,7 @@ from aggregator.query.nodes import (
     Words,
 )
 from aggregator.query.parties import bind_topics
+from aggregator.query.spellings import add_spellings
 from aggregator.query.visibility import apply_visibility
 
 MAX_DEPTH = 24  # Elasticsearch rejects 30 levels, and some nodes compile to two
@@ -48,7 +49,7 @@ def compile_query(node: Node, depth: int = 0) -> Query:
     if depth > MAX_DEPTH:
         raise BadInput(f"the query is nested more than {MAX_DEPTH} levels deep; remove some parentheses")
     if depth == 0:
-        node = apply_visibility(bind_topics(node))
+        node = apply_visibility(add_spellings(bind_topics(node)))
     match node:
         case And():
             return _all_of(_flatten(node), depth)
@@ -180,6 +181,8 @@ def _required_clauses(node: Words | Phrase | Prefix | Fuzzy, fields: tuple[TextF
     match node:
         case Words():
             return [_word(word, fields) for word in split_words(text) if stems(word)]
+        case Phrase(is_exact=True) if words(text):
+            return [_phrase(text, 0, [f"{field}.exact" for field in fields])]
         case Phrase() if len(stems(text)) < 2:
             return _stem_clauses(text, fields)
         case Phrase():
@@ -207,7 +210,7 @@ def _word(word: str, fields: tuple[TextField, ...]) -> Query:
     return {"dis_max": {"queries": [query, *other_forms]}}
 
 
-def _phrase(text: str, slop: int, fields: tuple[TextField, ...]) -> Query:
+def _phrase(text: str, slop: int, fields: Sequence[str]) -> Query:
     query = {"query": prepare_for_tokenizer(text), "slop": slop}
     return _sum_scores([{"match_phrase": {field: query}} for field in fields])
 
@@ -221,8 +224,8 @@ def _stem_clauses(text: str, fields: tuple[TextField, ...]) -> list[Query]:
 
 
 def _unstemmed(query_type: str, value: object, fields: tuple[TextField, ...]) -> Query:
-    """Search the `words` subfields, scoring 1 for each field that matches."""
-    return _sum_scores([{"constant_score": {"filter": {query_type: {f"{field}.words": value}}}} for field in fields])
+    """Search the `exact` subfields, scoring 1 for each field that matches."""
+    return _sum_scores([{"constant_score": {"filter": {query_type: {f"{field}.exact": value}}}} for field in fields])
 
 
 def _sum_scores(queries: list[Query]) -> Query:

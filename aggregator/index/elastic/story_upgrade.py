@@ -64,7 +64,7 @@ class StoryUpgrade:
             return ()
         return (
             f"The index is being upgraded, newest stories first: {total - outdated:,} of {total:,} are done. "
-            "Searches by happening, by label or in other languages than English may miss the others.",
+            "Searches for anything but names and plain English words may miss the others.",
         )
 
     def _find_batches(self) -> Iterator[list[str]]:

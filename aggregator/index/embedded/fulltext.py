@@ -36,8 +36,9 @@ from aggregator.query.forms import StoryForms, stemmer_language
 from aggregator.query.parties import party_terms
 from aggregator.query.states import credited_outlets, salience_terms, story_states
 
-SCHEMA = 9  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
+SCHEMA = 10  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
 FOLDER_PREFIX = f"fulltext-v{SCHEMA}-"
+OUTDATED_PREFIX = "fulltext-v9-"  # such a folder lacks only the positions of words, and is used until it is rebuilt
 WRITER_HEAP_BYTES = 48_000_000  # enough for 2,000 stories of 3 KB
 
 _KEYWORD_FIELDS = (
@@ -93,11 +94,11 @@ def new_folder_name() -> str:
     return f"{FOLDER_PREFIX}{uuid4().hex[:8]}"
 
 
-def _build_schema() -> tantivy.Schema:
+def _build_schema(words_option: str = "position") -> tantivy.Schema:
     builder = tantivy.SchemaBuilder()
     for name in ("title", "body"):
         builder.add_text_field(name, tokenizer_name="stems", index_option="position")
-        builder.add_text_field(f"{name}_words", tokenizer_name="words", index_option="basic")
+        builder.add_text_field(f"{name}_words", tokenizer_name="words", index_option=words_option)
         builder.add_text_field(f"{name}_forms", tokenizer_name="raw", index_option="basic")
     for name in _KEYWORD_FIELDS:
         builder.add_text_field(name, tokenizer_name="raw", index_option="basic", fast=name in _AGGREGATED_FIELDS)
@@ -114,9 +115,10 @@ class FulltextIndex:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
+        self.is_outdated = folder.name.startswith(OUTDATED_PREFIX)
         folder.mkdir(parents=True, exist_ok=True)
         with catch_panics():
-            self._index = tantivy.Index(TANTIVY_SCHEMA, str(folder))
+            self._index = tantivy.Index(_build_schema("basic") if self.is_outdated else TANTIVY_SCHEMA, str(folder))
             self._index.register_tokenizer("stems", stem_analyzer())
             self._index.register_tokenizer("words", word_analyzer())
             self._index.config_reader("manual", 0)
@@ -128,7 +130,7 @@ class FulltextIndex:
 
     def snapshot(self) -> "FulltextSnapshot":
         """Return the index as of the last `reload`."""
-        return FulltextSnapshot(self._index.searcher())
+        return FulltextSnapshot(self._index.searcher(), self.is_outdated)
 
     @contextmanager
     def writer(self) -> Iterator["FulltextWriter"]:
@@ -188,7 +190,7 @@ def _build_document(row: int, story: Story) -> tantivy.Document:
         title=title,
         title_words=title,
         body=f"{body}{_POSITION_GAP}{extra}" if extra else body,
-        body_words=f"{body} {extra}" if extra else body,
+        body_words=[body, extra] if extra else body,  # no phrase spans two values
         **StoryForms(story).fields(),
         row=row,
         recency=recency_key(story.published, story.id),
@@ -201,8 +203,9 @@ def _build_document(row: int, story: Story) -> tantivy.Document:
 class FulltextSnapshot:
     """An immutable view of one commit. All times are microseconds since 1970."""
 
-    def __init__(self, searcher: tantivy.Searcher) -> None:
+    def __init__(self, searcher: tantivy.Searcher, is_outdated: bool = False) -> None:
         self.id = uuid4().hex
+        self.is_outdated = is_outdated
         self._searcher = searcher
         self._fuzzy_expansions: dict[tuple[str, str, int, int], tuple[str, ...]] = {}
 

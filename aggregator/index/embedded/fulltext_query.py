@@ -40,6 +40,7 @@ from aggregator.query.nodes import (
     Words,
 )
 from aggregator.query.parties import bind_topics
+from aggregator.query.spellings import add_spellings
 from aggregator.query.visibility import apply_visibility
 
 _TEXT_FIELDS = ("title", "body")
@@ -49,7 +50,7 @@ _UNBOUNDED_US = 2**62  # beyond every datetime
 def compile_query(node: Node, snapshot: FulltextSnapshot) -> Query:
     """Keywords and dates do not score. snapshot: supplies the vocabulary for fuzzy words. Raises BadInput."""
     try:
-        return _compile(apply_visibility(bind_topics(node)), snapshot)
+        return _compile(apply_visibility(add_spellings(bind_topics(node))), snapshot)
     except (ValueError, OverflowError) as error:
         raise BadInput(f"the search cannot be answered: {error}; make it simpler") from error
 
@@ -148,6 +149,8 @@ def _required_clauses(node: Words | Phrase | Prefix | Fuzzy, snapshot: FulltextS
     match node:
         case Words(text):
             return [_word(word, fields, snapshot) for word in split_words(text) if stems(word)]
+        case Phrase(text, is_exact=True) if words(text):
+            return [_any_of([_exact_phrase(text, field, snapshot) for field in fields])]
         case Phrase(text, slop):
             return _phrase_clauses(stems(text), slop, fields)
         case Prefix(text):
@@ -167,6 +170,17 @@ def _word(word: str, fields: Sequence[str], snapshot: FulltextSnapshot) -> Query
         if terms := [_term(name, form) for form in forms if snapshot.has_term(name, form)]:
             queries.append(Query.const_score_query(_any_of(terms), FORM_SCORES[field]))
     return queries[0] if len(queries) == 1 else Query.disjunction_max_query(queries)
+
+
+def _exact_phrase(text: str, field: str, snapshot: FulltextSnapshot) -> Query:
+    """In an outdated index, the stems are in this order and the words are anywhere in the field."""
+    name = f"{field}_words"
+    terms = [escape_joiners(term.text) for term in words(text)]
+    if snapshot.is_outdated:
+        return _all_of([*_phrase_clauses(stems(text), 0, [field]), *(_filter(_term(name, term)) for term in terms)])
+    if len(terms) == 1:
+        return Query.term_query(TANTIVY_SCHEMA, name, terms[0], "freq")
+    return Query.phrase_query(TANTIVY_SCHEMA, name, [*terms])
 
 
 def _stem_clauses(terms: Sequence[TextTerm], fields: Sequence[str]) -> list[Query]:

@@ -1,12 +1,15 @@
 """The `Index` backend that lives in a folder: SQLite holds the data, and tantivy makes it searchable."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import closing, suppress
+from dataclasses import replace
 from datetime import datetime
+from math import inf
 from pathlib import Path
 from typing import Any, TypeVar
 
 from aggregator.dedupe.clusterer import Clusterer
-from aggregator.errors import IndexUnavailable
+from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import (
     MAX_BUCKETS,
     THREADED_AT_UPGRADE,
@@ -20,18 +23,26 @@ from aggregator.index.base import (
     rank_clusters,
 )
 from aggregator.index.embedded.backfill_reader import BackfillReader
-from aggregator.index.embedded.database import DATABASE_FILE
+from aggregator.index.embedded.database import DATABASE_FILE, Database
 from aggregator.index.embedded.fulltext import FulltextSnapshot, catch_panics
 from aggregator.index.embedded.fulltext_query import compile_query, without_duplicates
 from aggregator.index.embedded.indexer import FulltextIndexer, is_disk_full
+from aggregator.index.embedded.rebuild import FulltextRebuilder
 from aggregator.index.embedded.search import EmbeddedSearcher
 from aggregator.index.embedded.storage import SqliteStorage
+from aggregator.index.embedded.storage_maintenance import StorageMaintenance
 from aggregator.index.epoch import optional_datetime, to_microseconds
 from aggregator.index.old_verdicts import LABEL_FIELDS, select_fields
 from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Node
 
 T = TypeVar("T")
+
+MAX_UPGRADED_AT_OPENING = 10_000  # stories; the job `retag` upgrades a larger full-text index
+OUTDATED_NOTE = (
+    "The index has not been upgraded yet, so words in quotes may also be found in another order. "
+    "The schedule upgrades it, and so does `aggregator index rebuild`."
+)
 
 
 class EmbeddedIndex:
@@ -74,6 +85,15 @@ class EmbeddedIndex:
         if self._storage.had_older_schema:  # before the new full-text index is filled, so that it has the threads
             self._clusterer.build_missing_threads(THREADED_AT_UPGRADE)
         self._indexer.check()
+        with suppress(IndexUnavailable):  # the old one still answers, and says that it is outdated
+            self.upgrade_fulltext(MAX_UPGRADED_AT_OPENING)
+
+    def upgrade_fulltext(self, max_stories: float = inf) -> None:
+        """Rebuild an outdated full-text index, unless another process does. Searches use the old one meanwhile."""
+        snapshot = self._indexer.snapshot()
+        if snapshot.is_outdated and snapshot.size <= max_stories:
+            with closing(Database(self.folder / DATABASE_FILE)) as database, suppress(BadInput):
+                FulltextRebuilder(self.folder, self._storage, StorageMaintenance(database)).rebuild(lambda _: None)
 
     def put(self, stories: Sequence[Story]) -> tuple[Story, ...]:
         """See `Index.put`."""
@@ -121,7 +141,12 @@ class EmbeddedIndex:
 
     def search(self, search: Search) -> IndexResponse:
         """See `Index.search`."""
-        return self._with_snapshot(search.query, lambda snapshot: self._searcher.search(search, snapshot))
+
+        def read(snapshot: FulltextSnapshot) -> IndexResponse:
+            response = self._searcher.search(search, snapshot)
+            return replace(response, notes=(OUTDATED_NOTE,)) if snapshot.is_outdated else response
+
+        return self._with_snapshot(search.query, read)
 
     def top_values(
         self,

@@ -12,6 +12,7 @@ from threading import Event, Lock, RLock, Thread
 from aggregator.errors import AggregatorError, IndexUnavailable
 from aggregator.index.embedded.fulltext import (
     FOLDER_PREFIX,
+    OUTDATED_PREFIX,
     FulltextIndex,
     FulltextSnapshot,
     FulltextWriter,
@@ -290,7 +291,7 @@ class FulltextIndexer:
         """Open the named folder, or replace it if it is missing, damaged or has another schema."""
         if self._fulltext is not None and self._fulltext.folder.name == name and self._fulltext.folder.is_dir():
             return self._fulltext
-        if name.startswith(FOLDER_PREFIX) and (self._folder / name).is_dir():
+        if name.startswith((FOLDER_PREFIX, OUTDATED_PREFIX)) and (self._folder / name).is_dir():
             try:
                 return self._use(FulltextIndex(self._folder / name))
             except ValueError as error:

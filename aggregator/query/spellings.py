@@ -1,0 +1,121 @@
+"""Adds the other spellings of typed words to a query: "costar" is "co-star" and "co star", and "cant" is "can't".
+
+The index splits words at hyphens and spaces, and keeps apostrophes. So the spellings of a word follow from its letters
+alone, whatever the index holds, and both backends look up the same ones. Each differs from the query in one place.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from itertools import pairwise
+
+from aggregator.query.analysis import STOP_WORDS, split_words, stems, tokens, words
+from aggregator.query.nodes import And, Best, Constant, Node, Not, Or, Phrase, Preferring, Weighted, Words, all_of
+
+MAX_SPELLINGS = 200  # in one query; each is two clauses, and a search server may allow only 1,024
+MAX_PHRASE_WORDS = 10  # a longer phrase has too many spellings, and was most likely pasted
+MIN_COMPOUND_CHARS, MAX_COMPOUND_CHARS = 4, 20
+MAX_INITIALS = 3  # letters of a word that may be printed with full stops
+RARE_SPELLING_WEIGHT = 0.5  # a rarer spelling, or one of two words, has up to twice the BM25 of the typed one
+_STOP_WORDS = frozenset(STOP_WORDS)
+_APOSTROPHE_OFFSETS = (1, 2, -2, -1)  # "O'Dowda", "Ja'Marr", "you're", "can't"
+_JOINER = re.compile(r"\W")
+
+
+def add_spellings(node: Node) -> Node:
+    """The query as the backends run it. Beyond MAX_SPELLINGS, words match only as they were typed."""
+    return _Speller().rewrite(node)
+
+
+def join_neighbours(typed: Sequence[str], position: int) -> list[str]:
+    """The compounds of a word with the one before it and the one after it. Stop words form none."""
+    pairs = pairwise(typed[max(0, position - 1) : position + 2])
+    return ["".join(pair) for pair in pairs if all(_is_spelt(word) and stems(word) for word in pair)]
+
+
+class _Speller:
+    def __init__(self) -> None:
+        self._remaining = MAX_SPELLINGS
+
+    def rewrite(self, node: Node) -> Node:
+        match node:
+            case And(parts) | Or(parts) | Best(parts):
+                return replace(node, parts=tuple(map(self.rewrite, parts)))
+            case Not(part) | Weighted(part) | Constant(part):
+                return replace(node, part=self.rewrite(part))
+            case Preferring(part, better):
+                return Preferring(self.rewrite(part), tuple(map(self.rewrite, better)))
+            case Phrase(text, is_exact=True) if len(words(text)) <= MAX_PHRASE_WORDS:
+                return self._either(node, _phrase_spellings(text))
+            case Words():
+                return self._rewrite_words(node)
+        return node
+
+    def _rewrite_words(self, node: Words) -> Node:
+        typed = split_words(node.text)
+        required = [
+            self._either(replace(node, text=word), (*_word_spellings(word), *join_neighbours(typed, position)))
+            for position, word in enumerate(typed)
+            if stems(word)
+        ]
+        return all_of(*required)
+
+    def _either(self, node: Words | Phrase, spellings: Sequence[str]) -> Node:
+        spellings = spellings[: self._remaining]
+        self._remaining -= len(spellings)
+        if not spellings:
+            return node
+        is_exact = isinstance(node, Phrase)
+        others = Best(tuple(Phrase(text, field=node.field, is_exact=is_exact) for text in spellings))
+        return Best((node, Weighted(others, RARE_SPELLING_WEIGHT)))
+
+
+@lru_cache(maxsize=1024)
+def _word_spellings(typed: str) -> tuple[str, ...]:
+    """Stems leave out stop words, so "notable" is not split into "not able"."""
+    terms = words(typed)
+    if len(terms) != 1:
+        return ("".join(term.text for term in terms),) if _is_spelt(typed) else ()  # "d'Amelio" is two terms
+    word = terms[0].text
+    spellings = (text for text in _respell(word) if not text.endswith("'s"))  # stems have no possessive
+    return tuple(text for text in spellings if _STOP_WORDS.isdisjoint(text.split()))
+
+
+@lru_cache(maxsize=256)
+def _phrase_spellings(text: str) -> tuple[str, ...]:
+    """The index drops possessives. So that "Friends" finds no "friend", the last word is never taken for one."""
+    terms = [term.text for term in words(text)]
+    spellings = []
+    for position, word in enumerate(terms):
+        before, after = terms[:position], terms[position + 1 :]
+        if word not in _STOP_WORDS:
+            spellings += [[*before, other, *after] for other in _respell(word) if after or not other.endswith("'s")]
+        if after and _is_spelt(word) and _is_spelt(after[0]):
+            spellings.append([*before, word + after[0], *after[1:]])
+    for position, token in enumerate(tokens(text)[: len(terms)]):
+        if token.lower().endswith(("'s", "’s")):
+            spellings.append([*terms[:position], f"{terms[position]}s", *terms[position + 1 :]])
+    return tuple(dict.fromkeys(map(" ".join, spellings)))
+
+
+def _respell(word: str) -> Iterator[str]:
+    """A normalised word with other punctuation: none, a space, an apostrophe, full stops or commas."""
+    if not _is_spelt(word):
+        return
+    if not word.isalnum():
+        yield from (_JOINER.sub("", word), _JOINER.sub(" ", word))
+    elif word.isdigit():
+        yield from {f"{int(word):,}"} - {word}
+    elif len(word) > 1:
+        offsets = sorted({offset % len(word) for offset in _APOSTROPHE_OFFSETS} - {0})
+        yield from (f"{word[:offset]}'{word[offset:]}" for offset in offsets)
+        if len(word) <= MAX_INITIALS:
+            yield ".".join(word)
+        if len(word) >= MIN_COMPOUND_CHARS:
+            yield from (f"{word[:offset]} {word[offset:]}" for offset in range(1, len(word) - word.endswith("s")))
+
+
+def _is_spelt(word: str) -> bool:
+    """Whether a word is short enough to have other spellings, and in the Latin script."""
+    return len(word) <= MAX_COMPOUND_CHARS and all(term.text.isascii() for term in words(word))
