@@ -9,6 +9,7 @@ from aggregator.index import Hit, Index
 from aggregator.query import states
 from aggregator.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of
 from aggregator.ranking.candidates import ReadingBudget
+from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.events import (
     Fade,
     RankingCriteria,
@@ -19,7 +20,6 @@ from aggregator.ranking.events import (
     no_fade,
     rank_events,
 )
-from aggregator.ranking.headline import clarity
 from aggregator.ranking.people import keep_naming
 from aggregator.ranking.variety import vary
 from aggregator.ranking.weight import news_weight
@@ -32,7 +32,8 @@ MAX_EVENT_STORIES = 8  # read of one event, the newest
 SAME_PERSON_FACTOR = 0.2  # on an answer to "who ...", for each earlier one about the same person
 CURRENT_SCORE = 40.0  # of a current event; more than a name and its age can give
 RERANKED_HITS = 40
-MAX_BONUS = 2.0  # for the most important current event among the best hits of other words
+MAX_BONUS = 6.0  # for the most important current event among the best hits of other words
+MAX_LEAD_GAP = 6.0  # a story that scores so much less than the best of its event does not answer the query as well
 
 
 def find_current_events(
@@ -74,7 +75,7 @@ def current_hits(index: Index, people: Collection[str], now: datetime, query: No
 
 
 def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
-    """The best hits of a search, with a bonus for those of important and recent events.
+    """The best hits of a search. The one with its event's headline scores best in it, plus a bonus for current news.
 
     asks_who: the search is a question such as "who broke up", so further events of one person get less.
     """
@@ -95,8 +96,9 @@ def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
             repeats.update(people)
     most = max(weights.values())
 
-    def add_bonus(hit: Hit) -> Hit:
-        share = weights.get(hit.story.event_id, 0.0) / most
-        return replace(hit, score=hit.score + MAX_BONUS * share**0.5 * 2 ** clarity(hit.story.title))
-
-    return sorted(map(add_bonus, hits), key=lambda hit: -round(hit.score, 2))
+    scores = {hit.story.id: hit.score for hit in hits}
+    for cluster, stories in events.items():
+        best = max(scores[story.id] for story in stories)
+        lead = choose_headline(story for story in stories if scores[story.id] > best - MAX_LEAD_GAP)
+        scores[lead.id] = best + MAX_BONUS * (weights[cluster] / most) ** 0.5
+    return sorted((replace(hit, score=scores[hit.story.id]) for hit in hits), key=lambda hit: -round(hit.score, 2))

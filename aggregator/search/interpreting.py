@@ -11,10 +11,12 @@ from aggregator.query.analysis import stems
 from aggregator.query.nodes import (
     And,
     Best,
+    Constant,
     Exact,
     Node,
     Not,
     Or,
+    Phrase,
     Preferring,
     Words,
     all_of,
@@ -23,13 +25,16 @@ from aggregator.query.nodes import (
     has_scores,
 )
 from aggregator.query.parser import ParsedQuery
+from aggregator.query.spellings import join_neighbours
 from aggregator.query.unknown_names import match_unknown_name
 from aggregator.search import ranking
 from aggregator.search.instructions import Instructions, find_instructions
 from aggregator.search.meaning import Chip, Interpretation
+from aggregator.search.name_words import is_in_full_name
 from aggregator.search.names import NameMatch, NameRecogniser
 from aggregator.search.questions import find_question
-from aggregator.search.spellings import alternative_spellings, split_compound
+from aggregator.search.spellings import alternative_spellings
+from aggregator.search.titles import PrintedPhrase
 from aggregator.search.topics import find_synonyms, find_topic
 
 IsIndexed = Callable[..., bool]
@@ -37,6 +42,7 @@ FindCorrections = Callable[[str], Sequence[str]]
 # These words add to the score, but a story need not have them.
 _OPTIONAL_WORDS = english.FUNCTION_WORDS | {"get", "gets", "getting", "got", "v", "versus", "vs"}
 _RECENCY = "how new it is"
+_HEADLINE = "the phrase is in the headline"
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +64,11 @@ class QueryPart:
     people: tuple[str, ...] = ()
     tagged: Node | None = None
 
+    @property
+    def is_name(self) -> bool:
+        """Whether it is the name of a person, known or not, or of a show."""
+        return self.score == ranking.HAS_PERSON
+
 
 def interpret_query(
     parsed: ParsedQuery,
@@ -66,15 +77,42 @@ def interpret_query(
     off: Collection[str] = (),
     is_indexed: IsIndexed | None = None,
     find_corrections: FindCorrections = lambda _: (),
+    phrase: PrintedPhrase | None = None,
 ) -> Interpretation:
     """Interpret a query.
 
     off: texts or ids of recognised people whom the user has switched off.
     is_indexed: tells whether any story has one of some words or phrases. With it, misspellings are corrected too.
     find_corrections: the words that may be meant by one that no story has.
+    phrase: how headlines print the query, if they do.
     """
     switched_off = frozenset(map(key, off)) | frozenset(off)
-    return _Interpreter(names, now, switched_off, is_indexed, find_corrections).interpret(parsed)
+    interpreter = _Interpreter(names, now, switched_off, is_indexed, find_corrections, phrase, parsed.hyphenated)
+    return interpreter.interpret(parsed)
+
+
+def interpret_without_words(parsed: ParsedQuery, now: datetime) -> Interpretation:
+    """Interpret a query that has no plain words. Its matches stay the same, but are ranked as news."""
+    node = parsed.node
+    if not has_scores(node):
+        return Interpretation(node)
+    bonuses = [*_prefer_quoted(node), *_prefer_recent(now)]
+    return Interpretation(
+        Preferring(node, tuple(bonus for _, bonus in bonuses)),
+        parts=(*_label_parts([QueryPart(_label(part), part) for part in conditions(node)]), *bonuses),
+        prefers_current=True,
+        phrase=node.text if isinstance(node, Phrase) and node.is_exact else "",
+    )
+
+
+def _prefer_recent(now: datetime) -> list[tuple[str, Node]]:
+    return [(_RECENCY, node) for node in ranking.prefer_recent(now)]
+
+
+def _prefer_quoted(node: Node) -> Iterator[tuple[str, Node]]:
+    for part in conditions(node):
+        if isinstance(part, Phrase) and part.is_exact and part.field is None:
+            yield _HEADLINE, ranking.prefer_headline(part.text)
 
 
 @dataclass(slots=True)
@@ -86,6 +124,8 @@ class _Interpreter:
     off: frozenset[str]
     is_indexed: IsIndexed | None
     find_corrections: FindCorrections
+    phrase: PrintedPhrase | None
+    hyphenated: frozenset[str]  # these words are never optional, and have no synonyms of their own
     chips: list[Chip] = field(default_factory=list)
     bonuses: list[tuple[str, Node]] = field(default_factory=list)
     happenings: list[tuple[str, str]] = field(default_factory=list)
@@ -101,7 +141,13 @@ class _Interpreter:
         subjects: tuple[str, ...] = ()
         if people and not self.wants_photos and all(part.people or not has_scores(part.node) for part in parts):
             subjects = people
-            self._prefer_recent()
+        phrase = self.phrase.text if self.phrase and not self.happenings else ""
+        self.bonuses += _prefer_quoted(parsed.node)
+        if phrase:
+            self.bonuses.append((_HEADLINE, ranking.prefer_headline(phrase)))
+        is_ranked = any(has_scores(part.node) for part in parts)
+        if is_ranked:
+            self.bonuses += _prefer_recent(self.now)
         is_one_name = bool(subjects) and len(self.chips) == 1 and not self.chips[0].is_together
         return Interpretation(
             node=self._with_bonuses(all_of(*[part.node for part in parts])),
@@ -111,17 +157,28 @@ class _Interpreter:
             subjects=subjects,
             subject_filter=all_of(*[part.tagged or part.node for part in parts if subjects]),
             happenings=tuple(self.happenings),
-            prefers_current=bool(people or self.happenings),
+            prefers_current=is_ranked,
             unknown_names=tuple(self.unknown_names),
+            phrase=phrase,
         )
 
     def _parts(self, node: Node, is_plain: bool) -> Iterator[QueryPart]:
         if not isinstance(node, Words) or node.field is not None:
             yield QueryPart(_label(node), self._resolve(node), must=True)
+        elif self.phrase and self.phrase.is_title:
+            yield self._title_part(node.text)
         elif is_plain:
             yield from self._plain_parts(node.text.split())
         else:
             yield QueryPart(node.text, self._resolve(node), must=True)
+
+    def _title_part(self, text: str) -> QueryPart:
+        """The words of a title have no synonyms, and are no names, times or instructions."""
+        words = text.split()
+        for match in (*self.names.find_names(words), *self.names.find_works(words)):
+            if match.kind == "show" and match.end - match.start == len(words):
+                return self._name_part(match, is_about=False)
+        return QueryPart(text, ranking.match_title(text, is_adjacent=False), must=True)
 
     def _plain_parts(self, words: Sequence[str]) -> Iterator[QueryPart]:
         """The parts of plain words. Words such as "did" and "vs" only add to the score if there are others."""
@@ -139,7 +196,8 @@ class _Interpreter:
             yield question
             return
         parts = [*self._split(words, names, instructions.is_about)]
-        required = [part for part in parts if key(part.label) not in _OPTIONAL_WORDS] or parts
+        optional = _OPTIONAL_WORDS - set(map(key, self.hyphenated))
+        required = [part for part in parts if key(part.label) not in optional] or parts
         self.bonuses += [(part.label, part.node) for part in parts if part not in required]
         yield from required
 
@@ -151,7 +209,6 @@ class _Interpreter:
         text = " ".join(words)
         self.happenings.append((text, question.kind))
         self.is_question |= question.is_asked
-        self._prefer_recent()
         with_words = any_of([ranking.match_word(term, find_synonyms(term)) for term in question.terms])
         node = ranking.match_happening(question.kind, with_words)
         return QueryPart(text, node, Best((node, with_words)))
@@ -168,42 +225,34 @@ class _Interpreter:
             expression = find_topic(words, position)
             if expression and any(start in names_by_start for start in range(position, expression.end)):
                 expression = None
+            if expression and expression.end == position + 1 and words[position] in self.hyphenated:
+                expression = None
             end = expression.end if expression else position + 1
             text = " ".join(words[position:end])
             if stems(text):
-                node = ranking.match_word(text, expression.others if expression else alternative_spellings(text))
-                if self.is_indexed is None or self.is_indexed(text):
-                    yield QueryPart(text, node)
-                elif self._is_written_apart(text):
-                    yield QueryPart(text, ranking.match_word(text, split_compound(text)))
-                else:
-                    yield QueryPart(text, node, ranking.allow_misspelling(text, node, self.find_corrections(text)))
+                others = expression.others if expression else alternative_spellings(text)
+                compounds = (compound for at in range(position, end) for compound in join_neighbours(words, at))
+                node = ranking.match_word(text, (*others, *dict.fromkeys(compounds)))
+                yield self._word_part(text, node, is_in_full_name(words, position))
             position = end
 
-    def _is_written_apart(self, word: str) -> bool:
-        """Whether stories write the word as several."""
-        several = split_compound(word)
-        return bool(several) and self.is_indexed is not None and self.is_indexed(*several)
+    def _word_part(self, text: str, node: Node, is_in_name: bool) -> QueryPart:
+        """A story that has only half of a name is about somebody else, so it is no partial match."""
+        loose = node
+        if self.is_indexed and not self.is_indexed(text):
+            loose = ranking.allow_misspelling(text, node, self.find_corrections(text))
+        return QueryPart(text, loose, must=True) if is_in_name else QueryPart(text, node, loose)
 
     def _add_bonuses(self, instructions: Instructions) -> None:
-        if instructions.is_news:
-            self._prefer_recent()
         if instructions.is_photos:
             self.wants_photos = True
             self.bonuses += [("photos", node) for node in ranking.prefer_photos()]
 
-    def _prefer_recent(self) -> None:
-        if all(label != _RECENCY for label, _ in self.bonuses):
-            self.bonuses += [(_RECENCY, node) for node in ranking.prefer_recent(self.now)]
-
     def _recognise_names(self, words: Sequence[str]) -> Iterator[NameMatch]:
         is_indexed = self.is_indexed
-        if is_indexed:
-            matches = self.names.find_misspelt_names(
-                words, lambda word: is_indexed(word) or self._is_written_apart(word)
-            )
-        else:
-            matches = self.names.find_names(words)
+        matches = self.names.find_misspelt_names(words, is_indexed) if is_indexed else self.names.find_names(words)
+        works = [work for work in self.names.find_works(words) if not any(map(work.overlaps, matches))]
+        matches = (*matches, *works)
         unknown = [
             match
             for match in self.names.find_unknown_names(words, matches)
@@ -212,7 +261,10 @@ class _Interpreter:
         for match in sorted((*matches, *unknown), key=lambda match: match.start):
             if key(match.text) in self.off or self.off.intersection(match.people):
                 continue
-            if not match.people:
+            if match.kind == "show":
+                if match.is_sure:
+                    yield match
+            elif not match.people:
                 self.unknown_names.append(match.text)
                 yield match
             elif not any(name.start <= match.start < name.end for name in unknown):
@@ -223,7 +275,7 @@ class _Interpreter:
 
     def _name_part(self, match: NameMatch, is_about: bool) -> QueryPart:
         node = self._match_people(match, is_about)
-        if not match.people:
+        if not match.people or match.kind == "show":
             return QueryPart(match.text, node, score=ranking.HAS_PERSON)
         loose = self._match_people(match, False, is_any=True) if is_about or match.kind == "couple" else node
         who = (match.text,) if match.kind == "group" else tuple(map(self.names.name, match.people))
@@ -234,6 +286,8 @@ class _Interpreter:
         return QueryPart(label, node, loose, score=ranking.HAS_PERSON, people=tuple(chain(*ids)), tagged=tagged)
 
     def _match_people(self, match: NameMatch, is_about: bool, *, is_any: bool = False) -> Node:
+        if match.kind == "show":
+            return ranking.match_title(match.meant or match.text, match.titles)
         if not match.people:
             return match_unknown_name(match.text)
         weighs = len(match.people) <= ranking.MAX_WEIGHTED_GROUP
@@ -244,7 +298,7 @@ class _Interpreter:
         if match.kind == "person":
             return any_of(nodes)
         together = all_of(*nodes) if match.kind == "couple" and not is_any else any_of(nodes)
-        return any_of([together, ranking.match_printed_name([match.text])])
+        return any_of([together, ranking.match_printed_name(match.titles or [match.text])])
 
     def _resolve(self, node: Node) -> Node:
         """The node, with the names and instructions in its words interpreted."""
@@ -279,6 +333,8 @@ class _Interpreter:
             return None
         any_part = any_of([ranking.add_score(part.loose or part.node, part.score) for part in optional])
         required = [part.node for part in parts if part.must]
+        if names := [part.loose or part.node for part in optional if part.is_name]:
+            required.append(Constant(any_of(names), 0))  # somebody else's divorce is no answer to "NAME divorce"
         return self._with_bonuses(all_of(*required, any_part))
 
     def _with_bonuses(self, node: Node) -> Node:

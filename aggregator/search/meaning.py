@@ -42,8 +42,9 @@ class Interpretation:
     subjects: if the query is only names and filters, the ids with which those people may be tagged.
     subject_filter: for such a query, a faster form of `node` that goes by tags alone and doesn't score.
     happenings: the words that ask for a happening, each with its kind.
-    prefers_current: the query has a name or a question, so important and recent events rank higher.
+    prefers_current: important and recent events rank higher.
     unknown_names: plain words that were taken for the full name of somebody who is not in the gazetteer.
+    phrase: the whole query, if it is one quoted phrase or headlines print it as one. It can be followed like a person.
     """
 
     node: Node
@@ -55,3 +56,4 @@ class Interpretation:
     happenings: tuple[tuple[str, str], ...] = ()
     prefers_current: bool = False
     unknown_names: tuple[str, ...] = ()
+    phrase: str = ""

@@ -1,10 +1,12 @@
 """Which words of a query may be a name, and which known name a misspelt one is similar to."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import pairwise
 
 from rapidfuzz import fuzz, process
 
 from aggregator.people import english
+from aggregator.people.spelling.fold import key
 from aggregator.people.spelling.vocabulary import load_vocabulary
 from aggregator.search.topics import find_topic
 
@@ -12,6 +14,7 @@ from aggregator.search.topics import find_topic
 MIN_NAME_SIMILARITY = 84.0  # of a misspelt name as a whole
 MIN_WORD_SIMILARITY = 65.0  # of each of its words
 MIN_REST_SIMILARITY = 60.0  # of the other words, if one is correct and the others start correctly ("tom cruz")
+MIN_EACH_SIMILARITY = 70.0  # of each word, if none is correct but all start correctly
 MIN_SINGLE_SIMILARITY = 80.0  # of a name of one word, which must also start with the same letter
 MIN_CANDIDATE_SIMILARITY = 76.0  # of a name that is then compared word by word
 MAX_CANDIDATES = 16  # names that are compared word by word
@@ -31,7 +34,7 @@ def candidate_ranges(forms: Sequence[str], fixed: Collection[int], sure: Collect
             unresolved = [
                 position
                 for position in positions
-                if position not in sure and forms[position] not in english.FUNCTION_WORDS
+                if position not in sure and forms[position] and forms[position] not in english.FUNCTION_WORDS
             ]
             if (
                 unresolved
@@ -82,7 +85,8 @@ def _is_misspelling(written: str, spelling: str, similarity: float) -> bool:
         return similarity >= MIN_SINGLE_SIMILARITY and not is_ordinary(written)
     word_similarities = [fuzz.ratio(*pair) for pair in pairs]
     begins_alike = all(typed_word[:2] == name_word[:2] for typed_word, name_word in pairs)
-    is_partly_right = max(word_similarities) == 100 and begins_alike and min(word_similarities) >= MIN_REST_SIMILARITY
+    is_close = min(word_similarities) >= (MIN_REST_SIMILARITY if 100 in word_similarities else MIN_EACH_SIMILARITY)
+    is_partly_right = begins_alike and is_close and (100 in word_similarities or not is_ordinary(written))
     return is_partly_right or (similarity >= MIN_NAME_SIMILARITY and min(word_similarities) >= MIN_WORD_SIMILARITY)
 
 
@@ -95,6 +99,12 @@ def is_ordinary(name: str) -> bool:
 def is_given_name(word: str) -> bool:
     """Whether a normalised word is a first name."""
     return word in load_vocabulary().given
+
+
+def is_in_full_name(words: Sequence[str], at: int) -> bool:
+    """Whether a word is one of a first name and what may be a surname."""
+    pairs = pairwise(map(key, words[max(0, at - 1) : at + 2]))
+    return any(is_given_name(first) and not is_ordinary(first) and not is_ordinary(last) for first, last in pairs)
 
 
 def stands_apart(forms: Sequence[str], at: int) -> bool:

@@ -17,7 +17,9 @@ MAX_NAME_WORDS = 6  # words of a name
 MIN_FAME = 2  # the fame that a person needs to be meant by a single word
 MAX_NAMESAKES = 4  # people with the same name that are searched for
 
-Kind = Literal["person", "couple", "group"]
+CAST = "cast"  # a kind of group, and the word that asks for it after the name of a show
+
+Kind = Literal["person", "couple", "group", "show"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,9 +28,11 @@ class NameMatch:
 
     text: these words.
     people: their ids; if several people have the name, all of them.
-    kind: for a couple, stories must name both; otherwise any of the people.
+    kind: for a couple, stories must name both; otherwise any of the people. The name of a show, another work or a place
+        means the thing itself; `people` are its cast, if that is known.
     meant: the correct spelling, if the name was misspelt.
     is_sure: False for a word that also has another meaning.
+    titles: for a show or its cast, all names of the show.
     """
 
     start: int
@@ -38,6 +42,11 @@ class NameMatch:
     kind: Kind = "person"
     meant: str = ""
     is_sure: bool = True
+    titles: tuple[str, ...] = ()
+
+    def overlaps(self, other: "NameMatch") -> bool:
+        """Whether the two have a word in common."""
+        return self.start < other.end and other.start < self.end
 
 
 class NameRecogniser:
@@ -52,19 +61,28 @@ class NameRecogniser:
         An ambiguous name counts as sure if the query has nothing else, or if the other words support it.
         """
         forms = [_normalise(word) for word in words]
-        matches, position = [], 0
+        matches = [match for match in self._scan(words, forms) if match.people]
+        return tuple(self._disambiguate(match, forms, matches) for match in matches)
+
+    def find_works(self, words: Sequence[str]) -> list[NameMatch]:
+        """The names of several words that the gazetteer lists as no person's, such as works and places."""
+        return [match for match in self._scan(words, [_normalise(word) for word in words]) if not match.people]
+
+    def _scan(self, words: Sequence[str], forms: Sequence[str]) -> Iterator[NameMatch]:
+        position = 0
         while position < len(words):
             end, match = self._longest_match(words, forms, position)
+            if match and match.titles and CAST in forms[end : end + 1]:
+                end += 1
+                match = replace(match, end=end, text=_join_words(words[position:end]), kind="group", is_sure=True)
             if match:
-                matches.append(match)
+                yield match
             position = end
-        return tuple(self._disambiguate(match, forms, matches) for match in matches)
 
     def find_misspelt_names(self, words: Sequence[str], is_indexed: Callable[[str], bool]) -> tuple[NameMatch, ...]:
         """The names in the words, including misspelt ones.
 
-        is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected, unless it
-        only swaps letters of a full name, as outlets do too.
+        is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected.
         """
         exact = self.find_names(words)
         guesses: list[NameMatch] = []
@@ -77,11 +95,9 @@ class NameRecogniser:
             if not is_free or (end - start == 1 and is_indexed(words[start])):
                 continue
             guess = self._correct_spelling(words, start, end)
-            if guess and (end - start == 1 or _swaps_letters(guess) or not is_indexed(guess.text)):
+            if guess and (end - start == 1 or not is_indexed(guess.text)):
                 guesses.append(guess)
-        remaining = (
-            match for match in exact if all(match.end <= guess.start or match.start >= guess.end for guess in guesses)
-        )
+        remaining = (match for match in exact if not any(map(match.overlaps, guesses)))
         return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))
 
     def find_unknown_names(self, words: Sequence[str], matches: Sequence[NameMatch]) -> Iterator[NameMatch]:
@@ -102,6 +118,11 @@ class NameRecogniser:
                 taken |= pair
                 yield NameMatch(start, start + 2, _join_words(words[start : start + 2]), ())
 
+    def has_person(self, words: Sequence[str]) -> bool:
+        """Whether the words are a name of people, or have one of several words. "Odessa in Paris" may be a title."""
+        people = (match for match in self.find_names(words) if match.is_sure and match.kind != "show")
+        return any(match.end - match.start > 1 or len(words) == 1 for match in people)
+
     def is_unknown_name(self, text: str) -> bool:
         """Whether `find_unknown_names` takes the whole text for a name."""
         words = text.split()
@@ -121,11 +142,12 @@ class NameRecogniser:
 
     def _longest_match(self, words: Sequence[str], forms: Sequence[str], position: int) -> tuple[int, NameMatch | None]:
         for end in range(min(position + MAX_NAME_WORDS, len(words)), position, -1):
-            name = " ".join(filter(None, forms[position:end]))
-            meanings = self._meanings.of(name)
-            if end - position > 1 and any(not meaning.people for meaning in meanings):
-                return end, None  # a work or a place that holds a name
-            match = self._look_up(name, position, end, _join_words(words[position:end]))
+            if not forms[position] or not forms[end - 1]:  # "&"
+                continue
+            name, text = " ".join(filter(None, forms[position:end])), _join_words(words[position:end])
+            match = self._look_up(name, position, end, text)
+            if end - position > 1 and any(not meaning.people for meaning in self._meanings.of(name)):
+                return end, match if match and match.titles else NameMatch(position, end, text, (), "show")
             if match and not self._splits_longer_name(match, words, forms):
                 return end, match
         return position + 1, None
@@ -145,10 +167,13 @@ class NameRecogniser:
         for meaning in self._meanings.of(name):
             if meaning.rule == "couple":
                 return NameMatch(start, end, text, meaning.people, "couple")
-        members = self._groups.get(name) or self._groups.get(f"the {name}")
+        members, titles = self._groups.get(name) or self._groups.get(f"the {name}") or ((), ())
         namesakes = self._best_known(name, is_word=" " not in name)
         if namesakes and not (members and members[0] in namesakes):
             return NameMatch(start, end, text, namesakes, is_sure=self._is_sure(name, namesakes))
+        if titles:
+            is_sure = " " in name or not is_ordinary(name)
+            return NameMatch(start, end, text, members, "show", is_sure=is_sure, titles=titles)
         if members:
             return NameMatch(start, end, text, members, "group", is_sure=not is_ordinary(name))
         first, *between, last = name.split() if " " in name else (name, "")
@@ -229,19 +254,14 @@ class NameRecogniser:
         )
 
     @cached_property
-    def _groups(self) -> dict[str, tuple[str, ...]]:
-        """By normalised name: the ids of the band, if it has its own entry, and of its members."""
-        entries = self._gazetteer.entries
-        return {
-            key(alias.text): (group.id, *group.members) if group.id in entries else group.members
-            for group in self._gazetteer.groups
-            for alias in group.aliases
-            if not alias.needs
-        }
-
-
-def _swaps_letters(guess: NameMatch) -> bool:
-    return sorted(guess.text.casefold()) == sorted(guess.meant.casefold())
+    def _groups(self) -> dict[str, tuple[tuple[str, ...], tuple[str, ...]]]:
+        """By normalised name: the ids of a group's own entry and its members, and for a cast the names of its show."""
+        groups = {}
+        for group in self._gazetteer.groups:
+            ids = (group.id, *group.members) if group.id in self._gazetteer.entries else group.members
+            names = tuple(alias.text for alias in group.aliases if not alias.needs)
+            groups |= dict.fromkeys(map(key, names), (ids, names if group.kind == CAST else ()))
+        return groups
 
 
 def _normalise(word: str) -> str:

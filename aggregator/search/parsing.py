@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from aggregator.index import Index, Search
 from aggregator.people.english import FUNCTION_WORDS
 from aggregator.query.analysis import split_words, stems
-from aggregator.query.fields import FIELD_ALIASES, FIELDS, FIELDS_AND_ALIASES, TEXT_FIELDS, Lookup
+from aggregator.query.fields import FIELDS, Lookup
 from aggregator.query.nodes import (
     And,
     Constant,
@@ -23,9 +23,12 @@ from aggregator.query.nodes import (
     conditions,
 )
 from aggregator.query.normalize import MAX_KEYWORD_QUERY_WORDS, QUOTES
-from aggregator.query.parser import MAX_QUERY_CHARS, ParsedQuery, parse
+from aggregator.query.parser import MAX_QUERY_CHARS, MAX_TERMS, ParsedQuery, parse
+from aggregator.search.names import NameRecogniser
 from aggregator.search.sites import normalise_name
 from aggregator.search.times import note_ambiguous_date, split_time
+from aggregator.search.titles import PrintedPhrase, find_phrase
+from aggregator.search.topics import find_synonyms
 from aggregator.search.urls import parse_url_query
 from aggregator.text.languages import language_code
 from aggregator.threads.records import current_thread_id
@@ -38,10 +41,9 @@ _EITHER = re.compile(r"\beither (?=.+ or )", re.IGNORECASE)
 _ALTERNATIVE_SEPARATOR = re.compile(r",? or |, (?=.* or )")
 _TAB_TITLE_SUFFIX = re.compile(r"\s[|–—·-]\s[^|–—·]+$")  # what the title of a browser's tab has after the headline
 _GROUPING = re.compile(r"[\"“”„«»():]|\b(?:AND|OR|NOT)\b")
-_TEXT_FIELD_NAMES = {name for name in FIELDS_AND_ALIASES if FIELD_ALIASES.get(name, name) in TEXT_FIELDS}
-_FIELD_VALUE = re.compile(r'(?:\b(\w+):[<>=]*)?("[^"]*"|(?<=:)[(\[{][^()\[\]{}]*[)\]}])')  # phrase, group or range
-_PHRASE = re.compile(r'"([^"]+)"')
 _FIELD = re.compile(rf"\b(?:{'|'.join(FIELDS)}):\S", re.IGNORECASE)
+_SYNTAX = re.compile(r'["()*~^]|:\S|(?<!\S)[-+!–−]\S|\b(?:AND|OR|NOT)\b')
+_ONE_PHRASE = re.compile(r'\s*"[^"]*"\s*')
 _BY = re.compile(r"^by ", re.IGNORECASE)
 _NOT = re.compile(r"(?<=\w) not (?=\w)")
 _LANGUAGE = re.compile(r"(.+) (?:in|en|auf) (\w+)", re.IGNORECASE)
@@ -50,10 +52,14 @@ _OUTLET_PREPOSITIONS = frozenset(("on", "at", "in", "from", "by"))  # words that
 
 @dataclass(frozen=True, slots=True)
 class TypedQuery:
-    """A parsed query. headline: matches the stories with this headline, if the user pasted one."""
+    """A parsed query.
+
+    headline: matches the stories with this headline, if the user pasted one. phrase: how headlines print its words.
+    """
 
     parsed: ParsedQuery
     headline: Phrase | None = None
+    phrase: PrintedPhrase | None = None
 
     def ranked(self, node: Node) -> Node:
         """The node, with a bonus for the story whose headline was pasted."""
@@ -68,11 +74,40 @@ def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: boo
         tokens = split_words(pasted)
         headline = Phrase(" ".join(tokens), field="title")
         may_be_headline = len(tokens) >= MIN_HEADLINE_WORDS and not _FIELD.search(pasted)
-        if may_be_headline and _is_stored_headline(headline, index):
+        may_be_headline &= not _ONE_PHRASE.fullmatch(pasted.translate(QUOTES))
+        if may_be_headline and _is_stored_headline(headline, index) and not _find_byline(pasted, lookup):
             return TypedQuery(ParsedQuery(Words(headline.text)), headline)
-    parsed = parse(text, lookup) if is_literal else parse_with_time(text, lookup, parse_words)
-    node = _follow_merged_threads(parsed.node, index)
-    return TypedQuery(replace(parsed, node=node, notes=(*parsed.notes, *_note_stop_words(text))))
+    parsed = parse(text, lookup) if is_literal else parse_with_time(text, lookup, _parse_byline_or_words)
+    return TypedQuery(replace(parsed, node=_follow_merged_threads(parsed.node, index)))
+
+
+def add_printed_phrase(query: TypedQuery, text: str, index: Index, names: Callable[[], NameRecogniser]) -> TypedQuery:
+    """The query with how headlines print it, if it is only words and names nobody. A title is then plain words."""
+    words = split_words(text[:MAX_QUERY_CHARS])
+    is_words = not _SYNTAX.search(text.translate(QUOTES)) and not isinstance(query.parsed.node, Exact)
+    if not is_words or not stems(" ".join(words)) or names().has_person(words):
+        return query
+    phrase = find_phrase(index, text[:MAX_QUERY_CHARS])
+    if phrase is None:
+        return query
+    if phrase.is_title and not names().is_unknown_name(text):
+        return TypedQuery(ParsedQuery(Words(" ".join(words))), phrase=phrase)
+    if not isinstance(query.parsed.node, Words) or find_synonyms(text):  # a topic's other words are as good
+        return query
+    return replace(query, phrase=replace(phrase, is_title=False))
+
+
+def _parse_byline_or_words(text: str, lookup: Lookup) -> ParsedQuery:
+    """The query "by NAME" means `author:NAME`, if an author has that name."""
+    authors = _find_byline(text[:MAX_QUERY_CHARS], lookup)
+    if not 0 < len(authors) <= MAX_TERMS:
+        return parse_words(text, lookup)
+    note = f"Showing stories by the author {_BY.sub('', text)}. Put the words in quotes to search for them."
+    return ParsedQuery(any_of(Exact("author", author) for author in authors), (note,))
+
+
+def _find_byline(text: str, lookup: Lookup) -> tuple[str, ...]:
+    return lookup.authors(_BY.sub("", text)) if lookup.authors and _BY.match(text) and stems(text) else ()
 
 
 def _is_stored_headline(headline: Phrase, index: Index) -> bool:
@@ -92,22 +127,6 @@ def _follow_merged_threads(node: Node, index: Index) -> Node:
         case Not(part):
             return Not(_follow_merged_threads(part, index))
     return node
-
-
-def _note_stop_words(text: str) -> Iterator[str]:
-    """A note on each quoted phrase in which all words but one are stop words."""
-    for phrase in _find_text_phrases(text):
-        stemmed = stems(phrase)
-        if len(split_words(phrase)) > 1 and len(stemmed) == 1:
-            word = phrase[stemmed[0].start : stemmed[0].end]
-            yield f"Searched only for {word!r}. The other words of {phrase!r} are too common."
-
-
-def _find_text_phrases(text: str) -> Iterator[str]:
-    """The quoted phrases of a query, without the values of filters such as published:"this month"."""
-    for field, value in _FIELD_VALUE.findall(text.translate(QUOTES)):
-        if not field or field.lower() in _TEXT_FIELD_NAMES:
-            yield from _PHRASE.findall(value)
 
 
 def parse_with_time(text: str, lookup: Lookup, parse_rest: Callable[[str, Lookup], ParsedQuery]) -> ParsedQuery:

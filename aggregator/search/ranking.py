@@ -7,7 +7,7 @@ so a story about a person ranks above one that only mentions them.
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from aggregator.query.analysis import stems
+from aggregator.query.analysis import stems, words
 from aggregator.query.nodes import (
     And,
     Best,
@@ -40,6 +40,7 @@ FRESH = 1.2  # for each of AGES that a story has not reached, if the query asks 
 AGES = tuple(timedelta(days=days) for days in (1, 3, 7, 30, 90, 365, 1000, 3000))
 HAPPENING = 20.0  # the story has the happening that a question asks for; more than its words usually give
 NEWS = 10.0  # its headline also reports that happening as news, and not as a follow-up, a rumour or somebody else's
+IN_HEADLINE = 20.0  # the headline prints the query as a phrase; more than the story's age and event can give
 GALLERY = 3.0  # the story is a gallery, if photos are asked for
 MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignored
 MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
@@ -81,7 +82,23 @@ def match_word(text: str, others: Sequence[str] = ()) -> Node:
     """Stories that have a word or an expression, or another word of its topic."""
     if not others:
         return _word_or_phrase(text)
-    return Best((_word_or_phrase(text), *(Weighted(_word_or_phrase(other), SYNONYM_WEIGHT) for other in others)))
+    return Best((_word_or_phrase(text), *(Weighted(_match_synonym(other), SYNONYM_WEIGHT) for other in others)))
+
+
+def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = True) -> Node:
+    """Stories that have a title, or one of its other names. "The Crown" is not any crown.
+
+    is_adjacent: if False, the words of a longer title may also be apart.
+    """
+    nodes: list[Node] = [Phrase(name, is_exact=True) for name in dict.fromkeys(map(str.lower, (text, *others)))]
+    if len(stems(text)) > 1 or len(words(text)) == len(stems(text)):
+        nodes.append(_word_or_phrase(text) if is_adjacent else Words(text))
+    return Best(tuple(nodes))
+
+
+def prefer_headline(text: str) -> Node:
+    """A score for stories whose headline has these words in this order."""
+    return Constant(Phrase(text, field="title", is_exact=True), IN_HEADLINE)
 
 
 def match_happening(kind: str, words: Node) -> Node:
@@ -120,6 +137,11 @@ def prefer_photos() -> Iterator[Node]:
     """Scores for stories that consist of photos."""
     yield Constant(Exact("kind", "gallery"), GALLERY)
     yield Weighted(Words(PHOTO), SYNONYM_WEIGHT)
+
+
+def _match_synonym(text: str) -> Node:
+    """Stems leave out stop words, so "with child" would find every child."""
+    return Phrase(text, is_exact=len(stems(text)) == 1 < len(words(text)))
 
 
 def _word_or_phrase(text: str, field: TextField | None = None) -> Node:

@@ -13,20 +13,21 @@ from aggregator.index.base import ClusterBucket
 from aggregator.index.cursor import ForeignCursor, decode_cursor
 from aggregator.people import Gazetteer
 from aggregator.query.fields import Lookup
-from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words, all_of, any_of, conditions
+from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words, all_of, any_of
 from aggregator.query.parser import ParsedQuery
 from aggregator.query.unknown_names import describe_unknown_name
 from aggregator.ranking.current import RERANKED_HITS, current_hits, rerank_hits
 from aggregator.search.analytics.coverage_counts import count_coverage
 from aggregator.search.collapsing import EventCollapser
 from aggregator.search.common_words import find_corrections
-from aggregator.search.interpreting import IsIndexed, interpret_query
+from aggregator.search.interpreting import IsIndexed, interpret_query, interpret_without_words
 from aggregator.search.meaning import Interpretation
 from aggregator.search.names import NameRecogniser
 from aggregator.search.nearest import NearMatches, find_near_matches
 from aggregator.search.notes import describe_interpretation, describe_partial_matches
 from aggregator.search.parsing import (
     TypedQuery,
+    add_printed_phrase,
     extract_author,
     extract_language,
     extract_outlet,
@@ -160,6 +161,8 @@ class Searcher:
 
     def _plan(self, request: SearchRequest) -> _Plan:
         query = parse_user_query(request.text, self._index, self._lookup, is_literal=request.is_literal)
+        if not request.is_literal:
+            query = add_printed_phrase(query, request.text, self._index, lambda: self._names)
         now, after = self._split_cursor(request.search.after)
         node = query.parsed.node
         wants_duplicates = not request.search.deduplicated or _has_condition(node, _is_duplicate_filter)
@@ -171,7 +174,7 @@ class Searcher:
         """Try interpretations from strict to loose, until one finds enough or the cursor belongs to it."""
         parsed = plan.query.parsed
         is_interpreted = not plan.request.is_literal and has_words(parsed.node)
-        strict = self._interpret(parsed, plan) if is_interpreted else Interpretation(parsed.node)
+        strict = Interpretation(parsed.node) if plan.request.is_literal else self._interpret(parsed, plan)
         best = self._run(_Attempt(strict, strict.node, parsed), plan)
         if is_interpreted and not plan.is_settled_by(best):
             total = best.response.total if best and plan.search.deduplicated else self._count(strict.node, plan)
@@ -194,7 +197,7 @@ class Searcher:
             meaning = self._interpret(alternative, plan)
             yield _Attempt(meaning, meaning.node, alternative)
             return
-        matched_words = {node.text for node in conditions(strict.node) if strict_total and isinstance(node, Words)}
+        matched_words = {label for label, node in strict.parts if strict_total and node == Words(label)}
         is_indexed = cache(lambda *texts: not matched_words.isdisjoint(texts) or self._is_indexed(*texts))
         corrected = self._interpret(parsed, plan, is_indexed)
         if corrected.node != strict.node:
@@ -204,8 +207,11 @@ class Searcher:
             yield _Attempt(corrected, corrected.wider, parsed, is_partial=True, lacks_complete=lacks_complete)
 
     def _interpret(self, parsed: ParsedQuery, plan: _Plan, is_indexed: IsIndexed | None = None) -> Interpretation:
+        if not has_words(parsed.node):
+            return interpret_without_words(parsed, plan.now)
         corrections = partial(find_corrections, self._index)
-        return interpret_query(parsed, self._names, plan.now, plan.request.off, is_indexed, corrections)
+        phrase = plan.query.phrase if parsed == plan.query.parsed else None
+        return interpret_query(parsed, self._names, plan.now, plan.request.off, is_indexed, corrections, phrase)
 
     def _run(self, attempt: _Attempt, plan: _Plan) -> _Run | None:
         """Run an attempt. Return None if the cursor belongs to another one, and raise BadInput if it is invalid."""

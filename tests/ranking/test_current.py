@@ -16,14 +16,14 @@ def rerank(*stories, asks_who=False):
     return {hit.story.id: hit.score for hit in rerank_hits([Hit(story, 0.0) for story in stories], asks_who=asks_who)}
 
 
-def test_every_story_of_an_important_event_gets_the_bonus():
+def test_only_the_story_with_the_headline_of_an_important_event_gets_the_bonus():
     bonuses = rerank(
         make_tagged_story("coat", COAT, 1),
         make_tagged_story("mill", MILL, 1),
         make_tagged_story("more", MILL, 1, "mill"),
     )
     assert bonuses["mill"] == MAX_BONUS
-    assert bonuses["more"] == MAX_BONUS
+    assert bonuses["more"] == 0
     assert bonuses["coat"] < MAX_BONUS
 
 

@@ -101,13 +101,14 @@ def test_a_story_that_arrives_between_pages_repeats_nothing(tmp_path: Path) -> N
     assert sorted(result_ids(first) + result_ids(rest)) == sorted(["late", *(story.id for story in STORIES)])
 
 
-def test_a_name_with_a_word_prefers_the_recent_event_among_similar_matches(tmp_path: Path) -> None:
+def test_any_words_prefer_the_recent_event_among_similar_matches(tmp_path: Path) -> None:
     with closing(open_index(f"embedded:{tmp_path}")) as index:
         old = make_zora_story("old", "Zora Quill takes the ferry to Ober", 5)
         index.load([old, make_zora_story("new", "Zora Quill takes the late night ferry back to the city", 60)])
         index.refresh()
         find = make_finder(index, NOW)
-        assert result_ids(find("ferry")) == ["old", "new"]
+        assert result_ids(find("ferry")) == ["new", "old"]
+        assert result_ids(find('"ferry"')) == ["new", "old"]
         assert result_ids(find("zora quill ferry")) == ["new", "old"]
 
 

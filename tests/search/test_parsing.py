@@ -162,32 +162,12 @@ def test_a_date_that_is_ambiguous_gets_a_note() -> None:
     assert note == "'5/12' is ambiguous; write 2026-12-05 or 2026-05-12."
 
 
-def test_a_phrase_with_only_one_searchable_word_gets_a_note(find: Find) -> None:
-    assert find('"a film"').notes[0] == "Searched only for 'film'. The other words of 'a film' are too common."
-    assert find('"new film"').notes == ()
-
-
 @pytest.mark.parametrize(
-    "query", ['title:"a film"', 'Headline:("a film" OR ferry)', '("a film")', 'published:"this month" "a film"']
+    "query", ['"a new"', 'title:"a new"', 'Headline:("a new" OR ferry)', '("a new")', 'published:"this month" "a new"']
 )
-def test_a_phrase_in_a_text_field_or_a_group_gets_the_note_on_common_words(find: Find, query: str) -> None:
-    notes = [note for note in find(query).notes if note.startswith("Searched only")]
-    assert notes == ["Searched only for 'film'. The other words of 'a film' are too common."]
-
-
-@pytest.mark.parametrize(
-    "query",
-    [
-        'film -kind:gallery published:"this month"',
-        'film published:>="this month"',
-        'film published:["last month" TO "this month"]',
-        'film since:"this month"',
-        'film Outlet:"The Quay"',
-        'film cites:("The Sun" OR "The Mirror")',
-    ],
-)
-def test_the_value_of_a_filter_gets_no_note_on_common_words(find: Find, query: str) -> None:
-    assert [note for note in find(query).notes if note.startswith("Searched only")] == []
+def test_a_phrase_with_small_words_is_searched_for_as_a_whole(find: Find, query: str) -> None:
+    assert [hit.story.id for hit in find(query).response.hits] == ["film"]
+    assert not find(query.replace("a new", "the new")).response.total
 
 
 @pytest.mark.parametrize("url", ["quay.example", "https://www.quay.example/", "www.quay.example"])

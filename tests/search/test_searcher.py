@@ -32,7 +32,7 @@ from tests.support.stories import day
         ("NOT zora quill", "fire storm other milo"),
         ("storm", "storm fire"),
         ("celebrity:zora quill", "film both seen split"),
-        ("about:zora quill ober", "both film split"),
+        ("about:zora quill ober", "film both split"),
         ("unheard of", ""),
     ],
 )
@@ -44,7 +44,7 @@ def test_a_name_and_a_topic_find_a_story_that_contains_neither_word(find: Find) 
     result = find("zq divorce")
     assert result_ids(result)[0] == "split"
     assert result.notes == ("1 story matches all terms. Partial matches follow.",)
-    assert result_ids(result)[-1] == "other"
+    assert "other" not in result_ids(result)  # somebody else's divorce
 
 
 def test_a_time_after_the_words_filters_by_publication_date(find: Find) -> None:
@@ -157,9 +157,10 @@ def test_the_parts_of_a_score_are_reported_for_each_story(find: Find, index: Ind
     assert [label for label, _ in explanations["split"]] == [
         "Zora Quill",
         "divorce",
+        "how new it is",
         "how important and recent its event is",
     ]
-    assert [label for label, _ in explanations["other"]][:1] == ["divorce"]
+    assert "divorce" not in dict(explanations["film"])
     assert all(score > 0 for reasons in explanations.values() for _, score in reasons)
     assert dict(explanations["split"])["Zora Quill"] > dict(explanations["seen"])["Zora Quill"]
 

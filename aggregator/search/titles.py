@@ -1,0 +1,53 @@
+"""Finds out whether headlines print typed words as a phrase, such as the title of a show. It keeps no list."""
+
+import re
+from collections import Counter
+from dataclasses import dataclass, replace
+from typing import Literal
+
+from aggregator.index import Index, Search
+from aggregator.index.highlight import END, START, highlight
+from aggregator.model import Story
+from aggregator.query.analysis import stems, words
+from aggregator.query.nodes import Phrase
+from aggregator.query.spellings import MAX_PHRASE_WORDS
+
+COMPARED_HEADLINES = 10  # the newest
+_MATCH = re.compile(rf"{START}[^{END}]*{END}(?:\W*?{START}[^{END}]*{END})*")
+_OPENING_QUOTES = tuple("'‘\"“«")
+_CLOSING_QUOTE = re.compile(r"[,.!?]?['’\"”»]")
+_LOWER_CASE_WORD = re.compile(r"(?<!\S)[a-z]{5,}")  # shorter ones may be lower case in Title Case too
+
+
+@dataclass(frozen=True, slots=True)
+class PrintedPhrase:
+    """text: as it was typed. is_title: headlines print it as a name more often than as ordinary words."""
+
+    text: str
+    is_title: bool
+
+
+def find_phrase(index: Index, text: str) -> PrintedPhrase | None:
+    """None if no headline has these words in this order."""
+    if not 0 < len(words(text)) <= MAX_PHRASE_WORDS:
+        return None
+    phrase = Phrase(text, field="title", is_exact=True)
+    hits = index.search(Search(phrase, "newest", COMPARED_HEADLINES)).hits
+    uses = Counter(_classify_use(hit.story, phrase) for hit in hits)
+    return PrintedPhrase(" ".join(text.split()), uses["name"] > uses["words"]) if hits else None
+
+
+def _classify_use(story: Story, phrase: Phrase) -> Literal["name", "words", "unknown"]:
+    """Quotation marks around the phrase show a name, and so do capitals, except in Title Case."""
+    title, _ = highlight(replace(story, body="", extra_text=""), phrase)
+    match = _MATCH.search(title)
+    if match is None:
+        return "unknown"
+    printed = match[0].replace(START, "").replace(END, "")
+    before, after = title[: match.start()], title[match.end() :]
+    if any(printed[term.start : term.end].islower() for term in stems(printed)) or printed.islower():
+        return "words"
+    if before.endswith(_OPENING_QUOTES) and _CLOSING_QUOTE.match(after):
+        return "name"
+    is_first_word = not before and len(words(printed)) == 1
+    return "name" if _LOWER_CASE_WORD.search(title) and not is_first_word else "unknown"
