@@ -40,7 +40,8 @@ def save(path: Path, pieces: Iterable[str] | bytes) -> None:
     try:
         with _report_write_errors(path):
             with open(handle, "wb") as file:
-                if path.suffix.lower() == GZIP_SUFFIX:
+                is_compressed = isinstance(pieces, bytes) and pieces.startswith(GZIP_MAGIC)
+                if path.suffix.lower() == GZIP_SUFFIX and not is_compressed:
                     with gzip.GzipFile(path.stem, "wb", fileobj=file, mtime=0) as compressed:
                         _write(compressed, pieces)
                 else:

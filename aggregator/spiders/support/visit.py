@@ -7,6 +7,7 @@ from typing import Any
 from scrapy import Request, Spider
 from scrapy.crawler import AsyncCrawlerProcess
 
+from aggregator.archive.saved_check import Recording
 from aggregator.config import Config
 from aggregator.errors import AggregatorError
 from aggregator.fetch.reasons import SUCCESS, failure_reason
@@ -15,6 +16,9 @@ from aggregator.model import Page
 from aggregator.pipeline.crawl import scrapy_settings
 from aggregator.spiders.discovery.credentials import authorization_headers, strip_credentials
 from aggregator.spiders.discovery.headers import lower_headers
+from aggregator.spiders.support.recording import Recorder
+
+RECORDER_ORDER = 1000  # after all other downloader middlewares
 
 
 class PageUnavailable(AggregatorError):
@@ -29,24 +33,31 @@ FetchPage = Callable[[str], Awaitable[Page]]  # raises PageUnavailable
 Visit = Callable[[FetchPage], Awaitable[None]]  # a coroutine function that fetches the pages it needs
 
 
-def run_visits(config: Config, visits: Sequence[Visit], with_browser: Collection[Visit] = ()) -> None:
+def run_visits(
+    config: Config, visits: Sequence[Visit], with_browser: Collection[Visit] = (), recording: Recording | None = None
+) -> None:
     """Run the visits concurrently. This blocks, and starts Scrapy's reactor, which a process can do only once.
 
-    with_browser: those of the visits whose pages are rendered.
+    with_browser: those of the visits whose pages are rendered. recording: receives or replays all answers.
     """
-    process = AsyncCrawlerProcess(scrapy_settings(config, {"ITEM_PIPELINES": {}, "LOG_INSTALL_ROOT_HANDLER": False}))
+    settings = scrapy_settings(config, {"ITEM_PIPELINES": {}, "LOG_INSTALL_ROOT_HANDLER": False})
+    if recording:
+        middlewares = settings.getdict("DOWNLOADER_MIDDLEWARES") | {Recorder: RECORDER_ORDER}
+        settings.set("DOWNLOADER_MIDDLEWARES", middlewares, priority="cmdline")
+    process = AsyncCrawlerProcess(settings)
     for visit in visits:
-        process.crawl(Visitor, visit=visit, needs_browser=visit in with_browser)
+        process.crawl(Visitor, visit=visit, needs_browser=visit in with_browser, recording=recording)
     process.start()
 
 
 class Visitor(Spider):
     """Runs one visit. Nothing is archived or indexed."""
 
-    def __init__(self, visit: Visit, needs_browser: bool = False) -> None:
+    def __init__(self, visit: Visit, needs_browser: bool = False, recording: Recording | None = None) -> None:
         super().__init__("visitor")  # as a class attribute, the name would make it a site
         self.visit = visit
         self.needs_browser = needs_browser
+        self.recording = recording
 
     async def start(self) -> AsyncIterator[Any]:
         """Scrapy needs an async generator here, but the visit makes its requests directly."""
@@ -73,7 +84,7 @@ class Visitor(Spider):
             url=response.url,
             body=response.body,
             site=self.name,
-            fetched=datetime.now(UTC),
+            fetched=self.recording.at if self.recording else datetime.now(UTC),
             headers=lower_headers(response),
             requested=url,
         )

@@ -1,0 +1,71 @@
+"""The file of a saved check."""
+
+import gzip
+import random
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from warcio.archiveiterator import ArchiveIterator
+
+from aggregator.archive import saved_check
+from aggregator.archive.saved_check import Recording, SavedResponse
+from aggregator.errors import BadInput
+
+URL = "https://news.example/story"
+
+
+def save_sample(path: Path) -> Recording:
+    recording = Recording()
+    page = SavedResponse(200, {"content-type": "text/html"}, "<p>Señora Quill</p>".encode())
+    recording.answers[URL] += ["timeout", SavedResponse(302, {"location": "/se%C3%B1ora"}, b""), page]
+    recording.save(path)
+    return recording
+
+
+def describe(recording: Recording) -> list[object]:
+    return [item if isinstance(item, str) else (item.status, item.body) for item in recording.answers[URL]]
+
+
+@pytest.mark.parametrize("name", ["check.warc", "check.warc.gz"])
+def test_a_recording_is_a_standard_warc_file_and_is_read_back(tmp_path: Path, name: str) -> None:
+    saved = save_sample(tmp_path / name)
+    loaded = Recording.load(tmp_path / name)
+    assert (loaded.at, loaded.answers) == (saved.at, saved.answers)
+    with (tmp_path / name).open("rb") as file:
+        assert [record.rec_type for record in ArchiveIterator(file)] == ["warcinfo", "metadata", "response", "response"]
+
+
+@pytest.mark.parametrize("name", ["check.warc", "check.warc.gz"])
+def test_a_cut_or_changed_file_is_rejected_or_has_the_same_pages(tmp_path: Path, name: str) -> None:
+    path = tmp_path / name
+    expected = describe(save_sample(path))
+    data, generator = path.read_bytes(), random.Random(1)
+    for length in range(0, len(data) - 8, 7):
+        path.write_bytes(data[:length])
+        with suppress(BadInput):
+            assert describe(Recording.load(path)) == expected, length
+    for _ in range(150):
+        place = generator.randrange(len(data))
+        path.write_bytes(data[:place] + b"#" + data[place + 1 :])
+        with suppress(BadInput):
+            assert set(describe(Recording.load(path))) <= set(expected), place
+
+
+@pytest.mark.parametrize(
+    ("data", "reason"),
+    [
+        (b"", "no WARC file"),
+        (gzip.compress(gzip.compress(b"WARC/1.0")), "no WARC file"),
+        (b"WARC/1.0\r\nWARC-Type: warcinfo\r\nContent-Length: 0\r\n\r\n", "damaged, or is no saved check"),
+        (gzip.compress(b"WARC/1.0" + bytes(2 << 20)), "more than 1 MiB"),
+    ],
+    ids=["empty", "nested", "foreign", "oversized"],
+)
+def test_another_file_gets_a_clear_error(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, data: bytes, reason: str
+) -> None:
+    monkeypatch.setattr(saved_check, "MAX_BYTES", 1 << 20)
+    (tmp_path / "file").write_bytes(data)
+    with pytest.raises(BadInput, match=reason):
+        Recording.load(tmp_path / "file")
