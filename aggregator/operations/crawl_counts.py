@@ -6,7 +6,7 @@ from typing import Any
 
 COUNTS = (
     "sources", "discovered", "not_due", "skipped", "fetched", "unchanged", "new", "changed", "quarantined", "doubted",
-    "mistaken", "moved", "unread", "scripted",
+    "mistaken", "moved", "unread", "scripted", "posts", "rejected",
 )  # fmt: skip
 REASONS = ("dropped", "failed", "discovery_failed", "headlines")  # the fields that are counted by reason
 PAGE_FAULTS = frozenset({"too large"})  # reasons for a failure that say nothing about the site's other pages
@@ -18,6 +18,7 @@ class CrawlCounts:
 
     sources: feeds, sitemaps and listings that were read or are unchanged.
     unread: feeds, sitemaps and listings that failed. discovery_failed has the reasons.
+    rejected: recent links in the sources that the spec doesn't accept as the site's stories.
     discovered: distinct pages in the sources, plus earlier pages that are due for another fetch.
     not_due: earlier pages that are not due yet.
     skipped: left for the next crawl because of MAX_STORIES_PER_CRAWL.
@@ -34,6 +35,7 @@ class CrawlCounts:
     mistaken: complete stories that were served with an error status.
     moved: stored stories that were found at another URL.
     scripted: pages that have no content until a browser runs their JavaScript.
+    posts: videos and posts, which are taken from their feed without a request.
     headline_outcomes: the headline stories again, as "new", "changed" and "unchanged".
     """
 
@@ -59,6 +61,8 @@ class CrawlCounts:
     held: str = ""  # describes the other process that was crawling the site, so that this crawl skipped it
     scripted: int = 0
     headline_outcomes: Counter[str] = field(default_factory=Counter, compare=False)
+    posts: int = 0
+    rejected: int = 0
 
     @property
     def pending(self) -> int:

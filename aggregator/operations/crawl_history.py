@@ -15,7 +15,7 @@ from aggregator.errors import IndexUnavailable
 from aggregator.index.base import Index
 from aggregator.model import from_dict, to_dict
 from aggregator.operations.crawl_counts import COUNTS, REASONS, CrawlCounts
-from aggregator.operations.site_status import SiteStatus, site_status
+from aggregator.operations.site_status import SiteState, SiteStatus, site_state
 from aggregator.store.entries import StoreEntry, update_entry
 
 log = logging.getLogger(__name__)
@@ -52,6 +52,7 @@ class CrawlHistory:
 
     crawls: their number. total: their sums, with the time of the last one. recent: the latest ones, oldest first.
     standing: the status of the site. since: the first of the consecutive crawls with that status.
+    reason: the main reason for the status.
     """
 
     site: str
@@ -60,6 +61,14 @@ class CrawlHistory:
     recent: tuple[CrawlSummary, ...]
     standing: SiteStatus | None = None
     since: datetime | None = None
+    reason: str = ""
+
+    @property
+    def state(self) -> SiteState | None:
+        """The state after the latest crawl."""
+        if self.standing is None:
+            return None
+        return SiteState(self.standing, self.reason, any("sources" in crawl.counts for crawl in self.recent[-1:]))
 
     def including(self, crawl: CrawlSummary, status: SiteStatus | None = None) -> Self:
         """The history with one more crawl. status: None keeps the previous status."""
@@ -147,7 +156,9 @@ def record_crawl(index: Index, site: str, counts: CrawlCounts, at: datetime) -> 
 
     def update(entry: StoreEntry | None) -> dict[str, Any]:
         history = from_dict(CrawlHistory, entry.value) if entry else CrawlHistory(site, 0, CrawlSummary(at), ())
-        return to_dict(history.including(crawl, site_status(counts)))
+        if state := site_state(counts, history.state):
+            return to_dict(replace(history.including(crawl, state.status), reason=state.reason))
+        return to_dict(history.including(crawl))
 
     update_entry(index, KIND, site, update)
 

@@ -2,16 +2,18 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final, Literal
 from zoneinfo import ZoneInfo
 
 from aggregator.drops import Consent, EmptyPage, LoginWall, SoftError
 from aggregator.errors import BLOCKED_STATUSES
-from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_counts import PAGE_FAULTS, CrawlCounts
+from aggregator.text.counts import pluralize
 
 SiteStatus = Literal[
-    "works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages", "scripts"
+    "works", "headlines", "refuses", "silent", "unreachable", "busy", "no sources", "no pages", "scripts", "rejected"
 ]
 NETWORK_FAILURES = frozenset(
     {"dns", "refused", "timeout", "reset", "tls", "left alone", "no network", "robots unreachable"}
@@ -23,11 +25,17 @@ SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)")
 # Pages that a site may serve in place of every story.
 PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)
 MIN_PLACEHOLDER_PAGES = 3
+CONSEQUENCES = frozenset({"not asked", "refuses programs", "left alone"})  # reasons that follow from other failures
+WITHOUT_LINKS = (
+    "silent",
+    "rejected",
+)  # the statuses of sites whose sources can be read, but list none of their stories
 STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
     "works": "works",
     "headlines": "blocks crawlers{since}: headlines only",
     "refuses": "blocks crawlers{since}",
     "silent": "lists no stories{since}",
+    "rejected": "lists only links that its spec rejects{since}",
     "unreachable": "is unreachable{since}",
     "busy": "is overloaded or down{since}",
     "no sources": "has no readable feed, sitemap or listing{since}",
@@ -36,36 +44,78 @@ STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
 }
 ADVICE: Final[Mapping[SiteStatus, str]] = {
     "headlines": "no action needed: the headlines from their feeds are stored, and the pages will be retried",
-    "refuses": "ask them for access, or disable them",
+    "refuses": "ask them for access, or disable them: `aggregator sites disable NAME`",
     "silent": "check whether their feeds are still updated: `aggregator sites check NAME`",
+    "rejected": "correct `scope`, `sections`, `allow` or `deny`; see the links: `aggregator sites check NAME`",
     "unreachable": "check that this machine is online and that they have not moved: `aggregator sites check NAME`",
     "busy": "no action needed: their feeds will be retried",
-    "no sources": "add another feed or listing: `aggregator sites add URL`",
+    "no sources": "add another with `aggregator sites add URL`, or disable them: `aggregator sites disable NAME`",
     "no pages": "no action needed: their pages will be retried",
     "scripts": "set `needs_browser = True` in their spiders, and install the browser extra (docs/javascript.md)",
 }
 
 
+@dataclass(frozen=True, slots=True)
+class SiteState:
+    """reason: the most frequent one for the status. has_sources: a feed, sitemap or listing could be read."""
+
+    status: SiteStatus
+    reason: str = ""
+    has_sources: bool = True
+
+
+def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteState | None:
+    """The state of a site after a crawl or a check. None if it made no request, or was stopped too early."""
+    status = site_status(counts)
+    if status is None:
+        return None
+    if previous and previous.has_sources and counts.sources and _is_still(previous.status, status, counts):
+        return previous
+    return SiteState(status, _main_reason(status, counts), bool(counts.sources))
+
+
 def site_status(counts: CrawlCounts) -> SiteStatus | None:
-    """The status that one crawl shows. None if it made no request, or was stopped too early."""
-    if counts.new or counts.changed or counts.unchanged:
+    """The status that one crawl shows by itself. None if it made no request, or was stopped too early."""
+    pages = counts.fetched - counts.posts
+    if counts.new + counts.changed + counts.unchanged > counts.posts:
         return "works"
     if _needs_browser(counts):
         return "scripts"
     if counts.headlines:
         return "headlines"
-    if counts.has_only_failed_pages:
+    if not pages and not PAGE_FAULTS.issuperset(counts.failed):
         return _failure_status(set(counts.failed), "no pages")
     placeholders = sum(counts.dropped[reason] for reason in PLACEHOLDER_PAGES)
-    if counts.fetched >= MIN_PLACEHOLDER_PAGES and placeholders == counts.fetched:
+    if pages >= MIN_PLACEHOLDER_PAGES and placeholders == pages:
         return "no pages"
+    if (counts.sources or counts.fetched) and (counts.discovered or counts.has_same_source):
+        return "works"
+    if counts.rejected:
+        return "rejected"
     if counts.sources or counts.fetched:
-        return "works" if counts.discovered or counts.has_same_source else "silent"
+        return "silent"
     reasons = set(counts.discovery_failed)
     if not reasons:
         return None
     is_overloaded = all(SERVER_FAILURE.fullmatch(reason) for reason in reasons)
     return _failure_status(reasons, "busy" if is_overloaded else "no sources")
+
+
+def _is_still(previous: SiteStatus, status: SiteStatus, counts: CrawlCounts) -> bool:
+    """Whether a crawl shows nothing against the previous status, as when no page was due."""
+    if previous == "headlines" and status == "refuses":  # the refused pages have left the feed
+        return True
+    has_new_links = previous in WITHOUT_LINKS and counts.discovered > 0
+    return status == "works" and counts.fetched == counts.posts and not has_new_links
+
+
+def _main_reason(status: SiteStatus, counts: CrawlCounts) -> str:
+    if status == "rejected":
+        return pluralize(counts.rejected, "link")
+    if status in ("works", "silent", "scripts"):
+        return ""
+    reasons = counts.headlines or counts.failed or counts.dropped or counts.discovery_failed
+    return max(sorted(reasons), key=lambda reason: (reason not in CONSEQUENCES, reasons[reason]), default="")
 
 
 def _needs_browser(counts: CrawlCounts) -> bool:

@@ -19,11 +19,14 @@ from aggregator.fetch.identity import has_contact, user_agent
 from aggregator.index import open_configured_index
 from aggregator.index.open import without_credentials
 from aggregator.operations.disks import network_filesystem
+from aggregator.operations.health.failing import load_site_states
 from aggregator.operations.health.notifications import health_channel
 from aggregator.operations.health.quality import measure_quality
+from aggregator.operations.site_summary import NOTHING, format_totals, site_yield
 from aggregator.people import load
 from aggregator.people.gazetteer.version import describe_version
-from aggregator.pipeline.crawl import build_plan, site_names
+from aggregator.pipeline.crawl import build_plan, enabled_sites, site_names
+from aggregator.text.counts import pluralize
 from aggregator.watch import list_watches
 from aggregator.watch.digests import digest_channels
 from aggregator.watch.state import suspended_channels
@@ -85,7 +88,8 @@ def _check_contact(config: Config) -> CheckResult:
 def _check_index(config: Config) -> CheckResult:
     with closing(open_configured_index(config)) as index:
         counts = index.counts()
-    message = f"{without_credentials(config.index)}: {counts.stories} stories of {counts.sites} sites"
+    stories = pluralize(counts.stories, "story", "stories", separator="")
+    message = f"{without_credentials(config.index)}: {stories} of {pluralize(counts.sites, 'site')}"
     is_embedded = config.index.startswith("embedded:")
     if is_embedded and (file_system := network_filesystem(Path(config.index.removeprefix("embedded:")))):
         advice = "move INDEX to a local disk: over a network, processes overwrite each other's stories"
@@ -100,8 +104,10 @@ def _check_quality(config: Config) -> CheckResult:
         reports = measure_quality(index, datetime.now(UTC))
     degraded = [report.site for report in reports if report.drifts]
     if not degraded:
-        return CheckResult("quality", "ok", f"{len(reports)} sites with recent stories, extraction is stable")
-    message = f"extraction has got worse on {len(degraded)} of {len(reports)} sites: {', '.join(degraded)}"
+        return CheckResult(
+            "quality", "ok", f"{pluralize(len(reports), 'site')} with recent stories, extraction is stable"
+        )
+    message = f"extraction has got worse on {len(degraded)} of {pluralize(len(reports), 'site')}: {', '.join(degraded)}"
     return CheckResult("quality", "warn", message, "run `aggregator quality`")
 
 
@@ -110,7 +116,7 @@ def _check_archive(config: Config) -> CheckResult:
     message = f"{config.archive_dir}: {runs.size_bytes(config.archive_dir)} bytes"
     if not unfinished:
         return CheckResult("archive", "ok", message)
-    message = f"{message}, {len(unfinished)} runs not fully indexed"
+    message = f"{message}, {pluralize(len(unfinished), 'run')} not fully indexed"
     return CheckResult("archive", "warn", message, "run `aggregator replay`")
 
 
@@ -118,7 +124,7 @@ def _check_quarantine(config: Config) -> CheckResult:
     files = runs.list_files(config.archive_dir, QUARANTINE)
     if not files:
         return CheckResult("quarantine", "ok", "empty")
-    message = f"{len(files)} files with pages that could not be read"
+    message = f"{pluralize(len(files), 'file')} with pages that could not be read"
     return CheckResult("quarantine", "warn", message, "run `aggregator quarantine list`")
 
 
@@ -139,7 +145,7 @@ def _check_people(config: Config) -> CheckResult:
     if not config.people_file.exists():
         message += f"; no file of your own at {str(config.people_file)!r}"
     if gazetteer.faults:
-        message += f"; {len(gazetteer.faults)} changes left out"
+        message += f"; {pluralize(len(gazetteer.faults), 'change')} left out"
         return CheckResult("people", "warn", message, "run `aggregator people check`")
     return CheckResult("people", "ok", message)
 
@@ -155,12 +161,25 @@ def _check_sites(config: Config) -> CheckResult:
     sites = site_names(config)
     if not sites:
         return CheckResult("sites", "bad", "no sites", "run `aggregator sites add URL`, or fix SPIDER_MODULES")
-    return CheckResult("sites", "ok", f"{len(sites)} sites")
+    try:
+        with closing(open_configured_index(config)) as index:
+            sites = enabled_sites(config, index)
+            states = load_site_states(index, datetime.now(UTC), sites)
+    except AggregatorError:  # the check of the index reports it
+        states = {}
+    if not states:
+        return CheckResult("sites", "ok", pluralize(len(sites), "site"))
+    message = format_totals(states)
+    if waiting := len(set(sites).difference(states)):
+        message += f"; {waiting} more not crawled yet"
+    if any(site_yield(state.status) == NOTHING for state in states.values()):
+        return CheckResult("sites", "warn", message, "run `aggregator health`")
+    return CheckResult("sites", "ok", message)
 
 
 def _check_schedule(config: Config) -> CheckResult:
     build_plan(config)
-    return CheckResult("schedule", "ok", f"{sum(map(bool, config.jobs.values()))} jobs besides the crawls")
+    return CheckResult("schedule", "ok", f"{pluralize(sum(map(bool, config.jobs.values())), 'job')} besides the crawls")
 
 
 def _check_channels(config: Config) -> CheckResult:

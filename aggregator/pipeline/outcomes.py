@@ -27,6 +27,7 @@ def count_indexed(stats: CrawlCounts, page: Page, story: Story, outcome: str) ->
         stats.changed += 1
     else:
         stats.unchanged += 1
+    stats.posts += story.kind != HEADLINE and page.status == NOT_REQUESTED
     if is_error(page):
         stats.mistaken += 1
 

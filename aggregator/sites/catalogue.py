@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 
 from aggregator.config import Config, project
 from aggregator.errors import BadSetting
-from aggregator.pipeline.specs import Spec, load_specs, load_spiders
+from aggregator.operations.disabled_sites import load_disabled
+from aggregator.pipeline.specs import Spec, disabled_by_default, load_specs, load_spiders
 from aggregator.search.sites import name_from_docstring
 from aggregator.spiders.discovery.credentials import strip_credentials
+from aggregator.store.entries import KeyValueStore
 
 if TYPE_CHECKING:
     from aggregator.spiders.base import NewsSpider
@@ -25,6 +27,7 @@ class SiteInfo:
     verified: the date of its last successful check; None if there was none.
     closed_since: the month in which the outlet stopped publishing; empty if it still publishes.
     outlet: the outlet's exact name, as feed readers show it; empty if the spider doesn't set it.
+    disabled_because: why it is disabled until the user enables it; usually empty.
     """
 
     name: str
@@ -37,6 +40,7 @@ class SiteInfo:
     verified: str | None
     closed_since: str = ""
     outlet: str = ""
+    disabled_because: str = ""
 
 
 def list_sites(modules: Sequence[str], verified_dates: Mapping[str, str]) -> tuple[SiteInfo, ...]:
@@ -48,15 +52,19 @@ def list_sites(modules: Sequence[str], verified_dates: Mapping[str, str]) -> tup
     return tuple(_site_info(spec, verified_dates) for _, spec in sorted(load_specs(modules).items()) if spec.is_news)
 
 
-def find_open_sites(config: Config) -> frozenset[str] | None:
-    """The names of the project's sites that are not closed. None, with a warning, if a spec cannot be imported."""
+def find_open_sites(config: Config, store: KeyValueStore | None = None) -> frozenset[str] | None:
+    """The names of the project's sites that are not closed. None, with a warning, if a spec cannot be imported.
+
+    store: if given, disabled sites are left out.
+    """
     project.activate()
     try:
         specs = load_specs(config.spider_modules)
     except BadSetting as error:
         log.warning("%s", error)
         return None
-    return frozenset(name for name, spec in specs.items() if not spec.closed_since)
+    disabled = load_disabled(store, disabled_by_default(specs)) if store else frozenset()
+    return frozenset(name for name, spec in specs.items() if not spec.closed_since) - disabled
 
 
 def load_news_spiders(modules: Sequence[str]) -> "dict[str, type[NewsSpider]]":
@@ -87,4 +95,5 @@ def _site_info(spec: Spec, verified_dates: Mapping[str, str]) -> SiteInfo:
         last_verified,
         spec.closed_since,
         spec.outlet,
+        spec.disabled_because,
     )

@@ -1,11 +1,13 @@
 """Checks a site by fetching its sources (feeds, sitemaps, listings) and one story."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
+from functools import partial
 from urllib.parse import urljoin
 
+from aggregator.archive.saved_check import Recording
 from aggregator.config import Config
 from aggregator.drops import Consent, Drop, EmptyPage, LoginWall, NoText
 from aggregator.errors import BLOCKED_STATUSES, NOT_REQUESTED, AggregatorError
@@ -13,19 +15,26 @@ from aggregator.fetch.content_signals import TDM_FILE, file_reserves_mining
 from aggregator.fetch.failures import CrawlerBlocked, RobotsForbidden
 from aggregator.fetch.reasons import failure_reason
 from aggregator.model import HEADLINE, Page, Story
+from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.site_status import SiteState, site_state
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.script_pages import needs_javascript
+from aggregator.reading.headline import needs_headline_story
 from aggregator.sites.sources import extract_links
 from aggregator.spiders.base import NewsSpider
+from aggregator.spiders.discovery.article import page_from_feed
 from aggregator.spiders.discovery.links import Link
 from aggregator.spiders.discovery.sitemaps import reading_order
 from aggregator.spiders.support.visit import FetchPage, PageChallenged, PageUnavailable, run_visits
+from aggregator.text.counts import pluralize
 from aggregator.text.urls import strip_trackers
 
 MAX_TRIES = 3  # links to try until one yields a story
 REQUIRED_FIELDS = ("title", "published", "body")  # the check fails if the story lacks one of these
 FIELDS = ("title", "authors", "published", "body", "image", "section", "language", "people")
 FORBIDDEN_BY_ROBOTS = "the host's robots.txt forbids it, and the crawler obeys that"
+NOT_A_STORY = "its only link is not a story on this site"
+NEEDS_BROWSER = "needs JavaScript, so set needs_browser = True in the spider:"
 CHALLENGE_ADVICE = "check again later. While it lasts, crawls store headlines only"
 # Why a page is unavailable or dropped if its site blocks crawlers. A crawl then stores the headline.
 BLOCKED = frozenset({*map(failure_reason, BLOCKED_STATUSES), CrawlerBlocked.reason, Consent.reason, LoginWall.reason})
@@ -49,12 +58,24 @@ class SiteCheck:
     """The findings for a site, in the order of the requests. story: the sample story, which is not stored.
 
     reserves_mining: whether the tdmrep.json of the story's host reserves text and data mining; None if not known.
+    counts: the sources and the pages that were tried, counted as in a crawl.
     """
 
     site: str
     findings: list[Finding] = field(default_factory=list)
     story: Story | None = None
     reserves_mining: bool | None = None
+    counts: CrawlCounts = field(default_factory=CrawlCounts)
+
+    @property
+    def state(self) -> SiteState:
+        """What a crawl would give."""
+        return site_state(self.counts) or SiteState("no sources", has_sources=False)
+
+    @property
+    def problems(self) -> list[Finding]:
+        """The findings that make the check fail."""
+        return [finding for finding in self.findings if finding.problem and _is_required(finding)]
 
     @property
     def has_headlines_only(self) -> bool:
@@ -64,20 +85,29 @@ class SiteCheck:
     @property
     def is_good(self) -> bool:
         """Whether every source had links, and a story or a headline story with all required fields was extracted."""
-        if self.story is None:
-            return False
-        return not any(finding.problem and _is_required(finding) for finding in self.findings)
+        return self.story is not None and not self.problems
 
 
-def check_sites(config: Config, sites: Sequence[type[NewsSpider]]) -> tuple[SiteCheck, ...]:
-    """Fetch the sources and one story of each site.
+def check_sites(
+    config: Config,
+    sites: Sequence[type[NewsSpider]],
+    recording: Recording | None = None,
+    on_finished: Callable[[SiteCheck], None] = lambda result: None,
+) -> tuple[SiteCheck, ...]:
+    """Fetch the sources and one story of each site. recording: receives or replays the answers of the sites.
 
     Blocks and runs Scrapy, so a process can call it only once and cannot also crawl.
     """
     pipeline = ReadPipeline.of(config)
     checkers = [SiteChecker(config, pipeline, site(), SiteCheck(site.name)) for site in sites]
-    with_browser = [checker.check for checker in checkers if checker.site.needs_browser]
-    run_visits(config, [checker.check for checker in checkers], with_browser)
+
+    async def visit(checker: SiteChecker, fetch: FetchPage) -> None:
+        checker.now = recording.at if recording else checker.now
+        await checker.check(fetch)
+        on_finished(checker.result)
+
+    visits = {partial(visit, checker): checker.site for checker in checkers}
+    run_visits(config, list(visits), [visit for visit, site in visits.items() if site.needs_browser], recording)
     return tuple(checker.result for checker in checkers)
 
 
@@ -89,6 +119,7 @@ class SiteChecker:
         self.pipeline = pipeline
         self.site = site
         self.result = result
+        self.now = datetime.now(UTC)
         self._story_links: list[Link] = []
         self._forbidden_feeds: list[str] = []
 
@@ -104,22 +135,27 @@ class SiteChecker:
         return lambda url: fetch(self.site.with_password(url))
 
     async def _check_source(self, fetch: FetchPage, kind: str, url: str) -> Finding:
-        label = f"{kind} {url}"
+        label, counts = f"{kind} {url}", self.result.counts
         try:
             links = await self._fetch_links(fetch, kind, url)
         except AggregatorError as error:
             if kind == "feed" and str(error) == RobotsForbidden.reason:
                 self._forbidden_feeds.append(url)
+            counts.discovery_failed[str(error) if isinstance(error, PageUnavailable) else "unreadable"] += 1
             return Finding(label, problem=explain_error(error))
         if kind == "feed":
             links = tuple(self.site.resolve_feed_links(links))
         story_links = [link for link in links if self.site.accepts(link)]
+        counts.sources += 1
+        counts.rejected += len(links) - len(story_links)
         if not story_links:
             return Finding(label, problem=self._explain_no_stories(links))
         self._story_links += story_links
-        detail = f"{len(story_links)} links"
+        detail = pluralize(len(story_links), "link")
         if newest := max((link.published for link in story_links if link.published), default=None):
             detail += f", newest {newest:%Y-%m-%d %H:%M} UTC"
+        if rejected := len(links) - len(story_links):
+            detail += f"; the spec rejects {rejected} more"
         return Finding(label, detail)
 
     async def _fetch_links(self, fetch: FetchPage, kind: str, url: str) -> tuple[Link, ...]:
@@ -137,32 +173,57 @@ class SiteChecker:
     def _explain_no_stories(self, links: Sequence[Link]) -> str:
         if not links:
             return "no links found"
-        problem = f"none of its {len(links)} links is a story on this site"
+        problem = f"none of its {len(links)} links is a story on this site" if links[1:] else NOT_A_STORY
         if any(self.site.is_ours(link.url) for link in links):
-            return f"{problem}; check the spider's scope, sections, allow and deny"
+            return f"{problem}; check the spider's scope, sections, allow and deny against {links[0].url}"
         return f"{problem}; check the spider's allowed_domains"
 
     async def _check_story(self, fetch: FetchPage) -> None:
         problem = "no story link to fetch"
         headline_link, headline_reason = None, ""
-        for link in self._story_links[:MAX_TRIES]:
+        oldest = self.now - timedelta(days=self.site.max_age_days)
+        recent = [link for link in self._story_links if (link.published or self.now) >= oldest]
+        links = recent or self._story_links  # an old story still shows what is extracted
+        counts = self.result.counts if recent else CrawlCounts()  # but a crawl would skip it
+        counts.discovered = len(recent)
+        for link in ([link for link in links if not _is_post(link)] or links)[:MAX_TRIES]:
             try:
                 page = await self._fetch_story(fetch, link)
                 self.result.story = await asyncio.to_thread(self._extract_story, page)
-            except PageChallenged:
-                problem = f"a bot challenge, which may be temporary, came instead of {link.url}; {CHALLENGE_ADVICE}"
-                continue
             except AggregatorError as error:
                 reason = error.reason if isinstance(error, Drop) else str(error)
                 problem = f"{reason} {link.url}"
-                if link.headline and link.title and (reason in BLOCKED or link.is_external or link.source_home):
+                has_headline = self._count_failure(counts, link, error)
+                if isinstance(error, PageChallenged):
+                    problem = f"a bot challenge, which may be temporary, came instead of {link.url}; {CHALLENGE_ADVICE}"
+                elif has_headline and (reason in BLOCKED or link.is_external or link.source_home):
                     headline_link, headline_reason = link, reason
                 continue
+            counts.fetched += 1
+            counts.new += 1
+            counts.posts += _is_post(link)
             self.result.findings.append(Finding("story", page.url))
             self.result.findings.extend(_check_field(self.result.story, name) for name in FIELDS)
             return
         if headline_link is None or not await self._check_headline(headline_link, headline_reason):
             self.result.findings.append(Finding("story", problem=problem))
+
+    def _count_failure(self, counts: CrawlCounts, link: Link, error: AggregatorError) -> bool:
+        """Count a link that gave no story. Returns whether a crawl would store its headline."""
+        reason = error.reason if isinstance(error, Drop) else str(error)
+        drop = error if isinstance(error, Drop) else error.__cause__
+        is_hidden = isinstance(drop, Drop) and needs_headline_story(self._page_from_entry(link), drop)
+        is_out_of_reach = is_hidden or reason in BLOCKED or link.is_external or link.source_home
+        has_headline = bool(link.headline and link.title and is_out_of_reach)
+        counts.fetched += has_headline or isinstance(drop, Drop)
+        counts.scripted += reason == NEEDS_BROWSER
+        if has_headline:
+            counts.headlines[reason] += 1
+        elif isinstance(drop, Drop):
+            counts.dropped[drop.reason] += 1
+        else:
+            counts.failed[reason] += 1
+        return has_headline
 
     async def _check_headline(self, link: Link, reason: str) -> bool:
         """Take the sample story from the entry of a page that is blocked. Returns whether the entry is enough."""
@@ -175,22 +236,30 @@ class SiteChecker:
         return True
 
     def _page_from_entry(self, link: Link) -> Page:
-        now = datetime.now(UTC)
-        return Page(link.url, b"", self.site.name, now, NOT_REQUESTED, listed=link.published, headline=link.headline)
+        site = self.site.name
+        return Page(link.url, b"", site, self.now, NOT_REQUESTED, listed=link.published, headline=link.headline)
 
     async def _fetch_story(self, fetch: FetchPage, link: Link) -> Page:
-        """A post or a video is taken from its entry, as in a crawl."""
-        listed_date = link.headline.published if link.headline else None
-        if link.headline and link.headline.kind:
+        """As in a crawl, a post or a video is taken from its entry, and so is the full text of a blocked page."""
+        if _is_post(link):
             return self._page_from_entry(link)
-        return replace(await fetch(strip_trackers(link.url)), listed=listed_date)
+        from_feed = link.headline and page_from_feed(link.url, self.site.name, self.now, link.headline, link.text)
+        if from_feed and self.site.has_whole_feed:
+            return from_feed
+        try:
+            page = await fetch(strip_trackers(link.url))
+        except PageUnavailable as error:
+            if from_feed and str(error) in BLOCKED:
+                return from_feed
+            raise
+        return replace(page, listed=link.headline.published if link.headline else None)
 
     def _extract_story(self, page: Page) -> Story:
         try:
             return self.pipeline.read(page).story
         except (EmptyPage, NoText) as drop:
             if needs_javascript(page.body) and not self.site.needs_browser:
-                raise PageUnavailable("needs JavaScript, so set needs_browser = True in the spider:") from drop
+                raise PageUnavailable(NEEDS_BROWSER) from drop
             raise
 
 
@@ -204,6 +273,10 @@ async def _reserves_mining(fetch: FetchPage, url: str) -> bool | None:
 def explain_error(error: AggregatorError) -> str:
     """The reason for a failed request, as a finding states it."""
     return FORBIDDEN_BY_ROBOTS if str(error) == RobotsForbidden.reason else str(error)
+
+
+def _is_post(link: Link) -> bool:
+    return link.headline is not None and bool(link.headline.kind)
 
 
 def _is_required(finding: Finding) -> bool:

@@ -21,7 +21,7 @@ def test_search_no_blocks_a_site_and_other_signals_are_stored(project: Project, 
     result = project.run("crawl", READ_PROCESSES="1")
 
     summary = " ".join(result.err.split())
-    assert "blocks crawlers: closed;" in summary
+    assert "blocks crawlers: closed (search=no)" in summary
     assert "closed: its robots.txt forbids search indexes (Content-Signal: search=no)" in summary
     assert not [path for path, _ in site.requests if path.startswith("/closed/")]
     (story,) = project.stories().values()

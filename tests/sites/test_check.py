@@ -59,7 +59,7 @@ def test_several_sites_are_checked_field_by_field(outlets: DemoOutlets) -> None:
         f"feed {site.url('/page')}": get_problems(bad)[f"feed {site.url('/page')}"],
         f"feed {site.url('/secret')}": "http 403",
         f"feed {site.url('/theirs')}": (
-            "none of its 1 links is a story on this site; check the spider's allowed_domains"
+            "its only link is not a story on this site; check the spider's allowed_domains"
         ),
         "story": "no story link to fetch",
     }

@@ -20,6 +20,7 @@ from aggregator.errors import BadSetting
 from aggregator.fetch.identity import warn_if_anonymous
 from aggregator.imports import fast_imports
 from aggregator.operations.crawl_counts import CrawlCounts
+from aggregator.operations.crawl_history import load_histories
 from aggregator.pipeline import crawl as crawling
 from aggregator.pipeline.run import Run
 from aggregator.schedule import queue
@@ -37,6 +38,7 @@ def crawl_sites(
 ) -> None:
     """Crawl sites and index their new and changed stories.
 
+    Without names, all sites are crawled that are not disabled.
     Press Ctrl-C once to stop gracefully, twice to stop immediately. Fetched pages are never lost: the next crawl
     indexes them. A site that another process is crawling is skipped, and the report names that process.
     Exit status: 0 on success, 3 if a site failed, 130 if interrupted, 1 for an error in the settings, the index or
@@ -74,18 +76,28 @@ def _crawl(config: Config, console: Console, sites: Sequence[str], output_format
         names = _due_sites(config, names, due_at, quiet=quiet)
         if quiet and not names:
             return
-    with Run(config, due=due_at) as run, progress.live_table(console, run.site_counts):
-        if names:
-            crawling.crawl(run, names)
+    with Run(config, due=due_at) as run:
+        names = names if sites or due else _enabled_sites(run)
+        previous = {history.site: history.state for history in load_histories(run.index) if history.state}
+        results = progress.CrawlProgress(Console(quiet=True) if quiet else console, run.site_counts, previous)
+        with progress.live_table(console, run.site_counts, results.finished):
+            if names:
+                crawling.crawl(run, names, on_finished=results.finish_site)
     status = exit_status.INTERRUPTED if run.is_interrupted else _check_results(run.site_counts)
     if output_format == "json":
         print_lines([json.dumps({site: counts.to_dict() for site, counts in run.site_counts.items()}, indent=2)])
     elif not quiet or status or run.error:
-        progress.print_report(console, run.site_counts)
+        progress.print_report(console, run.site_counts, previous)
     if run.error:
         raise run.error
     if status:
         raise typer.Exit(status)
+
+
+def _enabled_sites(run: Run) -> tuple[str, ...]:
+    if names := crawling.enabled_sites(run.config, run.index):
+        return names
+    raise BadSetting("all sites are disabled; enable one with `aggregator sites enable NAME`")
 
 
 def _check_results(counts_by_site: Mapping[str, CrawlCounts]) -> int:

@@ -1,7 +1,9 @@
 """`aggregator sites`."""
 
-from collections.abc import Iterable, Sequence
-from contextlib import closing
+import shlex
+from collections import Counter
+from collections.abc import Collection, Iterable, Sequence
+from contextlib import closing, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated
@@ -10,24 +12,30 @@ from zoneinfo import ZoneInfo
 import typer
 from rich.console import Console
 
+from aggregator.archive.saved_check import Recording
 from aggregator.cli import exit_status
+from aggregator.cli.arguments.completion import complete_site
 from aggregator.cli.arguments.options import ListFormat, SiteNames
 from aggregator.cli.arguments.project_index import open_project_index
+from aggregator.cli.crawling.check_report import print_check, print_check_line, print_check_summary
 from aggregator.cli.terminal import log
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config, project
-from aggregator.digest.excerpt import excerpt
 from aggregator.errors import AggregatorError, BadInput
+from aggregator.fetch.failures import Forbidden
+from aggregator.fetch.guarding.targets import parse_target
 from aggregator.fetch.robots_check import check_robots
 from aggregator.index import open_configured_index
 from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.disabled_sites import load_disabled, set_disabled
 from aggregator.operations.publisher_signals import PublisherSignals
 from aggregator.operations.site_status import format_status
 from aggregator.pipeline.crawl import select_sites
+from aggregator.pipeline.specs import disabled_by_default, load_specs
 from aggregator.sites import spec
 from aggregator.sites.catalogue import SiteInfo, load_news_spiders
 from aggregator.sites.catalogue import list_sites as load_site_list
-from aggregator.sites.check import FORBIDDEN_BY_ROBOTS, REQUIRED_FIELDS, SiteCheck
+from aggregator.sites.check import FORBIDDEN_BY_ROBOTS, SiteCheck
 from aggregator.sites.check import check_sites as check_spiders
 from aggregator.sites.extension import is_same_outlet, sites_by_source
 from aggregator.sites.feed_list import read_feed_list
@@ -38,11 +46,15 @@ from aggregator.sites.verified import load_verified_dates, save_verified_dates
 from aggregator.sites.writer import SiteWriter, SpecChange, load_sites
 from aggregator.spiders.discovery.credentials import strip_credentials
 from aggregator.text import jsonlines
+from aggregator.text.counts import pluralize
 from aggregator.text.files import readable_file, save
 from aggregator.text.printable import sanitize
 
 JSON_FIELDS = ("name", "title", "language", "country", "feeds", "sitemaps", "listings", "verified", "closed_since")
 MAX_NUMBERED_NAME_CHARS = spec.MAX_NUMBERED_NAME_CHARS
+RequiredSiteNames = Annotated[
+    list[str], typer.Argument(metavar="NAME...", help="Names of sites.", autocompletion=complete_site)
+]
 
 app = typer.Typer(name="sites", no_args_is_help=True, help="List, check and add sites.")
 
@@ -58,48 +70,94 @@ def list_all_sites(output_format: ListFormat = "table") -> None:
     config = Config.load()
     sites = load_site_list(config.spider_modules, load_verified_dates(project.home()))
     statuses, signals = _load_crawl_results(config)
+    disabled = _load_disabled(config)
     if output_format != "table":
         for site in sites:
             fields = {name: getattr(site, name) for name in JSON_FIELDS}
             fields |= {"standing": statuses.get(site.name), "signals": list(signals.labels(site.name))}
-            print_lines([jsonlines.dump(fields)])
+            print_lines([jsonlines.dump(fields | {"disabled": site.name in disabled})])
         return
     name_width = max((len(site.name) for site in sites), default=0)
-    print_lines(_format_site(site, name_width, statuses.get(site.name), signals) for site in sites)
-    closed = sum(bool(site.closed_since) for site in sites)
-    unverified = sum(not site.verified and not site.closed_since for site in sites)
+    statuses |= {site.name: site.disabled_because for site in sites if site.disabled_because and site.name in disabled}
+    print_lines(_format_site(site, name_width, statuses.get(site.name), signals, disabled) for site in sites)
+    labels = Counter(_label(site, disabled) for site in sites)
     print_message(
-        f"{len(sites)} sites, {unverified} unverified, {closed} closed and not crawled; "
-        "verify them with `aggregator sites check`"
+        f"{pluralize(len(sites), 'site')}, {labels['unverified']} unverified, {labels['disabled']} disabled, "
+        f"{labels['closed']} closed and not crawled; verify them with `aggregator sites check`"
     )
 
 
 @app.command("check")
-def verify_sites(sites: SiteNames = None) -> None:
-    """Fetch each site's feeds, sitemaps, listings and one story, and report missing fields.
+def verify_sites(
+    sites: SiteNames = None,
+    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Show the details of all sites.")] = False,
+    save_to: Annotated[
+        Path | None, typer.Option("--save", metavar="FILE", help="Save what the sites answered, as a WARC file.")
+    ] = None,
+    saved: Annotated[
+        Path | None, typer.Option("--from", metavar="FILE", help="Repeat a saved check, without a network.")
+    ] = None,
+) -> None:
+    """Fetch each site's feeds, sitemaps, listings and one story, and say what the site gives.
 
-    A site that passes is marked as verified. So is one that blocks its pages but gives headlines.
-    Exits with status 3 if a site fails.
+    Sites that you name are shown in detail. A site that passes is marked as verified. So is one that blocks its pages
+    but gives headlines. Exits with status 3 if a site fails.
 
     Examples:
 
-        aggregator sites check tmz
+        aggregator sites check
+
+        aggregator sites check tmz --save tmz.warc.gz
     """
+    if (save_to or saved) and (not sites or (save_to and saved)):
+        raise BadInput("give the name of a site, and either --save or --from: aggregator sites check NAME --save FILE")
     config = Config.load()
     log.start(Console(stderr=True), "ERROR")
     spiders = load_news_spiders(config.spider_modules)
-    results = check_spiders(config, [spiders[name] for name in select_sites(config, sites or ()) if name in spiders])
-    for result in results:
-        _print_check(result)
-    _save_reservations(config, results)
+    disabled = () if sites else _load_disabled(config)
+    selected = [spiders[name] for name in select_sites(config, sites or ()) if name in spiders and name not in disabled]
+    recording = Recording() if save_to else None
+    if saved:
+        recording = Recording.load(saved)
+    if sites or verbose:
+        results = check_spiders(config, selected, recording)
+        for result in results:
+            print_check(result)
+    else:
+        results = check_spiders(config, selected, on_finished=print_check_line)
     passed = [result.site for result in results if result.is_good]
-    if passed:
+    if not saved:
+        _save_reservations(config, results)
+    if passed and not saved:
         save_verified_dates(project.home(), dict.fromkeys(passed, datetime.now(UTC).date().isoformat()))
-    limited = [result.site for result in results if result.is_good and result.has_headlines_only]
-    limit = f"; these work with headlines only: {', '.join(limited)}" if limited else ""
-    print_message(f"{len(passed)} of {len(results)} sites passed{limit}")
+    print_check_summary(results, has_details=bool(sites or verbose))
+    if recording and save_to:
+        recording.save(save_to)
+        print_message(f"wrote {save_to}")
     if len(passed) < len(results):
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
+
+
+@app.command()
+def disable(sites: RequiredSiteNames) -> None:
+    """Stop crawling and checking sites, unless you name them. Their stories and specs are kept.
+
+    Examples:
+
+        aggregator sites disable tmz pagesix
+    """
+    _set_disabled(sites, is_disabled=True)
+
+
+@app.command()
+def enable(sites: RequiredSiteNames) -> None:
+    """Crawl disabled sites again.
+
+    Examples:
+
+        aggregator sites enable tmz
+    """
+    _set_disabled(sites, is_disabled=False)
 
 
 @app.command()
@@ -133,10 +191,10 @@ def add(
     spec.validate_site(name, language or spec.DEFAULT_LANGUAGE, country)
     discovery = inspect_site(config, url)
     url = strip_credentials(url)
-    _print_check(discovery.check)
+    print_check(discovery.check)
     for finding in discovery.check.findings:
         if finding.field == f"page {url}" and finding.problem:
-            raise BadInput(f"could not add {url}: {finding.problem}; check the URL, or try another page of the site")
+            raise BadInput(f"could not add {url}: {finding.problem}; {_advise_on_url(url, finding.problem)}")
     sample_language = discovery.check.story.language if discovery.check.story else None
     writer = SiteWriter(sites, dry_run=dry_run)
     change = writer.add(name, discovery.sources, same_outlet, language or sample_language, country)
@@ -215,6 +273,32 @@ def _load_crawl_results(config: Config) -> tuple[dict[str, str], PublisherSignal
     return statuses, signals
 
 
+def _load_disabled(config: Config) -> frozenset[str]:
+    """If the index is unavailable, only the sites that are disabled by default."""
+    by_default = disabled_by_default(load_specs(config.spider_modules))
+    with suppress(AggregatorError), open_project_index(config) as index:
+        return load_disabled(index, by_default)
+    return by_default
+
+
+def _set_disabled(sites: Sequence[str], *, is_disabled: bool) -> None:
+    config = Config.load()
+    names = select_sites(config, sites)
+    if not is_disabled and (closed := sorted(set(names).difference(select_sites(config, ())))):
+        raise BadInput(f'{closed[0]} has stopped publishing; to crawl it, set closed_since = "" in its spec')
+    with open_project_index(config) as index:
+        for name in names:
+            set_disabled(index, name, is_disabled=is_disabled)
+    undo = f"; the stories are kept. To undo: aggregator sites enable {shlex.join(names)}"
+    print_message(f"disabled {', '.join(names)}{undo}" if is_disabled else f"enabled {', '.join(names)}")
+
+
+def _advise_on_url(url: str, problem: str) -> str:
+    if problem != Forbidden.reason:
+        return "check the URL, or try another page of the site"
+    return f"check the URL. If you trust this host, add {parse_target(url).slot} to the setting ALLOWED_PRIVATE_HOSTS"
+
+
 def _save_reservations(config: Config, results: Iterable[SiteCheck]) -> None:
     signals = PublisherSignals()
     for result in results:
@@ -227,26 +311,18 @@ def _save_reservations(config: Config, results: Iterable[SiteCheck]) -> None:
         print_message(f"could not store the publishers' signals: {error}")
 
 
-def _format_site(site: SiteInfo, name_width: int, status: str | None, signals: PublisherSignals) -> str:
-    state = "closed" if site.closed_since else site.verified or "unverified"
-    line = f"{site.name:<{name_width}}  {site.language}-{site.country}  {state:<10}  {sanitize(site.title)}"
+def _label(site: SiteInfo, disabled: Collection[str]) -> str:
+    if site.closed_since:
+        return "closed"
+    return "disabled" if site.name in disabled else site.verified or "unverified"
+
+
+def _format_site(
+    site: SiteInfo, name_width: int, status: str | None, signals: PublisherSignals, disabled: Collection[str]
+) -> str:
+    label = _label(site, disabled)
+    line = f"{site.name:<{name_width}}  {site.language}-{site.country}  {label:<10}  {sanitize(site.title)}"
     return " · ".join(filter(None, (line, status, sanitize(", ".join(signals.labels(site.name))))))
-
-
-def _print_check(result: SiteCheck) -> None:
-    lines = [sanitize(result.site)]
-    for finding in result.findings:
-        is_source = " " in finding.field  # such as "feed URL"
-        if not finding.problem:
-            status = "ok"
-        elif is_source or finding.field in (*REQUIRED_FIELDS, "story"):
-            status = "bad"
-        else:
-            status = "none"
-        lines.append(f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.detail)}")
-    if result.story:
-        lines.append(f"  excerpt: {sanitize(excerpt(result.story.body))}")
-    print_lines(lines)
 
 
 def _skip_forbidden(config: Config, subscriptions: Sequence[Subscription]) -> list[Subscription]:

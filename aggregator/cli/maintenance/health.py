@@ -10,12 +10,13 @@ from rich.console import Console
 from aggregator.cli import exit_status
 from aggregator.cli.arguments.options import ListFormat
 from aggregator.cli.arguments.project_index import empty_index_hint, open_project_index
-from aggregator.cli.terminal import log
+from aggregator.cli.terminal import log, progress
 from aggregator.cli.terminal.formatting import add_row, format_time, make_table
 from aggregator.cli.terminal.output import print_lines, print_message, stdout_console
 from aggregator.config import Config
 from aggregator.model import to_dict
 from aggregator.operations.health import Incident, check_health, failing, load_incidents, send_notifications
+from aggregator.operations.health.failing import load_site_states
 from aggregator.sites.catalogue import find_open_sites
 from aggregator.text import jsonlines
 from aggregator.text.days import Clock
@@ -33,7 +34,7 @@ def show_health(
 
     There is one incident per site and cause: unusual silence, missing fields, robots.txt, a login or consent wall, a
     certificate problem, or unreadable or stale feeds. Failures in the latest crawl that are not yet incidents are
-    listed too.
+    listed too, and then which sites give whole stories, headlines or nothing.
     Exits with status 3 if an incident is open.
 
     Examples:
@@ -45,16 +46,17 @@ def show_health(
     config, now = Config.load(), datetime.now(UTC)
     clock = Clock.of(config.timezone)
     log.start(Console(stderr=True), config.log_level)
-    open_sites = find_open_sites(config)
     with open_project_index(config) as index:
+        open_sites = find_open_sites(config, index)
         check_health(index, now, open_sites)
         if notify:
             send_notifications(index, config, now)
         incidents = load_incidents(index)
         recent_failures = failing(index, incidents, now, clock.zone, open_sites)
+        summary = list(progress.state_lines(load_site_states(index, now, open_sites)))
         hint = empty_index_hint(index, config)
     listed = [incident for incident in incidents if include_resolved or incident.is_open]
-    warnings = [f"{sanitize(failure)}; this becomes an incident if it persists" for failure in recent_failures]
+    warnings = [sanitize(failure) for failure in recent_failures]
     if output_format == "table":
         if listed:
             _print_table(listed, clock)
@@ -63,9 +65,11 @@ def show_health(
         print_lines(jsonlines.dump(to_dict(incident)) for incident in listed)
         for warning in warnings:
             print_message(warning)
+    if summary:
+        typer.echo("\n".join(summary), err=True)
     if any(incident.is_open for incident in incidents):
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
-    if not warnings:
+    if not summary:
         print_message(hint or "all sites are healthy")
 
 

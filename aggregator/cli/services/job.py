@@ -78,7 +78,7 @@ def _run_one(name: str, index: Index, config: Config, plan: Plan | None, *, show
 
         jobs = {RETAG: retag_job(config.crawl_limit_s / 2) if plan else retag_job()}
     elif name == health.__name__:
-        jobs = {name: partial(health, open_sites=find_open_sites(config))}
+        jobs = {name: partial(health, open_sites=find_open_sites(config, index))}
     try:
         result = run_job(name, index, config, lambda: datetime.now(UTC), is_due, jobs)
     except LeaseHeld as already_running:

@@ -1,19 +1,26 @@
 """Shows the counts of a crawl: a live table while it runs, and a summary at the end."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterator, Mapping
+import shutil
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
+from textwrap import fill
+from types import MappingProxyType
 
 from rich import box
-from rich.console import Console, RenderableType
+from rich.console import Console, Group, RenderableType
 from rich.live import Live
 from rich.table import Table
 
 from aggregator.drops import NoIndex, SearchRefused
 from aggregator.operations.crawl_counts import CrawlCounts
-from aggregator.operations.site_status import ADVICE, STATUS_TEXTS, SiteStatus, site_status
+from aggregator.operations.site_status import SiteState, site_state, site_status
+from aggregator.operations.site_summary import format_state, format_totals, group_sites
+from aggregator.text.printable import sanitize
 
 REFRESHES_PER_SECOND = 2
+SERVE_HINT = "you need not wait: `aggregator serve` in another terminal already shows the stories so far"
+NO_STATES: Mapping[str, SiteState] = MappingProxyType({})
 COLUMNS = ("discovered", "not\ndue", "fetched", "unchanged", "new", "changed", "dropped", "failed")
 COUNT_MESSAGES = {  # by attribute of CrawlCounts; each follows its number
     "quarantined": "in quarantine; see `aggregator quarantine list`",
@@ -27,18 +34,49 @@ COUNT_MESSAGES = {  # by attribute of CrawlCounts; each follows its number
 }
 
 
+class CrawlProgress:
+    """Prints each site's result when it is finished. previous: the states of the sites before this crawl."""
+
+    def __init__(
+        self, console: Console, counts_by_site: Mapping[str, CrawlCounts], previous: Mapping[str, SiteState]
+    ) -> None:
+        self.finished: list[str] = []
+        self._console = console
+        self._counts_by_site = counts_by_site
+        self._previous = previous
+        self._needs_hint = not previous and not console.is_terminal  # a terminal has it under the live table
+
+    def finish_site(self, site: str) -> None:
+        """Call once for each site. A single site gets only the final report."""
+        self.finished.append(site)
+        counts, total = self._counts_by_site[site], len(self._counts_by_site)
+        state = site_state(counts, self._previous.get(site))
+        if state is None or total == 1:
+            return
+        if state.status == "unreachable" and not any(other.sources for other in self._counts_by_site.values()):
+            return  # the machine may be offline, which the report says once
+        new = counts.new + counts.headline_outcomes["new"]
+        self._console.out(f"[{len(self.finished)}/{total}] {site}: {format_state(state)}; {new} new", highlight=False)
+        if new and self._needs_hint and len(self.finished) < total:
+            self._needs_hint = False
+            self._console.out(SERVE_HINT, highlight=False)
+
+
 @contextmanager
-def live_table(console: Console, counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[None]:
-    """Keep a table of the counts up to date while the block runs, if the console is a terminal."""
+def live_table(
+    console: Console, counts_by_site: Mapping[str, CrawlCounts], finished: Collection[str] = ()
+) -> Iterator[None]:
+    """Keep a table of the sites that are not finished up to date while the block runs, if the console is a terminal."""
     if not console.is_terminal:
         yield
         return
-    with Live(
-        console=console,
-        refresh_per_second=REFRESHES_PER_SECOND,
-        get_renderable=lambda: counts_table(counts_by_site),
-        transient=True,
-    ):
+
+    def render() -> RenderableType:
+        all_counts = dict(counts_by_site)  # a copy, because the crawl adds sites in another thread
+        table = counts_table({site: counts for site, counts in all_counts.items() if site not in finished})
+        return Group(table, SERVE_HINT) if any(counts.new for counts in all_counts.values()) else table
+
+    with Live(console=console, refresh_per_second=REFRESHES_PER_SECOND, get_renderable=render, transient=True):
         yield
 
 
@@ -56,8 +94,10 @@ def counts_table(counts_by_site: Mapping[str, CrawlCounts]) -> RenderableType:
     return table
 
 
-def print_report(console: Console, counts_by_site: Mapping[str, CrawlCounts]) -> None:
-    """Print the table and the summary at the end of a crawl or a replay."""
+def print_report(
+    console: Console, counts_by_site: Mapping[str, CrawlCounts], previous: Mapping[str, SiteState] = NO_STATES
+) -> None:
+    """Print the table and the summary at the end of a crawl or a replay. previous: the states before it."""
     if not counts_by_site:
         console.print("no pages were processed")
         return
@@ -69,17 +109,19 @@ def print_report(console: Console, counts_by_site: Mapping[str, CrawlCounts]) ->
         console.print(f"{problem}; {advice}", markup=False, highlight=False)
         return
     console.print(counts_table(counts_by_site))
-    for line in summary_lines(counts_by_site):
-        console.print(line, markup=False, highlight=False)
+    for line in summary_lines(counts_by_site, previous):
+        console.out(line, highlight=False)
 
 
-def summary_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
+def summary_lines(
+    counts_by_site: Mapping[str, CrawlCounts], previous: Mapping[str, SiteState] = NO_STATES
+) -> Iterator[str]:
     """What the table doesn't show: why pages were dropped or failed, and what remains to be done."""
     for counts in counts_by_site.values():
         if counts.held:
             yield f"{counts.held}; skipped"
-    yield from status_lines(counts_by_site)
     yield from site_lines(counts_by_site)
+    yield from status_lines(counts_by_site, previous)
 
 
 def site_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
@@ -89,17 +131,24 @@ def site_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
             yield f"{site}: {line}"
 
 
-def status_lines(counts_by_site: Mapping[str, CrawlCounts]) -> Iterator[str]:
-    """The sites that don't work, grouped by status, with advice. Yields nothing if all sites work."""
-    sites_by_status: dict[SiteStatus, list[str]] = defaultdict(list)
-    for site, counts in sorted(counts_by_site.items()):
-        if status := site_status(counts):
-            sites_by_status[status].append(site)
-    working = sites_by_status.pop("works", None)
-    if working and sites_by_status:
-        yield f"{len(working)} of {len(counts_by_site)} sites work"
-    for status, sites in sorted(sites_by_status.items()):
-        yield f"{STATUS_TEXTS[status].format(since='')}: {', '.join(sites)}; {ADVICE[status]}"
+def status_lines(
+    counts_by_site: Mapping[str, CrawlCounts], previous: Mapping[str, SiteState] = NO_STATES
+) -> Iterator[str]:
+    """The `state_lines` after a crawl."""
+    states = {site: site_state(counts, previous.get(site)) for site, counts in counts_by_site.items()}
+    return state_lines({site: state for site, state in states.items() if state})
+
+
+def state_lines(states: Mapping[str, SiteState]) -> Iterator[str]:
+    """The sites by status, with advice, after an empty line. Yields nothing if all sites give whole stories."""
+    if all(state.status == "works" for state in states.values()):
+        return
+    yield from ("", format_totals(states))
+    width = shutil.get_terminal_size().columns
+    for group in group_sites(states):
+        yield fill(sanitize(f"{group.heading}: {group.sites}"), width, subsequent_indent="    ")
+        if group.advice:
+            yield f"  > {sanitize(group.advice)}"  # not wrapped, so that its command can be copied
 
 
 def _site_summary(counts: CrawlCounts) -> Iterator[str]:

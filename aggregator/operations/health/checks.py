@@ -7,6 +7,7 @@ from datetime import datetime
 
 from aggregator.index.base import MAX_BUCKETS, Index
 from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.disabled_sites import load_disabled
 from aggregator.operations.health.findings import (
     HealthFinding,
     check_crawls,
@@ -58,10 +59,11 @@ def check_health(index: Index, now: datetime, open_sites: Collection[str] | None
 
 
 def retired_sites(index: Index, open_sites: Collection[str] | None) -> set[str]:
-    """The sites that were crawled from a spec which has since been removed or closed. Raises IndexUnavailable."""
-    if open_sites is None:
-        return set()
-    return {entry.key for entry in index.list_entries(DISCOVERY_KIND)}.difference(open_sites)
+    """The sites that are disabled, or whose spec has been removed or closed since a crawl. Raises IndexUnavailable."""
+    retired = set(load_disabled(index))
+    if open_sites is not None:
+        retired.update(entry.key for entry in index.list_entries(DISCOVERY_KIND) if entry.key not in open_sites)
+    return retired
 
 
 def _collect_findings(index: Index, incidents: Mapping[str, Incident], now: datetime) -> Iterator[HealthFinding]:

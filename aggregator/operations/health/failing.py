@@ -1,4 +1,4 @@
-"""Sites whose latest crawl had a problem that is not yet certain enough for an incident."""
+"""The state of the sites after their latest crawls, and the problems that are not yet certain enough for incidents."""
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
@@ -8,7 +8,7 @@ from aggregator.index.base import Index
 from aggregator.operations.crawl_history import CrawlHistory, load_histories
 from aggregator.operations.health.checks import retired_sites
 from aggregator.operations.health.incident import Incident
-from aggregator.operations.site_status import format_status
+from aggregator.operations.site_status import SiteState, format_status
 
 RECENT = timedelta(days=2)
 
@@ -34,6 +34,18 @@ def failing(
         reasons = ", ".join(sorted({*latest.failed, *latest.discovery_failed, *latest.headlines, *latest.dropped}))
         lines.append(f"{line} ({reasons})" if reasons else line)
     return tuple(lines)
+
+
+def load_site_states(index: Index, now: datetime, open_sites: Collection[str] | None = None) -> dict[str, SiteState]:
+    """The state of each site that is still crawled. Raises IndexUnavailable.
+
+    open_sites: as for `check_health`. If they are not known, a site must have been crawled recently.
+    """
+    retired = retired_sites(index, open_sites)
+    histories = [history for history in load_histories(index) if history.site not in retired]
+    if open_sites is None:
+        histories = [history for history in histories if now - history.total.at <= RECENT]
+    return {history.site: history.state for history in histories if history.state}
 
 
 def _is_old_problem(history: CrawlHistory, now: datetime) -> bool:

@@ -9,6 +9,7 @@ from aggregator.index.base import ValueBucket
 from aggregator.operations.crawl_history import CrawlHistory, CrawlSummary
 from aggregator.operations.health.incident import Cause
 from aggregator.operations.health.quality import MIN_DECLINE, MIN_RECENT, SHARES, Quality
+from aggregator.operations.site_status import WITHOUT_LINKS
 
 MAX_CRAWL_AGE = timedelta(days=2)  # a site whose last crawl is older is no longer crawled, so it is not silent
 BLOCKED_CRAWLS = 2  # consecutive crawls that must be blocked; a single one may be an accident
@@ -39,7 +40,7 @@ def check_silence(
     """Find sites that are crawled but yield no stories. story_counts: by site, over `period_boundaries`."""
     counts_by_site = {counts.value: counts for counts in story_counts}
     for site, history in histories.items():
-        if site not in counts_by_site and history.standing == "silent" and history.crawls >= FAILED_CRAWLS:
+        if site not in counts_by_site and history.standing in WITHOUT_LINKS and history.crawls >= FAILED_CRAWLS:
             yield HealthFinding(site, "silence", True, f"no story was found in {history.crawls} crawls")
     for site, counts in counts_by_site.items():
         if site not in histories or now - histories[site].total.at > MAX_CRAWL_AGE:

@@ -46,12 +46,14 @@ class LinkCounts:
 class LinkRecorder:
     """Collects the stories that one crawl discovers on a site.
 
-    found: by canonical URL. dry_run: write nothing to the page log.
+    found: by canonical URL. rejected: the recent links that the spec doesn't accept.
+    dry_run: write nothing to the page log.
     """
 
     def __init__(self, spider: Site, run: Run, now: datetime, *, dry_run: bool = False) -> None:
         self._dry_run = dry_run
         self.found: dict[str, DiscoveredStory] = {}
+        self.rejected: set[str] = set()
         self._spider = spider
         self._run = run
         self._now = now
@@ -83,11 +85,14 @@ class LinkRecorder:
         stories: dict[str, Link] = {}
         for link in links:
             is_new = since is None or (link.published is not None and link.published >= since)
-            if is_new and self.is_recent(link) and self._spider.accepts(link):
-                url = canonical(link.url)  # `accepts` has checked that it is valid
-                is_taken_down = self._run.takedown_gate.takedowns.has(self._spider.name, url)
-                if not is_taken_down:
-                    stories.setdefault(url, link)
+            if not is_new or not self.is_recent(link):
+                continue
+            if not self._spider.accepts(link):
+                self.rejected.add(link.url)
+                continue
+            url = canonical(link.url)  # `accepts` has checked that it is valid
+            if not self._run.takedown_gate.takedowns.has(self._spider.name, url):
+                stories.setdefault(url, link)
         return stories
 
     async def _get_records(self, urls: Sequence[str]) -> dict[str, PageRecord]:

@@ -75,6 +75,7 @@ class Discovery:
             feed = self._reader.unfilled[0]
             activity = self._activity.get(feed)
             await self._fill_gap(self._reader.gap_start(feed), activity.section if activity else "")
+        self._stats.rejected += len(self._recorder.rejected)
         await self._save_state(works=works)
 
     @property

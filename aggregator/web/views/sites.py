@@ -6,8 +6,11 @@ from typing import Literal
 
 from aggregator.index.base import MAX_BUCKETS, ValueBucket
 from aggregator.operations.crawl_history import load_histories
+from aggregator.operations.disabled_sites import load_disabled
+from aggregator.operations.health.failing import load_site_states
 from aggregator.operations.health.findings import period_boundaries, silent_for
 from aggregator.operations.site_status import format_status
+from aggregator.operations.site_summary import SiteGroup, format_totals, group_sites
 from aggregator.query.nodes import Everything
 from aggregator.service.context import AppContext
 
@@ -62,6 +65,12 @@ def overall_health(context: AppContext) -> OverallHealth:
     return OverallHealth("ok" if is_fresh else "stale", stories, newest, quiet_sites)
 
 
+def site_groups(context: AppContext) -> tuple[str, tuple[SiteGroup, ...]]:
+    """The totals and the groups of the sites that are crawled, including those without a story."""
+    states = load_site_states(context.index, context.now().now)
+    return format_totals(states), tuple(group_sites(states))
+
+
 def _load_sites(context: AppContext) -> tuple[SiteActivity, ...]:
     clock = context.now()
     rows = context.index.top_values(Everything(), "site", MAX_BUCKETS, period_boundaries(clock.now))
@@ -70,6 +79,7 @@ def _load_sites(context: AppContext) -> tuple[SiteActivity, ...]:
         for report in load_histories(context.index)
         if report.standing
     }
+    outcomes.update(dict.fromkeys(load_disabled(context.index), "disabled"))
     by_name = sorted(rows, key=lambda row: row.value)
     return tuple(_describe_site(row, clock.now, outcomes.get(row.value, "")) for row in by_name)
 

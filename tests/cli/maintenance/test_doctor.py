@@ -49,7 +49,7 @@ def test_unfinished_runs_and_quarantined_pages_are_reported_with_a_fix(run: CliR
         archive.write(PAGE)
         archive.close(is_done=False)
     checks = parse_checks(run("doctor").stdout)
-    assert checks["archive"].endswith("1 runs not fully indexed; run `aggregator replay`")
+    assert checks["archive"].endswith("1 run not fully indexed; run `aggregator replay`")
     assert checks["quarantine"].endswith("run `aggregator quarantine list`")
 
 

@@ -1,0 +1,44 @@
+"""Prints the results of `aggregator sites check`."""
+
+from collections.abc import Sequence
+
+import typer
+
+from aggregator.cli.terminal import progress
+from aggregator.cli.terminal.output import print_lines, print_message
+from aggregator.digest.excerpt import excerpt
+from aggregator.operations.site_summary import format_state
+from aggregator.sites.check import SiteCheck
+from aggregator.text.printable import sanitize
+
+
+def print_check_line(result: SiteCheck) -> None:
+    """What the site gives, and why it fails the check if it gives stories all the same."""
+    line = f"{result.site}: {format_state(result.state)}"
+    if result.story and result.problems:
+        line += f", but {result.problems[0].field}: {result.problems[0].problem}"
+    print_lines([sanitize(line)])
+
+
+def print_check_summary(results: Sequence[SiteCheck], *, has_details: bool) -> None:
+    """The sites by status, and those that failed."""
+    for line in progress.state_lines({result.site: result.state for result in results}):
+        typer.echo(line, err=True)
+    failed = [result.site for result in results if not result.is_good]
+    line = f"{len(results) - len(failed)} of {len(results)} sites passed"
+    if failed:
+        line += f"; failed: {', '.join(failed)}"
+    print_message(line if has_details else f"{line}\ndetails: `aggregator sites check NAME`; next: `aggregator crawl`")
+
+
+def print_check(result: SiteCheck) -> None:
+    """All findings of a site."""
+    lines = [sanitize(result.site)]
+    for finding in result.findings:
+        status = "none" if finding.problem else "ok"
+        if finding in result.problems:
+            status = "bad"
+        lines.append(f"  {status:<4} {sanitize(finding.field)}: {sanitize(finding.problem or finding.detail)}")
+    if result.story:
+        lines.append(f"  excerpt: {sanitize(excerpt(result.story.body))}")
+    print_lines(lines)

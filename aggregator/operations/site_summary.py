@@ -1,0 +1,62 @@
+"""Says which sites give whole stories, headlines or nothing, why, and what to do, for all commands and pages."""
+
+import shlex
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+
+from aggregator.operations.site_status import ADVICE, STATUS_TEXTS, SiteState, SiteStatus
+from aggregator.text.counts import pluralize
+
+WHOLE, HEADLINES, NOTHING = "whole stories", "headlines only", "nothing"
+REASON_TEXTS = {"robots": "robots.txt", "not asked": "pages refused", "refuses programs": "pages refused"}
+
+
+@dataclass(frozen=True, slots=True)
+class SiteGroup:
+    """The sites with one status. sites: their names with the reasons, as "ew, people (http 402); tmz (http 403)"."""
+
+    heading: str
+    sites: str
+    advice: str
+
+
+def site_yield(status: SiteStatus) -> str:
+    """What a site with this status gives."""
+    return {"works": WHOLE, "headlines": HEADLINES}.get(status, NOTHING)
+
+
+def format_state(state: SiteState) -> str:
+    """Such as "nothing, because the site is unreachable (dns)"."""
+    return _format_heading(state.status) + _format_reason(state.reason)
+
+
+def format_totals(states: Mapping[str, SiteState]) -> str:
+    """Such as "9 sites: 7 with whole stories, 2 with nothing"."""
+    counts = Counter(site_yield(state.status) for state in states.values())
+    parts = (f"{counts[name]} with {name}" for name in (WHOLE, HEADLINES, NOTHING) if counts[name])
+    return f"{pluralize(len(states), 'site')}: {', '.join(parts)}"
+
+
+def group_sites(states: Mapping[str, SiteState]) -> Iterator[SiteGroup]:
+    """One group for each status that occurs, the best first."""
+    for status in STATUS_TEXTS:
+        names = sorted(site for site, state in states.items() if state.status == status)
+        if not names:
+            continue
+        by_reason = defaultdict(list)
+        for name in names:
+            by_reason[states[name].reason].append(name)
+        sites = "; ".join(", ".join(by_reason[reason]) + _format_reason(reason) for reason in sorted(by_reason))
+        yield SiteGroup(_format_heading(status), sites, ADVICE.get(status, "").replace("NAME", shlex.join(names)))
+
+
+def _format_heading(status: SiteStatus) -> str:
+    if status == "works":
+        return WHOLE
+    cause = STATUS_TEXTS[status].format(since="").removesuffix(f": {HEADLINES}")
+    return f"{site_yield(status)}, because the site {cause}"
+
+
+def _format_reason(reason: str) -> str:
+    return f" ({REASON_TEXTS.get(reason, reason)})" if reason else ""
