@@ -2,7 +2,9 @@
 
 from base64 import b64decode
 from contextlib import suppress
+from string import punctuation
 from typing import Self
+from urllib.parse import quote
 
 from scrapy.crawler import Crawler
 from scrapy.http import Headers, Request, Response
@@ -14,7 +16,6 @@ from aggregator.fetch.reasons import REASONS, failure_reason
 from aggregator.fetch.transfer.bodies import Bodies
 from aggregator.fetch.transfer.challenge import CHALLENGE_HEADERS
 from aggregator.spiders.discovery.credentials import strip_credentials
-from aggregator.spiders.discovery.headers import lower_headers
 
 MIN_SECRET_BYTES = 6  # a shorter password would be found in any text
 # Any other header may identify the user.
@@ -62,9 +63,12 @@ class Recorder:
         plain = response
         with suppress(failures.FetchError):  # it is saved as it is, and fails again in the replay
             plain = self._bodies.process_response(request, response)
-        found = lower_headers(plain)
-        headers = {name: _scrub(found[name].encode(), request).decode() for name in SAVED_HEADERS if name in found}
-        headers.update((name, "removed") for name in CHALLENGE_HEADERS if name in found)
+        headers = {
+            name: quote(_scrub(value, request), safe=f"{punctuation} ")  # warcio would garble a non-ASCII URL
+            for name in SAVED_HEADERS
+            if (value := plain.headers.get(name))
+        }
+        headers.update((name, "removed") for name in CHALLENGE_HEADERS if name in plain.headers)
         self._recording.answers[request.url].append(SavedResponse(plain.status, headers, _scrub(plain.body, request)))
         return response
 
