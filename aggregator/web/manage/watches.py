@@ -196,10 +196,10 @@ def send_test_message(session: WatchSession, watch: NamedWatch, context: Current
     return _render_list(context, session, "" if errors else "This watch has only a feed, which needs no test.", errors)
 
 
-@router.post("/{name}/ask-again/{recipient}")
-def repeat_confirmation(session: WatchSession, watch: NamedWatch, recipient: str, context: CurrentContext) -> Response:
-    """Send a confirmation mail again. recipient: the id of the channel."""
-    channel = next((channel for channel in watch.parsed_channels if channel_id(channel) == recipient), None)
+@router.post("/{name}/ask-again/{key}")
+def repeat_confirmation(session: WatchSession, watch: NamedWatch, key: str, context: CurrentContext) -> Response:
+    """Send a confirmation mail again. key: the id of the channel."""
+    channel = next((channel for channel in watch.parsed_channels if channel_id(channel) == key), None)
     if channel is None or channel.text not in watch.unconfirmed:
         return _render_list(context, session, "Nothing was sent: this address has confirmed, or was removed.")
     try:
