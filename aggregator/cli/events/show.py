@@ -96,7 +96,7 @@ def _print_coverage(coverage: Coverage, stories: Sequence[Story], clock: Clock) 
         console.print(Text(sanitize(coverage.origin_note)))
     earliest_fetched = entries[coverage.first_seen]
     earliest_dated = entries[coverage.first_dated or coverage.first_seen]
-    if earliest_fetched.seen < earliest_dated.seen:
+    if earliest_fetched.seen < earliest_dated.seen and earliest_fetched.outlet != earliest_dated.outlet:
         line = f"earliest fetched: {earliest_fetched.name}; earliest by its own date: {earliest_dated.name}"
         console.print(Text(sanitize(line)))
     console.print()
@@ -122,7 +122,8 @@ def _timeline_cells(entry: TimelineEntry, clock: Clock) -> tuple[str, ...]:
     is_explained_above = entry.role in ("broke", "undecided")
     reason = "" if is_explained_above else entry.reason
     outlet = f"{entry.name} ({', '.join(entry.marks)})" if entry.marks else entry.name
-    return published, format_time(entry.seen, clock), outlet, entry.role, reason, "; ".join(entry.news)
+    verdict = (entry.role, reason, "; ".join(entry.news)) if entry.reason else ("", "", "")
+    return published, format_time(entry.seen, clock), outlet, *verdict
 
 
 def _format_citations(stories: Sequence[Story], outlets: dict[str, str], clock: Clock) -> Iterator[str]:

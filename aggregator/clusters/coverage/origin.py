@@ -5,6 +5,7 @@ too little, because we don't crawl every outlet: they give the "earliest we saw"
 """
 
 import math
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import UTC, timedelta, tzinfo
@@ -21,6 +22,7 @@ MAX_CRAWL_DELAY = timedelta(hours=1)  # if stories were fetched later than this,
 MIN_SHARE_CITING_POST = 1 / 3
 MAX_NAMED_OUTLETS = 4
 UNCLEAR = "It is not clear who had it first: "
+_TIME_PHRASE = re.compile(r"(?:,| on \d\d? [A-Z][a-z]+)(?: (?:seen )?at \d\d:\d\d)?(?=;|$)")  # from `_describe_time`
 
 Crediting = dict[str, list[OutletReport]]  # the reports that credit an outlet for the news, by that outlet's id
 
@@ -45,6 +47,11 @@ def find_origin(reports: Sequence[OutletReport], zone: tzinfo = UTC) -> Origin:
         or _linked_origin(current[0], reports)
         or _earliest_origin(current, crediting, zone)
     )
+
+
+def without_time(reason: str) -> str:
+    """The reason of an origin without its time, for readers whose time zone is unknown."""
+    return _TIME_PHRASE.sub("", reason)
 
 
 def _drop_outliers(reports: Sequence[OutletReport]) -> list[OutletReport]:

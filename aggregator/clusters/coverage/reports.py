@@ -3,17 +3,22 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 
 from aggregator.attribution import Outlets
+from aggregator.attribution.cue import ON_AIR_KINDS
 from aggregator.clusters.coverage import cues
 from aggregator.clusters.coverage.results import OutletCredit
 from aggregator.clusters.coverage.timing import PublicationTime
-from aggregator.model import Attribution, Story
+from aggregator.model import HEADLINE, Attribution, Story
 from aggregator.people.spelling.fold import key
 from aggregator.text.sentences import sentence_starts
 from aggregator.text.urls import site_of
+from aggregator.text.wordlists import read_list
 
 LEAD_CHARS = 600  # a credit this early, or in the first half of the body, is for the news and not for background
+ON_AIR_NEWS = frozenset(read_list(Path(__file__).parent.parent / "data" / "on_air_news.txt"))
+MIN_IMPORTED_WORDS = 100  # a shorter text from another program's records is only a summary
 CURRENT_SOURCES = frozenset(("insider", "representative"))  # a named person may have spoken years ago
 
 
@@ -43,6 +48,12 @@ class OutletReport:
     def id(self) -> str:
         """The id of the story."""
         return self.story.id
+
+    @property
+    def has_full_text(self) -> bool:
+        """Whether we have read the story, and not only its headline and a summary."""
+        is_summary = self.story.published_source == "record" and len(self.story.body.split()) < MIN_IMPORTED_WORDS
+        return self.story.kind != HEADLINE and not is_summary
 
     @property
     def sources(self) -> tuple[OutletCredit, ...]:
@@ -92,6 +103,12 @@ class Publishers:
         listed = self.outlets.entries.get(outlet)
         return listed.kind if listed else ""
 
+    def reports_news(self, outlet: str, credit: Attribution) -> bool:
+        """Whether a credited outlet is a news outlet. An unknown place where somebody spoke is often a show."""
+        if outlet in self.outlets.entries:
+            return self.kind(outlet) not in ON_AIR_KINDS or outlet in ON_AIR_NEWS
+        return credit.kind != "named_person" or outlet in self.unlisted.values()
+
 
 def build_reports(stories: Sequence[Story], outlets: Outlets) -> tuple[OutletReport, ...]:
     """One report for each story, in order of publication."""
@@ -134,7 +151,10 @@ def _merge_credits(outlet: str, credits: Sequence[Attribution], story: Story, pu
         name=credits[0].outlet,
         kinds=tuple(dict.fromkeys(credit.kind for credit in credits)),
         stance=next((credit.stance for credit in credits if credit.stance), None),
-        leads=any(_is_for_the_news(credit, story, outlet_kind) for credit in credits),
+        leads=any(
+            publishers.reports_news(outlet, credit) and _is_for_the_news(credit, story, outlet_kind)
+            for credit in credits
+        ),
         is_platform=outlet_kind == "platform",
     )
 

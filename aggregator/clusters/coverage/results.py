@@ -17,7 +17,7 @@ class OutletCredit:
     outlet: its id, or its normalised name if it is not in the table of outlets.
     kinds: the kinds of source behind the credit, as in `Attribution.kind`.
     stance: what the story says became of the credited claim. For programs; never shown to readers.
-    leads: it is credited for the news itself, not for background.
+    leads: it is a news outlet, and is credited for the news itself, not for background.
     is_platform: it is a place where people post, such as Instagram.
     """
 
@@ -37,7 +37,8 @@ class TimelineEntry:
     at: the time by which it was certainly out. seen: its earliest fetch.
     dated: its own date; None if it has no reliable one. is_day: that date has no time of day.
     doubt: why its own date was rejected, if it was.
-    reason: explains `role` to a reader, as a phrase that follows the outlet's name.
+    reason: explains `role` to a reader, as a phrase that follows the outlet's name. Empty if there is no verdict:
+        we haven't read the story, or it only follows its own outlet.
     fresh: 0..1, the share of its text that is neither credited to others nor found in an earlier story.
     news: the outlets that it is the first to credit, as phrases ("credits TMZ").
     copy_of: the id of the story that it duplicates.
@@ -122,5 +123,7 @@ class Coverage:
 
     @property
     def origin_note(self) -> str:
-        """The origin's reason, unless it calls a story the earliest although the timeline begins with another."""
+        """The origin's reason, unless it only orders one outlet's stories, or contradicts the order of the timeline."""
+        if self.origin.rivals and len({entry.outlet for entry in self.timeline}) == 1:
+            return ""
         return self.origin.reason if self.origin.earliest in (None, self.timeline[0].story) else ""

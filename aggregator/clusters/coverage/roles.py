@@ -14,11 +14,35 @@ MAX_STATED_SHARE = 0.99  # an entirely new text may be a translation or a rewrit
 def assign_role(
     report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
 ) -> tuple[Role, str]:
-    """The role and its explanation. reports: all stories of the cluster, by id."""
+    """The role and its explanation. reports: all stories of the cluster, by id.
+
+    There is no explanation if we haven't read the story, or if it would compare an outlet with itself.
+    """
     if report.id == origin.story:
         return "broke", origin.reason
+    role, reason = _judge(report, novelty, origin, reports)
+    if not report.has_full_text:
+        return "reports" if role == "reports" else "undecided", ""
+    if role in ("follows", "repeats") and _follows_own_outlet(report, novelty, origin, reports):
+        return "undecided", ""
+    return role, reason
+
+
+def _follows_own_outlet(
+    report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
+) -> bool:
+    """Whether the story was compared with one of its own outlet, or there is no other outlet."""
+    compared = [report.copy_of] if report.copy_of else [origin.story or origin.earliest, novelty.repeated_story]
+    own_stories = {id for id, other in reports.items() if other.outlet == report.outlet}
+    return not own_stories.isdisjoint(compared) or 1 < len(own_stories) == len(reports)
+
+
+def _judge(
+    report: OutletReport, novelty: Novelty, origin: Origin, reports: Mapping[str, OutletReport]
+) -> tuple[Role, str]:
     if report.copy_of is not None:
-        return _duplicate_role(report, novelty, _name_of(reports.get(report.copy_of), report))
+        copied = reports.get(report.copy_of)
+        return _duplicate_role(report, novelty, copied.name if copied else "a story outside this event")
     if report.id == origin.earliest:
         return "undecided", "is the earliest we saw"
     if report.id in origin.rivals:
@@ -28,7 +52,7 @@ def assign_role(
         own = _describe_own_sources(report)
         return "reports", f"{own}, and credits {credited}" if credited else own
     if novelty.is_negligible:
-        return "repeats", _explain_repeat(report, credited, reports.get(novelty.repeated_story or ""))
+        return "repeats", _explain_repeat(credited, reports.get(novelty.repeated_story or ""))
     if credited:
         return "follows", f"credits {credited}; {novelty.share:.0%} of the text is new"
     if novelty.sources:
@@ -52,19 +76,12 @@ def _duplicate_role(report: OutletReport, novelty: Novelty, original: str) -> tu
             return "repeats", f"has the same text as {original}"
 
 
-def _explain_repeat(report: OutletReport, credited: str, repeated: OutletReport | None) -> str:
+def _explain_repeat(credited: str, repeated: OutletReport | None) -> str:
     if credited:
         return f"credits {credited} and adds little"
     if repeated:
-        return f"mostly repeats {_name_of(repeated, report)}"
+        return f"mostly repeats {repeated.name}"
     return "adds little"
-
-
-def _name_of(other: OutletReport | None, report: OutletReport) -> str:
-    """How an explanation of *report* refers to another story."""
-    if other is None:
-        return "a story outside this event"
-    return "its own earlier story" if other.outlet == report.outlet else other.name
 
 
 def _describe_own_sources(report: OutletReport) -> str:

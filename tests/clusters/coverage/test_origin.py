@@ -94,9 +94,11 @@ def test_a_picture_credit_an_old_interview_and_background_are_not_sources(
 
 
 def test_a_channel_is_a_source_for_its_reports_but_not_its_announcements(find_origin: FindOrigin) -> None:
-    for cue, name in (("announced", None), ("according to", "Netflix")):
+    for cue, name in (("announced", None), ("according to", "CNN")):
         assert (
-            find_origin(make_dated_story("gab", 0, make_credit("netflix", cue=cue)), make_dated_story("quay", 9)).name
+            find_origin(
+                make_dated_story("gab", 0, make_credit("cnn", "CNN", cue=cue)), make_dated_story("quay", 9)
+            ).name
             == name
         )
 
