@@ -47,7 +47,11 @@ class KeyboardUser:
     snapshots: list[tuple[str, str]] = field(default_factory=list)
 
     def press(self, role: Any, name: str) -> None:
-        self.activate(self.page.get_by_role(role, name=name).first)
+        """On a phone, a signed-in user finds the navigation in the menu."""
+        control, menu = self.page.get_by_role(role, name=name).first, self.page.locator("button.menu")
+        if not control.count() and menu.is_visible():
+            menu.press("Enter")
+        self.activate(control)
 
     def activate(self, control: Locator) -> None:
         with self.page.expect_navigation():

@@ -1,14 +1,14 @@
 """The front page, and the page of an event."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import timedelta
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
+from aggregator.clusters.coverage.origin import without_time
 from aggregator.ranking.variety import Slot
-from aggregator.service.context import AppContext
 from aggregator.web.html import editions
 from aggregator.web.html.rendering import render_page
 from aggregator.web.html.tree import credit_tree
@@ -16,9 +16,10 @@ from aggregator.web.readers import CurrentReader, mark_read
 from aggregator.web.requests.dependencies import ClusterId, CurrentContext
 from aggregator.web.views import cards, followed, front
 from aggregator.web.views.cluster_detail import load_cluster_detail, story_summaries, timelines_by_language
-from aggregator.web.views.clusters import ClusterSummary, cluster_summaries
-from aggregator.web.views.front import EVENTS_PER_PAGE, FrontPageParams
+from aggregator.web.views.clusters import cluster_summaries
+from aggregator.web.views.front import FrontPageParams
 from aggregator.web.views.languages import accepted_languages, in_language
+from aggregator.web.views.lines import EventLine, event_lines
 from aggregator.web.views.profile import trending_celebrities
 from aggregator.web.views.quotations import QuotedEvidence
 from aggregator.web.views.schemas import StorySummary
@@ -43,8 +44,7 @@ def front_page(
     events = front.apply_mutes(context, front.rank_events(context, params), reader)
     updates = updates_since_read(context, reader, events.ids)
     tabs = front.events_by_tab(context, events, reader, updates)
-    remaining = front.arrange_slots(events, tabs[params.show], params)[(params.page - 1) * EVENTS_PER_PAGE :]
-    slots = remaining[:EVENTS_PER_PAGE]
+    slots, line_slots, next_slots = front.split_page(front.arrange_slots(events, tabs[params.show], params), params)
     languages = [*filter(None, params.language), *_reader_languages(request)]
     clock = context.now()
     today = clock.now.astimezone(clock.zone).date()
@@ -56,9 +56,12 @@ def front_page(
     followed_events = None
     if shows_followed:
         ranked = front.rank_followed_events(context, reader, visit.previous or clock.now - ONE_DAY)
-        followed_events = _load_events(context, ranked.ids, ranked, languages)
-    shown = [id for slot in slots for id in (slot.id, *slot.related[:MAX_RELATED])]
-    summaries = {event.id: event for event in _load_events(context, shown, events, languages)}
+        followed_events = event_lines(context, ranked.ids, ranked.headlines, languages).values()
+    summaries = in_language(
+        context, cluster_summaries(context, [slot.id for slot in slots], events.headlines), languages
+    )
+    line_ids = [id for slot in slots for id in slot.related[:MAX_RELATED]] + [slot.id for slot in line_slots]
+    lines = event_lines(context, line_ids, events.headlines, languages)
     response = render_page(
         "home",
         context,
@@ -73,12 +76,13 @@ def front_page(
         follows=followed.followed_people(context, reader),
         person_name=context.person_name,
         tabs=tabs,
-        cards=cards.event_cards(context, (summaries[slot.id] for slot in slots if slot.id in summaries)),
-        related={slot.id: _related(slot, summaries) for slot in slots},
+        cards=cards.event_cards(context, summaries),
+        related={slot.id: _related(slot, lines) for slot in slots},
+        lines=[(lines[slot.id], len(slot.related)) for slot in line_slots if slot.id in lines],
+        shown_ids=[*(event.id for event in summaries), *lines],
         followed_events=followed_events,
         last_visit=visit.previous,
-        next_page_size=len(remaining[EVENTS_PER_PAGE : 2 * EVENTS_PER_PAGE]),
-        page_size=EVENTS_PER_PAGE,
+        next_page_size=len(next_slots),
         options=front.filter_options(events),
         is_filtered=params.is_filtered,
         search_url=params.url("/search", promotions=None, day=None, page=None, show=None),
@@ -113,6 +117,7 @@ def event_page(key: ClusterId, context: CurrentContext, reader: CurrentReader, r
         outlet_count=len(set(map(context.site_name, cluster.outlets))),
         picture_story=context.index.get([card.picture])[0] if card.picture else None,
         coverage=detail.coverage,
+        origin_note=without_time(detail.coverage.origin_note),
         evidence=[group for group in detail.evidence if not _is_headline_on_record(group.citation, stories)],
         card=card,
         summaries=story_summaries(context, detail),
@@ -134,13 +139,7 @@ def _reader_languages(request: Request) -> tuple[str, ...]:
     return accepted_languages(request.headers.get("accept-language", ""))
 
 
-def _load_events(
-    context: AppContext, ids: Sequence[str], ranked: front.RankedEvents, languages: Sequence[str]
-) -> tuple[ClusterSummary, ...]:
-    return in_language(context, cluster_summaries(context, ids, ranked.headlines), languages)
-
-
-def _related(slot: Slot, summaries: Mapping[str, ClusterSummary]) -> tuple[tuple[ClusterSummary, ...], int]:
+def _related(slot: Slot, lines: Mapping[str, EventLine]) -> tuple[tuple[EventLine, ...], int]:
     """The events to link beneath a card, and the number of further ones."""
-    linked = tuple(summaries[id] for id in slot.related[:MAX_RELATED] if id in summaries)
+    linked = tuple(lines[id] for id in slot.related[:MAX_RELATED] if id in lines)
     return linked, len(slot.related[MAX_RELATED:])

@@ -34,7 +34,7 @@ def script() -> Response:
 
 @router.get("/keys.js")
 def keys() -> Response:
-    """The script for keyboard shortcuts, menus and stars."""
+    """The script for keyboard shortcuts, menus, stars and the reader's time zone."""
     return Response(KEYS_SCRIPT, media_type="text/javascript", headers=IMMUTABLE)
 
 

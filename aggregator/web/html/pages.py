@@ -12,6 +12,8 @@ from fastapi import APIRouter, Path, Query, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
 from aggregator.errors import BadInput, UnknownPerson
+from aggregator.people.describe import describe_person
+from aggregator.people.gazetteer.entry import Group
 from aggregator.ranking.people import PersonThread
 from aggregator.search import SearchResult
 from aggregator.search.analytics.timeline import count_over_time
@@ -26,6 +28,8 @@ from aggregator.web.views import cards, followed, lookup
 from aggregator.web.views.clusters import ClusterSummary, cluster_summary
 from aggregator.web.views.person_news import (
     MAX_MAIN_EVENTS,
+    find_group,
+    group_events,
     latest_stories,
     main_events,
     most_covered_people,
@@ -93,6 +97,8 @@ def name_lookup_page(
             trending=trending_celebrities(context, MAX_TRENDING),
             follows=followed.followed_people(context, reader),
         )
+    if group := find_group(context, name):
+        return RedirectResponse(_celebrity_path(group.id))
     people = context.gazetteer.lookup(name)[:RESULTS_PER_PAGE]
     if len(people) == 1:
         return RedirectResponse(_celebrity_path(people[0].id))
@@ -108,12 +114,15 @@ def celebrity_page(
     """What has happened with a celebrity lately, their latest stories, and the people who appear with them."""
     try:
         person = context.person(slug)
-    except UnknownPerson:  # somebody may have typed a name
-        return name_lookup_page(context, slug)
+    except UnknownPerson:
+        if (group := find_group(context, slug)) and group.id == slug:
+            return _group_page(context, group, reader)
+        return name_lookup_page(context, slug)  # somebody may have typed a name
     if person.id != slug:
         return RedirectResponse(_celebrity_path(person.id), 308)
     query = context.person_query(person)
     profile = build_profile(context, person)
+    entry = context.gazetteer.entries.get(person.id)
     has_overview = not after and not profile.stories_only
     page = latest_stories(context, person, RESULTS_PER_PAGE, after)
     threads = person_threads(context, person) if has_overview else ()
@@ -125,6 +134,7 @@ def celebrity_page(
         context,
         reader=reader,
         person=profile,
+        description=describe_person(entry, context.now().now.date()) if entry else person.name,
         periods=count_over_time(context.index, query, context.now(), "day"),
         co_mentions=recent_companions(context, person),
         portrait=cards.find_portrait(context, person),
@@ -211,6 +221,12 @@ def digest_page(day: str, context: CurrentContext, reader: CurrentReader) -> Res
         next_day=parsed_day + ONE_DAY if parsed_day < _today(context) else None,
         has_started=parsed_day <= _today(context),
     )
+
+
+def _group_page(context: AppContext, group: Group, reader: ReaderState) -> Response:
+    members = [context.person(id) for id in group.members if id in context.gazetteer.entries and context.is_listed(id)]
+    event_cards = cards.event_cards(context, group_events(context, members))
+    return render_page("group", context, reader=reader, group=group, members=members, cards=event_cards)
 
 
 def _without_repeats(

@@ -16,9 +16,10 @@ from aggregator.search.analytics.trending import MIN_SHOWN_STORIES
 from aggregator.service.context import AppContext
 from aggregator.text.days import Clock
 from aggregator.text.templates import make_environment
-from aggregator.web.html.times import format_day, format_exact, format_relative, zone_name
+from aggregator.web.html import times
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.current_session import current_session
+from aggregator.web.views.lines import other_outlets
 from aggregator.web.views.quotations import in_quotation_marks
 from aggregator.web.views.schemas import PersonTag
 
@@ -26,7 +27,7 @@ _STATIC = files("aggregator.web") / "static"
 STYLE = (_STATIC / "style.css").read_text(encoding="utf-8")
 ICON = (_STATIC / "icon.svg").read_text(encoding="utf-8")
 SUGGEST_SCRIPT = (_STATIC / "suggest.js").read_text(encoding="utf-8")
-KEYS_SCRIPT = (_STATIC / "keys.js").read_text(encoding="utf-8")
+KEYS_SCRIPT = "".join((_STATIC / name).read_text(encoding="utf-8") for name in ("keys.js", "times.js"))  # one request
 MANAGE_STYLE = (_STATIC / "manage.css").read_text(encoding="utf-8")
 STATIC_VERSION = blake2b(
     f"{STYLE}{MANAGE_STYLE}{ICON}{SUGGEST_SCRIPT}{KEYS_SCRIPT}".encode(), digest_size=6
@@ -48,6 +49,7 @@ def render_page(template: str, context: AppContext, status: int = 200, **values:
         "site_name": context.site_name,
         "is_listed": context.is_listed,
         "listed_subjects": partial(_listed_subjects, context),
+        "other_outlets": partial(other_outlets, context),
         "page_person": (),
         "reader": ReaderState(),
         "updates": {},
@@ -66,10 +68,11 @@ def _environment() -> Environment:
     )
     environment.filters |= {
         "local": _local_time,
-        "short_day": format_day,
-        "ago": format_relative,
-        "exact": format_exact,
-        "zone": zone_name,
+        "short_day": times.format_day,
+        "exact": times.format_exact,
+        "day_form": times.day_form,
+        "relative_form": times.relative_form,
+        "time": _time_element,
         "lang_attrs": _language_attributes,
         "quotation": in_quotation_marks,
     }
@@ -90,6 +93,12 @@ def _language_attributes(language: str | None) -> Markup:
     if language.partition("-")[0] in RIGHT_TO_LEFT:
         return Markup(' lang="{}" dir="rtl"').format(language)
     return Markup(' lang="{}"').format(language)
+
+
+def _time_element(when: datetime, clock: Clock, form: str = times.EXACT) -> Markup:
+    """A time in the site's zone, which static/times.js rewrites in the reader's. form: see `times.format_time`."""
+    element = Markup('<time datetime="{}" title="{}" data-format="{}">{}</time>')
+    return element.format(when.isoformat(), times.format_exact(when, clock), form, times.format_time(when, clock, form))
 
 
 def _listed_subjects(context: AppContext, people: Iterable[PersonTag]) -> list[PersonTag]:

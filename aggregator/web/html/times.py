@@ -3,47 +3,60 @@
 import re
 from datetime import datetime, timedelta
 
+from aggregator.text.counts import pluralize
 from aggregator.text.days import Clock
 
+EXACT = "{weekday}, {day} {month} {year}, {clock} {zone}"
 _OFFSET = re.compile(r"[+-]\d\d(\d\d)?")  # some time zones have this instead of a name
 
 
-def format_relative(when: datetime, clock: Clock) -> str:
-    """Within a day "39 minutes ago", within a week "Saturday", otherwise the date.
+def format_time(when: datetime, clock: Clock, form: str) -> str:
+    """The time in the clock's zone. form: text with fields such as {weekday}, which static/times.js knows too."""
+    local = when.astimezone(clock.zone)
+    weekday, short_weekday, month, hour = f"{local:%A %a %B %H:%M}".split()
+    names = {"weekday": weekday, "short_weekday": short_weekday, "month": month, "zone": zone_name(local)}
+    return form.format(day=local.day, year=local.year, clock=hour, **names)
+
+
+def relative_form(when: datetime, clock: Clock) -> str:
+    """For `format_time`: within a day "39 minutes ago", within a week the weekday, otherwise the date.
 
     A time in the future is given exactly, because the outlet's clock may be wrong.
     """
     age = clock.now - when
     minutes = int(age.total_seconds() // 60)
     if minutes < 0:
-        return format_exact(when, clock)
+        return EXACT
     if minutes < 1:
         return "just now"
     if minutes < 60:
-        return _ago(minutes, "minute")
+        return f"{pluralize(minutes, 'minute')} ago"
     if minutes < 24 * 60:
-        return _ago(minutes // 60, "hour")
-    local = when.astimezone(clock.zone)
-    return f"{local:%A}" if age < timedelta(days=6) else format_day(local, clock)
+        return f"{pluralize(minutes // 60, 'hour')} ago"
+    return "{weekday}" if age < timedelta(days=6) else day_form(when.astimezone(clock.zone), clock)
+
+
+def day_form(when: datetime, clock: Clock) -> str:
+    """For `format_time`: the day and month, and the year unless it is the current one."""
+    return "{day} {month}" if when.year == clock.now.astimezone(clock.zone).year else "{day} {month} {year}"
+
+
+def format_relative(when: datetime, clock: Clock) -> str:
+    """The time in its `relative_form`."""
+    return format_time(when, clock, relative_form(when, clock))
 
 
 def format_day(when: datetime, clock: Clock) -> str:
-    """The day and month, and the year unless it is the current one. The time zone is not converted."""
-    is_this_year = when.year == clock.now.astimezone(clock.zone).year
-    return f"{when.day} {when:%B}" if is_this_year else f"{when.day} {when:%B %Y}"
+    """The time in its `day_form`. The time zone is not converted."""
+    return day_form(when, clock).format(day=when.day, month=f"{when:%B}", year=when.year)
 
 
 def format_exact(when: datetime, clock: Clock) -> str:
     """The time in the clock's zone: "Sunday, 20 December 2026, 08:45 GMT"."""
-    local = when.astimezone(clock.zone)
-    return f"{local:%A}, {local.day} {local:%B %Y, %H:%M} {zone_name(local)}"
+    return format_time(when, clock, EXACT)
 
 
 def zone_name(when: datetime) -> str:
     """Such as "GMT", or "UTC-03" for a zone without a name."""
     name = when.tzname() or ""
     return f"UTC{name}" if _OFFSET.fullmatch(name) else name
-
-
-def _ago(count: int, unit: str) -> str:
-    return f"1 {unit} ago" if count == 1 else f"{count} {unit}s ago"

@@ -12,7 +12,8 @@ from aggregator.ranking.wording import stems
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
-from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_links
+from aggregator.web.views.lines import OutletLink
 from aggregator.web.views.quotations import QuotedEvidence, latest_denials, quote_story
 from aggregator.web.views.schemas import HighlightedText, PersonTag, StorySummary
 
@@ -40,6 +41,7 @@ class EventCard:
     picture: the id of the story whose picture is shown.
     first: the outlet that had it first, if that is established.
     thread: the id of its thread, if it has one.
+    links: a story of each site that covers the event; empty if the card stands for a story.
     """
 
     id: str
@@ -55,6 +57,7 @@ class EventCard:
     first: str = ""
     summary: CardSummary | None = None
     thread: str | None = None
+    links: tuple[OutletLink, ...] = ()
 
     @property
     def excerpt(self) -> HighlightedText | None:
@@ -95,6 +98,7 @@ def event_cards(context: AppContext, events: Iterable[ClusterSummary]) -> tuple[
             first=event.first,
             summary=find_summary(context, lead, from_event=event.size > 1) if lead else None,
             thread=lead.thread if lead else None,
+            links=cluster_links(context, event.id),
         )
         cards.append(card)
     return tuple(cards)

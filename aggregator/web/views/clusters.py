@@ -1,6 +1,6 @@
 """Loads and summarises clusters for the API and the pages."""
 
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -15,6 +15,7 @@ from aggregator.ranking.events import find_top_event_ids
 from aggregator.search.analytics import hot_clusters
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
+from aggregator.web.views.lines import OutletLink, link_outlets
 from aggregator.web.views.quotations import QuotedEvidence, quote_citation
 from aggregator.web.views.schemas import PersonTag, StorySummary
 from aggregator.web.views.serializers import clean_sentence, serialize_hit
@@ -104,7 +105,12 @@ def cluster_summary(context: AppContext, id: str | None) -> ClusterSummary | Non
 
 def load_cluster(context: AppContext, id: str) -> Cluster | None:
     """The cluster's description, from the cache if possible. None if there is no such cluster."""
-    return context.cache.get_or_set(("cluster", id), CLUSTER_TTL_S, lambda: _describe_cluster(context, id))
+    return _load(context, id)[0]
+
+
+def cluster_links(context: AppContext, id: str) -> tuple[OutletLink, ...]:
+    """A story of each site that covers the cluster."""
+    return _load(context, id)[1]
 
 
 def cluster_stories(context: AppContext, id: str) -> list[Story]:
@@ -112,11 +118,16 @@ def cluster_stories(context: AppContext, id: str) -> list[Story]:
     return list(islice(context.index.scan(Exact("cluster", id)), hot_clusters.MAX_STORIES))
 
 
-def _describe_cluster(context: AppContext, id: str) -> Cluster | None:
+def _load(context: AppContext, id: str) -> tuple[Cluster | None, tuple[OutletLink, ...]]:
+    def load() -> tuple[Cluster | None, tuple[OutletLink, ...]]:
+        stories = cluster_stories(context, id)
+        return _describe_cluster(context, id, stories) if stories else None, link_outlets(stories)
+
+    return context.cache.get_or_set(("cluster", id), CLUSTER_TTL_S, load)
+
+
+def _describe_cluster(context: AppContext, id: str, stories: Sequence[Story]) -> Cluster:
     """Comparing the stories is slow, so it is only repeated if one of them has been fetched or labelled again."""
-    stories = cluster_stories(context, id)
-    if not stories:
-        return None
     key = ("described", id, *((story.id, story.fetched, story.evidence, story.removed) for story in stories))
     describe = partial(hot_clusters.describe_cluster, id, stories, context.now().now)
     return context.cache.get_or_set(key, CLUSTER_TTL_S, describe, allow_stale=True)

@@ -30,6 +30,7 @@ from aggregator.web.views.threads import current_id
 RANKING_TTL_S = 60
 HALF_LIFE = NEWS_HALF_LIFE
 EVENTS_PER_PAGE = 12
+LINE_EVENTS = 30  # follow the cards of the first page, in one line each
 MAX_FOLLOWED_EVENTS = 5
 MAX_ABSENCE = timedelta(days=14)  # a reader who was away for longer sees the followed people's events of this period
 FILTERS: tuple[FacetField, ...] = ("celebrity", "happening", "site", "language")
@@ -58,6 +59,11 @@ class FrontPageParams(FilterParams):
     @property
     def is_filtered(self) -> bool:
         return self.url("/", day=None, page=None, show=None) != "/"
+
+    @property
+    def is_overview(self) -> bool:
+        """Whether the reader asked for the whole day, and not for particular events."""
+        return not self.is_filtered and self.show in ("", "unread")
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,9 +108,17 @@ def rank_events(context: AppContext, params: FrontPageParams) -> RankedEvents:
 
 def arrange_slots(events: RankedEvents, ids: Sequence[str], params: FrontPageParams) -> list[Slot]:
     """The events of a tab, with those of one thread folded together, unless the reader asked for particular ones."""
-    if params.is_filtered or params.show not in ("", "unread"):
+    if not params.is_overview:
         return [Slot(id) for id in ids]
     return line_up((events.weighed[id] for id in ids), EVENTS_PER_PAGE)
+
+
+def split_page(slots: Sequence[Slot], params: FrontPageParams) -> tuple[Sequence[Slot], Sequence[Slot], Sequence[Slot]]:
+    """The cards of the requested page, its lines, and the cards of the next page."""
+    line_count = LINE_EVENTS if params.is_overview else 0
+    as_cards = [*slots[:EVENTS_PER_PAGE], *slots[EVENTS_PER_PAGE + line_count :]][(params.page - 1) * EVENTS_PER_PAGE :]
+    as_lines = slots[EVENTS_PER_PAGE:][:line_count] if params.page == 1 else ()
+    return as_cards[:EVENTS_PER_PAGE], as_lines, as_cards[EVENTS_PER_PAGE : 2 * EVENTS_PER_PAGE]
 
 
 def followed_events(context: AppContext, reader: ReaderState, since: datetime) -> tuple[str, ...]:

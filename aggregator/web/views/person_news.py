@@ -1,5 +1,6 @@
 """What has happened with people lately, for a celebrity's page and the page of people."""
 
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import islice
@@ -7,11 +8,14 @@ from itertools import islice
 from aggregator.digest.selection import PROMOTION
 from aggregator.index import Hit, Search
 from aggregator.model import Person, Thread
+from aggregator.people.gazetteer.entry import Group
+from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of
 from aggregator.ranking.current import find_current_events, weigh_events
+from aggregator.ranking.events import WeightedEvent
 from aggregator.ranking.people import PersonThread, find_person_threads, headline_names, headline_query
 from aggregator.ranking.variety import vary
-from aggregator.ranking.weight import is_politician
+from aggregator.ranking.weight import is_major_news, is_politician
 from aggregator.search.threads import get_thread
 from aggregator.service.context import AppContext
 from aggregator.web.views.clusters import ClusterSummary, cluster_summaries
@@ -24,7 +28,11 @@ TTL_S = 60
 MAX_THREADS = 3
 RUNNING = timedelta(days=21)  # a thread without a story for so long has ended
 MAX_MAIN_EVENTS = 5
-MAIN_EVENTS_HALF_LIFE = timedelta(days=21)  # slower than in a search, so that the month's biggest news stays
+MAIN_EVENTS_HALF_LIFE = timedelta(days=21)  # deprecated: main events don't fade
+MAIN_EVENTS_STORIES = 100  # read for one person
+MIN_MAIN_SHARE = 0.2  # of the weight of the person's heaviest event
+MAX_GROUP_EVENTS = 12
+YEAR = timedelta(days=365)
 WEEK = timedelta(days=7)
 MONTH = timedelta(days=30)
 MAX_COMPANIONS = 12
@@ -44,17 +52,37 @@ class CoveredPerson:
 
 
 def main_events(context: AppContext, person: Person) -> tuple[ClusterSummary, ...]:
-    """The most important events about a person in the latest month that has any, newest first."""
+    """The heaviest events about a person in the past year, the heaviest first. There may be few, or none."""
     ids = context.gazetteer.ids(person.id)
 
-    def find() -> dict[str, str]:
-        events = find_current_events(context.index, ids, context.now().now, half_life=MAIN_EVENTS_HALF_LIFE)
-        return {event.id: event.stories[0].id for event in islice(vary(events, by_wording=True), MAX_MAIN_EVENTS)}
+    def find() -> Iterator[WeightedEvent]:
+        now = context.now().now
+        about = all_of(any_of(Exact("about", person_id) for person_id in ids), Between(now - YEAR, now))
+        events = weigh_events(context.index, about, ids, max_stories=MAIN_EVENTS_STORIES)
+        notable = [event for event in events if _is_notable(event, ids)]
+        heavy = [event for event in notable if event.weight >= MIN_MAIN_SHARE * notable[0].weight]
+        return islice(vary(heavy, by_wording=True), MAX_MAIN_EVENTS)
 
-    headlines = context.cache.get_or_set(("main events", person.id), TTL_S, find, allow_stale=True)
-    summaries = cluster_summaries(context, headlines, headlines)
-    events = [event for event in summaries if event.story.id == headlines[event.id]]  # it may have been withdrawn since
-    return tuple(sorted(events, key=lambda event: event.story.published or event.first_seen, reverse=True))
+    return _summarise(context, ("main events", person.id), find)
+
+
+def find_group(context: AppContext, name: str) -> Group | None:
+    """The group with this id, or with this name if that means nobody outside the group."""
+    gazetteer = context.gazetteer
+    people = {person.id for person in gazetteer.lookup(name)}
+    named = (group for group in gazetteer.groups if any(key(alias.text) == key(name) for alias in group.aliases))
+    with_id = next((group for group in gazetteer.groups if group.id == name), None)
+    return with_id or next((group for group in named if people <= {group.id, *group.members}), None)
+
+
+def group_events(context: AppContext, members: Sequence[Person]) -> tuple[ClusterSummary, ...]:
+    """The current events about some people, the most important first. Each headline names one of them."""
+    ids = tuple(id for member in members for id in context.gazetteer.ids(member.id))
+
+    def find() -> Iterator[WeightedEvent]:
+        return islice(vary(find_current_events(context.index, ids, context.now().now)), MAX_GROUP_EVENTS)
+
+    return _summarise(context, ("group events", ids), find) if ids else ()
 
 
 def person_threads(context: AppContext, person: Person) -> tuple[PersonThread, ...]:
@@ -112,6 +140,23 @@ def most_covered_people(context: AppContext) -> tuple[CoveredPerson, ...]:
             serialize_hit(Hit(stories[story_id], 0.0)) if story_id in stories else None,
         )
         for person_id, count, story_id in rows
+    )
+
+
+def _is_notable(event: WeightedEvent, people: Collection[str]) -> bool:
+    """One outlet's anecdote is no main event, even if the year had nothing else."""
+    return event.outlet_count > 1 or is_major_news(event.lead, people)
+
+
+def _summarise(
+    context: AppContext, cache_key: Hashable, find: Callable[[], Iterable[WeightedEvent]]
+) -> tuple[ClusterSummary, ...]:
+    """Each event under the headline of its first story, unless that has been withdrawn since it was found."""
+    headlines = context.cache.get_or_set(
+        cache_key, TTL_S, lambda: {event.id: event.stories[0].id for event in find()}, allow_stale=True
+    )
+    return tuple(
+        event for event in cluster_summaries(context, headlines, headlines) if event.story.id == headlines[event.id]
     )
 
 

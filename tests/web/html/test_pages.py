@@ -12,7 +12,7 @@ from aggregator.model import Notice
 from aggregator.service.context import AppContext
 from aggregator.web.html.files import WELL_KNOWN_PATHS
 from aggregator.web.requests.headers import POLICY
-from aggregator.web.views.front import EVENTS_PER_PAGE
+from aggregator.web.views.front import EVENTS_PER_PAGE, LINE_EVENTS
 from tests.support.newsroom import NOON, make_full_story
 from tests.support.stories import unique_body
 from tests.support.web import (
@@ -101,9 +101,7 @@ def test_the_front_page_ranks_the_events_of_the_last_24_hours(client: TestClient
     assert list_headlines(page) == ["Odalys Merrowick opens a bakery", HOSTILE]
     assert [link.get("href").split("/")[1] for link in page.cssselect("article h2 a")] == ["clusters", "stories"]
     first, second = (get_text(element) for element in page.cssselect("article .byline"))
-    assert (
-        first == "quaystreet, first reported by Harbour <Post> +1 outlet: Odalys Merrowick opens a bakery 8 hours ago"
-    )
+    assert first == "quaystreet, first reported by Harbour <Post> Also: harbourpost 8 hours ago"
     assert second == "quaystreet 8 hours ago"
     time_element = page.cssselect("article time")[0]
     assert time_element.get("title") == "Friday, 20 November 2026, 12:00 UTC"
@@ -134,7 +132,7 @@ def test_the_front_page_is_paginated(index: Index) -> None:
         index,
         [
             make_full_story(f"s{n}", title=f"Event {n}", body=unique_body(f"s{n}x"), people=[])
-            for n in range(EVENTS_PER_PAGE + 2)
+            for n in range(EVENTS_PER_PAGE + LINE_EVENTS + 2)
         ],
     )
     client = make_client(make_app(index))
@@ -142,7 +140,9 @@ def test_the_front_page_is_paginated(index: Index) -> None:
     (more,) = first.cssselect("a[rel=next]")
     assert get_text(more) == "Next 2"
     second = get_page(client, more.get("href"))
-    assert len({*list_headlines(first), *list_headlines(second)}) == EVENTS_PER_PAGE + 2
+    lines = [get_text(link) for link in first.cssselect(".rest li > a")]
+    assert (len(list_headlines(first)), len(lines), second.cssselect(".rest")) == (EVENTS_PER_PAGE, LINE_EVENTS, [])
+    assert len({*list_headlines(first), *lines, *list_headlines(second)}) == EVENTS_PER_PAGE + LINE_EVENTS + 2
     assert not second.cssselect("a[rel=next]")
 
 

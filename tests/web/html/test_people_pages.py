@@ -40,12 +40,11 @@ def load_lawsuit_and_minor_news(index: Index, thread: str | None = None) -> None
     index.refresh()
 
 
-def test_a_celebrity_page_begins_with_the_main_events_of_the_month(index: Index) -> None:
+def test_a_celebrity_page_has_no_anecdotes_among_its_main_events(index: Index) -> None:
     load_lawsuit_and_minor_news(index)
     page = get_page(make_client(make_app(index)), "/celebrities/odalys-merrowick")
     events = page.cssselect("ol.dated > li")
-    assert len(events) == 5
-    assert get_text(events[0]) == "8 hours ago Odalys Merrowick and the hat tattle"
+    assert len(events) == 1
     assert get_text(events[-1]) == f"31 October {LAWSUIT_TITLE} outlet-0 and 2 more outlets"
     assert events[-1].cssselect("a")[0].get("href") == "/clusters/suit-0"
 
@@ -58,7 +57,7 @@ def test_a_running_thread_comes_first_with_its_outlet(index: Index) -> None:
         == f"31 October {LAWSUIT_TITLE} outlet-0 · 3 stories about Odalys Merrowick, the latest 31 October"
     )
     assert first.cssselect("a")[0].get("href") == "/threads/suit-0"
-    assert get_text(first.getroottree().getroot().cssselect("ol.dated")[0]).count(LAWSUIT_TITLE) == 0
+    assert get_text(first.getroottree().getroot()).count(LAWSUIT_TITLE) == 1
 
 
 def test_the_latest_stories_are_paginated(index: Index) -> None:

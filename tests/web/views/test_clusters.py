@@ -146,11 +146,10 @@ def test_a_large_cluster_shows_only_its_first_stories(index: Index) -> None:
     assert len(response.content) < 100_000
 
 
-def test_a_story_links_to_its_cluster_and_says_why_it_is_there(wedding_client: TestClient) -> None:
+def test_a_story_links_to_its_cluster(wedding_client: TestClient) -> None:
     (note,) = get_page(wedding_client, f"/stories/{SECOND.id}").cssselect(".note")
     assert note.cssselect("a")[0].get("href") == f"/clusters/{FIRST.id}"
-    assert get_text(note).startswith("3 outlets cover this")
-    assert "lighthouse" in get_text(note)
+    assert get_text(note) == "3 outlets cover this."
     assert not get_page(wedding_client, f"/stories/{UNRELATED.id}").cssselect(".note")
 
 

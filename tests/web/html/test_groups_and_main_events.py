@@ -1,0 +1,84 @@
+"""The page of a group, a person's main events, and whom a recent report means."""
+
+from datetime import timedelta
+from typing import Any
+
+from starlette.testclient import TestClient
+
+from aggregator.config import Config
+from aggregator.index import Index
+from aggregator.model import Story
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import Alias, Group
+from aggregator.service.context import AppContext
+from tests.support.gazetteer_entries import make_entry
+from tests.support.newsroom import NOON, make_full_story
+from tests.support.stories import make_named_person, make_story, unique_body
+from tests.support.web import NOW, add_stories, get_page, get_text, list_headlines, make_app_from_context, make_client
+
+MARA, PIP, IVO = map(make_named_person, ("Mara Quill", "Pip Quill", "Ivo Rell"))
+
+
+def make_client_with(index: Index, *stories: Story) -> TestClient:
+    index.load(stories)
+    index.refresh()
+    people = (
+        make_entry("Mara Quill", born=1958, occupations=("singer",)),
+        make_entry("Pip Quill", born=2015),
+        make_entry("Ivo Rell"),
+    )
+    family = Group.of("quill-family", "The House of Quill", (Alias("The Quills"),), "family", (MARA.id, PIP.id))
+    config = Config.load().model_copy(update={"web_rate": 100_000.0})
+    return make_client(
+        make_app_from_context(AppContext(config, index, Gazetteer.of(people, groups=[family]), lambda: NOW))
+    )
+
+
+def make_event(id: str, title: str, outlets: int = 1, days_ago: int = 0, **fields: Any) -> list[Story]:
+    fields = {"people": (MARA,), "cluster": f"{id}-0", "published": NOON - timedelta(days=days_ago)} | fields
+    return [make_story(f"{id}-{n}", title, site=f"site{n}", **fields) for n in range(outlets)]
+
+
+def test_a_group_has_a_page_with_its_members_and_their_news_but_no_minors(index: Index) -> None:
+    client = make_client_with(
+        index,
+        *make_event("boat", "Mara Quill buys a boat in the harbour"),
+        *make_event("pony", "Pip Quill rides a pony at the fair", people=(PIP,)),
+        *make_event("film", "Ivo Rell makes a film about kettles", people=(IVO,)),
+    )
+    page = get_page(client, "/celebrities/quill-family")
+    assert get_text(page.cssselect("h1")[0]) == "The House of Quill"
+    assert list_headlines(page) == ["Mara Quill buys a boat in the harbour"]
+    assert [link.get("href") for link in page.cssselect("aside a")] == ["/celebrities/mara-quill"]
+    search = get_page(client, page.cssselect(".pages a")[0].get("href"))
+    assert "Mara Quill buys a boat in the harbour" in list_headlines(search)
+
+
+def test_a_name_of_a_group_leads_to_its_page(index: Index) -> None:
+    client = make_client_with(index)
+    (link,) = get_page(client, "/celebrities/mara-quill").xpath("//section[h2='Part of']//a")
+    for path in (link.get("href"), "/celebrities/the-quills"):
+        assert client.get(path).headers["location"] == "/celebrities/quill-family"
+
+
+def test_main_events_are_the_heaviest_of_the_past_year(index: Index) -> None:
+    main = ["Mara Quill wins the prize for her last album", "Mara Quill leaves her band after thirty years"]
+    anecdotes = [
+        story for n in range(12) for story in make_event(f"tale{n}", f"Mara Quill once sang song {n} at a school", 1, n)
+    ]
+    client = make_client_with(
+        index,
+        *make_event("old", "Mara Quill sells her house by the sea", 20, 400),
+        *make_event("prize", main[0], 14, 200),
+        *make_event("band", main[1], 6, 30),
+        *make_event("hat", "Mara Quill wears a hat at the races", 2, 2),
+        *anecdotes,
+    )
+    assert [get_text(title) for title in get_page(client, "/celebrities/mara-quill").cssselect("ol.dated h3")] == main
+
+
+def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
+    title = "Mara Quill, Star Of Many Films, Dies At 68"
+    add_stories(index, [make_full_story(title=title, body=unique_body("obituary"), people=[MARA])])
+    (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect(".profile .evidence")
+    assert get_text(report).endswith("We take this to mean Mara Quill, the singer born in 1958.")
