@@ -39,7 +39,7 @@ from aggregator.web.views.person_news import (
 from aggregator.web.views.profile import build_profile, trending_celebrities
 from aggregator.web.views.quotations import QuotedEvidence, latest_denials, quote_story
 from aggregator.web.views.serializers import serialize_results
-from aggregator.web.views.sites import overall_health, site_activity
+from aggregator.web.views.sites import overall_health, site_activity, site_groups
 from aggregator.web.views.updates import updates_since_read
 
 router = APIRouter(include_in_schema=False, default_response_class=HTMLResponse)
@@ -76,6 +76,7 @@ def search_page(
         updates=updates_since_read(context, reader, [card.id for card in result_cards]),
         search_key=followed.search_key(params),
         watch_query=_watch_query(params, result),
+        phrase=result.interpretation.phrase,
         chips=_filter_chips(params, context),
         recognised=[name for name in page.people if name.used],
         people=lookup.disambiguate_names(context, people),
@@ -174,7 +175,9 @@ def story_page(key: StoryId, context: CurrentContext, request: Request) -> Respo
 @router.get("/sites")
 def sites_page(context: CurrentContext) -> Response:
     """The sites, and whether they still deliver stories."""
-    return render_page("sites", context, sites=site_activity(context), health=overall_health(context))
+    return render_page(
+        "sites", context, sites=site_activity(context), health=overall_health(context), groups=site_groups(context)
+    )
 
 
 @router.get("/words")
@@ -262,7 +265,8 @@ def _celebrity_path(slug: str) -> str:
 
 def _watch_query(params: SearchParams, result: SearchResult) -> str:
     """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
-    words = params.q
+    phrase = result.interpretation.phrase
+    words = f'"{phrase}"' if phrase else params.q
     for chip in result.interpretation.names:
         if chip.is_used and chip.meant:
             words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
