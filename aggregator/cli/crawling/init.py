@@ -39,6 +39,7 @@ def create_project(
     contact: Annotated[
         str, typer.Option("--contact", metavar="ADDRESS", help="Your URL or mail address, which crawled sites see.")
     ] = "",
+    empty: Annotated[bool, typer.Option("--empty", help="Include no built-in site, to crawl only your own.")] = False,
 ) -> None:
     """Create a project with its own settings, pipelines and spiders.
 
@@ -52,12 +53,15 @@ def create_project(
 
         aggregator init chismes --language es --site tmz
     """
-    if not sites and not languages and sys.stdin.isatty():
+    if empty and (sites or languages):
+        raise BadInput("--empty includes no built-in site; leave it out, or leave out --site and --language")
+    if not sites and not languages and not empty and sys.stdin.isatty():
         sites, languages = _prompt_for_sites()
         contact = contact or typer.prompt(CONTACT_QUESTION, default="", show_default=False, err=True)
     contact = contact.strip()
     user_agent(contact)  # rejects one that cannot be sent
-    print_lines(map(str, project.write(folder, _spider_modules(sites or (), languages or ()), contact=contact)))
+    modules = () if empty else _spider_modules(sites or (), languages or ())
+    print_lines(map(str, project.write(folder, modules, contact=contact)))
     _print_next_steps(folder, contact)
 
 

@@ -113,6 +113,12 @@ def test_init_takes_a_sun_only_by_name(run: CliRunner, tmp_path: Path) -> None:
     assert not sites["thesunus"]["disabled"]
 
 
+def test_an_empty_project_has_no_shipped_site(run: CliRunner, tmp_path: Path) -> None:
+    assert run("init", str(tmp_path / "new"), "--empty", "--site", "tmz").returncode == 1
+    run("init", str(tmp_path / "new"), "--empty")
+    assert run_in_subprocess(tmp_path / "new", "sites", "list").stderr.startswith("0 sites")
+
+
 def test_no_site_is_disabled_if_one_name_is_unknown(run: CliRunner) -> None:
     assert "did you mean pagesix" in run("sites", "disable", "tmz", "pagesixx").stderr
     assert ", 2 disabled" in run("sites", "list").stderr
