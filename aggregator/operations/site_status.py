@@ -50,7 +50,7 @@ ADVICE: Final[Mapping[SiteStatus, str]] = {
     "unreachable": "check that this machine is online and that they have not moved: `aggregator sites check NAME`",
     "busy": "no action needed: their feeds will be retried",
     "no sources": "add another with `aggregator sites add URL`, or disable them: `aggregator sites disable NAME`",
-    "no pages": "no action needed: their pages will be retried",
+    "no pages": "failed pages will be retried; see what they answer: `aggregator sites check NAME`",
     "scripts": "set `needs_browser = True` in their spiders, and install the browser extra (docs/javascript.md)",
 }
 
@@ -71,13 +71,18 @@ def site_state(counts: CrawlCounts, previous: SiteState | None = None) -> SiteSt
         return None
     if previous and previous.has_sources and counts.sources and _is_still(previous.status, status, counts):
         return previous
+    if status == "works" and not counts.new + counts.changed + counts.unchanged:
+        if counts.unasked > 0 or counts.pending > 0:
+            return None
+        if counts.fetched or counts.failed:
+            status = "no pages"
     return SiteState(status, _main_reason(status, counts), bool(counts.sources))
 
 
 def site_status(counts: CrawlCounts) -> SiteStatus | None:
     """The status that one crawl shows by itself. None if it made no request, or was stopped too early."""
     pages = counts.fetched - counts.posts
-    if counts.new + counts.changed + counts.unchanged > counts.posts:
+    if _has_whole_story(counts):
         return "works"
     if _needs_browser(counts):
         return "scripts"
@@ -101,12 +106,16 @@ def site_status(counts: CrawlCounts) -> SiteStatus | None:
     return _failure_status(reasons, "busy" if is_overloaded else "no sources")
 
 
+def _has_whole_story(counts: CrawlCounts) -> bool:
+    return counts.new + counts.changed + counts.unchanged > counts.posts
+
+
 def _is_still(previous: SiteStatus, status: SiteStatus, counts: CrawlCounts) -> bool:
     """Whether a crawl shows nothing against the previous status, as when no page was due."""
     if previous == "headlines" and status == "refuses":  # the refused pages have left the feed
         return True
     has_new_links = previous in WITHOUT_LINKS and counts.discovered > 0
-    return status == "works" and counts.fetched == counts.posts and not has_new_links
+    return status == "works" and not _has_whole_story(counts) and not has_new_links
 
 
 def _main_reason(status: SiteStatus, counts: CrawlCounts) -> str:

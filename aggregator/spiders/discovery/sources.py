@@ -64,6 +64,7 @@ class Discovery:
         self.spider.moved_to.update(self._state.domains)
         replacements = () if self._state.is_failing(self.now) else self._state.found
         works = await self._poll_all(replacements or spec_sources)
+        self._stats.rejected += len(self._recorder.rejected)  # not those of sources that are only tried
         if works and not replacements:
             self._state = replace(self._state, found=())
         is_host_down = bool(spec_sources) and self._failure_reasons <= HOST_FAILURES
@@ -75,7 +76,6 @@ class Discovery:
             feed = self._reader.unfilled[0]
             activity = self._activity.get(feed)
             await self._fill_gap(self._reader.gap_start(feed), activity.section if activity else "")
-        self._stats.rejected += len(self._recorder.rejected)
         await self._save_state(works=works)
 
     @property
