@@ -1,4 +1,7 @@
-"""Stores what a reader has read, starred, clipped, followed, muted and hidden, under a random cookie."""
+"""Stores what a reader has read, starred, clipped, followed, muted and hidden.
+
+The lists belong to the key of a signed-in user, and otherwise to a random cookie.
+"""
 
 import re
 import secrets
@@ -19,6 +22,7 @@ from aggregator.service.context import AppContext
 from aggregator.store.change_log import log_change
 from aggregator.store.entries import StoreEntry, update_entry
 from aggregator.watch.drafts import change_clips
+from aggregator.web.requests.current_session import current_session
 from aggregator.web.requests.dependencies import CurrentContext, digest_service
 from aggregator.web.requests.forms import OptionalSession
 from aggregator.web.requests.origin import is_https, require_same_origin
@@ -36,6 +40,7 @@ REREAD_INTERVAL = timedelta(minutes=1)  # opening an event again sooner doesn't 
 _ID_CHANGE = re.compile(r"([+-])([\w.'-]{1,100})")
 _SEARCH_CHANGE = re.compile(r"([+-])([\w.~%&=+*-]{1,500})", re.ASCII)  # the value is a query string
 _TOKEN = re.compile(r"[\w-]{20,64}", re.ASCII)
+_SEPARATE = "is_separate"  # a field of the entries that were created since keys have lists of their own
 
 ListChange = tuple[str, str, str]  # the name of a list, "+" or "-", and a value
 ReaderToken = Annotated[str, Cookie(alias=COOKIE)]
@@ -90,11 +95,39 @@ def _entry_key(token: str) -> str:
     return blake2b(token.encode(), digest_size=16).hexdigest()
 
 
+def key_token(session: Session) -> str:
+    """What stands for a cookie in the lists of a key. No valid cookie has a colon."""
+    return f"key:{session.key.name}"
+
+
+def _owner_token(context: AppContext, cookie: str, session: Session | None) -> str:
+    """The token of the lists that a request uses. Empty if it has neither a session nor a valid cookie."""
+    if session is None:
+        return cookie if _TOKEN.fullmatch(cookie) else ""
+    take_over_lists(context, cookie, session)
+    return key_token(session)
+
+
+def take_over_lists(context: AppContext, cookie: str, session: Session) -> None:
+    """Move a cookie's lists to the key if they date from release 0.4 or before, which stored an editor's there too."""
+    entry = context.index.get_entry(KIND, _entry_key(cookie)) if _TOKEN.fullmatch(cookie) else None
+    if entry is None or entry.value.get(_SEPARATE):
+        return
+    if not context.index.put_entry(KIND, _entry_key(key_token(session)), entry.value, None):
+        changes = [(name, "+", value) for name in LISTS if name != "read" for value in entry.value.get(name, ())]
+        update_lists(context, key_token(session), changes)
+    context.index.delete_entry(KIND, entry.key, entry.version)
+
+
+def load_lists(context: AppContext, cookie: str, session: Session | None) -> ReaderState:
+    """The lists of the session's key, or without a session those of the cookie."""
+    token = _owner_token(context, cookie, session)
+    return ReaderState.from_entry(context.index.get_entry(KIND, _entry_key(token)) if token else None)
+
+
 def load_reader(context: CurrentContext, token: ReaderToken = "") -> ReaderState:
-    """The lists that belong to the request's cookie."""
-    if not _TOKEN.fullmatch(token):
-        return ReaderState()
-    return ReaderState.from_entry(context.index.get_entry(KIND, _entry_key(token)))
+    """The lists that belong to the current request."""
+    return load_lists(context, token, current_session(context))
 
 
 CurrentReader = Annotated[ReaderState, Depends(load_reader)]
@@ -116,18 +149,19 @@ def update_lists(context: AppContext, token: str, changes: list[ListChange]) -> 
                 read_times[value] = int(now.timestamp())
         trimmed = {name: lists[name][-MAX_LENGTHS.get(name, DEFAULT_MAX_LENGTH) :] for name in LISTS}
         times = [read_times.get(event, 0) for event in trimmed["read"]]
-        return trimmed | {"times": times, "used": now.date().isoformat()}
+        is_separate = entry is None or entry.value.get(_SEPARATE, False)
+        return trimmed | {"times": times, "used": now.date().isoformat(), _SEPARATE: is_separate}
 
     update_entry(context.index, KIND, _entry_key(token), apply_changes)
 
 
 def mark_read(context: AppContext, request: Request, event: str | None) -> None:
     """Record that the reader opened an event. Reading alone never sets a cookie."""
-    token = request.cookies.get(COOKIE, "")
+    token = _owner_token(context, request.cookies.get(COOKIE, ""), current_session(context))
     is_prefetch = "prefetch" in request.headers.get("sec-purpose", "")
-    if not event or not _TOKEN.fullmatch(token) or is_prefetch:
+    if not event or not token or is_prefetch:
         return
-    read_at = load_reader(context, token).read_at(event)
+    read_at = ReaderState.from_entry(context.index.get_entry(KIND, _entry_key(token))).read_at(event)
     if read_at is None or context.now().now - read_at > REREAD_INTERVAL:
         update_lists(context, token, [("read", "+", event)])
 
@@ -151,11 +185,12 @@ def post_changes(
     token: ReaderToken = "",
     session: OptionalSession = None,
 ) -> Response:
-    """Change the reader's lists and redirect back. The first change sets the cookie.
+    """Change the reader's lists and redirect back. Without a session, the first change sets the cookie.
 
     The clips of a signed-in editor also go into the next digest.
     """
-    if not _TOKEN.fullmatch(token):
+    token = _owner_token(context, token, session)
+    if not token:
         token = secrets.token_urlsafe(24)
         today = context.now().now.date()
         interval_s = EXPIRY.total_seconds() / 100  # the cache serves as a timer for the clean-up
@@ -165,8 +200,9 @@ def post_changes(
         clips = {sign: [id for name, other, id in changes if (name, other) == ("clips", sign)] for sign in "+-"}
         clip_events(context, session, clips["+"], clips["-"])
     response = RedirectResponse(_return_path(request, changes), 303)
-    is_secure = is_https(request)
-    response.set_cookie(COOKIE, token, max_age=COOKIE_MAX_AGE_S, httponly=True, samesite="lax", secure=is_secure)
+    if session is None:
+        is_secure = is_https(request)
+        response.set_cookie(COOKIE, token, max_age=COOKIE_MAX_AGE_S, httponly=True, samesite="lax", secure=is_secure)
     return response
 
 

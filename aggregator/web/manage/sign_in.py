@@ -12,7 +12,7 @@ from fastapi.responses import RedirectResponse
 from aggregator.service.context import AppContext
 from aggregator.watch.drafts import unused_clips
 from aggregator.web.manage.layout import render_private_page
-from aggregator.web.readers import CurrentReader, clip_events
+from aggregator.web.readers import ReaderToken, clip_events, key_token, load_lists, take_over_lists, update_lists
 from aggregator.web.requests import sessions
 from aggregator.web.requests.dependencies import CurrentContext, digest_service
 from aggregator.web.requests.forms import AnySession, Form, OptionalSession
@@ -40,7 +40,7 @@ def sign_in_page(
 
 
 @router.post("/sign-in", dependencies=[Depends(require_same_origin)])
-def sign_in(request: Request, context: CurrentContext, form: Form, reader: CurrentReader) -> Response:
+def sign_in(request: Request, context: CurrentContext, form: Form, cookie: ReaderToken = "") -> Response:
     """Start a session, and go to the page that needed one. What an editor has clipped goes into the next digest."""
     target, client, now = form["next"], client_key(request.scope), context.now().now
     attempts: TokenBuckets = request.app.state.sign_in_rate
@@ -57,8 +57,11 @@ def sign_in(request: Request, context: CurrentContext, form: Form, reader: Curre
         return render_private_page("sign_in", context, None, 403, target=target, errors=[error])
     attempts.refund(client)
     sessions.end_session(context.index, request.cookies.get(sessions.COOKIE, ""))
-    if reader.clips and "review" in session.key.may:
-        clip_events(context, session, unused_clips(digest_service(context), reader.clips))
+    clips = load_lists(context, cookie, None).clips if "review" in session.key.may else ()
+    take_over_lists(context, cookie, session)
+    if clips and (unused := unused_clips(digest_service(context), clips)):
+        clip_events(context, session, unused)
+        update_lists(context, key_token(session), [("clips", "+", event) for event in unused])
     response = RedirectResponse(_first_page(session, target), 303)
     response.set_cookie(
         sessions.COOKIE,
@@ -73,8 +76,9 @@ def sign_in(request: Request, context: CurrentContext, form: Form, reader: Curre
 
 
 @router.post("/sign-out")
-def sign_out(request: Request, context: CurrentContext, session: AnySession) -> Response:
+def sign_out(request: Request, context: CurrentContext, session: AnySession, cookie: ReaderToken = "") -> Response:
     """End the session, also for anybody who has a copy of its cookie."""
+    take_over_lists(context, cookie, session)
     sessions.end_session(context.index, request.cookies[sessions.COOKIE])
     response = RedirectResponse("/", 303)
     response.delete_cookie(sessions.COOKIE, _cookie_path(context))
