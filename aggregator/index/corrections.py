@@ -51,6 +51,16 @@ def place_stories(index: Index, events: Mapping[str, str], by: str) -> None:
     index.regroup(events, by)
 
 
+def unpin_stories(index: Index, reasons: Mapping[str, str]) -> None:
+    """Undo what `place_stories` says about who placed the stories. reasons: their earlier `joined`, by story id."""
+    for story_id, reason in reasons.items():
+        if reason.startswith(MANUAL_PREFIX):
+            _edit_decisions(index, story_id, partial(replace, placed_by=reason.removeprefix(MANUAL_PREFIX)))
+        else:
+            _edit_decisions(index, story_id, partial(replace, event="", placed_by=""))
+    index.unpin(reasons)
+
+
 def delete_decisions(index: Index, story_id: str) -> None:
     """For a takedown, because a correction may hold a name from the story."""
     while entry := index.get_entry(KIND, story_id):

@@ -1,6 +1,6 @@
 """An editor's corrections of threads. Automatic grouping never undoes them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager
 
 from aggregator.dedupe.clusterer import hold_lease
@@ -9,7 +9,7 @@ from aggregator.index.base import Index, Search
 from aggregator.query.nodes import Exact
 from aggregator.query.visibility import including_hidden
 from aggregator.threads.grouper import new_thread_id
-from aggregator.threads.records import current_thread_id, forget_merge, record_merge, record_pin
+from aggregator.threads.records import PIN_KIND, current_thread_id, forget_merge, record_merge, record_pin
 
 NEW = "new"  # instead of the id of a thread
 
@@ -22,7 +22,7 @@ def move_event(index: Index, event: str, thread: str | None) -> str | None:
     with _exclusive(index):
         stories = _story_ids(index, Exact("cluster", event))
         if not stories:
-            raise BadInput(f"There is no event {event!r}; `aggregator threads show THREAD` lists the ids of events")
+            raise BadInput(f"There is no event {event!r}; give the id of an event")
         if thread == NEW:
             thread = current_thread_id(index, new_thread_id(event))
         elif thread is not None:
@@ -45,14 +45,22 @@ def merge_threads(index: Index, thread: str, into: str) -> str:
     return into
 
 
-def move_back(index: Index, events: Sequence[str], before: str | None, after: str | None) -> None:
-    """Undo `move_event` or `merge_threads`. The events then stay in the thread *before*, or in none."""
+def move_back(
+    index: Index, events: Sequence[str], before: str | None, after: str | None, unpinned: Collection[str] = ()
+) -> None:
+    """Undo `move_event` or `merge_threads`. The events then stay in the thread *before*, or in none.
+
+    unpinned: those that no editor had placed before. Automatic grouping may move them again.
+    """
     with _exclusive(index):
         if before:
             forget_merge(index, before, after)
         thread = before and current_thread_id(index, before)
         for event in events:
-            record_pin(index, event, thread)
+            if event not in unpinned:
+                record_pin(index, event, thread)
+            elif pin := index.get_entry(PIN_KIND, event):
+                index.delete_entry(PIN_KIND, event, pin.version)
             index.set_threads(dict.fromkeys(_story_ids(index, Exact("cluster", event)), thread))
 
 
@@ -69,7 +77,7 @@ def existing_thread(index: Index, thread: str) -> str:
     """The current id of a thread. Raises BadInput if there is none."""
     current = current_thread_id(index, thread)
     if not index.search(Search(Exact("thread", current), limit=0, deduplicated=False)).total:
-        raise BadInput(f"There is no thread {thread!r}; `aggregator threads list` shows the ids of threads")
+        raise BadInput(f"There is no thread {thread!r}; give the id of a thread")
     return current
 
 

@@ -15,7 +15,8 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.model import Story
-from aggregator.operations.corrections.corrector import Action, Corrector
+from aggregator.operations.corrections.corrector import Action, Corrector, concerns_story
+from aggregator.operations.corrections.event_wide import covered_stories, is_event_wide
 from aggregator.store.change_log import load_changes
 from aggregator.text.days import Clock
 from aggregator.text.printable import sanitize
@@ -27,6 +28,8 @@ def correct_story(
     target: Annotated[str | None, typer.Argument(metavar="URL|ID", help="Any URL of the story, or its id.")] = None,
     *,
     remove_person: Annotated[Names, typer.Option(metavar="NAME", help="Remove a person. Can be repeated.")] = None,
+    occupation: Annotated[str, typer.Option(metavar="TEXT", help="Of the removed person's namesake.")] = "",
+    only_story: Annotated[bool, typer.Option("--only-story", help="Remove them from this story only.")] = False,
     add_person: Annotated[Names, typer.Option(metavar="NAME", help="Add a main subject. Can be repeated.")] = None,
     add_mention: Annotated[Names, typer.Option(metavar="NAME", help="Add a mention. Can be repeated.")] = None,
     remove_topic: Annotated[Names, typer.Option(metavar="TOPIC", help="Remove a topic. Can be repeated.")] = None,
@@ -42,8 +45,9 @@ def correct_story(
 ) -> None:
     """Correct a story's people, topics, label or event, or hide it.
 
-    A correction takes effect at once, also for the story's copies, and no later crawl or replay undoes it. The command
-    prints the id of each correction, for --undo.
+    A correction takes effect at once, also for the story's copies, and no later crawl or replay undoes it. A person is
+    removed from the whole event, and from later stories in the event and its thread. The command prints the id of each
+    correction, for --undo.
 
     Examples:
 
@@ -74,13 +78,15 @@ def correct_story(
         raise BadInput("give a story's URL with a correction such as --remove-person NAME, or --list, or --undo ID")
     if hide and show:
         raise BadInput("--hide and --show contradict each other; give one of them")
+    if (occupation or only_story) and not remove_person:
+        raise BadInput("--occupation and --only-story need --remove-person NAME")
     config = Config.load()
     with open_project_index(config) as index:
         story = find_story(index, target) if target else None
         if undo:
             print_message(f"undone: {sanitize(command_line_corrector(config, index).undo(undo).text)}")
         elif story and requests:
-            _correct(command_line_corrector(config, index), story, requests)
+            _correct(command_line_corrector(config, index), story, requests, occupation, only_story)
         else:
             _print_log(index, Clock.of(config.timezone), story)
 
@@ -91,15 +97,23 @@ def command_line_corrector(config: Config, index: Index) -> Corrector:
     return Corrector(config, index, lambda: names.gazetteer, getpass.getuser(), Clock.of(config.timezone).now)
 
 
-def _correct(corrector: Corrector, story: Story, requests: Sequence[tuple[Action, str]]) -> None:
+def _correct(
+    corrector: Corrector, story: Story, requests: Sequence[tuple[Action, str]], occupation: str, only_story: bool
+) -> None:
     for action, value in requests:
         if action == "merge-events":
             change = corrector.correct(action, story.event_id, find_story(corrector.index, value).event_id)
         elif action == "merge-threads":
             change = corrector.correct(action, _thread_of(story), _thread_of(find_story(corrector.index, value)))
+        elif action == "remove-person":
+            change = corrector.remove_person(story.id, value, occupation, only_story=only_story)
         else:
             change = corrector.correct(action, story.id, value)
         print_lines([f"{change.id}  {'undone: ' if change.undone else ''}{sanitize(change.text)}"])
+        if is_event_wide(change):
+            print_message("it covers these stories, and later ones in the same event and its thread:")
+            for covered in covered_stories(corrector.index, change):
+                print_message(sanitize(covered.url))
 
 
 def _thread_of(story: Story) -> str:
@@ -111,11 +125,7 @@ def _thread_of(story: Story) -> str:
 def _print_log(index: Index, clock: Clock, story: Story | None) -> None:
     changes = load_changes(index)
     if story:
-        changes = [
-            change
-            for change in changes
-            if story.id == change.details.get("story") or story.id in change.details.get("stories", ())
-        ]
+        changes = [change for change in changes if concerns_story(change, story.id, story)]
     stories = index.get([change.details.get("story") or "" for change in changes])
     for change, corrected in zip(changes, stories, strict=True):
         cells = [change.id, format_time(change.at, clock), change.by, change.text, corrected.url if corrected else ""]

@@ -8,25 +8,30 @@ from datetime import datetime
 from typing import Any, Literal, get_args
 
 from aggregator.config import Config
+from aggregator.dedupe.event_corrections import add_event_correction
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, thread_corrections
-from aggregator.index.corrections import add_correction, place_stories, remove_correction
+from aggregator.index.corrections import add_correction, place_stories, remove_correction, unpin_stories
 from aggregator.model import Correction, Story
+from aggregator.operations.corrections import event_wide
 from aggregator.operations.corrections.digest_files import render_digests_again
-from aggregator.operations.corrections.stories import StoryAction, plan_correction
+from aggregator.operations.corrections.stories import StoryAction, describe_removal, plan_correction
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.query.nodes import Exact
 from aggregator.query.visibility import including_hidden
-from aggregator.revisions.corrections import printed_name
+from aggregator.revisions.corrections import has_correction, with_printed_name
 from aggregator.store import change_log
 from aggregator.store.change_log import LoggedChange
 from aggregator.store.entries import update_entry
+from aggregator.threads.records import current_thread_id, read_pins
 
 Action = Literal[StoryAction, "show", "leave-event", "merge-events", "merge-threads"]
 ACTIONS: tuple[Action, ...] = get_args(Action)
 _UNDO_DETAILS = frozenset({"stories", "moves", "threads", "journal"})  # a change has one of them if it can be undone
+MAX_LOGGED_STORIES = 500  # an entry of the log holds 64 KiB
+MAX_OCCUPATION_CHARS = 60
 
 
 @dataclass(frozen=True)
@@ -42,12 +47,19 @@ class Corrector:
     by: str
     now: datetime
 
-    def correct(self, action: Action, target: str, value: str = "") -> LoggedChange:
+    def correct(
+        self, action: Action, target: str, value: str = "", *, occupation: str = "", only_story: bool = False
+    ) -> LoggedChange:
         """target: the id of a story, or for a merge that of an event or a thread.
 
         value: the person or the topic, or for a merge the id of the event or thread that remains.
+        occupation, only_story: see `remove_person`.
         """
+        if action != "remove-person" and (occupation or only_story):
+            raise BadInput("An occupation and “only this story” apply only to the removal of a person; leave them out")
         match action:
+            case "remove-person":
+                return self.remove_person(target, value, occupation, only_story=only_story)
             case "show":
                 return self._show(self._story(target))
             case "leave-event":
@@ -56,7 +68,36 @@ class Corrector:
                 return self._merge_events(target, value)
             case "merge-threads":
                 return self._merge_threads(target, value)
-        return self._correct_story(action, self._story(target), value)
+        story = self._story(target)
+        return self._correct_story(story, *plan_correction(action, story, value, self.get_gazetteer))
+
+    def remove_person(self, target: str, name: str, occupation: str = "", *, only_story: bool = False) -> LoggedChange:
+        """Remove a known person from a story's event, and from the later stories of that event and its thread.
+
+        occupation: that of the other person whom the stories mean by the name.
+        only_story: correct just the story and its copies, as for a name that is not in the gazetteer.
+        """
+        occupation = " ".join(occupation.split())
+        if len(occupation) > MAX_OCCUPATION_CHARS:
+            raise BadInput(f"The occupation has more than {MAX_OCCUPATION_CHARS} characters; give a word or two")
+        self.index.refresh()
+        story = self._story(target)
+        correction, _ = plan_correction("remove-person", story, name, self.get_gazetteer)
+        name = next((person.name for person in story.people if person.id == correction.value), correction.name)
+        correction = replace(correction, occupation=occupation)
+        if only_story or not correction.value:
+            return self._correct_story(story, correction, describe_removal(name, 1, occupation))
+        plan, stories = event_wide.plan_removal(self.index, story, correction)
+        text = describe_removal(name, len({each.duplicate_of or each.id for each in stories}), occupation)
+        stories = stories[:MAX_LOGGED_STORIES]
+        details = {"story": story.id, "stories": [each.id for each in stories], "person": correction.value}
+        with self._logged("story", text, details) as change:
+            correction = replace(correction, id=change.id)
+            for each in stories:
+                add_correction(self.index, each.id, with_printed_name(correction, each))
+            add_event_correction(self.index, replace(plan, correction=correction))
+        self._publish([each.id for each in stories])
+        return change
 
     def move_story(self, story: Story, event: str) -> LoggedChange:
         """Put a story that is no duplicate into an event."""
@@ -67,11 +108,12 @@ class Corrector:
         """See `thread_corrections.move_event`."""
         self.index.refresh()
         before = next(iter(self._originals(event)), None)
+        unpinned = self._unpinned([event])
         thread = thread_corrections.move_event(self.index, event, thread)
         text = "Moved an event into a thread" if thread else "Took an event out of its thread"
         details = {"story": before and before.id, "threads": [before and before.thread, thread], "events": [event]}
-        change_log.log_change(self.index, self.now, self.by, "event", text, details=details)
-        self._publish()
+        change_log.log_change(self.index, self.now, self.by, "event", text, details=details | unpinned)
+        self._publish(event_wide.follow_move(self.index, details))
         return thread
 
     def log_journal_entry(self, entry: JournalEntry, text: str) -> LoggedChange:
@@ -86,16 +128,20 @@ class Corrector:
         if change.undone:
             raise BadInput(f"{change.undone_by} has already undone this correction")
         details = change.details
+        story_ids = event_wide.undo_removal(self.index, change) if event_wide.is_event_wide(change) else []
         for story_id in details.get("stories", ()):
             remove_correction(self.index, story_id, change.id)
         if "moves" in details:
             self._move_back(details["moves"])
         if "threads" in details:
-            thread_corrections.move_back(self.index, details["events"], *details["threads"])
+            before, after = details["threads"]
+            thread_corrections.move_back(self.index, details["events"], before, after, details.get("unpinned", ()))
+        if change.topic == "event":
+            story_ids = event_wide.follow_move(self.index, details)
         if "journal" in details:
             self._undo_journal_entry(details["journal"])
         undone = change_log.save_change(self.index, replace(change, undone=self.now, undone_by=self.by))
-        self._publish(details.get("stories", ()))
+        self._publish([*details.get("stories", ()), *story_ids])
         return undone
 
     def _story(self, story_id: str) -> Story:
@@ -104,15 +150,14 @@ class Corrector:
             raise BadInput(f"There is no story {story_id[:64]!r}; it may have been taken down")
         return story
 
-    def _correct_story(self, action: StoryAction, story: Story, value: str) -> LoggedChange:
+    def _correct_story(self, story: Story, correction: Correction, text: str) -> LoggedChange:
         """Copies have the same text, and so the same mistake."""
-        correction, text = plan_correction(action, story, value, self.get_gazetteer)
         duplicates = self.index.scan(including_hidden(Exact("duplicate_of", story.id)))
         stories = [story, *(duplicate for duplicate in duplicates if duplicate.duplicate_kind == "copy")]
         ids = [story.id for story in stories]
         with self._logged("story", text, {"story": story.id, "stories": ids}) as change:
             for each in stories:
-                add_correction(self.index, each.id, _for_story(replace(correction, id=change.id), each))
+                add_correction(self.index, each.id, with_printed_name(replace(correction, id=change.id), each))
         self._publish(ids)
         return change
 
@@ -156,11 +201,15 @@ class Corrector:
         if thread == into:
             raise BadInput("These are already one thread; choose another")
         events = sorted({story.event_id for story in self.index.scan(including_hidden(Exact("thread", thread)))})
-        details = {"story": events[0], "threads": [thread, into], "events": events}
+        details = {"story": events[0], "threads": [thread, into], "events": events, **self._unpinned(events)}
         with self._logged("event", "Merged a thread into another", details) as change:
             thread_corrections.merge_threads(self.index, thread, into)
-        self._publish()
+        self._publish(event_wide.follow_move(self.index, details))
         return change
+
+    def _unpinned(self, events: Sequence[str]) -> dict[str, Any]:
+        """For the log: the events that no editor has put into a thread so far."""
+        return {"unpinned": sorted(set(events).difference(read_pins(self.index)))}
 
     def _event_id(self, event_or_story: str) -> str:
         if self._originals(event_or_story):
@@ -174,23 +223,34 @@ class Corrector:
         return [story for story in self.index.scan(including_hidden(Exact("cluster", event))) if not story.duplicate_of]
 
     def _move(self, text: str, shown_story: str, moves: Sequence[tuple[Story, str]]) -> LoggedChange:
-        details = {"story": shown_story, "moves": {story.id: [story.event_id, event] for story, event in moves}}
+        places = {story.id: [story.event_id, event, story.joined, story.thread] for story, event in moves}
+        details = {"story": shown_story, "moves": places}
         with self._logged("event", text, details) as change:
             place_stories(self.index, {story.id: event for story, event in moves}, self.by)
-        self._publish()
+        self._publish(event_wide.follow_move(self.index, details))
         return change
 
-    def _move_back(self, moves: Mapping[str, Sequence[str]]) -> None:
-        """moves: the event before and after, by story id. A story that has been moved again stays where it is."""
+    def _move_back(self, moves: Mapping[str, Sequence[Any]]) -> None:
+        """moves: by story id, the event before and after and, since release 0.5, its `joined` and thread before.
+
+        A story that has been moved again stays where it is.
+        """
         events = {}
         for story in filter(None, self.index.get(list(moves))):
-            before, after = moves[story.id]
+            before, after, *_ = moves[story.id]
             if story.event_id == after:
                 (namesake,) = self.index.get([before])  # shows whether that event has since merged into another
                 events[story.id] = namesake.event_id if namesake and before not in moves else before
         if not events:
             raise BadInput("These stories have been moved again or deleted since; undo the later correction first")
         place_stories(self.index, events, self.by)
+        earlier = {story_id: moves[story_id][2:] or ("", None) for story_id in events}
+        unpin_stories(self.index, {story_id: joined for story_id, (joined, _) in earlier.items()})
+        self.index.refresh()
+        for event in events.keys() & events.values():  # events that exist again, and return to their threads
+            if thread := moves[event][3:]:
+                ids = [story.id for story in self.index.scan(including_hidden(Exact("cluster", event)))]
+                self.index.set_threads(dict.fromkeys(ids, thread[0] and current_thread_id(self.index, thread[0])))
 
     def _undo_journal_entry(self, number: int) -> None:
         try:
@@ -223,7 +283,7 @@ def can_be_undone(change: LoggedChange) -> bool:
     return is_correction and change.undone is None
 
 
-def _for_story(correction: Correction, story: Story) -> Correction:
-    if correction.kind == "remove-person" and correction.value:
-        return replace(correction, name=printed_name(story, correction.value))
-    return correction
+def concerns_story(change: LoggedChange, story_id: str, story: Story | None) -> bool:
+    """Whether the change was made to the story, or reached it later. story: None if it has been deleted."""
+    is_listed = story_id in (change.details.get("story"), *change.details.get("stories", ()))
+    return is_listed or (story is not None and has_correction(story, change.id))

@@ -45,14 +45,20 @@ def _remove_person(story: Story, name: str, get_gazetteer: Callable[[], Gazettee
     if not people:
         for unlinked in story.names:
             if unlinked.name.casefold() == name.casefold():
-                return Correction("", "remove-person", name=unlinked.name), f"Removed {unlinked.name} from a story"
+                return Correction("", "remove-person", name=unlinked.name), describe_removal(unlinked.name)
         ids = get_gazetteer().lookup_ids(name)
         people = [person for person in story.people if person.id in ids]
     if len(people) != 1:
         tagged = ", ".join([*(person.id for person in story.people), *(other.name for other in story.names)])
         advice = f"choose one of: {tagged}" if tagged else "it has no people"
         raise BadInput(f"{name[:MAX_ECHOED_CHARS]!r} is not one of this story's people; {advice}")
-    return Correction("", "remove-person", people[0].id), f"Removed {people[0].name} from a story"
+    return Correction("", "remove-person", people[0].id), describe_removal(people[0].name)
+
+
+def describe_removal(name: str, stories: int = 1, occupation: str = "") -> str:
+    """The text for the log. occupation: that of the other person with this name."""
+    text = f"Removed {name} from {'a story' if stories == 1 else f'{stories} stories'}"
+    return f"{text}: this is another person with that name ({occupation})" if occupation else text
 
 
 def _find_person(gazetteer: Gazetteer, name: str) -> Person:

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict, Field
 
-from aggregator.operations.corrections.corrector import Action
+from aggregator.operations.corrections.corrector import MAX_OCCUPATION_CHARS, Action
 from aggregator.web.api.responses import EXAMPLES, documented
 from aggregator.web.requests.dependencies import CurrentContext, ReviewKey
 from aggregator.web.views.corrections import ChangeSummary, corrector, summarise_changes, visible_changes
@@ -39,6 +39,15 @@ class CorrectionRequest(BaseModel):
         max_length=200,
         description="A person's name or id, a happening, or for a merge the event or thread that remains.",
     )
+    occupation: str = Field(
+        default="",
+        max_length=MAX_OCCUPATION_CHARS,
+        description="For `remove-person`: the occupation of the other person whom the story means by that name.",
+    )
+    only_story: bool = Field(
+        default=False,
+        description="For `remove-person`: correct only the story and its copies, not its event and later stories.",
+    )
 
 
 @router.get("", responses=documented("corrections", 401, 403), summary="Who changed what")
@@ -56,7 +65,9 @@ def list_corrections(
 @router.post("", responses=documented("correction", 401, 403, 408, 413), summary="Make a correction")
 def create_correction(body: CorrectionRequest, key: ReviewKey, context: CurrentContext) -> ChangeSummary:
     """It takes effect at once. One that would change nothing returns 400. `show` undoes the entry that hid it."""
-    change = corrector(context, key).correct(body.action, body.target, body.value)
+    change = corrector(context, key).correct(
+        body.action, body.target, body.value, occupation=body.occupation, only_story=body.only_story
+    )
     return summarise_changes(context, [change])[0]
 
 

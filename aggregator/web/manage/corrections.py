@@ -4,6 +4,7 @@ The forms of each page post to the page itself, so that an error is shown where 
 """
 
 from collections.abc import Callable
+from functools import partial
 from typing import Annotated, Any
 from urllib.parse import quote, urlencode
 
@@ -13,7 +14,8 @@ from fastapi.responses import RedirectResponse
 from aggregator.errors import BadInput
 from aggregator.index import Search
 from aggregator.model import Story
-from aggregator.operations.corrections.corrector import ACTIONS
+from aggregator.operations.corrections.corrector import ACTIONS, MAX_OCCUPATION_CHARS
+from aggregator.operations.corrections.event_wide import covered_stories
 from aggregator.operations.corrections.stories import topic_name
 from aggregator.query.nodes import Exact, any_of
 from aggregator.service.context import AppContext
@@ -29,6 +31,7 @@ router = APIRouter()
 PAGE_SIZE = 50
 MAX_EVENT_STORIES = 200
 Cursor = Annotated[str, Query(max_length=500)]
+Occupation = Annotated[str, Query(max_length=MAX_OCCUPATION_CHARS)]
 
 
 @router.get("/corrections")
@@ -73,14 +76,13 @@ def story_form(key: StoryId, session: ReviewSession, context: CurrentContext, re
 def event_form(
     key: ClusterId, session: ReviewSession, context: CurrentContext, request: Request, form: Form
 ) -> Response:
-    """The stories of an event, and the events that it may be merged with."""
+    """The people and the stories of an event, and the events that it may be merged with."""
 
     def render(**values: Any) -> Response:
         stories = _event_stories(context, key) or _event_stories(context, _load_story(context, key).event_id)
         others = corrections.similar_events(context, stories[0]) if stories else []
-        return render_form(
-            "correct_event", context, session, request, key=key, stories=stories, others=others, **values
-        )
+        values |= {"stories": stories, "others": others, "people": corrections.people_of_event(stories)}
+        return render_form("correct_event", context, session, request, key=key, **values)
 
     return submit(context, session, request, form, render)
 
@@ -103,18 +105,23 @@ def thread_form(
 
 @router.api_route("/celebrities/{slug}/correct", methods=["GET", "POST"])
 def person_form(
-    slug: Slug, session: ReviewSession, context: CurrentContext, request: Request, form: Form, after: Cursor = ""
+    slug: Slug,
+    session: ReviewSession,
+    context: CurrentContext,
+    request: Request,
+    form: Form,
+    after: Cursor = "",
+    occupation: Occupation = "",
 ) -> Response:
-    """The newest stories that are tagged with a person."""
+    """The newest stories that are tagged with a person. occupation: of a namesake, whose stories the editor picks."""
 
     def render(**values: Any) -> Response:
         person = context.person(slug)
         page = context.index.search(Search(context.person_query(person), "newest", PAGE_SIZE, after or None))
         ids = context.gazetteer.ids(person.id)
         rows = [(hit.story, tag) for hit in page.hits for tag in hit.story.people if tag.id in ids]
-        return render_form(
-            "correct_person", context, session, request, person=person, rows=rows, next_cursor=page.next, **values
-        )
+        values |= {"rows": rows, "next_cursor": page.next, "occupation": occupation}
+        return render_form("correct_person", context, session, request, person=person, **values)
 
     return submit(context, session, request, form, render)
 
@@ -140,7 +147,7 @@ def redirect_to_result(request: Request, change: LoggedChange) -> Response:
 def render_form(
     template: str, context: AppContext, session: Session, request: Request, status: int = 200, **values: object
 ) -> Response:
-    """A private page that shows the change named by its parameter `done`, with a button to undo it."""
+    """A private page that shows the change named by its parameter `done`, what it covers, and “Undo”."""
     done_id = request.query_params.get("done")
     done = (
         [change for change in corrections.visible_changes(context, session.key) if change.id == done_id]
@@ -148,13 +155,20 @@ def render_form(
         else []
     )
     summaries = corrections.summarise_changes(context, done)
-    defaults = {"done": summaries[0] if summaries else None, "typed": "", "here": _local_url(request)}
+    defaults = {
+        "done": summaries[0] if summaries else None,
+        "covered": covered_stories(context.index, done[0]) if done else [],
+        "max_covered": PAGE_SIZE,
+        "describe": partial(corrections.describe_tag, context),
+        "typed": "",
+        "here": _local_url(request),
+    }
     return render_private_page(template, context, session, status, **(defaults | values))
 
 
 def _local_url(request: Request, **parameters: str) -> str:
     """The path of the request, with its place in a list."""
-    cursors = {name: value for name, value in request.query_params.items() if name in ("after", "before")}
+    cursors = {name: value for name, value in request.query_params.items() if name in ("after", "before", "occupation")}
     return f"{quote(request.url.path)}?{urlencode(cursors | parameters)}".removesuffix("?")
 
 
@@ -168,7 +182,8 @@ def _apply_form(context: AppContext, session: Session, form: SubmittedForm) -> L
     value = form["value"]
     if action in ("merge-events", "merge-threads"):  # the editor may have pasted the address of a page
         value = value.partition("#")[0].partition("?")[0].rstrip("/").removesuffix("/correct").rpartition("/")[2]
-    return corrector.correct(action, form["target"], value)
+    occupation, only_story = form["occupation"], bool(form["only_story"])
+    return corrector.correct(action, form["target"], value, occupation=occupation, only_story=only_story)
 
 
 def _render_log(context: AppContext, session: Session, request: Request, before: str, **values: Any) -> Response:

@@ -1,12 +1,17 @@
 """The page on which an editor adds a person, and decides about newcomers."""
 
 from typing import Any
+from urllib.parse import quote, urlencode
 
 from fastapi import APIRouter, Request, Response
+from fastapi.responses import RedirectResponse
 
 from aggregator.errors import BadGazetteer, BadInput, UnknownPerson
+from aggregator.model import Person
+from aggregator.operations.corrections.corrector import MAX_OCCUPATION_CHARS
 from aggregator.people.gazetteer.changes.operations import Add
 from aggregator.people.gazetteer.changes.review import Review, Verdict
+from aggregator.people.gazetteer.notation import slug
 from aggregator.store.change_log import LoggedChange
 from aggregator.web.manage.corrections import redirect_to_result, render_form, submit
 from aggregator.web.reloading import ContextReloader
@@ -15,6 +20,7 @@ from aggregator.web.requests.dependencies import CurrentContext, CurrentReloader
 from aggregator.web.requests.forms import Form, ReviewSession, SubmittedForm
 from aggregator.web.requests.problem import Conflict
 from aggregator.web.views import newcomers
+from aggregator.web.views.corrections import describe_tag
 from aggregator.web.views.lookup import ResourceNotFound
 
 router = APIRouter()
@@ -49,8 +55,25 @@ def people_page(
     try:
         change = _review(reloader, session.key, form) if form["verdict"] else _add(reloader, session.key, form)
     except (BadInput, Conflict, ResourceNotFound, UnknownPerson) as error:
-        return render(status=400, errors=[str(error)])
+        is_refused = isinstance(error, Conflict) and not form["verdict"]
+        known = context.gazetteer.lookup(form["name"]) or context.gazetteer.lookup(slug(form["name"]))
+        if not is_refused or not known:
+            return render(status=400, errors=[str(error)])
+        if path := _namesake_path(known[0], form["occupation"]):
+            return RedirectResponse(path, 303)
+        advice = "If you mean another person with that name, enter an occupation that tells them apart"
+        return render(status=400, errors=[f"We already know {describe_tag(context, known[0])}. {advice}"])
     return redirect_to_result(request, change)
+
+
+def _namesake_path(known: Person, occupation: str) -> str:
+    """The page on which to pick the stories of another person with the name. Empty if it may be the same person.
+
+    A namesake is never added to the gazetteer: no tagger could tell the two apart, and they may be a private person.
+    """
+    if not occupation or occupation.lower() in known.occupations or len(occupation) > MAX_OCCUPATION_CHARS:
+        return ""
+    return f"/celebrities/{quote(known.id)}/correct?{urlencode({'occupation': occupation})}"
 
 
 def _add(reloader: ContextReloader, key: ApiKey, form: SubmittedForm) -> LoggedChange:

@@ -5,8 +5,10 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from aggregator.index import Search
-from aggregator.model import Story
-from aggregator.operations.corrections.corrector import Corrector, can_be_undone
+from aggregator.model import Person, Story, TaggedPerson
+from aggregator.operations.corrections.corrector import Corrector, can_be_undone, concerns_story
+from aggregator.operations.corrections.event_wide import is_event_wide
+from aggregator.people.describe import describe_person
 from aggregator.query.nodes import Between, Exact, all_of, any_of
 from aggregator.service.context import AppContext
 from aggregator.store.change_log import LoggedChange, load_changes
@@ -25,6 +27,7 @@ class ChangeSummary:
     by: the name of a key, or a user of the command line. topic: `story`, `event`, `person`, `watch` or `digest`.
     story, headline: the id and the current headline of the story concerned; null if there is none, or no longer.
     is_hidden: that story is hidden now. undone, undone_by: null unless the change was undone.
+    is_event_wide: it covers the story's whole event, and later stories in that event and its thread.
     """
 
     id: str
@@ -38,6 +41,7 @@ class ChangeSummary:
     can_undo: bool
     undone: datetime | None
     undone_by: str | None
+    is_event_wide: bool = False
 
 
 def corrector(context: AppContext, key: ApiKey) -> Corrector:
@@ -49,18 +53,35 @@ def visible_changes(context: AppContext, key: ApiKey, before: str = "", story: s
 
     before: only those older than the entry with this id. story: only those of this story.
     """
+    (stored,) = context.index.get([story])
     return [
         change
         for change in load_changes(context.index, key.name)
         if ("watch" if change.topic == "watch" else "review") in key.may
         and (not before or change.id < before)
-        and (not story or story in (change.details.get("story"), *change.details.get("stories", ())))
+        and (not story or concerns_story(change, story, stored))
     ]
 
 
 def summarise_changes(context: AppContext, changes: Sequence[LoggedChange]) -> tuple[ChangeSummary, ...]:
     stories = context.index.get([change.details.get("story") or "" for change in changes])
     return tuple(map(_summarise, changes, stories))
+
+
+def people_of_event(stories: Sequence[Story]) -> list[tuple[TaggedPerson, list[Story]]]:
+    """Each known person with the stories that are tagged with them, the most salient first."""
+    tags: dict[str, list[tuple[TaggedPerson, Story]]] = {}
+    for story in stories:
+        for person in story.people:
+            tags.setdefault(person.id, []).append((person, story))
+    ranked = sorted(tags.values(), key=lambda pairs: -sum(person.salience for person, _ in pairs))
+    return [(pairs[0][0], [story for _, story in pairs]) for pairs in ranked]
+
+
+def describe_tag(context: AppContext, person: TaggedPerson | Person) -> str:
+    """Whom a tag means, so that an editor can spot a namesake."""
+    entry = context.gazetteer.entries.get(person.id)
+    return describe_person(entry, context.now().now.date()) if entry else person.name
 
 
 def similar_events(context: AppContext, story: Story) -> list[Story]:
@@ -92,4 +113,5 @@ def _summarise(change: LoggedChange, story: Story | None) -> ChangeSummary:
         can_undo=can_be_undone(change),
         undone=change.undone,
         undone_by=sanitize(change.undone_by) or None,
+        is_event_wide=is_event_wide(change),
     )

@@ -31,6 +31,16 @@ def test_a_correction_is_listed_and_undone(run: CliRunner) -> None:
     assert is_found()
 
 
+def test_a_removal_names_the_namesake_and_lists_what_it_covers(run: CliRunner) -> None:
+    result = run("correct", BAKERY_URL, "--remove-person", "the merrow", "--occupation", "baker")
+    assert result.stdout.endswith("from a story: this is another person with that name (baker)\n")
+    assert "its thread:\nhttps://www.quaystreet.example/celebrity/bakery" in result.stderr
+
+
+def test_a_removal_from_one_story_covers_nothing_else(run: CliRunner) -> None:
+    assert "covers" not in run("correct", BAKERY_URL, "--remove-person", "the merrow", "--only-story").stderr
+
+
 def test_a_hidden_story_is_not_exported_until_it_is_shown_again(run: CliRunner) -> None:
     run("correct", DIVORCE_URL, "--hide")
     assert "divorce" not in run("export").stdout
@@ -52,6 +62,8 @@ def test_the_events_of_two_stories_are_merged(run: CliRunner) -> None:
         ((BAKERY_URL, "--hide", "--show"), "contradict each other"),
         (("https://quay.example/unknown", "--hide"), "is not in the index"),
         ((BAKERY_URL, "--merge-thread", DIVORCE_URL), "is in no thread"),
+        ((BAKERY_URL, "--hide", "--only-story"), "need --remove-person"),
+        ((BAKERY_URL, "--remove-person", "the merrow", "--occupation", "x" * 61), "more than 60 characters"),
         (("--undo", "7"), "no correction '7'"),
     ],
 )

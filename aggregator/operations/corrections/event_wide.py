@@ -1,0 +1,86 @@
+"""Removals of a person that cover a whole event: what they cover, and how they follow an editor's other decisions."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from aggregator.dedupe.event_corrections import (
+    EventCorrection,
+    delete_event_correction,
+    list_event_corrections,
+    mark_due,
+)
+from aggregator.index import Index
+from aggregator.model import Correction, Story
+from aggregator.query.nodes import Exact
+from aggregator.query.states import removal_term
+from aggregator.query.visibility import including_hidden
+from aggregator.revisions.corrections import has_correction, without_corrections
+from aggregator.store.change_log import LoggedChange, get_change
+
+MAX_ANCHORS = 25
+
+
+def is_event_wide(change: LoggedChange) -> bool:
+    return "person" in change.details
+
+
+def plan_removal(index: Index, story: Story, correction: Correction) -> tuple[EventCorrection, list[Story]]:
+    """The correction for the story's event, and the stories that it takes the person from today, this one first."""
+    event = [story, *index.scan(including_hidden(Exact("cluster", story.event_id)))]
+    anchors = tuple(dict.fromkeys(each.id for each in event))[:MAX_ANCHORS]
+    plan = EventCorrection(correction, anchors, story.event_id, story.thread, min(each.first_seen for each in event))
+    thread = index.scan(including_hidden(Exact("thread", story.thread))) if story.thread else ()
+    covered = {each.id: each for each in (*event, *thread) if plan.covers(each)}
+    return plan, [each for each in covered.values() if _has_person(each, correction.value)]
+
+
+def covered_stories(index: Index, change: LoggedChange) -> list[Story]:
+    """The stories that have lost the person by this change so far, newest first. Empty unless it is event-wide."""
+    stories = _find_corrected(index, change) if is_event_wide(change) else []
+    return [story for story in reversed(stories) if _has_person(without_corrections(story), change.details["person"])]
+
+
+def undo_removal(index: Index, change: LoggedChange) -> list[str]:
+    """Returns the ids of the stories that had the correction."""
+    delete_event_correction(index, change.id)
+    index.refresh()  # another process may be applying it just now
+    return _release(index, change, _find_corrected(index, change))
+
+
+def follow_move(index: Index, details: Mapping[str, Any]) -> list[str]:
+    """After an editor has moved stories or events, correct those that are now covered, and release the others.
+
+    details: of the move's entry in the log. The stories that an editor saw when making a correction always keep it.
+    Returns the ids of the stories that may have changed.
+    """
+    ids: set[str | None] = set(details.get("threads", ()))
+    for story in filter(None, index.get([*details.get("moves", ()), *details.get("events", ())])):
+        ids.update((story.event_id, story.thread), (correction.id for correction in story.corrections))
+    involved = [each for each in list_event_corrections(index) if each.involves(ids)]
+    if not involved:
+        return []
+    mark_due(index, involved)
+    index.refresh()
+    changed = []
+    for current in list_event_corrections(index):
+        if current.involves(ids) and (change := get_change(index, current.correction.id)):
+            later = [story for story in _find_corrected(index, change) if story.id not in change.details["stories"]]
+            _release(index, change, [story for story in later if not current.covers(story)])
+            changed += [story.id for story in later]
+    return changed
+
+
+def _has_person(story: Story, person_id: str) -> bool:
+    return any(person.id == person_id for person in story.people)
+
+
+def _find_corrected(index: Index, change: LoggedChange) -> list[Story]:
+    """Stories without the person have the correction too, because an edit or a retag may yet tag them."""
+    stories = index.scan(including_hidden(Exact("is", removal_term(change.details["person"]))))
+    return [story for story in stories if has_correction(story, change.id)]
+
+
+def _release(index: Index, change: LoggedChange, stories: list[Story]) -> list[str]:
+    ids = [story.id for story in stories]
+    index.correct(ids, lambda story: [each for each in story.corrections if each.id != change.id])
+    return ids
