@@ -21,7 +21,7 @@ ClaimStatus = Literal["rumour", "confirmed", "denied", "opinion"]
 ClaimBasis = Literal["own_word", "spokesperson", "document", "witness", "seen", "insider", "outlet", "none"]
 Denier = Literal["own_word", "spokesperson", "other"]
 EvidenceLabel = Literal["unnamed_source", "reportedly", "denial", "on_record", "allegation"]
-EditKind = Literal["silent", "updated", "corrected", "retracted"]
+EditKind = Literal["silent", "updated", "corrected", "retracted", "unverified"]
 Promotion = Literal["sponsored", "shopping", "plug", "horoscope"]
 CorrectionKind = Literal["remove-person", "add-person", "remove-topic", "remove-label", "promotion", "hide"]
 T = TypeVar("T")
@@ -247,7 +247,8 @@ class Edit:
     """The change from one text of a story to the next.
 
     number: the revision number of the later text. at: when that text was first fetched.
-    kind: `silent` if the page has no new notice about the change.
+    kind: `silent` if the page has no new notice about the change. `unverified` if it has none, but the change may
+        be one of our own extraction.
     share: the share of words that are in only one of the two texts, 0..1.
     is_minor: only a few words changed, and none is a name, a number or in the title.
     """
@@ -261,11 +262,16 @@ class Edit:
 
 @dataclass(frozen=True, slots=True)
 class Fetch:
-    """A successful fetch of a story: its time, the hash of the text, and the notices on the page."""
+    """A successful fetch of a story: its time, the hash of the text, and the notices on the page.
+
+    is_unverified: its text and the next one may have been extracted in different ways, and a page to check that is
+    missing.
+    """
 
     at: datetime
     text_hash: str
     notices: tuple[Notice, ...] = ()
+    is_unverified: bool = False
 
 
 @dataclass(frozen=True, slots=True)
