@@ -92,7 +92,7 @@ def test_a_name_redirects_to_its_page_or_lists_the_candidates(client: TestClient
 )
 def test_a_search_for_a_name_leads_to_the_celebrity(client: TestClient, query: str, names: list[str]) -> None:
     page = get_page(client, f"/search?q={query}")
-    assert [get_text(link) for link in page.cssselect("main .matched-people a")] == names
+    assert [get_text(link) for link in page.cssselect("main .matched-people a[href^='/celebrities/']")] == names
 
 
 def test_a_known_name_without_results_is_not_reported_as_misspelt(client: TestClient) -> None:
