@@ -4,29 +4,18 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 from difflib import get_close_matches
+from typing import cast
 
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.nodes import Exact, ExactField, Node, Not, Phrase, TextField, Words, any_of
 from aggregator.query.states import COPY, STATES
 from aggregator.query.unknown_names import describe_unknown_name, match_unknown_name
-from aggregator.text.languages import language_code
 
 TEXT_FIELDS: tuple[TextField, ...] = ("title", "body")
 PERSON_FIELDS = ("celebrity", "about", "with")
-KEYWORD_FIELDS = (
-    "site",
-    "author",
-    "cites",
-    "cluster",
-    "thread",
-    "happening",
-    "language",
-    "kind",
-    "is",
-    "name",
-    "section",
-)
+KEYWORD_FIELDS = ("site", "author", "cites", "cluster", "thread", "happening", "is", "name", *PLAIN_FIELDS)
 FIELDS = (*TEXT_FIELDS, *PERSON_FIELDS, *KEYWORD_FIELDS, "published")
 FIELD_ALIASES = {  # the names that other search engines use
     **dict.fromkeys(("intitle", "headline"), "title"),
@@ -35,8 +24,7 @@ FIELD_ALIASES = {  # the names that other search engines use
     **dict.fromkeys(("by", "writer"), "author"),
     **dict.fromkeys(("person", "people", "who"), "celebrity"),
     **dict.fromkeys(("date", "pubdate", "when"), "published"),
-    "lang": "language",
-    "category": "section",
+    **{alias: name for name, field in PLAIN_FIELDS.items() for alias in field.aliases},
 }
 FIELDS_AND_ALIASES = (*FIELDS, *FIELD_ALIASES)
 # `site:(a b)` means a OR b, not the name "a b".
@@ -98,7 +86,14 @@ def resolve_value(field: str, text: str, lookup: Lookup) -> ResolvedValue:
             return _resolve_happening(text.lower())
         case "is":
             return _resolve_state(text.lower())
-    return ResolvedValue(_literal_value(field, text))
+    return ResolvedValue(Exact(cast(ExactField, field), normalize_value(field, text)))
+
+
+def normalize_value(field: str, text: str) -> str:
+    """The value that the index stores for one that was typed."""
+    if field in PLAIN_FIELDS:
+        return PLAIN_FIELDS[field].normalize(text)
+    return text.lower() if field == "site" else text
 
 
 def unknown_field_message(name: str) -> str:
@@ -106,17 +101,6 @@ def unknown_field_message(name: str) -> str:
     if suggestions := get_close_matches(name.lower(), FIELDS, 1):
         return f"there is no field {name!r}, did you mean {suggestions[0]}:"
     return f"there is no field {name!r}, the fields are {', '.join(FIELDS)}"
-
-
-def _literal_value(field: str, text: str) -> Exact | None:
-    match field:
-        case "author" | "name" | "section" | "cluster" | "thread":
-            return Exact(field, text)
-        case "language":
-            return Exact(field, language_code(text))
-        case "site" | "kind":
-            return Exact(field, text.lower())
-    return None
 
 
 def _any_value(field: ExactField, values: tuple[str, ...]) -> ResolvedValue:

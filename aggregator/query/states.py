@@ -4,6 +4,8 @@ from collections.abc import Collection, Iterator
 from typing import get_args
 
 from aggregator.model import ClaimStatus, Story
+from aggregator.query.analysis import normalize_name
+from aggregator.query.parties import party_terms
 from aggregator.revisions.marks import MARKS, story_marks
 
 COPY = "copy"  # not indexed as a state: backends use `duplicate_of`, which is updated separately
@@ -14,6 +16,19 @@ HISTORY = "history"
 HIDDEN = "hidden"  # indexed, but not one of STATES: no typed query may ask for it
 STATES = (COPY, "updated", *MARKS, *CLAIM_STATES, PROMOTION, HISTORY)  # all values of `is:`
 SALIENCE_LEVELS = 10
+
+
+def derived_keywords(story: Story) -> dict[str, list[str]]:
+    """The values of the keyword fields that both backends derive from a story under the same name."""
+    return {
+        "celebrity": [person.id for person in story.people],
+        "about": [*story.subject_ids],
+        "salience": [*salience_terms(story)],
+        "party": [*party_terms(story)],
+        "cites": [*dict.fromkeys(credited_outlets(story))],
+        "is": [*story_states(story)],
+        "name": [normalize_name(person.name) for person in story.names],
+    }
 
 
 def story_states(story: Story) -> Iterator[str]:

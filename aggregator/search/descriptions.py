@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.query.analysis import stems
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.nodes import And, Between, Exact, Fuzzy, Node, Not, Or, Phrase, Prefix, Words
 from aggregator.search.instructions import find_instructions
 from aggregator.search.meaning import Chip
@@ -21,9 +22,7 @@ _PREPOSITIONS = {
     "site": "at",
     "author": "by",
     "cites": "crediting",
-    "language": "in",
-    "kind": "of the kind",
-    "section": "in the section",
+    **{name: field.preposition for name, field in PLAIN_FIELDS.items()},
     "is": "marked as",
     "happening": "on the topic",
 }

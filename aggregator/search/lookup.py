@@ -7,14 +7,13 @@ from functools import cache, partial
 from aggregator.errors import BadInput
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
-from aggregator.query.fields import Lookup, Period, resolve_value
+from aggregator.query.fields import Lookup, Period, normalize_value, resolve_value
 from aggregator.query.nodes import Between, Exact, ExactField, Node, all_of, any_of
 from aggregator.query.unknown_names import describe_unknown_name, find_unknown_names, is_full_name, match_unknown_name
 from aggregator.search.descriptions import QueryDescriber
 from aggregator.search.names import NameRecogniser
 from aggregator.search.sites import find_authors, find_sites, is_site_name, load_outlets, load_site_names
 from aggregator.text.days import Clock
-from aggregator.text.languages import language_code
 
 _POSSESSIVE = re.compile(r"['’]s?$")
 NEAREST = 3  # known names that are offered in place of an unknown one
@@ -114,6 +113,4 @@ def _to_stored_values(field: ExactField, value: str, index: Index | None) -> tup
     if field == "happening":
         resolve_value(field, value, Lookup())  # raises BadInput for an unknown kind
         return (value.strip().lower(),)
-    if field == "language":
-        return (language_code(value),)
-    return (value.lower() if field == "site" else value,)
+    return (normalize_value(field, value),)

@@ -256,7 +256,7 @@ class NameRecogniser:
     @cached_property
     def _groups(self) -> dict[str, tuple[tuple[str, ...], tuple[str, ...]]]:
         """By normalised name: the ids of a group's own entry and its members, and for a cast the names of its show."""
-        groups = {}
+        groups: dict[str, tuple[tuple[str, ...], tuple[str, ...]]] = {}
         for group in self._gazetteer.groups:
             ids = (group.id, *group.members) if group.id in self._gazetteer.entries else group.members
             names = tuple(alias.text for alias in group.aliases if not alias.needs)

@@ -5,11 +5,12 @@ from dataclasses import dataclass, replace
 
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.query.analysis import stems
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.nodes import And, Between, Everything, Exact, Node, Or, Phrase, Preferring, Words, any_of
 
 MAX_STORIES = 5  # stories that are offered
 PHRASES, TIMES, FILTERS, ALL = "phrases", "times", "filters", "all"  # the conditions that a weaker query drops
-_FILTERS = ("site", "author", "language", "kind", "section")
+_FILTERS = ("site", "author", *PLAIN_FIELDS)
 _NOTES = {
     PHRASES: "These have the words of the phrase, but not side by side.",
     TIMES: "These are from another time.",

@@ -10,9 +10,9 @@ from aggregator.index.old_verdicts import without_old_verdict
 from aggregator.model import PageRecord, Story, from_dict, from_stored, to_dict
 from aggregator.query.analysis import MAX_TERM_BYTES, STOP_WORDS, normalize_name, replace_surrogates
 from aggregator.query.forms import StoryForms
-from aggregator.query.parties import party_terms
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.scripts import normalize_scripts
-from aggregator.query.states import claim_states, credited_outlets, salience_terms, story_states
+from aggregator.query.states import claim_states, derived_keywords
 
 T = TypeVar("T", Story, PageRecord)
 
@@ -74,10 +74,8 @@ _STORY_FIELDS = {
     "published_offset": {"type": "short", "index": False, "doc_values": False},
     "updated": _DATE,
     "body": _TEXT,
-    "language": _KEYWORD,
-    "section": _FILTER_ONLY,
+    **{name: _KEYWORD if field.is_counted else _FILTER_ONLY for name, field in PLAIN_FIELDS.items()},
     "image": _STORED_ONLY,
-    "kind": _KEYWORD,
     "people": _STORED_OBJECT,
     "mentions": _STORED_OBJECT,
     "attributions": _STORED_OBJECT,
@@ -178,14 +176,8 @@ def story_document(story: Story, *, pending: bool) -> dict[str, Any]:
     fields["cluster"] = story.cluster or story.id
     fields["waits"] = pending
     fields["schema"] = SCHEMA
-    fields["celebrity"] = [person.id for person in story.people]
-    fields["about"] = story.subject_ids
-    fields["salience"] = list(salience_terms(story))
-    fields["party"] = list(party_terms(story))
-    fields["cites"] = list(dict.fromkeys(credited_outlets(story)))
-    fields["is"] = list(story_states(story))
+    fields |= derived_keywords(story)
     fields["claim"] = list(claim_states(story))
-    fields["name"] = [normalize_name(person.name) for person in story.names]
     fields["author_folded"] = [normalize_name(author) for author in story.authors]
     fields["published_us"] = None if story.published is None else to_microseconds(story.published)
     fields["fetched_us"] = to_microseconds(story.fetched)

@@ -33,8 +33,8 @@ from aggregator.query.analysis import (
     word_analyzer,
 )
 from aggregator.query.forms import StoryForms, stemmer_language
-from aggregator.query.parties import party_terms
-from aggregator.query.states import credited_outlets, salience_terms, story_states
+from aggregator.query.keywords import PLAIN_FIELDS
+from aggregator.query.states import derived_keywords
 
 SCHEMA = 10  # increase it whenever a field or the analysis changes; existing folders are then rebuilt
 FOLDER_PREFIX = f"fulltext-v{SCHEMA}-"
@@ -42,12 +42,11 @@ OUTDATED_PREFIX = "fulltext-v9-"  # such a folder lacks only the positions of wo
 WRITER_HEAP_BYTES = 48_000_000  # enough for 2,000 stories of 3 KB
 
 _KEYWORD_FIELDS = (
-    "id", "site", "celebrity", "about", "salience", "name", "author", "author_name", "language", "kind", "section",
+    "id", "site", "celebrity", "about", "salience", "name", "author", "author_name", *PLAIN_FIELDS,
     "duplicate_of", "cites", "cluster", "thread", "happening", "party", "is",
 )  # fmt: skip
-_AGGREGATED_FIELDS = (
-    "celebrity", "site", "author_name", "cites", "language", "kind", "cluster", "thread", "happening", "name",
-)  # fmt: skip
+_AGGREGATED_FIELDS = {"celebrity", "site", "author_name", "cites", "cluster", "thread", "happening", "name"}
+_AGGREGATED_FIELDS |= {name for name, field in PLAIN_FIELDS.items() if field.is_counted}
 _POSITION_GAP = " a " * 100  # stop words take positions but are not indexed, so no phrase spans body and extra text
 _MAX_SINGLE_PASS_STORIES = 2_000  # with more matches, it is faster to find the top values before their dates
 _MAX_CACHED_EXPANSIONS = 1_000
@@ -168,22 +167,14 @@ def _build_document(row: int, story: Story) -> tantivy.Document:
     keywords = {
         "id": [story.id],
         "site": [story.site],
-        "celebrity": [person.id for person in story.people],
-        "about": story.subject_ids,
-        "name": [normalize_name(person.name) for person in story.names],
         "author": [normalize_name(author) for author in story.authors],
         "author_name": story.authors,
-        "language": [story.language],
-        "kind": [story.kind],
-        "section": [story.section],
         "duplicate_of": [story.duplicate_of],
-        "salience": salience_terms(story),
-        "party": party_terms(story),
-        "cites": credited_outlets(story),
         "cluster": [story.cluster],
         "thread": [story.thread],
         "happening": story.happenings,
-        "is": story_states(story),
+        **{name: [getattr(story, name)] for name in PLAIN_FIELDS},
+        **derived_keywords(story),
     }
     times = {"published": story.published, "fetched": story.fetched}
     return tantivy.Document(

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 from aggregator.index.epoch import to_microseconds
 from aggregator.query.analysis import replace_surrogates
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.nodes import (
     And,
     Best,
@@ -23,7 +24,6 @@ from aggregator.query.nodes import (
 from aggregator.query.states import COPY, HIDDEN, HISTORY
 
 _COLUMN_FIELDS = ("id", "site", "cluster", "thread", "duplicate_of")
-_JSON_FIELDS = ("language", "kind", "section")
 _IS_HIDDEN = "EXISTS (SELECT 1 FROM json_each(story, '$.corrections') WHERE json_extract(value, '$.kind') = 'hide')"
 _HAS_PERSON = "EXISTS (SELECT 1 FROM json_each(story, '$.people') WHERE json_extract(value, '$.id') = ?{role})"
 
@@ -74,7 +74,7 @@ def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
         return SqlFilter(_HAS_PERSON.format(role=" AND json_extract(value, '$.role') = 'about'"), (value,))
     if field in _COLUMN_FIELDS:
         return SqlFilter(f"{field} = ?", (value,))
-    if field in _JSON_FIELDS:
+    if field in PLAIN_FIELDS:
         return SqlFilter(f"json_extract(story, '$.{field}') = ?", (value,))
     return _ANY_STORY
 
