@@ -45,7 +45,7 @@ def score_meaning(
         return 1.0
     if story.identified_ids.issuperset(meaning.people):
         return IDENTIFIED_SCORE
-    if not is_one_word and _follows_first_name(passage, hit):
+    if not is_one_word and (_follows_first_name(passage, hit) or _begins_other_name(meaning, hit, story, gazetteer)):
         return 0.0
     if meaning.is_common:
         is_doubtful = story.is_civic or (meaning.fame < WELL_KNOWN_FAME and story.is_off_topic)
@@ -144,6 +144,14 @@ def _is_sufficient_alias(meaning: Meaning, passage: StoryPassage, hit: NameHit, 
         for other_passage in story.passages
         for occurrence in find_occurrences(other_passage, hit.name)
     )
+
+
+def _begins_other_name(meaning: Meaning, hit: NameHit, story: StoryState, gazetteer: Gazetteer) -> bool:
+    """Whether an alias ("Zelda Rosa") is also the start of the name of somebody in the story, or of their relative."""
+    if meaning.rule != "alias":
+        return False
+    nearby_ids = set(story.identified_ids).union(*map(gazetteer.linked, story.identified_ids)) - set(meaning.people)
+    return any(key(gazetteer.person(person_id).name).startswith(f"{hit.name} ") for person_id in nearby_ids)
 
 
 def _refers_to_someone_else(

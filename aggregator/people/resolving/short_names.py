@@ -7,7 +7,7 @@ from aggregator.people.matching.matcher import NameHit
 from aggregator.people.matching.meanings import Meanings
 from aggregator.people.matching.names import build_short_forms, plural
 from aggregator.people.resolving.passage import StoryPassage
-from aggregator.people.resolving.rejections import is_capitalised, names_institution, names_place, word_after_hyphen
+from aggregator.people.resolving.rejections import is_capitalised, names_institution, word_after_hyphen
 from aggregator.people.resolving.state import PART_OF_LONGER_NAME, STRANGERS_NAME, StoryState
 
 
@@ -84,8 +84,6 @@ def check_short_name(passage: StoryPassage, hit: NameHit, kind: str, meanings: M
     """
     if names_institution(passage, hit):
         return "a place or an institution"
-    if names_place(passage, hit):
-        return "a place"
     if _is_hyphenated_to_unknown_name(passage, hit, meanings):
         return PART_OF_LONGER_NAME
     if reason := _check_previous_word(passage, hit, kind, meanings):

@@ -232,20 +232,6 @@ def test_a_person_near_a_word_for_an_institution_is_accepted(example):
 
 
 @pytest.mark.parametrize(
-    ("example", "expected"),
-    [
-        (in_body("They live near *Zeq*, Alabama, now."), "a place"),
-        (in_body("They live in *Charlotte* now."), "a place"),
-        (in_body("They thanked *Charlotte* for it."), None),
-        (in_body("They believe in *Zeq* now."), None),
-    ],
-    ids=str,
-)
-def test_a_name_used_as_a_place_is_rejected(example, expected):
-    assert find_reason(example) == expected
-
-
-@pytest.mark.parametrize(
     ("example", "occupation", "expected"),
     [
         (in_body("She wore *Al Fenn* at the gala."), "designer", "a brand"),

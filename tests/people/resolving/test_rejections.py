@@ -77,9 +77,7 @@ def test_a_person_beside_a_work_is_a_mention(find_mentions: Callable[[str], list
         ("Al Fenn Beauty has a new eyeliner.", 0),
         ("She carried a Pell Anvers tote.", 0),
         ("Al Fenn's jumper was blue.", 1),
-        ("Savannah Fenn sang. She grew up in Savannah.", 1),
         ("Savannah Fenn sang. Later Savannah left.", 2),
-        ("Savannah Fenn sang. Then they flew to Savannah.", 1),
         ("Savannah Fenn is in the series. She plays Savannah.", 1),
     ],
 )

@@ -42,7 +42,6 @@ def find_reason(example, kind):
         (in_title("Town Cheers *Zelda* Oddlestone"), STRANGERS_NAME),
         (in_title("Town Gives *Zelda* Swan Statue"), None),
         (in_title("Town Cheers *Zelda* Again Today"), None),
-        (in_body("They live in *Charlotte* now."), "a place"),
         (in_body("They work at *Zelda* Hospital now."), "a place or an institution"),
     ],
     ids=str,
