@@ -1,10 +1,11 @@
 """Finds the deaths, arrests, lawsuits, splits, denials and allegations in a story, and tells new ones from repeats."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import IntEnum
 
+from aggregator.claims.accused import find_accused, names_crime
 from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.grammar import Headline
 from aggregator.happenings.news import (
@@ -41,19 +42,25 @@ class Firmness(IntEnum):
 
 @dataclass(frozen=True, slots=True)
 class GraveNews:
-    """kind: one of URGENT_KINDS. people: the ids of those whom it concerns. words: the stems that describe it."""
+    """kind: one of URGENT_KINDS. people: the ids of those whom it concerns. words: the stems that describe it.
+
+    story: the id of the story that reports it.
+    """
 
     kind: str
     people: frozenset[str]
     firmness: Firmness
     words: frozenset[str]
     at: datetime
+    story: str = field(default="", compare=False)
 
     def repeats(self, earlier: "GraveNews", *, is_same_event: bool = False) -> bool:
         """Whether a reader who knows the earlier news can wait for this."""
         is_part_of_case = self.kind == "allegation" and earlier.kind in LEGAL_KINDS
         if self.kind != earlier.kind and not is_part_of_case:
             return False
+        if self.kind == "denial" and self.story and self.story == earlier.story:
+            return False  # the denial was added to a story that had been sent without it
         if self.people != earlier.people and self.people.isdisjoint(earlier.people):
             return False
         if self.people and self.kind in SINGLE_KINDS:
@@ -73,12 +80,12 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
     if story.promotion or (watched and not concerned):
         return []
     found = []
-    for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_claims(story)):
-        if mention.kind not in URGENT_KINDS or not mention.is_stated:
+    for mention in (*happening_mentions(story), *_lawsuits_in_opening(story), *_denials(story), *_allegations(story)):
+        is_denied_split = mention.kind == "split" and _label(story) == "denial"
+        if mention.kind not in URGENT_KINDS or not mention.is_stated or is_denied_split:
             continue
-        news = GraveNews(
-            mention.kind, mention.people or about, _firmness(mention, story), _words(story), story.first_seen
-        )
+        people = mention.people or about
+        news = GraveNews(mention.kind, people, _firmness(mention, story), _words(story), story.first_seen, story.id)
         if watched:
             found += [replace(news, people=frozenset({person})) for person in mention.people & concerned]
         else:
@@ -87,20 +94,31 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
 
 
 class UrgencyJudge:
-    """Decides what is urgent for one reader. watched: ids. reported: the stories that the reader was sent lately."""
+    """Decides what is urgent for one reader.
 
-    def __init__(self, watched: Collection[str], reported: Iterable[Story] = ()) -> None:
+    watched: ids. reported: the stories that the reader was sent lately. sent_urgent: those of them that were urgent.
+    """
+
+    def __init__(
+        self, watched: Collection[str], reported: Iterable[Story] = (), *, sent_urgent: Iterable[Story] = ()
+    ) -> None:
         self._watched = watched
         self._unread = list(reported)  # most checks find no grave news, and never need them
         self._known: list[GraveNews] = []
+        self._sent_urgent = list(sent_urgent)
 
-    def add(self, reported: Iterable[Story]) -> None:
+    def add(self, reported: Iterable[Story], *, is_urgent: bool = False) -> None:
         """Remember more stories that were sent."""
-        self._unread += reported
+        stories = list(reported)
+        self._unread += stories
+        if is_urgent:
+            self._sent_urgent += stories
 
     def urgency(self, story: Story, same_event: Sequence[Story] = ()) -> str:
         """The gravest of URGENT_KINDS that is new in a story, or empty. same_event: known stories of its event."""
         for news in find_grave_news(story, self._watched):
+            if news.kind == "denial" and not any(_is_same_matter(story, sent) for sent in self._sent_urgent):
+                continue
             in_event = (earlier for other in same_event for earlier in find_grave_news(other, self._watched))
             if any(news.repeats(earlier, is_same_event=True) for earlier in in_event):
                 continue
@@ -122,9 +140,22 @@ class UrgencyJudge:
         return self._known
 
 
+def _is_same_matter(denial: Story, sent: Story) -> bool:
+    """Whether a denial concerns a story: by its event or thread, or by a person and a topic or word of its headline."""
+    if denial.event_id == sent.event_id or (denial.thread and denial.thread == sent.thread):
+        return True
+    if set(denial.subject_ids).isdisjoint(person.id for person in sent.people):
+        return False
+    names = stems(" ".join(person.name for person in (*denial.people, *sent.people)))
+    return bool(set(denial.happenings) & set(sent.happenings) or (stems(denial.title) & stems(sent.title)) - names)
+
+
+def _label(story: Story) -> str:
+    return story.evidence.label if story.evidence else ""
+
+
 def _firmness(mention: HappeningMention, story: Story) -> Firmness:
-    is_confirmed = mention.kind == "split" and story.evidence is not None and story.evidence.label == "on_record"
-    return Firmness.ON_RECORD if is_confirmed else Firmness.STATED
+    return Firmness.ON_RECORD if mention.kind == "split" and _label(story) == "on_record" else Firmness.STATED
 
 
 def _words(story: Story) -> frozenset[str]:
@@ -145,16 +176,24 @@ def _lawsuits_in_opening(story: Story) -> Iterator[HappeningMention]:
         yield replace(mention, is_passing=False) if is_new else mention
 
 
-def _claims(story: Story) -> Iterator[HappeningMention]:
-    """The allegation or denial with which a story is labelled. The headline says whom it concerns."""
-    if story.evidence is None or story.evidence.label not in URGENT_KINDS:
+def _denials(story: Story) -> Iterator[HappeningMention]:
+    """The denial with which a story is labelled. The headline says whom it concerns, unless it denies nothing."""
+    if _label(story) != "denial":
         return
-    kind = story.evidence.label
-    if kind == "allegation" and "law" in story.happenings:
-        return  # it is the charge in a case, and the case itself is judged as a happening
     headline = Headline.parse(story.title, title_mentions(story))
-    if not headline.people:
-        yield HappeningMention(kind, frozenset(story.subject_ids))
-    elif cue := section_pattern("grammar.txt", "denial" if kind == "denial" else "accusation").search(headline.text):
-        people = headline.parties(cue, "representative" if kind == "denial" else "")
-        yield HappeningMention(kind, frozenset(people), is_passing=headline.is_background(cue.start()))
+    cue = section_pattern("grammar.txt", "denial").search(headline.text)
+    if cue and headline.people:
+        people = frozenset(headline.parties(cue, "representative"))
+        yield HappeningMention("denial", people, is_passing=headline.is_background(cue.start()))
+    elif not headline.people or (story.evidence and story.evidence.field == "body"):
+        yield HappeningMention("denial", frozenset(story.subject_ids))
+
+
+def _allegations(story: Story) -> Iterator[HappeningMention]:
+    """The allegation of a crime, even if the story also has a denial. A charge in court is judged as a happening."""
+    if _label(story) not in ("allegation", "denial"):
+        return
+    headline = Headline.parse(story.title, title_mentions(story))
+    is_in_court = "law" in detect_happenings(section_pattern("grammar.txt", "accusation").sub("", headline.text))
+    if names_crime(headline) and not is_in_court:
+        yield HappeningMention("allegation", find_accused(headline))

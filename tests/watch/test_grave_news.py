@@ -97,8 +97,10 @@ def test_happy_news_is_not_grave():
         ("Odalys denies theft, arrested", "denial", ["denial"]),
         ("Odalys's lawyer accused of theft", "allegation", []),
         ("Odalys buys a castle", "denial", []),
+        ("Odalys's rep denies castle deal", "denial", ["denial"]),
+        ("Tavian denies that Odalys bought a castle", "denial", ["denial"]),
+        ("Tavian denies mocking Odalys's cookbook", "denial", []),
     ],
-    ids=["a denial in a court case", "an allegation against a representative", "the headline has no denial"],
 )
 def test_a_labelled_claim_is_grave_only_if_the_headline_ties_it_to_the_person(title, label, kinds):
     news = find_news(title, evidence=Evidence(label, title, "title"))

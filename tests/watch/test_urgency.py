@@ -53,7 +53,7 @@ def test_after_a_morning_without_news_a_story_waits_for_the_next_one(subscriber:
     assert [subscriber.check(MORNING + hours * HOUR).told for hours in (7, 28, 29)] == [0, 0, 1]
 
 
-def test_a_denial_of_a_known_event_is_sent_at_once(subscriber: Subscriber) -> None:
+def test_a_denial_of_an_event_from_the_morning_message_waits_for_the_next_one(subscriber: Subscriber) -> None:
     subscriber.watch(pace="urgent")
     subscriber.index.put([make_outlet_story("quay")])
     subscriber.check(MORNING)
@@ -62,7 +62,8 @@ def test_a_denial_of_a_known_event_is_sent_at_once(subscriber: Subscriber) -> No
         make_outlet_story("quay"),
         with_evidence(make_outlet_story("port", MORNING + HOUR), "denial", "She denied it."),
     )
-    subscriber.check(MORNING + HOUR)
+    assert subscriber.check(MORNING + HOUR).told == 0
+    subscriber.check(MORNING + DAY)
     assert subscriber.news() == ["Denial reported: “She denied it.” (port)"]
 
 
@@ -155,10 +156,6 @@ def test_grave_news_must_be_about_a_watched_person(people: tuple[str, ...], urge
         ("Odalys was found dead at home", None, "death"),
         ("Odalys still prays for Tavian despite arrest", None, ""),
         ("Odalys issued a new cookbook", None, ""),
-        ("Odalys denies buying a castle", "denial", "denial"),
-        ("Odalys's rep denies castle deal", "denial", "denial"),
-        ("Tavian denies that Odalys bought a castle", "denial", "denial"),
-        ("Tavian denies mocking Odalys's cookbook", "denial", ""),
         ("Baker accuses Odalys of theft", "allegation", "allegation"),
         ("Network accused of plot against Odalys", "allegation", ""),
         ("Man arrested for allegedly carrying a gun outside Odalys concert", "allegation", ""),
