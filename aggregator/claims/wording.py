@@ -1,4 +1,4 @@
-"""Describes a claim for the command line."""
+"""Deprecated: only programs of earlier releases describe a claim this way. Use `Evidence.heading`."""
 
 from aggregator.model import EVIDENCE_HEADINGS, Claim
 

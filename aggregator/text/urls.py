@@ -81,7 +81,7 @@ def story_id(canonical_url: str) -> str:
 
 
 def is_same_page(a: str, b: str) -> bool:
-    """Whether two URLs lead to the same page; invalid URLs are compared as strings."""
+    """Deprecated: compare the results of `canonical`. Invalid URLs are compared as strings."""
     try:
         return canonical(a) == canonical(b)
     except BadUrl:

@@ -62,7 +62,7 @@ class CcNewsMonth:
             return first.size_bytes and first.size_bytes * len(urls)
 
     def mark_imported(self, store: KeyValueStore, url: str) -> None:
-        """Record that this file and those before it need not be read again."""
+        """Deprecated: use `mark_file_imported`. Records that this file and those before it need not be read again."""
         update_entry(store, KIND, self._key, lambda entry: _progress(entry) | {"last_file": _file_name(url)})
 
     def mark_file_imported(self, store: KeyValueStore, url: str) -> None:
