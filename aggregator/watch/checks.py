@@ -84,18 +84,18 @@ class CheckContext:
         return self.now + timedelta(seconds=time.monotonic() - self.started_s)
 
     def render(self, watch: Watch, bulletin: Bulletin) -> Message:
-        meaning = describe_query(self.index, self.parser, watch.query, Clock(watch.zone, self.now))
+        meaning = describe_query(self.index, self.parser.for_watch(watch), watch.query, Clock(watch.zone, self.now))
         return render_bulletin(bulletin, self.config.web_address, watch.timezone, meaning, watch.title)
 
     def report(self, watch: Watch) -> Message:
         """Last week's report. Raises BadInput."""
-        query = self.parser.parse(watch.query).node
+        query = self.parser.parse_watch(watch).node
         report = weekly_report(self.index, self.parser.gazetteer(), watch, query, self.now)
         return report_message(report, watch, self.config, self.now)
 
     def detect(self, watch: Watch, history: AlertHistory, fingerprints: Mapping[str, str]) -> DetectedAlerts:
         """Raises BadInput if the query has become invalid, or can never match again."""
-        query = self.parser.parse(watch.query).node
+        query = self.parser.parse_watch(watch).node
         if people := set(people_in_query(query)):
             self._check_not_all_retired(watch, people)
         return find_alerts(self.events, watch, query, history, fingerprints, self.now)
@@ -244,7 +244,7 @@ def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) ->
     is_urgent = watch.pace == "urgent" and not has_morning_come
     alerts = detected.alerts
     if watch.pace == "urgent" and alerts:
-        scope = WatchScope.from_query(context.parser.parse(watch.query).node)
+        scope = WatchScope.from_query(context.parser.parse_watch(watch).node)
         urgent = select_urgent(context.index, scope, alerts, claimed.history, context.now)
         alerts = urgent if is_urgent else tuple({alert.cluster: alert for alert in (*urgent, *alerts)}.values())
         alerts = tuple(_with_watched(context, scope, alert) if alert.urgency else alert for alert in alerts)

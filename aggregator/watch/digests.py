@@ -104,7 +104,7 @@ class DigestService:
 
     def _corrected(self, digest: StoredDigest, watch: Watch | None) -> StoredDigest:
         def get_query() -> Node:
-            return self._parser.parse(watch.query).node if watch else EVERYTHING
+            return self._parser.parse_watch(watch).node if watch else EVERYTHING
 
         return replace(digest, edition=correct_edition(self.index, digest.edition, get_query))
 
@@ -123,7 +123,7 @@ class DigestService:
             per_person=self.config.digest_stories,
             is_known=gazetteer.is_known_or_ignored,
             reader=ReaderProfile.from_gazetteer(gazetteer, followed, include_rumours=self.config.digest_rumours),
-            query=self._parser.parse(watch.query).node if watch else EVERYTHING,
+            query=self._parser.parse_watch(watch).node if watch else EVERYTHING,
             backlog=backlog,
         )
 

@@ -19,7 +19,7 @@ def followed_people(index: Index, parser: WatchQueryParser, reader: Watch | None
         is_own = reader is not None and watch.name == reader.name
         if not watch.is_paused and (is_own or not watch.is_private):
             with suppress(BadInput):  # `aggregator watch check` reports an invalid query
-                people.update(people_in_query(parser.parse(watch.query).node))
+                people.update(people_in_query(parser.parse_watch(watch).node))
     return frozenset(people)
 
 

@@ -35,7 +35,7 @@ def mute_events(index: Index, config: Config, stories: Collection[Story], now: d
     )
     for watch in list_watches(index):
         try:
-            query = WatchScope.from_query(parser.parse(watch.query).node).reportable
+            query = WatchScope.from_query(parser.parse_watch(watch).node).reportable
         except BadInput:  # such a watch sends nothing
             continue
         events.prefetch(clusters)

@@ -12,6 +12,7 @@ from aggregator.digest.edits import current_events
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.people import Gazetteer, load
+from aggregator.query.analysis import stems
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import (
     And,
@@ -23,21 +24,24 @@ from aggregator.query.nodes import (
     Node,
     Not,
     Or,
+    Phrase,
     Preferring,
     Weighted,
+    Words,
     conditions,
 )
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.lookup import build_lookup, describe_unknown_names
 from aggregator.search.meaning import Chip
-from aggregator.search.names import NameRecogniser
+from aggregator.search.names import CAST, NameRecogniser
 from aggregator.search.parsing import parse_words
 from aggregator.search.searcher import has_words
 from aggregator.search.times import note_ambiguous_date, split_time
 from aggregator.search.urls import contains_url
 from aggregator.text.days import Clock
 from aggregator.threads.records import current_thread_id
+from aggregator.watch.watch import Watch
 
 EVERYTHING = Everything()
 MAX_SHOWN_PEOPLE = 3  # for one ambiguous name
@@ -64,13 +68,14 @@ class WatchQuery:
 class WatchQueryParser:
     """gazetteer: called only when a query has a name. lookup: resolves names, sites and times.
 
-    index: resolves the ids of events and threads that have merged into others.
+    index: resolves the ids of events and threads that have merged into others. reads_old_queries: see `Watch`.
     """
 
     gazetteer: Callable[[], Gazetteer]
     lookup: Lookup
     now: datetime
     index: Index | None = None
+    reads_old_queries: bool = False
 
     @classmethod
     def from_config(cls, config: Config, now: datetime, index: Index | None = None) -> Self:
@@ -84,12 +89,22 @@ class WatchQueryParser:
 
     def parse(self, query: str) -> WatchQuery:
         """Raises BadInput if any part can't be used as it is written."""
-        parsed = parse_watch_query(query, self.gazetteer, self.lookup, self.now)
+        parsed = parse_watch_query(query, self.gazetteer, self.lookup, self.now, is_old=self.reads_old_queries)
         return parsed if self.index is None else replace(parsed, node=_follow_merges(self.index, parsed.node))
 
+    def for_watch(self, watch: Watch) -> Self:
+        """The parser that reads a watch's query as it was meant when it was stored."""
+        return replace(self, reads_old_queries=True) if watch.has_old_query else self
 
-def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Lookup, now: datetime) -> WatchQuery:
-    """Raises BadInput if any part can't be used as it is written."""
+    def parse_watch(self, watch: Watch) -> WatchQuery:
+        """Raises BadInput."""
+        return self.for_watch(watch).parse(watch.query)
+
+
+def parse_watch_query(
+    text: str, gazetteer: Callable[[], Gazetteer], lookup: Lookup, now: datetime, *, is_old: bool = False
+) -> WatchQuery:
+    """is_old: see `Watch.has_old_query`. Raises BadInput if any part can't be used as it is written."""
     if contains_url(text):
         raise BadInput(f"{text.strip()[:200]!r} is the URL of a single story; use words from its headline instead")
     parsed, notes = _parse_without_time(text, lookup, now)
@@ -98,12 +113,32 @@ def parse_watch_query(text: str, gazetteer: Callable[[], Gazetteer], lookup: Loo
         raise BadInput(f"the query {text[:200]!r} can't be saved as it is: {' '.join(problems)}")
     if isinstance(parsed.node, Everything):
         raise BadInput("the query matches every story; add a name or a word")
+    if is_old:
+        parsed = replace(parsed, node=_keep_people(parsed.node, gazetteer))
     if not has_words(parsed.node):
         return WatchQuery(parsed.node, parsed=parsed.node, notes=(*notes, *name_notes))
     query = interpret_query(parsed, NameRecogniser(gazetteer()), now)
     people = tuple(_describe_name(chip) for chip in query.names if chip.is_used)
     notes += describe_unknown_names(query.node, gazetteer)
     return WatchQuery(query.node, people, parsed.node, query.names, notes, text)
+
+
+def _keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
+    """An old query in today's words: "cast" follows the name of a show, and a name of one word loses its quotes."""
+    match node:
+        case And(parts) | Or(parts):
+            return replace(node, parts=tuple(_keep_people(part, gazetteer) for part in parts))
+        case Not(part):
+            return Not(_keep_people(part, gazetteer))
+        case Phrase(text, field=None) if len(stems(text)) == 1 and NameRecogniser(gazetteer()).find_names(text.split()):
+            return _keep_people(Words(text), gazetteer)
+        case Words(text, None):
+            words = text.split()
+            for name in reversed(NameRecogniser(gazetteer()).find_names(words)):
+                if name.kind == "show" and name.is_sure:
+                    words.insert(name.end, CAST)
+            return replace(node, text=" ".join(words))
+    return node
 
 
 def _follow_merges(index: Index, node: Node) -> Node:

@@ -11,17 +11,31 @@ from aggregator.query.parser import ParsedQuery
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.names import NameRecogniser
 from aggregator.search.searcher import has_words
+from aggregator.search.titles import find_phrase
 from aggregator.watch.queries import WatchQuery
 
 
 def query_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer], now: datetime) -> Iterator[str]:
-    """Warnings about ambiguous, listed and misspelt names, and words and sites that no story has yet."""
+    """Warnings about ambiguous, listed and misspelt names, unquoted titles, and unknown words and sites."""
     yield from (chip.namesakes for chip in query.chips if chip.is_used and chip.namesakes)
     if _is_list_of_names(query):
         yield "a story must name all of these people; for news about any of them, write OR between the names."
     if index.sites():
+        yield from _title_warnings(index, query, gazetteer)
         yield from _word_warnings(index, query, gazetteer, now)
         yield from _site_warnings(index, query)
+
+
+def _title_warnings(index: Index, query: WatchQuery, gazetteer: Callable[[], Gazetteer]) -> Iterator[str]:
+    """A search recognises an unknown title by today's headlines. A watch doesn't, so that its meaning never changes."""
+    words = query.text.split()
+    if not isinstance(query.parsed, Words) or len(words) < 2:
+        return
+    names = NameRecogniser(gazetteer())
+    if any(name.end - name.start > 1 for name in (*names.find_names(words), *names.find_works(words))):
+        return
+    if (phrase := find_phrase(index, query.text)) and phrase.is_title:
+        yield f'these words match anywhere in a story; to follow the title, put it in quotes: "{phrase.text}".'
 
 
 def _is_list_of_names(query: WatchQuery) -> bool:

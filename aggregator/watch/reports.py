@@ -11,11 +11,11 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.people import Gazetteer
-from aggregator.query.nodes import Between, Everything, Exact, Node, Or
+from aggregator.query.nodes import Between, Everything, Exact, Node, Or, Phrase, Preferring
 from aggregator.query.unknown_names import find_unknown_names
 from aggregator.report import CoverageReport, build_report, report_mail
 from aggregator.report.building import MAX_PEOPLE, ReportSubject, UnknownName
-from aggregator.report.subjects import query_topic
+from aggregator.report.subjects import query_topic, title_topic
 from aggregator.text.days import Clock
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.digest_log import DigestLog
@@ -48,20 +48,24 @@ def last_monday(watch: Watch, now: datetime) -> date:
 def weekly_report(index: Index, gazetteer: Gazetteer, watch: Watch, query: Node, now: datetime) -> CoverageReport:
     """From Monday to Sunday before `last_monday`. Raises BadInput.
 
-    Each person has a section. A query that names nobody or too many people has one for all its stories.
+    Each person or title has a section. A query with none or too many of them has one for all its stories.
     """
     clock, monday = Clock(watch.zone, now), last_monday(watch, now)
     week = Between(clock.span(monday - WEEK)[0], clock.span(monday)[0])
     condition = Everything() if _only_lists_people(query) else query
     ids = report_people(query, gazetteer)
-    people: list[ReportSubject] = [*ids, *map(UnknownName, find_unknown_names(query))]
+    unknown_names = find_unknown_names(query)
+    titles = (title_topic(text) for text in _quoted_alternatives(query) if text not in unknown_names)
+    people: list[ReportSubject] = [*ids, *map(UnknownName, unknown_names), *titles]
     if not 0 < len(people) <= MAX_PEOPLE:
         people, condition = [query_topic(watch.query, query, ids, gazetteer)], Everything()
     report = build_report(index, gazetteer, people, week, clock, condition)
     if isinstance(condition, Everything):
         return report
     parser = WatchQueryParser.from_gazetteer(lambda: gazetteer, clock, index)
-    return replace(report, query=watch.query, condition=describe_query(index, parser, watch.query, clock))
+    return replace(
+        report, query=watch.query, condition=describe_query(index, parser.for_watch(watch), watch.query, clock)
+    )
 
 
 def report_message(report: CoverageReport, watch: Watch, config: Config, now: datetime) -> Message:
@@ -112,6 +116,13 @@ def send_due_report(
         else:
             deliveries.record_end(monday, "delivered", now)
             yield ""
+
+
+def _quoted_alternatives(query: Node) -> list[str]:
+    """The quoted phrases that the query joins with OR."""
+    query = query.part if isinstance(query, Preferring) else query
+    parts = query.parts if isinstance(query, Or) else ()
+    return [part.text for part in parts if isinstance(part, Phrase) and part.is_exact]
 
 
 def _only_lists_people(query: Node) -> bool:

@@ -23,12 +23,12 @@ MAX_ATTEMPTS = 20  # at writing an entry that other processes are writing too
 
 def list_watches(index: Index) -> tuple[Watch, ...]:
     """Sorted by name."""
-    return tuple(from_dict(Watch, entry.value) for entry in index.list_entries(WATCH_KIND))
+    return tuple(_load(entry) for entry in index.list_entries(WATCH_KIND))
 
 
 def get_watch(index: Index, name: str) -> Watch:
     """Raises UnknownWatch."""
-    return from_dict(Watch, _get_entry(index, name).value)
+    return _load(_get_entry(index, name))
 
 
 def get_secret(index: Index, name: str) -> str:
@@ -87,11 +87,13 @@ def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Wat
     """Change anything but the name of a watch, and return the result. Raises UnknownWatch, BadInput."""
 
     def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
-        value = _require(entry, name).value
-        watch = replace(edit(from_dict(Watch, value)), name=name).validated()
+        value, before = _require(entry, name).value, _load(_require(entry, name))
+        watch = replace(edit(before), name=name).validated()
+        if watch.query != before.query:
+            watch = replace(watch, has_old_query=False)
         return {**value, "sharing": value.get("sharing", value["channels"]), **to_dict(watch)}
 
-    return from_dict(Watch, _require(update_entry(index, WATCH_KIND, name, edit_entry), name).value)
+    return _load(_require(update_entry(index, WATCH_KIND, name, edit_entry), name))
 
 
 def pause_watch(index: Index, name: str) -> Watch:
@@ -121,6 +123,10 @@ def remove_watch(index: Index, name: str) -> None:
 def unsubscribed_channels(index: Index, watch: Watch) -> tuple[str, ...]:
     """The channels of a watch whose recipients have unsubscribed."""
     return tuple(channel.text for channel in watch.parsed_channels if has_unsubscribed(index, watch.name, channel))
+
+
+def _load(entry: StoreEntry) -> Watch:
+    return from_dict(Watch, {"has_old_query": True, **entry.value})
 
 
 def _get_entry(index: Index, name: str) -> StoreEntry:

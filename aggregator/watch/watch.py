@@ -40,6 +40,7 @@ class Watch:
     owner: the name of the key that made it in the browser, or empty. is_private: no other key may see it.
     added_by: for the channels that a key added, the name of that key.
     unconfirmed: the mail channels that get nothing, because their recipients have not agreed.
+    has_old_query: the query was stored before 0.5.0, when a show's name meant its cast, and one quoted word a person.
     """
 
     name: str
@@ -55,6 +56,7 @@ class Watch:
     is_private: bool = False
     added_by: Mapping[str, str] = field(default_factory=dict, hash=False)
     unconfirmed: tuple[str, ...] = ()
+    has_old_query: bool = field(default=False, compare=False)
 
     def validated(self) -> Self:
         """The watch in its stored form. Raises BadInput. Doesn't parse the query."""

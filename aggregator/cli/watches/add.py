@@ -162,7 +162,7 @@ def _validate(watch: Watch, config: Config, now: datetime) -> Watch:
 def _explain_query(watch: Watch, config: Config, now: datetime, index: Index) -> None:
     """Print how the query is interpreted, and what it would have matched last week. Raises BadInput."""
     parser = WatchQueryParser.from_config(config, now, index)
-    query = parser.parse(watch.query)
+    query = parser.parse_watch(watch)
     describer = build_describer(Clock(watch.zone, now), PersonLookup(config).display_name, index)
     paraphrase = describer.sentence(query.parsed, query.chips)
     for note in (*query.notes, paraphrase, *query_warnings(index, query, parser.gazetteer, now)):

@@ -196,7 +196,10 @@ def _choose_title(context: AppContext, form: WatchForm, watch: Watch, key_name: 
 def _unsent_watch(context: AppContext, form: WatchForm, stored: Watch | None) -> Watch:
     """The watch with a placeholder for its name and channels."""
     query, timezone = _build_query(context, form, stored), form.timezone or context.config.timezone
-    return Watch("new", query, ("feed",), context.now().now, cast("Pace", form.pace), form.quiet, timezone).validated()
+    watch = Watch("new", query, ("feed",), context.now().now, cast("Pace", form.pace), form.quiet, timezone)
+    return replace(
+        watch, has_old_query=stored is not None and stored.has_old_query and query == stored.query
+    ).validated()
 
 
 def _build_query(context: AppContext, form: WatchForm, stored: Watch | None) -> str:
@@ -227,7 +230,7 @@ def _parse_addresses(context: AppContext, text: str) -> Sequence[Channel]:
 
 
 def _parse_query(context: AppContext, watch: Watch) -> WatchQuery:
-    return _parser(context).parse(watch.query)
+    return _parser(context).parse_watch(watch)
 
 
 def _parser(context: AppContext) -> WatchQueryParser:

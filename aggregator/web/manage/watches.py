@@ -294,7 +294,7 @@ def _render_list(
         warnings=warnings,
         signing_keys=keys,
         watches=[(watch, _channel_statuses(context, watch)) for watch in watches],
-        meanings={watch.name: describe_query(index, parser, watch.query, clock) for watch in watches},
+        meanings={watch.name: describe_query(index, parser.for_watch(watch), watch.query, clock) for watch in watches},
         feeds={watch.name: current_feed_path(index, watch.name) for watch in watches if "feed" in watch.channels},
         last_messages=last_delivery_times(index),
         paces=PACE_NAMES,

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from lxml import html
 
 from aggregator.watch import Watch, add_watch, get_watch, remove_watch
@@ -94,3 +95,12 @@ def test_the_form_of_a_deleted_watch_can_be_saved_as_a_new_watch(user: FormUser)
     remove_watch(user.index, "harbour")
     user.press(user.press(stale_form, "Save", 404, query="ship", original="{"), "Save")
     assert get_only_watch(user.index).query == "ship"
+
+
+@pytest.mark.parametrize("pace", ["urgent", "weekly"])
+def test_a_quoted_phrase_from_a_link_is_saved_as_it_is(user: FormUser, pace: str) -> None:
+    user.sign_in()
+    user.press(user.open(f"/watches/new?query=%22The+Lantern%22&pace={pace}"), "Save", to="ada@example.org")
+    watch = get_only_watch(user.index)
+    assert (watch.query, watch.pace) == ('"The Lantern"', pace)
+    assert watch.title.endswith("The Lantern")
