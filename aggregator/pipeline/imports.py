@@ -164,11 +164,9 @@ def _import_file(index: Index, file: Path, analyse: _Analyse, site: str) -> Iter
 def _read_stories(path: Path, analyse: _Analyse, site: str, report: _Report) -> Iterator[Story | str]:
     """For each record, its story or an error message."""
     now = datetime.now(UTC)
-    if _is_table(path):
-        records, unit, is_day_first = _read_rows(path, report), "line", _detect_day_first(path)
-    else:
-        records, unit, is_day_first = _read_json(path), "record", None
-    for number, fields in records:
+    read, unit = (_read_rows, "line") if _is_table(path) else (_read_json, "record")
+    is_day_first = _detect_day_first(read(path, lambda message: None))
+    for number, fields in read(path, report):
         if isinstance(fields, str):
             yield f"{unit} {number}: {fields}"
             continue
@@ -185,7 +183,7 @@ def _is_table(path: Path) -> bool:
             start = file.read(1024).replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")
     except OSError as error:
         raise BadInput(f"{str(path)!r} cannot be read ({error.strerror}). Give a JSON Lines file or a table") from error
-    return bool(start) and not start.startswith((b"{", b"[")) and path.suffix.lower() not in (".jsonl", ".ndjson")
+    return bool(start) and not start.startswith((b"{", b"[")) and "json" not in path.suffix.lower()
 
 
 def _read_rows(path: Path, report: _Report) -> Iterator[_NumberedRecord]:
@@ -201,7 +199,7 @@ def _row_url(row: tables.Row) -> str:
     return row.links.get("url") or text or row.links.get("title", "")
 
 
-def _read_json(path: Path) -> Iterator[_NumberedRecord]:
+def _read_json(path: Path, report: _Report) -> Iterator[_NumberedRecord]:
     for record in json_records.read_json_records(path, _has_required_fields):
         yield record.number, record.error if record.fields is None else record.fields
 
@@ -211,10 +209,10 @@ def _has_required_fields(fields: Mapping[str, Any]) -> bool:
     return all(values[name] for name in REQUIRED_FIELDS)
 
 
-def _detect_day_first(path: Path) -> bool | None:
-    """Whether the table writes the day before the month, judged by its first unambiguous date. None if it has none."""
-    for row in tables.read_table(path, FIELD_NAMES, REQUIRED_FIELDS):
-        if match := _NUMERIC_DATE.match(row.text("published")):
+def _detect_day_first(records: Iterable[_NumberedRecord]) -> bool | None:
+    """Whether a file writes the day before the month, judged by its first unambiguous date. None if it has none."""
+    for _, fields in records:
+        if not isinstance(fields, str) and (match := _NUMERIC_DATE.match(str(_map_fields(fields)["published"]))):
             first, second = int(match[1]), int(match[2])
             if first > 12 or second > 12:
                 return first > 12

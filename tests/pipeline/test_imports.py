@@ -1,5 +1,6 @@
 """Importing stories from CSV, JSON and spreadsheet files."""
 
+import json
 import re
 from collections.abc import Callable
 from dataclasses import replace
@@ -276,3 +277,12 @@ def test_the_section_survives_an_export_and_an_import(import_file: Importer, tmp
 def test_the_time_of_a_spreadsheet_is_rounded(serial: str, time: str) -> None:
     story = imports.parse_story({"title": "A ferry", "url": f"{SITE}/ferry", "date": serial}, "", NOON)
     assert story.published.isoformat() == f"2025-11-13T{time}+00:00"
+
+
+def test_json_takes_the_order_of_day_and_month_from_another_record(import_file: Importer, tmp_path: Path) -> None:
+    records = [{"title": day, "url": f"{SITE}/{day}", "date": f"{day}/11/2025"} for day in ("05", "25")]
+    (tmp_path / "stories.json").write_text(json.dumps(records))
+    assert [story.published.date() for story in import_file(tmp_path / "stories.json")] == [
+        date(2025, 11, 5),
+        date(2025, 11, 25),
+    ]
