@@ -4,6 +4,8 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from rapidfuzz import fuzz
+
 from aggregator.index import Index, Search
 from aggregator.people import Gazetteer
 from aggregator.people.gazetteer.entry import Group
@@ -30,6 +32,7 @@ from aggregator.report.sections import SubjectKind
 from aggregator.search.lookup import NEAREST, resolve_names
 from aggregator.text.printable import sanitize
 
+MIN_SIMILARITY = 85  # 0..100; most titles are a little like some name
 _QUOTED = re.compile(r'\s*["“„«]([^"“”„«»]*\w[^"“”„«»]*)["”“»]\s*')
 _PERSON_FIELD = re.compile(r'\s*(?:about|celebrity):"?([^"]+)"?\s*')
 _CAST = re.compile(r"(.+) cast", re.IGNORECASE)
@@ -95,7 +98,8 @@ def find_printed_title(name: str, gazetteer: Gazetteer, index: Index) -> Topic |
         return None
     if " " in title.name and _has_stories(index, Exact("name", title.name)):
         return None
-    similar = gazetteer.nearest(name, NEAREST)
+    nearest = gazetteer.nearest(name, NEAREST)
+    similar = [other for other in nearest if fuzz.token_set_ratio(name, other, processor=key) >= MIN_SIMILARITY]
     return replace(title, note=f"{title.note} If you meant a person, try {' or '.join(similar)}.") if similar else title
 
 

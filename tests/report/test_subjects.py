@@ -44,7 +44,7 @@ STORIES = (
     make_story("both", "Lia Ober and Ada Ober buy a ferry", "", at=12, cluster="both", people=(LIA, ADA)),
     make_story("film", "Driftwood wins three prizes at the festival", "", at=12, cluster="film"),
     make_story("boxer", "Nora Quill wins her last fight", "", at=12, cluster="boxer", names=(BOXER,)),
-    make_story("pair", "Salt and Ember is renewed", "A fan wrote to Hanna Ober.", at=12, cluster="pair"),
+    make_story("pair", "Salt and Ember is renewed", "A fan wrote to Hanna Ober and Finn Rovers.", at=12, cluster="pair"),
 )
 
 
@@ -101,6 +101,11 @@ def test_a_large_group_shows_the_events_of_its_members(index: Index) -> None:
 def test_a_misspelt_name_is_no_title_unless_a_story_prints_it(index: Index) -> None:
     assert find_subjects("Cleo Obber", GAZETTEER, index) == []
     assert "If you meant a person, try Hana Ober" in render_text(report_on(index, "Hanna Ober"))
+
+
+def test_a_title_suggests_no_name_that_is_only_a_little_like_it(index: Index) -> None:
+    assert GAZETTEER.nearest("Finn Rovers")
+    assert "If you meant" not in render_text(report_on(index, "Finn Rovers"))
 
 
 def test_a_name_that_stories_take_for_a_person_is_no_title(index: Index) -> None:
