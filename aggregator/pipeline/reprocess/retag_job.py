@@ -11,7 +11,8 @@ from math import inf
 from aggregator.config import Config
 from aggregator.errors import BadInput, BadSetting, IndexBehind
 from aggregator.index import Index, IndexResponse, Search
-from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, save_progress
+from aggregator.index.maintenance import upgrade_fulltext
+from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, queue_version_change, save_progress
 from aggregator.model import Story
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
@@ -30,6 +31,7 @@ def retag_job(limit_s: float = inf) -> JobFunction:
 
 
 def _retag(index: Index, config: Config, now: datetime, limit_s: float) -> str:
+    upgrade_fulltext(index)
     retagger = QueueRetagger(index, config)
     has_more, deadline = True, inf
     while has_more and time.monotonic() < deadline:
@@ -56,6 +58,7 @@ class QueueRetagger:
 
     def run_batch(self, now: datetime) -> bool:
         """Returns whether more is due. Raises IndexBehind and WatchBusy, after which it can be called again."""
+        queue_version_change(self._index)
         if have_people_changed(self._index, self._config):
             queue_people_changes(self._index, self._config, now)
             with suppress(AttributeError):

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from aggregator.config import Config
-from aggregator.index import Index, Search, open_index
+from aggregator.index import Index, Search, open_index, retag_queue
 from aggregator.index.retag_queue import list_tasks
 from aggregator.model import Claim, Evidence, Mention, Story, TaggedPerson
 from aggregator.people.gazetteer import loading
@@ -211,3 +211,12 @@ def test_the_new_tags_are_searchable_when_the_job_ends(upgraded_index: Index, co
     assert list_tagged_ids(upgraded_index, "odalys-merrowick") == []
     retag_job.retag_job()(upgraded_index, config, NOW)
     assert list_tagged_ids(upgraded_index, "odalys-merrowick") == [UNTAGGED.id]
+
+
+def test_a_new_version_tags_all_stories_again_once(
+    index: Index, config: Config, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    run_queue(index, config)
+    monkeypatch.setattr(retag_queue, "__version__", "99.0.0")
+    assert run_queue(index, config).read == 3
+    assert run_queue(index, config).read == 0
