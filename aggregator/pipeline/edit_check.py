@@ -1,12 +1,13 @@
 """Tells an outlet's edit from a change in our own extraction.
 
 A stored text may come from an earlier version, or from other stages. So a story was edited only if today's stages
-extract different texts from the two pages. If the older page is not in the archive, no edit is recorded.
+extract different texts from the two pages. If one of them is not in the archive, both texts are kept, and a new
+difference between them is "unverified".
 """
 
 import asyncio
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import groupby
 from pathlib import Path
@@ -24,6 +25,15 @@ from aggregator.revisions.removal import GONE_STATUSES
 from aggregator.text.urls import canonical
 
 MAX_RECENT_TEXTS = 1000  # several batches of a replay
+
+
+@dataclass(frozen=True, slots=True)
+class _LaterText:
+    """at: its first fetch. is_extracted: by today's stages. is_changed: it differs from the stored text."""
+
+    at: datetime
+    is_extracted: bool
+    is_changed: bool
 
 
 class EditChecker:
@@ -56,22 +66,25 @@ class EditChecker:
         new = as_revision(item.read)
         is_new_fetch = new.fetched > stored.fetched
         texts = {text.text_hash: text for text in (*stored.revisions, as_revision(stored))}
-        minor_edits = {edit.at for edit in stored.edits if edit.is_minor}
+        major_edits = {edit.at for edit in stored.edits if not edit.is_minor}
         corrections: dict[Fetch, Revision] = {}
-        later = new if new.fetched >= stored.fetched else None
+        later = _LaterText(new.fetched, is_extracted=True, is_changed=is_new_fetch)
         for fetches in reversed(_group_by_text(stored.fetches)):
             before = texts.get(fetches[0].text_hash)
             if before is None:  # too old to be kept
                 continue
             extracted = await self._extract_text(stored, before, fetches, item)
-            later = extracted or later
-            if later is None:
+            if extracted is None and not corrections and not is_new_fetch:
                 return None
-            corrections |= dict.fromkeys(fetches, later)
-            # A crawl leaves earlier edits alone if it can. A minor one might grow by our own changes.
-            is_settled = later.text_hash == before.text_hash if extracted else fetches[0].at not in minor_edits
-            if is_new_fetch and is_settled:
+            text = extracted or before
+            is_changed = text.text_hash != before.text_hash
+            # Our own changes might make up a new edit, or enlarge a minor one. A major one is known to be real.
+            may_be_ours = (is_changed or later.is_changed) and later.at not in major_edits
+            is_unverified = (may_be_ours or fetches[-1].is_unverified) and not (extracted and later.is_extracted)
+            corrections |= {replace(fetch, is_unverified=is_unverified): text for fetch in fetches}
+            if is_new_fetch and not is_changed:  # a crawl leaves earlier edits alone if it can
                 break
+            later = _LaterText(fetches[0].at, extracted is not None, is_changed)
         return corrections
 
     async def _extract_text(

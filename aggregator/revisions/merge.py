@@ -8,7 +8,7 @@ from enum import IntEnum
 from itertools import pairwise
 from urllib.parse import urlsplit
 
-from aggregator.model import HEADLINE, Edit, EditKind, Fetch, Notice, NoticeKind, Revision, Story
+from aggregator.model import HEADLINE, Edit, EditKind, Fetch, NoticeKind, Revision, Story
 from aggregator.revisions.corrections import (
     join_corrections,
     with_corrections,
@@ -107,7 +107,8 @@ def retag(stored: Story, tagged: Story) -> Story:
 
 
 def _merge_history(stored: Story | None, new: Story) -> Story:
-    new_fetch = {new.fetched: Fetch(new.fetched, new.text_hash, new.notices)}
+    is_unverified = any(fetch.is_unverified for fetch in new.fetches if fetch.at == new.fetched)
+    new_fetch = {new.fetched: Fetch(new.fetched, new.text_hash, new.notices, is_unverified)}
     if stored is None:
         return _with_history(new, new_fetch, {})
     first_seen = min(stored.first_seen, new.first_seen)
@@ -210,15 +211,15 @@ def _find_edits(story: Story) -> Iterator[Edit]:
 
 def _edit_kind(story: Story, at: datetime) -> EditKind:
     """Classify the edit that was first fetched *at* by the notices that the previous fetch did not have."""
-    previous_notices: tuple[Notice, ...] = ()
-    for fetch in story.fetches:
+    for previous, fetch in pairwise(story.fetches):
         if fetch.at == at:
-            new_kinds = {notice.kind for notice in fetch.notices if notice not in previous_notices}
+            new_kinds = {notice.kind for notice in fetch.notices if notice not in previous.notices}
             for notice_kind, edit_kind in _EDIT_KINDS.items():
                 if notice_kind in new_kinds:
                     return edit_kind
+            if previous.is_unverified:
+                return "unverified"
             return "updated" if story.kind == "live" else "silent"  # the entries of a live blog carry their own times
-        previous_notices = fetch.notices
     return "silent"
 
 

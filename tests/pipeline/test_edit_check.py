@@ -99,6 +99,10 @@ def list_texts(stored: Story) -> list[str]:
     return [version.body for version in (*stored.revisions, stored)]
 
 
+def list_kinds(stored: Story) -> list[str]:
+    return [edit.kind for edit in stored.edits]
+
+
 def test_a_changed_extraction_replaces_the_text_without_an_edit(scenario: Scenario) -> None:
     scenario.crawl(SOLD, with_footer)
     scenario.crawl(SOLD, with_footer)
@@ -127,17 +131,34 @@ def test_the_older_page_is_found_in_a_compacted_archive(scenario: Scenario) -> N
     assert list_texts(scenario.crawl(SOLD)) == [SOLD, BOUGHT, SOLD]
 
 
-def test_without_the_older_page_no_edit_is_claimed(scenario: Scenario) -> None:
+def test_without_the_older_page_its_text_is_kept_but_no_silent_edit_is_claimed(scenario: Scenario) -> None:
     scenario.crawl(SOLD)
     shutil.rmtree(scenario.archive)
-    assert list_texts(scenario.crawl(BOUGHT)) == [BOUGHT]
+    for stored in (scenario.crawl(BOUGHT), scenario.crawl(BOUGHT), scenario.replay(scenario.pages[1:])):
+        assert list_texts(stored) == [SOLD, BOUGHT]
+        assert list_kinds(stored) == ["unverified"]
+        assert list(story_marks(stored)) == []
+
+
+@pytest.mark.parametrize(("later", "kinds"), [(BOUGHT, ["silent"]), (SOLD, [])])
+@pytest.mark.parametrize("page_numbers", [[0, 1], [0], [1]])
+def test_a_replay_decides_an_unverified_edit_when_the_older_page_is_back(
+    scenario: Scenario, tmp_path: Path, later: str, kinds: list[str], page_numbers: list[int]
+) -> None:
+    scenario.crawl(SOLD, with_footer)
+    scenario.archive.rename(tmp_path / "elsewhere")
+    assert list_kinds(scenario.crawl(later)) == ["unverified"]
+    shutil.copytree(tmp_path / "elsewhere", scenario.archive, dirs_exist_ok=True)
+    assert list_kinds(scenario.replay([scenario.pages[number] for number in page_numbers])) == kinds
 
 
 def test_a_crawl_keeps_an_earlier_edit_whose_pages_are_gone(scenario: Scenario) -> None:
     scenario.crawl(SOLD)
     scenario.crawl(BOUGHT)
     shutil.rmtree(scenario.archive)
-    assert list_texts(scenario.crawl(BOUGHT, with_footer)) == [SOLD, with_footer(BOUGHT)]
+    stored = scenario.crawl(BOUGHT, with_footer)
+    assert list_texts(stored) == [SOLD, BOUGHT, with_footer(BOUGHT)]
+    assert list_kinds(stored) == ["silent", "unverified"]
 
 
 def test_a_teaser_does_not_replace_a_text_whose_page_is_gone(scenario: Scenario) -> None:
@@ -163,10 +184,33 @@ def test_a_replay_removes_a_false_mark(scenario: Scenario, page_numbers: list[in
     assert list_texts(scenario.replay([scenario.pages[number] for number in page_numbers])) == [SOLD]
 
 
-def test_a_replay_removes_a_false_mark_whose_older_page_is_gone(scenario: Scenario) -> None:
-    scenario.add_false_mark()
+@pytest.mark.parametrize("extract", [str, with_footer])
+@pytest.mark.parametrize("missing", [[0], [1], [0, 1]])
+def test_a_replay_keeps_the_edits_whose_pages_are_gone(
+    scenario: Scenario, extract: Callable, missing: list[int]
+) -> None:
+    texts = [SOLD, BOUGHT, "Otto Vane sank 3 boats."]
+    for text in texts:
+        scenario.crawl(text)
+    files = sorted(scenario.archive.glob("done/*"))
+    for number in missing:
+        files[number].unlink()
+    stored = scenario.replay([page for number, page in enumerate(scenario.pages) if number not in missing], extract)
+    assert list_texts(stored) == [text if number in missing else extract(text) for number, text in enumerate(texts)]
+    assert list_kinds(stored) == ["silent", "silent"]
+
+
+@pytest.mark.parametrize(("extract", "kind"), [(str, "silent"), (with_footer, "unverified")])
+def test_our_own_change_does_not_turn_a_minor_edit_into_a_mark(
+    scenario: Scenario, extract: Callable, kind: str
+) -> None:
+    scenario.crawl(f"{SOLD * 30} It was blue.")
+    assert scenario.crawl(f"{SOLD * 30} It was green.").edits[0].is_minor
     min(scenario.archive.glob("done/*")).unlink()
-    assert list_texts(scenario.replay(scenario.pages[1:])) == [SOLD]
+    for _ in range(2):
+        stored = scenario.replay(scenario.pages[1:], extract)
+        assert list_kinds(stored) == [kind]
+        assert list(story_marks(stored)) == []
 
 
 @pytest.mark.parametrize("step", [1, -1])

@@ -53,7 +53,9 @@ def assert_nothing_lost(index: Index, expected_records: Records) -> None:
 def _without_new_keys(current: Any, original: Any) -> Any:
     """Return the current value of a field, without the keys that later versions added."""
     if isinstance(current, dict) and isinstance(original, dict):
-        return {name: current.get(name) for name in original}
+        return {name: _without_new_keys(current.get(name), value) for name, value in original.items()}
+    if isinstance(current, list) and isinstance(original, list) and len(current) == len(original):
+        return list(map(_without_new_keys, current, original))
     return current
 
 
