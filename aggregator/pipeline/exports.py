@@ -7,25 +7,26 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from aggregator.model import Story, to_dict
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.reading.dates import utc_offset
 from aggregator.revisions.marks import story_marks
 from aggregator.text import jsonlines
 from aggregator.text.spreadsheet import escape_formula
 
 # New fields go at the end: programs read CSV columns by position.
-READ_FIELDS = (
+READ_FIELDS = tuple(dict.fromkeys((
     "id", "url", "canonical_url", "kind", "dropped", "error", "title", "authors", "author_urls", "published",
     "published_precision", "published_source", "updated", "body", "language", "image", "media", "publisher",
     "is_free", "people", "attributions", "notices", "status", "basis", "denied", "label", "sentence", "speaker",
-    "extra_text", "happenings", "promotion", "section",
-)  # fmt: skip
-EXPORT_FIELDS = (
+    "extra_text", "happenings", "promotion", *PLAIN_FIELDS,
+)))  # fmt: skip
+EXPORT_FIELDS = tuple(dict.fromkeys((
     "id", "url", "canonical_url", "kind", "title", "authors", "author_urls", "published", "published_precision",
     "published_source", "updated", "body", "language", "image", "media", "publisher", "is_free", "people",
     "attributions", "site", "fetched", "revision", "cluster", "duplicate_of", "duplicate_kind", "notices", "edits",
     "removed", "marks", "status", "basis", "denied", "label", "sentence", "speaker", "extra_text",
-    "happenings", "promotion", "thread", "section",
-)  # fmt: skip
+    "happenings", "promotion", "thread", *PLAIN_FIELDS,
+)))  # fmt: skip
 
 _CONTROL_CHARACTERS = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")  # terminals obey these; line feeds and tabs stay
 

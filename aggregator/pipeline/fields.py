@@ -18,12 +18,13 @@ from aggregator.model import Story, from_dict, to_dict
 from aggregator.pipeline.exports import story_to_dict
 from aggregator.pipeline.item import Item
 from aggregator.pipeline.workers.pool import ReaderPool
+from aggregator.query.keywords import PLAIN_FIELDS
 
 log = logging.getLogger(__name__)
 TEXT_FIELDS: Final = frozenset({"title", "body", "extra_text", "language", "authors"})  # the input of the analysis
 EDITABLE_FIELDS: Final = TEXT_FIELDS | {
-    "url", "site", "kind", "author_urls", "published", "published_precision", "published_source", "updated", "image",
-    "media", "publisher", "is_free", "people", "attributions", "notices", "section",
+    "url", "site", "author_urls", "published", "published_precision", "published_source", "updated", "image", "media",
+    "publisher", "is_free", "people", "attributions", "notices", *PLAIN_FIELDS,
 }  # fmt: skip
 
 

@@ -25,6 +25,7 @@ from aggregator.people.spelling.language import detect_language
 from aggregator.pipeline.import_values import is_missing, parse_authors, parse_language
 from aggregator.pipeline.read_stages import ReadPipeline
 from aggregator.pipeline.specs import load_spiders
+from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.reading.markup.blocks import text_blocks
 from aggregator.search.common_words import update_common_words
 from aggregator.text import json_records, tables
@@ -35,6 +36,7 @@ from aggregator.text.urls import BadUrl, canonical, site_of, story_id
 
 BATCH_SIZE = 200
 MAX_EXAMPLES = 3
+_SPANISH_NAMES = {"language": ("idioma",), "section": ("sección",)}
 FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in other programs, the best first
     "url": ("canonical_url", "url", "link", "address", "web_url", "canonical", "alternate", "enlace"),
     "title": ("title", "headline", "web_title", "name", "título", "titular"),
@@ -68,11 +70,9 @@ FIELD_NAMES: Mapping[str, tuple[str, ...]] = {  # our field → its names in oth
     ),
     "authors": ("authors", "author", "byline", "published_by", "autores", "autor"),
     "site": ("site", "source", "outlet", "publisher", "domain", "medio"),
-    "language": ("language", "lang", "idioma"),
     "image": ("image", "image_url", "urltoimage", "thumbnail", "picture", "imagen"),
-    "section": ("section", "category", "sección"),
-    "kind": ("kind",),
     "extra_text": ("extra_text",),
+    **{name: (name, *field.aliases, *_SPANISH_NAMES.get(name, ())) for name, field in PLAIN_FIELDS.items()},
 }
 REQUIRED_FIELDS = ("url", "title")
 _HTML_TAG = re.compile(
@@ -235,6 +235,8 @@ def parse_story(fields: Mapping[str, Any], site: str, now: datetime, *, is_day_f
         url = f"https://{url.removeprefix('//')}"
     canonical_url = canonical(url)
     body = str(values["body"] or "")
+    values["language"] = parse_language(values["language"]) or detect_language(f"{title}\n{body}")
+    keywords: dict[str, Any] = {name: text for name in PLAIN_FIELDS if (text := _optional_text(values[name]))}
     story = Story(
         id=story_id(canonical_url),
         url=url,
@@ -246,10 +248,8 @@ def parse_story(fields: Mapping[str, Any], site: str, now: datetime, *, is_day_f
         authors=parse_authors(values["authors"]),
         body=_html_to_text(body),
         extra_text=_optional_text(values["extra_text"]) or "",
-        section=_optional_text(values["section"]),
         image=_optional_text(values["image"]),
-        language=parse_language(values["language"]) or detect_language(f"{title}\n{body}"),
-        kind=str(values["kind"] or "story"),
+        **keywords,
     )
     if not values["published"]:
         return story

@@ -44,7 +44,7 @@ STORIES = (
     make_story("both", "Lia Ober and Ada Ober buy a ferry", "", at=12, cluster="both", people=(LIA, ADA)),
     make_story("film", "Driftwood wins three prizes at the festival", "", at=12, cluster="film"),
     make_story("boxer", "Nora Quill wins her last fight", "", at=12, cluster="boxer", names=(BOXER,)),
-    make_story("pair", "Salt and Ember is renewed", "A fan wrote to Hanna Ober and Finn Rovers.", at=12, cluster="pair"),
+    make_story("pair", "Ember is renewed", "A fan wrote to Hanna Ober and Finn Rovers.", at=12, cluster="pair"),
 )
 
 
