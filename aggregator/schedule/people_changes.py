@@ -13,7 +13,7 @@ from pathlib import Path
 
 from aggregator.config import Config
 from aggregator.index import Index
-from aggregator.index.retag_queue import RetagTask, add_task, list_tasks
+from aggregator.index.retag_queue import RetagTask, add_task, has_version_changed, list_tasks
 from aggregator.people import Gazetteer, load
 from aggregator.people.gazetteer.changes.record import journal_path
 from aggregator.people.gazetteer.entry import Entry
@@ -40,7 +40,7 @@ def have_people_changed(index: Index, config: Config) -> bool:
 
 def next_retag_time(index: Index, config: Config, now: datetime) -> datetime | None:
     """When stored stories have to be tagged again. None if they are up to date."""
-    if have_people_changed(index, config):
+    if have_people_changed(index, config) or has_version_changed(index):
         return now
     return min((queued.task.not_before or now for queued in list_tasks(index)), default=None)
 
