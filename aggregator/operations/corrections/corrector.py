@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any, Literal, get_args
 
 from aggregator.config import Config
+from aggregator.dedupe.assignments import assignment_of
 from aggregator.dedupe.event_corrections import add_event_correction
 from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index import Index, thread_corrections
@@ -30,7 +31,7 @@ from aggregator.threads.records import current_thread_id, read_pins
 Action = Literal[StoryAction, "show", "leave-event", "merge-events", "merge-threads"]
 ACTIONS: tuple[Action, ...] = get_args(Action)
 _UNDO_DETAILS = frozenset({"stories", "moves", "threads", "journal"})  # a change has one of them if it can be undone
-MAX_LOGGED_STORIES = 500  # an entry of the log holds 64 KiB
+MAX_LOGGED_STORIES = 200  # an entry of the log holds 64 KiB
 MAX_OCCUPATION_CHARS = 60
 
 
@@ -223,7 +224,10 @@ class Corrector:
         return [story for story in self.index.scan(including_hidden(Exact("cluster", event))) if not story.duplicate_of]
 
     def _move(self, text: str, shown_story: str, moves: Sequence[tuple[Story, str]]) -> LoggedChange:
-        places = {story.id: [story.event_id, event, story.joined, story.thread] for story, event in moves}
+        places = {}
+        for story, event in moves:
+            keeps_reason = len(moves) <= MAX_LOGGED_STORIES or assignment_of(story).is_manual
+            places[story.id] = [story.event_id, event, story.joined if keeps_reason else "", story.thread]
         details = {"story": shown_story, "moves": places}
         with self._logged("event", text, details) as change:
             place_stories(self.index, {story.id: event for story, event in moves}, self.by)
@@ -253,8 +257,10 @@ class Corrector:
                 self.index.set_threads(dict.fromkeys(ids, thread[0] and current_thread_id(self.index, thread[0])))
 
     def _undo_journal_entry(self, number: int) -> None:
+        journal = Journal(self.config.people_file)
         try:
-            Journal(self.config.people_file).undo(number, f"by {self.by}")
+            if number not in journal.read().undone:  # `aggregator people undo` leaves the log as it is
+                journal.undo(number, f"by {self.by}")
         except ChangeRefused as error:
             raise BadInput(str(error)) from None
 

@@ -8,6 +8,7 @@ from lxml import html
 from aggregator.config import Config
 from aggregator.index import Index
 from aggregator.people import load
+from aggregator.people.gazetteer.journal import Journal
 from aggregator.query.nodes import Exact
 from aggregator.service.context import AppContext
 from aggregator.web.requests import api_keys
@@ -94,6 +95,12 @@ def test_a_known_name_needs_an_occupation_that_tells_the_two_apart(editor: FormU
     form = editor.open("/corrections/people")
     page = editor.press(form, "Add the person", 400, name=ODALYS.name, occupation=occupation)
     assert "We already know Odalys Merrowick, the singer born in 1991. If you mean another" in get_notices(page)
+
+
+def test_undoing_a_person_whom_the_operator_has_removed_updates_the_log(editor: FormUser, tmp_path: Path) -> None:
+    page = editor.press(editor.open("/corrections/people"), "Add the person", name="Mara Quill")
+    Journal(tmp_path / "people.toml").undo()
+    assert "Undone: Added the person Mara Quill" in get_notices(editor.press(page, "Undo"))
 
 
 def test_the_api_removes_a_namesake_from_the_event_or_from_one_story(editor: FormUser) -> None:
