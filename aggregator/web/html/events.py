@@ -1,6 +1,6 @@
 """The front page, and the page of an event."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Annotated
 
@@ -9,6 +9,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse
 
 from aggregator.clusters.coverage.origin import without_time
 from aggregator.ranking.variety import Slot
+from aggregator.service.context import AppContext
 from aggregator.web.html import editions
 from aggregator.web.html.rendering import render_page
 from aggregator.web.html.tree import credit_tree
@@ -16,7 +17,7 @@ from aggregator.web.readers import CurrentReader, mark_read
 from aggregator.web.requests.dependencies import ClusterId, CurrentContext
 from aggregator.web.views import cards, followed, front
 from aggregator.web.views.cluster_detail import load_cluster_detail, story_summaries, timelines_by_language
-from aggregator.web.views.clusters import cluster_summaries
+from aggregator.web.views.clusters import CLUSTER_TTL_S, cluster_summaries
 from aggregator.web.views.front import FrontPageParams
 from aggregator.web.views.languages import accepted_languages, in_language
 from aggregator.web.views.lines import EventLine, event_lines
@@ -57,9 +58,7 @@ def front_page(
     if shows_followed:
         ranked = front.rank_followed_events(context, reader, visit.previous or clock.now - ONE_DAY)
         followed_events = event_lines(context, ranked.ids, ranked.headlines, languages).values()
-    summaries = in_language(
-        context, cluster_summaries(context, [slot.id for slot in slots], events.headlines), languages
-    )
+    event_cards = _load_cards(context, tuple(slot.id for slot in slots), events.headlines, languages)
     line_ids = [id for slot in slots for id in slot.related[:MAX_RELATED]] + [slot.id for slot in line_slots]
     lines = event_lines(context, line_ids, events.headlines, languages)
     response = render_page(
@@ -76,10 +75,10 @@ def front_page(
         follows=followed.followed_people(context, reader),
         person_name=context.person_name,
         tabs=tabs,
-        cards=cards.event_cards(context, summaries),
+        cards=event_cards,
         related={slot.id: _related(slot, lines) for slot in slots},
         lines=[(lines[slot.id], len(slot.related)) for slot in line_slots if slot.id in lines],
-        shown_ids=[*(event.id for event in summaries), *lines],
+        shown_ids=[*(card.id for card in event_cards), *lines],
         followed_events=followed_events,
         last_visit=visit.previous,
         next_page_size=len(next_slots),
@@ -137,6 +136,16 @@ def _is_headline_on_record(quoted: QuotedEvidence, stories: Mapping[str, StorySu
 
 def _reader_languages(request: Request) -> tuple[str, ...]:
     return accepted_languages(request.headers.get("accept-language", ""))
+
+
+def _load_cards(
+    context: AppContext, ids: tuple[str, ...], headlines: Mapping[str, str], languages: Sequence[str]
+) -> tuple[cards.EventCard, ...]:
+    def build() -> tuple[cards.EventCard, ...]:
+        return cards.event_cards(context, in_language(context, cluster_summaries(context, ids, headlines), languages))
+
+    key = ("cards", ids, tuple(map(headlines.get, ids)), tuple(languages))
+    return context.cache.get_or_set(key, CLUSTER_TTL_S, build)
 
 
 def _related(slot: Slot, lines: Mapping[str, EventLine]) -> tuple[tuple[EventLine, ...], int]:

@@ -8,7 +8,7 @@ from hashlib import blake2b
 from importlib.resources import files
 
 from jinja2 import Environment, PackageLoader
-from markupsafe import Markup
+from markupsafe import Markup, escape
 from starlette.responses import HTMLResponse
 
 from aggregator.search.analytics.timeline import Period, is_worth_charting
@@ -19,7 +19,6 @@ from aggregator.text.templates import make_environment
 from aggregator.web.html import times
 from aggregator.web.readers import ReaderState
 from aggregator.web.requests.current_session import current_session
-from aggregator.web.views.lines import other_outlets
 from aggregator.web.views.quotations import in_quotation_marks
 from aggregator.web.views.schemas import PersonTag
 
@@ -49,7 +48,6 @@ def render_page(template: str, context: AppContext, status: int = 200, **values:
         "site_name": context.site_name,
         "is_listed": context.is_listed,
         "listed_subjects": partial(_listed_subjects, context),
-        "other_outlets": partial(other_outlets, context),
         "page_person": (),
         "reader": ReaderState(),
         "updates": {},
@@ -97,8 +95,8 @@ def _language_attributes(language: str | None) -> Markup:
 
 def _time_element(when: datetime, clock: Clock, form: str = times.EXACT) -> Markup:
     """A time in the site's zone, which static/times.js rewrites in the reader's. form: see `times.format_time`."""
-    element = Markup('<time datetime="{}" title="{}" data-format="{}">{}</time>')
-    return element.format(when.isoformat(), times.format_exact(when, clock), form, times.format_time(when, clock, form))
+    title, text = escape(times.format_exact(when, clock)), escape(times.format_time(when, clock, form))
+    return Markup(f'<time datetime="{when.isoformat()}" title="{title}" data-format="{escape(form)}">{text}</time>')
 
 
 def _listed_subjects(context: AppContext, people: Iterable[PersonTag]) -> list[PersonTag]:

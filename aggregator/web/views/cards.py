@@ -12,8 +12,8 @@ from aggregator.ranking.wording import stems
 from aggregator.service.context import AppContext
 from aggregator.text.printable import sanitize
 from aggregator.text.templates import safe_url
-from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, cluster_links
-from aggregator.web.views.lines import OutletLink
+from aggregator.web.views.clusters import CLUSTER_TTL_S, ClusterSummary, read_cluster
+from aggregator.web.views.lines import OutletLink, link_story, without_outlet
 from aggregator.web.views.quotations import QuotedEvidence, latest_denials, quote_story
 from aggregator.web.views.schemas import HighlightedText, PersonTag, StorySummary
 
@@ -41,7 +41,7 @@ class EventCard:
     picture: the id of the story whose picture is shown.
     first: the outlet that had it first, if that is established.
     thread: the id of its thread, if it has one.
-    links: a story of each site that covers the event; empty if the card stands for a story.
+    links: to the other outlets; None if they were only counted.
     """
 
     id: str
@@ -57,7 +57,7 @@ class EventCard:
     first: str = ""
     summary: CardSummary | None = None
     thread: str | None = None
-    links: tuple[OutletLink, ...] = ()
+    links: tuple[OutletLink, ...] | None = None
 
     @property
     def excerpt(self) -> HighlightedText | None:
@@ -93,12 +93,12 @@ def event_cards(context: AppContext, events: Iterable[ClusterSummary]) -> tuple[
             when=event.last_seen,
             is_day=event.size == 1 and event.story.published_precision == "day",
             people=event.story.people,
-            picture=lead.id if lead and _has_picture(context, lead) else event_picture(context, event),
+            picture=event_picture(context, event),
             evidence=event.citation,
             first=event.first,
             summary=find_summary(context, lead, from_event=event.size > 1) if lead else None,
             thread=lead.thread if lead else None,
-            links=cluster_links(context, event.id),
+            links=without_outlet(read_cluster(context, event.id).links, link_story(context, lead)) if lead else (),
         )
         cards.append(card)
     return tuple(cards)
@@ -154,18 +154,9 @@ def find_summary(context: AppContext, lead: Story, *, from_event: bool) -> CardS
 
 def event_picture(context: AppContext, event: ClusterSummary) -> str | None:
     """The id of the story whose picture represents an event: the main one if it has a picture, otherwise another."""
-
-    def find() -> str | None:
-        if stories_with_pictures(context, [event.story.id]):
-            return event.story.id
-        if event.size == 1:
-            return None
-        hits = context.index.search(
-            Search(Exact("cluster", event.id), limit=MAX_PICTURE_CANDIDATES, deduplicated=False)
-        ).hits
-        return next((hit.story.id for hit in hits if _has_picture(context, hit.story)), None)
-
-    return context.cache.get_or_set(("picture", event.id, event.story.id), CLUSTER_TTL_S, find)
+    pictures = read_cluster(context, event.id).pictures
+    ids = sorted(pictures, key=lambda id: id != event.story.id)[:MAX_PICTURE_CANDIDATES]
+    return next((id for id in ids if not context.pictures.has_failed(pictures[id])), None)
 
 
 def find_portrait(context: AppContext, person: Person) -> str | None:

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from itertools import islice
 from types import MappingProxyType
+from typing import NamedTuple
 
 from aggregator.clusters.citations import choose_citation
 from aggregator.index import Hit
@@ -54,6 +55,14 @@ class ClusterSummary:
     turns: tuple[Turn, ...] = ()
     first: str = ""
     citation: QuotedEvidence | None = None
+
+
+class LoadedCluster(NamedTuple):
+    """What the pages need from the stories of a cluster. pictures: the URL of each story's picture, by story id."""
+
+    description: Cluster | None
+    links: tuple[OutletLink, ...]
+    pictures: Mapping[str, str]
 
 
 def hottest_clusters(context: AppContext, cache_key: Hashable, query: Node, limit: int) -> tuple[ClusterSummary, ...]:
@@ -105,25 +114,24 @@ def cluster_summary(context: AppContext, id: str | None) -> ClusterSummary | Non
 
 def load_cluster(context: AppContext, id: str) -> Cluster | None:
     """The cluster's description, from the cache if possible. None if there is no such cluster."""
-    return _load(context, id)[0]
+    return read_cluster(context, id).description
 
 
-def cluster_links(context: AppContext, id: str) -> tuple[OutletLink, ...]:
-    """A story of each site that covers the cluster."""
-    return _load(context, id)[1]
+def read_cluster(context: AppContext, id: str) -> LoadedCluster:
+    """Read the stories of a cluster once, and cache what the pages need from them."""
+
+    def read() -> LoadedCluster:
+        stories = cluster_stories(context, id)
+        description = _describe_cluster(context, id, stories) if stories else None
+        pictures = {story.id: story.image for story in stories if story.image and not story.is_withdrawn}
+        return LoadedCluster(description, link_outlets(context, stories), pictures)
+
+    return context.cache.get_or_set(("cluster", id), CLUSTER_TTL_S, read)
 
 
 def cluster_stories(context: AppContext, id: str) -> list[Story]:
     """The stories of a cluster, oldest first. Of a very large one, only the first few hundred."""
     return list(islice(context.index.scan(Exact("cluster", id)), hot_clusters.MAX_STORIES))
-
-
-def _load(context: AppContext, id: str) -> tuple[Cluster | None, tuple[OutletLink, ...]]:
-    def load() -> tuple[Cluster | None, tuple[OutletLink, ...]]:
-        stories = cluster_stories(context, id)
-        return _describe_cluster(context, id, stories) if stories else None, link_outlets(stories)
-
-    return context.cache.get_or_set(("cluster", id), CLUSTER_TTL_S, load)
 
 
 def _describe_cluster(context: AppContext, id: str, stories: Sequence[Story]) -> Cluster:

@@ -1,6 +1,6 @@
 """Builds the one-line form of events, and the links to the outlets that cover an event."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -19,9 +19,11 @@ LINES_TTL_S = 60
 
 @dataclass(frozen=True, slots=True)
 class OutletLink:
-    """An outlet's story about an event."""
+    """An outlet's story about an event. outlet: the same for all sites of an outlet. name: that of the site."""
 
+    outlet: str
     site: str
+    name: str
     url: str
     title: str
 
@@ -30,7 +32,7 @@ class OutletLink:
 class EventLine:
     """An event as a line of a list.
 
-    path: the page that the headline links to. lead: the story with the headline. links: see `link_outlets`.
+    path: the page that the headline links to. lead: the story with the headline. links: to the other outlets.
     when: the time of its latest story. is_day: only the day of that time is known.
     """
 
@@ -45,21 +47,23 @@ class EventLine:
     thread: str | None
 
 
-def link_outlets(stories: Iterable[Story]) -> tuple[OutletLink, ...]:
-    """Each site's latest story that is not withdrawn, in order of the sites' first stories. stories: oldest first."""
-    return tuple(map(_link, {story.site: story for story in stories if not story.is_withdrawn}.values()))
+def link_outlets(context: AppContext, stories: Iterable[Story]) -> tuple[OutletLink, ...]:
+    """Each outlet's latest story that is not withdrawn, in order of their first stories. stories: oldest first."""
+    latest = {story.site: story for story in stories if not story.is_withdrawn}
+    links = (link_story(context, story) for story in latest.values())
+    return tuple({link.outlet: link for link in links}.values())
 
 
-def other_outlets(
-    context: AppContext, links: Iterable[OutletLink], site: str, hidden: Collection[str]
-) -> list[OutletLink]:
-    """One link for each outlet other than that of a site. An outlet may have several sites. hidden: further sites."""
-    by_outlet: dict[str, list[OutletLink]] = {}
-    for link in links:
-        if link.site == site or link.site not in hidden:
-            listed = context.outlets.find_by_url(link.url)
-            by_outlet.setdefault(listed.name if listed else context.site_name(link.site), []).append(link)
-    return [group[0] for group in by_outlet.values() if all(link.site != site for link in group)]
+def link_story(context: AppContext, story: Story) -> OutletLink:
+    name = sanitize(context.site_name(story.site))
+    listed = context.outlets.find_by_url(story.url)
+    title = sanitize(story.title or story.url)
+    return OutletLink(listed.name if listed else name, story.site, name, safe_url(story.url), title)
+
+
+def without_outlet(links: Iterable[OutletLink], shown: OutletLink) -> tuple[OutletLink, ...]:
+    """The links to the other outlets."""
+    return tuple(link for link in links if link.outlet != shown.outlet and link.site != shown.site)
 
 
 def event_lines(
@@ -89,19 +93,15 @@ def _choose_lead(stories: Sequence[Story], preferred_id: str | None, languages: 
 
 
 def _build_line(context: AppContext, lead: Story, stories: Sequence[Story]) -> EventLine:
-    denial = denial_of(lead, stories)
+    denial, link = denial_of(lead, stories), link_story(context, lead)
     return EventLine(
         id=lead.event_id,
         path=f"/clusters/{lead.event_id}" if len(stories) > 1 else f"/stories/{lead.id}",
-        lead=_link(lead),
+        lead=link,
         language=lead.language,
-        links=link_outlets(stories),
+        links=without_outlet(link_outlets(context, stories), link) if len(stories) > 1 else (),
         when=stories[-1].time,
         is_day=stories[-1].published_precision == "day",
         denial=quote_citation(context, denial) if denial else None,
         thread=lead.thread,
     )
-
-
-def _link(story: Story) -> OutletLink:
-    return OutletLink(story.site, safe_url(story.url), sanitize(story.title or story.url))
