@@ -266,7 +266,7 @@ def _celebrity_path(slug: str) -> str:
 def _watch_query(params: SearchParams, result: SearchResult) -> str:
     """The search as a query for a watch. Misspelt names are corrected, because a watch doesn't guess."""
     phrase = result.interpretation.phrase
-    words = f'"{phrase}"' if phrase else params.q
+    words = f'"{phrase}"' if " " in phrase else params.q  # one word keeps its synonyms
     for chip in result.interpretation.names:
         if chip.is_used and chip.meant:
             words = re.sub(re.escape(chip.text), chip.meant, words, flags=re.IGNORECASE)
