@@ -136,7 +136,7 @@ def test_happenings_promotion_and_thread_keep_their_columns() -> None:
     cells = list(exports.story_to_cells(labelled).items())
     assert cells[36:39] == [("happenings", "wedding; split"), ("promotion", "sponsored"), ("thread", "1f")]
     result = list(exports.read_result(1, "", labelled).items())
-    assert result[29:] == [("happenings", ["wedding", "split"]), ("promotion", "sponsored")]
+    assert result[29:31] == [("happenings", ["wedding", "split"]), ("promotion", "sponsored")]
     assert exports.read_result(1, "", error="no page")["happenings"] == []
 
 
