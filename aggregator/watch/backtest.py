@@ -140,7 +140,7 @@ class _Simulation:
     def _send(self, now: datetime, stories: Sequence[Story], urgency: str = "") -> None:
         for cluster in (story.event_id for story in stories):
             self.reported.add(cluster)
-            self.judge.add(self.pending.pop(cluster))
+            self.judge.add(self.pending.pop(cluster), is_urgent=bool(urgency))
         if stories:
             at = now.astimezone(self.watch.zone)
             self.messages.append(SimulatedMessage(at, tuple(stories), bool(urgency), urgency == SPIKE))

@@ -61,8 +61,11 @@ def find_alerts(
     current = {cluster: events.fingerprint(cluster) for cluster in sorted(clusters)}
     judge = None
     if watch.pace == "urgent":
-        reported = (story for cluster in clusters for story in events.stories(cluster))
-        judge = UrgencyJudge(scope.people, [story for story in reported if short_id(story.id) in recent_stories])
+        stored = (story for cluster in clusters for story in events.stories(cluster))
+        reported = [story for story in stored if short_id(story.id) in recent_stories]
+        urgent_stories = {story for alert in recent_alerts if alert.urgency for story in alert.stories}
+        sent_urgent = [story for story in reported if short_id(story.id) in urgent_stories]
+        judge = UrgencyJudge(scope.people, reported, sent_urgent=sent_urgent)
     alerts = []
     for cluster, fingerprint in current.items():
         if fingerprints.get(cluster) == fingerprint:

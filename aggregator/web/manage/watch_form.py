@@ -32,7 +32,7 @@ from aggregator.web.requests.forms import SubmittedForm
 PACE_NAMES: Mapping[Pace, tuple[str, str]] = {  # a name and an explanation
     "urgent": (
         "Urgent now, the rest daily",
-        "Deaths, arrests, lawsuits, allegations, splits, denials and spikes in coverage at once. The rest at 08:00.",
+        "Deaths, arrests, lawsuits, splits, criminal allegations and spikes in coverage at once. The rest at 08:00.",
     ),
     "15m": ("As it happens", "At most one message every 15 minutes."),
     "hourly": ("Hourly", "At most one message an hour."),
