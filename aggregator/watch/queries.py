@@ -12,7 +12,6 @@ from aggregator.digest.edits import current_events
 from aggregator.errors import BadInput
 from aggregator.index import Index
 from aggregator.people import Gazetteer, load
-from aggregator.query.analysis import stems
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import (
     And,
@@ -24,23 +23,22 @@ from aggregator.query.nodes import (
     Node,
     Not,
     Or,
-    Phrase,
     Preferring,
     Weighted,
-    Words,
     conditions,
 )
 from aggregator.query.parser import ParsedQuery
 from aggregator.search.interpreting import interpret_query
 from aggregator.search.lookup import build_lookup, describe_unknown_names
 from aggregator.search.meaning import Chip
-from aggregator.search.names import CAST, NameRecogniser
+from aggregator.search.names import NameRecogniser
 from aggregator.search.parsing import parse_words
 from aggregator.search.searcher import has_words
 from aggregator.search.times import note_ambiguous_date, split_time
 from aggregator.search.urls import contains_url
 from aggregator.text.days import Clock
 from aggregator.threads.records import current_thread_id
+from aggregator.watch.old_queries import keep_people
 from aggregator.watch.watch import Watch
 
 EVERYTHING = Everything()
@@ -114,31 +112,13 @@ def parse_watch_query(
     if isinstance(parsed.node, Everything):
         raise BadInput("the query matches every story; add a name or a word")
     if is_old:
-        parsed = replace(parsed, node=_keep_people(parsed.node, gazetteer))
+        parsed = replace(parsed, node=keep_people(parsed.node, gazetteer))
     if not has_words(parsed.node):
         return WatchQuery(parsed.node, parsed=parsed.node, notes=(*notes, *name_notes))
     query = interpret_query(parsed, NameRecogniser(gazetteer()), now)
     people = tuple(_describe_name(chip) for chip in query.names if chip.is_used)
     notes += describe_unknown_names(query.node, gazetteer)
     return WatchQuery(query.node, people, parsed.node, query.names, notes, text)
-
-
-def _keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
-    """An old query in today's words: "cast" follows the name of a show, and a name of one word loses its quotes."""
-    match node:
-        case And(parts) | Or(parts):
-            return replace(node, parts=tuple(_keep_people(part, gazetteer) for part in parts))
-        case Not(part):
-            return Not(_keep_people(part, gazetteer))
-        case Phrase(text, field=None) if len(stems(text)) == 1 and NameRecogniser(gazetteer()).find_names(text.split()):
-            return _keep_people(Words(text), gazetteer)
-        case Words(text, None):
-            words = text.split()
-            for name in reversed(NameRecogniser(gazetteer()).find_names(words)):
-                if name.kind == "show" and name.is_sure:
-                    words.insert(name.end, CAST)
-            return replace(node, text=" ".join(words))
-    return node
 
 
 def _follow_merges(index: Index, node: Node) -> Node:

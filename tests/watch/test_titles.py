@@ -70,6 +70,13 @@ def test_an_old_watch_on_a_show_still_sends_urgent_news_of_its_cast(subscriber: 
     assert list_alerts(subscriber) == {CAST_NEWS.title}
 
 
+def test_an_old_watch_gets_no_cast_that_it_did_not_have(subscriber: Subscriber) -> None:
+    subscriber.config.people_file.write_text(PEOPLE.replace("Lantern Bay", "Summer Night"), encoding="utf-8")
+    add_old_watch(subscriber, "summer night renewed")  # among others, these ordinary words meant no people
+    watch = get_watch(subscriber.index, "harbour")
+    assert WatchQueryParser.from_config(subscriber.config, NOON).parse_watch(watch).people == ()
+
+
 def test_an_old_query_keeps_its_meaning_until_it_is_changed(subscriber: Subscriber) -> None:
     add_old_watch(subscriber, '"Zephyrine"')
     parser = WatchQueryParser.from_config(subscriber.config, NOON)
