@@ -33,6 +33,7 @@ from tests.elasticsearch_server.security import make_security_settings
 from tests.elasticsearch_server.session import find_memory_folder
 from tests.support.forms import FormUser, get_notices
 from tests.support.mock_site import MockSite
+from tests.support.noon import find_zone_at_noon
 from tests.support.pages import make_article
 from tests.support.ports import find_free_ports
 from tests.support.project import Project, RunningCommand, wait_until
@@ -226,6 +227,7 @@ def test_each_key_can_run_the_commands_that_the_docs_name_for_it(
             "INDEX_CA_CERTS": secured_server.security.ca,
             "INDEX_TIMEOUT_S": "60",
             "DIGEST_DIR": str(tmp_path / "digests"),
+            "TIMEZONE": find_zone_at_noon(),
             "JOBS": "{}",
         }
         holders = {
