@@ -64,3 +64,10 @@ def test_an_affiliate_disclosure_a_section_or_a_price_marks_a_shop_post(fields: 
 )
 def test_news_is_not_labelled_as_a_shop_post(fields: dict[str, str]) -> None:
     assert label_story(replace(make_story("a", "A lamp for a boat", ""), **fields)).promotion is None
+
+
+def test_a_disclosure_that_is_removed_from_the_body_counts_only_at_the_start() -> None:
+    note = "<p>Glitter Post uses affiliate links in its stories about lamps, and they pay for our work.</p>"
+    post, news = (label_story(extract_story(make_article(body))) for body in (note + BODY, BODY + note))
+    assert "affiliate" not in post.body
+    assert (post.promotion, news.promotion) == ("shopping", None)
