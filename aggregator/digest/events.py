@@ -28,6 +28,7 @@ from aggregator.search.sites import add_publishers, load_outlets, load_site_name
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MAX_BRIEFS = 5  # further events with only a headline
+MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest
 MAX_RELATED = 3  # links to other events of a thread
 MAX_WATCHED = 8
 MAX_WATCHED_PER_PERSON = 2
@@ -60,7 +61,9 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     ongoing = {event.id for event in ranked if event.has_earlier}
     candidates: Iterator[Slot] = map(Slot, clusters)
     if not day.is_filtered:
-        candidates = drop_repeats(line_up(ranked, MAX_EVENTS + MAX_BRIEFS), clusters, language, MAX_RELATED)
+        min_weight = min(MIN_WEIGHT, max((event.weight for event in ranked), default=0))
+        news = [event for event in ranked if not 0 < event.weight / event.discount < min_weight]  # 0: another language
+        candidates = drop_repeats(line_up(news, MAX_EVENTS + MAX_BRIEFS), clusters, language, MAX_RELATED)
     slots = list(islice(candidates, MAX_EVENTS + MAX_BRIEFS))
     shown = {id for slot in slots for id in (slot.id, *slot.related)}
     followed = () if day.is_filtered else reader.followed

@@ -5,7 +5,6 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, replace
 from datetime import datetime, timedelta
 from functools import cached_property
-from statistics import fmean
 
 from aggregator.index.base import MAX_BUCKETS, Index, Search, ValueBucket
 from aggregator.model import Story
@@ -175,7 +174,7 @@ def _estimate(
 
 
 def _weigh(id: str, stories: Sequence[Story], criteria: RankingCriteria, *, is_new: bool = True) -> WeightedEvent:
-    share = fmean([criteria.fade(story.time) * _salience(story, criteria.people) for story in stories])
+    share = max(criteria.fade(story.time) * _salience(story, criteria.people) for story in stories)
     weight = criteria.reader.weigh(stories, is_new=is_new, people=criteria.people) * share
     event = WeightedEvent(tuple(stories), weight, id=id)
     discount = politics_discount(event, criteria.reader.gazetteer) if is_new else 1.0  # old politics leads no thread
@@ -208,16 +207,17 @@ def _with_earlier(event: WeightedEvent, earlier: int, criteria: RankingCriteria)
 
 def _discount_formats(index: Index, events: Sequence[WeightedEvent]) -> list[WeightedEvent]:
     """What a second outlet reports is no site's format."""
-    leads = [event.lead for event in events[:MAX_CHECKED_FOR_FORMATS] if event.outlet_count == 1]
-    formats = find_formats(index, leads)
-    ids = {story.event_id for story in leads if story.id in formats}
+    checked = [event for event in events[:MAX_CHECKED_FOR_FORMATS] if event.outlet_count == 1]
+    formats = find_formats(index, [story for event in checked for story in event.stories])
+    ids = {event.id for event in checked if all(story.id in formats for story in event.stories)}
     return [replace(event, weight=event.weight * FILLER_FACTOR) if event.id in ids else event for event in events]
 
 
-def _sort_key(event: WeightedEvent) -> tuple[float, bool, float, str]:
-    """Of equal events, one about a celebrity comes first, and then the latest."""
+def _sort_key(event: WeightedEvent) -> tuple[float, bool, bool, float, str]:
+    """Of equal events, one about a celebrity comes first, then one with a happening, and then the latest."""
+    is_uneventful = not any(story.happenings for story in event.stories)
     latest = event.stories[-1].time if event.stories else event.started
-    return -event.weight, not event.subjects, -latest.timestamp() if latest else 0, event.id
+    return -event.weight, not event.subjects, is_uneventful, -latest.timestamp() if latest else 0, event.id
 
 
 def _story_key(story: Story) -> tuple[datetime, str]:

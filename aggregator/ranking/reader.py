@@ -5,6 +5,7 @@ from collections.abc import Collection, Container, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Self
 
+from aggregator.happenings.news import news_happenings
 from aggregator.model import Story
 from aggregator.people import Gazetteer
 from aggregator.ranking.weight import news_weight
@@ -12,6 +13,7 @@ from aggregator.ranking.weight import news_weight
 HOUSEHOLD_FAME = 3  # the gazetteer's fame level of a household name
 DIGEST_LANGUAGE = "en"  # of the digest's own words
 FAMOUS_FACTOR = 1.25  # on the weight of an event about a household name
+DEATH_FACTOR = 1.5  # so that one outlet's report of it comes before two outlets' gossip
 ONGOING_FACTOR = 0.7  # on that of an event that an earlier digest may have shown
 
 Rank = tuple[bool, float, bool, float, str]
@@ -52,6 +54,8 @@ class ReaderProfile:
         weight = news_weight(stories, self.gazetteer, people)
         if any(person in self.famous for person in subjects_of(stories)):
             weight *= FAMOUS_FACTOR
+        if any(_reports_death(story, people or story.subject_ids) for story in stories):
+            weight *= DEATH_FACTOR
         return weight if is_new else weight * ONGOING_FACTOR
 
     def rank(self, id: str, stories: Sequence[Story], language: str, *, is_new: bool) -> Rank:
@@ -65,6 +69,10 @@ class ReaderProfile:
 
 
 DEFAULT_READER = ReaderProfile()
+
+
+def _reports_death(story: Story, people: Collection[str]) -> bool:
+    return "death" in story.happenings and bool(people) and "death" in news_happenings(story, people)
 
 
 def subjects_of(stories: Iterable[Story]) -> set[str]:

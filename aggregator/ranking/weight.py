@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Collection, Sequence
-from statistics import fmean
 
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.happenings.news import happening_mentions, title_mentions
@@ -21,6 +20,7 @@ POLITICS_FACTOR = 0.15
 NO_SUBJECT_FACTOR = 0.4
 UNKNOWN_ENTERTAINER_FACTOR = 0.8  # for major news about one who is not in the gazetteer
 COMMENTARY_FACTOR = 0.5  # a talk-show host on politics
+FEATURE_FACTOR = 0.4  # an interview or an essay under a quotation, in which nothing happens
 SIDE_MENTION_FACTOR = 0.5  # "Man robbed at the hotel where NAME once stayed"
 MAX_NAME_OFFSET = 30  # characters before the first name in a headline
 POLITICIAN = "politician"
@@ -30,23 +30,25 @@ POLITICAL_OCCUPATIONS = frozenset(
 )
 COMMENTING_OCCUPATIONS = POLITICAL_OCCUPATIONS | {"presenter"}
 MAJOR_HAPPENINGS = frozenset(kind for kind, happening in HAPPENINGS.items() if happening.is_major)
+# A word in lower case tells a quotation from the title of a film.
+_QUOTATION_HEADLINE = re.compile(r"‘[^:]{0,150} [a-z]{3}[^:]{0,150}’: |[^:]{1,30}: ‘.{0,200}’$")
 _RELATION = re.compile(r"['’]s? (?:[\w-]+,? ){1,2}")
 
 
 def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, people: Collection[str] = ()) -> float:
     """About the number of outlets, and up to twice that if the news is a death, an arrest, a wedding or the like.
 
+    An outlet counts by its best story, so another story never makes an event lighter.
     It is less for promotions, regular columns, politics, stories about nobody and side mentions, and halved if every
     headline teases. Without a gazetteer, politics is not recognised. 0 if there are no stories.
     people: the ids of those for whom it is weighed; by default, whomever each story is about.
     """
     if not stories:
         return 0.0
-    coverage = len({story.site for story in stories}) + STORY_WEIGHT * min(len(stories), MAX_COUNTED_STORIES)
-    major_share = fmean([is_major_news(story, people) for story in stories])
-    gravity = 1 + (MAJOR_FACTOR - 1) * major_share
-    relevance = fmean([_relevance(story, gazetteer, people) for story in stories])
-    return coverage * gravity * relevance * 2 ** max(clarity(story.title) for story in stories)
+    values = sorted((_story_value(story, gazetteer, people), story.site) for story in stories)
+    best_by_outlet = {site: value for value, site in values}
+    coverage = sum(best_by_outlet.values()) + STORY_WEIGHT * sum(value for value, _ in values[-MAX_COUNTED_STORIES:])
+    return coverage * 2 ** max(clarity(story.title) for story in stories)
 
 
 def is_major_news(story: Story, people: Collection[str] = ()) -> bool:
@@ -68,6 +70,10 @@ def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:
     return _main_occupation(gazetteer, person_id) == POLITICIAN
 
 
+def _story_value(story: Story, gazetteer: Gazetteer | None, people: Collection[str]) -> float:
+    return _relevance(story, gazetteer, people) * (MAJOR_FACTOR if is_major_news(story, people) else 1)
+
+
 def _relevance(story: Story, gazetteer: Gazetteer | None, people: Collection[str]) -> float:
     if story.promotion:
         return PROMOTION_FACTOR
@@ -79,6 +85,8 @@ def _relevance(story: Story, gazetteer: Gazetteer | None, people: Collection[str
         return UNKNOWN_ENTERTAINER_FACTOR if is_major_news(story) else NO_SUBJECT_FACTOR
     if gazetteer is not None and _is_politics(story, gazetteer, COMMENTING_OCCUPATIONS):
         return COMMENTARY_FACTOR
+    if not story.happenings and _QUOTATION_HEADLINE.match(story.title):
+        return FEATURE_FACTOR
     if _is_side_mention(story, people) and not is_major_news(story, people):
         return SIDE_MENTION_FACTOR
     return 1.0

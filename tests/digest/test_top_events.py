@@ -17,6 +17,7 @@ CLOCK = Clock(ZoneInfo("UTC"), NOON + timedelta(hours=6))
 
 def test_the_top_events_are_the_first_events_of_the_full_digest(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(candidates, "MAX_CANDIDATES", 2)
+    monkeypatch.setattr("aggregator.digest.events.MIN_WEIGHT", 0)
     store_as_event(
         index,
         make_outlet_story("dock", people=()),
