@@ -7,19 +7,27 @@ from dataclasses import KW_ONLY, dataclass, replace
 from datetime import datetime
 from typing import Self
 
+from aggregator.attribution.outlets import load as load_outlets
 from aggregator.clusters.citations import cite, latest_denial
 from aggregator.clusters.denials import denies
 from aggregator.clusters.turns import find_turns
 from aggregator.happenings.kinds import HAPPENINGS
-from aggregator.happenings.news import own_happenings
+from aggregator.happenings.news import news_happenings, own_happenings
 from aggregator.model import Attribution, Citation, Claim, Cluster, Evidence, Mention, Profile, Story, TaggedPerson
+from aggregator.ranking.developments import find_development
 from aggregator.ranking.headline import best_title, clarity
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
-from aggregator.ranking.wording import has_wording
+from aggregator.ranking.wording import MAX_CHARS, has_wording
 
 MIN_HAPPENING_SHARE = 1 / 3  # of an event's stories
 MAX_PEOPLE = 20
 HEAT_HALF_LIFE_HOURS = 12
+# Added to the score of a headline. Together they don't make up for teasing.
+CREDIT_BONUS = 0.4  # the other stories credit its outlet
+LENGTH_BONUS = 0.1  # for each full step in the length of its story
+LENGTH_STEP_CHARS = 1_000
+MAX_LENGTH_STEPS = 3
+FILLER_PENALTY = 0.5  # a review or a roundup, where others have the news
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +38,8 @@ class Member:
     duplicate. citation: its evidence; None if it has none, or was taken down or retracted.
     is_withdrawn: it was taken down or retracted. is_promotion: it is not news.
     has_own_major: its headline reports or follows up its subject's death, arrest, wedding or the like.
+    is_follow_up: it has such a happening only as the background of something else.
+    url, publisher: those of the story. opening, body_chars: the start and the length of its text.
     """
 
     id: str
@@ -50,6 +60,11 @@ class Member:
     is_promotion: bool = False
     mentions: tuple[Mention, ...] = ()
     has_own_major: bool = False
+    is_follow_up: bool = False
+    url: str = ""
+    publisher: str = ""
+    opening: str = ""
+    body_chars: int = 0
 
     @property
     def evidence(self) -> Evidence | None:
@@ -59,6 +74,7 @@ class Member:
     @classmethod
     def from_story(cls, story: Story) -> Self:
         """The member for a stored story."""
+        major = MAJOR_HAPPENINGS.intersection(story.happenings)
         return cls(
             id=story.id,
             title=story.title,
@@ -76,7 +92,12 @@ class Member:
             is_withdrawn=story.is_withdrawn,
             is_promotion=story.promotion is not None,
             mentions=story.mentions,
-            has_own_major=not MAJOR_HAPPENINGS.isdisjoint(own_happenings(story, story.subject_ids)),
+            has_own_major=bool(major and major.intersection(own_happenings(story, story.subject_ids))),
+            is_follow_up=bool(major) and major.isdisjoint(news_happenings(story)),
+            url=story.url,
+            publisher=story.publisher or "",
+            opening=story.body[:MAX_CHARS],
+            body_chars=len(story.body),
         )
 
 
@@ -138,7 +159,7 @@ def main_thread(threads: Iterable[str | None]) -> str | None:
 
 
 def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Member:
-    """Withdrawn stories, promotions and duplicates are chosen only if there are no others."""
+    """Withdrawn stories, promotions, duplicates and stories about others are chosen only if there is nothing else."""
     languages = Counter(story.language for story in stories)
 
     def preference(story: Member) -> tuple[int, ...]:
@@ -148,9 +169,45 @@ def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Memb
 
     best = max(map(preference, stories))
     candidates = [story for story in stories if preference(story) == best]
-    major = {position for position, story in enumerate(candidates) if MAJOR_HAPPENINGS.intersection(story.happenings)}
-    lead = candidates[best_title([story.title for story in candidates], major)]
-    return _hidden_major_news(lead, candidates) or lead
+    if len(candidates) == 1:
+        return candidates[0]
+    candidates = _about_main_people(candidates)
+    credited = _credited_outlets(stories)
+    lead = _best_story(candidates, credited)
+    latest = find_development(candidates)
+    return _best_story(latest, credited) if latest and lead not in latest else lead
+
+
+def _best_story(stories: Sequence[Member], credited: set[str]) -> Member:
+    major = {position for position, story in enumerate(stories) if MAJOR_HAPPENINGS.intersection(story.happenings)}
+    bonuses = [
+        _source_bonus(story, credited) - FILLER_PENALTY * has_wording(story.title, "filler") for story in stories
+    ]
+    lead = stories[best_title([story.title for story in stories], major, bonuses)]
+    return _hidden_major_news(lead, stories) or lead
+
+
+def _about_main_people(stories: list[Member]) -> list[Member]:
+    """Without the stories that are only about others, if most are about the same person."""
+    subjects = [{person.id for person in story.people if person.role == "about"} for story in stories]
+    counts = Counter(id for ids in subjects for id in ids)
+    main = {id for id, count in counts.items() if 2 * count > len(stories)}
+    return [story for story, ids in zip(stories, subjects, strict=True) if not main or not ids or ids & main]
+
+
+def _credited_outlets(stories: Sequence[Member]) -> set[str]:
+    """The ids of the outlets that other outlets credit, or their names if they are not listed."""
+    credits = (credit for story in stories for credit in story.credits if not credit.self_credit)
+    return {credit.outlet_id or credit.outlet.casefold() for credit in credits}
+
+
+def _source_bonus(story: Member, credited: set[str]) -> float:
+    bonus = LENGTH_BONUS * min(story.body_chars // LENGTH_STEP_CHARS, MAX_LENGTH_STEPS)
+    if not credited:
+        return bonus
+    listed = load_outlets().find_by_url(story.url)
+    names = (listed.id,) if listed else (story.publisher.casefold(), story.outlet)
+    return bonus if credited.isdisjoint(names) else bonus + CREDIT_BONUS
 
 
 def _hidden_major_news(lead: Member, stories: Sequence[Member]) -> Member | None:

@@ -24,10 +24,10 @@ _OPEN_END = re.compile(r"(?::|…|\.\.)\W*$|\?[!?\s]*$")
 _SHOUT = re.compile(r"\b[A-Z]{4,}\b|!")
 
 
-def best_title(titles: Sequence[str], major: Container[int] = ()) -> int:
+def best_title(titles: Sequence[str], major: Container[int] = (), bonuses: Sequence[float] = ()) -> int:
     """The position of the best of an event's titles, which are in order of publication. The earliest wins a tie.
 
-    major: the positions of the titles that have a major happening.
+    major: the positions of the titles that have a major happening. bonuses: added to the score of each title.
     """
     if len(titles) == 1:
         return 0
@@ -36,7 +36,7 @@ def best_title(titles: Sequence[str], major: Container[int] = ()) -> int:
 
     def score(position: int) -> float:
         penalty = OVERTAKEN_PENALTY if position in overtaken else 0
-        bonus = MAJOR_BONUS if position in major else 0
+        bonus = (MAJOR_BONUS if position in major else 0) + (bonuses[position] if bonuses else 0)
         return round(centralities[position] + clarity(titles[position]) + bonus - penalty, 9)
 
     return max(range(len(titles)), key=score)

@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from aggregator.model import Story
+from aggregator.ranking.describe import Member
+from aggregator.ranking.developments import MIN_DELAY, find_development
 from aggregator.ranking.headline import find_overtaken
 from aggregator.ranking.wording import has_wording, stems
 from aggregator.text.openings import skip_front_matter
@@ -74,6 +76,9 @@ def _find_sources(stories: Iterable[Story], lead: Story) -> list[Story]:
     """The lead, and the stories in its language that name its subject, are still current and may be quoted."""
     by_id = {story.id: story for story in stories if story.language == lead.language and story.promotion is None}
     ordered = sorted((by_id | {lead.id: lead}).values(), key=lambda story: (story.time, story.id))
+    if lead.time - ordered[0].time >= MIN_DELAY:
+        latest = {member.id for member in find_development([Member.from_story(story) for story in ordered])}
+        ordered = [story for story in ordered if story.id in latest or lead.id not in latest]
     overtaken = find_overtaken([story.title for story in ordered])
     others = [story for position, story in enumerate(ordered) if position not in overtaken and story.id != lead.id]
     if lead.people:

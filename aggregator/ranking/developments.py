@@ -1,0 +1,84 @@
+"""Finds out whether the news of an event has changed, as when a missing person is found."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from aggregator.ranking.headline import REACTION_PENALTY, clarity
+from aggregator.ranking.weight import MAJOR_HAPPENINGS
+from aggregator.ranking.wording import has_wording, stems
+
+if TYPE_CHECKING:
+    from aggregator.ranking.describe import Member
+
+MIN_OUTLETS = 2
+MIN_SHARE = 2 / 3  # of the stories since the first of them, because some outlets are late with the old news
+MIN_DELAY = timedelta(hours=2)  # after the first story; until then, new words are only other words
+MIN_NEW_WORDS = 2  # a single one is often a synonym
+PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know of a reversal
+
+
+def find_development(stories: Sequence["Member"]) -> list["Member"]:
+    """The latest stories, if they agree on something new, and any reversal since. Otherwise it is empty.
+
+    A denial stays among them, because repeating a rumour doesn't answer it. stories: in order of publication.
+    """
+    if len(stories) <= MIN_OUTLETS or stories[-MIN_OUTLETS].at - stories[0].at < MIN_DELAY:
+        return []
+    reversals = [position for position, story in enumerate(stories) if has_wording(story.title, "reversal")]
+    for group in sorted(_find_groups(stories, reversals), reverse=True):
+        if any(_continues(stories[position], stories[: group[0]]) for position in group):
+            standing = (position for position in reversals if position > group[0] or _is_denial(stories[position]))
+            return [stories[position] for position in sorted({*group, *standing})]
+    return []
+
+
+def _find_groups(stories: Sequence["Member"], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:
+    """The positions of headlines that share new words or a new major happening, or that outlast the last reversal."""
+    uses: dict[str, tuple[int, ...]] = defaultdict(tuple)
+    for position, story in enumerate(stories):
+        for word in (*stems(story.title), *(story.happenings if story.has_own_major else ())):
+            uses[word] += (position,)
+    words_by_group = defaultdict(set)
+    for word, group in uses.items():
+        if _prevails(group, stories) and not any(word in stems(story.opening) for story in stories[: group[0]]):
+            words_by_group[group].add(word)
+    for group, words in words_by_group.items():
+        earlier = stories[: group[0]]
+        is_distinct = len(words) >= MIN_NEW_WORDS and any(_restates(stories[position], earlier) for position in group)
+        if is_distinct or words & MAJOR_HAPPENINGS or stories[group[0]].at - earlier[-1].at >= PAUSE:
+            yield group
+    if reversals:
+        reversal = stories[reversals[-1]]
+        reworded = sorted({group[0] for group in uses.values() if stories[group[0]].at - reversal.at >= PAUSE})
+        group = tuple(position for position in reworded if _restates(stories[position], [reversal]))
+        if _prevails(group, stories):
+            yield group
+
+
+def _is_denial(story: "Member") -> bool:
+    return story.evidence is not None and story.evidence.label == "denial"
+
+
+def _prevails(group: Sequence[int], stories: Sequence["Member"]) -> bool:
+    return (
+        len({stories[position].outlet for position in group}) >= MIN_OUTLETS
+        and len(group) >= MIN_SHARE * (len(stories) - group[0])
+        and stories[group[0]].at - stories[0].at >= MIN_DELAY
+    )
+
+
+def _restates(story: "Member", earlier: Sequence["Member"]) -> bool:
+    """Whether a headline has a word, other than a name, that most of the earlier ones have."""
+    names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
+    words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
+    return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)
+
+
+def _continues(story: "Member", earlier: Sequence["Member"]) -> bool:
+    """Whether a headline carries the news on, rather than teasing, reacting to it or turning to somebody else."""
+    if story.is_follow_up or clarity(story.title) <= -REACTION_PENALTY:
+        return False
+    known = {person.id for other in earlier for person in other.people}
+    return not known or all(person.id in known for person in story.people if person.role == "about")
