@@ -33,7 +33,7 @@ def render_digests_again(config: Config, index: Index, now: datetime, story_ids:
 def _render_again(config: Config, index: Index, now: datetime, digest: StoredDigest) -> None:
     def get_query() -> Node:
         watch = next((watch for watch in list_watches(index) if watch.name == digest.edition.watch), None)
-        return WatchQueryParser.from_config(config, now, index).parse(watch.query).node if watch else EVERYTHING
+        return WatchQueryParser.from_config(config, now, index).parse_watch(watch).node if watch else EVERYTHING
 
     edition = correct_edition(index, digest.edition, get_query)
     for form in FORMATS:
