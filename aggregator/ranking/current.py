@@ -4,8 +4,10 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
+from math import inf
 
 from aggregator.index import Hit, Index
+from aggregator.model import Story
 from aggregator.query import states
 from aggregator.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of
 from aggregator.ranking.candidates import ReadingBudget
@@ -20,6 +22,7 @@ from aggregator.ranking.events import (
     no_fade,
     rank_events,
 )
+from aggregator.ranking.headline import best_title
 from aggregator.ranking.people import keep_naming
 from aggregator.ranking.variety import vary
 from aggregator.ranking.weight import news_weight
@@ -99,6 +102,16 @@ def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
     scores = {hit.story.id: hit.score for hit in hits}
     for cluster, stories in events.items():
         best = max(scores[story.id] for story in stories)
-        lead = choose_headline(story for story in stories if scores[story.id] > best - MAX_LEAD_GAP)
+        lead = _choose_answer(stories, {story.id for story in stories if scores[story.id] > best - MAX_LEAD_GAP})
         scores[lead.id] = best + MAX_BONUS * (weights[cluster] / most) ** 0.5
     return sorted((replace(hit, score=scores[hit.story.id]) for hit in hits), key=lambda hit: -round(hit.score, 2))
+
+
+def _choose_answer(stories: Sequence[Story], answers: Collection[str]) -> Story:
+    """The story with the event's headline if it is one of the answers (ids), or else the most typical answer."""
+    lead = choose_headline(stories)
+    if lead.id in answers:
+        return lead
+    ordered = sorted(stories, key=lambda story: (story.time, story.id))
+    bonuses = [0 if story.id in answers else -inf for story in ordered]
+    return ordered[best_title([story.title for story in ordered], bonuses=bonuses)]
