@@ -124,9 +124,11 @@ class _TreeBuilder:
         """Raises ParseError or _QueryTooComplex, and ArithmeticError or ValueError for a malformed number."""
         if not text.strip():
             return None
+        bare = text.strip("() ")
+        if len(words(bare)) > 1 and not stems(bare) and _ONLY_WORDS.fullmatch(bare):  # a title such as "As If"
+            return self._phrase(bare, 0, None)
         if _ONLY_WORDS.fullmatch(text):  # the usual case; running the parser takes as long as the search
-            node = _unless_stop_words(self._words(text, None))
-            return self._phrase(text, 0, None) if node is None and len(words(text)) > 1 else node  # "As If"
+            return _unless_stop_words(self._words(text, None))
         return _unless_stop_words(self._convert(parse_lucene(drop_stop_words_at_operators(text)), None, 0))
 
     def _convert(self, item: tree.Item, field: TextField | None, depth: int) -> Node | None:

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from hypothesis import given
+from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from aggregator.query.fields import FIELDS, Lookup
@@ -272,6 +272,7 @@ def test_lowercase_or_between_two_terms_is_an_operator() -> None:
     st.one_of(st.text(max_size=60), st.lists(st.one_of(SYNTAX_PIECES, st.text(max_size=3)), max_size=25).map("".join))
 )
 def test_no_input_raises_or_exceeds_the_size_limit(text: str) -> None:
+    assume("happening:" not in text.lower())  # an unknown happening is the only error
     parsed = parse_with_lookup(text)
     assert count_terms(parsed.node) <= 3 * MAX_TERMS
     assert all(note.endswith((".", "?")) for note in parsed.notes)
