@@ -100,7 +100,9 @@ class DuplicateFinder:
 
     def _link(self, story_id: str, originals: list[str]) -> list[str]:
         """Pick the original among these stories. Returns the ids of those that now point to it."""
-        original_id = self._choose_original(story_id, originals[0])
+        original_id = self._choose_original([story_id, *originals])
+        if original_id in self._assignments:  # it has just become a duplicate of one of the others
+            return []
         later_ids = originals if original_id == story_id else [story_id]
         later_ids = [*later_ids, *sorted(self.duplicates_of(later_ids))]
         self._load(later_ids)
@@ -112,11 +114,12 @@ class DuplicateFinder:
             self.add(Assignment(later.id, original.cluster, f"{kind} of {original.id}", original.id, kind))
         return linked_ids
 
-    def _choose_original(self, story_id: str, other_id: str) -> str:
-        """The story that takes precedence, unless the other was found in the same round and published earlier."""
-        first, second = (self._stories[id] for id in sorted((story_id, other_id), key=self._precedence))
-        is_same_round = first.is_reprint == second.is_reprint and second.first_seen - first.first_seen <= ROUND
-        return second.id if is_same_round and second.published < first.published else first.id
+    def _choose_original(self, ids: Iterable[str]) -> str:
+        """The story that takes precedence, unless another was found in the same round and published earlier."""
+        stories = [self._stories[id] for id in sorted(ids, key=self._precedence)]
+        is_reprint, round_end = stories[0].is_reprint, stories[0].first_seen + ROUND
+        rivals = (story for story in stories if story.is_reprint == is_reprint and story.first_seen <= round_end)
+        return min(rivals, key=lambda story: story.published).id
 
     def _load(self, ids: Collection[str]) -> None:
         self._cache(read_in_chunks(self._get_stories, sorted(set(ids) - self._stories.keys())))

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
-from itertools import count
+from itertools import count, permutations
 from typing import Any
 
 import pytest
@@ -203,3 +203,19 @@ def test_an_earlier_date_does_not_win_in_a_later_round_or_without_a_time_of_day(
     put_and_group(index, [make_copy("first", seen_minute=0, published_minute=-5)])
     put_and_group(index, [make_copy("backdated", published_minute=-600, **fields)])
     assert get_original_ids(index, "first", "backdated") == [None, "first"]
+
+
+@pytest.mark.parametrize("published_minutes", permutations((-600, -400, -200)))
+def test_of_three_copies_in_one_batch_the_one_published_first_is_the_original(index, published_minutes):
+    stories = [make_copy(f"at{at}", seen_minute=seen, published_minute=at) for seen, at in enumerate(published_minutes)]
+    put_and_group(index, stories)
+    assert get_original_ids(index, "at-600", "at-400", "at-200") == [None, "at-600", "at-600"]
+
+
+@pytest.mark.parametrize("published_minutes", permutations((-600, -400, -200)))
+def test_copies_of_overlapping_rounds_have_one_original(index, published_minutes):
+    stories = [make_copy(f"s{n}", seen_minute=10 * n, published_minute=at) for n, at in enumerate(published_minutes)]
+    put_and_group(index, stories)
+    originals = dict(zip(("s0", "s1", "s2"), get_original_ids(index, "s0", "s1", "s2"), strict=True))
+    (original,) = (story_id for story_id, linked in originals.items() if linked is None)
+    assert set(originals.values()) == {None, original}
