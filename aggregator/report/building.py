@@ -149,10 +149,8 @@ def _to_subjects(people: Sequence[ReportSubject], gazetteer: Gazetteer) -> dict[
 
 def _to_subject(person: ReportSubject, gazetteer: Gazetteer) -> _Subject:
     if isinstance(person, Topic):
-        about = person.about
-        return _Subject(
-            person.id, person.name, person.people, person.query, about, about, person.note, person.kind, person.text
-        )
+        queries = (person.query, person.about, person.about)
+        return _Subject(person.id, person.name, person.people, *queries, person.note, person.kind, person.text)
     if isinstance(person, UnknownName):
         name = sanitize(person.name)
         note = describe_unknown_name(name, gazetteer.nearest(name, NEAREST))

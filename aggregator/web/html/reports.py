@@ -134,11 +134,11 @@ def _form_names(report: CoverageReport, context: AppContext) -> str:
 
 
 def _watch_query(report: CoverageReport, context: AppContext) -> str:
-    """The query of a weekly watch that sends this report. Empty if there is none."""
+    """The query of a weekly watch that sends this report."""
     ids = [person.id for person in report.people]
-    if not report.is_about_people:
-        return "" if len(ids) > 1 or report.query else report.people[0].query
-    people = " OR ".join(f'about:"{person.name}"' if person.note else f"about:{person.id}" for person in report.people)
+    people = " OR ".join(
+        person.query or (f'about:"{person.name}"' if person.note else f"about:{person.id}") for person in report.people
+    )
     if not report.query:
         return people
     if set(people_in_query(_parser(context).parse(report.query).node)) == set(ids):

@@ -70,3 +70,5 @@ def test_a_title_in_quotation_marks_may_have_a_comma_and_stand_beside_a_person(c
         "Tavian Brightwater",
         "Salt, Smoke and Ember",
     ]
+    (link,) = page.xpath("//a[.='Mail it weekly']/@href")
+    assert urlencode({"query": 'about:tavian-brightwater OR "Salt, Smoke and Ember"'}) in link
