@@ -205,14 +205,14 @@ def test_an_earlier_date_does_not_win_in_a_later_round_or_without_a_time_of_day(
     assert get_original_ids(index, "first", "backdated") == [None, "first"]
 
 
-@pytest.mark.parametrize("published_minutes", permutations((-600, -400, -200)))
+@pytest.mark.parametrize("published_minutes", [*permutations((-600, -400, -200))])
 def test_of_three_copies_in_one_batch_the_one_published_first_is_the_original(index, published_minutes):
     stories = [make_copy(f"at{at}", seen_minute=seen, published_minute=at) for seen, at in enumerate(published_minutes)]
     put_and_group(index, stories)
     assert get_original_ids(index, "at-600", "at-400", "at-200") == [None, "at-600", "at-600"]
 
 
-@pytest.mark.parametrize("published_minutes", permutations((-600, -400, -200)))
+@pytest.mark.parametrize("published_minutes", [*permutations((-600, -400, -200))])
 def test_copies_of_overlapping_rounds_have_one_original(index, published_minutes):
     stories = [make_copy(f"s{n}", seen_minute=10 * n, published_minute=at) for n, at in enumerate(published_minutes)]
     put_and_group(index, stories)
