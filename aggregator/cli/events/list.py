@@ -83,7 +83,7 @@ def rebuild(since: Since = None, until: Until = None) -> None:
     with open_project_index(config) as index, spinner("clustering stories"):
         query = Selection(since=since, until=until).to_query(PersonLookup(config), clock, index)
         total, moved = regroup(index, query)
-    print_message(f"{total} stories read, {moved} moved to another event")
+    print_message(f"{pluralize(total, 'story', 'stories')} read, {moved} moved to another event")
 
 
 def _to_json(event: Cluster) -> dict[str, object]:

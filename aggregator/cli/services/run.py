@@ -19,6 +19,7 @@ from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.daemon import Daemon
 from aggregator.schedule.forking import ForkServer
 from aggregator.schedule.runner import JobRunner
+from aggregator.text.counts import pluralize
 
 
 def run_scheduler(
@@ -48,7 +49,8 @@ def run_scheduler(
     daemon = Daemon(partial(open_project_index, config), partial(build_plan, config), runner, config.crawls_at_once)
     for signal_number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(signal_number, lambda *_: daemon.stop())
-    print_message(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
+    site_count = pluralize(len(sites), "site")
+    print_message(f"{site_count}, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
     with _metrics_server(config, host, metrics_port) if metrics_port else nullcontext():
         daemon.run()
 

@@ -19,6 +19,7 @@ from aggregator.pipeline.crawl import build_plan
 from aggregator.schedule.background import retag_in_background, run_in_background
 from aggregator.service.context import AppContext
 from aggregator.sites.catalogue import outlet_names
+from aggregator.text.counts import pluralize
 from aggregator.text.days import Clock
 from aggregator.web.app import create_app
 from aggregator.web.server import create_server, listen
@@ -46,7 +47,8 @@ def serve_web(
     log.start_dated("INFO" if schedule else config.log_level)
     if schedule:
         sites = build_plan(config).sites
-        print_message(f"{len(sites)} sites, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
+        site_count = pluralize(len(sites), "site")
+        print_message(f"{site_count}, {config.crawls_at_once} at once; `aggregator schedule` shows what is next")
         signal.signal(signal.SIGTERM, signal.default_int_handler)  # like Ctrl-C, so that running jobs end cleanly
     with listen(host, port) as listener, open_project_index(config) as index, suppress(KeyboardInterrupt):
         metrics = MetricsExporter(index, config.archive_dir, partial(measure_lags, config))
