@@ -13,6 +13,7 @@ from aggregator.reading.byline.authors import parse_names
 from aggregator.reading.extract import text_hash
 from aggregator.reading.language import choose_language
 from aggregator.reading.markup.blocks import text_blocks
+from aggregator.reading.markup.characters import repair_characters
 from aggregator.reading.page import Note, Reading
 from aggregator.text.urls import is_story_like, join_url
 
@@ -79,7 +80,7 @@ def _build_page(title: str, body_html: str, language: str) -> bytes:
 
 
 def _headline_story(reading: Reading, headline: Headline) -> Story:
-    title = " ".join(headline.title.split())
+    title = " ".join(repair_characters(headline.title).split())
     summary = [block.text for block in text_blocks(reading.tree)][1:]  # the first block is the title
     published = headline.published
     if published and published > reading.page.fetched + MAX_CLOCK_SKEW:

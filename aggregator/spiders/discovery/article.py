@@ -6,13 +6,13 @@ from datetime import datetime
 from html import escape, unescape
 
 from aggregator.model import Headline, Page
+from aggregator.reading.jsonld import plain_text
+from aggregator.text.printable import comparison_key
 from aggregator.text.urls import BadUrl, canonical, join_url
 
 MIN_WORDS = 100  # a shorter text is a summary
-MAX_ENDING_CHARS = 1500  # with its markup
-_LAST_LINK = re.compile(  # only tags and punctuation follow it
-    r"""<a\s[^<>]*?href=["']([^"'<>]++)[^<>]*+>(?:(?!</?a\b).)*+</a>(?:<[^<>]*+>|[^\w<])*+\Z""", re.DOTALL
-)
+MAX_CREDIT_WORDS = 30  # after the link that ends a teaser
+_HREF = re.compile(r"""<a [^<>]*?href=["']([^"'<>]+)""")
 
 
 def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text: str) -> Page | None:
@@ -28,12 +28,14 @@ def page_from_feed(link: str, site: str, now: datetime, headline: Headline, text
 
 
 def _is_teaser(text: str, story_url: str) -> bool:
-    """Whether the text ends in a link to its own story, such as "Continue reading"."""
-    last_link = _LAST_LINK.search(unescape(text[-MAX_ENDING_CHARS:]))
-    if last_link is None:
+    """Whether the text ends in a link to its own story, such as "Continue reading". Pictures and credits may follow."""
+    anchor, _, rest = text[text.rfind("<a ") :].partition("</a>")
+    same_paragraph, _, credit = rest.partition("</p>")
+    href = _HREF.match(anchor)
+    if not href or comparison_key(plain_text(same_paragraph)) or len(plain_text(credit).split()) > MAX_CREDIT_WORDS:
         return False
     try:
-        return canonical(join_url(story_url, last_link[1]) or "") == canonical(story_url)
+        return canonical(join_url(story_url, unescape(href[1]))) == canonical(story_url)
     except BadUrl:
         return False
 

@@ -3,15 +3,17 @@
 import pytest
 
 from aggregator.model import Headline
+from aggregator.reading.headline import reading_from_headline
 from aggregator.spiders.discovery.article import page_from_feed
 from aggregator.spiders.discovery.feeds import parse_feed
-from tests.support.pages import BODY, FETCHED, TITLE, URL, extract_story, make_article
+from tests.support.pages import BODY, FETCHED, TITLE, URL, extract_story, make_article, make_page
 
 
 @pytest.mark.parametrize(
     "ending",
     [
         f'<p><a href="{URL}" target="_blank">Seguir leyendo</a></p>\n',
+        f'<p><a href="{URL}">Read on</a></p><h3>Design:</h3><p>Ada Reed</p>',
         f"<a class='more' href='{URL}/?utm_source=rss&amp;utm_medium=rss#more-7'><b>Read on</b></a>&nbsp;&raquo;",
         f'<a href="/2026/11/{URL.rpartition("/")[2]}">More</a><img src="/pixel.gif" width="1">',
     ],
@@ -24,12 +26,18 @@ def test_a_text_that_ends_in_a_link_to_its_own_story_is_a_teaser(ending: str) ->
     "ending",
     [
         '<p><a href="https://www.glitterpost.example/another-story">Earlier</a></p>',
+        f'<p><a href="{URL}">Permalink</a></p>{BODY}',
         f'<p><a href="{URL}">This story</a> was updated with her answer.</p>',
         f'<a href="{URL}">This story</a> <a href="mailto:tips@glitterpost.example">Send a tip</a>',
     ],
 )
 def test_a_text_with_another_ending_is_whole(ending: str) -> None:
     assert page_from_feed(URL, "post", FETCHED, Headline(TITLE), BODY + ending) is not None
+
+
+def test_a_headline_loses_its_zero_width_characters() -> None:
+    reading = reading_from_headline(make_page(""), Headline("Mira Solano \u200bbuys a light\u00adhouse"))
+    assert reading.story.title == "Mira Solano buys a lighthouse"
 
 
 def test_an_empty_media_element_does_not_hide_the_thumbnail() -> None:
