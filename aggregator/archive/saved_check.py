@@ -13,8 +13,8 @@ from warcio.archiveiterator import ArchiveIterator
 from warcio.statusandheaders import StatusAndHeaders
 from warcio.warcwriter import WARCWriter
 
+from aggregator.archive.foreign import GZIP_MAGIC
 from aggregator.errors import BadInput
-from aggregator.text.files import GZIP_MAGIC, GZIP_SUFFIX, save
 from aggregator.version import __version__
 
 MAX_BYTES = 64 << 20  # of a file without compression
@@ -39,14 +39,14 @@ class Recording:
         self.is_replay = is_replay
         self.answers: dict[str, list[SavedResponse | str]] = defaultdict(list)
 
-    def save(self, path: Path) -> None:
-        """Write a WARC file, which is compressed if its name ends in ".gz". Raises BadInput."""
+    def to_warc(self, file_name: str) -> bytes:
+        """The content of a WARC file, which is compressed if its name ends in ".gz". Raises BadInput."""
         data = BytesIO()
-        writer = WARCWriter(data, gzip=path.suffix.lower() == GZIP_SUFFIX)
+        writer = WARCWriter(data, gzip=file_name.lower().endswith(".gz"))
         answers = [(url, answer) for url, answers in self.answers.items() for answer in answers]
         if sum(len(answer.body) for _, answer in answers if isinstance(answer, SavedResponse)) > MAX_BYTES:
             raise BadInput(f"the answers have more than {MAX_BYTES >> 20} MiB; save the check of fewer sites")
-        info = writer.create_warcinfo_record(path.name, {"software": f"celebrity-aggregator/{__version__}"})
+        info = writer.create_warcinfo_record(file_name, {"software": f"celebrity-aggregator/{__version__}"})
         info.rec_headers.replace_header("WARC-Date", f"{self.at:%Y-%m-%dT%H:%M:%SZ}")
         info.rec_headers.add_header(COUNT_HEADER, str(len(answers)))
         writer.write_record(info)
@@ -57,11 +57,11 @@ class Recording:
                 kind, body = "response", answer.body
                 head = StatusAndHeaders(f"{answer.status} -", list(answer.headers.items()), "HTTP/1.1")
             writer.write_record(writer.create_warc_record(url, kind, BytesIO(body), len(body), http_headers=head))
-        save(path, data.getvalue())
+        return data.getvalue()
 
     @classmethod
     def load(cls, path: Path) -> Self:
-        """Read a file that `save` wrote. Raises BadInput."""
+        """Read a file that `to_warc` made. Raises BadInput."""
         records = ArchiveIterator(BytesIO(_read_file(path)), check_digests="raise")
         try:
             info = next(records).rec_headers

@@ -11,6 +11,7 @@ from warcio.archiveiterator import ArchiveIterator
 from aggregator.archive import saved_check
 from aggregator.archive.saved_check import Recording, SavedResponse
 from aggregator.errors import BadInput
+from aggregator.text.files import save
 
 URL = "https://news.example/story"
 
@@ -19,7 +20,7 @@ def save_sample(path: Path) -> Recording:
     recording = Recording()
     page = SavedResponse(200, {"content-type": "text/html"}, "<p>Señora Quill</p>".encode())
     recording.answers[URL] += ["timeout", SavedResponse(302, {"location": "/se%C3%B1ora"}, b""), page]
-    recording.save(path)
+    save(path, recording.to_warc(path.name))
     return recording
 
 

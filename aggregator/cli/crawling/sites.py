@@ -90,7 +90,6 @@ def list_all_sites(output_format: ListFormat = "table") -> None:
 @app.command("check")
 def verify_sites(
     sites: SiteNames = None,
-    verbose: Annotated[bool, typer.Option("--verbose", "-v", help="Show the details of all sites.")] = False,
     save_to: Annotated[
         Path | None, typer.Option("--save", metavar="FILE", help="Save what the sites answered, as a WARC file.")
     ] = None,
@@ -119,7 +118,7 @@ def verify_sites(
     recording = Recording() if save_to else None
     if saved:
         recording = Recording.load(saved)
-    if sites or verbose:
+    if sites:
         results = check_spiders(config, selected, recording)
         for result in results:
             print_check(result)
@@ -130,9 +129,9 @@ def verify_sites(
         _save_reservations(config, results)
     if passed and not saved:
         save_verified_dates(project.home(), dict.fromkeys(passed, datetime.now(UTC).date().isoformat()))
-    print_check_summary(results, has_details=bool(sites or verbose))
+    print_check_summary(results, has_details=bool(sites))
     if recording and save_to:
-        recording.save(save_to)
+        save(save_to, recording.to_warc(save_to.name))
         print_message(f"wrote {save_to}")
     if len(passed) < len(results):
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
