@@ -65,6 +65,16 @@ def test_each_person_of_a_pair_has_the_offsets_of_their_name() -> None:
     assert texts == ["Jora", "Will Quorn"]
 
 
+def test_separate_first_names_in_a_headline_tag_the_only_matching_pair() -> None:
+    tagging = TAGGER.tag("Kate’s $2 Million Drama! Aldous Explodes", "")
+    assert {person.id for person in tagging.people} == {"k", "aldous"}
+    assert {mention.rule for mention in tagging.mentions} == {"first name of a pair in headline"}
+
+
+def test_separate_first_names_are_not_enough_in_a_crime_headline() -> None:
+    assert TAGGER.tag("Kate Calls Police! Aldous Arrested", "").people == ()
+
+
 def test_separate_first_names_are_not_tagged_in_the_body_or_next_to_surnames() -> None:
     assert TAGGER.tag("", "Brook came. Later Vic came, too.").people == ()
     assert TAGGER.tag("Kate Walker later calls upon Aldous Walker", "").people == ()

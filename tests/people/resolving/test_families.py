@@ -223,6 +223,25 @@ def test_the_first_names_of_a_couple_are_tagged_together(example):
 @pytest.mark.parametrize(
     "example",
     [
+        in_title("*Zelda* sings while *Orlo* waits"),
+        in_title("Nimla sings while Pelko waits"),
+        in_title("Zelda sings while Vika waits"),
+        in_title("Zelda sings while orlo waits"),
+        in_title("'Zelda' wins while Orlo waits"),
+        in_title("Zelda Hospital opens while Orlo waits"),
+        in_title("Zelda Hoggestan Sings While Orlo Waits"),
+        in_title("Sir Zelda sings while Orlo waits"),
+        in_title("Reader plays Zelda while Orlo waits"),
+    ],
+    ids=str,
+)
+def test_separate_first_names_in_a_headline_need_a_linked_pair_with_a_famous_member(example):
+    assert mark_mentions(TAGGER, example) == example
+
+
+@pytest.mark.parametrize(
+    "example",
+    [
         in_body("They met the *Hamviks* there."),
         in_body("They met the hamviks there."),
         in_body("They met two Hamviks there."),
@@ -291,6 +310,8 @@ def test_a_single_name_in_a_headline_is_confirmed_by_the_url(example, path, expe
 @pytest.mark.parametrize(
     ("example", "expected"),
     [
+        (in_title("Zelda sings while Orlo waits for Orlo"), ["Zelda", "Orlo"]),
+        (in_title("Zelda sings so Zelda waits for Orlo"), ["Zelda", "Orlo"]),
         (in_title("Zelda Quarrymoor sees her brother Tavish Quarrymoor"), ["Zelda Quarrymoor", "Tavish Quarrymoor"]),
         (in_title("Orlo Vantongeren and brother Ulmo go home"), ["Orlo Vantongeren", "Ulmo"]),
         (in_body("They met Zelda and Orlo Vantongeren there."), ["Zelda", "Orlo Vantongeren"]),
