@@ -20,7 +20,6 @@ _APPOSITION = re.compile(r"^, [^,]+,")  # "NAME, father of three, dies"
 _WORD = re.compile(r"\w+(?:-\w+)*")
 _POSSESSIVE = re.compile(r"'s?\s")
 _OWNER = re.compile(r"\b(?!(?:he|she|it)'s)(\w+)'s (?:\w+ )?$")  # in "Doe's sudden death"
-_OWN = re.compile(rf"{_NAME.pattern}(?:'s?(?: \S+){{0,2}}| cause of)? $")  # in "NAME's sudden death"
 _PRONOUN = re.compile(r"\b(?:he|she|they|his|her|their)\b")
 _NEW = re.compile(r"\bnew (?:\S+ )?$")
 _SECOND_IN_LIST = re.compile(r"^ (?:and|&) (?:his |her )?[\w-]+")
@@ -89,17 +88,8 @@ class Headline:
         return self._names_right_before(cue, "") | self._names_after(cue, "")
 
     def victims(self, cue: re.Match[str]) -> set[str]:
-        """Like `parties`, but only if the grammar leaves no doubt: "A says that the way out is death" has none."""
-        if self._is_attribute(cue):
-            return set()
-        before = self._word_before(cue.start())
-        if _PRONOUN.fullmatch(before):
-            return set() if self.has_several_subjects(cue) else self.parties(cue)
-        if not is_verb(cue):
-            is_owned = _OWN.search(self.text, 0, cue.start()) and not _pattern("mourning").fullmatch(cue[0])
-            return self.names_beside(cue) if is_owned else self._names_after(cue, "")
-        is_predicate = before.endswith(",") or _NAME.match(before) or _pattern("auxiliary").fullmatch(before)
-        return self.parties(cue) if is_predicate else self._names_after(cue, "")
+        """Deprecated. Always empty: only the classifier may say who has died."""
+        return set()
 
     def named(self, start: int = 0, end: int | None = None) -> set[str]:
         """The ids of the people who are named in a part of the text."""

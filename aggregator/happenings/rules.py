@@ -45,7 +45,7 @@ def find_parties(headline: Headline, cue: re.Match[str], kind: str, about: froze
     if not headline.people:
         return about
     if kind == "death":
-        return frozenset(headline.victims(cue))
+        return frozenset()  # only the classifier may say who has died
     if headline.is_passing(cue) and headline.has_several_subjects(cue):
         return frozenset(headline.names_beside(cue))
     if kind not in _OF_OPPONENTS:

@@ -19,31 +19,9 @@ def read_happening(title, kind, about=()):
     return next(read_by_rules(headline, kind, frozenset(about)))
 
 
-@pytest.mark.parametrize(
-    ("title", "names"),
-    [
-        ("Odalys dies at 70", "Odalys"),
-        ("Odalys has died", "Odalys"),
-        ("Odalys, mother of three, dies at 70", "Odalys"),
-        ("Odalys was at home when she died", "Odalys"),
-        ("Odalys was texting Tavian on the day he died", ""),
-        ("Odalys's mother dies", ""),
-        ("Odalys tribute act dies at 50", ""),
-        ("Tavian speaks of Odalys's sudden death", "Odalys"),
-        ("Tavian speaks of Odalys's tragic hotel death", "Odalys"),
-        ("Odalys opens up about a long fear of death", ""),
-        ("Odalys fears death", ""),
-        ("Tavian speaks of the death of Odalys", "Odalys"),
-        ("Tavian speaks of the death of husband Odalys", "Odalys"),
-        ("Tavian speaks of the death of Odalys's mother", ""),
-        ("Death on stage shocks Odalys", ""),
-        ("Tavian mourns Odalys", "Odalys"),
-        ("Odalys mourns her cat", ""),
-        ("Odalys, dead man walking", ""),
-    ],
-)
-def test_a_death_is_attributed_only_if_the_grammar_leaves_no_doubt(title, names):
-    assert read_happening(title, "death").people == set(names.split())
+@pytest.mark.parametrize("title", ["Odalys dies at 70", "Odalys honours the war dead"])
+def test_the_grammar_attributes_no_death_to_a_named_person(title):
+    assert read_happening(title, "death").people == set()
 
 
 @pytest.mark.parametrize(

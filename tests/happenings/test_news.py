@@ -122,7 +122,7 @@ def test_a_person_missing_from_the_gazetteer_is_classified_too(title: str, news:
 
 @pytest.mark.parametrize(
     ("title", "names"),
-    [("Odalys dies at 70", ["Odalys"]), ("Odalys's mother dies", []), ("Tavian speaks of Odalys's death", [])],
+    [("Odalys is arrested", ["Odalys"]), ("Odalys's mother is arrested", []), ("Fans discuss Odalys's arrest", [])],
 )
 def test_in_another_language_the_grammar_accepts_only_directly_stated_news(title: str, names: list[str]) -> None:
     assert find_names(replace(make_labelled_story(title), language="de"), news_happenings) == names
