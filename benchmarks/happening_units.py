@@ -28,6 +28,7 @@ class LabelledUnit:
 
     label: "none", a kind such as "death", or a kind with "follow-up" or "rumour" after it.
     background: other happenings of the person that the headline mentions, such as an old divorce.
+    story: its id, if known.
     """
 
     headline: str
@@ -35,6 +36,7 @@ class LabelledUnit:
     mentions: tuple[Mention, ...]
     label: str
     background: tuple[str, ...] = ()
+    story: str = ""
 
     def is_news(self, kind: str) -> bool:
         """Return whether the headline reports this happening as new about the person."""
@@ -52,6 +54,11 @@ class LabelledUnit:
 def _broaden(kind: str) -> str:
     """Map all steps of a legal matter to one kind."""
     return "law" if kind in LEGAL_LABELS else kind
+
+
+def hash_person(person_id: str) -> str:
+    """Return what stands for a person in `LabelledUnit.person`."""
+    return sha256(person_id.encode()).hexdigest()[:8]
 
 
 def read_units() -> list[LabelledUnit]:
@@ -80,7 +87,7 @@ def _read_older_units(additions: list[Row]) -> Iterator[LabelledUnit]:
     """Yield the units that come with the labelled data. additions: their `background`, which that data lacks."""
     backgrounds = {(row["id"], unit["person"]): unit["background"] for row in additions for unit in row["people"]}
     for row in _read_rows(labelled.locate("urgent", "train.jsonl.gz")):
-        person = sha256(row["person_id"].encode()).hexdigest()[:8]
+        person = hash_person(row["person_id"])
         mentions = (*_mentions(person, row["spans"]), *_mentions("other", row["other_spans"]))
         label = f"{row['near']['kind']} {row['near']['why']}" if row["near"] else row["label"]
         yield LabelledUnit(row["headline"], person, mentions, label, tuple(backgrounds.get((row["id"], person), ())))
@@ -97,7 +104,8 @@ def _read_newer_units(rows: list[Row]) -> Iterator[LabelledUnit]:
         headline = titles[row["set"], row["id"]]
         mentions = tuple(mention for unit in row["people"] for mention in _mentions(unit["person"], unit["spans"]))
         for unit in row["people"]:
-            yield LabelledUnit(headline, unit["person"], mentions, unit["label"], tuple(unit.get("background", ())))
+            background = tuple(unit.get("background", ()))
+            yield LabelledUnit(headline, unit["person"], mentions, unit["label"], background, row["id"])
 
 
 def _mentions(person: str, spans: list[list[int]]) -> list[Mention]:

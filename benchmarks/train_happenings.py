@@ -17,7 +17,8 @@ from aggregator.happenings.detect import detect_happenings
 from aggregator.happenings.features import extract_features
 from aggregator.happenings.grammar import Headline
 from aggregator.happenings.rules import read_by_rules
-from benchmarks.happening_units import GRAVE_KINDS, LabelledUnit, invent_units, read_units
+from benchmarks.happening_units import GRAVE_KINDS, LabelledUnit, hash_person, invent_units, read_units
+from benchmarks.year import read_labels
 
 FOLDS = 10
 INVERSE_PENALTY = 0.3
@@ -25,7 +26,7 @@ INVERSE_PENALTY = 0.3
 MIN_PEOPLE = 4
 MIN_WEIGHT = 0.01
 # Each group of kinds gets the lowest threshold at which its cross-validated answers are this precise.
-PRECISIONS = {("death",): 0.98, GRAVE_KINDS[1:]: 0.86, CLASSIFIED_KINDS[len(GRAVE_KINDS) :]: 0.8}
+PRECISIONS = {("death",): 0.985, GRAVE_KINDS[1:]: 0.88, CLASSIFIED_KINDS[len(GRAVE_KINDS) :]: 0.8}
 OWN_PRECISION = 0.85
 HEADER = "# Written by `python -m benchmarks.train_happenings`. Don't edit it. Weights: feature, own, news."
 
@@ -146,6 +147,17 @@ def print_figures(
         print(f"  {title:20} {len(accepted):7} {right / max(len(accepted), 1):10.2f} {right / expected:7.2f} {wrong:6}")
 
 
+def print_year_alerts(accepts: Callable[[Proposal], bool], scored: Sequence[Proposal]) -> None:
+    """Print how many of the alerts of `benchmarks.year` are accepted, of those that the headline alone decides."""
+    answers = {(proposal.unit.story, proposal.unit.person, proposal.kind): accepts(proposal) for proposal in scored}
+    by_verdict = defaultdict(list)
+    for label in read_labels("alerts.jsonl"):
+        if (key := (label["id"], hash_person(label["person_id"]), label["kind"])) in answers:
+            by_verdict[label["verdict"]].append(answers[key])
+    counts = (f"{verdict} {sum(accepted)} of {len(accepted)}" for verdict, accepted in sorted(by_verdict.items()))
+    print("alerts of benchmarks.year:", ", ".join(counts))
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--check", action="store_true", help="don't write the file; fail if it would change")
@@ -162,8 +174,9 @@ def main() -> None:
 
     print(f"{len(units)} units, {len(proposals)} proposals, {len(classifier.weights)} weights, {classifier.thresholds}")
     print_figures("patterns alone", lambda _: True, scored, units)
-    print_figures("grammar", is_news_by_rules, scored, units)
+    print_figures("grammar (no deaths)", is_news_by_rules, scored, units)
     print_figures("classifier", lambda proposal: verdict(proposal) == "news", scored, units)
+    print_year_alerts(lambda proposal: verdict(proposal) == "news", scored)
     own = [proposal.is_own for proposal in scored if verdict(proposal) != "none"]
     expected = sum(proposal.is_own for proposal in scored)
     precision, recall = sum(own) / len(own), sum(own) / expected

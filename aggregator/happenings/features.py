@@ -17,7 +17,7 @@ STEM_CHARS = 5
 MAX_PATH_TOKENS = 3
 MAX_OUTLINE_TOKENS = 5
 # Sections of `grammar.txt`. Each stands for its words, so that what is learnt for "father" holds for "niece".
-_STRUCTURE_CLASSES = ("other person", "partner", "representative", "background")
+_STRUCTURE_CLASSES = ("other person", "partner", "representative", "background", "negation", "intention", "telling")
 _WORD_CLASSES = (*_STRUCTURE_CLASSES, "rumour", "preposition", "auxiliary", "denial")
 _TOKEN = re.compile(r"(?P<possessive>'s\b|^'(?= ))|(?P<border>[:;!|]|\s[-–—]+\s|\.\.+)|(?P<number>\d+\b)|\w+|[?,&]")
 _SYMBOLS = {"possessive": "'s", "border": ":", "number": "0"}
@@ -41,7 +41,8 @@ def extract_features(headline: Headline, person: str, kind: str, vocabulary: Col
     vocabulary: the common words. Any other word becomes RARE_WORD, which hides names that nobody has tagged.
     """
     groups = headline.name_groups()
-    own_groups = [group for group in groups if person in headline.named(*group.span())]
+    # A second name of the person only describes them: "NAME, known as ALIAS, dies".
+    own_groups = [group for group in groups if person in headline.named(*group.span())][:1]
     cues = section_pattern("headlines.txt", kind).finditer(headline.text)
     pairs = [(name, cue) for cue in cues for name in own_groups]
     if not pairs:

@@ -22,7 +22,7 @@ from tests.support.watches import Subscriber, make_outlet_story, store_as_event
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
 
 MORNING = NOON + 20 * HOUR
-LAWSUIT = make_outlet_story("court", title="Landlord tells why Odalys Merrowick is sued over her bakery")
+LAWSUIT = make_outlet_story("court", title="Odalys Merrowick is sued over her bakery, landlord tells paper")
 
 
 def judge_urgency(story, people):

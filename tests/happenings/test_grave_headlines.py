@@ -1,0 +1,41 @@
+"""Headlines whose single words mislead: the classifier reads the whole sentence."""
+
+import pytest
+
+from aggregator.happenings.news import news_happenings
+from tests.support.happenings import make_labelled_story
+from tests.support.newsroom import ODALYS
+
+
+@pytest.mark.parametrize(
+    ("title", "kind"),
+    [
+        ("Odalys, beloved character actress, dies at 80", "death"),
+        ("Character actress Odalys dead at 80", "death"),
+        ("On-screen villain Odalys dies aged 80", "death"),
+        ("Odalys dead at 70, three years after a fall", "death"),
+        ("Odalys dies days before band's anniversary", "death"),
+        ("Singer and painter Odalys dies at 80", "death"),
+        ("Odalys and Tavian confirm split after nine years", "split"),
+    ],
+)
+def test_no_word_hides_the_news(title: str, kind: str) -> None:
+    assert kind in news_happenings(make_labelled_story(title), [ODALYS.id])
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Odalys ally dies at 80",
+        "Odalys bully dies at 80",
+        "Odalys nearly dies in a fire",
+        "Odalys almost dies on stage",
+        "Odalys's character dies in the last episode",
+        "Odalys's on-screen husband dies at 80",
+        "Fans gather on anniversary of Odalys's death",
+        "Odalys died 30 years ago",
+        "Odalys has no plans to divorce Tavian",
+    ],
+)
+def test_these_are_not_news_of_the_person(title: str) -> None:
+    assert news_happenings(make_labelled_story(title), [ODALYS.id]) == ()
