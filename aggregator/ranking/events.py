@@ -206,10 +206,11 @@ def _with_earlier(event: WeightedEvent, earlier: int, criteria: RankingCriteria)
 
 
 def _discount_formats(index: Index, events: Sequence[WeightedEvent]) -> list[WeightedEvent]:
-    """What a second outlet reports is no site's format."""
-    checked = [event for event in events[:MAX_CHECKED_FOR_FORMATS] if event.outlet_count == 1]
-    formats = find_formats(index, [story for event in checked for story in event.stories])
-    ids = {event.id for event in checked if all(story.id in formats for story in event.stories)}
+    """An event that has a happening or a second outlet is no site's format. Its first story stands for the others."""
+    lone = (event.stories for event in events[:MAX_CHECKED_FOR_FORMATS] if event.outlet_count == 1)
+    firsts = [stories[0] for stories in lone if not any(story.happenings for story in stories)]
+    formats = find_formats(index, firsts)
+    ids = {story.event_id for story in firsts if story.id in formats}
     return [replace(event, weight=event.weight * FILLER_FACTOR) if event.id in ids else event for event in events]
 
 

@@ -1,9 +1,11 @@
 """Chooses one complete, factual sentence from the stories of an event, to show below its headline."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import pairwise
 
 from aggregator.model import Story
 from aggregator.ranking.describe import Member
@@ -18,6 +20,7 @@ MAX_STORIES = 12  # those whose headlines are most like the chosen one
 OPENING_CHARS = 1_500
 MAX_SENTENCES = 3  # at the start of a story
 MIN_CHARS, MAX_CHARS = 40, 320
+MAX_UNCHECKED_CHARS = 170  # a longer one may be a standfirst and the first sentence, without a full stop between
 MIN_INFORMATIVE_CHARS = 90  # a shorter sentence is often a pun, or only announces the news
 MAX_ANNOUNCEMENT_CHARS = 130  # a longer sentence gets to the facts even if it starts with a pun
 MIN_NEW_WORDS = 2  # a sentence with fewer only repeats the headline
@@ -110,11 +113,18 @@ def _is_factual(sentence: str) -> bool:
     """Whether it is a complete statement that stands alone, rather than an exclamation, a question or a comment."""
     if not MIN_CHARS <= len(sentence) <= MAX_CHARS or not _FULL_STOP.search(sentence):
         return False
+    if len(sentence) > MAX_UNCHECKED_CHARS and _repeats_itself(sentence):
+        return False
     if _TRAILING_OFF.search(_QUOTATION.sub("_", sentence)):
         return False
     if has_wording(sentence.lstrip("“‘\"'«"), "dependent"):
         return False
     return not has_wording(_QUOTATION.sub("_", sentence), "personal")
+
+
+def _repeats_itself(sentence: str) -> bool:
+    pairs = Counter(map(" ".join, pairwise(re.findall(r"\w{2,}", sentence.lower()))))
+    return any(count > 1 and stems(pair) for pair, count in pairs.items())
 
 
 def _is_announcement(sentence: str) -> bool:

@@ -1,7 +1,7 @@
 """Recognises how a headline or a sentence is worded, by the English patterns in `data/wording.txt`."""
 
 import re
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Literal
 
@@ -19,6 +19,7 @@ MAX_CHARS = MAX_HEADLINE_CHARS  # no summary is longer either
 _PATTERNS_FILE = Path(__file__).parent / "data" / "wording.txt"
 
 
+@lru_cache(maxsize=CACHE_SIZE)
 def has_wording(text: str, wording: Wording) -> bool:
     return _pattern(wording).search(text[:MAX_CHARS].replace("’", "'").lower()) is not None
 

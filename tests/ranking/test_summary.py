@@ -102,3 +102,17 @@ def test_a_long_sentence_in_the_present_tense_is_not_a_pun():
         f"{PUN[:-1]}, with a new roof, a new wheel, a tea room for walkers and a small stage for the local choir."
     )
     assert summarise(sentence) == sentence
+
+
+@pytest.mark.parametrize(
+    "preface",
+    [
+        "Image copyright Harbour Pictures",
+        "The singer paid for the old mill with the takings of her winter tour, and plans to record an album there",
+    ],
+)
+def test_a_caption_or_a_standfirst_without_a_full_stop_is_no_part_of_a_summary(preface):
+    sentence = "Zora Quill bought the old mill on Monday from a farmer who had run it for forty years."
+    story = make_story("a", TITLE)
+    assert choose_summary((), replace(story, body=sentence)).sentence == sentence
+    assert choose_summary((), replace(story, body=f"{preface} {sentence}")) is None
