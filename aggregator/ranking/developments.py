@@ -3,14 +3,11 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from aggregator.ranking.headline import REACTION_PENALTY, clarity
+from aggregator.ranking.member import Member
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording, stems
-
-if TYPE_CHECKING:
-    from aggregator.ranking.describe import Member
 
 MIN_OUTLETS = 2
 MIN_SHARE = 2 / 3  # of the stories since the first of them, because some outlets are late with the old news
@@ -19,7 +16,7 @@ MIN_NEW_WORDS = 2  # a single one is often a synonym
 PAUSE = timedelta(hours=6)  # after this, any new word counts, and outlets know of a reversal
 
 
-def find_development(stories: Sequence["Member"]) -> list["Member"]:
+def find_development(stories: Sequence[Member]) -> list[Member]:
     """The latest stories, if they agree on something new, and any reversal since. Otherwise it is empty.
 
     A denial stays among them, because repeating a rumour doesn't answer it. stories: in order of publication.
@@ -34,7 +31,7 @@ def find_development(stories: Sequence["Member"]) -> list["Member"]:
     return []
 
 
-def _find_groups(stories: Sequence["Member"], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:
+def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:
     """The positions of headlines that share new words or a new major happening, or that outlast the last reversal."""
     uses: dict[str, tuple[int, ...]] = defaultdict(tuple)
     for position, story in enumerate(stories):
@@ -57,26 +54,27 @@ def _find_groups(stories: Sequence["Member"], reversals: Sequence[int]) -> Itera
             yield group
 
 
-def _is_denial(story: "Member") -> bool:
+def _is_denial(story: Member) -> bool:
     return story.evidence is not None and story.evidence.label == "denial"
 
 
-def _prevails(group: Sequence[int], stories: Sequence["Member"]) -> bool:
+def _prevails(group: Sequence[int], stories: Sequence[Member]) -> bool:
     return (
-        len({stories[position].outlet for position in group}) >= MIN_OUTLETS
+        len(group) >= MIN_OUTLETS
         and len(group) >= MIN_SHARE * (len(stories) - group[0])
         and stories[group[0]].at - stories[0].at >= MIN_DELAY
+        and len({stories[position].outlet for position in group}) >= MIN_OUTLETS
     )
 
 
-def _restates(story: "Member", earlier: Sequence["Member"]) -> bool:
+def _restates(story: Member, earlier: Sequence[Member]) -> bool:
     """Whether a headline has a word, other than a name, that most of the earlier ones have."""
     names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
     words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))
     return any(2 * sum(word in stems(other.title) for other in earlier) > len(earlier) for word in words)
 
 
-def _continues(story: "Member", earlier: Sequence["Member"]) -> bool:
+def _continues(story: Member, earlier: Sequence[Member]) -> bool:
     """Whether a headline carries the news on, rather than teasing, reacting to it or turning to somebody else."""
     if story.is_follow_up or clarity(story.title) <= -REACTION_PENALTY:
         return False

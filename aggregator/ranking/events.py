@@ -214,11 +214,10 @@ def _discount_formats(index: Index, events: Sequence[WeightedEvent]) -> list[Wei
     return [replace(event, weight=event.weight * FILLER_FACTOR) if event.id in ids else event for event in events]
 
 
-def _sort_key(event: WeightedEvent) -> tuple[float, bool, bool, float, str]:
-    """Of equal events, one about a celebrity comes first, then one with a happening, and then the latest."""
-    is_uneventful = not any(story.happenings for story in event.stories)
+def _sort_key(event: WeightedEvent) -> tuple[float, bool, float, str]:
+    """Of equal events, one about a celebrity comes first, and then the latest."""
     latest = event.stories[-1].time if event.stories else event.started
-    return -event.weight, not event.subjects, is_uneventful, -latest.timestamp() if latest else 0, event.id
+    return -event.weight, not event.subjects, -latest.timestamp() if latest else 0, event.id
 
 
 def _story_key(story: Story) -> tuple[datetime, str]:

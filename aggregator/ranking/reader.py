@@ -54,7 +54,7 @@ class ReaderProfile:
         weight = news_weight(stories, self.gazetteer, people)
         if any(person in self.famous for person in subjects_of(stories)):
             weight *= FAMOUS_FACTOR
-        if any(_reports_death(story, people or story.subject_ids) for story in stories):
+        if any(_reports_death(story, people or story.subject_ids) for story in stories if "death" in story.happenings):
             weight *= DEATH_FACTOR
         return weight if is_new else weight * ONGOING_FACTOR
 
@@ -72,7 +72,7 @@ DEFAULT_READER = ReaderProfile()
 
 
 def _reports_death(story: Story, people: Collection[str]) -> bool:
-    return "death" in story.happenings and bool(people) and "death" in news_happenings(story, people)
+    return bool(people) and "death" in news_happenings(story, people)
 
 
 def subjects_of(stories: Iterable[Story]) -> set[str]:

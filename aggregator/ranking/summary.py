@@ -8,9 +8,9 @@ from functools import lru_cache
 from itertools import pairwise
 
 from aggregator.model import Story
-from aggregator.ranking.describe import Member
 from aggregator.ranking.developments import MIN_DELAY, find_development
 from aggregator.ranking.headline import find_overtaken
+from aggregator.ranking.member import Member
 from aggregator.ranking.wording import has_wording, stems
 from aggregator.text.openings import skip_front_matter
 from aggregator.text.printable import sanitize
