@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from hashlib import blake2b
 from importlib.resources import files
 from typing import Annotated
@@ -10,22 +10,20 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Path, Query, Response
 from fastapi.responses import RedirectResponse
 
-from aggregator.channels import Channel
-from aggregator.channels.consent import get_answer, may_ask_again
 from aggregator.errors import BadInput, UnknownWatch
 from aggregator.service.context import AppContext
 from aggregator.watch import Watch, WatchQueryParser, store
 from aggregator.watch.checks import send_test
 from aggregator.watch.descriptions import describe_query
 from aggregator.watch.feed import current_feed_path
-from aggregator.watch.reports import delivery_log
 from aggregator.watch.sharing import find_visible_watch, list_visible_watches, log_watch_change
-from aggregator.watch.state import load_state
 from aggregator.watch.status import last_delivery_times
 from aggregator.watch.watch import MAX_NAME_CHARS
 from aggregator.web.html.files import IMMUTABLE
 from aggregator.web.manage.layout import render_private_page
 from aggregator.web.manage.mail_limits import ask_again, ask_recipients, count_messages, with_unconfirmed
+from aggregator.web.manage.watch_channels import ChannelStatus as ChannelStatus
+from aggregator.web.manage.watch_channels import channel_statuses
 from aggregator.web.manage.watch_edits import describe_changes, merge_forms, read_original, write_original
 from aggregator.web.manage.watch_form import (
     PACE_NAMES,
@@ -48,29 +46,9 @@ _NOTICES = {
     "deleted": "The watch is deleted.",
     "replaced": "The feed has a new address, and the old one no longer works. Give the new one to your feed reader.",
 }
-_WAITING = {  # by the answer of an address that gets nothing yet
-    "not asked": "not asked to confirm yet; “Send a test” asks",
-    "asked": "gets nothing until it confirms the mail that it was sent",
-    "declined": "unsubscribed",
-    "confirmed": "not started yet; “Send a test” starts it",
-}
 _SCRIPT = (files("aggregator.web") / "static" / "watch.js").read_text(encoding="utf-8")
 _SCRIPT_VERSION = blake2b(_SCRIPT.encode(), digest_size=6).hexdigest()
 WatchName = Annotated[str, Path(max_length=MAX_NAME_CHARS)]
-
-
-@dataclass(frozen=True, slots=True)
-class ChannelStatus:
-    """id: for forms. problem: why it gets no messages; empty if it works. is_suspended: it is no longer retried.
-
-    may_ask_again: its confirmation mail may be repeated now.
-    """
-
-    id: str
-    channel: Channel
-    problem: str = ""
-    is_suspended: bool = False
-    may_ask_again: bool = False
 
 
 def _load_watch(session: WatchSession, name: WatchName, context: CurrentContext) -> Watch:
@@ -293,7 +271,7 @@ def _render_list(
         saved=saved,
         warnings=warnings,
         signing_keys=keys,
-        watches=[(watch, _channel_statuses(context, watch)) for watch in watches],
+        watches=[(watch, channel_statuses(context, watch)) for watch in watches],
         meanings={watch.name: describe_query(index, parser.for_watch(watch), watch.query, clock) for watch in watches},
         feeds={watch.name: current_feed_path(index, watch.name) for watch in watches if "feed" in watch.channels},
         last_messages=last_delivery_times(index),
@@ -327,29 +305,7 @@ def _render_form(
         original=write_original(_to_form(context, stored)) if stored else "",
         is_new_form=is_new_form,
         script_version=_SCRIPT_VERSION,
-        statuses=_channel_statuses(context, stored) if stored else (),
+        statuses=channel_statuses(context, stored) if stored else (),
         last_week=preview,
         paces=PACE_NAMES,
     )
-
-
-def _channel_statuses(context: AppContext, watch: Watch) -> list[ChannelStatus]:
-    """Without the feed."""
-    state, unsubscribed = load_state(context.index, watch.name), store.unsubscribed_channels(context.index, watch)
-    statuses = []
-    for channel in watch.parsed_channels:
-        status = ChannelStatus(channel_id(channel), channel)
-        if channel.text in unsubscribed:
-            status = replace(status, problem="unsubscribed")
-        elif channel.text in watch.unconfirmed:
-            problem = _WAITING[get_answer(context.index, context.config, channel)]
-            may_ask = may_ask_again(context.index, channel, context.now().now)
-            status = replace(status, problem=problem, may_ask_again=may_ask)
-        elif failure := state.failure_of(channel.text):
-            condition = "suspended" if failure.parked else "failing"
-            status = replace(status, problem=f"{condition}: {failure.error}", is_suspended=bool(failure.parked))
-        elif watch.pace in ("weekly", "digest") and delivery_log(context.index, watch, channel.text).is_failing():
-            status = replace(status, problem="the last delivery failed; “Send a test” shows why")
-        if channel.kind != "feed":
-            statuses.append(status)
-    return statuses
