@@ -220,7 +220,7 @@ def test_a_story_page_shows_people_credits_duplicates_and_revisions(client: Test
     (link,) = get_page(client, "/search?q=bakery").cssselect("article.event h2 a")
     page = get_page(client, link.get("href"))
     main_text = get_text(page.cssselect("main")[0])
-    for phrase in ("Harbour <Post> “told”", "main subject", "harbourpost"):
+    for phrase in ("Credits Harbour <Post>", "main subject", "harbourpost"):
         assert phrase in main_text
     assert [get_text(element) for element in page.cssselect("del")] == ["to open", "An earlier text."]
     assert "Merrowick opens" in [get_text(element) for element in page.cssselect("ins")]
