@@ -45,7 +45,8 @@ def front_page(
     events = front.apply_mutes(context, front.rank_events(context, params), reader)
     updates = updates_since_read(context, reader, events.ids)
     tabs = front.events_by_tab(context, events, reader, updates)
-    slots, line_slots, next_slots = front.split_page(front.arrange_slots(events, tabs[params.show], params), params)
+    all_slots = front.arrange_slots(events, tabs[params.show], params)
+    slots, line_slots, next_slots = front.split_page(events, all_slots, params)
     languages = [*filter(None, params.language), *_reader_languages(request)]
     clock = context.now()
     today = clock.now.astimezone(clock.zone).date()

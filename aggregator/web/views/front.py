@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field, field_validator
 
+from aggregator.digest.events import MIN_WEIGHT
 from aggregator.digest.selection import HISTORY, NEWS
 from aggregator.errors import BadInput
 from aggregator.happenings.kinds import HAPPENINGS
@@ -113,12 +114,21 @@ def arrange_slots(events: RankedEvents, ids: Sequence[str], params: FrontPagePar
     return line_up((events.weighed[id] for id in ids), EVENTS_PER_PAGE)
 
 
-def split_page(slots: Sequence[Slot], params: FrontPageParams) -> tuple[Sequence[Slot], Sequence[Slot], Sequence[Slot]]:
-    """The cards of the requested page, its lines, and the cards of the next page."""
-    line_count = LINE_EVENTS if params.is_overview else 0
-    as_cards = [*slots[:EVENTS_PER_PAGE], *slots[EVENTS_PER_PAGE + line_count :]][(params.page - 1) * EVENTS_PER_PAGE :]
-    as_lines = slots[EVENTS_PER_PAGE:][:line_count] if params.page == 1 else ()
-    return as_cards[:EVENTS_PER_PAGE], as_lines, as_cards[EVENTS_PER_PAGE : 2 * EVENTS_PER_PAGE]
+def split_page(
+    events: RankedEvents, slots: Sequence[Slot], params: FrontPageParams
+) -> tuple[Sequence[Slot], Sequence[Slot], Sequence[Slot]]:
+    """The cards of the requested page, its lines, and the cards of the next page. A slow day has fewer cards."""
+    top, lines, rest = slots[:EVENTS_PER_PAGE], [], slots[EVENTS_PER_PAGE:]
+    if params.is_overview and rest:
+        weights = {slot: events.weighed[slot.id].weight / events.weighed[slot.id].discount for slot in top}
+        min_weight = min(MIN_WEIGHT, max(weights.values()) / 2)
+        top = [slot for slot in top if weights[slot] >= min_weight]
+        others = [slot for slot in slots if slot not in top]
+        lines, rest = others[:LINE_EVENTS], others[LINE_EVENTS:]
+    if params.page == 1:
+        return top, lines, rest[:EVENTS_PER_PAGE]
+    rest = rest[(params.page - 2) * EVENTS_PER_PAGE :]
+    return rest[:EVENTS_PER_PAGE], (), rest[EVENTS_PER_PAGE : 2 * EVENTS_PER_PAGE]
 
 
 def followed_events(context: AppContext, reader: ReaderState, since: datetime) -> tuple[str, ...]:

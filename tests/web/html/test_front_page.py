@@ -12,7 +12,7 @@ from aggregator.web.views.front import EVENTS_PER_PAGE
 from tests.support.forms import FormUser
 from tests.support.newsroom import NOON, ODALYS
 from tests.support.stories import make_story
-from tests.support.web import HOSTILE, get_page, get_text, make_app, make_client
+from tests.support.web import HOSTILE, get_page, get_text, list_headlines, make_app, make_client
 
 TITLE = "Odalys Merrowick opens a bakery in the harbour"
 
@@ -94,6 +94,12 @@ def test_a_line_has_its_outlets_and_the_denial_of_its_headline(index: Index) -> 
     assert denial.sentence in get_text(line.cssselect(".denial")[0])
 
 
+def test_on_a_slow_day_stories_about_nobody_are_lines_and_not_cards(index: Index) -> None:
+    others = [make_report(f"site{n}", f"site{n}", f"A walk along old canal {n}", people=()) for n in range(14)]
+    page = get_page(load(index, make_report("quay"), *others), "/")
+    assert (list_headlines(page), len(page.cssselect(".rest li"))) == ([TITLE], 14)
+
+
 def test_a_line_is_in_the_readers_language_and_its_text_stays_text(index: Index) -> None:
     french = make_report("quai", title=HOSTILE, minutes=5, language="fr", url="javascript:alert(1)")
     client = load(index, *make_top_events(), make_report("quay"), french)
@@ -123,6 +129,7 @@ def test_only_an_editor_can_correct_each_card_line_and_page(index: Index) -> Non
     FormUser(client, index).sign_in("review", name="reviewer")
     paths = [path for _, path in list_links(client, "a.correct")]
     assert (len(paths), paths[-1]) == (EVENTS_PER_PAGE + 1, "/clusters/quay/correct")
+    assert get_page(client, "/digests/2026-11-20").cssselect("article a.correct")
     for path in ("/clusters/top0-0", "/stories/quay"):
         (link,) = get_page(client, path).cssselect("a.correct")
         assert link.get("href") == f"{path}/correct"
