@@ -26,8 +26,14 @@ runner.stop()
 """
 
 
-@pytest.mark.parametrize(("kind", "lasting_children"), [("forked", 1), ("spawned", 0)])
-def test_a_crawl_leaves_no_process_behind(tmp_path: Path, kind: str, lasting_children: int) -> None:
+def count_descendants(process: psutil.Process) -> tuple[int, int]:
+    """Return the number of children, and of all descendants."""
+    return len(process.children()), len(process.children(recursive=True))
+
+
+# The fork server stays, and collects its last supervisor when the next crawl starts.
+@pytest.mark.parametrize(("kind", "expected"), [("forked", (1, 2)), ("spawned", (0, 0))])
+def test_a_crawl_leaves_no_process_behind(tmp_path: Path, kind: str, expected: tuple[int, int]) -> None:
     with MockSite() as site:
         project = Project(tmp_path, site.address)
         project.add_site("paper", feeds=(site.add_feed("/feed", "/story/lighthouse"),))
@@ -40,4 +46,4 @@ def test_a_crawl_leaves_no_process_behind(tmp_path: Path, kind: str, lasting_chi
         ) as scheduler:
             assert scheduler.stdout
             assert "1 fetched" in scheduler.stdout.readline()
-            wait_until(lambda: len(psutil.Process(scheduler.pid).children()) == lasting_children, 60)
+            wait_until(lambda: count_descendants(psutil.Process(scheduler.pid)) == expected, 60)
