@@ -196,7 +196,8 @@ class WikidataComparer:
         remaining = set(map(format_link, after.links))
         yield from (f"no longer {text}" for text in map(format_link, entry.links) if text not in remaining)
         for link in after.links:
-            if link in entry.links:
+            rivals = [other for other in after.links if other.person == link.person and other.origin == link.origin]
+            if link in entry.links or link != choose_link(rivals):
                 continue
             current = self._gazetteer.link(entry.person.id, link.person)
             if current is None or choose_link([current, link]) != current:

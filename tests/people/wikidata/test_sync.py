@@ -290,6 +290,12 @@ def test_a_later_marriage_ends_what_an_earlier_sync_confirmed(project: SyncProje
     assert project.load_facts("mara").related[0].status == "unknown"
 
 
+def test_the_changes_leave_out_a_partnership_that_led_to_a_marriage(project: SyncProject) -> None:
+    mara = with_statements(make_entity("Q11", "Mara Quill"), "partner Q12 1999 marriage; spouse Q12 2002")
+    project.server.add(mara, make_entity("Q12", "Otto Vane"))
+    assert project.sync("mara").people[0].changes == ("qid Q11", "spouse:otto@2002-")
+
+
 def add_namesake(project: SyncProject, occupation: str) -> None:
     """Add the reality star Theo Marsh, and an item with his name and year of birth whose person has died."""
     Journal(project.people_file).write(Add("Theo Marsh", occupations=("reality",), born=1992))
