@@ -80,8 +80,9 @@ def test_the_first_command_tags_the_stories_again_and_changes_nothing_else(
         story_id: {name: story[name] for name in story.keys() - recomputed}
         for story_id, story in expected_records["story"].items()
     }
+    entries = {key: entry for key, entry in expected_records["entry"].items() if key != "pace retag"}  # its last run
     with closing(open_index(f"embedded:{project / 'var/index'}")) as index:
-        assert_nothing_lost(index, {**expected_records, "story": stories})
+        assert_nothing_lost(index, {**expected_records, "story": stories, "entry": entries})
         assert list_tasks(index) == []
         subjects = {story.id: set(story.subject_ids) for story in index.scan(Everything())}
     for story_id, story in expected_records["story"].items():  # the project's own people, who are all named in full
