@@ -103,7 +103,7 @@ def test_a_truncated_journal_line_is_reported_and_skipped(run: CliRunner, data_d
     result = run("people", "check")
     assert result.returncode == 1
     assert "people.jsonl: line 2 is not a valid operation" in result.stdout
-    assert "1 changes left out" in run("doctor").stdout
+    assert "1 change left out" in run("doctor").stdout
     assert "line 2 is not a valid operation" in run("people", "log").stderr
     assert run("people", "find", "tavi b").returncode == 0
 
