@@ -16,7 +16,7 @@ from tests.support.bulletins import ALERT, BULLETIN
 from tests.support.digests import with_evidence
 from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.happenings import tag_and_label
-from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN
+from tests.support.newsroom import NOON, ODALYS, PEOPLE, TAVIAN, make_full_story
 from tests.support.watches import Subscriber, make_outlet_story, store_as_event
 
 pytestmark = pytest.mark.usefixtures("small_gazetteer")
@@ -65,6 +65,20 @@ def test_a_denial_of_an_event_from_the_morning_message_waits_for_the_next_one(su
     assert subscriber.check(MORNING + HOUR).told == 0
     subscriber.check(MORNING + DAY)
     assert subscriber.news() == ["Denial reported: “She denied it.” (port)"]
+
+
+@pytest.mark.parametrize("site", ["port", "court"], ids=["in another story", "added to the same story"])
+def test_a_denial_of_urgent_news_is_sent_at_once(subscriber: Subscriber, site: str) -> None:
+    subscriber.watch(pace="urgent")
+    subscriber.index.put([LAWSUIT])
+    subscriber.check(NOON + MINUTE)
+    body, evidence = f"{LAWSUIT.body}.\n\nShe denied it.", Evidence("denial", "She denied it.")
+    denial = make_full_story("news", site=site, title=LAWSUIT.title, body=body, evidence=evidence, fetched=NOON + HOUR)
+    subscriber.index.put([denial])
+    subscriber.index.refresh()
+    subscriber.index.regroup({denial.id: LAWSUIT.id})
+    subscriber.check(NOON + HOUR)
+    assert [message["alerts"][0]["urgency"] for message in subscriber.messages()] == ["lawsuit", "denial"]
 
 
 def send_hourly(subscriber: Subscriber, *titles: str) -> list[str]:
