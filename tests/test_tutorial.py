@@ -3,7 +3,7 @@
 import os
 import shlex
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
@@ -38,11 +38,14 @@ def run_outlets(example: Example, port: int, shell: Shell) -> Iterator[None]:
 
 def test_the_commands_print_the_output_shown(tmp_path: Path) -> None:
     port = find_free_ports(4)
-    start_outlets, *examples = read_examples("docs/tutorial.md", port)
     shell = Shell(tmp_path, **SETTINGS)
-    with run_outlets(start_outlets, port, shell):
-        for example in examples:
-            shell.check(example)
+    with ExitStack() as outlets:
+        for example in read_examples("docs/tutorial.md", port):
+            if example.command.startswith("python -m aggregator.demo"):
+                outlets.close()
+                outlets.enter_context(run_outlets(example, port, shell))
+            else:
+                shell.check(example)
     assert "Kit Marrowby" in shell.run("cat var/alerts/kit.jsonl")
 
 
