@@ -22,7 +22,7 @@ def move_event(index: Index, event: str, thread: str | None) -> str | None:
     with _exclusive(index):
         stories = _story_ids(index, Exact("cluster", event))
         if not stories:
-            raise BadInput(f"There is no event {event!r}; give the id of an event")
+            raise BadInput(f"There is no event {event!r}; `aggregator threads show THREAD` lists the ids of events")
         if thread == NEW:
             thread = current_thread_id(index, new_thread_id(event))
         elif thread is not None:
@@ -77,7 +77,7 @@ def existing_thread(index: Index, thread: str) -> str:
     """The current id of a thread. Raises BadInput if there is none."""
     current = current_thread_id(index, thread)
     if not index.search(Search(Exact("thread", current), limit=0, deduplicated=False)).total:
-        raise BadInput(f"There is no thread {thread!r}; give the id of a thread")
+        raise BadInput(f"There is no thread {thread!r}; `aggregator threads list` shows the ids of threads")
     return current
 
 

@@ -109,11 +109,12 @@ class Corrector:
         """See `thread_corrections.move_event`."""
         self.index.refresh()
         before = next(iter(self._originals(event)), None)
-        unpinned = self._unpinned([event])
+        unpinned = [] if event in read_pins(self.index) else [event]
         thread = thread_corrections.move_event(self.index, event, thread)
         text = "Moved an event into a thread" if thread else "Took an event out of its thread"
         details = {"story": before and before.id, "threads": [before and before.thread, thread], "events": [event]}
-        change_log.log_change(self.index, self.now, self.by, "event", text, details=details | unpinned)
+        details["unpinned"] = unpinned
+        change_log.log_change(self.index, self.now, self.by, "event", text, details=details)
         self._publish(event_wide.follow_move(self.index, details))
         return thread
 
@@ -202,15 +203,12 @@ class Corrector:
         if thread == into:
             raise BadInput("These are already one thread; choose another")
         events = sorted({story.event_id for story in self.index.scan(including_hidden(Exact("thread", thread)))})
-        details = {"story": events[0], "threads": [thread, into], "events": events, **self._unpinned(events)}
+        unpinned = sorted(set(events).difference(read_pins(self.index)))
+        details = {"story": events[0], "threads": [thread, into], "events": events, "unpinned": unpinned}
         with self._logged("event", "Merged a thread into another", details) as change:
             thread_corrections.merge_threads(self.index, thread, into)
         self._publish(event_wide.follow_move(self.index, details))
         return change
-
-    def _unpinned(self, events: Sequence[str]) -> dict[str, Any]:
-        """For the log: the events that no editor has put into a thread so far."""
-        return {"unpinned": sorted(set(events).difference(read_pins(self.index)))}
 
     def _event_id(self, event_or_story: str) -> str:
         if self._originals(event_or_story):

@@ -182,6 +182,8 @@ def _apply_form(context: AppContext, session: Session, form: SubmittedForm) -> L
     value = form["value"]
     if action in ("merge-events", "merge-threads"):  # the editor may have pasted the address of a page
         value = value.partition("#")[0].partition("?")[0].rstrip("/").removesuffix("/correct").rpartition("/")[2]
+    if action == "merge-threads" and not all(threads.find_thread(context, id) for id in (form["target"], value)):
+        raise BadInput("There is no such thread; open the other thread, and copy the address of its page")
     occupation, only_story = form["occupation"], bool(form["only_story"])
     return corrector.correct(action, form["target"], value, occupation=occupation, only_story=only_story)
 

@@ -34,7 +34,7 @@ def test_a_correction_is_listed_and_undone(run: CliRunner) -> None:
 def test_a_removal_names_the_namesake_and_lists_what_it_covers(run: CliRunner) -> None:
     result = run("correct", BAKERY_URL, "--remove-person", "the merrow", "--occupation", "baker")
     assert result.stdout.endswith("from a story: this is another person with that name (baker)\n")
-    assert "its thread:\nhttps://www.quaystreet.example/celebrity/bakery" in result.stderr
+    assert sorted(url.rpartition("/")[2] for url in result.stderr.splitlines()[1:]) == ["bakery", "copy"]
 
 
 def test_a_removal_from_one_story_covers_nothing_else(run: CliRunner) -> None:

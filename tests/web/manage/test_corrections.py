@@ -138,6 +138,8 @@ def test_events_and_threads_about_the_same_person_are_offered_for_a_merge(editor
     add_stories(editor.index, [second_story])
     mover = Corrector(Config.load(), editor.index, make_web_gazetteer, "root", NOON)
     first, second = (mover.move_event(event.id, "new") for event in (LAWSUIT, second_story))
+    refusal = editor.press(editor.open(f"/threads/{first}/correct"), "Merge", 400, value="nowhere")
+    assert "copy the address of its page" in get_notices(refusal)
     page = editor.press(editor.open(f"/threads/{first}/correct"), "Same thread")
     assert load_story(editor.index).thread == second
     assert page.cssselect("main script, main img") == []

@@ -55,6 +55,12 @@ def test_the_editor_sees_what_a_removal_covers_and_undoes_it_from_a_later_story(
     assert count_tagged(editor) == 5
 
 
+def test_a_person_is_removed_in_two_clicks_from_the_front_page(editor: FormUser) -> None:
+    assert editor.open("/").cssselect(f'a[href="{EVENT_FORM}"]')
+    editor.press(editor.open(EVENT_FORM), "Not this person")
+    assert count_tagged(editor) == 1
+
+
 def test_a_person_can_be_removed_from_one_story_only(editor: FormUser) -> None:
     editor.press(editor.open(f"/stories/{EVENT[0].id}/correct"), "Not in this story")
     assert count_tagged(editor) == 3
