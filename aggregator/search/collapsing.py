@@ -19,6 +19,7 @@ MAX_QUERIES = 12  # for one page; each excludes the events that were already fou
 MIN_SCORE_SHARE = 0.95  # with this share of the best score, an earlier story may represent its event
 MAX_REMEMBERED_EVENTS = 500  # events of earlier pages that are not shown again; they take 4 KB of the cursor
 _CURSOR_TAG = "event"  # marks a cursor of this class
+_LEADING_TAG = "leading"  # and one whose pages have had only leading hits; its sort key is an `IndexResponse.start`
 _HASH_BYTES = 4  # bytes for an event in a cursor; one in eight million is mistaken for one of 500 others
 
 
@@ -35,8 +36,8 @@ class EventCollapser:
         """Raises BadInput if the cursor belongs to another search."""
         self._search = search
         self._is_by_event = is_by_event
-        self._after, self._shown_hashes = _decode_cursor(decode_cursor(search))
-        self.needs_leading = has_leading and not self._after  # earlier pages, if any, had only leading hits
+        self._tag, self._after, self._shown_hashes = _decode_cursor(decode_cursor(search))
+        self.needs_leading = has_leading and (not self._after or self._tag == _LEADING_TAG)
         self._events: dict[str, list[Hit]] = {}
         self._repeated: set[str] = set()  # events of earlier pages that were found again
         self._is_full = False
@@ -47,7 +48,9 @@ class EventCollapser:
         candidates: if `needs_leading`, the number of hits among which the caller wants to choose the leading ones.
         """
         if self.needs_leading:  # they usually fill the page
-            return replace(self._search, limit=candidates, after=None, highlighted=False)
+            spare = max(0, candidates - self._search.limit)
+            search = replace(self._search, limit=candidates, lookahead=spare, after=None, highlighted=False)
+            return self._continue(search)
         return self._build_query(self._search.limit)
 
     def page(self, index: Index, answer: IndexResponse, leading: Iterable[Hit] = ()) -> IndexResponse:
@@ -55,12 +58,14 @@ class EventCollapser:
 
         leading: hits that come before those of the index. Pass them if `needs_leading`.
         """
+        if self.needs_leading:
+            self._tag, self._after = _LEADING_TAG, answer.start
         for hit in leading:
             if not self._add(hit):
                 break
         leading_events = [*self._events]
-        self._collect(() if self.needs_leading else answer.hits)
-        has_more = answer.total > 0 if self.needs_leading else answer.next is not None
+        self._collect(() if self._is_full else answer.hits)
+        has_more = answer.total > 0 if self.needs_leading and not answer.hits else answer.next is not None
         query_count = 1
         while not self._is_full and has_more and query_count < MAX_QUERIES:
             wanted = max(MIN_BATCH, self._search.limit - len(self._events))
@@ -85,6 +90,9 @@ class EventCollapser:
         limit = wanted + min(wanted, MAX_EXTRA_HITS)
         spare = limit - (self._search.limit - len(self._events))
         search = replace(self._search, query=query, limit=limit, lookahead=spare, after=None, highlighted=False)
+        return self._continue(search)
+
+    def _continue(self, search: Search) -> Search:
         return replace(search, after=encode_cursor(search, self._after)) if self._after else search
 
     def _collect(self, hits: Iterable[Hit]) -> None:
@@ -92,7 +100,7 @@ class EventCollapser:
         for hit in hits:
             if not self._add(hit):
                 return
-            self._after = hit.sort_key
+            self._tag, self._after = _CURSOR_TAG, hit.sort_key
 
     def _add(self, hit: Hit) -> bool:
         """Returns False if the hit belongs on the next page."""
@@ -109,7 +117,7 @@ class EventCollapser:
 
     def _next_cursor(self, events: Iterable[str]) -> str:
         shown = [*self._shown_hashes, *map(_hash_event, events)][-MAX_REMEMBERED_EVENTS:]
-        return encode_cursor(self._search, (_CURSOR_TAG, b85encode(b"".join(shown)).decode(), *self._after))
+        return encode_cursor(self._search, (self._tag, b85encode(b"".join(shown)).decode(), *self._after))
 
 
 def _choose_representative(hits: list[Hit]) -> Hit:
@@ -121,16 +129,16 @@ def _choose_representative(hits: list[Hit]) -> Hit:
     return min(candidates, key=lambda hit: hit.story.time)
 
 
-def _decode_cursor(sort_key: SortKey | None) -> tuple[SortKey, list[bytes]]:
-    """The sort key at which the page starts, and the hashes of earlier events. Both are empty for the first page."""
+def _decode_cursor(sort_key: SortKey | None) -> tuple[str, SortKey, list[bytes]]:
+    """The tag, the sort key at which the page starts, and the hashes of earlier events."""
     match sort_key:
         case None:
-            return (), []
-        case (str() as tag, str() as hashes, *values) if tag == _CURSOR_TAG:
+            return _CURSOR_TAG, (), []
+        case (str() as tag, str() as hashes, *values) if tag in (_CURSOR_TAG, _LEADING_TAG):
             with suppress(ValueError):
                 shown = b85decode(hashes)
                 offsets = range(0, len(shown), _HASH_BYTES)
-                return tuple(values), [shown[offset : offset + _HASH_BYTES] for offset in offsets]
+                return tag, tuple(values), [shown[offset : offset + _HASH_BYTES] for offset in offsets]
     raise BadInput("the cursor does not belong to a search by event; ask for the first page of this one")
 
 

@@ -10,6 +10,7 @@ from aggregator.errors import BadInput, IndexUnavailable
 from aggregator.index.base import (
     FACET_SIZE,
     MAX_BUCKETS,
+    MAX_SCORE,
     AggregationField,
     ClusterBucket,
     Facet,
@@ -281,7 +282,8 @@ def _parse_response(search: Search, response: JsonObject, pit_id: str) -> IndexR
         facets.append(Facet(field, tuple((str(bucket["key"]), bucket["doc_count"]) for bucket in buckets)))
     has_next_page = bool(hits) and _remaining_hits(search, response) > search.limit
     next_cursor = encode_cursor(search, hits[-1].sort_key) if has_next_page else None
-    return IndexResponse(response["hits"]["total"]["value"], hits, tuple(facets), next_cursor)
+    start = (MAX_SCORE, 0, "", pit_id) if pit_id else ()
+    return IndexResponse(response["hits"]["total"]["value"], hits, tuple(facets), next_cursor, start=start)
 
 
 def _parse_hit(search: Search, raw_hit: JsonObject, pit_id: str, *, is_ranked: bool) -> Hit:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from tantivy import Query
 
 from aggregator.errors import BadInput
-from aggregator.index.base import FACET_SIZE, Facet, Hit, IndexResponse, Search
+from aggregator.index.base import FACET_SIZE, MAX_SCORE, Facet, Hit, IndexResponse, Search
 from aggregator.index.cursor import decode_cursor, encode_cursor
 from aggregator.index.embedded.database import decode_stories
 from aggregator.index.embedded.fulltext import FulltextMatch, FulltextSnapshot, round_score
@@ -60,7 +60,9 @@ class EmbeddedSearcher:
             self._snapshots.keep(snapshot)
         hits = _build_hits(search, page, snapshot_id)
         has_next_page = bool(page) and len(ranked) > len(page)
-        return IndexResponse(total, hits, facets, encode_cursor(search, hits[-1].sort_key) if has_next_page else None)
+        next_cursor = encode_cursor(search, hits[-1].sort_key) if has_next_page else None
+        start = (-MAX_SCORE, 0, "", snapshot_id) if snapshot_id and page else ()
+        return IndexResponse(total, hits, facets, next_cursor, start=start)
 
     def close(self) -> None:
         """Release the snapshots that are held for later pages."""
