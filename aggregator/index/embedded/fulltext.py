@@ -164,16 +164,12 @@ class FulltextWriter:
 
 def _build_document(row: int, story: Story) -> tantivy.Document:
     title, body, extra = prepare_text(story.title), prepare_text(story.body), prepare_text(story.extra_text)
+    attributes = ("id", "site", "duplicate_of", "cluster", "thread", *PLAIN_FIELDS)
     keywords = {
-        "id": [story.id],
-        "site": [story.site],
         "author": [normalize_name(author) for author in story.authors],
         "author_name": story.authors,
-        "duplicate_of": [story.duplicate_of],
-        "cluster": [story.cluster],
-        "thread": [story.thread],
         "happening": story.happenings,
-        **{name: [getattr(story, name)] for name in PLAIN_FIELDS},
+        **{name: [getattr(story, name)] for name in attributes},
         **derived_keywords(story),
     }
     times = {"published": story.published, "fetched": story.fetched}
