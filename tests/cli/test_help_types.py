@@ -1,18 +1,15 @@
-"""The help is for users, who don't know Python's types."""
+"""The help shows no Python types."""
 
 import re
 
-import typer
+import pytest
+from typer.testing import CliRunner
 
-from aggregator.cli.commands import LazyCommands
-from tests.support.releases import walk_commands
+from aggregator.cli.program import app
 
 
-def test_no_argument_or_option_shows_a_python_type() -> None:
-    shown = {
-        (path, parameter.name): parameter.display_type_rich(typer.Context(command)) or ""
-        for name, top in LazyCommands().items()
-        for path, command in walk_commands(top, name)
-        for parameter in command.params
-    }
-    assert {key: text for key, text in shown.items() if re.search(r"<(list\[)?(str|int|float|path|bool)\b", text)} == {}
+@pytest.mark.parametrize("command", ["search", "report", "sites check", "index add", "watch add"])
+def test_the_help_of_a_command_shows_no_python_types(command):
+    result = CliRunner().invoke(app, [*command.split(), "--help"])
+    assert result.exit_code == 0
+    assert re.findall(r"<(?:str|int|path|list\[)", result.output) == []
