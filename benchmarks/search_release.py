@@ -15,7 +15,7 @@ from statistics import median
 from benchmarks.results import Results
 from tests.elasticsearch_server.session import server
 
-TURNS = 5
+TURNS = 3
 # Runs in both checkouts, so it uses only what the release has.
 _TURN = """
 import json, sys

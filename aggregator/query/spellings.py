@@ -14,6 +14,7 @@ from aggregator.query.analysis import STOP_WORDS, split_words, stems, tokens, wo
 from aggregator.query.nodes import And, Best, Constant, Node, Not, Or, Phrase, Preferring, Weighted, Words, all_of
 
 MAX_SPELLINGS = 200  # in one query; each is two clauses, and a search server may allow only 1,024
+MAX_DEPTH = 18  # of the words in a query; spellings add four levels, and Elasticsearch allows only so many
 MAX_PHRASE_WORDS = 10  # a longer phrase has too many spellings, and was most likely pasted
 MIN_COMPOUND_CHARS, MAX_COMPOUND_CHARS = 4, 20
 MAX_INITIALS = 3  # letters of a word that may be printed with full stops
@@ -38,14 +39,17 @@ class _Speller:
     def __init__(self) -> None:
         self._remaining = MAX_SPELLINGS
 
-    def rewrite(self, node: Node) -> Node:
+    def rewrite(self, node: Node, depth: int = 0) -> Node:
+        if depth > MAX_DEPTH:
+            return node
         match node:
             case And(parts) | Or(parts) | Best(parts):
-                return replace(node, parts=tuple(map(self.rewrite, parts)))
+                return replace(node, parts=tuple(self.rewrite(part, depth + 1) for part in parts))
             case Not(part) | Weighted(part) | Constant(part):
-                return replace(node, part=self.rewrite(part))
+                return replace(node, part=self.rewrite(part, depth + 1))
             case Preferring(part, better):
-                return Preferring(self.rewrite(part), tuple(map(self.rewrite, better)))
+                part, *bonuses = (self.rewrite(each, depth + 1) for each in (part, *better))
+                return Preferring(part, tuple(bonuses))
             case Phrase(text, is_exact=True) if len(words(text)) <= MAX_PHRASE_WORDS:
                 return self._either(node, _phrase_spellings(text))
             case Words():

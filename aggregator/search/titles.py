@@ -28,13 +28,15 @@ class PrintedPhrase:
 
 
 def find_phrase(index: Index, text: str) -> PrintedPhrase | None:
-    """None if no headline has these words in this order."""
+    """None if no headline has these words in this order, and for a single word that headlines print in lower case."""
     if not 0 < len(words(text)) <= MAX_PHRASE_WORDS:
         return None
     phrase = Phrase(text, field="title", is_exact=True)
     hits = index.search(Search(phrase, "newest", COMPARED_HEADLINES)).hits
     uses = Counter(_classify_use(hit.story, phrase) for hit in hits)
-    return PrintedPhrase(" ".join(text.split()), uses["name"] > uses["words"]) if hits else None
+    if not hits or (len(words(text)) == 1 and uses["words"] > uses["name"]):
+        return None
+    return PrintedPhrase(" ".join(text.split()), uses["name"] > uses["words"])
 
 
 def _classify_use(story: Story, phrase: Phrase) -> Literal["name", "words", "unknown"]:

@@ -14,7 +14,7 @@ from aggregator.watch.queries import WatchQueryParser
 from aggregator.watch.state import ClaimedWatch
 from aggregator.watch.watch import Watch
 
-CORRECTION_PERIOD = timedelta(days=7)  # after an urgent alert, during which its recipients are told of a correction
+CORRECTION_PERIOD = timedelta(days=7)  # after an urgent alert, during which its recipients get a correction
 
 
 def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParser) -> None:

@@ -130,7 +130,12 @@ def load_reader(context: CurrentContext, token: ReaderToken = "") -> ReaderState
     return load_lists(context, token, current_session(context))
 
 
+def _load_cookie_lists(context: CurrentContext, token: ReaderToken = "") -> ReaderState:
+    return load_lists(context, token, None)
+
+
 CurrentReader = Annotated[ReaderState, Depends(load_reader)]
+CookieReader = Annotated[ReaderState, Depends(_load_cookie_lists)]  # even if somebody is signed in
 
 
 def update_lists(context: AppContext, token: str, changes: list[ListChange]) -> None:

@@ -131,5 +131,5 @@ def test_a_site_that_needs_javascript_is_not_reported_as_blocking() -> None:
     counts = CrawlCounts(sources=1, discovered=1, fetched=1)
     count_dropped(counts, Page("https://news.example/a", SHELL.encode(), "news", datetime.now(UTC)), EmptyPage(""))
     summary = "\n".join(summary_lines({"news": counts}))
-    assert "needs JavaScript to show its stories: news; set `needs_browser = True`" in summary
+    assert "needs JavaScript to show its stories: news\n  > set `needs_browser = True`" in summary
     assert "blocks" not in summary

@@ -109,8 +109,8 @@ def test_a_printed_title_comes_first_and_has_no_partial_matches(find):
     assert result.interpretation.phrase == "lagoon villa"
 
 
-@pytest.mark.parametrize("query", ["zora quill", "goat ferry", "wedding"])
-def test_no_phrase_is_offered_for_a_name_a_topic_or_scattered_words(find, query):
+@pytest.mark.parametrize("query", ["zora quill", "goat ferry", "wedding", "goat"])
+def test_no_phrase_is_offered_for_a_name_an_ordinary_word_or_scattered_words(find, query):
     assert find(query).interpretation.phrase == ""
 
 

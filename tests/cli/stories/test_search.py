@@ -41,7 +41,7 @@ def test_words_need_no_quotes(run: CliRunner, populated_dir: Path) -> None:
 def test_one_story_per_event_is_shown_with_a_count_of_other_outlets(run: CliRunner, data_dir: Path) -> None:
     first, follow_up = (
         make_full_story(),
-        make_full_story("again", title="A bakery", body=unique_body("again")),
+        make_full_story("again", title="Fans react to a bakery that nobody had expected", body=unique_body("again")),
     )
     copy = make_full_story("copy", site="harbourpost", fetched=NOON + timedelta(hours=1))
     fill_index(data_dir / "index", [first, copy, follow_up])
@@ -130,6 +130,7 @@ def test_json_includes_recognised_people_and_score_explanations(run: CliRunner, 
     assert list(response["stories"][0]["why"]) == [
         "Tavian Brightwater",
         "divorce",
+        "how new it is",
         "how important and recent its event is",
     ]
     assert "why" not in run("search", "tavi b divorce", "--format", "json").json["stories"][0]
