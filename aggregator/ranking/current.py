@@ -109,7 +109,7 @@ def rerank_hits(hits: Sequence[Hit], *, asks_who: bool = False) -> list[Hit]:
 
 def _choose_answer(stories: Sequence[Story], answers: Collection[str]) -> Story:
     """The story with the event's headline if it is one of the answers (ids), or else the most typical answer."""
-    lead = choose_headline(stories)
+    lead = choose_headline(stories) if len(stories) > 1 else stories[0]
     if lead.id in answers:
         return lead
     ordered = sorted(stories, key=lambda story: (story.time, story.id))
