@@ -61,6 +61,12 @@ class TypedQuery:
     headline: Phrase | None = None
     phrase: PrintedPhrase | None = None
 
+    def with_phrase(self, phrase: PrintedPhrase | None) -> "TypedQuery":
+        """A title is plain words, even if they look like a time."""
+        if phrase and phrase.is_title:
+            return TypedQuery(ParsedQuery(Words(" ".join(split_words(phrase.text)))), phrase=phrase)
+        return replace(self, phrase=phrase)
+
     def ranked(self, node: Node) -> Node:
         """The node, with a bonus for the story whose headline was pasted."""
         return Preferring(node, (Constant(self.headline, PASTED_HEADLINE_SCORE),)) if self.headline else node
@@ -81,20 +87,20 @@ def parse_user_query(text: str, index: Index, lookup: Lookup, *, is_literal: boo
     return TypedQuery(replace(parsed, node=_follow_merged_threads(parsed.node, index)))
 
 
-def add_printed_phrase(query: TypedQuery, text: str, index: Index, names: Callable[[], NameRecogniser]) -> TypedQuery:
-    """The query with how headlines print it, if it is only words and names nobody. A title is then plain words."""
+def find_typed_phrase(
+    query: TypedQuery, text: str, index: Index, names: Callable[[], NameRecogniser]
+) -> PrintedPhrase | None:
+    """How headlines print the query, if it is only words and names nobody."""
     words = split_words(text[:MAX_QUERY_CHARS])
     is_words = not _SYNTAX.search(text.translate(QUOTES)) and not isinstance(query.parsed.node, Exact)
-    if not is_words or not stems(" ".join(words)) or names().has_person(words):
-        return query
-    phrase = find_phrase(index, text[:MAX_QUERY_CHARS])
-    if phrase is None:
-        return query
-    if phrase.is_title and not names().is_unknown_name(text):
-        return TypedQuery(ParsedQuery(Words(" ".join(words))), phrase=phrase)
+    if not is_words or len(text) > MAX_QUERY_CHARS or not stems(text) or names().has_person(words):
+        return None
+    phrase = find_phrase(index, text)
+    if phrase is None or (phrase.is_title and not names().is_unknown_name(text)):
+        return phrase
     if not isinstance(query.parsed.node, Words) or find_synonyms(text):  # a topic's other words are as good
-        return query
-    return replace(query, phrase=replace(phrase, is_title=False))
+        return None
+    return replace(phrase, is_title=False)
 
 
 def _parse_byline_or_words(text: str, lookup: Lookup) -> ParsedQuery:

@@ -14,7 +14,7 @@ from aggregator.index.cursor import ForeignCursor, decode_cursor
 from aggregator.people import Gazetteer
 from aggregator.query.fields import Lookup
 from aggregator.query.nodes import And, Everything, Exact, Node, Not, Or, Words, all_of, any_of
-from aggregator.query.parser import ParsedQuery
+from aggregator.query.parser import MAX_QUERY_CHARS, ParsedQuery
 from aggregator.query.unknown_names import describe_unknown_name
 from aggregator.ranking.current import RERANKED_HITS, current_hits, rerank_hits
 from aggregator.search.analytics.coverage_counts import count_coverage
@@ -27,10 +27,10 @@ from aggregator.search.nearest import NearMatches, find_near_matches
 from aggregator.search.notes import describe_interpretation, describe_partial_matches
 from aggregator.search.parsing import (
     TypedQuery,
-    add_printed_phrase,
     extract_author,
     extract_language,
     extract_outlet,
+    find_typed_phrase,
     parse_alternatives,
     parse_user_query,
     parse_with_time,
@@ -39,9 +39,11 @@ from aggregator.search.parsing import (
 from aggregator.search.ranking import match_word
 from aggregator.search.sites import map_names_to_sites
 from aggregator.search.times import split_time
+from aggregator.search.titles import PrintedPhrase
 from aggregator.text.named_times import IN_OPTION
 
-_SECONDS = re.compile(r"[0-9]{1,11}")  # seconds since 1970
+# Seconds since 1970, whether the first page took the query for a phrase or a title, and the cursor for the index.
+_CURSOR = re.compile(r"([0-9]{1,11})([pt]?)\.(.+)", re.DOTALL)
 ENOUGH_HITS = 10  # with fewer complete matches, looser interpretations are tried
 
 
@@ -161,9 +163,11 @@ class Searcher:
 
     def _plan(self, request: SearchRequest) -> _Plan:
         query = parse_user_query(request.text, self._index, self._lookup, is_literal=request.is_literal)
-        if not request.is_literal:
-            query = add_printed_phrase(query, request.text, self._index, lambda: self._names)
-        now, after = self._split_cursor(request.search.after)
+        now, mark, after = self._split_cursor(request.search.after)
+        if not request.is_literal and after is None:
+            query = query.with_phrase(find_typed_phrase(query, request.text, self._index, lambda: self._names))
+        elif mark:  # headlines that have come since must not change the meaning
+            query = query.with_phrase(PrintedPhrase(" ".join(request.text[:MAX_QUERY_CHARS].split()), mark == "t"))
         node = query.parsed.node
         wants_duplicates = not request.search.deduplicated or _has_condition(node, _is_duplicate_filter)
         is_by_event = request.is_by_event and not wants_duplicates and not _has_condition(node, _is_cluster_filter)
@@ -258,7 +262,7 @@ class Searcher:
         partial_ids = self._find_partial(response.hits, run, has_complete=not result.is_partial)
         hits = tuple(sorted(response.hits, key=lambda hit: hit.story.id in partial_ids))
         events = count_coverage(self._index, (hit.story for hit in hits)) if plan.is_by_event else {}
-        cursor = response.next and f"{int(plan.now.timestamp())}.{response.next}"
+        cursor = response.next and f"{int(plan.now.timestamp())}{_mark(plan.query.phrase)}.{response.next}"
         return replace(
             result, response=replace(response, hits=hits, next=cursor), events=events, partial_ids=partial_ids
         )
@@ -287,18 +291,18 @@ class Searcher:
         query = all_of(meaning.subject_filter, filters)
         return current_hits(self._index, meaning.subjects, hour + timedelta(hours=1), query)
 
-    def _split_cursor(self, after: str | None) -> tuple[datetime, str | None]:
-        """The hour in which the first page was requested, and the cursor for the index.
+    def _split_cursor(self, after: str | None) -> tuple[datetime, str, str | None]:
+        """The hour in which the first page was requested, the `_mark` of its phrase, and the cursor for the index.
 
         "News" refers to that hour, not to the exact time, so that a repeated request has the same results and cursor
         until new stories arrive.
         """
         if after is None:
-            return (self._now or datetime.now(UTC)).replace(minute=0, second=0, microsecond=0), None
-        timestamp, _, rest = after.partition(".")
-        if not (_SECONDS.fullmatch(timestamp) and rest):
+            return (self._now or datetime.now(UTC)).replace(minute=0, second=0, microsecond=0), "", None
+        cursor = _CURSOR.fullmatch(after)
+        if cursor is None:
             raise BadInput(f"{after[:80]!r} is not a cursor. Use `next` from the previous page")
-        return datetime.fromtimestamp(int(timestamp), UTC), rest
+        return datetime.fromtimestamp(int(cursor[1]), UTC), cursor[2], cursor[3]
 
     def _describe_unknown_name(self, name: str) -> str:
         return describe_unknown_name(name, self._lookup.nearest(name) if self._lookup.nearest else ())
@@ -337,6 +341,12 @@ class Searcher:
 def prefers_current(meaning: Interpretation, search: Search) -> bool:
     """Whether important and recent events rank higher in this search."""
     return meaning.prefers_current and search.sort == "relevance" and search.limit > 0
+
+
+def _mark(phrase: PrintedPhrase | None) -> str:
+    if phrase is None:
+        return ""
+    return "t" if phrase.is_title else "p"
 
 
 def _better_run(best: _Run | None, looser: _Run | None) -> _Run | None:
