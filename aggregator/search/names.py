@@ -82,7 +82,8 @@ class NameRecogniser:
     def find_misspelt_names(self, words: Sequence[str], is_indexed: Callable[[str], bool]) -> tuple[NameMatch, ...]:
         """The names in the words, including misspelt ones.
 
-        is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected.
+        is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected, unless
+        swapped letters have turned a word of a full name into one that nobody is called, as happens to outlets too.
         """
         exact = self.find_names(words)
         guesses: list[NameMatch] = []
@@ -95,7 +96,7 @@ class NameRecogniser:
             if not is_free or (end - start == 1 and is_indexed(words[start])):
                 continue
             guess = self._correct_spelling(words, start, end)
-            if guess and (end - start == 1 or not is_indexed(guess.text)):
+            if guess and (end - start == 1 or self._is_slip(guess) or not is_indexed(guess.text)):
                 guesses.append(guess)
         remaining = (match for match in exact if not any(map(match.overlaps, guesses)))
         return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))
@@ -232,6 +233,11 @@ class NameRecogniser:
         """The topics that a name needs near it."""
         name = " ".join(forms[match.start : match.end])
         return {need for alias in self._aliases(name, match.people) for need in alias.needs}
+
+    def _is_slip(self, guess: NameMatch) -> bool:
+        typed = key(guess.text)
+        is_possible_name = all(is_given_name(word) or word in self._meanings.surnames for word in typed.split())
+        return sorted(typed) == sorted(key(guess.meant)) and not is_possible_name
 
     def _correct_spelling(self, words: Sequence[str], start: int, end: int) -> NameMatch | None:
         """The known name of which these words are a misspelling."""

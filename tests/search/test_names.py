@@ -2,6 +2,8 @@
 
 import pytest
 
+from aggregator.people import Gazetteer
+from aggregator.people.gazetteer.entry import Entry
 from aggregator.search.names import NameMatch, NameRecogniser
 
 
@@ -123,3 +125,13 @@ def test_words_unlike_any_name_are_not_corrected(recogniser: NameRecogniser, que
 def test_a_correctly_spelt_name_is_not_corrected(recogniser: NameRecogniser) -> None:
     matches = recogniser.find_misspelt_names(["milo", "vance", "and", "adda", "thornby"], lambda word: False)
     assert [(match.text, match.meant) for match in matches] == [("milo vance", ""), ("adda thornby", "Ada Thornby")]
+
+
+def test_swapped_letters_that_give_another_real_name_are_not_corrected_if_a_story_has_it() -> None:
+    recogniser = NameRecogniser(Gazetteer.of([Entry.of("kristen-ambrose", "Kristen Ambrose", (), fame=3)], [], [], []))
+
+    def correct(text: str) -> list[str]:
+        return [match.meant for match in recogniser.find_misspelt_names(text.split(), lambda _: True) if match.meant]
+
+    assert correct("kirsten ambrose") == []
+    assert correct("kristen amborse") == ["Kristen Ambrose"]

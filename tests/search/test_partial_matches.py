@@ -38,11 +38,11 @@ def test_a_first_name_that_is_a_stop_word_does_not_match_namesakes(index: Index)
     assert [hit.story.id for hit in search(index, "Will Thornby").response.hits] == ["his"]
 
 
-@pytest.mark.parametrize("typed", ["zora qiull", "dora quill"])
-def test_a_name_that_a_story_has_as_typed_is_not_corrected(index: Index, typed: str) -> None:
-    result = search(index, typed)
-    assert result.response.total
-    assert not any(chip.meant for chip in result.interpretation.names)
+@pytest.mark.parametrize(("typed", "is_corrected"), [("zora qiull", True), ("dora quill", False)])
+def test_a_name_that_occurs_in_a_story_is_corrected_only_for_swapped_letters(
+    index: Index, typed: str, is_corrected: bool
+) -> None:
+    assert any(chip.meant for chip in search(index, typed).interpretation.names) == is_corrected
 
 
 def test_partial_matches_are_marked_and_come_last(index: Index) -> None:
