@@ -26,10 +26,7 @@ SERVER_FAILURE = re.compile(r"http (?:429|5\d\d)")
 PLACEHOLDER_PAGES = (SoftError.reason, Consent.reason, LoginWall.reason, EmptyPage.reason)
 MIN_PLACEHOLDER_PAGES = 3
 CONSEQUENCES = frozenset({"not asked", "refuses programs", "left alone"})  # reasons that follow from other failures
-WITHOUT_LINKS = (
-    "silent",
-    "rejected",
-)  # the statuses of sites whose sources can be read, but list none of their stories
+WITHOUT_LINKS = ("silent", "rejected")  # the sources of such a site can be read, but list none of its stories
 STATUS_TEXTS: Final[Mapping[SiteStatus, str]] = {
     "works": "works",
     "headlines": "blocks crawlers{since}: headlines only",

@@ -2,6 +2,8 @@
 
 from datetime import UTC, date, datetime
 
+from aggregator.model import Person, TaggedPerson
+from aggregator.people import Gazetteer
 from aggregator.people.facts import NO_OCCUPATION, is_entry_listed
 from aggregator.people.gazetteer.entry import BAND, Entry
 
@@ -22,3 +24,9 @@ def describe_person(entry: Entry, today: date | None = None) -> str:
     if person.born and occupation != BAND:
         details.append(f"born in {person.born}")
     return f"{person.name}, {' '.join(details)}" if details else person.name
+
+
+def describe_tagged(person: TaggedPerson | Person, gazetteer: Gazetteer, today: date) -> str:
+    """Like `describe_person`, but only the name if the gazetteer has no entry with this id."""
+    entry = gazetteer.entries.get(person.id)
+    return describe_person(entry, today) if entry else person.name

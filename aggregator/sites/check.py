@@ -146,15 +146,16 @@ class SiteChecker:
         if kind == "feed":
             links = tuple(self.site.resolve_feed_links(links))
         story_links = [link for link in links if self.site.accepts(link)]
+        rejected = len(links) - len(story_links)
         counts.sources += 1
-        counts.rejected += len(links) - len(story_links)
+        counts.rejected += rejected
         if not story_links:
             return Finding(label, problem=self._explain_no_stories(links))
         self._story_links += story_links
         detail = pluralize(len(story_links), "link")
         if newest := max((link.published for link in story_links if link.published), default=None):
             detail += f", newest {newest:%Y-%m-%d %H:%M} UTC"
-        if rejected := len(links) - len(story_links):
+        if rejected:
             detail += f"; the spec rejects {rejected} more"
         return Finding(label, detail)
 
@@ -193,7 +194,7 @@ class SiteChecker:
             except AggregatorError as error:
                 reason = error.reason if isinstance(error, Drop) else str(error)
                 problem = f"{reason} {link.url}"
-                has_headline = self._count_failure(counts, link, error)
+                has_headline = self._count_failure(counts, link, error, reason)
                 if isinstance(error, PageChallenged):
                     problem = f"a bot challenge, which may be temporary, came instead of {link.url}; {CHALLENGE_ADVICE}"
                 elif has_headline and (reason in BLOCKED or link.is_external or link.source_home):
@@ -208,9 +209,8 @@ class SiteChecker:
         if headline_link is None or not await self._check_headline(headline_link, headline_reason):
             self.result.findings.append(Finding("story", problem=problem))
 
-    def _count_failure(self, counts: CrawlCounts, link: Link, error: AggregatorError) -> bool:
+    def _count_failure(self, counts: CrawlCounts, link: Link, error: AggregatorError, reason: str) -> bool:
         """Count a link that gave no story. Returns whether a crawl would store its headline."""
-        reason = error.reason if isinstance(error, Drop) else str(error)
         drop = error if isinstance(error, Drop) else error.__cause__
         is_hidden = isinstance(drop, Drop) and needs_headline_story(self._page_from_entry(link), drop)
         is_out_of_reach = is_hidden or reason in BLOCKED or link.is_external or link.source_home

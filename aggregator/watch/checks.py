@@ -15,7 +15,7 @@ from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, IndexUnavailable
 from aggregator.index import Index
-from aggregator.people.describe import describe_person
+from aggregator.people.describe import describe_tagged
 from aggregator.text.days import Clock
 from aggregator.watch.bulletin import Alert, AlertHistory, Bulletin, Delivery, OutgoingBulletin
 from aggregator.watch.corrections import correct_pending, queue_corrections
@@ -265,10 +265,8 @@ def _with_watched(context: CheckContext, scope: WatchScope, alert: Alert) -> Ale
     """The alert with the watched people whom its story is about, or else those whom it names."""
     (story,) = context.index.get([alert.story])
     named = [person for person in story.people if person.id in scope.people] if story else []
-    watched = {}
-    for person in ([person for person in named if person.role == "about"] or named)[:MAX_PEOPLE]:
-        entry = context.parser.gazetteer().entries.get(person.id)
-        watched[person.id] = describe_person(entry, context.now.date()) if entry else person.name
+    people = ([person for person in named if person.role == "about"] or named)[:MAX_PEOPLE]
+    watched = {person.id: describe_tagged(person, context.parser.gazetteer(), context.now.date()) for person in people}
     return replace(alert, watched=watched)
 
 

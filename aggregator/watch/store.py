@@ -87,7 +87,8 @@ def update_watch(index: Index, name: str, edit: Callable[[Watch], Watch]) -> Wat
     """Change anything but the name of a watch, and return the result. Raises UnknownWatch, BadInput."""
 
     def edit_entry(entry: StoreEntry | None) -> dict[str, Any]:
-        value, before = _require(entry, name).value, _load(_require(entry, name))
+        entry = _require(entry, name)
+        value, before = entry.value, _load(entry)
         watch = replace(edit(before), name=name).validated()
         if watch.query != before.query:
             watch = replace(watch, has_old_query=False)

@@ -12,7 +12,7 @@ from fastapi import APIRouter, Path, Query, Request, Response
 from fastapi.responses import HTMLResponse, RedirectResponse
 
 from aggregator.errors import BadInput, UnknownPerson
-from aggregator.people.describe import describe_person
+from aggregator.people.describe import describe_tagged
 from aggregator.people.gazetteer.entry import Group
 from aggregator.ranking.people import PersonThread
 from aggregator.search import SearchResult
@@ -123,7 +123,6 @@ def celebrity_page(
         return RedirectResponse(_celebrity_path(person.id), 308)
     query = context.person_query(person)
     profile = build_profile(context, person)
-    entry = context.gazetteer.entries.get(person.id)
     has_overview = not after and not profile.stories_only
     page = latest_stories(context, person, RESULTS_PER_PAGE, after)
     threads = person_threads(context, person) if has_overview else ()
@@ -135,7 +134,7 @@ def celebrity_page(
         context,
         reader=reader,
         person=profile,
-        description=describe_person(entry, context.now().now.date()) if entry else person.name,
+        description=describe_tagged(person, context.gazetteer, context.now().now.date()),
         periods=count_over_time(context.index, query, context.now(), "day"),
         co_mentions=recent_companions(context, person),
         portrait=cards.find_portrait(context, person),

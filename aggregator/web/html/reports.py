@@ -119,8 +119,11 @@ def _split_names(text: str, context: AppContext) -> Iterator[str]:
     parts = [text] if is_known(text.strip()) else _LIST_ITEM.findall(text)
     for part in filter(None, map(str.strip, parts)):
         pair = [name.strip() for name in _CONJUNCTION.split(part)]
+        if len(pair) == 1 or is_known(part):
+            yield part
+            continue
         is_title = not any(map(is_known, pair)) and find_printed_title(part, context.gazetteer, context.index)
-        yield from [part] if is_known(part) or is_title else pair
+        yield from [part] if is_title else pair
 
 
 def _form_names(report: CoverageReport, context: AppContext) -> str:

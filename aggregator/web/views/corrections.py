@@ -8,7 +8,7 @@ from aggregator.index import Search
 from aggregator.model import Person, Story, TaggedPerson
 from aggregator.operations.corrections.corrector import Corrector, can_be_undone, concerns_story
 from aggregator.operations.corrections.event_wide import is_event_wide
-from aggregator.people.describe import describe_person
+from aggregator.people.describe import describe_tagged
 from aggregator.query.nodes import Between, Exact, all_of, any_of
 from aggregator.service.context import AppContext
 from aggregator.store.change_log import LoggedChange, load_changes
@@ -80,8 +80,7 @@ def people_of_event(stories: Sequence[Story]) -> list[tuple[TaggedPerson, list[S
 
 def describe_tag(context: AppContext, person: TaggedPerson | Person) -> str:
     """Whom a tag means, so that an editor can spot a namesake."""
-    entry = context.gazetteer.entries.get(person.id)
-    return describe_person(entry, context.now().now.date()) if entry else person.name
+    return describe_tagged(person, context.gazetteer, context.now().now.date())
 
 
 def similar_events(context: AppContext, story: Story) -> list[Story]:
