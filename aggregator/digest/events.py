@@ -62,7 +62,7 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     candidates: Iterator[Slot] = map(Slot, clusters)
     if not day.is_filtered:
         min_weight = min(MIN_WEIGHT, max((event.weight for event in ranked), default=0))
-        news = [event for event in ranked if not 0 < event.undiscounted_weight < min_weight]  # 0: another language
+        news = [event for event in ranked if not 0 < event.weight / event.discount < min_weight]  # 0: another language
         candidates = drop_repeats(line_up(news, MAX_EVENTS + MAX_BRIEFS), clusters, language, MAX_RELATED)
     slots = list(islice(candidates, MAX_EVENTS + MAX_BRIEFS))
     shown = {id for slot in slots for id in (slot.id, *slot.related)}

@@ -56,11 +56,6 @@ class WeightedEvent:
             object.__setattr__(self, "subjects", subjects)
             object.__setattr__(self, "thread", main_thread(story.thread for story in self.stories))
 
-    @property
-    def undiscounted_weight(self) -> float:
-        """Its weight before the `discount`."""
-        return self.weight / self.discount
-
     @cached_property
     def lead(self) -> Story:
         """The story with the best headline. Raises ValueError if no story was read."""

@@ -102,7 +102,7 @@ def _add_thread_weights(by_weight: Sequence[WeightedEvent]) -> list[WeightedEven
             threads[event.thread].append(event)
     weights = {}
     for heaviest, *others in threads.values():
-        main = max((heaviest, *others), key=lambda event: event.undiscounted_weight)
+        main = max((heaviest, *others), key=lambda event: event.weight / event.discount)
         weights[main.id] = heaviest.weight + min(heaviest.weight, THREAD_SHARE * sum(other.weight for other in others))
     events = (replace(event, weight=weights[event.id]) if event.id in weights else event for event in by_weight)
     return sorted(events, key=lambda event: -event.weight)

@@ -120,7 +120,7 @@ def split_page(
     """The cards of the requested page, its lines, and the cards of the next page. A slow day has fewer cards."""
     top, lines, rest = slots[:EVENTS_PER_PAGE], [], slots[EVENTS_PER_PAGE:]
     if params.is_overview and rest:
-        weights = {slot: events.weighed[slot.id].undiscounted_weight for slot in top}
+        weights = {slot: events.weighed[slot.id].weight / events.weighed[slot.id].discount for slot in top}
         min_weight = min(MIN_WEIGHT, max(weights.values()) / 2)
         top = [slot for slot in top if weights[slot] >= min_weight]
         others = [slot for slot in slots if slot not in top]
