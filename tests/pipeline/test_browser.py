@@ -30,6 +30,7 @@ from tests.support.project import Project
 from tests.support.skipping import skip_unless_ci
 
 HTML = {"Content-Type": "text/html; charset=utf-8"}
+NO_SANDBOX = '{"chromium_sandbox": false}'
 SHELL = '<html lang="en"><title>Zora Quill</title><div id="root"></div><script src="/app.js"></script></html>'
 APP = """
 fetch("/api" + location.pathname).then((response) => response.json()).then((html) => {
@@ -70,11 +71,16 @@ def forbidden() -> Iterator[list[socket.socket]]:
         yield [tcp, udp]
 
 
+@pytest.fixture
+def chromium() -> None:
+    if not any(map(shutil.which, PROGRAMS)):
+        skip_unless_ci("there is no Chromium on the PATH; install it (chromium)")
+
+
+@pytest.mark.usefixtures("chromium")
 def test_chromium_renders_a_site_and_reaches_nothing_else(
     project: Project, site: MockSite, forbidden: list[socket.socket]
 ) -> None:
-    if not any(map(shutil.which, PROGRAMS)):
-        skip_unless_ci("there is no Chromium on the PATH; install it (chromium)")
     address = f"127.0.0.1:{forbidden[0].getsockname()[1]}"
     site.put("/robots.txt", "User-agent: *\nDisallow: /private/")
     site.put("/app.js", APP, **{"Content-Type": "text/javascript"})
@@ -90,9 +96,9 @@ def test_chromium_renders_a_site_and_reaches_nothing_else(
     site.responses[paths[1]] = MockResponse(SHELL.encode(), 403, HTML)
     project.add_site("paper", listings=(site.url("/news/"),), needs_browser=True)
 
-    result = project.crawl(READ_PROCESSES="1", PLAYWRIGHT_LAUNCH_OPTIONS='{"chromium_sandbox": false}')
+    result = project.crawl(READ_PROCESSES="1", PLAYWRIGHT_LAUNCH_OPTIONS=NO_SANDBOX)
 
-    assert result.status == 0, result.err
+    assert result.status == 0, result.out + result.err
     (story,) = project.stories().values()
     assert story.title == "Zora Quill opens a café"
     assert story.body.endswith("It was seen by CelebrityAggregator.")
@@ -101,6 +107,21 @@ def test_chromium_renders_a_site_and_reaches_nothing_else(
     assert [request_counts[path] for path in (*paths, "/app.js", "/redirect", "/tried")] == [1] * 5
     assert [request_counts[path] for path in ("/private/data", f"/api{paths[1]}")] == [0, 0]
     assert select.select(forbidden, [], [], 0)[0] == []
+
+
+@pytest.mark.usefixtures("chromium")
+def test_a_page_that_tries_to_navigate_before_it_has_loaded_is_rendered(project: Project, site: MockSite) -> None:
+    path = "/story/zora-quill-opens-a-bakery"
+    site.put("/app.js", f'{APP}location.assign("/consent");', **{"Content-Type": "text/javascript"})
+    site.put(path, SHELL, **HTML)
+    site.put(f"/api{path}", json.dumps(f"<article><h1>Zora Quill opens a café</h1>{ARTICLE_PARAGRAPHS}"))
+    project.add_site("paper", feeds=(site.add_feed("/feed", path),), needs_browser=True)
+
+    result = project.crawl(READ_PROCESSES="1", PLAYWRIGHT_LAUNCH_OPTIONS=NO_SANDBOX)
+
+    assert result.stats["paper"]["failed"] == {}
+    assert [story.title for story in project.stories().values()] == ["Zora Quill opens a café"]
+    assert site.statuses("/consent") == []
 
 
 def test_a_missing_extra_fails_the_pages_with_advice(monkeypatch: pytest.MonkeyPatch) -> None:

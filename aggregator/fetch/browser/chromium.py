@@ -12,7 +12,6 @@ from scrapy import Request, signals
 from scrapy.crawler import Crawler
 from scrapy.http import HtmlResponse
 from scrapy_playwright.handler import ScrapyPlaywrightDownloadHandler
-from scrapy_playwright.page import PageMethod
 
 from aggregator.fetch.browser.resources import PageRouter, ResourceLoader
 from aggregator.fetch.failures import NoBrowser, RenderFailed
@@ -37,7 +36,8 @@ class Chromium:
         request = Request(document.url, meta=self._playwright_meta(document))
         try:
             async with asyncio.timeout(2 * self._timeout_s):  # a script that never ends also blocks reading the page
-                rendered = await self._handler.download_request(request)
+                await self._handler.download_request(request)
+                return await self._read_when_idle(request.meta["playwright_page"])
         except (TimeoutError, PlaywrightError) as error:
             reason = str(error).partition("\n")[0] or "timeout"
             if isinstance(error, PlaywrightError) and reason.startswith("BrowserType.launch"):
@@ -47,7 +47,6 @@ class Chromium:
             if page := request.meta.get("playwright_page"):
                 with suppress(PlaywrightError):
                     await page.context.close()
-        return str(rendered.text)
 
     def _playwright_meta(self, document: HtmlResponse) -> dict[str, Any]:
         async def route_requests(page: Page, request: Request) -> None:
@@ -65,10 +64,14 @@ class Chromium:
             "playwright_include_page": True,
             "playwright_page_goto_kwargs": {"wait_until": "commit"},
             "playwright_page_init_callback": route_requests,
-            "playwright_page_methods": [PageMethod(self._wait_until_idle)],
         }
 
-    async def _wait_until_idle(self, page: Page) -> None:
-        """A page that keeps polling is taken as it is after DOWNLOAD_TIMEOUT."""
+    async def _read_when_idle(self, page: Page) -> str:
+        """A page that keeps polling is taken as it is after DOWNLOAD_TIMEOUT.
+
+        This is not a PageMethod, because scrapy-playwright waits for the load event after each of those. The event
+        never comes if the page tries to navigate first.
+        """
         with suppress(PlaywrightTimeout):
             await page.wait_for_load_state("networkidle", timeout=1000 * self._timeout_s)
+        return await page.content()
