@@ -16,6 +16,7 @@ from aggregator.config import Config
 from aggregator.errors import BadInput
 from aggregator.pipeline.reprocess.replay import replay as replay_files
 from aggregator.pipeline.reprocess.retag import retag_index
+from aggregator.text.counts import pluralize
 
 
 def replay_archive(
@@ -64,7 +65,8 @@ def _retag_stories(config: Config, console: Console) -> None:
         total = retag_index(config, lambda counts: status.update(f"{counts.read} stories, {counts.changed} changed"))
     if not total.read:
         print_empty_result(config)
-    console.print(f"{total.read} stories, {total.changed} changed, {total.failed} could not be tagged", highlight=False)
+    stories = pluralize(total.read, "story", "stories", separator="")
+    console.print(f"{stories}, {total.changed} changed, {total.failed} could not be tagged", highlight=False)
     if total.failed:
         raise typer.Exit(exit_status.NEEDS_ATTENTION)
 

@@ -18,6 +18,7 @@ from aggregator.people import Tagger
 from aggregator.search import Searcher, SearchRequest
 from aggregator.search.batch import index_stories, read_queries
 from aggregator.text import jsonlines
+from aggregator.text.counts import pluralize
 from aggregator.text.days import Clock
 
 STDIN = "-"
@@ -58,7 +59,7 @@ def _open_target_index(config: Config, names: PersonLookup, stories_file: str | 
         count, errors = index_stories(index, jsonlines.load(file), Tagger(names.gazetteer))
         for error in errors:
             print_message(f"skipped: {error}")
-        print_message(f"{count} stories")
+        print_message(pluralize(count, "story", "stories", separator=""))
         yield index
 
 

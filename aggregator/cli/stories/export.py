@@ -164,4 +164,4 @@ def _warn_about_long_rows(rows: Iterable[str]) -> Iterator[str]:
         yield row
     if long_rows:
         limit = f"Excel's limit of {MAX_CELL_CHARS:,} characters per cell"
-        print_message(f"{long_rows} rows may exceed {limit}; the xlsx format truncates such cells")
+        print_message(f"{pluralize(long_rows, 'row')} may exceed {limit}; the xlsx format truncates such cells")
