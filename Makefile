@@ -22,7 +22,7 @@ test: $(VENV)/test  ## run all tests, on a real Elasticsearch and OpenSearch too
 test-quick: $(VENV)/test  ## run the tests that open no socket and start no process
 	$(BIN)/python -m pytest -p tests.quick --numprocesses=auto --dist=loadfile -rfE $(ARGS)
 
-test-read-only: $(VENV)/test  ## install the wheel read-only for PYTHON, and use it as an unprivileged user
+test-read-only:  ## install the wheel read-only for PYTHON, and use it as an unprivileged user
 	.ci/read-only $(PYTHON)
 
 fuzz: $(VENV)/test  ## run the property tests on new examples; SECONDS=600 sets the duration
@@ -71,5 +71,5 @@ $(VENV)/run: requirements.lock pyproject.toml | $(VENV)/bin/python
 	@touch $@
 
 $(VENV)/test: requirements-test.lock $(VENV)/run
-	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements-test.lock
+	$(BIN)/pip install --quiet --disable-pip-version-check --no-deps --no-compile --require-hashes -r requirements-test.lock
 	@touch $@

@@ -21,7 +21,8 @@ def release(request: pytest.FixtureRequest) -> Path:
 def project(release: Path, tmp_path: Path) -> Path:
     """A project of the release, with everything that it stored."""
     with tarfile.open(release / "project.tar.xz") as archive:
-        archive.extractall(tmp_path / "project", filter="data")
+        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
+        archive.extractall(tmp_path / "project")
     return tmp_path / "project"
 
 

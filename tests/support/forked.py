@@ -173,6 +173,7 @@ def serve(listener: socket.socket) -> None:
         for module in walk_packages(import_module(f"aggregator.{package}").__path__, f"aggregator.{package}."):
             if not module.name.startswith(EXTRA_MODULES):
                 import_module(module.name)
+    import_module("trafilatura").extract("<html><p>Too short.</p></html>")  # its fallback loads 100 stop word lists
     for name in [name for name in sys.modules if name in PROJECT_MODULES or name.partition(".")[0] in PROJECT_MODULES]:
         del sys.modules[name]
     _open_files.update(number for number in range(3, FIRST_FREE_FD) if os.path.isfile(number))
