@@ -153,7 +153,4 @@ def copy_index(
     """
     with spinner("copying") as progress:
         counts = maintenance.copy_index(Config.load(), source, target, progress, merge=into_existing)
-    stories = pluralize(counts.stories, "story", "stories", separator="")
-    pages = pluralize(counts.pages, "page", separator="")
-    entries = pluralize(counts.entries, "key-value entry", "key-value entries", separator="")
-    print_lines([f"copied {stories}, {pages} and {entries}"])
+    print_lines([f"copied {counts.stories} stories, {counts.pages} pages and {counts.entries} key-value entries"])
