@@ -9,6 +9,7 @@ import gzip
 import json
 import os
 import shlex
+import shutil
 import sys
 import time
 import tracemalloc
@@ -16,6 +17,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import closing
 from dataclasses import replace
 from datetime import datetime, timedelta
+from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from aggregator.clusters import ClusterInput, assign_events, profile
@@ -31,6 +33,7 @@ from benchmarks.results import Results
 
 NEWSROOM_SPAN = timedelta(weeks=8)
 ROUNDS_IN_A_YEAR = 7
+MORE_JUDGMENTS = Path(__file__).with_name("question_judgments.jsonl")
 
 
 def score_threads(results: Results) -> None:
@@ -40,9 +43,23 @@ def score_threads(results: Results) -> None:
     results.record(report, **{name: float(value) for name, value in zip(words[::2], words[1::2], strict=True)})
 
 
+def write_labels(folder: Path) -> None:
+    """Copy the labels of the happenings, and add our judgments of the results that they lack."""
+    for name in ("groups.json", "kinds.jsonl"):
+        shutil.copyfile(labelled.locate("happenings", name), folder / name)
+    added = {row["qid"]: row["judgments"] for row in map(json.loads, MORE_JUDGMENTS.read_bytes().splitlines())}
+    questions = map(json.loads, labelled.locate("happenings", "questions.jsonl").read_bytes().splitlines())
+    labelled.write_jsonl(
+        folder / "questions.jsonl",
+        (row | {"judgments": added.get(row["qid"], {}) | row["judgments"]} for row in questions),
+    )
+
+
 def score_happenings(results: Results) -> None:
     """Run the scorer of happenings. Its last line is "questions NDCG kinds P R F1 core P R F1"."""
-    report = labelled.run_scorer(labelled.locate("happenings", "evaluate.py"))
+    with TemporaryDirectory() as folder:
+        write_labels(Path(folder))
+        report = labelled.run_scorer(labelled.locate("happenings", "evaluate.py"), "--labels", folder)
     words = report.splitlines()[-1].split()
     results.record(report, questions=float(words[1]), core_p=float(words[-3]), core_f1=float(words[-1]))
 
