@@ -19,7 +19,7 @@ STEM_CHARS = 5
 
 # Unlike str.lower, this never changes the length of a text, so offsets stay valid.
 _NORMALISE = str.maketrans(string.ascii_uppercase + "“”‘’\xa0", string.ascii_lowercase + "\"\"'' ")
-_QUOTATION = re.compile(r""" "[^"]*" | (?<!\w) '(?=\S) (?:[^']|(?<=\w)'(?=\w))*+ '(?!\w) """, re.VERBOSE)
+_QUOTATION = re.compile(r""" "[^"]*" | (?<!\w) '(?=\S) (?>(?:[^']|(?<=\w)'(?=\w))*) '(?!\w) """, re.VERBOSE)
 _WORD = re.compile(r"[^\W\d_]{3,}")
 _FINAL_PUNCTUATION = re.compile(r"""[.!?]["'”’)]*$""")
 _CUT_OFF = ("...", "…", "…]")

@@ -14,10 +14,10 @@ MAX_WORD_CHARS = 40
 MAX_HEADLINE_CHARS = 400
 STEM_CHARS = 5  # enough to match "arrested" with "arrest" in any language
 CACHE_SIZE = 8_192  # headlines; the same ones are compared on every page
-_WORD = re.compile(r"[^\W_]++(?:['’.,][^\W_]++)*+")
+_WORD = re.compile(r"[^\W_]++(?>(?:['’.,][^\W_]++)*)")
 # A word that doesn't start with a lower-case ASCII letter. Starting with a character class keeps the search fast.
 _NAME_CANDIDATE = re.compile(
-    r"[A-Z0-9\u00aa-\U0010ffff](?<=[^\W_])(?<![^\W_].)(?<![^\W_]['’.,].)[^\W_]*+(?:['’.,][^\W_]++)*+"
+    r"[A-Z0-9\u00aa-\U0010ffff](?<=[^\W_])(?<![^\W_].)(?<![^\W_]['’.,].)[^\W_]*+(?>(?:['’.,][^\W_]++)*)"
 )
 MIN_CONTENT_WORD_CHARS = 4  # in a language without a table of words, shorter ones count only as names
 _ELISION = re.compile(r"\b(?:[a-z]{1,6}|[A-Z][a-z]{0,5})['’](?=[^\W\d_]{2})")  # l'actrice, dell'anno, d'Avignon

@@ -12,7 +12,7 @@ _QUOTES = str.maketrans("‘’“”", "''\"\"")
 # The title of a show or song, in quotes and capitalised: 'Married at First Sight', "Dead to Me".
 # One word in capitals is only emphasis: 'SUED'.
 _QUOTED_TITLE = re.compile(
-    r"""(?<!\w)['"](?=[A-Z])(?![A-Z]{4,}['"])(?:[A-Z0-9][^\s'"]*(?:'[a-z]+)?|[a-z]{1,3}\b|[&\s]){1,11}+['"](?!\w)"""
+    r"""(?<!\w)['"](?=[A-Z])(?![A-Z]{4,}['"])(?>(?:[A-Z0-9][^\s'"]*(?:'[a-z]+)?|[a-z]{1,3}\b|[&\s]){1,11})['"](?!\w)"""
 )
 
 

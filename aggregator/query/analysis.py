@@ -41,7 +41,8 @@ _NUMERALS = re.compile(
 _compiled: Callable[[str], re.Pattern[str]] = cache(re.compile)
 _LETTER = rf"[^\W_{UNSPACED}]"  # or digit
 _IN_WORD = r"(?:[.'’‘＇:·](?<=[^\W\d_].)(?=[^\W\d_])|[.'’‘＇,;](?<=\d.)(?=\d))"
-_TOKEN = rf"({_LETTER}++(?:{_IN_WORD}(?<!(?={ELISION}).){_LETTER}++|[{MARKS}]++{_LETTER}*+)*+|[{UNSPACED}][{MARKS}]*|&)"
+_WORD_PART = rf"(?:{_IN_WORD}(?<!(?={ELISION}).){_LETTER}++|[{MARKS}]++{_LETTER}*+)"
+_TOKEN = rf"({_LETTER}++(?>{_WORD_PART}*)|[{UNSPACED}][{MARKS}]*|&)"
 # Japanese changes its script between words. More than four Han characters are several words, whose ends are unknown.
 _WRITTEN_WORD = (
     rf"{_LETTER}+(?:{_IN_WORD}{_LETTER}+|[{MARKS}]+{_LETTER}*)*|(?<![{HAN}])[{HAN}]{{2,4}}(?![{HAN}])|[{HAN}]"

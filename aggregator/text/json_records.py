@@ -13,7 +13,7 @@ from aggregator.text.encodings import decode_text
 
 MAX_DEPTH = 3  # levels of nested objects that are searched for the list
 
-_STRING_OR_LAST_COMMA = re.compile(r'("(?:[^"\\]|\\.)*+"?)|,(?=\s*[\]}])')
+_STRING_OR_LAST_COMMA = re.compile(r'("(?>(?:[^"\\]|\\.)*)"?)|,(?=\s*[\]}])')
 
 IsRecord = Callable[[Mapping[str, Any]], bool]
 

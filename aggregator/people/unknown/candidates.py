@@ -16,7 +16,7 @@ _INITIALS = r"(?:[A-Z]\.){1,3}"
 _CREDIT_SUFFIX = r"(?:[a-z]+ed|led|style|starrer)\b"  # "Jane Doe-penned"
 _CAPITAL = r"[^\W\d_a-zß-öø-ÿ]"
 # The quantifier is possessive and bounded, because a page may consist of one long word.
-_REST_OF_WORD = rf"(?:\w|['’](?!s\b)(?=\w)|-(?=\w)(?!{_CREDIT_SUFFIX})){{0,40}}+"
+_REST_OF_WORD = rf"(?>(?:\w|['’](?!s\b)(?=\w)|-(?=\w)(?!{_CREDIT_SUFFIX})){{0,40}})"
 _WORD = rf"(?:{_INITIALS}|{_CAPITAL}{_REST_OF_WORD})"
 # Starts with a plain character class, which is fast to search for, and looks behind only after a hit.
 _FIRST_WORD = (

@@ -51,9 +51,9 @@ def test_internet_addresses_are_public(ip: str) -> None:
 def test_addresses_that_ipaddress_calls_private_are_not_public(
     address: ipaddress.IPv4Address | ipaddress.IPv6Address,
 ) -> None:
-    mapped_ipv4 = getattr(address, "ipv4_mapped", None)
+    embedded_ipv4 = getattr(address, "ipv4_mapped", None) or getattr(address, "sixtofour", None)
     if address.is_private or address.is_multicast or address.is_loopback:
-        assert not is_public(str(address)) or mapped_ipv4 is not None
+        assert not is_public(str(address)) or embedded_ipv4 is not None
 
 
 @pytest.mark.parametrize(
