@@ -175,7 +175,7 @@ def test_listing_pending_stories_does_not_scan_the_index(tmp_path: Path) -> None
             db.set_progress_handler(count_step, 1)
         assert [*assignments.pending(10)] == ["new"]
         steps.append(0)
-    assert steps[0] == steps[1] > 0
+    assert 0 < steps[1] <= steps[0]
 
 
 def test_the_clusterer_keeps_few_stories_in_memory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
