@@ -19,7 +19,7 @@ from aggregator.model import Story, from_json
 
 T = TypeVar("T")
 
-SCHEMA = 8  # increase it whenever a table or the meaning of a stored value changes
+SCHEMA = 9  # increase it whenever a table or the meaning of a stored value changes
 DATABASE_FILE = "record.sqlite"
 BUSY_TIMEOUT_S = 60  # how long a write waits for another process; a batch of 500 stories takes 0.1 s
 _BUSY_RETRY_S = 0.01
@@ -77,6 +77,7 @@ _UPGRADES = {
     5: _FROM_SCHEMA_4,
     6: _FROM_SCHEMA_6,
     7: _FROM_SCHEMA_6,
+    8: _FROM_SCHEMA_6,
 }
 
 
