@@ -588,6 +588,7 @@ class PageRecord:
     outcome: "new", "changed", "unchanged", "quarantined" or the reason for a drop.
     absences: the fetches that found the story gone, oldest first.
     analysis_checksum: tells a recheck whether it can reuse the stored story's analysis; empty if it can't.
+    headline_checksums: of the latest headlines under which feeds and sitemaps have listed it.
     """
 
     url: str
@@ -607,6 +608,7 @@ class PageRecord:
     address: str = ""
     absences: tuple[Absence, ...] = ()
     analysis_checksum: str = field(default="", kw_only=True)
+    headline_checksums: tuple[int, ...] = field(default=(), kw_only=True)
 
 
 _ADAPTERS: dict[type[Any], TypeAdapter[Any]] = {}  # building an adapter takes milliseconds, using it microseconds

@@ -1,8 +1,9 @@
 """Writes discovered story links to the page log, so that an interrupted crawl loses none of them."""
 
 import asyncio
+import zlib
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
 from aggregator.model import PageRecord
@@ -14,6 +15,7 @@ from aggregator.text.urls import canonical, strip_trackers
 
 LOOKUP_BATCH_SIZE = 1000  # URLs in one query of the page log
 MAX_FUTURE = timedelta(days=1)  # a link that is dated further ahead counts as undated
+MAX_HEADLINES = 8  # that are remembered of a page: each feed may have its own, and some try out several in turn
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,11 +67,13 @@ class LinkRecorder:
         """
         stories = await asyncio.to_thread(self._select_stories, links, since)  # 2000 links take 0.1 s
         new_links = {url: link for url, link in stories.items() if url not in self.found}
-        records = await self._get_records(tuple(new_links))
-        unknown = [self._new_record(url, link) for url, link in new_links.items() if url not in records]
+        stored = await self._get_records(tuple(new_links))
+        unknown = [self._new_record(url, link) for url, link in new_links.items() if url not in stored]
+        records = stored | {record.url: record for record in unknown}
+        records = {url: self._with_headline(records[url], link) for url, link in new_links.items()}
         if not self._dry_run:
-            await asyncio.gather(*map(self._run.write_record, unknown))
-        records.update((record.url, record) for record in unknown)
+            changed = [record for url, record in records.items() if record != stored.get(url)]
+            await asyncio.gather(*map(self._run.write_record, changed))
         for url, link in new_links.items():
             self.found[records[url].url] = DiscoveredStory(link, records[url])
         records.update((url, self.found[url].record) for url in stories if url in self.found)
@@ -109,6 +113,16 @@ class LinkRecorder:
         for start in range(0, len(urls), LOOKUP_BATCH_SIZE):
             records.update(await self._run.get_records(urls[start : start + LOOKUP_BATCH_SIZE]))
         return records
+
+    def _with_headline(self, record: PageRecord, link: Link) -> PageRecord:
+        """Remember the link's headline. If the page was only listed under others before, it is due at once."""
+        checksum = zlib.crc32(link.title.encode("utf-8", "replace"))
+        if not (link.headline and link.title) or record.dead or checksum in record.headline_checksums:
+            return record
+        if record.headline_checksums:
+            listed = self._new_record(record.url, link).listed
+            record = replace(record, next_due=self._now, etag=None, last_modified=None, listed=listed)
+        return replace(record, headline_checksums=(*record.headline_checksums, checksum)[-MAX_HEADLINES:])
 
     def _new_record(self, canonical_url: str, link: Link) -> PageRecord:
         date = link.published if link.published and link.published <= self._now + MAX_FUTURE else None
