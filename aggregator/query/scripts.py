@@ -15,7 +15,7 @@ from functools import cache
 
 from tantivy import TextAnalyzerBuilder, Tokenizer
 
-_BREAK = "\N{ZERO WIDTH SPACE}"  # both tokenizers split there, and the text looks the same in Kibana
+_BREAK = "\N{ZERO WIDTH SPACE}"  # both tokenizers split there
 
 # These are the contents of character classes in regular expressions.
 HAN = "\u3005\u3400-\u4dbf\u4e00-\u9fff\uf900-\ufaff\U00020000-\U0003134f"

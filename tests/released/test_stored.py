@@ -15,6 +15,7 @@ import pytest
 
 from aggregator.index import Index, open_index
 from aggregator.index.elastic.check import ElasticChecker
+from aggregator.index.elastic.mapping import SECTIONS, mapping
 from aggregator.index.elastic.server import ElasticAddress, ElasticServer
 from aggregator.index.retag_queue import list_tasks
 from aggregator.model import to_dict
@@ -118,6 +119,27 @@ def _send(url: str, body: Any, method: str) -> Any:
 def test_an_elasticsearch_index_opens_without_loss(old_elasticsearch_index: str, expected_records: Records) -> None:
     with closing(open_index(old_elasticsearch_index)) as index:
         assert_nothing_lost(index, expected_records)
+    subfields = [{"match": {name: "quill"}} for name in ("title.words", "body.words", "title.exact", "body.exact")]
+    query = {"bool": {"must": [*subfields, {"term": {"celebrity_name": "Odessa Quill"}}]}}
+    assert _send(f"{old_elasticsearch_index}/_count", {"query": query}, "POST")["count"]
+    hits = _send(f"{old_elasticsearch_index}/_search", {"size": 1000}, "POST")["hits"]["hits"]
+    assert all(hit["_source"]["body"] == expected_records["story"][hit["_id"]]["body"] for hit in hits)
+
+
+def _list_uses(fields: dict[str, Any], prefix: str = "") -> Iterator[tuple[str, str]]:
+    """Yield each field and subfield of a mapping with its type, its analyzer, and each way to query it."""
+    for name, field in fields.items():
+        options = [option for option in ("index", "doc_values", "enabled") if field.get(option, True)]
+        yield from ((prefix + name, use) for use in (field["type"], field.get("analyzer", ""), *options))
+        yield from _list_uses(field.get("fields", {}), f"{name}.")
+
+
+def test_a_new_elasticsearch_index_has_every_field_of_the_release(release: Path) -> None:
+    """A query on a missing field finds nothing, without an error."""
+    indexes = json.loads(lzma.decompress((release / "elasticsearch.json.xz").read_bytes()))
+    for name, dump in indexes.items():
+        section = next((section for section in SECTIONS if section in name), "stories")
+        assert set(_list_uses(dump["mappings"]["properties"])) <= set(_list_uses(mapping(section)["properties"]))
 
 
 @pytest.mark.elasticsearch

@@ -13,7 +13,7 @@ ALTER TABLE stories DROP COLUMN thread;
 UPDATE stories SET story = json_remove(story, '$.happenings', '$.promotion', '$.thread', '$.is_history');
 """
 _UNDO_SCHEMA_10 = """
-if (ctx._source.raw != null) { ctx._source.putAll(ctx._source.remove('raw')) }
+ctx._source.keySet().removeAll(['title_prepared', 'body_prepared', 'celebrity_name']);
 for (field in ['happenings', 'promotion', 'thread', 'is_history', 'schema', 'title_forms', 'body_forms']) {
     ctx._source.remove(field)
 }

@@ -10,7 +10,7 @@ from aggregator.dedupe.clusterer import Clusterer
 from aggregator.errors import AggregatorError, IndexUnavailable, IndexVersionError
 from aggregator.index.base import MAX_BUCKETS, THREADED_AT_UPGRADE, CorrectionEdit, IndexCounts, IndexResponse, Search
 from aggregator.index.elastic.entries import ElasticKeyValueStore
-from aggregator.index.elastic.mapping import SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, index_body
+from aggregator.index.elastic.mapping import REDEFINED_FIELDS, SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, index_body
 from aggregator.index.elastic.pages import ElasticPageLog
 from aggregator.index.elastic.point_in_time import PointInTimePool
 from aggregator.index.elastic.search import ElasticSearcher
@@ -215,7 +215,9 @@ class ElasticIndex:
             if schema in UPGRADABLE_SCHEMAS:
                 if alias == self._aliases["stories"]:  # first, because afterwards nothing shows that it was older
                     self._queue_retagging()
-                self._add_fields(index, mappings)
+                unchangeable = REDEFINED_FIELDS.intersection(definition["mappings"].get("properties", ()))
+                fields = {name: field for name, field in mappings["properties"].items() if name not in unchangeable}
+                self._add_fields(index, mappings | {"properties": fields})
             elif schema != SCHEMA:
                 raise IndexVersionError(
                     f"INDEX: {index!r} at {self._server.url} has schema {schema}, this program writes {SCHEMA}; "

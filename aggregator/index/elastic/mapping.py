@@ -16,8 +16,10 @@ from aggregator.query.states import claim_states, derived_keywords
 
 T = TypeVar("T", Story, PageRecord)
 
-SCHEMA = 12  # increase it whenever a field or the analysis changes; it is part of the name of a new index
-UPGRADABLE_SCHEMAS = range(1, 12)  # these only lack fields, which are added when the index is opened
+SCHEMA = 13  # increase it whenever a field or the analysis changes; it is part of the name of a new index
+UPGRADABLE_SCHEMAS = range(1, 13)  # these only lack fields, which are added when the index is opened
+# Before schema 13 these could not be aggregated. A server cannot change that in place, so it takes `index migrate`.
+REDEFINED_FIELDS = frozenset(("url", "about", "publisher"))
 SECTIONS = {"stories": "", "pages": "-pages", "register": "-register"}  # the suffix of each index's name
 
 _MAX_KEYWORD_CHARS = 1024  # longer values are not indexed; Lucene rejects a document that has a term of 32 kB
@@ -55,11 +57,14 @@ _DATE = {"type": "date", "index": False}  # for Kibana and the like; this progra
 _TEXT = {
     "type": "text",
     "analyzer": "stems",
-    "fields": {"exact": {"type": "text", "analyzer": "words"}},  # older indices also have `words`, without positions
+    "fields": {
+        "exact": {"type": "text", "analyzer": "words"},
+        "words": {"type": "text", "analyzer": "words", "norms": False, "index_options": "docs"},  # for users' queries
+    },
 }
 _STORY_FIELDS = {
     "id": {"type": "keyword", "index": False},  # for sorting; lookups use `_id`
-    "url": _STORED_ONLY,
+    "url": _KEYWORD,
     "canonical_url": _STORED_ONLY,
     "site": _KEYWORD,
     "fetched": _DATE,
@@ -97,7 +102,7 @@ _STORY_FIELDS = {
     "removed": _DATE,
     "media": _STORED_OBJECT,
     "author_urls": _STORED_OBJECT,
-    "publisher": _STORED_ONLY,
+    "publisher": _KEYWORD,
     "is_free": {"type": "boolean", "index": False, "doc_values": False},
     "main_claim": _STORED_OBJECT,
     "evidence": _STORED_OBJECT,
@@ -114,7 +119,8 @@ _STORY_FIELDS = {
     # The remaining fields are derived for searching. Times are microseconds since 1970, because the milliseconds of a
     # date field are too coarse to sort stories exactly like the embedded index.
     "celebrity": _KEYWORD,
-    "about": _FILTER_ONLY,
+    "celebrity_name": _KEYWORD,
+    "about": _KEYWORD,
     "salience": _FILTER_ONLY,
     "party": _FILTER_ONLY,
     "cites": _KEYWORD,
@@ -131,7 +137,10 @@ _STORY_FIELDS = {
     "lookup": _BOOLEAN_TERMS,  # only in documents of older schemas
     "waits": {"type": "boolean"},  # the story has not been deduplicated and clustered yet
     "schema": _FILTER_ONLY,  # with which the document was written; missing before schema 10
-    "raw": _STORED_OBJECT,  # the original texts, if they had to be changed for the tokenizer
+    # A text that `prepare_for_tokenizer` changes is indexed in both forms: users' own queries are not prepared.
+    "title_prepared": {"type": "text", "index": False, "copy_to": "title"},
+    "body_prepared": {"type": "text", "index": False, "copy_to": "body"},
+    "raw": _STORED_OBJECT,  # the original texts in documents of older schemas, whose title and body are prepared
 }
 _PAGE_FIELDS = {
     "url": {"type": "keyword", "ignore_above": 8191},  # for sorting; 32 kB at four bytes a character
@@ -178,16 +187,16 @@ def story_document(story: Story, *, pending: bool) -> dict[str, Any]:
     fields["schema"] = SCHEMA
     fields |= derived_keywords(story)
     fields["claim"] = list(claim_states(story))
+    fields["celebrity_name"] = [person.name for person in story.people]
     fields["author_folded"] = [normalize_name(author) for author in story.authors]
     fields["published_us"] = None if story.published is None else to_microseconds(story.published)
     fields["fetched_us"] = to_microseconds(story.fetched)
     fields["first_seen_us"] = to_microseconds(story.first_seen)
     fields["told_us"] = to_microseconds(story.time)
     fields |= StoryForms(story).fields()
-    texts = {"title": story.title, "body": story.body, "extra_text": story.extra_text}
-    prepared_texts = {name: prepare_for_tokenizer(text) for name, text in texts.items()}
-    if prepared_texts != texts:
-        fields |= {**prepared_texts, "raw": texts}
+    for name, texts in (("title_prepared", [story.title]), ("body_prepared", [story.body, story.extra_text])):
+        if changed := [prepared for text in texts if (prepared := prepare_for_tokenizer(text)) != text]:
+            fields[name] = changed
     return fields
 
 

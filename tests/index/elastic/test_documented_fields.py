@@ -2,6 +2,7 @@
 
 import json
 import re
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -9,6 +10,7 @@ import pytest
 
 from aggregator.index import Index
 from aggregator.index.elastic.mapping import mapping
+from aggregator.model import Correction
 from tests.support.backends import request_json
 from tests.support.newsroom import ODALYS, make_full_story
 
@@ -45,9 +47,19 @@ def test_every_field_is_documented_once_with_its_type_and_use(section: str) -> N
 
 @pytest.mark.elasticsearch
 @pytest.mark.parametrize("address", ["elasticsearch", "opensearch"], indirect=True)
-def test_the_example_counts_stories_by_person(index: Index, address: str) -> None:
-    index.put([make_full_story(people=[ODALYS])])
-    index.refresh()
-    body = DOCUMENT.partition("POST /stories/_search\n")[2].partition("```")[0]
-    buckets = request_json(f"{address}/_search", "POST", json.loads(body))["aggregations"]["people"]["buckets"]
-    assert buckets == [{"key": ODALYS.id, "doc_count": 1}]
+def test_the_examples_find_a_story_with_its_own_text_until_it_is_hidden(index: Index, address: str) -> None:
+    def run_examples() -> list[Any]:
+        index.refresh()
+        examples = re.findall(r"POST /stories(/_search\S*)\n(.+?)\n(?:\n|```)", DOCUMENT, re.DOTALL)
+        return [request_json(address + path, "POST", json.loads(body)) for path, body in examples]
+
+    texts = {"title": "She wears Quay & Harbour", "body": "The R&B singer is engaged."}
+    person = replace(ODALYS, name="Odessa Quill", role="about")
+    story = replace(make_full_story(people=[person]), url="https://glimmer.example/gala", publisher="Glimmer", **texts)
+    index.put([story])
+    *searches, people, publishers = run_examples()
+    assert [{name: found["hits"]["hits"][0]["_source"][name] for name in texts} for found in searches] == [texts] * 3
+    assert people["aggregations"]["top"]["buckets"] == [{"key": person.id, "doc_count": 1}]
+    assert publishers["aggregations"]["top"]["buckets"] == [{"key": "Glimmer", "doc_count": 1}]
+    index.correct([story.id], lambda _: (Correction("1", "hide"),))
+    assert [found["hits"]["total"]["value"] for found in run_examples()] == [0] * 5
