@@ -111,7 +111,7 @@ class AssignmentStore(Protocol):
 
 def clustering_inputs(story: Story) -> tuple[object, ...]:
     """Return the values that clustering depends on. When they change, the story becomes pending again."""
-    return story.keys, story.profile, story.original_url, story.time
+    return story.keys, story.profile, story.original_url, story.time, story.title, story.removed, story.is_withdrawn
 
 
 def profile_from_dict(fields: Mapping[str, Any]) -> Profile:
@@ -134,15 +134,17 @@ def assignment_of(story: Story) -> Assignment:
 
 
 def reassign(current: Sequence[Assignment], clusters: Mapping[str, str], by: str) -> list[Assignment]:
-    """Return the assignments that change when stories are moved. Duplicates are left out: they follow their original.
+    """Return the assignments that change when stories are moved.
 
+    A duplicate follows its original, unless it is to be grouped again.
     clusters: the new cluster by story id; empty for a cluster of its own. by: the user who decides, or empty.
     """
     reason = f"{MANUAL_PREFIX}{by}" if by else ""
     return [
-        replace(assignment, cluster=clusters[assignment.id] or assignment.id, joined=reason)
+        Assignment(assignment.id, clusters[assignment.id] or assignment.id, reason)
         for assignment in current
-        if assignment.duplicate_of is None and _should_move(assignment, clusters[assignment.id], by)
+        if not (assignment.duplicate_of and clusters[assignment.id])
+        and _should_move(assignment, clusters[assignment.id], by)
     ]
 
 
