@@ -27,7 +27,7 @@ MAX_STORIES_PER_TERM = 100  # the latest; a famous name is in thousands
 MAX_NEIGHBOURS = 30
 PRIOR_STORIES = 600  # the static table counts as this many stories
 MIN_STORIES_PER_PERSON = 12  # assumed for the name of a known person, because they are often in the news
-OTHER_PEOPLE_FACTOR = 0.5  # applied to the similarity of stories about different people; 0.7 gives the same F1
+OTHER_PEOPLE_FACTOR = 0.0  # on the similarity of stories about different people: the same news of two is two events
 VECTOR_LENGTH = 255  # weights are integers up to this, because Python shares the objects of integers up to 256
 _LEGACY_PERSON_PREFIX = "@"  # marks person ids among the terms of old stored profiles
 

@@ -79,7 +79,7 @@ def test_a_shared_person_alone_does_not_join_stories_on_the_first_day() -> None:
     assert event_similarity(window.put(first), window.put(second)) < SAME_EVENT
 
 
-def test_similarity_is_halved_if_the_titles_name_different_people() -> None:
+def test_stories_are_not_similar_if_the_titles_name_different_people() -> None:
     text = "The former manager filed the complaint on Friday and wants two million for the tour."
     stars = [TaggedPerson(name.replace(" ", "-").lower(), name, "about", 0.9) for name in ("Mara Quill", "Otto Vane")]
 
@@ -90,7 +90,7 @@ def test_similarity_is_halved_if_the_titles_name_different_people() -> None:
         make_lawsuit_story("a", "Manager sues Mara Quill", stars[0]),
         make_lawsuit_story("b", "Manager sues Otto Vane", stars[1]),
     )
-    assert event_similarity(hers, his) == 0.5 * cosine_similarity(hers, his)
+    assert event_similarity(hers, his) == 0 < cosine_similarity(hers, his)
     both = make_lawsuit_story("c", "Manager sues Otto Vane", *stars, suffix="Mara Quill may sing for him.")
     unnamed = make_lawsuit_story("d", "Manager sues singer", stars[1], suffix="Otto Vane sings.")
     assert event_similarity(hers, both) == cosine_similarity(hers, both)
