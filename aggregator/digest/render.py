@@ -69,7 +69,7 @@ def headline(edition: Edition) -> str:
 
 
 def describe_people(edition: Edition) -> tuple[str, ...]:
-    """One line each for the trends, the comebacks and the new names, if there are any."""
+    """One line each for the trends, the comebacks and the new names. Readers are not sent these."""
     groups = {
         "In the news more than usual": [
             f"{trend.name} ({pluralize(trend.stories, 'story', 'stories')})"
@@ -107,14 +107,13 @@ def templates(package: str) -> Environment:
         "sentence": as_sentence,
         "wrapped": _wrap,
         "headline": headline,
-        "describe_people": describe_people,
         "language_direction": language_direction,
         "text_direction": text_direction,
         "utc": _format_utc,
     }
     environment.globals |= {"other_day": _other_day, "local_time": _format_local_time}
     # Names that templates written for an earlier release use
-    environment.filters["visible"] = sanitize
+    environment.filters |= {"visible": sanitize, "describe_people": describe_people}
     environment.globals["pluralise"] = pluralize
     return environment
 

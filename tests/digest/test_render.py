@@ -113,13 +113,10 @@ def test_a_story_from_another_day_shows_its_date() -> None:
         assert "20 November\n" not in render(EDITION, form)
 
 
-def test_trends_comebacks_and_newcomers_get_a_sentence_each() -> None:
-    assert xpath(render(EDITION, "html"), "//section[@id='people']/p/text()") == [
-        "In the news more than usual: Odalys <b>Merrowick</b> (8 stories).",
-        "Back after a while: Tavian *Brightwater* (the last story was on 2 October 2026).",
-        "New names: Ida <b>Umber</b> (5 outlets).",
-    ]
-    assert "\n\nNew names: Ida \\<b\\>Umber\\</b\\> \\(5 outlets\\).\n" in render(EDITION, "markdown")
+@pytest.mark.parametrize("form", FORMATS)
+def test_trends_comebacks_and_new_names_are_only_in_the_json(form: Format) -> None:
+    without_people = replace(EDITION, trends=(), returns=(), newcomers=())
+    assert (render(EDITION, form) != render(without_people, form)) == (form == "json")
 
 
 def test_an_empty_section_has_no_heading() -> None:
