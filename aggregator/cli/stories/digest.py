@@ -2,9 +2,7 @@
 
 import shlex
 from collections.abc import Sequence
-from dataclasses import replace
 from datetime import UTC, date, datetime
-from functools import partial
 from itertools import takewhile
 from pathlib import Path
 from typing import Annotated, Any
@@ -21,19 +19,13 @@ from aggregator.cli.arguments.project_index import empty_index_hint, open_projec
 from aggregator.cli.commands import normalize_token
 from aggregator.cli.terminal.output import print_lines, print_message, write_stdout
 from aggregator.config import Config
-from aggregator.digest import DigestStore, StoredDigest, file_name, render
-from aggregator.digest.composing import compose_day, load_or_compose
-from aggregator.digest.corrections import correct_edition
-from aggregator.digest.editing import apply_stored_edits
+from aggregator.digest import file_name, render
 from aggregator.digest.render import FORMATS, SUFFIXES, Format
 from aggregator.errors import BadInput
-from aggregator.ranking.reader import ReaderProfile
 from aggregator.text.days import Clock
 from aggregator.text.files import save
 from aggregator.watch import Watch, get_watch
 from aggregator.watch.digests import DigestService, digest_channels
-from aggregator.watch.following import followed_people
-from aggregator.watch.queries import WatchQueryParser
 
 STDOUT = Path("-")
 UNSUPPORTED_EXTENSIONS = frozenset(("pdf", "doc", "docx", "odt", "rtf", "epub", "csv", "xlsx"))
@@ -76,7 +68,7 @@ def digest_command(
     ] = None,
     again: Annotated[bool, typer.Option("--again", help="Rebuild the digest even if it already exists.")] = False,
 ) -> None:
-    """Write the daily digest: top events, trending people and corrections.
+    """Write the daily digest: top events and corrections.
 
     An existing digest is not changed. Stories that arrived too late for it appear in the next one.
 
@@ -158,15 +150,15 @@ def write_digest(
     clock, names = Clock.of(config.timezone), PersonLookup(config)
     people = tuple(sorted({person_id for name in celebrities for person_id in names.require_ids(name)}))
     folder = out if out and out != STDOUT and not format_of_file else config.digest_dir
-    store = DigestStore(folder, str(clock.zone), people)
     day = _parse_day(day_text, clock, celebrities)
     if clock.span(day)[0] > clock.now:
         raise BadInput(f"{day} is in the future; use --date today, yesterday or an earlier day")
-    build = partial(_build_digest, config, names, clock, store, day)
-    stored, already_existed = load_or_compose(store, day, clock.now, build, force=again, save=out != STDOUT)
-    if already_existed:
-        with open_project_index(config) as index:
-            stored = replace(stored, edition=correct_edition(index, stored.edition))
+    with open_project_index(config) as index:
+        digests = DigestService(index, config, clock.now, people=people, folder=folder)
+        stored, was_stored = digests.load_digest(day, None, force=again, save=out != STDOUT)
+        if stored.edition.is_empty and (hint := empty_index_hint(index, config)):
+            print_message(hint)
+    if was_stored:
         print_message(f"using the existing digest; later stories are in the next one (--again rebuilds {day})")
     text = render(
         stored.edition, output_format, images=config.digest_images, web=config.web_address, name=config.web_name
@@ -205,15 +197,3 @@ def _format_from_extension(out: Path | None) -> Format | None:
         raise BadInput(f"cannot write a digest as .{extension}; use one of: {', '.join(SUFFIXES.values())}")
     name = "atom" if extension == "xml" else normalize_token(extension)
     return next((candidate for candidate in FORMATS if candidate == name), None)
-
-
-def _build_digest(config: Config, names: PersonLookup, clock: Clock, store: DigestStore, day: date) -> StoredDigest:
-    with open_project_index(config) as index:
-        watched = followed_people(index, WatchQueryParser.from_gazetteer(lambda: names.gazetteer, clock, index))
-        reader = ReaderProfile.from_gazetteer(names.gazetteer, watched, include_rumours=config.digest_rumours)
-        result = compose_day(
-            index, store, day, clock, per_person=config.digest_stories, is_known=names.is_settled, reader=reader
-        )
-        if result.edition.is_empty and (hint := empty_index_hint(index, config)):
-            print_message(hint)
-        return replace(result, edition=apply_stored_edits(index, result.edition, clock))
