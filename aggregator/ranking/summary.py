@@ -5,14 +5,14 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import pairwise
+from itertools import chain, islice, pairwise
 
 from aggregator.model import Story
 from aggregator.ranking.developments import MIN_DELAY, find_development
 from aggregator.ranking.headline import find_overtaken
 from aggregator.ranking.member import Member
 from aggregator.ranking.wording import has_wording, stems
-from aggregator.text.openings import skip_front_matter
+from aggregator.text.openings import opening_paragraphs
 from aggregator.text.printable import sanitize
 from aggregator.text.sentences import split_sentences
 
@@ -94,7 +94,9 @@ def _find_sources(stories: Iterable[Story], lead: Story) -> list[Story]:
 @lru_cache(maxsize=CACHE_SIZE)
 def _factual_sentences(title: str, opening: str) -> tuple[tuple[int, str], ...]:
     """The suitable ones among the first sentences, each with its position."""
-    sentences = list(_whole_sentences(sanitize(skip_front_matter(opening, title))))[:MAX_SENTENCES]
+    paragraphs = map(sanitize, opening_paragraphs(opening, title))
+    parts = chain.from_iterable(map(_whole_sentences, paragraphs))
+    sentences = islice((part for part in parts if not part[-1:].isalnum()), MAX_SENTENCES)  # no standfirst or caption
     return tuple((position, sentence) for position, sentence in enumerate(sentences) if _is_factual(sentence))
 
 

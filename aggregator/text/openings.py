@@ -4,7 +4,7 @@ import re
 
 from aggregator.text.boilerplate import DATELINE, PHOTO_CREDIT, UI_LABEL
 from aggregator.text.printable import comparison_key
-from aggregator.text.sentences import split_sentences
+from aggregator.text.sentences import sentence_spans
 
 SEARCH_CHARS = 4_000  # the story must start within this part of the body
 MAX_FRONT_MATTER_CHARS = 120  # a longer line is part of the story even if it doesn't end like a sentence
@@ -15,11 +15,16 @@ _BYLINE = re.compile(  # "By Ada Lind and Bo Ek, Showbiz Reporters for The Post.
     rf"(?:(?:(?-i:{_CAPITAL})[\w.'’-]*|and|und|et|y|e|for|the|of|at|in|de|van|der|&)[\s,|]*){{1,12}}\.?",
     re.I,
 )
-_DATELINE_PREFIX = re.compile(  # "LOS ANGELES, Dec. 20 (AP) — ", "London (dpa) - "
-    rf"(?:{_CAPITAL}{{2}}[A-ZÀ-ÖØ-Þ.,'’/ -]{{2,40}}?(?:, \w{{3,9}}\.? \d{{1,2}})?(?:\s*\([^()]{{2,40}}\))?"
-    rf"|{_CAPITAL}[\w.,'’/ -]{{2,40}}\s\([^()]{{2,40}}\))\s*[—–-]{{1,2}}\s+(?=[\"'“‘«]?{_CAPITAL})"
+_DATELINE_PREFIX = re.compile(  # "LOS ANGELES, Dec. 20 (AP) — ", "RENO, Nev. — ", "London (dpa) - ", "(AP) "
+    rf"(?:(?:{_CAPITAL}{{2}}[A-ZÀ-ÖØ-Þ.,'’/ -]{{2,40}}?(?:, \w{{2,12}}\.?(?: \d{{1,2}})?)?(?:\s*\([^()]{{2,40}}\))?"
+    rf"|{_CAPITAL}[\w.,'’/ -]{{2,40}}\s\([^()]{{2,40}}\))\s*[—–-]{{1,2}}\s+"
+    rf"|(?:[A-Z][A-Z. ]{{3,30}}(?:, \w{{2,12}}\.? )?)?\((?:[A-Z]{{2,4}}|Reuters)\)[\s—–-]{{0,4}})"
+    rf"(?=[\"'“‘«]?{_CAPITAL})"
 )
-_NOTE_PREFIX = re.compile(r"\[\w*\s?[Ww]arning\b[^]]{0,80}\]\s+|\d\d?:\d\d [AP]M [A-Z]{2,4} [—–-]{1,2}\s+")
+_NOTE_PREFIX = re.compile(
+    r"\[\w*\s?[Ww]arning\b[^]]{0,80}\]\s+|\d\d?:\d\d [AP]M [A-Z]{2,4} [—–-]{1,2}\s+|(?:EXCLUSIVE|UPDATED?):\s+"
+)
+_BREAK_IN_SENTENCE = re.compile(r"(?<=,)\n|\n(?=[a-zß-öø-ÿ])")
 
 
 def strip_dateline(text: str) -> str:
@@ -30,12 +35,19 @@ def strip_dateline(text: str) -> str:
 
 def skip_front_matter(body: str, title: str) -> str:
     """The start of the body on one line, without a repeated headline, byline, place or date."""
-    lines = [" ".join(line.split()) for line in body[:SEARCH_CHARS].splitlines() if line.strip()]
+    return " ".join(opening_paragraphs(body, title))
+
+
+def opening_paragraphs(body: str, title: str) -> list[str]:
+    """Like `skip_front_matter`, by paragraph. A dateline may also follow a standfirst."""
+    unwrapped = _BREAK_IN_SENTENCE.sub(" ", body[:SEARCH_CHARS])
+    lines = [" ".join(line.split()) for line in unwrapped.splitlines() if line.strip()]
     first = next((number for number, line in enumerate(lines) if _is_prose(line, title)), 0)
-    sentences = split_sentences(strip_dateline(" ".join(lines[first:])))
-    while len(sentences) > 1 and _is_front_matter(sentences[0], title):
-        del sentences[0]
-    return strip_dateline(" ".join(sentences))
+    text = "\n".join(map(strip_dateline, lines[first:]))
+    spans = sentence_spans(text)
+    while len(spans) > 1 and _is_front_matter(text[spans[0].start : spans[0].end], title):
+        del spans[0]
+    return strip_dateline(text[spans[0].start :]).splitlines() if spans else []
 
 
 def _is_prose(line: str, title: str) -> bool:

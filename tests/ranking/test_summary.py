@@ -116,3 +116,20 @@ def test_a_caption_or_a_standfirst_without_a_full_stop_is_no_part_of_a_summary(p
     story = make_story("a", TITLE)
     assert choose_summary((), replace(story, body=sentence)).sentence == sentence
     assert choose_summary((), replace(story, body=f"{preface} {sentence}")) is None
+
+
+@pytest.mark.parametrize("end", ["", "…", ' "at last'])
+def test_a_summary_does_not_run_from_a_standfirst_into_the_next_paragraph(end):
+    assert summarise(f"What a day!\n\nZora Quill has a new home{end}\n\n{RELEVANT}") == RELEVANT
+
+
+def test_a_line_break_within_a_sentence_does_not_end_it():
+    assert summarise(RELEVANT.replace(" auction", "\nauction")) == RELEVANT
+
+
+@pytest.mark.parametrize("standfirst", ["", "What a day!\n\n"])
+@pytest.mark.parametrize(
+    "dateline", ["LONDON (AP) — ", "RENO, Nev. — ", "RENO, Nev. (KRNO) — ", "NEW YORK (AP) ", "(CNN)", "EXCLUSIVE: "]
+)
+def test_a_summary_has_no_dateline(standfirst, dateline):
+    assert summarise(f"{standfirst}{dateline}{RELEVANT}") == RELEVANT
