@@ -76,7 +76,7 @@ def find_topic(name: str, gazetteer: Gazetteer, *, means_people: bool = False) -
     if quoted := _QUOTED.fullmatch(name):
         return title_topic(quoted[1])
     cast = _CAST.fullmatch(name)
-    group = _find_group(name, gazetteer) or (_find_group(cast[1], gazetteer) if cast else None)
+    group = find_named_group(name, gazetteer) or (find_named_group(cast[1], gazetteer) if cast else None)
     if group is None:
         return None
     group_name = sanitize(group.aliases[0].text)
@@ -111,7 +111,7 @@ def query_topic(text: str, query: Node, people: Sequence[str], gazetteer: Gazett
     return topic or Topic("search", text, text, text, query, tuple(people))
 
 
-def _find_group(name: str, gazetteer: Gazetteer) -> Group | None:
+def find_named_group(name: str, gazetteer: Gazetteer) -> Group | None:
     """A person with the same name comes first, unless the name is the group's id."""
     folded = key(name)
     people = {id for ids in resolve_names(name, gazetteer) for id in ids}

@@ -9,13 +9,13 @@ from aggregator.digest.selection import PROMOTION
 from aggregator.index import Hit, Search
 from aggregator.model import Person, Thread
 from aggregator.people.gazetteer.entry import Group
-from aggregator.people.spelling.fold import key
 from aggregator.query.nodes import Between, Exact, Node, Not, all_of, any_of
 from aggregator.ranking.current import find_current_events, weigh_events
 from aggregator.ranking.events import WeightedEvent
 from aggregator.ranking.people import PersonThread, find_person_threads, headline_names, headline_query
 from aggregator.ranking.variety import vary
 from aggregator.ranking.weight import is_major_news, is_politician
+from aggregator.report.subjects import find_named_group
 from aggregator.search.threads import get_thread
 from aggregator.service.context import AppContext
 from aggregator.web.views.clusters import ClusterSummary, cluster_summaries
@@ -67,12 +67,9 @@ def main_events(context: AppContext, person: Person) -> tuple[ClusterSummary, ..
 
 
 def find_group(context: AppContext, name: str) -> Group | None:
-    """The group with this id, or with this name if that means nobody outside the group."""
-    gazetteer = context.gazetteer
-    people = {person.id for person in gazetteer.lookup(name)}
-    named = (group for group in gazetteer.groups if any(key(alias.text) == key(name) for alias in group.aliases))
-    with_id = next((group for group in gazetteer.groups if group.id == name), None)
-    return with_id or next((group for group in named if people <= {group.id, *group.members}), None)
+    """The group with this id or name."""
+    with_id = next((group for group in context.gazetteer.groups if group.id == name), None)
+    return with_id or find_named_group(name, context.gazetteer)
 
 
 def group_events(context: AppContext, members: Sequence[Person]) -> tuple[ClusterSummary, ...]:
