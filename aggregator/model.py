@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, tzinfo
 from functools import cache
 from typing import Any, Literal, TypeVar
 
@@ -451,6 +451,12 @@ class Story:
     def time(self) -> datetime:
         """When it was published, or first seen if the date is missing or later than that."""
         return min(self.published or self.first_seen, self.first_seen)
+
+    def local_time(self, zone: tzinfo) -> datetime:
+        """When it was published, or else first seen, in a time zone. A date without a time is midnight there."""
+        if self.published and self.published_precision == "day":
+            return self.published.replace(tzinfo=zone)
+        return (self.published or self.first_seen).astimezone(zone)
 
     @property
     def subject_ids(self) -> list[str]:

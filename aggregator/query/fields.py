@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, tzinfo
 from difflib import get_close_matches
 from typing import cast
 
@@ -47,6 +47,7 @@ class Lookup:
     is_site: whether the words are the name of an outlet.
     authors: the authors whose name is, or contains, these words.
     is_unknown_name: whether the words look like the full name of somebody whom `people` doesn't know.
+    zone: the time zone of `when`.
     """
 
     people: Callable[[str], tuple[str, ...]] | None = None
@@ -57,6 +58,7 @@ class Lookup:
     is_site: Callable[[str], bool] | None = None
     authors: Callable[[str], tuple[str, ...]] | None = None
     is_unknown_name: Callable[[str], bool] | None = None
+    zone: tzinfo | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -241,7 +241,7 @@ class _TreeBuilder:
                 f"{_source_text(item)!r} was left out: it is not a date; "
                 'write published:2026-11-01, published:"last week" or published:[2026-11-01 TO now].'
             )
-        return date_range
+        return date_range and dataclasses.replace(date_range, zone=self._lookup.zone)
 
     def _convert_keyword(self, name: str, item: tree.Item, depth: int) -> Node | None:
         """Convert the value of a keyword or person field, which can be a group with operators."""

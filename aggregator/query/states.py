@@ -14,6 +14,7 @@ CLAIM_STATES = (*get_args(ClaimStatus), *_LABEL_STATES.values())
 PROMOTION = "promotion"
 HISTORY = "history"
 HIDDEN = "hidden"  # indexed, but not one of STATES: no typed query may ask for it
+DATE_ONLY = "date-only"  # likewise
 STATES = (COPY, "updated", *MARKS, *CLAIM_STATES, PROMOTION, HISTORY)  # all values of `is:`
 SALIENCE_LEVELS = 10
 
@@ -32,7 +33,7 @@ def derived_keywords(story: Story) -> dict[str, list[str]]:
 
 
 def story_states(story: Story) -> Iterator[str]:
-    """Yield the values of STATES that apply to the story, except COPY; also HIDDEN and each `removal_term`."""
+    """Yield the story's values of STATES, except COPY; also HIDDEN, DATE_ONLY and each `removal_term`."""
     if story.revision > 1:
         yield "updated"
     yield from story_marks(story)
@@ -43,6 +44,8 @@ def story_states(story: Story) -> Iterator[str]:
         yield HISTORY
     if story.is_hidden:
         yield HIDDEN
+    if story.published_precision == "day":
+        yield DATE_ONLY
     for correction in story.corrections:
         if correction.kind == "remove-person" and correction.value:
             yield removal_term(correction.value)

@@ -280,14 +280,13 @@ class _SectionBuilder:
             yield ReportStatement(evidence.label, sanitize(evidence.sentence), outlet, url, self._local_time(story))
 
     def _local_time(self, story: Story) -> datetime:
-        """A story that has only a date keeps it in every zone."""
-        if story.published and story.published_precision == "day":
-            return story.published.replace(tzinfo=self.clock.zone)
+        if story.published_precision == "day":
+            return story.local_time(self.clock.zone)
         return story.time.astimezone(self.clock.zone)
 
 
 def _to_query(period: ReportPeriod) -> Between:
-    return Between(period.start.astimezone(UTC), period.end.astimezone(UTC))
+    return Between(period.start.astimezone(UTC), period.end.astimezone(UTC), zone=period.start.tzinfo)
 
 
 def _find_outlet_name(index: Index, site: str) -> str:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import tzinfo
 from functools import cache, partial
 
 from aggregator.errors import BadInput
@@ -26,7 +27,10 @@ def outlet_name(id: str) -> str:
 
 
 def build_lookup(
-    gazetteer: Callable[[], Gazetteer], when: Callable[[str], Period | None], index: Index | None = None
+    gazetteer: Callable[[], Gazetteer],
+    when: Callable[[str], Period | None],
+    index: Index | None = None,
+    zone: tzinfo | None = None,
 ) -> Lookup:
     """A lookup for the query parser. It loads the gazetteer and the outlets when the first name is looked up.
 
@@ -42,6 +46,7 @@ def build_lookup(
         partial(is_site_name, index) if index else None,
         partial(find_authors, index) if index else None,
         lambda text: names().is_unknown_name(text),
+        zone,
     )
 
 
@@ -99,7 +104,7 @@ def parse_time_range(since: str | None, until: str | None, clock: Clock, dashes:
     end = clock.until(until) if until else None
     if start and end and start >= end:
         raise BadInput(f"{dashes}since {since!r} is not before {dashes}until {until!r}. Swap them")
-    return Between(start, end)
+    return Between(start, end, zone=clock.zone)
 
 
 def _to_stored_values(field: ExactField, value: str, index: Index | None) -> tuple[str, ...]:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
+from datetime import tzinfo
 from functools import cache
 from pathlib import Path
 
@@ -53,10 +54,11 @@ class TimedQuery:
     between: Between
     expression: str
 
-    def narrowed(self, parsed: ParsedQuery) -> ParsedQuery:
+    def narrowed(self, parsed: ParsedQuery, zone: tzinfo | None = None) -> ParsedQuery:
         """The parsed query limited to this time, with a note that says so."""
         note = f"Filtered by date: {self.expression}. Put it in quotes to search for the words."
-        return replace(parsed, node=all_of(*conditions(parsed.node), self.between), notes=(*parsed.notes, note))
+        between = replace(self.between, zone=zone)
+        return replace(parsed, node=all_of(*conditions(parsed.node), between), notes=(*parsed.notes, note))
 
 
 def split_time(text: str, when: When | None, leniency: int = ANYWHERE) -> TimedQuery | None:

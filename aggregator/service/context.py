@@ -66,7 +66,8 @@ class AppContext:
     @cached_property
     def searcher(self) -> Searcher:
         """Runs the queries that people type."""
-        names = lookup.build_lookup(lambda: self.gazetteer, lambda text: self.now().period(text), self.index)
+        zone = self.now().zone
+        names = lookup.build_lookup(lambda: self.gazetteer, lambda text: self.now().period(text), self.index, zone)
         return Searcher(self.index, lambda: self.gazetteer, names)
 
     @property

@@ -79,7 +79,7 @@ class Selection:
 
 def make_query_lookup(names: PersonLookup, clock: Clock, index: Index | None = None) -> Lookup:
     """The object that resolves people and dates in a query. With *index*, it also resolves outlet names to sites."""
-    return search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index)
+    return search_lookup.build_lookup(lambda: names.gazetteer, clock.period, index, clock.zone)
 
 
 def parse_date_range(since: str | None, until: str | None, clock: Clock) -> Between:

@@ -10,6 +10,7 @@ from aggregator.index.epoch import to_microseconds
 from aggregator.query import states
 from aggregator.query.analysis import normalize_name, replace_surrogates, split_words, stems, words
 from aggregator.query.forms import FORM_SCORES, query_forms
+from aggregator.query.local_days import resolve_zone
 from aggregator.query.nodes import (
     And,
     Best,
@@ -142,6 +143,8 @@ def _filter(query: Query) -> Query:
 
 def _condition(node: Exact | Between) -> Query:
     match node:
+        case Between() if node.zone:
+            return _compile_unscored(resolve_zone(node), 1)
         case Between(start, end, field):
             return {"range": {f"{field}_us": _bounds(start, end)}}
         case Exact("id", value):

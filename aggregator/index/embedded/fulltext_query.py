@@ -20,6 +20,7 @@ from aggregator.query.analysis import (
     words,
 )
 from aggregator.query.forms import FORM_SCORES, query_forms
+from aggregator.query.local_days import resolve_zone
 from aggregator.query.nodes import (
     And,
     Best,
@@ -84,6 +85,8 @@ def _compile(node: Node, snapshot: FulltextSnapshot) -> Query:
             return _any_of([_compile(part, snapshot) for part in parts])
         case Not(part):
             return _all_of([], excluded=[_compile(part, snapshot)])
+        case Between() if node.zone:
+            return _compile(resolve_zone(node), snapshot)
         case Exact() | Between():
             return _filter(_condition(node))
         case Best() | Weighted() | Constant() | Preferring() | Salient():
@@ -124,7 +127,7 @@ def _compile_preferring(node: Preferring, snapshot: FulltextSnapshot) -> Query:
 def _compile_unscored(node: Node, snapshot: FulltextSnapshot) -> Query:
     """For a node whose score is discarded. It avoids nested constant scores, which are slower."""
     match node:
-        case Exact() | Between():
+        case Exact() | Between(zone=None):
             return _condition(node)
         case Or(parts):
             return _any_of([_compile_unscored(part, snapshot) for part in parts])

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from aggregator.index.epoch import to_microseconds
 from aggregator.query.analysis import replace_surrogates
 from aggregator.query.keywords import PLAIN_FIELDS
+from aggregator.query.local_days import resolve_zone
 from aggregator.query.nodes import (
     And,
     Best,
@@ -21,7 +22,7 @@ from aggregator.query.nodes import (
     Preferring,
     Weighted,
 )
-from aggregator.query.states import COPY, HIDDEN, HISTORY
+from aggregator.query.states import COPY, DATE_ONLY, HIDDEN, HISTORY
 
 _COLUMN_FIELDS = ("id", "site", "cluster", "thread", "duplicate_of")
 _IS_HIDDEN = "EXISTS (SELECT 1 FROM json_each(story, '$.corrections') WHERE json_extract(value, '$.kind') = 'hide')"
@@ -53,7 +54,7 @@ def to_sql_filter(node: Node) -> SqlFilter:
             negated = to_sql_filter(part)
             return SqlFilter(f"({negated.where}) IS NOT TRUE", negated.values) if negated.is_exact else _ANY_STORY
         case Between():
-            return _time_filter(node)
+            return to_sql_filter(resolve_zone(node)) if node.zone else _time_filter(node)
         case Exact(field, value):
             return _keyword_filter(field, replace_surrogates(value))
         case Weighted(part) | Constant(part) | Preferring(part):
@@ -68,6 +69,8 @@ def _keyword_filter(field: ExactField, value: str) -> SqlFilter:
         return SqlFilter("json_extract(story, '$.is_history') IS TRUE")
     if field == "is" and value == HIDDEN:
         return SqlFilter(_IS_HIDDEN)
+    if field == "is" and value == DATE_ONLY:
+        return SqlFilter("json_extract(story, '$.published_precision') IS 'day'")
     if field == "celebrity":
         return SqlFilter(_HAS_PERSON.format(role=""), (value,))
     if field == "about":

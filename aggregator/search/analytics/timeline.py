@@ -7,7 +7,8 @@ from typing import Literal
 
 from aggregator.errors import BadInput
 from aggregator.index.base import Index
-from aggregator.query.nodes import Between, Node
+from aggregator.query.local_days import HAS_DATE_ONLY, to_stored_date
+from aggregator.query.nodes import Between, Node, Not, all_of
 from aggregator.text.days import Clock
 
 Unit = Literal["hour", "day", "week"]
@@ -42,7 +43,12 @@ def count_over_time(index: Index, query: Node, clock: Clock, unit: Unit, between
             break
         if len(borders) > MAX_PERIODS:
             raise BadInput(f"there are more than {MAX_PERIODS} {unit}s in that time; ask for a shorter one")
-    counts = index.timeline(query, borders)
+    dates = [to_stored_date(border, clock.zone) for border in borders]
+    if unit == "hour" or dates == borders:
+        counts = index.timeline(query, borders)
+    else:
+        with_time = index.timeline(all_of(query, Not(HAS_DATE_ONLY)), borders)
+        counts = tuple(map(sum, zip(with_time, index.timeline(all_of(query, HAS_DATE_ONLY), dates), strict=True)))
     return tuple(Period(start.astimezone(clock.zone), count) for start, count in zip(borders[:-1], counts, strict=True))
 
 

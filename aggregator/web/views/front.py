@@ -265,10 +265,9 @@ def _day_query(context: AppContext, day: date | None) -> Between:
     clock = context.now()
     if day is None:
         return Between(clock.now - timedelta(days=1), None)
-    return Between(*clock.span(day))
+    return Between(*clock.span(day), zone=clock.zone)
 
 
 def _last_day_with_stories(context: AppContext, scope: Node) -> date | None:
     newest = context.index.search(Search(all_of(Between(), scope), "newest", 1)).hits
-    published = newest[0].story.published if newest else None
-    return published.astimezone(context.now().zone).date() if published else None
+    return newest[0].story.local_time(context.now().zone).date() if newest else None
