@@ -105,8 +105,13 @@ def query_forms(word: str, languages: tuple[str, ...] = tuple(STEMMERS)) -> tupl
     return tuple(sorted(forms))
 
 
+def spell_with_digraphs(text: str) -> str:
+    """The text in lower case, with "ue" for "ü" and so on."""
+    return text.lower().translate(_TO_DIGRAPHS)
+
+
 def _ascii_form(token: str) -> str:
-    return f"ascii:{normalize_word(token.lower().translate(_TO_DIGRAPHS))}"
+    return f"ascii:{normalize_word(spell_with_digraphs(token))}"
 
 
 @lru_cache(maxsize=32_768)

@@ -5,7 +5,7 @@ import re
 from aggregator.people import english
 from aggregator.query.analysis import stems
 
-_PLAIN_NUMBER = re.compile(r"\d{4,9}")
+_PLAIN_NUMBER = re.compile(r"[1-9]\d{3,8}")
 _NUMBER_WITH_COMMAS = re.compile(r"\d{1,3}(?:,\d{3})+")
 _INITIALS = re.compile(r"[^\W\d_](?:\.[^\W\d_])+\.?")
 _JOINERS = re.compile(r"[.'’·-]+")

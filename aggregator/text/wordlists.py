@@ -1,5 +1,6 @@
 """Reads the word and phrase lists that ship as data files."""
 
+from functools import cache
 from pathlib import Path
 
 
@@ -19,3 +20,9 @@ def read_sections(path: Path) -> dict[str, tuple[str, ...]]:
         else:
             entries.append(line)
     return {name: tuple(entries) for name, entries in sections.items()}
+
+
+@cache
+def load_dictionary() -> frozenset[str]:
+    """English words in lower case, with their inflections."""
+    return frozenset(" ".join(read_list(Path(__file__).parent / "data" / "dictionary.txt")).split())

@@ -2,6 +2,7 @@
 
 import re
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -37,10 +38,34 @@ def test_any_text_has_a_bounded_number_of_spellings(text, is_quoted):
 
 
 def test_a_word_is_not_split_into_a_stop_word():
-    spellings = list_spellings(add_spellings(Words("notable")))
-    assert "nota ble" in spellings
-    assert "not able" not in spellings
+    spellings = list_spellings(add_spellings(Words("notter")))
+    assert "nott er" in spellings
+    assert "not ter" not in spellings
 
 
 def test_a_phrase_of_stems_has_no_other_spellings():
     assert add_spellings(Phrase("costar quits")) == Phrase("costar quits")
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "is_same"),
+    [
+        ("halftime", "half time", True),
+        ("breakup", "break up", True),
+        ("cant", "can't", True),
+        ("us open", "u.s open", True),
+        ("2000", "2,000", True),
+        ("shell", "she'll", False),
+        ("heat", "he at", False),
+        ("callus", "call us", False),
+        ("andor", "and or", False),
+        ("am", "a.m", False),
+        ("15m", "1.5m", False),
+        ("top 105", "top 10 5", False),
+        ("007", "7", False),
+        ("sued", "süd", False),
+    ],
+)
+def test_a_spelling_is_never_another_word_or_number(one, other, is_same):
+    for typed, printed in ((one, other), (other, one)):
+        assert (printed in list_spellings(add_spellings(Phrase(typed, is_exact=True)))) == is_same

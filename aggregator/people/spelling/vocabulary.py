@@ -7,6 +7,7 @@ from pathlib import Path
 
 from aggregator.people import english
 from aggregator.people.spelling.fold import key
+from aggregator.text.wordlists import load_dictionary
 
 DATA = Path(__file__).parent.parent / "data"
 MIN_GIVEN_NAME_CHARS = 3  # shorter ones prove nothing: "an", "do" and "so" are names too
@@ -62,7 +63,7 @@ def _possible_base_forms(word: str) -> list[str]:
 
 def is_dictionary_word(word: str) -> bool:
     """Whether a folded word is in an English dictionary. Unlike `Vocabulary.is_ordinary`, it covers rare words."""
-    return word in _read_words("dictionary.txt")
+    return word in load_dictionary()
 
 
 def load_vocabulary(gazetteer_first_names: Container[str] = frozenset()) -> Vocabulary:
