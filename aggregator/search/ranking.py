@@ -4,7 +4,9 @@ A word scores its BM25 in title and body, up to about 10 in each if it is rare. 
 so a story about a person ranks above one that only mentions them.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 from aggregator.query.analysis import stems, words
@@ -29,6 +31,7 @@ from aggregator.query.nodes import (
 )
 from aggregator.query.parties import match_news
 from aggregator.query.states import removal_term
+from aggregator.search.topics import AMBIGUOUS, LOOSE, Synonym, look_up_synonyms
 
 NAMED = 1.0  # the story names a person in the query
 ABOUT = 6.0  # the story is about them
@@ -82,7 +85,9 @@ def match_word(text: str, others: Sequence[str] = ()) -> Node:
     """Stories that have a word or an expression, or another word of its topic."""
     if not others:
         return _word_or_phrase(text)
-    return Best((_word_or_phrase(text), *(Weighted(_match_synonym(other), SYNONYM_WEIGHT) for other in others)))
+    known = look_up_synonyms(text)
+    nodes = _match_synonyms([known.get(other, Synonym(other)) for other in others])
+    return Best((_word_or_phrase(text), Weighted(Best(tuple(nodes)), SYNONYM_WEIGHT)))
 
 
 def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = True) -> Node:
@@ -139,9 +144,18 @@ def prefer_photos() -> Iterator[Node]:
     yield Weighted(Words(PHOTO), SYNONYM_WEIGHT)
 
 
-def _match_synonym(text: str) -> Node:
-    """Stems leave out stop words, so "with child" would find every child."""
-    return Phrase(text, is_exact=len(stems(text)) == 1 < len(words(text)))
+def _match_synonyms(synonyms: Sequence[Synonym]) -> Iterator[Node]:
+    by_happening = defaultdict(list)
+    for synonym in synonyms:
+        # Stems leave out stop words, so "with child" would find every child.
+        phrase = Phrase(synonym.text, is_exact=len(stems(synonym.text)) == 1 < len(words(synonym.text)))
+        if synonym.mark != AMBIGUOUS:
+            yield replace(phrase, field="title") if synonym.mark == LOOSE else phrase
+        if synonym.mark and synonym.happening:
+            by_happening[synonym.happening].append(phrase)
+    for happening, phrases in by_happening.items():
+        # The double negation keeps `bind_topics` from taking the happening for one that the user asked for.
+        yield And((Best(tuple(phrases)), Not(Not(Exact("happening", happening)))))
 
 
 def _word_or_phrase(text: str, field: TextField | None = None) -> Node:

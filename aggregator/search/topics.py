@@ -1,5 +1,6 @@
 """Synonyms for topics: "split" also finds "breakup" and "divorce"."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
@@ -7,9 +8,11 @@ from pathlib import Path
 
 from aggregator.query.analysis import stem
 from aggregator.query.analysis import words as split_terms
+from aggregator.text.wordlists import read_list
 
 DATA = Path(__file__).parent / "data" / "topics.txt"
 MAX_EXPRESSION_WORDS = 4  # words of an expression
+LOOSE, AMBIGUOUS = "~", "?"
 
 Stems = tuple[str, ...]
 
@@ -23,36 +26,52 @@ class Topic:
     others: tuple[str, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class Synonym:
+    """mark: LOOSE, AMBIGUOUS or empty; see the data file. happening: that of its topic, or empty."""
+
+    text: str
+    mark: str = ""
+    happening: str = ""
+
+
 def find_topic(words: Sequence[str], start: int) -> Topic | None:
     """The longest expression for a topic that begins at this word. None if there is none."""
     for end in range(min(start + MAX_EXPRESSION_WORDS, len(words)), start, -1):
         others = _load_synonyms().get(_stems(" ".join(words[start:end])))
         if others is not None:
-            return Topic(start, end, others)
+            return Topic(start, end, tuple(others))
     return None
 
 
 def find_synonyms(expression: str) -> tuple[str, ...]:
     """The other expressions of this one's topics."""
-    return _load_synonyms().get(_stems(expression), ())
+    return tuple(look_up_synonyms(expression))
+
+
+def look_up_synonyms(expression: str) -> Mapping[str, Synonym]:
+    """Where each of `find_synonyms` counts."""
+    return _load_synonyms().get(_stems(expression), {})
 
 
 @cache
-def _load_synonyms() -> Mapping[Stems, tuple[str, ...]]:
+def _load_synonyms() -> Mapping[Stems, Mapping[str, Synonym]]:
     """The stems of each expression → the other expressions of its topics. There are none for a mere kind."""
-    table: dict[Stems, dict[Stems, str]] = {}
-    for line in DATA.read_text(encoding="utf-8").splitlines():
-        if line.strip() and not line.startswith("#"):
-            synonyms, kinds = map(_read_expressions, line.partition(">")[::2])
-            for form in kinds:
-                table.setdefault(form, {})
-            for form in synonyms:
-                table.setdefault(form, {}).update(synonyms | kinds)
-    return {form: tuple(text for other, text in synonyms.items() if other != form) for form, synonyms in table.items()}
+    table: dict[Stems, dict[Stems, Synonym]] = {}
+    for line in read_list(DATA):
+        happening, _, expressions = line.rpartition(":")
+        synonyms, kinds = (_read_expressions(part, happening) for part in expressions.partition(">")[::2])
+        for form in kinds:
+            table.setdefault(form, {})
+        for form in synonyms:
+            table.setdefault(form, {}).update(synonyms | kinds)
+            del table[form][form]
+    return {form: {other.text: other for other in others.values()} for form, others in table.items()}
 
 
-def _read_expressions(line: str) -> dict[Stems, str]:
-    return {_stems(text): text.strip() for text in reversed(line.split(";")) if text.strip()}
+def _read_expressions(line: str, happening: str) -> dict[Stems, Synonym]:
+    expressions = re.findall(rf"([{LOOSE}{AMBIGUOUS}]?)(\w[^;]*)", line.strip())
+    return {_stems(text): Synonym(text, mark, happening) for mark, text in reversed(expressions)}
 
 
 def _stems(text: str) -> Stems:
