@@ -187,7 +187,7 @@ class _Interpreter:
             return
         instructions = find_instructions(words)
         self._add_bonuses(instructions)
-        words = words[instructions.start : instructions.end]
+        typed, words = words, words[instructions.start : instructions.end]
         names = [*self._recognise_names(words)]
         named = {position for match in names for position in range(match.start, match.end)}
         others = [word for position, word in enumerate(words) if position not in named]
@@ -195,6 +195,8 @@ class _Interpreter:
             yield from (replace(self._name_part(match, instructions.is_about), must=True) for match in names)
             yield question
             return
+        if len(others) >= ranking.RUN_WORDS:
+            self.bonuses += [("the order of the words", node) for node in ranking.prefer_word_order(typed)]
         parts = [*self._split(words, names, instructions.is_about)]
         optional = _OPTIONAL_WORDS - set(map(key, self.hyphenated))
         required = [part for part in parts if key(part.label) not in optional] or parts

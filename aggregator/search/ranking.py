@@ -44,6 +44,8 @@ AGES = tuple(timedelta(days=days) for days in (1, 3, 7, 30, 90, 365, 1000, 3000)
 HAPPENING = 20.0  # the story has the happening that a question asks for; more than its words usually give
 NEWS = 10.0  # its headline also reports that happening as news, and not as a follow-up, a rumour or somebody else's
 IN_HEADLINE = 20.0  # the headline prints the query as a phrase; more than the story's age and event can give
+IN_A_ROW = 8.0  # for each RUN_WORDS typed words that a story prints side by side
+RUN_WORDS, MAX_RUNS = 3, 10
 GALLERY = 3.0  # the story is a gallery, if photos are asked for
 MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignored
 MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
@@ -104,6 +106,13 @@ def match_title(text: str, others: Sequence[str] = (), *, is_adjacent: bool = Tr
 def prefer_headline(text: str) -> Node:
     """A score for stories whose headline has these words in this order."""
     return Constant(Phrase(text, field="title", is_exact=True), IN_HEADLINE)
+
+
+def prefer_word_order(typed: Sequence[str]) -> Iterator[Node]:
+    """Scores for stories that print the words in a row. They are for short runs, because one word may be wrong."""
+    for start in range(min(len(typed) - RUN_WORDS + 1, MAX_RUNS)):
+        run = " ".join(typed[start : start + RUN_WORDS])
+        yield Constant(Phrase(run, field="body", is_exact=True, has_spellings=False), IN_A_ROW)
 
 
 def match_happening(kind: str, words: Node) -> Node:

@@ -42,3 +42,10 @@ def test_a_loose_synonym_needs_the_headline_and_an_ambiguous_one_the_topic(find:
 @pytest.mark.parametrize("text", ["season 3", "Müller", "Greta Müller", '"Greta Müller"'])
 def test_numbers_and_umlauts_are_found_spelt_out(find: Find, text: str) -> None:
     assert result_ids(find(text, NEWEST)) == ["police"]
+
+
+@pytest.mark.parametrize("text", ["never wanted the whole town to know", "never wanted the entire town to know"])
+def test_words_in_a_row_put_their_story_and_their_passage_first(find: Find, text: str) -> None:
+    hit = find(text, Search(highlighted=True)).response.hits[0]
+    assert hit.story.id == "said"
+    assert "know" in hit.excerpts[0]

@@ -76,7 +76,7 @@ class StorySummary:
     """A story in a list.
 
     url: at the outlet.
-    excerpts: the passages that match the search, otherwise the opening.
+    excerpts: the passages that match the search, the best first, otherwise the opening.
     published_precision: "day" if only the day is known; the time is then midnight UTC.
     first_seen: when it was first fetched.
     cluster: the id of its event.

@@ -161,8 +161,9 @@ def _excerpts(hit: Hit) -> tuple[HighlightedText, ...]:
     story = hit.story
     has_matches = any(START in passage for passage in hit.excerpts)
     max_chars = (len(story.body) + len(story.extra_text)) * MAX_SHARE
-    if has_matches and sum(map(len, hit.excerpts)) <= max_chars:
-        passages = (_DATELINE_TAIL.sub("", strip_dateline(passage), count=1) for passage in hit.excerpts)
+    shown = hit.excerpts if sum(map(len, hit.excerpts)) <= max_chars else hit.excerpts[:1]
+    if has_matches and sum(map(len, shown)) <= max_chars:
+        passages = (_DATELINE_TAIL.sub("", strip_dateline(passage), count=1) for passage in shown)
         return tuple(map(_parse_highlights, passages))
     opening = sanitize(excerpt(story.body or story.extra_text))
     return (HighlightedText(opening),) if opening else ()
