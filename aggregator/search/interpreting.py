@@ -337,7 +337,8 @@ class _Interpreter:
         required = [part.node for part in parts if part.must]
         if names := [part.loose or part.node for part in optional if part.is_name]:
             required.append(Constant(any_of(names), 0))  # somebody else's divorce is no answer to "NAME divorce"
-        return self._with_bonuses(all_of(*required, any_part))
+        complete = Constant(all_of(*(part.node for part in optional)), ranking.HAS_ALL_PARTS)
+        return self._with_bonuses(Preferring(all_of(*required, any_part), (complete,)))
 
     def _with_bonuses(self, node: Node) -> Node:
         return Preferring(node, tuple(node for _, node in self.bonuses)) if self.bonuses else node

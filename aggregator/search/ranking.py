@@ -39,6 +39,7 @@ MOST_SALIENT = 8.0  # the story is about nobody else
 SYNONYM_WEIGHT = 0.6  # factor for another word of the same topic
 PRINTED_NAME_WEIGHT = 0.3  # factor for a printed name, which also finds stories in which nobody is tagged
 HAS_PERSON, HAS_WORD = 12.0, 6.0  # for each part of a query that a story has, if no story has all parts
+HAS_ALL_PARTS = 200.0  # among partial matches; more than any of them can make up for
 FRESH = 1.2  # for each of AGES that a story has not reached, if the query asks for news
 AGES = tuple(timedelta(days=days) for days in (1, 3, 7, 30, 90, 365, 1000, 3000))
 HAPPENING = 20.0  # the story has the happening that a question asks for; more than its words usually give

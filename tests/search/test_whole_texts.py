@@ -49,3 +49,11 @@ def test_words_in_a_row_put_their_story_and_their_passage_first(find: Find, text
     hit = find(text, Search(highlighted=True)).response.hits[0]
     assert hit.story.id == "said"
     assert "know" in hit.excerpts[0]
+
+
+def test_an_old_match_precedes_all_partial_ones_which_are_not_counted(find: Find) -> None:
+    first = find("zora quill zither", Search(limit=1))
+    second = find("zora quill zither", Search(limit=1, after=first.response.next))
+    assert result_ids(first) == ["said"]
+    assert [(page.response.total, page.counted.response.total) for page in (first, second)] == [(5, 1)] * 2
+    assert result_ids(find("zora quill zither", offers_partial=False)) == ["said"]

@@ -1,6 +1,7 @@
 """Prints search results."""
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from types import MappingProxyType
 
 from rich.text import Text
@@ -68,10 +69,11 @@ def print_results(
         # The URL and, below, the cursor are never wrapped, so that they can be clicked or copied.
         console.print(indent(Text(sanitize(story.url), "dim underline")), soft_wrap=True)
         console.print()
-    for facet_line in format_facets(result.response, names, outlets):
+    counts = replace(result.counted.response, next=result.response.next)
+    for facet_line in format_facets(counts, names, outlets):
         console.print(facet_line)
     one_per_event = any(event.stories > 1 for event in result.events.values())
-    console.print(format_total(result.response, one_per_event=one_per_event), soft_wrap=True)
+    console.print(format_total(counts, one_per_event=one_per_event), soft_wrap=True)
 
 
 def format_near_matches(

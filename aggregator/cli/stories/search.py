@@ -161,6 +161,7 @@ def search_stories(
             is_literal=literal,
             is_by_event=not is_row_format and not all_stories,
             offers_near=not is_row_format,
+            offers_partial=not is_row_format and not over,
         )
         skipped = int(page_after) if page_after and _RESULT_COUNT.fullmatch(page_after) else None
         result = searcher.find(request) if skipped is None else _find_after(searcher, request, skipped)
@@ -252,6 +253,7 @@ def _result_to_json(result: SearchResult, reasons: Mapping[str, Reasons]) -> dic
         }
     return {
         "total": result.response.total,
+        "matches": result.counted.response.total,
         "next": result.response.next,
         "notes": list(result.notes),
         "people": [

@@ -60,7 +60,8 @@ def search_page(
 ) -> Response:
     """Search results. The URL holds the complete search."""
     result = run_search(params, context, limit=RESULTS_PER_PAGE, after=params.after, facets=lookup.FACETS)
-    facets = {"claim": lookup.claim_counts(context, result)} | lookup.facet_counts(context, result.response)
+    counted = result.counted
+    facets = {"claim": lookup.claim_counts(context, counted)} | lookup.facet_counts(context, counted.response)
     page = serialize_results(result, facets, meaning=context.describe_query(result))
     result_cards = cards.story_cards(context, page.stories, is_by_event=params.granularity == "event")
     people = [person for name in page.people for person in name.people][:MAX_QUERY_PEOPLE]

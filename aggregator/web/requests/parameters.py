@@ -182,7 +182,10 @@ def run_search(
     highlighted: bool = True,
     is_by_event: bool = True,
 ) -> SearchResult:
-    """is_by_event: return one story per event, unless the parameters ask for all. Raises BadInput, UnknownPerson."""
+    """is_by_event: return one story per event, unless the parameters ask for all. Raises BadInput, UnknownPerson.
+
+    highlighted: the results are for reading. Only then can partial and near matches be marked, and are added.
+    """
     search = Search(
         query=filter_query(params, context),
         sort=params.order,
@@ -195,7 +198,13 @@ def run_search(
     one_per_event = is_by_event and params.granularity == "event"
     result = context.searcher.find(
         SearchRequest(
-            params.q, search, params.off, params.literal, one_per_event, offers_near=highlighted and not after
+            params.q,
+            search,
+            params.off,
+            params.literal,
+            one_per_event,
+            offers_near=highlighted and not after,
+            offers_partial=highlighted,
         )
     )
     events = result.events or count_coverage(context.index, (hit.story for hit in result.response.hits))

@@ -205,6 +205,7 @@ class StoryPage:
     partial: true if no story matches the whole query, and these match part of it.
     near: if nothing was found, the closest stories. lacks: a sentence that says what they don't match.
     partial_ids: the stories of this page that match only part of the query. They come last.
+    matches: `total` without the partial matches.
     """
 
     total: int
@@ -218,3 +219,4 @@ class StoryPage:
     near: tuple[StorySummary, ...] = ()
     lacks: str = ""
     partial_ids: tuple[str, ...] = ()
+    matches: int = 0

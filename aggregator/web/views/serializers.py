@@ -93,6 +93,7 @@ def serialize_results(
         facets=facets,
         people=_recognised_names(result),
         meaning=meaning,
+        matches=result.counted.response.total,
         partial=result.is_partial,
         partial_ids=tuple(story.id for story in stories if story.id in result.partial_ids),
         near=tuple(map(serialize_hit, closest.response.hits)) if closest else (),
