@@ -31,7 +31,7 @@ from aggregator.search import ranking
 from aggregator.search.instructions import Instructions, find_instructions
 from aggregator.search.meaning import Chip, Interpretation
 from aggregator.search.name_words import is_in_full_name
-from aggregator.search.names import NameMatch, NameRecogniser
+from aggregator.search.names import IsMisprint, NameMatch, NameRecogniser
 from aggregator.search.questions import find_question
 from aggregator.search.spellings import alternative_spellings
 from aggregator.search.titles import PrintedPhrase
@@ -78,16 +78,19 @@ def interpret_query(
     is_indexed: IsIndexed | None = None,
     find_corrections: FindCorrections = lambda _: (),
     phrase: PrintedPhrase | None = None,
+    is_misprint: IsMisprint = lambda *_: False,
 ) -> Interpretation:
     """Interpret a query.
 
     off: texts or ids of recognised people whom the user has switched off.
     is_indexed: tells whether any story has one of some words or phrases. With it, misspellings are corrected too.
     find_corrections: the words that may be meant by one that no story has.
-    phrase: how headlines print the query, if they do.
+    phrase: how headlines print the query, if they do. is_misprint: see `find_misspelt_names`.
     """
     switched_off = frozenset(map(key, off)) | frozenset(off)
-    interpreter = _Interpreter(names, now, switched_off, is_indexed, find_corrections, phrase, parsed.hyphenated)
+    interpreter = _Interpreter(
+        names, now, switched_off, is_indexed, find_corrections, phrase, parsed.hyphenated, is_misprint
+    )
     return interpreter.interpret(parsed)
 
 
@@ -126,6 +129,7 @@ class _Interpreter:
     find_corrections: FindCorrections
     phrase: PrintedPhrase | None
     hyphenated: frozenset[str]  # these words are never optional, and have no synonyms of their own
+    is_misprint: IsMisprint
     chips: list[Chip] = field(default_factory=list)
     bonuses: list[tuple[str, Node]] = field(default_factory=list)
     happenings: list[tuple[str, str]] = field(default_factory=list)
@@ -252,7 +256,10 @@ class _Interpreter:
 
     def _recognise_names(self, words: Sequence[str]) -> Iterator[NameMatch]:
         is_indexed = self.is_indexed
-        matches = self.names.find_misspelt_names(words, is_indexed) if is_indexed else self.names.find_names(words)
+        if is_indexed:
+            matches = self.names.find_misspelt_names(words, is_indexed, self.is_misprint)
+        else:
+            matches = self.names.find_names(words)
         works = [work for work in self.names.find_works(words) if not any(map(work.overlaps, matches))]
         matches = (*matches, *works)
         unknown = [

@@ -19,6 +19,7 @@ MAX_NAMESAKES = 4  # people with the same name that are searched for
 
 CAST = "cast"  # a kind of group, and the word that asks for it after the name of a show
 
+IsMisprint = Callable[[str, Sequence[str]], bool]
 Kind = Literal["person", "couple", "group", "show"]
 
 
@@ -79,11 +80,14 @@ class NameRecogniser:
                 yield match
             position = end
 
-    def find_misspelt_names(self, words: Sequence[str], is_indexed: Callable[[str], bool]) -> tuple[NameMatch, ...]:
+    def find_misspelt_names(
+        self, words: Sequence[str], is_indexed: Callable[[str], bool], is_misprint: IsMisprint = lambda *_: False
+    ) -> tuple[NameMatch, ...]:
         """The names in the words, including misspelt ones.
 
         is_indexed: tells whether any story has a word or a phrase. What stories print is not corrected, unless
         swapped letters have turned a word of a full name into one that nobody is called, as happens to outlets too.
+        is_misprint: tells whether stories print a full name by mistake for the person with these ids.
         """
         exact = self.find_names(words)
         guesses: list[NameMatch] = []
@@ -96,7 +100,10 @@ class NameRecogniser:
             if not is_free or (end - start == 1 and is_indexed(words[start])):
                 continue
             guess = self._correct_spelling(words, start, end)
-            if guess and (end - start == 1 or self._is_slip(guess) or not is_indexed(guess.text)):
+            if guess is None:
+                continue
+            ids = [person_id for slug in guess.people for person_id in self.ids(slug)]
+            if end - start == 1 or self._is_slip(guess) or not is_indexed(guess.text) or is_misprint(guess.text, ids):
                 guesses.append(guess)
         remaining = (match for match in exact if not any(map(match.overlaps, guesses)))
         return tuple(sorted((*remaining, *guesses), key=lambda match: match.start))

@@ -57,3 +57,7 @@ def test_an_old_match_precedes_all_partial_ones_which_are_not_counted(find: Find
     assert result_ids(first) == ["said"]
     assert [(page.response.total, page.counted.response.total) for page in (first, second)] == [(5, 1)] * 2
     assert result_ids(find("zora quill zither", offers_partial=False)) == ["said"]
+
+
+def test_one_captions_misprint_does_not_hide_a_persons_stories(find: Find) -> None:
+    assert find("mila vance", NEWEST).response.total == 7
