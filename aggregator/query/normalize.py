@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from collections.abc import Iterator
 
 from aggregator.query.fields import FIELD_ALIASES, FIELDS_AND_ALIASES
 
@@ -25,6 +26,20 @@ _BUT_NOT = re.compile(
     re.IGNORECASE,
 )
 _PHRASE_OR_LOWERCASE_OR = re.compile(r'"[^"]*"|(?<=[^\s(:] )or(?= [^\s)])')
+# These match phrases only to skip them. Between plain words, "not" is a word: "sorry not sorry".
+_PHRASE_OR_LOWERCASE_NOT = re.compile(
+    r'"[^"]*"|((?<=[")]) (?:(?:and|but) not |not (?=["(]))| (?:and|but) not (?=["(]))', re.IGNORECASE
+)
+_PHRASE_OR_BAR = re.compile(r'"[^"]*"|((?<=[^\s|]) ?\|\|? ?(?=[^\s|]))')
+_PAGE_TITLE = re.compile(r'(?:[^\s|"(]+ ){5,}\| ')  # a headline, a bar and the outlet
+_PHRASE_OR_PROXIMITY = re.compile(
+    r'"[^"]*"|(?<=\s)((?i:o?near|pre|adj|[wn])/(?:\d+f?|[sp])|(?i:around)\(\d+\)|(?:NEAR|ADJ)[:~]?\d+|(?<=[")] )NEAR)(?=\s)'
+)
+_WILDCARD = re.compile(r"\w{2}\*(?![\w*])|\s\*\s")  # but not a censored word
+_PROXIMITY_NOTE = 'Operators such as NEAR/5 are read as AND. For words close together, write "red carpet"~5.'
+_WILDCARD_NOTE = "A * inside quotes is ignored. Put that word outside the quotes."
+_NOT_NOTE = "'not' was taken as a word. To exclude what follows it, write NOT."
+FOREIGN_SYNTAX_NOTES = (_PROXIMITY_NOTE, _WILDCARD_NOTE, _NOT_NOTE)
 _COMMA_BEFORE_OR = re.compile(r",(?= [^,]+(?:, [^,]+)*,? or )")  # "boat, horse or ferry"
 # A pasted headline can start with the name of a field: "Body: a sculptor returns".
 _HEADLINE_PREFIX = re.compile(rf"\s*({'|'.join(FIELDS_AND_ALIASES)}):(?= +\S+ +\S+ +\S)", re.IGNORECASE)
@@ -35,6 +50,7 @@ _WORD_BEFORE_COLON = re.compile(r"\b(happening|thread):(?=\s)", re.IGNORECASE)
 def normalize_query(text: str) -> str:
     """Return the query with the characters, field names and operators that the parser understands."""
     text = _normalize_characters(text)
+    text = _replace_unquoted(_PHRASE_OR_PROXIMITY, "AND", text)
     text = _SITE_URL.sub(r'"\g<0>"', text)
     text = _SINGLE_QUOTED_VALUE.sub(r'"\1"', text)
     text = _NEGATION_SIGN.sub("-", text)
@@ -43,6 +59,22 @@ def normalize_query(text: str) -> str:
     text = _HEADLINE_PREFIX.sub(r"\1 ", text)
     text = _WORD_BEFORE_COLON.sub(r"\1", text)
     return _normalize_operators(_normalize_fields(text))
+
+
+def note_foreign_syntax(text: str) -> Iterator[str]:
+    """A note for each kind of syntax that means something else in other search tools."""
+    text = _replace_unquoted(_PHRASE_OR_LOWERCASE_NOT, " NOT ", _normalize_characters(text))
+    parts = text.split('"')
+    if any(_PHRASE_OR_PROXIMITY.findall(text)):
+        yield _PROXIMITY_NOTE
+    if any(map(_WILDCARD.search, parts[1:-1:2])):
+        yield _WILDCARD_NOTE
+    if re.search(r'[")] not | not ["(]', '""'.join(parts[::2])):
+        yield _NOT_NOTE
+
+
+def _replace_unquoted(pattern: re.Pattern[str], operator: str, text: str) -> str:
+    return pattern.sub(lambda match: operator if match[1] else match[0], text)
 
 
 def _normalize_characters(text: str) -> str:
@@ -74,6 +106,9 @@ def _quote_if_needed(text: str) -> str:
 
 
 def _normalize_operators(text: str) -> str:
+    text = _replace_unquoted(_PHRASE_OR_LOWERCASE_NOT, " NOT ", text)
+    if not _PAGE_TITLE.match(text):
+        text = _replace_unquoted(_PHRASE_OR_BAR, " OR ", text)
     if '"' not in text:
         text = _COMMA_BEFORE_OR.sub(" or", text).replace(", or ", " or ")
         if len(text.split()) <= MAX_KEYWORD_QUERY_WORDS:

@@ -22,13 +22,14 @@ from aggregator.query.fields import (
 )
 from aggregator.query.keywords import PLAIN_FIELDS
 from aggregator.query.lucene import parse_lucene
-from aggregator.query.names import OPERATORS, group_names
+from aggregator.query.names import MAX_NAME_WORDS, OPERATORS, group_names
 from aggregator.query.nodes import And, Everything, Exact, Fuzzy, Node, Not, Phrase, Prefix, TextField, Words, any_of
-from aggregator.query.normalize import normalize_query
+from aggregator.query.normalize import normalize_query, note_foreign_syntax
 from aggregator.query.stop_words import drop_stop_words_at_operators
 
-MAX_QUERY_CHARS = 1_000
+MAX_QUERY_CHARS = 4_000
 MAX_TERMS = 64  # words, phrases and field values; each is a lookup in the index
+MAX_LISTED_NAMES = 100  # joined by OR; they don't count as terms
 MAX_DEPTH = 12  # of nested parentheses; Elasticsearch rejects 30 levels of its own
 MAX_EDITS = 2
 MAX_SLOP = 10
@@ -74,6 +75,7 @@ def parse(text: str, lookup: Lookup | None = None) -> ParsedQuery:
     notes = builder.notes
     if len(text) > MAX_QUERY_CHARS:
         notes.append(f"The query is cut after {MAX_QUERY_CHARS:,} characters.")
+    notes += note_foreign_syntax(text[:MAX_QUERY_CHARS])
     normalized = normalize_query(text[:MAX_QUERY_CHARS])
     try:
         node = builder.build(group_names(normalized, lookup))
@@ -117,7 +119,7 @@ class _TreeBuilder:
 
     def __init__(self, lookup: Lookup) -> None:
         self._lookup = lookup
-        self._term_count = 0
+        self._term_count = self._name_count = 0
         self.notes: list[str] = []
 
     def build(self, text: str) -> Node | None:
@@ -134,8 +136,11 @@ class _TreeBuilder:
     def _convert(self, item: tree.Item, field: TextField | None, depth: int) -> Node | None:
         _check_depth(depth)
         match item:
+            case tree.OrOperation(operands=(*others, tree.UnknownOperation(operands=(last, *signed)))):
+                # luqum reads `a OR b -c` as `a OR (b -c)`, unlike `a OR b NOT c`.
+                return self._convert(tree.AndOperation(tree.OrOperation(*others, last), *signed), field, depth)
             case tree.OrOperation():
-                return _join_or([self._convert(part, field, depth + 1) for part in item.operands])
+                return _join_or([self._convert(part, field, depth + 1) for part in self._exempt_names(item)])
             case tree.BaseOperation():
                 return _join_and([self._convert(part, field, depth + 1) for part in item.operands])
             case tree.Not() | tree.Prohibit():
@@ -151,6 +156,22 @@ class _TreeBuilder:
             case tree.SearchField():
                 return self._convert_field(item, depth + 1)
         return self._convert_leaf(item, field)
+
+    def _exempt_names(self, item: tree.BaseOperation) -> Iterator[tree.Item]:
+        """Yield the operands. If one is a name, the terms that it adds are taken off the count again."""
+        for part in item.operands:
+            term_count = self._term_count
+            yield part
+            is_long_list = len(item.operands) > MAX_TERMS // MAX_NAME_WORDS
+            if is_long_list and self._name_count < MAX_LISTED_NAMES and self._is_name(part):
+                self._term_count = term_count
+                self._name_count += 1
+
+    def _is_name(self, item: tree.Item) -> bool:
+        text = _FIELD_PREFIX.sub("", _source_text(item)).strip("()")
+        if isinstance(item, tree.Phrase):
+            return len(words(text)) <= MAX_NAME_WORDS
+        return any(test(text.strip('"')) for test in (self._lookup.people, self._lookup.is_unknown_name) if test)
 
     def _convert_leaf(self, item: tree.Item, field: TextField | None) -> Node | None:
         match item:
@@ -257,7 +278,7 @@ class _TreeBuilder:
             case tree.UnknownOperation() if _is_one_name(name, item):
                 return self._resolve(name, " ".join(map(_unquote, item.operands)))
             case tree.BaseOperation():
-                parts = [self._convert_keyword(name, part, depth + 1) for part in item.operands]
+                parts = [self._convert_keyword(name, part, depth + 1) for part in self._exempt_names(item)]
                 return _join_and(parts) if isinstance(item, tree.AndOperation) else _join_or(parts)
         return self._fall_back_to_words(item, f"{name}: takes a word or a phrase")
 

@@ -49,6 +49,7 @@ IN_A_ROW = 8.0  # for each RUN_WORDS typed words that a story prints side by sid
 RUN_WORDS, MAX_RUNS = 3, 10
 GALLERY = 3.0  # the story is a gallery, if photos are asked for
 MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignored
+MAX_WEIGHTED_TERMS = 20  # and in longer lists, because it takes ten clauses a person
 MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
 PHOTO = "photo"
 

@@ -61,3 +61,10 @@ def test_an_old_match_precedes_all_partial_ones_which_are_not_counted(find: Find
 
 def test_one_captions_misprint_does_not_hide_a_persons_stories(find: Find) -> None:
     assert find("mila vance", NEWEST).response.total == 7
+
+
+@pytest.mark.parametrize("form", ["{}", '"{}"', 'celebrity:"{}"'])
+def test_a_list_of_a_hundred_names_is_not_cut(find: Find, form: str) -> None:
+    result = find(" OR ".join(map(form.format, ["Ada Thornby"] * 99 + ["Zora Quill"])))
+    assert result.notes == ()
+    assert "herbs" in result_ids(result)

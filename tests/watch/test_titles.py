@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from aggregator.errors import BadInput
 from aggregator.watch import WatchQueryParser, get_watch, pause_watch, update_watch
 from aggregator.watch.checks import preview
 from aggregator.watch.query_warnings import query_warnings
@@ -125,3 +126,11 @@ def test_a_weekly_watch_takes_any_number_of_people(subscriber: Subscriber) -> No
     subscriber.index.put([make_outlet_story("quay", people=(member,)), make_outlet_story("port")])
     ((_, stories),) = report_sections(subscriber, " OR ".join(f'about:"{name}"' for name in NAMES))
     assert stories == 1
+
+
+def test_another_tools_operator_is_refused_but_a_stored_watch_with_it_runs(subscriber: Subscriber) -> None:
+    query = '"lantern bay" NEAR/5 lantern'
+    with pytest.raises(BadInput, match="NEAR/5"):
+        WatchQueryParser.from_config(subscriber.config, NOON).parse(query)
+    subscriber.watch(query=query)
+    assert list_alerts(subscriber) == {SHOW.title}
