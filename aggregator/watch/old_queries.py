@@ -1,4 +1,4 @@
-"""Reads the query of a watch that was stored before 0.5.0, so that it still follows the same people."""
+"""Reads the query of a watch that was stored before 0.5.0, so that it still follows the same people and words."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -27,6 +27,21 @@ def keep_people(node: Node, gazetteer: Callable[[], Gazetteer]) -> Node:
             for show in [name for name in reversed(names) if _meant_cast(name, words, names, gazetteer())]:
                 words.insert(show.end, CAST)
             return replace(node, text=" ".join(words))
+    return node
+
+
+def keep_word_forms(node: Node) -> Node:
+    """The query with each quoted phrase also in its other forms: "Silver Gull" finds "Silver Gulls"."""
+    match node:
+        case And(parts):
+            return And(tuple(map(keep_word_forms, parts)))
+        case Or(parts):  # stays flat, because a weekly report has a section for each quoted alternative
+            widened = map(keep_word_forms, parts)
+            return Or(tuple(each for part in widened for each in (part.parts if isinstance(part, Or) else (part,))))
+        case Not(part):
+            return Not(keep_word_forms(part))
+        case Phrase(text, is_exact=True) if stems(text):
+            return Or((node, replace(node, is_exact=False)))
     return node
 
 

@@ -134,3 +134,9 @@ def test_another_tools_operator_is_refused_but_a_stored_watch_with_it_runs(subsc
         WatchQueryParser.from_config(subscriber.config, NOON).parse(query)
     subscriber.watch(query=query)
     assert list_alerts(subscriber) == {SHOW.title}
+
+
+@pytest.mark.parametrize("query", ['"lantern bays"', 'zither OR "lantern bays"'])
+def test_an_old_quoted_watch_keeps_its_word_forms(subscriber: Subscriber, query: str) -> None:
+    add_old_watch(subscriber, query)
+    assert list_alerts(subscriber) == {SHOW.title}
