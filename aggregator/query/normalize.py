@@ -28,12 +28,13 @@ _BUT_NOT = re.compile(
 _PHRASE_OR_LOWERCASE_OR = re.compile(r'"[^"]*"|(?<=[^\s(:] )or(?= [^\s)])')
 # These match phrases only to skip them. Between plain words, "not" is a word: "sorry not sorry".
 _PHRASE_OR_LOWERCASE_NOT = re.compile(
-    r'"[^"]*"|((?<=[")]) (?:(?:and|but) not |not (?=["(]))| (?:and|but) not (?=["(]))', re.IGNORECASE
+    r'"[^"]*"|((?<=[")]) (?:(?:and|but) not |not (?=["(]))| (?:and|but) not (?=["(]))'
 )
 _PHRASE_OR_BAR = re.compile(r'"[^"]*"|((?<=[^\s|]) ?\|\|? ?(?=[^\s|]))')
 _PAGE_TITLE = re.compile(r'(?:[^\s|"(]+ ){5,}\| ')  # a headline, a bar and the outlet
 _PHRASE_OR_PROXIMITY = re.compile(
-    r'"[^"]*"|(?<=\s)((?i:o?near|pre|adj|[wn])/(?:\d+f?|[sp])|(?i:around)\(\d+\)|(?:NEAR|ADJ)[:~]?\d+|(?<=[")] )NEAR)(?=\s)'
+    r'"[^"]*"|(?<=\s)((?i:o?near|pre|adj|[wn])/(?:\d+f?|[sp])|(?i:around)\(\d+\)'
+    r'|(?:NEAR|ADJ)[:~]?\d+|(?<=[")] )NEAR)(?=\s)'
 )
 _WILDCARD = re.compile(r"\w{2}\*(?![\w*])|\s\*\s")  # but not a censored word
 _PROXIMITY_NOTE = 'Operators such as NEAR/5 are read as AND. For words close together, write "red carpet"~5.'

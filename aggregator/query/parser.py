@@ -158,20 +158,19 @@ class _TreeBuilder:
         return self._convert_leaf(item, field)
 
     def _exempt_names(self, item: tree.BaseOperation) -> Iterator[tree.Item]:
-        """Yield the operands. If one is a name, the terms that it adds are taken off the count again."""
+        """Yield the operands. If one is a name or a phrase, the terms that it adds are taken off the count again."""
         for part in item.operands:
             term_count = self._term_count
             yield part
             is_long_list = len(item.operands) > MAX_TERMS // MAX_NAME_WORDS
             if is_long_list and self._name_count < MAX_LISTED_NAMES and self._is_name(part):
-                self._term_count = term_count
+                self._term_count = max(term_count, self._term_count - MAX_NAME_WORDS)
                 self._name_count += 1
 
     def _is_name(self, item: tree.Item) -> bool:
-        text = _FIELD_PREFIX.sub("", _source_text(item)).strip("()")
-        if isinstance(item, tree.Phrase):
-            return len(words(text)) <= MAX_NAME_WORDS
-        return any(test(text.strip('"')) for test in (self._lookup.people, self._lookup.is_unknown_name) if test)
+        text = _FIELD_PREFIX.sub("", _source_text(item)).strip('()"')
+        recognizers = filter(None, (self._lookup.people, self._lookup.is_unknown_name))
+        return isinstance(item, tree.Phrase) or any(recognize(text) for recognize in recognizers)
 
     def _convert_leaf(self, item: tree.Item, field: TextField | None) -> Node | None:
         match item:

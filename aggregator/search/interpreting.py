@@ -23,7 +23,6 @@ from aggregator.query.nodes import (
     any_of,
     conditions,
     has_scores,
-    wanted_leaves,
 )
 from aggregator.query.parser import ParsedQuery
 from aggregator.query.spellings import join_neighbours
@@ -137,10 +136,9 @@ class _Interpreter:
     unknown_names: list[str] = field(default_factory=list)
     wants_photos: bool = False
     is_question: bool = False
-    is_long_list: bool = False
+    alternatives: int = 0
 
     def interpret(self, parsed: ParsedQuery) -> Interpretation:
-        self.is_long_list = len([*wanted_leaves(parsed.node)]) > ranking.MAX_WEIGHTED_TERMS
         parts = [
             part for node in conditions(parsed.node) for part in self._parts(node, is_plain=not parsed.has_operators)
         ]
@@ -302,7 +300,7 @@ class _Interpreter:
             return ranking.match_title(match.meant or match.text, match.titles)
         if not match.people:
             return match_unknown_name(match.text)
-        weighs = len(match.people) <= ranking.MAX_WEIGHTED_GROUP and not self.is_long_list
+        weighs = len(match.people) <= ranking.MAX_WEIGHTED_GROUP and self.alternatives <= ranking.MAX_WEIGHTED_LIST
         nodes = []
         for slug in match.people:
             printed_names = (self.names.name(slug), *([match.text] if match.kind == "person" else []))
@@ -318,6 +316,7 @@ class _Interpreter:
             case And(parts):
                 return And(tuple(map(self._resolve, parts)))
             case Or(parts):
+                self.alternatives += len(parts)
                 return Or(tuple(map(self._resolve, parts)))
             case Not(part):
                 return Not(self._resolve(part))

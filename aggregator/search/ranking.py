@@ -45,11 +45,11 @@ AGES = tuple(timedelta(days=days) for days in (1, 3, 7, 30, 90, 365, 1000, 3000)
 HAPPENING = 20.0  # the story has the happening that a question asks for; more than its words usually give
 NEWS = 10.0  # its headline also reports that happening as news, and not as a follow-up, a rumour or somebody else's
 IN_HEADLINE = 20.0  # the headline prints the query as a phrase; more than the story's age and event can give
-IN_A_ROW = 8.0  # for each RUN_WORDS typed words that a story prints side by side
+IN_A_ROW = 12.0  # for each RUN_WORDS typed words that a story prints side by side
 RUN_WORDS, MAX_RUNS = 3, 10
 GALLERY = 3.0  # the story is a gallery, if photos are asked for
 MAX_WEIGHTED_GROUP = 4  # in larger groups, the salience of each member is ignored
-MAX_WEIGHTED_TERMS = 20  # and in longer lists, because it takes ten clauses a person
+MAX_WEIGHTED_LIST = 20  # and in longer lists, because it takes ten clauses a person
 MIN_FUZZY_CHARS = 5  # shorter words are never treated as misspelt
 PHOTO = "photo"
 

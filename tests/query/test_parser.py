@@ -206,7 +206,7 @@ def test_a_query_that_cannot_be_used_as_written_gets_a_note(text: str, node: Nod
 
 
 def test_a_query_of_too_many_words_is_truncated_with_a_note() -> None:
-    parsed = parse("zora " * 500)
+    parsed = parse("zora " * 1000)
     assert parsed.node == Words(" ".join(["zora"] * MAX_TERMS))
     assert any(f"{MAX_QUERY_CHARS:,}" in note for note in parsed.notes)
     assert any(f"first {MAX_TERMS}" in note for note in parsed.notes)

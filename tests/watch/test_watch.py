@@ -21,7 +21,7 @@ WATCH = Watch("harbour", "bakery", ("mail:ada@example.org",), NOON)
         ({"name": "-"}, "invalid watch name"),
         ({"name": "a" * 41}, "invalid watch name"),
         ({"query": " "}, "the query must have"),
-        ({"query": "a" * 1001}, "the query must have"),
+        ({"query": "a" * 4001}, "the query must have"),
         ({"channels": ()}, "1 to 10 different"),
         ({"channels": ("feed", "feed")}, "different channels"),
         ({"channels": ("pigeon",)}, "invalid channel"),
@@ -89,7 +89,7 @@ def test_the_pace_sets_the_minimum_time_between_messages(pace: Any, after: timed
     "changes",
     [
         {"name": "a" * 40},
-        {"query": "a" * 1000},
+        {"query": "a" * 4000},
         {"title": "a" * 60},
         {"channels": tuple(f"mail:reader{n}@example.org" for n in range(10))},
     ],

@@ -182,7 +182,7 @@ def test_suggest_completes_people_events_and_sites(client: TestClient) -> None:
     ("path", "parameters", "status"),
     [
         ("/nothing", {}, 404),
-        ("/search", {"q": "x" * 1001}, 422),
+        ("/search", {"q": "x" * 4001}, 422),
         ("/search", {"limit": MAX_PAGE_SIZE + 1}, 422),
         ("/search", {"site": ["s"] * 11}, 422),
         ("/search", {"since": "no date at all"}, 400),

@@ -113,7 +113,7 @@ def test_a_deleted_watch_returns_404(client: TestClient, auth: dict[str, str], i
         ({"to": ["feed"] * 11}, 422, "to"),
         ({"query": "title:(("}, 400, "can't be saved as it is"),
         ({"query": "   "}, 400, "query"),
-        ({"query": "x" * 1001}, 422, "query"),
+        ({"query": "x" * 4001}, 422, "query"),
         ({"quiet": "25:00-07:00"}, 400, "invalid quiet hours"),
         ({"timezone": "../../etc/passwd"}, 400, "unknown time zone"),
         ({"name": "Upper"}, 422, "name"),
