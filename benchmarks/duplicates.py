@@ -18,7 +18,8 @@ from pathlib import Path
 from typing import Any
 
 from aggregator.clusters import ClusterInput, profile
-from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, duplicate_probability
+from aggregator.clusters.same_news import StoryText, is_duplicate
 from aggregator.clusters.window import StoryWindow, cosine_similarity
 from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
 from aggregator.text.urls import canonical
@@ -36,7 +37,7 @@ class DocumentSet:
 
     def __init__(self, docs: Iterable[Mapping[str, Any]]) -> None:
         self.window = StoryWindow()
-        self._texts = {doc["id"]: ShingledText.of(doc["text"]) for doc in docs}
+        self._texts = {doc["id"]: StoryText(doc["text"], doc.get("title", "")) for doc in docs}
         for doc in docs:
             self.window.put(ClusterInput(doc["id"], profile(doc.get("title", ""), doc["text"])))
 
@@ -45,13 +46,10 @@ class DocumentSet:
         return cosine_similarity(self.window.stories[first], self.window.stories[second])
 
     def probability(self, first: str, second: str) -> float:
-        """Return the probability that they are duplicates; 0 if deduplication would not compare them."""
+        """Return the probability that they are duplicates; 0 if deduplication would not link them."""
         similarity = self.similarity(first, second)
-        return (
-            duplicate_probability(self._texts[first], self._texts[second], similarity)
-            if similarity >= MIN_PROFILE_SIMILARITY
-            else 0.0
-        )
+        pair = self._texts[first], self._texts[second], similarity
+        return duplicate_probability(*pair) if similarity >= MIN_PROFILE_SIMILARITY and is_duplicate(*pair) else 0.0
 
 
 def score_pairs(results: Results, root: Path, folder: Path) -> None:
@@ -105,7 +103,7 @@ def score_headlines(results: Results, root: Path) -> None:
     labelled_pairs = [pair for pair in _read_rows(root / "duplicates.jsonl") if pair["same"] is not None]
     documents = DocumentSet([docs[id] for id in sorted({pair[side] for pair in labelled_pairs for side in "ab"})])
     predicted = [documents.probability(pair["a"], pair["b"]) >= NEAR_DUPLICATE for pair in labelled_pairs]
-    correct = sum(pair["same"] and is_duplicate for pair, is_duplicate in zip(labelled_pairs, predicted, strict=True))
+    correct = sum(pair["same"] and is_linked for pair, is_linked in zip(labelled_pairs, predicted, strict=True))
     f1 = 2 * correct / (sum(predicted) + sum(pair["same"] for pair in labelled_pairs))
     results.record(
         f"headlines: {correct} of {sum(predicted)} detected duplicates are correct, F1 {f1:.3f}", headlines_f1=f1

@@ -18,6 +18,8 @@ MIN_SHARED_LONG_SHINGLES = 0.1  # a smaller share is a quotation
 MIN_SHARED_WORDS = 0.5  # two reports of one event share about 0.4
 NEAR_DUPLICATE = 0.5  # the probability from which two texts count as duplicates
 EXCERPT_RATIO = 0.75  # a duplicate with less than this share of the original's words is an excerpt
+OPENING_WORDS = 30
+MIN_SHARED_OPENING = 0.6  # of its short shingles
 MAX_WORDS = 20_000  # enough for the longest live blogs
 
 _NAME = re.compile(r"(?<=[^\W_.!?:\"“”‘'’\n] )[A-Z][^\W\d_]+")  # a capitalised word in the middle of a sentence
@@ -100,6 +102,11 @@ class ShingledText:
     def names(self) -> "array[int]":
         """The words that are capitalised in the middle of a sentence."""
         return _hash_set(_NAME.findall(self.original))
+
+    def has_opening(self, text: str) -> bool:
+        """Whether most of the first words of another text occur anywhere in this one."""
+        opening = _shingles(ShingledText(text).words[:OPENING_WORDS], SHORT_SHINGLE_WORDS)
+        return _containment(opening, self.runs) >= MIN_SHARED_OPENING
 
 
 def _shingles(words: tuple[bytes, ...], size: int) -> "array[int]":

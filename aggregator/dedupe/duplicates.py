@@ -6,10 +6,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import lru_cache
 
-from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_kind, duplicate_probability
+from aggregator.clusters.duplicates import duplicate_kind
+from aggregator.clusters.same_news import StoryText, has_same_news, is_duplicate
 from aggregator.clusters.window import StoryWindow
 from aggregator.dedupe.assignments import Assignment
-from aggregator.model import Story
+from aggregator.model import Revision, Story
+from aggregator.revisions.marks import first_notice, story_marks
 
 MIN_PROFILE_SIMILARITY = 0.5  # of a duplicate and its original; the lowest among 632 labelled duplicates is .58
 MAX_CANDIDATES = 10  # each text is compared with the stories that have the most similar profiles
@@ -28,9 +30,12 @@ class _ComparedStory:
     first_seen: datetime
     published: datetime  # or first seen, if the time of day is unknown
     cluster: str
+    title: str
     body: str
     is_long_enough: bool
     is_reprint: bool
+    is_gone: bool
+    is_retracted: bool
 
 
 class DuplicateFinder:
@@ -41,7 +46,7 @@ class DuplicateFinder:
         self._assignments: dict[str, Assignment] = {}  # by the id of the duplicate
         self._duplicates: dict[str, set[str]] = defaultdict(set)  # by the id of the original
         self._stories: dict[str, _ComparedStory] = {}
-        self._prepare_text = lru_cache(CACHED_TEXTS)(ShingledText.of)
+        self._prepare_text = lru_cache(CACHED_TEXTS)(StoryText)
         self._pair_results: dict[frozenset[str], bool] = {}  # valid for one call of `deduplicate`
 
     def __getitem__(self, duplicate_id: str) -> Assignment:
@@ -80,7 +85,11 @@ class DuplicateFinder:
         self._pair_results = {}
         self._cache(stories)
         candidates = {story.id: _find_candidates(story.id, window) for story in stories if story.keys}
-        self._load({other for others in candidates.values() for other in others})
+        links = {story.id: story.duplicate_of for story in stories if story.keys and story.duplicate_of}
+        self._load({other for others in (*candidates.values(), links.values()) for other in others})
+        for story_id, original_id in links.items():
+            if original_id in self._stories and self._stories[original_id].is_retracted:
+                candidates[story_id][original_id] = 1.0  # its profile may now be that of the notice
         duplicate_ids: set[str] = set()
         for story_id in sorted(candidates, key=self._precedence):
             if originals := self._matching_originals(story_id, candidates[story_id]):
@@ -96,12 +105,16 @@ class DuplicateFinder:
         }
         originals.discard(story_id)
         self._load(originals)
-        return sorted(originals & self._stories.keys(), key=self._precedence)
+        available = (id for id in originals & self._stories.keys() if not self._stories[id].is_gone)
+        matching = (id for id in available if has_same_news(self._text(story_id), self._text(id)))
+        return sorted(matching, key=self._precedence)
 
     def _link(self, story_id: str, originals: list[str]) -> list[str]:
         """Pick the original among these stories. Returns the ids of those that now point to it."""
         original_id = self._choose_original([story_id, *originals])
         if original_id in self._assignments:  # it has just become a duplicate of one of the others
+            return []
+        if self._stories[original_id].is_gone:
             return []
         later_ids = originals if original_id == story_id else [story_id]
         later_ids = [*later_ids, *sorted(self.duplicates_of(later_ids))]
@@ -126,19 +139,23 @@ class DuplicateFinder:
 
     def _cache(self, stories: Iterable[Story]) -> None:
         for story in stories:
+            text = _copied_text(story)
             self._stories[story.id] = _ComparedStory(
                 story.id,
                 story.site,
                 story.first_seen,
                 story.first_seen if story.published_precision == "day" else story.time,
                 story.cluster or story.id,
-                story.body,
-                bool(story.keys),
+                text.title,
+                text.body,
+                bool(story.keys) or text is not story,
                 bool(story.original_url),
+                _is_gone(story),
+                "retracted" in story_marks(story),
             )
 
-    def _text(self, story_id: str) -> ShingledText:
-        return self._prepare_text(self._stories[story_id].body)
+    def _text(self, story_id: str) -> StoryText:
+        return self._prepare_text(self._stories[story_id].body, self._stories[story_id].title)
 
     def _precedence(self, story_id: str) -> tuple[bool, datetime, str]:
         """The smallest comes first: the story seen first, unless its canonical link points to another site."""
@@ -150,9 +167,26 @@ class DuplicateFinder:
             return False
         pair = frozenset((story_id, other_id))
         if pair not in self._pair_results:
-            text_similarity = duplicate_probability(self._text(story_id), self._text(other_id), profile_similarity)
-            self._pair_results[pair] = text_similarity >= NEAR_DUPLICATE
+            self._pair_results[pair] = is_duplicate(self._text(story_id), self._text(other_id), profile_similarity)
         return self._pair_results[pair]
+
+
+def is_false_duplicate(story: Story, original: Story) -> bool:
+    """Whether a link that an earlier version stored hides news, or the only page that still has the story."""
+    texts = (StoryText(text.body, text.title) for text in map(_copied_text, (story, original)))
+    return _is_gone(original) or not has_same_news(*texts)
+
+
+def _copied_text(story: Story) -> Story | Revision:
+    """The current text or, since a notice may replace it, the last one before a retraction."""
+    retraction = first_notice(story, ("retraction",))
+    earlier = [revision for revision in story.revisions if retraction and revision.fetched < retraction[0]]
+    return earlier[-1] if earlier else story
+
+
+def _is_gone(story: Story) -> bool:
+    """Whether its copies take its place. They don't if it was retracted or hidden."""
+    return story.removed is not None and not story.is_hidden and "retracted" not in story_marks(story)
 
 
 def read_in_chunks(

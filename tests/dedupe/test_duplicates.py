@@ -1,6 +1,5 @@
 """The text cache of the duplicate finder."""
 
-from aggregator.clusters.duplicates import ShingledText
 from aggregator.dedupe import duplicates
 from aggregator.dedupe.duplicates import DuplicateFinder
 from tests.support.stories import make_story
@@ -15,7 +14,7 @@ def test_the_text_cache_has_a_size_limit() -> None:
     texts = [finder._text(f"s{number}") for number in range(duplicates.CACHED_TEXTS + 9)]
     assert finder._prepare_text.cache_info().currsize == duplicates.CACHED_TEXTS
     assert finder._text(f"s{duplicates.CACHED_TEXTS}") is texts[duplicates.CACHED_TEXTS]
-    assert finder._text("s0") == ShingledText.of("Story 0 of the harbour.")
+    assert finder._text("s0").original == "Story 0 of the harbour."
 
 
 def test_a_changed_text_replaces_the_cached_one() -> None:

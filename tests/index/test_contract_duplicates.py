@@ -89,7 +89,7 @@ def test_a_text_that_contains_two_others_does_not_link_them(index: Index) -> Non
     assert get_original_ids(index, "a", "a2", "b", "b2") == [None, "a", None, "b"]
     body = " ".join([*first_words, *second_words])
     put_and_group(index, [make_clusterable_story("both", "", body, at=5)])
-    assert get_original_ids(index, "a", "a2", "b", "b2", "both") == [None, "a", None, "b", "a"]
+    assert get_original_ids(index, "a", "a2", "b", "b2", "both") == [None, "a", None, "b", None]
 
 
 def test_put_ignores_duplicate_and_cluster_fields_of_the_caller(index: Index) -> None:

@@ -8,8 +8,10 @@ import typer
 
 from aggregator.cli.terminal.output import print_lines
 from aggregator.clusters import ClusterInput, profile
-from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.duplicates import duplicate_probability
+from aggregator.clusters.same_news import StoryText, is_duplicate
 from aggregator.clusters.window import StoryWindow, WindowStory, cosine_similarity
+from aggregator.dedupe.duplicates import MIN_PROFILE_SIMILARITY
 from aggregator.errors import BadInput
 from aggregator.text import jsonlines
 
@@ -29,7 +31,7 @@ def score(
     """Score pairs of texts, and print {a, b, score, same} for each pair.
 
     `score` is the probability that one text was derived from the other. `same` is true if a crawl would treat them as
-    duplicates. An invalid line produces {line, error} and does not stop the command.
+    duplicates, which a follow-up is not. An invalid line produces {line, error} and does not stop the command.
 
     Examples:
 
@@ -39,7 +41,7 @@ def score(
     print_lines(jsonlines.dump(_score_pair(line, documents)) for line in _read_lines(pairs))
 
 
-def _load_documents(path: Path) -> dict[Any, tuple[ShingledText, WindowStory]]:
+def _load_documents(path: Path) -> dict[Any, tuple[StoryText, WindowStory]]:
     """Each document's text and weighted keywords, by id. Raises BadInput at the first invalid line."""
     documents = {}
     window = StoryWindow()
@@ -50,13 +52,13 @@ def _load_documents(path: Path) -> dict[Any, tuple[ShingledText, WindowStory]]:
             raise BadInput(f"{path}: {problem}; expected {{id, title, text}}")
         title, text = jsonlines.get_text(fields, "title"), jsonlines.get_text(fields, "text")
         documents[fields["id"]] = (
-            ShingledText.of(text),
+            StoryText(text, title),
             window.put(ClusterInput(repr(fields["id"]), profile(title, text))),
         )
     return documents
 
 
-def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[ShingledText, WindowStory]]) -> dict[str, Any]:
+def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[StoryText, WindowStory]]) -> dict[str, Any]:
     if line.fields is None:
         return {"line": line.number, "error": line.error}
     ids = {name: line.fields.get(name) for name in ("a", "b")}
@@ -69,8 +71,10 @@ def _score_pair(line: jsonlines.Line, documents: Mapping[Any, tuple[ShingledText
         return {"line": line.number, **ids, "error": f"{', '.join(unknown)} is not an id in --docs; expected {{a, b}}"}
     text_a, keywords_a = documents[ids["a"]]
     text_b, keywords_b = documents[ids["b"]]
-    similarity = duplicate_probability(text_a, text_b, cosine_similarity(keywords_a, keywords_b))
-    return {**ids, "score": round(similarity, 6), "same": similarity >= NEAR_DUPLICATE}
+    cosine = cosine_similarity(keywords_a, keywords_b)
+    probability = duplicate_probability(text_a, text_b, cosine)
+    same = cosine >= MIN_PROFILE_SIMILARITY and is_duplicate(text_a, text_b, cosine)
+    return {**ids, "score": round(probability, 6), "same": same}
 
 
 def _read_lines(path: Path) -> Iterator[jsonlines.Line]:

@@ -1,0 +1,68 @@
+"""Tells a copy from a follow-up, which has its own headline and opening above the paragraphs that it reuses."""
+
+from dataclasses import dataclass
+from functools import cached_property
+
+from aggregator.clusters.duplicates import NEAR_DUPLICATE, ShingledText, duplicate_probability
+from aggregator.clusters.profile import MAX_TEXT_CHARS
+from aggregator.clusters.words import STEM_CHARS, count_terms, is_negated, stems
+from aggregator.happenings.detect import detect_happenings
+from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.text.openings import skip_front_matter
+from aggregator.text.printable import comparison_key
+
+TOP_CHARS = 1_000  # the part of a text that has its news; the rest is often background
+CAPTION_CHARS = 450  # room for a caption and the opening below it
+MIN_OWN_WORDS = 2  # a single one is usually a synonym or a corrected spelling
+
+
+@dataclass(frozen=True)
+class StoryText(ShingledText):
+    """The body of a story, with its headline."""
+
+    title: str = ""
+
+    @cached_property
+    def top(self) -> str:
+        return skip_front_matter(self.original, self.title)[:TOP_CHARS]
+
+    @cached_property
+    def body_stems(self) -> set[str]:
+        return _all_stems(self.original)
+
+
+def is_duplicate(first: StoryText, second: StoryText, cosine: float) -> bool:
+    """Whether one text was derived from the other, and neither has news of its own. See `duplicate_probability`."""
+    return duplicate_probability(first, second, cosine) >= NEAR_DUPLICATE and has_same_news(first, second)
+
+
+def has_same_news(first: StoryText, second: StoryText) -> bool:
+    """Whether a reader of either story misses no news of the other. Only for texts that overlap."""
+    headline = comparison_key(first.title)
+    if headline and headline == comparison_key(second.title):
+        return True
+    return not adds_news(first, second) and not adds_news(second, first)
+
+
+def adds_news(story: StoryText, other: StoryText) -> bool:
+    """Whether the headline and the opening of a story say something that the other does not."""
+    if story.top != other.top and changes_claim(story, other):
+        return True
+    new_words = stems(story.title) - stems(other.title)
+    if other.has_opening(story.top):  # some outlets open with background, so the headline still counts
+        return len((new_words & story.body_stems) - other.body_stems) >= MIN_OWN_WORDS
+    # What is on top is only a caption or a summary if the other story has all that the headline says.
+    is_caption = ShingledText(story.top[:CAPTION_CHARS]).has_opening(other.top)
+    return not story.title or not new_words <= (other.body_stems if is_caption else _all_stems(other.top))
+
+
+def changes_claim(story: StoryText, other: StoryText) -> bool:
+    """Whether the headline has a negation that the other lacks, or a major happening that even its opening lacks."""
+    if is_negated(story.title) and not is_negated(other.title):
+        return True
+    kinds = set(detect_happenings(story.title)).difference(detect_happenings(other.title), detect_happenings(other.top))
+    return any(HAPPENINGS[kind].is_major for kind in kinds)
+
+
+def _all_stems(text: str) -> set[str]:
+    return {term[:STEM_CHARS] for term in count_terms(text[:MAX_TEXT_CHARS])}
