@@ -11,7 +11,7 @@ from aggregator.model import Story
 from aggregator.query import states
 from aggregator.query.nodes import Between, Everything, Exact, Node, Not, all_of, any_of
 from aggregator.ranking.candidates import ReadingBudget
-from aggregator.ranking.describe import choose_headline
+from aggregator.ranking.describe import choose_headline, latest_account
 from aggregator.ranking.events import (
     Fade,
     RankingCriteria,
@@ -114,4 +114,5 @@ def _choose_answer(stories: Sequence[Story], answers: Collection[str]) -> Story:
         return lead
     ordered = sorted(stories, key=lambda story: (story.time, story.id))
     bonuses = [0 if story.id in answers else -inf for story in ordered]
-    return ordered[best_title([story.title for story in ordered], bonuses=bonuses)]
+    typical = ordered[best_title([story.title for story in ordered], bonuses=bonuses)]
+    return latest_account(typical, (story for story in stories if story.id in answers))

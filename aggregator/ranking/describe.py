@@ -12,7 +12,7 @@ from aggregator.clusters.denials import denies
 from aggregator.clusters.turns import find_turns
 from aggregator.happenings.kinds import HAPPENINGS
 from aggregator.model import Cluster, Story, TaggedPerson
-from aggregator.ranking.developments import find_development
+from aggregator.ranking.developments import find_development, follow_outlet
 from aggregator.ranking.headline import best_title, clarity
 from aggregator.ranking.member import Member as Member
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
@@ -65,6 +65,15 @@ def choose_headline(stories: Iterable[Story], language: str | None = None) -> St
     return by_id[_choose_lead(members, language).id]
 
 
+def latest_account(story: Story, stories: Iterable[Story]) -> Story:
+    """The story, unless its outlet has reversed or overtaken it with another of these stories of its event."""
+    by_id = {other.id: other for other in stories if not other.is_withdrawn and not other.promotion}
+    if not any(other.site == story.site and other.time > story.time for other in by_id.values()):
+        return story
+    members = sorted(map(Member.from_story, by_id.values()), key=lambda member: (member.at, member.id))
+    return by_id.get(follow_outlet(Member.from_story(story), members).id, story)
+
+
 def heat(members: Iterable[Member], now: datetime) -> float:
     """The number of outlets that cover an event, each discounted by the age of its latest story."""
     latest: dict[str, datetime] = {}
@@ -103,7 +112,7 @@ def _choose_lead(stories: Sequence[Member], language: str | None = None) -> Memb
     credited = _credited_outlets(stories)
     lead = _best_story(candidates, credited)
     latest = find_development(candidates)
-    return _best_story(latest, credited) if latest and lead not in latest else lead
+    return follow_outlet(_best_story(latest, credited) if latest and lead not in latest else lead, candidates)
 
 
 def _best_story(stories: Sequence[Member], credited: set[str]) -> Member:

@@ -4,7 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
-from aggregator.ranking.headline import REACTION_PENALTY, clarity
+from aggregator.clusters.words import is_negated
+from aggregator.model import Story
+from aggregator.ranking.headline import REACTION_PENALTY, clarity, is_teaser
 from aggregator.ranking.member import Member
 from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import has_wording, stems
@@ -29,6 +31,39 @@ def find_development(stories: Sequence[Member]) -> list[Member]:
             standing = (position for position in reversals if position > group[0] or _is_denial(stories[position]))
             return [stories[position] for position in sorted({*group, *standing})]
     return []
+
+
+def follow_outlet(story: Member, stories: Sequence[Member]) -> Member:
+    """The latest story with which the same outlet has reversed or overtaken this one, or else the story itself.
+
+    Where no other outlet shows what the news is, any new headline overtakes one without major news or a reversal.
+    stories: those of the event, in order of publication.
+    """
+    is_alone = all(other.outlet == story.outlet for other in stories)
+    for later in stories:
+        if later.outlet != story.outlet or later.at <= story.at or is_teaser(later.title):
+            continue
+        is_minor = MAJOR_HAPPENINGS.isdisjoint(story.happenings) and not is_reversal(story.title)
+        known = {kind for other in stories if other.at <= story.at for kind in other.happenings}
+        has_new_major = later.has_own_major and not MAJOR_HAPPENINGS.intersection(later.happenings) <= known
+        is_newer = later.at - story.at >= MIN_DELAY and not stems(later.title) <= stems(story.title)
+        overtakes = has_new_major or (is_alone and is_minor and is_newer)
+        if reverses(later, story) or (overtakes and _continues(later, [story])):
+            story = later
+    return story
+
+
+def reverses(later: Member | Story, earlier: Member | Story) -> bool:
+    """Whether a headline denies or calls off the matter of an earlier one, or confirms what that one denied."""
+    if is_reversal(earlier.title):
+        is_opposite = has_wording(later.title, "confirmation") and not is_reversal(later.title)
+    else:
+        is_opposite = is_reversal(later.title)
+    return is_opposite and (_restates(later, [earlier]) or not set(later.happenings).isdisjoint(earlier.happenings))
+
+
+def is_reversal(title: str) -> bool:
+    return has_wording(title, "reversal") or is_negated(title)
 
 
 def _find_groups(stories: Sequence[Member], reversals: Sequence[int]) -> Iterator[tuple[int, ...]]:
@@ -67,7 +102,7 @@ def _prevails(group: Sequence[int], stories: Sequence[Member]) -> bool:
     )
 
 
-def _restates(story: Member, earlier: Sequence[Member]) -> bool:
+def _restates(story: Member | Story, earlier: Sequence[Member | Story]) -> bool:
     """Whether a headline has a word, other than a name, that most of the earlier ones have."""
     names = (*(person.name for person in story.people), *(mention.text for mention in story.mentions))
     words = stems(story.title) - stems(" ".join(dict.fromkeys(names)))

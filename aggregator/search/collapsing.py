@@ -12,6 +12,8 @@ from aggregator.index.base import SortKey
 from aggregator.index.cursor import decode_cursor, encode_cursor
 from aggregator.index.highlight import highlight_hit
 from aggregator.query.nodes import And, Exact, Not, any_of
+from aggregator.ranking.current import MAX_LEAD_GAP
+from aggregator.ranking.describe import latest_account
 
 MIN_BATCH = 10  # stories that a follow-up query asks for
 MAX_EXTRA_HITS = 40  # fetched beyond the page size, so that one query is enough for most pages
@@ -121,12 +123,14 @@ class EventCollapser:
 
 
 def _choose_representative(hits: list[Hit]) -> Hit:
-    """The earliest story among those that score nearly as well as the best. Without scores, the first hit."""
+    """The earliest story that scores nearly as well as the best, unless overtaken. Without scores, the first hit."""
     best = hits[0]
     if not best.score:
         return best
     candidates = [hit for hit in hits if hit.score >= MIN_SCORE_SHARE * best.score]
-    return min(candidates, key=lambda hit: hit.story.time)
+    earliest = min(candidates, key=lambda hit: hit.story.time)
+    answers = {hit.story.id: hit for hit in hits if hit in candidates or hit.score > best.score - MAX_LEAD_GAP}
+    return answers[latest_account(earliest.story, (hit.story for hit in answers.values())).id]
 
 
 def _decode_cursor(sort_key: SortKey | None) -> tuple[str, SortKey, list[bytes]]:

@@ -5,8 +5,9 @@ from typing import Any
 
 import pytest
 
+from aggregator.happenings.labels import label_story
 from aggregator.model import Attribution, Evidence, Story
-from aggregator.ranking.describe import choose_headline
+from aggregator.ranking.describe import choose_headline, latest_account
 from aggregator.ranking.summary import choose_summary
 from tests.support.headlines import make_tagged_story
 
@@ -58,8 +59,31 @@ def test_the_latest_stories_give_the_headline_if_they_agree_on_something_new(
 
 
 def test_two_stories_of_one_outlet_are_no_agreement() -> None:
-    stories = [replace(story, site="quay") for story in after_missing((12, SAFE), (13, SAFE))]
+    stories = after_missing((12, SAFE), (13, SAFE))
+    stories[-2:] = [replace(story, site="quay") for story in stories[-2:]]
     assert choose_headline(stories).title == MISSING
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "is_overtaken"),
+    [
+        (MISSING, SAFE, True),
+        ("Zora Quill tests positive for measles", "Zora Quill now says she DOESNT have measles", True),
+        ("Zora Quill is rushed to hospital after a fall", "Zora Quill dies at 78", True),
+        ("Zora Quill files for divorce from her husband", "Zora Quill calls off divorce from her husband", True),
+        ("Zora Quill files for divorce from her husband", MILL, False),
+        ("Zora Quill denies that she bought a mill", MILL, False),
+        (MISSING, "Fans hold a vigil for Zora Quill", False),
+    ],
+)
+def test_the_only_outlet_is_shown_with_the_story_that_overtakes_its_earlier_one(earlier, later, is_overtaken):
+    stories = [label_story(replace(story, site="quay")) for story in make_event((0, earlier), (12, later))]
+    assert choose_headline(stories) == latest_account(stories[0], stories) == stories[is_overtaken]
+
+
+def test_an_outlet_that_reverses_its_story_is_followed_among_other_outlets():
+    first, other, reversal = make_event((0, MISSING), (1, MISSING), (9, "Zora Quill is not missing, says her agent"))
+    assert choose_headline([first, other, replace(reversal, site=first.site)]).id == reversal.id
 
 
 def test_a_word_from_an_earlier_opening_is_not_new() -> None:
