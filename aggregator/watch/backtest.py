@@ -131,6 +131,8 @@ class _Simulation:
         pending = []
         for stories in sorted(self.pending.values(), key=len, reverse=True):
             story, urgency = self.judge.choose(stories) or (stories[-1], "")
+            if urgency:
+                self.judge.add([story], is_urgent=True)
             if urgency or self.has_new_stories:  # only a new story can start a spike
                 pending.append(RatedStory(story, urgency, now))
         chosen = choose_urgent(self.index, self.scope, pending, self.sent_urgent, now)

@@ -13,6 +13,7 @@ from aggregator.digest.quotes import CreditedQuote
 from aggregator.model import from_dict
 
 State = Literal["queued", "sending", "delivered"]
+RETRACTION = "retraction"  # the urgency of an update that takes back an urgent alert
 # For the sentences of alerts that were stored before alerts had quotations.
 _OLD_VERDICT = re.compile(r"^now | tells that what |\bfirst\b")
 _OLD_NOTICE = re.compile(r" (?:corrected|retracted) its story")

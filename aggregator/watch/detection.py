@@ -15,10 +15,20 @@ from aggregator.ranking.describe import choose_headline
 from aggregator.ranking.people import headline_names, prefer_naming
 from aggregator.ranking.summary import choose_summary
 from aggregator.ranking.weight import news_weight
-from aggregator.watch.bulletin import Alert, AlertHistory
+from aggregator.watch.bulletin import RETRACTION, Alert, AlertHistory
 from aggregator.watch.events import AnalysedEvent, EventLoader
-from aggregator.watch.facts import Fact, ReaderKnowledge, change_key, headline_fact, keys_to_store, short_id
-from aggregator.watch.grave_news import UrgencyJudge
+from aggregator.watch.facts import (
+    Fact,
+    ReaderKnowledge,
+    change_key,
+    headline_fact,
+    is_standing,
+    keys_to_store,
+    news_key,
+    short_id,
+)
+from aggregator.watch.grave_news import UrgencyJudge, find_grave_news
+from aggregator.watch.rewrites import news_time
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.watch import Watch
 
@@ -54,22 +64,17 @@ def find_alerts(
     scope = WatchScope.from_query(query)
     matches = _matching_stories(events, watch, scope, now)
     alerts_by_story = history.by_story()
-    recent_alerts = [alert for at, alert in history.alerts if at >= now - UPDATE_PERIOD]
-    recent_stories = {story for alert in recent_alerts for story in alert.stories}
-    clusters = {*matches, *events.clusters({alert.cluster for alert in recent_alerts})}
+    recent = [(at, alert) for at, alert in history.alerts if at >= now - UPDATE_PERIOD]
+    clusters = {*matches, *events.clusters({id for _, alert in recent for id in (alert.cluster, alert.story)})}
     events.prefetch(clusters)
     current = {cluster: events.fingerprint(cluster) for cluster in sorted(clusters)}
-    judge = None
-    if watch.pace == "urgent":
-        stored = (story for cluster in clusters for story in events.stories(cluster))
-        reported = [story for story in stored if short_id(story.id) in recent_stories]
-        urgent_stories = {story for alert in recent_alerts if alert.urgency for story in alert.stories}
-        sent_urgent = [story for story in reported if short_id(story.id) in urgent_stories]
-        judge = UrgencyJudge(scope.people, reported, sent_urgent=sent_urgent)
+    changed = [cluster for cluster in current if fingerprints.get(cluster) != current[cluster]]
+    judge, superseded = None, set[str]()
+    if watch.pace == "urgent" and changed:
+        stored = {short_id(story.id): story for cluster in clusters for story in events.stories(cluster)}
+        judge, superseded = _create_judge(scope, recent, stored)
     alerts = []
-    for cluster, fingerprint in current.items():
-        if fingerprints.get(cluster) == fingerprint:
-            continue
+    for cluster in sorted(changed, key=lambda cluster: -news_weight(events.stories(cluster))):
         stories = [story for story in events.stories(cluster) if scope.allows(story)]
         if not stories:
             continue
@@ -77,21 +82,48 @@ def find_alerts(
         earlier_alerts = [alert for story in event.short_ids for alert in alerts_by_story.get(story, ())]
         knowledge = _knowledge_from(earlier_alerts) or _knowledge_at(events, watch.since, cluster, stories)
         match_ids = {story.id for story in matches.get(cluster, ())}
-        candidates = [story for story in stories if story.id in match_ids]
-        sent = {alert.story for alert in earlier_alerts}
+        candidates = [story for story in stories if story.id in match_ids and is_standing(story, event.stories)]
+        sent = _sent_stories(event, earlier_alerts)
         relevant = _relevant_stories(events, event, scope, sent) if len(stories) > 1 else {stories[0].id}
-        sources = {id for id in relevant if id in sent or not _is_backlog(events, event.stories[id], now)}
+        sources = {id for id in relevant if id in sent or not _is_old_news(events, event.stories[id], now)}
         if knowledge:
             event = replace(event, facts=tuple(fact for fact in event.facts if fact.story in sources))
-            alert = _update(event, candidates, knowledge, judge, now)
+            knowledge = replace(knowledge, stories=knowledge.stories - superseded)
+            sent_urgent = _sent_stories(event, [alert for alert in earlier_alerts if alert.urgency])
+            alert = _update(event, candidates, knowledge, judge, sent_urgent, now)
         else:
             alert = _first_alert(event, candidates, judge, scope.people)
         if alert:
             lead = event.stories[alert.story]
-            quote = choose_quote((story for story in stories if story.id in relevant), lead)
+            if judge and alert.urgency:  # the same news may have fallen into several events
+                judge.add([lead], is_urgent=True)
+            quotable = (story for story in stories if story.id in relevant and is_standing(story, event.stories))
+            quote = choose_quote(quotable, lead)
             alerts.append(replace(alert, quote=quote, named_in_text=_named_only_in_text(lead, scope.people)))
-    alerts.sort(key=lambda alert: (alert.is_update, -news_weight(events.stories(alert.cluster)), alert.cluster))
-    return DetectedAlerts(tuple(alerts), current)
+    return DetectedAlerts(tuple(sorted(alerts, key=lambda alert: alert.is_update)), current)
+
+
+def _create_judge(
+    scope: WatchScope, recent: Sequence[tuple[datetime, Alert]], stored: Mapping[str, Story]
+) -> tuple[UrgencyJudge, set[str]]:
+    """A judge that knows the recent alerts, and the stories that were since rewritten with other grave news.
+
+    stored: the stories of the watch's events. All ids are short ones.
+    """
+    sent_at = {id: at for at, alert in recent for id in alert.stories if id in stored}
+    urgent = {(id, alert.urgency) for _, alert in recent if alert.urgency for id in alert.stories if id in stored}
+    rewritten = (id for id, at in sent_at.items() if stored[id].revisions and news_time(stored[id]) > at)
+    superseded = {
+        id for id in rewritten for news in find_grave_news(stored[id], scope.people) if (id, news.kind) not in urgent
+    }
+    reported = (stored[id] for id in sent_at.keys() - superseded)
+    return UrgencyJudge(scope.people, reported, sent_urgent=(stored[id] for id, _ in urgent)), superseded
+
+
+def _sent_stories(event: AnalysedEvent, alerts: Iterable[Alert]) -> set[str]:
+    """The ids of the stories that these alerts linked to, and of their originals."""
+    ids = {alert.story for alert in alerts}.intersection(event.stories)
+    return ids | {event.stories[id].duplicate_of or id for id in ids}
 
 
 def news_since(events: EventLoader, cluster: str, since: datetime) -> tuple[str, ...]:
@@ -107,19 +139,21 @@ def news_since(events: EventLoader, cluster: str, since: datetime) -> tuple[str,
 def _matching_stories(
     events: EventLoader, watch: Watch, scope: WatchScope, now: datetime
 ) -> Mapping[str, Sequence[Story]]:
-    """The matches that were first seen since the watch started, by cluster."""
+    """The matches whose news was first seen since the watch started, by cluster."""
     start = max(watch.since, now - MAX_DELAY)
     matches: dict[str, list[Story]] = defaultdict(list)
     for story in events.index.scan(all_of(scope.reportable, Between(start, None, "fetched"))):
         was_recent = story.published is None or story.first_seen - story.published <= MAX_AGE
-        if story.first_seen >= start and was_recent and not story.is_withdrawn and not _is_backlog(events, story, now):
+        if news_time(story) >= start and was_recent and not story.is_withdrawn and not _is_old_news(events, story, now):
             matches[story.event_id].append(story)
     return matches
 
 
-def _is_backlog(events: EventLoader, story: Story, now: datetime) -> bool:
-    """Whether the story was already old when its site was added. One that was missed during an outage is not."""
-    if story.first_seen - story.time <= MAX_BACKLOG_AGE:
+def _is_old_news(events: EventLoader, story: Story, now: datetime) -> bool:
+    """Whether the story is muted, or was already old when its site was added. One missed during an outage is not."""
+    if events.muted and news_key(story) in events.muted:
+        return True
+    if story.first_seen - story.time <= MAX_BACKLOG_AGE or news_time(story) > story.first_seen:
         return False
     first_crawl = events.first_crawl(story.site, now - MAX_DELAY - MAX_AGE)
     return first_crawl is not None and first_crawl - story.time > MAX_BACKLOG_AGE
@@ -167,6 +201,7 @@ def _update(
     matches: Sequence[Story],
     knowledge: ReaderKnowledge,
     judge: UrgencyJudge | None,
+    sent_urgent: Collection[str],
     now: datetime,
 ) -> Alert | None:
     new_facts = knowledge.new_facts(event.facts, event.short_ids)
@@ -180,6 +215,9 @@ def _update(
             lead, urgency = urgent  # its grave news is new to the event, although its headline may not show that
             outlet = next(entry.name for entry in event.coverage.timeline if entry.story == lead.id)
             return _build_alert(event, lead, [headline_fact(lead, outlet), *news], urgency)
+        if retractions := [fact for fact in news if fact.key.startswith("retracted:") and fact.story in sent_urgent]:
+            others = (fact for fact in news if fact not in retractions)
+            return _build_alert(event, event.stories[retractions[0].story], [*retractions, *others], RETRACTION)
     return _build_alert(event, event.stories[news[0].story], news, "") if news else None
 
 

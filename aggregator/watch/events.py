@@ -17,6 +17,7 @@ from aggregator.watch.facts import Fact, extract_facts, short_id
 # Of a large event, only the first published and the last seen stories are analysed. All of them would take seconds.
 MAX_FIRST_STORIES, MAX_LAST_STORIES = 20, 60
 CLUSTERS_PER_QUERY = 50
+MUTED = ("muted", "stories")  # the kind and key of the entry that lists them
 
 
 @dataclass(frozen=True)
@@ -53,6 +54,12 @@ class EventLoader:
     @cached_property
     def outlets(self) -> Outlets:
         return load()
+
+    @cached_property
+    def muted(self) -> frozenset[str]:
+        """The `news_key` of each story that no watch reports."""
+        entry = self.index.get_entry(*MUTED)
+        return frozenset(entry.value["keys"] if entry else ())
 
     def prefetch(self, clusters: Collection[str]) -> None:
         """Load the stories of many clusters in few queries. One by one, each would take 3 ms."""

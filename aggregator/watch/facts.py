@@ -1,7 +1,7 @@
 """The facts about an event that are worth an update. Each has a key, so that it is reported only once."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from hashlib import blake2b
 
@@ -10,12 +10,15 @@ from aggregator.clusters.coverage import Coverage, TimelineEntry
 from aggregator.digest.changes import StoryChange, story_changes
 from aggregator.digest.quotes import CreditedQuote, quote_story
 from aggregator.digest.sections import display_title
-from aggregator.happenings.kinds import HAPPENINGS
+from aggregator.happenings.detect import detect_happenings
 from aggregator.model import Story
+from aggregator.ranking.developments import is_reversal, reverses
 from aggregator.ranking.headline import clarity, find_overtaken
+from aggregator.ranking.weight import MAJOR_HAPPENINGS
 from aggregator.ranking.wording import stems
+from aggregator.watch.rewrites import find_rewrite, news_time
 
-REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, so its key is not stored.
+REPORT = "report:"  # the key prefix of a new headline. It is recognised by its story, unless that was rewritten.
 MIN_NEW_WORDS = 3  # in a headline, that no earlier story has in its headline or opening
 OPENING_CHARS = 600
 TEASER_CLARITY = -1
@@ -31,8 +34,8 @@ _CHANGE_PHRASES = {
 class Fact:
     """text: the fact as a sentence. story: the id of the story that brings it, or empty.
 
-    at: when we first saw a headline or statement. Only for a denial or an on-the-record statement: quote, and is_edit,
-    whether the outlet added the sentence to a story that we already had.
+    at: when we first saw a headline or statement. quote: only for a denial or an on-the-record statement.
+    is_edit: whether the outlet put the sentence or the headline into a story that we already had.
     """
 
     key: str
@@ -67,12 +70,18 @@ class ReaderKnowledge:
     def _is_from_old_text(self, fact: Fact) -> bool:
         if short_id(fact.story) not in self.stories:
             return False
-        return not fact.is_edit if fact.quote else fact.is_headline
+        return bool(fact.quote or fact.is_headline) and not fact.is_edit
 
 
 def short_id(story: str) -> str:
     """A prefix of a story id that is long enough to tell the stories of an event apart."""
     return story[:10]
+
+
+def news_key(story: Story) -> str:
+    """Identifies a story, until it is rewritten with other news."""
+    rewrite = find_rewrite(story)
+    return f"{short_id(story.id)}:{rewrite.before.number}" if rewrite else short_id(story.id)
 
 
 def change_key(story: Story, change: StoryChange) -> str:
@@ -82,7 +91,8 @@ def change_key(story: Story, change: StoryChange) -> str:
 
 def headline_fact(story: Story, outlet: str) -> Fact:
     """The fact that an outlet has a new headline."""
-    return Fact(f"{REPORT}{short_id(story.id)}", f"“{display_title(story)}” ({outlet})", story.id, at=story.first_seen)
+    text, at = f"“{display_title(story)}” ({outlet})", news_time(story)
+    return Fact(f"{REPORT}{news_key(story)}", text, story.id, at=at, is_edit=at != story.first_seen)
 
 
 def extract_facts(coverage: Coverage, stories: Mapping[str, Story]) -> tuple[Fact, ...]:
@@ -90,7 +100,7 @@ def extract_facts(coverage: Coverage, stories: Mapping[str, Story]) -> tuple[Fac
     facts = sorted(_statements(stories), key=lambda fact: not fact.key.startswith("denial:"))
     originals = [entry for entry in coverage.timeline if not stories[entry.story].duplicate_of]
     facts += _new_headlines(originals, stories)
-    for entry in originals:
+    for entry in coverage.timeline:
         facts += _changes(entry, stories[entry.story])
     first_by_key: dict[str, Fact] = {}
     for fact in facts:
@@ -98,8 +108,13 @@ def extract_facts(coverage: Coverage, stories: Mapping[str, Story]) -> tuple[Fac
     return tuple(first_by_key.values())
 
 
+def is_standing(story: Story, stories: Mapping[str, Story]) -> bool:
+    """Whether neither the story nor its original has been withdrawn. stories: those of its event, by id."""
+    return not story.is_withdrawn and not stories.get(story.duplicate_of or "", story).is_withdrawn
+
+
 def keys_to_store(facts: Collection[Fact]) -> tuple[str, ...]:
-    return tuple(fact.key for fact in facts if not fact.is_headline)
+    return tuple(fact.key for fact in facts if fact.is_edit or not fact.is_headline)
 
 
 def _statements(stories: Mapping[str, Story]) -> Iterator[Fact]:
@@ -108,7 +123,7 @@ def _statements(stories: Mapping[str, Story]) -> Iterator[Fact]:
     Every outlet words the same statement differently, so the key is the label and the speaker's last name. It is
     hashed because it outlives a takedown of the story.
     """
-    for group in group_citations(story for story in stories.values() if not story.is_withdrawn):
+    for group in group_citations(story for story in stories.values() if is_standing(story, stories)):
         story = stories[group.citation.story]
         quote = quote_story(story)
         if quote is None or quote.label not in STATEMENT_LABELS:
@@ -130,25 +145,52 @@ def _added_at(story: Story, sentence: str) -> datetime | None:
 def _new_headlines(timeline: Sequence[TimelineEntry], stories: Mapping[str, Story]) -> Iterator[Fact]:
     """The headlines that say something that the stories before them didn't.
 
-    That is a reversal, a major happening, or new words from an outlet with sources of its own. New words alone are
-    not enough, because outlets rewrite each other.
+    That is a reversal, a major happening, or new words from an outlet that has sources of its own or follows up its own
+    story. New words alone are not enough, because outlets rewrite each other.
     """
     entries = [entry for entry in timeline if not entry.copy_of and not stories[entry.story].is_withdrawn]
     overtaken = find_overtaken([entry.title for entry in entries])
     reversal = next((entry for place, entry in enumerate(entries) if overtaken and place not in overtaken), None)
     known_words, known_happenings = set[str](), set[str]()
-    for position, entry in enumerate(sorted(entries, key=lambda entry: stories[entry.story].first_seen)):
-        story = stories[entry.story]
-        happenings = {kind for kind in story.happenings if kind in HAPPENINGS and HAPPENINGS[kind].is_major}
-        has_own_news = entry.role == "reports" and len(stems(story.title) - known_words) >= MIN_NEW_WORDS
-        is_new = has_own_news or entry is reversal or not happenings <= known_happenings
-        if position and is_new and clarity(story.title) > TEASER_CLARITY:
-            yield headline_fact(story, entry.name)
+    earlier: list[Story] = []
+    texts = ((text, entry) for entry in entries for text in _texts_with_news(stories[entry.story]))
+    for story, entry in sorted(texts, key=lambda pair: pair[0].first_seen):
+        current = stories[entry.story]
+        happenings = MAJOR_HAPPENINGS.intersection(story.happenings)
+        follows_itself = story.first_seen != current.first_seen or all(other.site == story.site for other in earlier)
+        has_own_news = (entry.role == "reports" or follows_itself) and len(
+            stems(story.title) - known_words
+        ) >= MIN_NEW_WORDS
+        is_new = has_own_news or entry is reversal or not happenings <= known_happenings or _takes_back(story, earlier)
+        if earlier and is_new and story.revision == current.revision and clarity(story.title) > TEASER_CLARITY:
+            yield headline_fact(current, entry.name)
         known_words |= stems(story.title) | stems(story.body[:OPENING_CHARS])
         known_happenings |= happenings
+        earlier.append(story)
+
+
+def _texts_with_news(story: Story) -> tuple[Story, ...]:
+    """A rewritten story counts as two: one with its former text, and one that was first seen at the rewrite."""
+    rewrite = find_rewrite(story)
+    if rewrite is None:
+        return (story,)
+    old = rewrite.before
+    former = replace(
+        story, title=old.title, body=old.body, revision=old.number, happenings=detect_happenings(old.title)
+    )
+    return former, replace(story, first_seen=rewrite.at)
+
+
+def _takes_back(story: Story, earlier: Sequence[Story]) -> bool:
+    """Whether it is the first reversal of its event, and reverses a story of its own outlet."""
+    if not is_reversal(story.title) or any(is_reversal(other.title) for other in earlier):
+        return False
+    return any(other.site == story.site and reverses(story, other) for other in earlier)
 
 
 def _changes(entry: TimelineEntry, story: Story) -> Iterator[Fact]:
     for change in story_changes(story):
+        if story.duplicate_of and change.what != "retracted":
+            continue
         note = f": {change.note}" if change.note else ""
         yield Fact(change_key(story, change), f"{entry.name} {_CHANGE_PHRASES[change.what]}{note}", story.id)

@@ -44,7 +44,7 @@ class Firmness(IntEnum):
 class GraveNews:
     """kind: one of URGENT_KINDS. people: the ids of those whom it concerns. words: the stems that describe it.
 
-    story: the id of the story that reports it.
+    story, thread: the ids of the story that reports it, and of its thread.
     """
 
     kind: str
@@ -53,6 +53,7 @@ class GraveNews:
     words: frozenset[str]
     at: datetime
     story: str = field(default="", compare=False)
+    thread: str | None = field(default=None, compare=False)
 
     def repeats(self, earlier: "GraveNews", *, is_same_event: bool = False) -> bool:
         """Whether a reader who knows the earlier news can wait for this."""
@@ -65,7 +66,7 @@ class GraveNews:
             return False
         if self.people and self.kind in SINGLE_KINDS:
             return self.firmness <= earlier.firmness
-        if is_same_event:
+        if is_same_event or (self.kind == "death" and self.thread and self.thread == earlier.thread):
             return True
         if self.kind in LEGAL_KINDS and abs(self.at - earlier.at) > REWRITE_PERIOD:
             return False
@@ -85,7 +86,8 @@ def find_grave_news(story: Story, watched: Collection[str]) -> list[GraveNews]:
         if mention.kind not in URGENT_KINDS or not mention.is_stated or is_denied_split:
             continue
         people = mention.people or about
-        news = GraveNews(mention.kind, people, _firmness(mention, story), _words(story), story.first_seen, story.id)
+        firmness = _firmness(mention, story)
+        news = GraveNews(mention.kind, people, firmness, _words(story), story.first_seen, story.id, story.thread)
         if watched:
             found += [replace(news, people=frozenset({person})) for person in mention.people & concerned]
         else:

@@ -1,4 +1,4 @@
-"""Keeps watches from reporting stories that match them only because they were tagged again."""
+"""Keeps watches from reporting stories that look new only because of an upgrade."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -8,12 +8,17 @@ from aggregator.errors import AggregatorError, BadInput
 from aggregator.index import Index
 from aggregator.model import Story
 from aggregator.query.nodes import Between, Exact, Node, all_of, any_of
+from aggregator.store.entries import update_entry
 from aggregator.watch.detection import MAX_DELAY
-from aggregator.watch.events import EventLoader
+from aggregator.watch.events import MUTED, EventLoader
+from aggregator.watch.facts import news_key
 from aggregator.watch.queries import WatchQueryParser
+from aggregator.watch.rewrites import news_time
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.state import ClaimedWatch
 from aggregator.watch.store import list_watches
+
+MAX_MUTED = 3_000  # an entry holds 64 KiB
 
 
 class WatchBusy(AggregatorError):
@@ -41,6 +46,12 @@ def mute_events(index: Index, config: Config, stories: Collection[Story], now: d
         events.prefetch(clusters)
         unmatched = clusters - _find_events(index, all_of(query, recent))
         _mark_checked(index, watch.name, {cluster: events.fingerprint(cluster) for cluster in sorted(unmatched)}, now)
+
+
+def mute_stories(index: Index, stories: Collection[Story], now: datetime) -> None:
+    """Keep all watches from reporting the news that these stories have now, whichever events they move into."""
+    if new := [news_key(story) for story in stories if news_time(story) >= now - MAX_DELAY]:
+        update_entry(index, *MUTED, lambda old: {"keys": [*(old.value["keys"] if old else ()), *new][-MAX_MUTED:]})
 
 
 def _find_events(index: Index, query: Node) -> set[str]:

@@ -12,7 +12,7 @@ from aggregator.channels.mail import inline_css
 from aggregator.digest.edition import StoryLink
 from aggregator.digest.render import XML_FORBIDDEN, templates
 from aggregator.text.printable import sanitize
-from aggregator.watch.bulletin import Alert, AlertCorrection, Bulletin
+from aggregator.watch.bulletin import RETRACTION, Alert, AlertCorrection, Bulletin
 
 MAX_FEED_ENTRIES = 50
 MAX_SUBJECT_NEWS_CHARS = 90
@@ -101,7 +101,7 @@ def _alert_title(alert: Alert) -> str:
     title = sanitize(alert.title)
     if not alert.is_update:
         return title
-    if alert.statements or alert.headlines or not alert.news:
+    if not alert.news or (alert.urgency != RETRACTION and (alert.statements or alert.headlines)):
         return f"update: {title}"
     return f"update: {shorten(sanitize(alert.news[0]), MAX_SUBJECT_NEWS_CHARS, placeholder=' …')}: {title}"
 

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 from math import inf
 
 from aggregator.config import Config
+from aggregator.dedupe.duplicates import is_false_duplicate
 from aggregator.errors import BadInput, BadSetting, IndexBehind
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.index.maintenance import upgrade_fulltext
@@ -18,7 +19,7 @@ from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
 from aggregator.schedule.work.maintenance import JobFunction
-from aggregator.watch.muting import WatchBusy, mute_events
+from aggregator.watch.muting import WatchBusy, mute_events, mute_stories
 
 log = logging.getLogger(__name__)
 WAIT_S = 1.0  # for the full-text index to be rebuilt, or for the check of a watch to end
@@ -70,9 +71,18 @@ class QueueRetagger:
         changed = self._find_changed([hit.story for hit in page.hits])
         if queued.entry.key == UPGRADE:
             mute_events(self._index, self._config, changed, now)
+            self._free_false_duplicates([hit.story for hit in page.hits if hit.story.duplicate_of], now)
         self.stats += RetagStats(len(page.hits), self._index.retag(changed) if changed else 0)
         save_progress(self._index, queued, page.next)
         return page.next is not None or self._next_task(now) is not None
+
+    def _free_false_duplicates(self, duplicates: Sequence[Story], now: datetime) -> None:
+        """The next `refresh` groups them again."""
+        originals = self._index.get([story.duplicate_of or "" for story in duplicates])
+        pairs = zip(duplicates, originals, strict=True)
+        if freed := [story for story, original in pairs if original and is_false_duplicate(story, original)]:
+            mute_stories(self._index, freed, now)
+            self._index.regroup({story.id: "" for story in freed})
 
     def _next_task(self, now: datetime) -> QueuedTask | None:
         return next((queued for queued in list_tasks(self._index) if (queued.task.not_before or now) <= now), None)

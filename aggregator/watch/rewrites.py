@@ -1,0 +1,35 @@
+"""Finds out when an outlet has put other news at the address of a story, as when "in hospital" becomes "dies"."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from itertools import pairwise
+
+from aggregator.clusters.same_news import StoryText, adds_news, changes_claim
+from aggregator.model import HEADLINE, Revision, Story
+from aggregator.revisions.merge import as_revision
+
+
+@dataclass(frozen=True, slots=True)
+class Rewrite:
+    """before: the text that it replaced. at: when the new text was first fetched."""
+
+    before: Revision
+    at: datetime
+
+
+def find_rewrite(story: Story) -> Rewrite | None:
+    """The latest edit that brought news. A new headline above the same text is none, unless it is all that we have."""
+    current = replace(as_revision(story), fetched=story.revised or story.fetched)
+    for after, before in pairwise((current, *reversed(story.revisions))):
+        if after.title == before.title:
+            continue
+        new, old = StoryText(after.body, after.title), StoryText(before.body, before.title)
+        if (new.top != old.top and adds_news(new, old)) or (story.kind == HEADLINE and changes_claim(new, old)):
+            return Rewrite(before, after.fetched)
+    return None
+
+
+def news_time(story: Story) -> datetime:
+    """When we first saw the news that the story has now."""
+    rewrite = find_rewrite(story)
+    return rewrite.at if rewrite else story.first_seen
