@@ -22,7 +22,8 @@ _DATELINE_PREFIX = re.compile(  # "LOS ANGELES, Dec. 20 (AP) — ", "RENO, Nev. 
     rf"(?=[\"'“‘«]?{_CAPITAL})"
 )
 _NOTE_PREFIX = re.compile(
-    r"\[\w*\s?[Ww]arning\b[^]]{0,80}\]\s+|\d\d?:\d\d [AP]M [A-Z]{2,4} [—–-]{1,2}\s+|(?:EXCLUSIVE|UPDATED?):\s+"
+    r"\[\w*\s?[Ww]arning\b[^]]{0,80}\]\s+|\d\d?:\d\d [AP]M [A-Z]{2,4} [—–-]{1,2}\s+"
+    r"|(?i:exclusive|updated?)(?: \([^()]{2,40}\))?:\s+"
 )
 _BREAK_IN_SENTENCE = re.compile(r"(?<=,)\n|\n(?=[a-zß-öø-ÿ])")
 
