@@ -1,6 +1,7 @@
 """Composes the digest of a day, and stores it so that it doesn't change later."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from datetime import date, datetime
 from functools import partial
 
@@ -87,6 +88,7 @@ def compose_day(
     watch = store.watch[0] if store.watch else ""
     reported = store.reported_around(day)
     gathered = gather(index, day, clock, store.people, reported, watch=watch, query=query, backlog=backlog)
+    gathered = replace(gathered, shown=store.shown_before(backlog.first_day if backlog else day))
     edition = compose(index, gathered, per_person=per_person, is_known=is_known, reader=reader)
     return StoredDigest.from_edition(edition, gathered)
 

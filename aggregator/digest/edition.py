@@ -141,7 +141,13 @@ class DigestEvent:
         """
         opening = self.lead.excerpt if is_top else self.lead.opening
         text = self.summary.sentence if self.summary else opening
-        return "" if self.quote and self.quote.contains(text) else text
+        is_quoted = self.quote and self.quote.contains(text) and not self.quote.is_headline(self.lead.title)
+        return "" if is_quoted else text
+
+    @property
+    def shown_quote(self) -> CreditedQuote | None:
+        """The quote, unless all that would stand below the headline is a label for the headline itself."""
+        return None if self.quote and self.quote.is_headline(self.lead.title) and not self.teaser() else self.quote
 
     @property
     def summary_credit(self) -> str:
@@ -239,6 +245,15 @@ class Edition:
         return not self.events and not self.changes
 
     @property
+    def shown_ids(self) -> set[str]:
+        """The ids of the stories that its events quote or link to."""
+        items: tuple[DigestEvent | BriefEvent, ...] = (*self.events, *self.also, *self.watched)
+        ids = {story.id for event in self.events for story in (event.lead, *event.others)}
+        ids.update(brief.id for brief in (*self.also, *self.watched))
+        ids.update(link.id for item in items for link in item.related)
+        return ids | {item.quote.story for item in items if item.quote}
+
+    @property
     def minutes(self) -> int:
         """The reading time of the headlines, excerpts and quotations."""
         texts = [brief.title for brief in (*self.also, *self.watched)]
@@ -270,4 +285,6 @@ class Edition:
             return f"matches the watch {self.watch_label}"
         if self.people:
             return "is about them or names them in its headline"
+        if self.left_out:
+            return "was chosen for this digest"
         return "is about a celebrity" if self.stories else "is in the index"

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from aggregator.clusters.coverage import Coverage, TimelineEntry, analyse_coverage
 from aggregator.clusters.denials import denies
 from aggregator.digest.edition import BriefEvent, DigestEvent, StoryLink
+from aggregator.digest.old_news import drop_old_news
 from aggregator.digest.outlets import outlet_name
 from aggregator.digest.quotes import choose_quote, summarise_event
 from aggregator.digest.sections import build_entry, display_title
@@ -20,15 +21,19 @@ from aggregator.model import Story
 from aggregator.query.nodes import And, Between, Exact, any_of
 from aggregator.ranking.describe import Member, choose_headline, describe, heat, main_thread
 from aggregator.ranking.events import RankingCriteria, WeightedEvent, rank_stories
+from aggregator.ranking.interest import weigh_by_interest
 from aggregator.ranking.people import headline_describes, keep_naming
 from aggregator.ranking.reader import DEFAULT_READER, ReaderProfile, is_foreign, main_language, subjects_of
-from aggregator.ranking.repeats import drop_repeats
+from aggregator.ranking.repeats import drop_repeats, is_denial
 from aggregator.ranking.variety import Slot, line_up
 from aggregator.search.sites import add_publishers, load_outlets, load_site_names
 
 MAX_EVENTS = 8  # with a summary, for a reading time of three minutes
 MAX_BRIEFS = 5  # further events with only a headline
 MIN_WEIGHT = 0.6  # more than one outlet's column or story about nobody, so that a slow day gets a short digest
+MIN_BRIEF_WEIGHT = 2.0  # about two outlets, or one with big news
+MIN_RELATED_WEIGHT = 4.0  # a lighter event of the same thread mostly retells the main one
+MAX_WEIGHED = 500  # the heaviest events by the rules, whose headlines the model reads
 MAX_RELATED = 3  # links to other events of a thread
 MAX_WATCHED = 8
 MAX_WATCHED_PER_PERSON = 2
@@ -57,17 +62,18 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     """The day's events, the most important first. A cluster with only duplicates on that day is skipped."""
     language = main_language(day.stories)
     ranked = _rank(index, day, reader, language)
-    clusters = {event.id: event.stories for event in ranked}
-    ongoing = {event.id for event in ranked if event.has_earlier}
-    candidates: Iterator[Slot] = map(Slot, clusters)
-    if not day.is_filtered:
+    news = ranked if day.is_filtered else list(drop_old_news(ranked, filter(None, index.get(day.shown))))
+    clusters = {event.id: event.stories for event in news}
+    ongoing = {event.id for event in news if event.has_earlier}
+    if day.is_filtered:
+        slots = list(map(Slot, islice(clusters, MAX_EVENTS + MAX_BRIEFS)))
+    else:
         min_weight = min(MIN_WEIGHT, max((event.weight for event in ranked), default=0))
-        news = [event for event in ranked if not 0 < event.weight / event.discount < min_weight]  # 0: another language
-        candidates = drop_repeats(line_up(news, MAX_EVENTS + MAX_BRIEFS), clusters, language, MAX_RELATED)
-    slots = list(islice(candidates, MAX_EVENTS + MAX_BRIEFS))
+        heavy = [event for event in news if not 0 < event.weight / event.discount < min_weight]  # 0: another language
+        slots = _choose_slots(heavy, reader, language)
     shown = {id for slot in slots for id in (slot.id, *slot.related)}
     followed = () if day.is_filtered else reader.followed
-    others = {event.id: event.stories for event in keep_naming(ranked, followed) if event.id not in shown}
+    others = {event.id: event.stories for event in keep_naming(news, followed) if event.id not in shown}
     watched = _choose_watched(list(others), others, followed)
     denials = _load_denials(index, day, [*shown, *watched])
 
@@ -86,9 +92,27 @@ def select_events(index: Index, day: DayStories, reader: ReaderProfile = DEFAULT
     return EventSelection(
         events=tuple(events),
         also=tuple(map(brief, slots[MAX_EVENTS:])),
-        left_out=len(clusters) - len(shown) + (day.omitted_events or 0),
+        left_out=len(ranked) - len(shown) + (day.omitted_events or 0),
         watched=tuple(_build_brief(id, others[id], denials[id], language) for id in watched),
     )
+
+
+def _choose_slots(events: Sequence[WeightedEvent], reader: ReaderProfile, language: str) -> list[Slot]:
+    """A headline without a summary needs more weight than the first events do, unless it has a denial."""
+    heaviest = sorted(events, key=lambda event: -event.weight)[:MAX_WEIGHED]
+    by_id = {event.id: replace(event, weight=weigh_by_interest(event, reader)) for event in heaviest}
+    clusters = {event.id: event.stories for event in heaviest}
+
+    def earns_place(id: str, min_weight: float) -> bool:
+        return by_id[id].weight >= min_weight or any(map(is_denial, clusters[id]))
+
+    lineup = (
+        Slot(slot.id, tuple(id for id in slot.related if earns_place(id, MIN_RELATED_WEIGHT)))
+        for slot in line_up(by_id.values(), MAX_EVENTS + MAX_BRIEFS)
+    )
+    slots = list(islice(drop_repeats(lineup, clusters, language, MAX_RELATED), MAX_EVENTS + MAX_BRIEFS))
+    briefs = [slot for slot in slots[MAX_EVENTS:] if slot.related or earns_place(slot.id, MIN_BRIEF_WEIGHT)]
+    return slots[:MAX_EVENTS] + briefs
 
 
 def _rank(index: Index, day: DayStories, reader: ReaderProfile, language: str) -> list[WeightedEvent]:

@@ -3,6 +3,7 @@
 import json
 import tempfile
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 from hashlib import blake2b
@@ -85,6 +86,15 @@ class DigestStore:
             raise BadInput(
                 f"{str(path)!r} cannot be written ({error.strerror}); check permissions and disk space"
             ) from error
+
+    def shown_before(self, day: date) -> tuple[str, ...]:
+        """The ids of the stories that the digests of the last LATE_DAYS showed. A damaged one is skipped."""
+        ids: set[str] = set()
+        for ago in range(1, LATE_DAYS + 1):
+            with suppress(BadInput):
+                if digest := self.load(day - timedelta(days=ago)):
+                    ids |= digest.edition.shown_ids
+        return tuple(sorted(ids))
 
     def reported_around(self, day: date) -> Mapping[date, Collection[str]]:
         """The ids reported by the digests within LATE_DAYS of a day. Only those can share stories with it."""

@@ -45,7 +45,7 @@ def news_weight(stories: Sequence[Story], gazetteer: Gazetteer | None = None, pe
     """
     if not stories:
         return 0.0
-    values = sorted((_story_value(story, gazetteer, people), story.site) for story in stories)
+    values = sorted((story_value(story, gazetteer, people), story.site) for story in stories)
     best_by_outlet = {site: value for value, site in values}
     coverage = sum(best_by_outlet.values()) + STORY_WEIGHT * sum(value for value, _ in values[-MAX_COUNTED_STORIES:])
     return coverage * 2 ** max(clarity(story.title) for story in stories)
@@ -70,7 +70,7 @@ def is_politician(gazetteer: Gazetteer, person_id: str) -> bool:
     return _main_occupation(gazetteer, person_id) == POLITICIAN
 
 
-def _story_value(story: Story, gazetteer: Gazetteer | None, people: Collection[str]) -> float:
+def story_value(story: Story, gazetteer: Gazetteer | None, people: Collection[str]) -> float:
     return _relevance(story, gazetteer, people) * (MAJOR_FACTOR if is_major_news(story, people) else 1)
 
 

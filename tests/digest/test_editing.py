@@ -18,6 +18,7 @@ from tests.support.durations import DAY, HOUR, MINUTE
 from tests.support.newsroom import NOON
 from tests.support.watches import make_outlet_story, store_as_event
 
+pytestmark = pytest.mark.usefixtures("long_digests")
 CLOCK = Clock(ZoneInfo("UTC"), NOON + 8 * HOUR)
 NO_EDITS = DigestEdits()
 

@@ -102,6 +102,7 @@ def test_a_result_leads_its_thread_in_the_digest_unless_it_is_old_news(index: In
     assert compose_digest(index, reader=ReaderProfile(gazetteer=GAZETTEER)).events[0].lead.title == lead
 
 
+@pytest.mark.usefixtures("long_digests")
 def test_a_teaser_is_not_linked_beneath_a_thread(index: Index) -> None:
     titles = {"a": [PLAIN_HEADLINE] * 3, "b": [JOKE] * 2, "c": ["Guess what Odalys Merrowick did next?"], "d": [RESULT]}
     load_stories(index, *(story for name in titles for story in make_thread_event(name, *titles[name])))

@@ -52,6 +52,7 @@ def test_the_event_with_the_most_outlets_comes_first_even_if_it_is_older(index: 
     assert [event.heat for event in compose_events(index)] == [pytest.approx(1.944, abs=0.001), 1.0]
 
 
+@pytest.mark.usefixtures("long_digests")
 def test_events_beyond_the_limit_are_listed_briefly_or_counted(index: Index, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(events, "MAX_EVENTS", 2)
     monkeypatch.setattr(events, "MAX_BRIEFS", 3)

@@ -13,7 +13,7 @@ from aggregator.model import Evidence, Story
 from aggregator.query.nodes import Exact, Not, all_of
 from aggregator.ranking.reader import ReaderProfile
 from aggregator.ranking.variety import Slot, line_up
-from tests.support.digests import DAY, UTC_CLOCK, compose_digest
+from tests.support.digests import DAY, UTC_CLOCK, compose_digest, with_evidence
 from tests.support.durations import HOUR
 from tests.support.events import make_weighted_event
 from tests.support.newsroom import NOON, ODALYS
@@ -64,6 +64,7 @@ def test_every_event_is_in_the_line_up_once() -> None:
 
 
 @pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.usefixtures("long_digests")
 def test_a_digest_links_the_other_events_of_a_thread(index: Index, form: Format) -> None:
     store_as_separate_events(
         index,
@@ -130,13 +131,26 @@ def test_a_summary_from_another_outlet_is_credited_and_removed_by_a_takedown(ind
 
 
 @pytest.mark.parametrize("form", ["html", "markdown", "text", "atom"])
-def test_a_headline_that_is_its_own_evidence_is_not_repeated(index: Index, form: Format) -> None:
-    text = render(
-        compose_digest(index, make_outlet_story("quay", title=TITLE, evidence=Evidence("reportedly", TITLE, "title"))),
-        form,
-    )
+@pytest.mark.parametrize("body", [SENTENCE, ""])
+def test_the_label_of_a_headline_is_only_shown_with_a_summary(index: Index, form: Format, body: str) -> None:
+    story = make_outlet_story("quay", title=TITLE, body=body, evidence=Evidence("reportedly", TITLE, "title"))
+    text = render(compose_digest(index, story), form)
     assert text.split("</head>")[-1].count(TITLE) == 1
-    assert "in this headline" in text
+    assert ("in this headline" in text) == (SENTENCE in text) == bool(body)
+
+
+@pytest.mark.parametrize("thread", [None, "trial"])
+def test_a_line_without_a_summary_needs_several_outlets_or_a_denial(index: Index, thread: str | None) -> None:
+    outlets = {f"top{n}": 5 for n in range(2 if thread else 8)} | {"wide": 4, "lone": 1, "denied": 1}
+    stories = [
+        make_outlet_story(f"{id}-{n}", title=f"{ODALYS.name} is at the {id}", cluster=id, thread=thread)
+        for id, count in outlets.items()
+        for n in range(count)
+    ]
+    index.load([*stories[:-1], with_evidence(stories[-1], "denial", "Her agent denied it.")])
+    edition = compose_digest(index)
+    lines = edition.events[0].related if thread else edition.also
+    assert [line.title.split()[-1] for line in lines] == ["wide", "denied"]
 
 
 @pytest.mark.parametrize("form", FORMATS)

@@ -79,11 +79,12 @@ def test_a_headline_has_the_text_direction_of_its_language(language: str, direct
 def test_the_number_of_omitted_events_is_shown() -> None:
     edition = replace(EDITION, also=(BRIEF,), left_out=29)
     page = render(edition, "html")
-    assert " ".join(xpath(page, "string(//section[@id='also'])").split()) == (
-        "Also A ferry <b>sails</b> Glimmer, +3 outlets Not shown: 29 more events."
+    assert (
+        " ".join(xpath(page, "string(//section[@id='also'])").split())
+        == "Also A ferry <b>sails</b> Glimmer, +3 outlets"
     )
-    for form in ("markdown", "text"):
-        assert "Not shown: 29 more events" in render(edition, form)
+    for form in ("html", "markdown", "text"):
+        assert "Not shown: 29 more events" in render(replace(edition, also=()), form)
         assert "Left out" not in render(EDITION, form)
 
 

@@ -1,13 +1,13 @@
 """Composes digests for the pages and the API from the current index. Unlike a digest that was sent, they can change."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import MAXYEAR, date, timedelta
 
-from aggregator.digest import Edition, compose, gather
+from aggregator.digest import DigestStore, Edition, compose, gather
 from aggregator.digest.editing import apply_edits
 from aggregator.digest.edits import load_edits
-from aggregator.digest.selection import NEWS
+from aggregator.digest.selection import NEWS, DayStories, TopEvents
 from aggregator.digest.top_events import find_top_events
 from aggregator.errors import BadInput
 from aggregator.query.nodes import Between, Everything, all_of
@@ -64,7 +64,7 @@ def full_digest(context: AppContext, day: date) -> Edition:
         reader = ReaderProfile.from_gazetteer(context.gazetteer, include_rumours=context.config.digest_rumours)
         edition = compose(
             context.index,
-            gather(context.index, day, context.now()),
+            _gather(context, day),
             per_person=context.config.digest_stories,
             is_known=context.gazetteer.is_known_or_ignored,
             reader=reader,
@@ -85,7 +85,7 @@ def events_digest(context: AppContext, day: date, followed: Collection[str] = ()
     def build() -> Edition:
         index, clock = context.index, context.now()
         reader = ReaderProfile.from_gazetteer(context.gazetteer, follows, include_rumours=context.config.digest_rumours)
-        stories = gather(index, day, clock, leading=find_top_events(index, day, clock, reader))
+        stories = _gather(context, day, find_top_events(index, day, clock, reader))
         edition = compose(index, stories, per_person=0, is_known=context.gazetteer.is_known_or_ignored, reader=reader)
         return _with_final_edits(context, edition)
 
@@ -103,6 +103,11 @@ def days_with_stories(context: AppContext, year: int, month: int) -> tuple[tuple
     between = Between(clock.span(first_day)[0], clock.span(next_month)[0])
     periods = count_over_time(context.index, Everything(), clock, "day", between)
     return tuple((period.start.date(), period.stories) for period in reversed(periods) if period.stories)
+
+
+def _gather(context: AppContext, day: date, leading: TopEvents | None = None) -> DayStories:
+    shown = DigestStore(context.config.digest_dir, context.config.timezone).shown_before(day)
+    return replace(gather(context.index, day, context.now(), leading=leading), shown=shown)
 
 
 def _digest_teaser(edition: Edition) -> Teaser:

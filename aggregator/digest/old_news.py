@@ -1,0 +1,52 @@
+"""Leaves out the events that an earlier digest has shown, unless their news has developed."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from aggregator.happenings.news import news_happenings
+from aggregator.model import Story
+from aggregator.ranking.developments import MIN_NEW_WORDS, MIN_OUTLETS
+from aggregator.ranking.events import WeightedEvent, group_by_event
+from aggregator.ranking.headline import topic_words
+from aggregator.ranking.repeats import is_denial
+from aggregator.ranking.weight import MAJOR_HAPPENINGS
+from aggregator.ranking.wording import MAX_CHARS, Wording, has_wording, stems
+
+_WORDINGS: tuple[Wording, ...] = ("reversal", "confirmation")
+TURNS = MAJOR_HAPPENINGS | {"health", "denied", *_WORDINGS}
+DENIAL_WEIGHT = 4.0  # at least: readers who got a claim should get its denial, even if only one outlet has it
+
+
+def drop_old_news(events: Iterable[WeightedEvent], shown: Iterable[Story]) -> Iterator[WeightedEvent]:
+    """An event that returns keeps only the stories with the development, so that one of them gives the headline."""
+    shown_by_event = group_by_event(shown)
+    for event in events:
+        if not (known := shown_by_event.get(event.id)):
+            yield event
+        elif stories := _with_new_turn(event.stories, known) or _with_new_words(event.stories, known):
+            weight = max(event.weight, DENIAL_WEIGHT) if any(map(is_denial, stories)) else event.weight
+            yield replace(event, stories=stories, weight=weight)
+
+
+def _with_new_turn(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
+    """A statement on the record is a turn only after a rumour."""
+    known_turns = {turn for story in known for turn in _find_turns(story)}
+    new_turns = (TURNS | {"confirmed"} if "rumour" in known_turns else TURNS) - known_turns
+    return tuple(story for story in stories if _find_turns(story) & new_turns)
+
+
+def _find_turns(story: Story) -> set[str]:
+    """What the headline reports, whether it reverses or confirms something, and the status of the story's claim."""
+    wordings = (wording for wording in _WORDINGS if has_wording(story.title, wording))
+    status = story.main_claim.status if story.evidence and story.main_claim else None
+    return set(filter(None, (*news_happenings(story), *wordings, status)))
+
+
+def _with_new_words(stories: Sequence[Story], known: Sequence[Story]) -> tuple[Story, ...]:
+    """Those that agree with most of the others on new words, such as "found safe"."""
+    known_words = {word for story in known for text in (story.title, story.body[:MAX_CHARS]) for word in stems(text)}
+    counts = Counter(word for story in stories for word in topic_words(story) - known_words)
+    new_words = {word for word, count in counts.items() if 2 * count > len(stories)}
+    agreeing = tuple(story for story in stories if len(topic_words(story) & new_words) >= MIN_NEW_WORDS)
+    return agreeing if len({story.site for story in agreeing}) >= MIN_OUTLETS else ()
