@@ -17,6 +17,8 @@ from datetime import date
 from functools import cache
 from heapq import heapify, heappop, heappush
 from itertools import product, starmap
+from math import inf
+from operator import attrgetter
 
 from aggregator.clusters import languages
 from aggregator.clusters.contrast import MIN_STORIES, split_in_two
@@ -85,23 +87,26 @@ class EventGrouper:
     """The events of a few weeks of stories.
 
     stories: those already stored; duplicates have no event. day: terms are weighted by the stories seen before it.
+    window: in place of both, one that loads stored stories on demand, with `restore`.
     """
 
-    def __init__(self, stories: Iterable[ClusterInput] = (), day: date | None = None) -> None:
-        self.window = StoryWindow(stories, day)
+    def __init__(
+        self, stories: Iterable[ClusterInput] = (), day: date | None = None, window: StoryWindow | None = None
+    ) -> None:
+        self.window = window or StoryWindow(stories, day)
         self._events: dict[str, _Event] = {}  # by event id
         self._event_of: dict[str, _Event] = {}  # by story id
         self._reported: dict[str, str] = {}  # story id → the event id that the caller knows
         self._pinned: dict[str, str] = {}  # story id → the event id that a reviewer chose
         self._changed: dict[_Event, None] = {}  # an ordered set
-        self._latest: WindowStory | None = None
-        for story in self.window.stories.values():
-            self._restore(story)
+        self.latest_hours = -inf  # no story that has an event was published later
+        for story in sorted(self.window.stories.values(), key=attrgetter("posting")):
+            self.restore(story)
 
     def load(self, stories: Iterable[ClusterInput]) -> None:
         """Add more stored stories, with the events that they already have."""
         for story in stories:
-            self._restore(self.window.put(story))
+            self.restore(self.window.put(story))
 
     def add_and_assign(self, stories: Iterable[ClusterInput]) -> dict[str, EventMatch]:
         """`put` followed by `assign`."""
@@ -134,7 +139,7 @@ class EventGrouper:
     def assign(self, stories: Iterable[WindowStory]) -> dict[str, EventMatch]:
         """Find the events of stories that were added. The result also has other stories whose event has changed."""
         queue = list(stories)
-        queued, latest = set(queue), self._latest
+        queued, latest_hours = set(queue), self.latest_hours
         heapify(queue)
         while queue:
             story = heappop(queue)
@@ -146,7 +151,7 @@ class EventGrouper:
             self.detach(story.id)
             self._attach(story, event)
             self._changed[event] = None
-            if latest and story < latest:
+            if story.is_pinned or story.posting[0] <= latest_hours:
                 for affected in self._affected_stories([previous, event] if previous else [event], story):
                     if affected not in queued:
                         queued.add(affected)
@@ -157,7 +162,9 @@ class EventGrouper:
             self._link_languages()
         return self._collect_changes()
 
-    def _restore(self, story: WindowStory) -> None:
+    def restore(self, story: WindowStory) -> None:
+        """Add a stored story that the window has already indexed."""
+        self.window.stories[story.id] = story
         if story.event:
             self._record_pin(story)
             self._attach(story, self._get_or_create(story.event))
@@ -176,7 +183,7 @@ class EventGrouper:
     def _attach(self, story: WindowStory, event: _Event) -> None:
         insort(event.stories, story)
         self._event_of[story.id] = event
-        self._latest = max(story, self._latest or story)
+        self.latest_hours = max(self.latest_hours, story.posting[0])
 
     def _choose_event(self, story: WindowStory, current: _Event | None) -> _Event:
         """The best event according to the earlier stories, or a new one. current: the event that the story is in."""
@@ -207,7 +214,8 @@ class EventGrouper:
     def _affected_stories(self, events: Sequence[_Event], story: WindowStory) -> list[WindowStory]:
         """The stories after *story* whose best event may be different now that these events have changed."""
         terms = {term for event in events for member in event.stories for term in member.lookup}
-        return [other for other in self.window.sharing_terms(terms) if story < other and other.id in self._event_of]
+        others = self.window.sharing_terms(terms, after=None if story.is_pinned else story)
+        return [other for other in others if story < other and other.id in self._event_of]
 
     def _split(self, event: _Event) -> None:
         """Move stories that only resemble the rest of their event into an event of their own."""

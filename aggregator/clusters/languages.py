@@ -27,7 +27,7 @@ def find_translations(window: StoryWindow, story: WindowStory) -> list[WindowSto
     names = story.names
     shared: dict[WindowStory, int] = defaultdict(int)
     for name in nlargest(LOOKUP_NAMES, names, key=names.__getitem__):
-        for other in window.with_term(name):
+        for other in window.with_term(name, near=story):
             if other.language != story.language and _is_contemporary(story, other):
                 shared[other] += names[name] * other.terms[name]
     return nlargest(MAX_CANDIDATES, shared, key=lambda other: (shared[other], other.order))

@@ -6,15 +6,19 @@ writes about counts for little. The static table in `commonness` acts as a prior
 
 import math
 import sys
+from bisect import bisect_left
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from functools import cache, partial
 from itertools import chain
+from operator import itemgetter
 
 from aggregator.clusters import commonness
 from aggregator.clusters.profile import NAME_FACTOR
 from aggregator.model import Profile
+from aggregator.store.postings import Posting, Postings
 
 MAX_SPAN = timedelta(days=10)  # between two stories of one event; even equal texts score only 0.21 by then
 MAX_SPAN_HOURS = MAX_SPAN / timedelta(hours=1)
@@ -23,12 +27,13 @@ HALF_LIFE_HOURS = 96  # of similarity after that: a trial or a divorce has its n
 OLD_NEWS_HOURS = 72  # a story this much older is about another event, or another episode
 LOOKUP_TERMS = 12  # the heaviest terms of a story, under which it is indexed
 MIN_SHARED_TERMS = 2  # of these; a single one is often just a famous name
-MAX_STORIES_PER_TERM = 100  # the latest; a famous name is in thousands
+MAX_STORIES_PER_TERM = 100  # the nearest in time; a famous name is in thousands
 MAX_NEIGHBOURS = 30
 PRIOR_STORIES = 600  # the static table counts as this many stories
 MIN_STORIES_PER_PERSON = 12  # assumed for the name of a known person, because they are often in the news
 OTHER_PEOPLE_FACTOR = 0.0  # on the similarity of stories about different people: the same news of two is two events
 VECTOR_LENGTH = 255  # weights are integers up to this, because Python shares the objects of integers up to 256
+_ANY_TERM = ""  # under which all stories are counted
 _LEGACY_PERSON_PREFIX = "@"  # marks person ids among the terms of old stored profiles
 
 
@@ -79,6 +84,10 @@ class WindowStory:
         return not self.order[0]
 
     @property
+    def posting(self) -> Posting:
+        return self.order[1:]
+
+    @property
     def lookup(self) -> Sequence[str]:
         """The terms under which it is indexed."""
         return sorted(self.terms, key=self.terms.__getitem__, reverse=True)[:LOOKUP_TERMS]
@@ -89,124 +98,144 @@ class WindowStory:
         return {term: weight for bit, (term, weight) in enumerate(self.terms.items()) if self.named >> bit & 1}
 
 
-def _heaviest_first(weighted_term: tuple[str, float]) -> tuple[float, str]:
-    """The order of terms breaks ties, and a server may return the keys of stored JSON in any order."""
-    term, weight = weighted_term
-    return -weight, term
+def count_stories_by_term(stories: Iterable[ClusterInput], day: date | None) -> dict[str, Counter[str]]:
+    """For each language and term, the number of stories that have it and were first seen before the day."""
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    for story in stories:
+        if day and story.seen and story.seen.date() < day:
+            counts[story.profile.language].update((_ANY_TERM, *story.profile.terms))
+    return counts
 
 
 class _TermFactors(dict[str, float]):
     """For each term, its weight among the earlier stories divided by its static weight. Computed on first use."""
 
-    def __init__(self, earlier: Iterable[WindowStory], person_terms: Set[str]) -> None:
-        vectors = [story.terms for story in earlier]
-        self._story_counts = Counter(chain.from_iterable(vectors))
-        self._total = len(vectors)
-        self._person_terms = person_terms
+    def __init__(self, count_stories: Callable[[str], int]) -> None:
+        self._count_stories = count_stories
+        self._total = PRIOR_STORIES + count_stories(_ANY_TERM)
 
     def __missing__(self, term: str) -> float:
-        static_weight = commonness.weight(term)
-        count = PRIOR_STORIES * math.exp(-static_weight) + self._story_counts[term]
-        if term in self._person_terms:
-            count = max(count, MIN_STORIES_PER_PERSON)
-        self[term] = -math.log(count / (PRIOR_STORIES + self._total)) / static_weight
-        return self[term]
+        count = PRIOR_STORIES * math.exp(-commonness.weight(term)) + self._count_stories(term)
+        return self.setdefault(term, self.for_count(term, count))
+
+    def for_count(self, term: str, count: float) -> float:
+        return -math.log(count / self._total) / commonness.weight(term)
+
+
+class TermWeights:
+    """count_stories: looks up a language and a term in the result of `count_stories_by_term`."""
+
+    def __init__(self, count_stories: Callable[[str, str], int]) -> None:
+        self._factors = cache(lambda language: _TermFactors(partial(count_stories, language)))
+
+    def weigh(self, story: ClusterInput) -> WindowStory:
+        """The compact form of a story. It depends on the counts alone, not on what was weighed before."""
+        profile, names = story.profile, frozenset(story.profile.names)
+        factors = self._factors(profile.language)
+        # The order of terms breaks ties, and a server may return the keys of stored JSON in any order.
+        weights = {
+            term: factors[term] * round(VECTOR_LENGTH * (weight / NAME_FACTOR if term in names else weight))
+            for term, weight in sorted(sorted(profile.terms.items()), key=itemgetter(1), reverse=True)
+            if term[0] != _LEGACY_PERSON_PREFIX
+        }
+        for term in weights.keys() & profile.people:
+            if (limit := factors.for_count(term, MIN_STORIES_PER_PERSON)) < factors[term]:
+                weights[term] *= limit / factors[term]
+        scale = VECTOR_LENGTH / (math.hypot(*weights.values()) or 1.0)
+        terms = {sys.intern(term): round(scale * weight) for term, weight in weights.items()}
+        named = sum([1 << bit for bit, term in enumerate(terms) if term in names])
+        hours = None if story.at is None else story.at.timestamp() / 3600
+        subjects = tuple([term for term in profile.subjects if term in terms])
+        order = (not story.is_decided, hours or 0.0, story.id)
+        return WindowStory(story.id, order, hours, story.seen, terms, named, story.event, subjects, profile.language)
 
 
 class StoryWindow:
-    """An inverted index of recent stories. day: terms are weighted by the stories first seen before it."""
+    """An inverted index of recent stories. day: terms are weighted by the stories first seen before it.
 
-    def __init__(self, stories: Iterable[ClusterInput] = (), day: date | None = None) -> None:
+    weights, postings: those of stored stories, which are then loaded only when they are needed.
+    """
+
+    def __init__(
+        self,
+        stories: Iterable[ClusterInput] = (),
+        day: date | None = None,
+        weights: TermWeights | None = None,
+        postings: Postings | None = None,
+    ) -> None:
+        initial = list(stories)
+        counts = count_stories_by_term(initial, day)
         self.stories: dict[str, WindowStory] = {}
-        self._by_term: dict[str, list[WindowStory]] = defaultdict(list)
-        self._person_terms: set[str] = set()
+        self.languages: set[str] = set()
+        self._weights = weights or TermWeights(lambda language, term: counts[language][term])
+        self._by_term = Postings() if postings is None else postings
         self._neighbours: dict[WindowStory, Mapping[WindowStory, float]] = {}  # a cache, cleared by every change
-        initial = sorted(map(self._convert, stories), key=lambda story: story.hours or 0.0)
-        earlier: dict[str, list[WindowStory]] = defaultdict(list)
         for story in initial:
-            if day and story.seen and story.seen.date() < day:
-                earlier[story.language].append(story)
-        self._factors = defaultdict(  # by language
-            lambda: _TermFactors((), self._person_terms),
-            {language: _TermFactors(stories, self._person_terms) for language, stories in earlier.items()},
-        )
-        for story in initial:
-            self._index(story)
+            self.put(story)
 
     def put(self, story: ClusterInput) -> WindowStory:
         """Add a story, or replace the one with its id."""
         self.remove(story.id)
-        converted = self._convert(story)
-        self._index(converted)
-        return converted
+        added = self.stories[story.id] = self._weights.weigh(story)
+        self.languages.add(added.language)
+        self._neighbours.clear()
+        self._by_term.add(added.lookup, added.posting)
+        return added
 
     def remove(self, story: str) -> WindowStory | None:
         """Remove the story with this id and return it. None if it is not there."""
         removed = self.stories.pop(story, None)
         if removed:
             self._neighbours.clear()
-            for term in removed.lookup:
-                self._by_term[term].remove(removed)
+            self._by_term.discard(removed.lookup, removed.posting)
         return removed
 
     @property
     def is_multilingual(self) -> bool:
         """Whether it has had stories in more than one language."""
-        return len(self._factors) > 1
+        return len(self.languages) > 1
 
-    def with_term(self, term: str) -> Sequence[WindowStory]:
-        """The latest stories that are indexed under a term, the last one first."""
-        return self._by_term.get(term, ())[: -MAX_STORIES_PER_TERM - 1 : -1]
+    def with_term(self, term: str, near: WindowStory | None = None) -> Sequence[WindowStory]:
+        """The stories under a term that are nearest in time to a story, or else the latest. The last one is first."""
+        return self._load([id for _, id in self._nearest(term, near)])
 
-    def sharing_terms(self, terms: Iterable[str]) -> dict[WindowStory, int]:
-        """The stories indexed under at least MIN_SHARED_TERMS of these terms, with the number of them."""
-        counts = Counter(chain.from_iterable(map(self.with_term, terms)))
-        return {story: count for story, count in counts.items() if count >= MIN_SHARED_TERMS}
+    def sharing_terms(self, terms: Iterable[str], after: WindowStory | None = None) -> dict[WindowStory, int]:
+        """The stories indexed under at least MIN_SHARED_TERMS of these terms, with the number of them.
+
+        after: take the next stories after this one, in place of the latest.
+        """
+        counts = _count_shared(self._following(term, after) if after else self._nearest(term) for term in terms)
+        return dict(zip(self._load(list(counts)), counts.values(), strict=True))
 
     def neighbours(self, story: WindowStory) -> Mapping[WindowStory, float]:
         """The MAX_NEIGHBOURS stories that share most lookup terms with this one, with their cosine similarity."""
         if story not in self._neighbours:
-            counts = self.sharing_terms(story.lookup)
-            counts.pop(story, None)
+            counts = _count_shared(self._nearest(term, story) for term in story.lookup)
+            counts.pop(story.id, None)
             nearest = sorted(counts, key=counts.__getitem__, reverse=True)[:MAX_NEIGHBOURS]
-            self._neighbours[story] = {other: cosine_similarity(story, other) for other in nearest}
+            self._neighbours[story] = {other: cosine_similarity(story, other) for other in self._load(nearest)}
         return self._neighbours[story]
 
-    def _convert(self, story: ClusterInput) -> WindowStory:
-        """The compact form of a story, still with static weights."""
-        self._person_terms.update(story.profile.people)
-        names = frozenset(story.profile.names)
-        terms = {
-            sys.intern(term): round(VECTOR_LENGTH * (weight / NAME_FACTOR if term in names else weight))
-            for term, weight in sorted(story.profile.terms.items(), key=_heaviest_first)
-            if term[0] != _LEGACY_PERSON_PREFIX
-        }
-        name_mask = sum(1 << bit for bit, term in enumerate(terms) if term in names)
-        hours = None if story.at is None else story.at.timestamp() / 3600
-        subjects = tuple([sys.intern(term) for term in story.profile.subjects if term in terms])
-        order = (not story.is_decided, hours or 0.0, story.id)
-        return WindowStory(
-            story.id,
-            order,
-            hours,
-            story.seen,
-            terms,
-            name_mask,
-            story.event,
-            subjects,
-            sys.intern(story.profile.language),
-        )
+    def _nearest(self, term: str, story: WindowStory | None = None) -> list[Posting]:
+        postings = self._by_term[term]
+        end = len(postings)
+        if story and end > MAX_STORIES_PER_TERM:
+            end = min(end, bisect_left(postings, story.posting) + MAX_STORIES_PER_TERM // 2)
+        start = max(0, end - MAX_STORIES_PER_TERM)
+        return postings[start : start + MAX_STORIES_PER_TERM][::-1]
 
-    def _index(self, story: WindowStory) -> None:
-        """Weight the story's terms by the earlier stories, and index it."""
-        factors = self._factors[story.language]
-        weights = {term: weight * factors[term] for term, weight in story.terms.items()}
-        scale = VECTOR_LENGTH / (math.hypot(*weights.values()) or 1.0)
-        story.terms = {term: round(scale * weight) for term, weight in weights.items()}
-        self._neighbours.clear()
-        self.stories[story.id] = story
-        for term in story.lookup:
-            self._by_term[term].append(story)
+    def _following(self, term: str, story: WindowStory) -> list[Posting]:
+        start = bisect_left(self._by_term[term], story.posting)
+        return self._by_term[term][start : start + MAX_STORIES_PER_TERM]
+
+    def _load(self, ids: Sequence[str]) -> list[WindowStory]:
+        self._by_term.load_stories(ids)
+        return [self.stories[id] for id in ids]
+
+
+def _count_shared(lists: Iterable[Iterable[Posting]]) -> dict[str, int]:
+    counts = Counter(map(itemgetter(1), chain.from_iterable(lists)))
+    return {id: count for id, count in counts.items() if count >= MIN_SHARED_TERMS}
 
 
 def cosine_similarity(first: WindowStory, second: WindowStory) -> float:

@@ -83,6 +83,10 @@ class AssignmentStore(Protocol):
         """Yield the stories with a `Story.time` in [since, until) that are not pending, newest first."""
         ...
 
+    def clustered(self, ids: Sequence[str]) -> Iterator[ClusteredStory]:
+        """Yield those of these stories that exist and are not pending."""
+        ...
+
     def first_time_from(self, since: datetime) -> datetime | None:
         """Return the earliest `Story.time` from *since* on, among the stories that are not pending."""
         ...

@@ -1,21 +1,26 @@
 """Assigns stored stories to their originals, their clusters and their threads.
 
 Crawlers only store stories, which are then pending. One process at a time, holding a lease, takes the pending stories
-in the order in which they were first seen and saves their assignments. It caches the stories of the surrounding weeks.
-If it is killed, the unsaved stories are still pending, and the next process gets the same result.
+in the order in which they were first seen and saves their assignments. It looks up similar stories in the window file,
+and keeps nothing in memory afterwards. If it is killed, the unsaved stories are still pending, and the next process
+gets the same result.
 """
 
+import logging
+import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from itertools import accumulate, groupby, islice
+from pathlib import Path
 from typing import Protocol
 
 from aggregator.clusters.events import EventGrouper
-from aggregator.clusters.window import MAX_SPAN, ClusterInput
-from aggregator.dedupe import event_corrections
+from aggregator.clusters.window import MAX_SPAN, ClusterInput, StoryWindow
+from aggregator.dedupe import change_log, event_corrections, window_file
 from aggregator.dedupe.assignments import (
     Assignment,
     AssignmentStore,
@@ -26,21 +31,24 @@ from aggregator.dedupe.assignments import (
 )
 from aggregator.dedupe.duplicates import CHUNK_SIZE, DuplicateFinder, read_in_chunks
 from aggregator.dedupe.thread_writer import ThreadWriter, load_thread_story
+from aggregator.dedupe.window_file import EPOCH, CachedStory, WindowFile, delete_window_file
 from aggregator.model import Profile, Story
-from aggregator.store.entries import KeyValueStore
+from aggregator.store.entries import KeyValueStore, update_entry
 from aggregator.store.lease import Lease, LeaseHeld, LeaseManager
+from aggregator.store.postings import Postings
 from aggregator.threads.grouper import SPAN_DAYS, ThreadChanges, ThreadGrouper
 from aggregator.threads.records import read_pins
 
+log = logging.getLogger(__name__)
+
 BATCH_SIZE = 500  # pending stories per request
-MAX_LOADED_STORIES = 50_000  # three weeks of more than a hundred sites, in 150 MB
-MAX_ADDED_STORIES = 10_000  # after this many new stories, the cache is reloaded
+MAX_LOADED_STORIES = 50_000  # in memory, where they take 200 MB
+MAX_ADDED_STORIES = 10_000  # after this many new stories, those in memory are dropped
 LEASE_POLL_S = 0.05
-CACHE_MARKER = "desk"  # kind and key of an entry whose version changes when cached stories become stale
-WEEK = timedelta(days=7)
+CACHE_MARKER = change_log.KIND
+WEEK = window_file.WEEK
 SPAN = max(MAX_SPAN, timedelta(days=SPAN_DAYS))
 
-_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _LEASE_KEY = "clusters"
 
 
@@ -49,13 +57,15 @@ class ClusteredIndex(event_corrections.CorrectableIndex, Protocol):
 
 
 class Clusterer:
-    """Each open index has one. *assignments* must belong to the same index."""
+    """Each open index has one. *assignments* must belong to the same index.
 
-    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore) -> None:
+    window_paths: where the window file may be; the first that works is used.
+    """
+
+    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore, window_paths: Sequence[Path] = ()) -> None:
         self._index = index
         self._assignments = assignments
-        self._cache: _WeekCache | None = None
-        self._marker_version: int | None = None  # of CACHE_MARKER, when this clusterer last finished
+        self._window_paths = window_paths
 
     def cluster_pending(self) -> None:
         """Return once this or another process has assigned all pending stories. Raises IndexUnavailable, LeaseLost."""
@@ -82,20 +92,29 @@ class Clusterer:
     def set_threads(self, threads: Mapping[str, str | None]) -> None:
         """See `Index.set_threads`."""
         self._assignments.save((), {}, threads)
-        self.invalidate_caches()
+        self.record_changes(threads)
 
     def unpin(self, reasons: Mapping[str, str]) -> None:
         """See `Index.unpin`."""
         stories = filter(None, self._index.get(list(reasons)))
         restored = [replace(assignment_of(story), joined=reasons[story.id], is_undo=True) for story in stories]
         self._assignments.save(restored, {})
-        self.invalidate_caches()
+        self.record_changes(reasons)
+
+    def record_changes(self, ids: Iterable[str]) -> None:
+        """Call this after changing the labels or the grouping of stories."""
+        change_log.record_change(self._index, ids)
+
+    def record_moves(self, clusters: Mapping[str, str]) -> None:
+        """Call this after `Index.regroup`, which also moves duplicates."""
+        events = {event or id for id, event in clusters.items()}
+        self.record_changes(id for event in events for id in self._assignments.stories_in_event(event))
 
     def invalidate_caches(self) -> None:
-        """Make every process reload its cache. Call this after deleting or moving stories."""
-        marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
-        if marker:
-            self._index.delete_entry(CACHE_MARKER, CACHE_MARKER, marker.version)
+        """Make every machine build its window file again. Call this after deleting or overwriting stories."""
+        change_log.clear_changes(self._index)
+        for path in self._window_paths:
+            delete_window_file(path)
 
     def _has_work(self) -> bool:
         if self._assignments.pending(1) or self._index.get_entry(*event_corrections.DUE):
@@ -103,44 +122,67 @@ class Clusterer:
         return ThreadWriter(self._index, self._assignments).has_unfinished_work()
 
     def _process(self, leases: LeaseManager, lease: Lease) -> None:
+        def keep_alive() -> None:
+            nonlocal lease
+            lease = leases.renew_if_due(lease)
+
         writer = ThreadWriter(self._index, self._assignments)
         for _ in writer.build_missing():
-            lease = leases.renew_if_due(lease)
-        marker = self._index.get_entry(CACHE_MARKER, CACHE_MARKER)
-        if marker is None or marker.version != self._marker_version:
-            self._cache = None
-            marker = self._index.put_entry(CACHE_MARKER, CACHE_MARKER, {}, marker.version if marker else None)
-        self._marker_version = None  # after a failure the cache holds unsaved assignments, and must be reloaded
+            keep_alive()
+        for path in self._window_paths:
+            try:
+                self._assign_pending(path, writer, keep_alive)
+                break
+            except window_file.FILE_ERRORS as error:
+                delete_window_file(path)
+                if path == self._window_paths[-1]:
+                    log.warning("grouping is slow without the cache %s (%s); check its folder and disk", path, error)
+        else:
+            self._assign_pending(None, writer, keep_alive)
+        writer.finish_merges()
+        event_corrections.apply_due(self._index, self._assignments)
+
+    def _assign_pending(self, path: Path | None, writer: ThreadWriter, keep_alive: Callable[[], None]) -> None:
         corrections = event_corrections.list_event_corrections(self._index)
-        while pending := self._assignments.pending(BATCH_SIZE):
-            for week, stories in self._read_by_week(list(pending)):
-                lease = leases.renew_if_due(lease)
-                cache = self._cache_for(week)
+        cache = None
+        with closing(WindowFile(path, self._assignments, keep_alive)) as file:
+            file.open()
+            for week, stories, processed in self._read_pending():
+                keep_alive()
+                has_changed = file.catch_up(change_log.read_changes(self._index), week)
+                has_changed |= file.add_weeks(_weeks_around([EPOCH + week * WEEK, *(story.time for story in stories)]))
+                if cache is None or cache.is_full or has_changed:
+                    cache = _LoadedStories(self._index, file)
+                stories = cache.with_their_duplicates(stories)
                 assignments = cache.assign(stories)
-                processed = {story.id: pending[story.id] for story in stories}
                 threads = cache.assign_threads(stories, assignments)
                 ids = _changed_ids(assignments, threads)
                 event_corrections.mark_due(self._index, (each for each in corrections if each.involves(ids)))
+                # Before they are saved, so that no file misses them if this process is killed.
+                changes = change_log.record_change(self._index, {*(each.id for each in assignments), *threads.threads})
                 writer.save(assignments, processed, threads)
+                if list(changes)[-2:-1] == [file.state.token]:  # otherwise the next round finds others' changes too
+                    file.catch_up(changes, week)
+            file.commit()
+
+    def _read_pending(self) -> Iterator[tuple[int, list[Story], dict[str, object]]]:
+        """Yield chunks of pending stories, with the week whose weights they get and their version tokens."""
+        while pending := self._assignments.pending(BATCH_SIZE):
+            stories = read_in_chunks(self._index.get, list(pending))
+            for seen_week, group in groupby(stories, key=lambda story: _week_number(story.first_seen)):
+                week = self._advance_week(seen_week)
+                while chunk := list(islice(group, CHUNK_SIZE)):
+                    yield week, chunk, {story.id: pending[story.id] for story in chunk}
             if len(pending) < BATCH_SIZE:
                 break
-        writer.finish_merges()
-        event_corrections.apply_due(self._index, self._assignments)
-        self._marker_version = marker.version if marker else None
 
-    def _read_by_week(self, ids: Sequence[str]) -> Iterator[tuple[int, list[Story]]]:
-        """Yield chunks of stories that were first seen in the same week, with the number of that week."""
-        stories = read_in_chunks(self._index.get, ids)
-        for week, group in groupby(stories, key=lambda story: _week_number(story.first_seen)):
-            while chunk := list(islice(group, CHUNK_SIZE)):
-                yield week, chunk
-
-    def _cache_for(self, week: int) -> "_WeekCache":
-        """Term weights depend only on the stories before the week, so that all processes compute the same ones."""
-        if self._cache is None or self._cache.week != week or self._cache.is_full:
-            self._cache = None  # free the old cache before the new one is loaded
-            self._cache = _WeekCache(self._index, self._assignments, week)
-        return self._cache
+    def _advance_week(self, week: int) -> int:
+        """An edit of last week's story doesn't bring last week's weights back. A wrong clock's week doesn't last."""
+        entry = self._index.get_entry(CACHE_MARKER, "week")
+        if entry and week <= entry.value["number"] <= _week_number(datetime.now(UTC)):
+            return int(entry.value["number"])
+        update_entry(self._index, CACHE_MARKER, "week", lambda _: {"number": week})
+        return week
 
 
 @contextmanager
@@ -166,28 +208,30 @@ def _lease_when_free(leases: LeaseManager, is_needed: Callable[[], bool]) -> Ite
             leases.release(lease)
 
 
-class _WeekCache:
-    """The events, threads and duplicates among the stories around one week."""
+class _LoadedStories:
+    """The events, threads and duplicates that new stories have touched. Each is loaded from the file as a whole."""
 
-    def __init__(self, index: ClusteredIndex, assignments: AssignmentStore, week: int) -> None:
-        self.week = week
+    def __init__(self, index: ClusteredIndex, file: WindowFile) -> None:
         self._index = index
-        self._assignments = assignments
+        self._file = file
+        self._pins = read_pins(index)
+        self._loaded_ids: set[str] = set()  # of stories, events and threads
+        self._added_count = 0
+        by_term = Postings(partial(file.read_postings, window_file.EVENT_TERM), self._load)
+        by_key = Postings(partial(file.read_postings, window_file.THREAD_KEY), self._load)
         self._duplicates = DuplicateFinder(index.get)
-        self._threads = ThreadGrouper(read_pins(index))
-        week_start = _EPOCH + week * WEEK
-        self._loaded_weeks = _weeks_around([week_start])
-        self._events = EventGrouper(self._read_weeks(self._loaded_weeks), week_start.date())
-        self._max_size = len(self._events.window.stories) + MAX_ADDED_STORIES
+        self._threads = ThreadGrouper(self._pins, by_key)
+        self._events = EventGrouper(window=StoryWindow(weights=file.weights, postings=by_term))
+        self._events.latest_hours = file.state.latest_hours
+        self._events.window.languages |= file.state.languages
 
     @property
     def is_full(self) -> bool:
-        return len(self._events.window.stories) > self._max_size
+        return self._added_count > MAX_ADDED_STORIES or len(self._events.window.stories) > MAX_LOADED_STORIES
 
     def assign(self, stories: Sequence[Story]) -> list[Assignment]:
         """Return the assignments of new or changed stories, and of other stories that move as a result."""
-        stories = self._with_their_duplicates(stories)
-        self._load_weeks([story.time for story in stories])
+        self._added_count += len(stories)
         for story in stories:
             self._duplicates.discard(story.id)
             self._events.put(_window_entry(story))
@@ -225,8 +269,9 @@ class _WeekCache:
             self._threads.link(story.id)
         return self._threads.collect_changes()
 
-    def _with_their_duplicates(self, stories: Sequence[Story]) -> list[Story]:
+    def with_their_duplicates(self, stories: Sequence[Story]) -> list[Story]:
         """When an original changes, its duplicates must be compared again."""
+        self._load(id for story in stories for id in self._related_ids(assignment_of(story), story.thread))
         ids = {story.id for story in stories}
         duplicate_ids = self._duplicates.duplicates_of(ids) - ids
         return [*stories, *filter(None, self._index.get(sorted(duplicate_ids)))]
@@ -237,23 +282,24 @@ class _WeekCache:
         cluster = self._events.event_id(self._duplicates.original_of(duplicate_id))
         return replace(assignment, cluster=cluster or assignment.cluster)
 
-    def _load_weeks(self, timestamps: Iterable[datetime]) -> None:
-        """Load the stories published near these timestamps."""
-        missing_weeks = _weeks_around(timestamps) - self._loaded_weeks
-        self._loaded_weeks |= missing_weeks
-        self._events.load(self._read_weeks(missing_weeks))
+    def _load(self, ids: Iterable[str]) -> None:
+        """Load stories with all others of their events and threads, so that the groupers never see a part of one."""
+        found: dict[str, CachedStory] = {}
+        while ids := set(ids) - self._loaded_ids:
+            self._loaded_ids |= ids
+            stories = self._file.read_groups(ids, lambda id: id in found or id in self._events.window.stories)
+            found.update((story.assignment.id, story) for story in stories)
+            ids = [id for story in stories for id in self._related_ids(story.assignment, story.thread)]
+        oldest_first = sorted(found.values(), key=lambda story: story.for_events.posting)
+        for assignment, thread, for_events, for_threads in oldest_first:
+            for_events.terms = {sys.intern(term): weight for term, weight in for_events.terms.items()}
+            self._events.restore(for_events)
+            self._threads.restore(assignment.id, assignment.cluster, thread, for_threads)
+            if assignment.duplicate_of:
+                self._duplicates.add(assignment)
 
-    def _read_weeks(self, weeks: Iterable[int]) -> Iterator[ClusterInput]:
-        for first_week, last_week in _consecutive_runs(weeks):
-            stories = self._assignments.clustered_between(_EPOCH + first_week * WEEK, _EPOCH + (last_week + 1) * WEEK)
-            for story in islice(stories, MAX_LOADED_STORIES):
-                load_thread_story(self._threads, story)
-                assignment, profile, at, first_seen, *_ = story
-                if assignment.duplicate_of:
-                    self._duplicates.add(assignment)
-                has_event = not assignment.duplicate_of and bool(profile.lookup)
-                event = assignment.cluster if has_event else ""
-                yield ClusterInput(assignment.id, profile, at, first_seen, event, has_event and assignment.is_manual)
+    def _related_ids(self, story: Assignment, thread: str | None) -> Iterable[str]:
+        return filter(None, (story.id, story.cluster, story.duplicate_of, thread, self._pins.get(story.cluster)))
 
 
 def _changed_ids(assignments: Iterable[Assignment], changes: ThreadChanges) -> set[str | None]:
@@ -263,23 +309,12 @@ def _changed_ids(assignments: Iterable[Assignment], changes: ThreadChanges) -> s
 
 
 def _week_number(timestamp: datetime) -> int:
-    return (timestamp - _EPOCH) // WEEK
+    return (timestamp - EPOCH) // WEEK
 
 
 def _weeks_around(timestamps: Iterable[datetime]) -> set[int]:
     """Return the weeks whose stories can share an event or a thread with stories of these times."""
     return {week for at in timestamps for week in range(_week_number(at - SPAN), _week_number(at + SPAN) + 1)}
-
-
-def _consecutive_runs(numbers: Iterable[int]) -> list[tuple[int, int]]:
-    """Return (first, last) of each run: {1, 2, 5} gives [(1, 2), (5, 5)]."""
-    runs: list[tuple[int, int]] = []
-    for number in sorted(numbers):
-        if runs and runs[-1][1] == number - 1:
-            runs[-1] = (runs[-1][0], number)
-        else:
-            runs.append((number, number))
-    return runs
 
 
 def _window_entry(story: Story) -> ClusterInput:

@@ -11,6 +11,7 @@ from itertools import islice
 from typing import Any
 
 from aggregator.dedupe.assignments import Assignment, AssignmentStore, ClusteredStory
+from aggregator.dedupe.change_log import clear_changes, record_change
 from aggregator.store.entries import KeyValueStore, update_entry
 from aggregator.threads.grouper import SPAN_DAYS, ThreadChanges, ThreadGrouper
 from aggregator.threads.records import read_pins, record_merge
@@ -55,7 +56,9 @@ class ThreadWriter:
         """Move the older stories of merged threads, which the grouper has not loaded."""
         for ended, into in self._progress.get("merges", {}).items():
             record_merge(self._store, ended, into)
-            self._assignments.save((), {}, dict.fromkeys(self._assignments.stories_in_thread(ended), into))
+            if ids := self._assignments.stories_in_thread(ended):
+                record_change(self._store, ids)
+                self._assignments.save((), {}, dict.fromkeys(ids, into))
         self._record("merges", None)
 
     def build_missing(self) -> Iterator[int]:
@@ -65,6 +68,7 @@ class ThreadWriter:
             if start is None:
                 self._record("built_until", None)
                 return
+            clear_changes(self._store)
             count = self._build_between(start, start + STEP)
             self._record("built_until", (start + STEP).isoformat())
             log.info("built the threads of the stories until %s", (start + STEP).date())
@@ -92,9 +96,13 @@ class ThreadWriter:
 
 
 def load_thread_story(grouper: ThreadGrouper, story: ClusteredStory) -> None:
-    """Add a story to the grouper. Duplicates and promotions follow their event, and are not compared."""
+    """Add a story to the grouper."""
+    grouper.load(story.assignment.id, story.assignment.cluster, story.thread, build_thread_story(story))
+
+
+def build_thread_story(story: ClusteredStory) -> ThreadStory | None:
+    """None for duplicates and promotions, which follow their event and are not compared."""
     assignment, labels = story.assignment, story.labels
-    compared = None
-    if story.profile.lookup and not assignment.duplicate_of and not labels.promotion:
-        compared = ThreadStory.build(assignment.id, story.at, story.profile, labels.about, labels.happenings)
-    grouper.load(assignment.id, assignment.cluster, story.thread, compared)
+    if not story.profile.lookup or assignment.duplicate_of or labels.promotion:
+        return None
+    return ThreadStory.build(assignment.id, story.at, story.profile, labels.about, labels.happenings)

@@ -10,11 +10,13 @@ A decision uses only the stories within SPAN_DAYS of the new one, so it is the s
 import hashlib
 from bisect import bisect_left, insort
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
-from operator import attrgetter
+from operator import attrgetter, itemgetter
+from typing import TypeVar
 
+from aggregator.store.postings import Postings
 from aggregator.threads.similarity import GroupSummary, ThreadStory, link_margin
 
 SPAN_DAYS = 14  # a matter that nobody writes about for longer starts a new thread
@@ -23,7 +25,9 @@ STORIES_PER_KEY = 20  # the nearest in time, for each person and term
 MAX_CANDIDATES = 6
 ID_CHARS = 12
 
+T = TypeVar("T")
 _day = attrgetter("day")
+_posted_day = itemgetter(0)
 
 
 @dataclass(slots=True, eq=False)
@@ -53,9 +57,12 @@ class ThreadChanges:
 
 
 class ThreadGrouper:
-    """The threads of a few weeks of stories. pins: the thread that an editor chose, or None, by event id."""
+    """The threads of a few weeks of stories. pins: the thread that an editor chose, or None, by event id.
 
-    def __init__(self, pins: Mapping[str, str | None] | None = None) -> None:
+    postings: those of stored stories, which are loaded on demand, with `restore`.
+    """
+
+    def __init__(self, pins: Mapping[str, str | None] | None = None, postings: Postings | None = None) -> None:
         self._pins = pins or {}
         self._groups: dict[str, _Group] = {}  # by event id
         self._threads: dict[str, _Group] = {}  # by thread id
@@ -63,12 +70,21 @@ class ThreadGrouper:
         self._event_of: dict[str, str] = {}  # by story id
         self._stored: dict[str, str | None] = {}  # story id → the thread that the caller knows
         self._stories: dict[str, ThreadStory] = {}  # those that are compared
-        self._by_key: defaultdict[str, list[ThreadStory]] = defaultdict(list)  # by person or term, sorted
+        self._by_key = Postings() if postings is None else postings  # by person or term
         self._changed_events: set[str] = set()
         self._merges: dict[str, str] = {}
 
     def load(self, story_id: str, event: str, thread: str | None, story: ThreadStory | None) -> None:
         """Add or replace a story with its stored thread. story: None if it only follows its event."""
+        old = self._stories.get(story_id)
+        if old and old is not story:
+            self._by_key.discard(lookup_keys(old), (old.day, story_id))
+        if story and old is not story:
+            self._by_key.add(lookup_keys(story), (story.day, story_id))
+        self.restore(story_id, event, thread, story)
+
+    def restore(self, story_id: str, event: str, thread: str | None, story: ThreadStory | None) -> None:
+        """Like `load`, for a story that the postings already have."""
         self._stored[story_id] = thread
         if story_id in self._event_of:
             thread = self._groups[self._event_of[story_id]].thread
@@ -89,7 +105,7 @@ class ThreadGrouper:
         story = self._stories.get(story_id)
         if story is None:
             return
-        group = self._group_of(story)
+        group = self._groups[self._event_of[story_id]]
         margins = {other: self._margin(group, other, story.day) for other in self._candidates(story, group)}
         best = max(margins, key=margins.__getitem__, default=None)
         if best and margins[best] >= 0:
@@ -112,9 +128,6 @@ class ThreadGrouper:
         group.is_edited |= event in self._pins
         return group
 
-    def _group_of(self, story: ThreadStory) -> _Group:
-        return self._groups[self._event_of[story.id]]
-
     def _add(self, story_id: str, event: str, story: ThreadStory | None) -> None:
         self._event_of[story_id] = event
         self._members[event].add(story_id)
@@ -125,8 +138,7 @@ class ThreadGrouper:
         self._stories[story_id] = story
         group = self._groups[event]
         group.cached_summary = None
-        for stories in (group.stories, *(self._by_key[key] for key in _keys(story))):
-            insort(stories, story)
+        insort(group.stories, story)
 
     def _remove(self, story_id: str) -> None:
         event = self._event_of.pop(story_id)
@@ -138,18 +150,20 @@ class ThreadGrouper:
         story = self._stories.pop(story_id, None)
         if story:
             group.cached_summary = None
-            for stories in (group.stories, *(self._by_key[key] for key in _keys(story))):
-                del stories[bisect_left(stories, story)]
+            del group.stories[bisect_left(group.stories, story)]
 
     def _candidates(self, story: ThreadStory, own: _Group) -> list[_Group]:
         """The groups that share most people and terms with a story. A person counts as two terms."""
         votes: defaultdict[_Group, float] = defaultdict(float)
-        for key in _keys(story):
-            stories = self._by_key[key]
-            start, end = _span(stories, story.day)
-            position = bisect_left(stories, story)
-            nearest = stories[max(start, position - STORIES_PER_KEY) : min(end, position + STORIES_PER_KEY)]
-            for group, count in Counter(map(self._group_of, nearest)).items():
+        for key in lookup_keys(story):
+            postings = self._by_key[key]
+            start, end = _span(postings, story.day, _posted_day)
+            position = bisect_left(postings, (story.day, story.id))
+            nearest = postings[max(start, position - STORIES_PER_KEY) : min(end, position + STORIES_PER_KEY)]
+            ids = [id for _, id in nearest]
+            self._by_key.load_stories(ids)
+            groups = [self._groups[self._event_of[id]] for id in ids if id in self._stories]
+            for group, count in Counter(groups).items():
                 votes[group] += 1 + count / STORIES_PER_KEY + (key in story.people)
         votes.pop(own, None)
         return sorted(votes, key=votes.__getitem__, reverse=True)[:MAX_CANDIDATES]
@@ -162,7 +176,7 @@ class ThreadGrouper:
         return link_margin(first.summary(day), second.summary(day), partial(self._count_stories, day))
 
     def _count_stories(self, day: float, person: str) -> int:
-        start, end = _span(self._by_key[person], day)
+        start, end = _span(self._by_key[person], day, _posted_day)
         return end - start
 
     def _join(self, first: _Group, second: _Group, day: float) -> None:
@@ -188,10 +202,11 @@ def new_thread_id(*parts: str) -> str:
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:ID_CHARS]
 
 
-def _keys(story: ThreadStory) -> Sequence[str]:
+def lookup_keys(story: ThreadStory) -> Sequence[str]:
+    """The people and terms under which a story is indexed."""
     return [*dict.fromkeys((*story.people, *story.terms[:LOOKUP_TERMS]))]
 
 
-def _span(stories: Sequence[ThreadStory], day: float) -> tuple[int, int]:
+def _span(stories: Sequence[T], day: float, key: Callable[[T], float] = _day) -> tuple[int, int]:
     """The slice of the sorted stories that are within SPAN_DAYS of a day, in whole days."""
-    return bisect_left(stories, int(day) - SPAN_DAYS, key=_day), bisect_left(stories, int(day) + SPAN_DAYS, key=_day)
+    return bisect_left(stories, int(day) - SPAN_DAYS, key=key), bisect_left(stories, int(day) + SPAN_DAYS, key=key)

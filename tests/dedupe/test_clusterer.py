@@ -1,16 +1,13 @@
 """The clusterer computes the same clusters after failures, and with any number of writers."""
 
 import random
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
-from datetime import datetime
 from pathlib import Path
 
 import pytest
 
 from aggregator.dedupe import clusterer, duplicates
-from aggregator.dedupe.assignments import ClusteredStory
 from aggregator.index import open_index
 from aggregator.index.embedded import indexer, storage
 from aggregator.index.embedded.assignments import SqliteAssignments
@@ -129,35 +126,6 @@ def test_ten_concurrent_crawlers_give_the_same_clusters_as_one(
     with ThreadPoolExecutor(CRAWLERS) as pool:
         list(pool.map(crawl, stories_by_site))
     assert load_groups(address, [story for site in stories_by_site for story in site]) == expected_groups
-
-
-def test_the_clusterer_reloads_stored_stories_only_after_a_failure(
-    tmp_path: Path, stories_by_site: list[list[Story]], monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(clusterer, "MAX_LOADED_STORIES", 1)
-    index = open_index(f"embedded:{tmp_path / 'index'}")
-    clustered_between, reloads = SqliteAssignments.clustered_between, list[str]()
-
-    def record_reload(self: SqliteAssignments, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
-        reloads.append("reload")
-        return clustered_between(self, since, until)
-
-    monkeypatch.setattr(SqliteAssignments, "clustered_between", record_reload)
-    for story in stories_by_site[0]:
-        index.put([story])
-        index.cluster_pending()
-    reloads_before = len(reloads)
-    index.put([replace(stories_by_site[0][0], id="more")])
-    index.cluster_pending()
-    assert len(reloads) == reloads_before
-    index.put([replace(stories_by_site[0][0], id="still more")])
-    with monkeypatch.context() as patched:
-        patched.setattr(SqliteAssignments, "save", make_crashing_save(0, is_written=False))
-        with pytest.raises(Killed):
-            index.cluster_pending()
-    index.cluster_pending()
-    assert len(reloads) > reloads_before
-    index.close()
 
 
 def test_listing_pending_stories_does_not_scan_the_index(tmp_path: Path) -> None:

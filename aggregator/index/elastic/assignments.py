@@ -1,6 +1,6 @@
 """Reads and writes the clusters and duplicate links of stories on Elasticsearch."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from itertools import islice
@@ -26,6 +26,7 @@ BATCH_SIZE = 200  # whole stories that are read at once
 _ASSIGNMENT_FIELDS = ("duplicate_of", "duplicate_kind", "cluster", "joined")
 _LABEL_FIELDS = ("happenings", "promotion", "about", "corrections.id")
 _PENDING = "waits"  # the stored field that says whether a story still has to be clustered
+_CLUSTERED_FIELDS = [*_ASSIGNMENT_FIELDS, *_LABEL_FIELDS, "thread", "profile", "first_seen", "told_us", _PENDING]
 
 
 class ElasticAssignments:
@@ -55,10 +56,18 @@ class ElasticAssignments:
         body = {
             "query": _clustered_in({"gte": to_microseconds(since), "lt": to_microseconds(until)}),
             "sort": [{"told_us": "desc"}, "id"],
-            "_source": [*_ASSIGNMENT_FIELDS, *_LABEL_FIELDS, "thread", "profile", "first_seen", "told_us"],
+            "_source": _CLUSTERED_FIELDS,
         }
-        hits = self._server.iter_hits(body, self._index)
-        while batch := {hit["_id"]: hit["_source"] for hit in islice(hits, BATCH_SIZE)}:
+        return self._parse((hit["_id"], hit["_source"]) for hit in self._server.iter_hits(body, self._index))
+
+    def clustered(self, ids: Sequence[str]) -> Iterator[ClusteredStory]:
+        """See `AssignmentStore.clustered`."""
+        documents = read_documents(self._server, [(self._index, id) for id in ids], fields=_CLUSTERED_FIELDS)
+        sources = zip(ids, (document.fields for document in documents), strict=True)
+        return self._parse((id, fields) for id, fields in sources if fields and not fields.get(_PENDING))
+
+    def _parse(self, sources: Iterator[tuple[str, JsonObject]]) -> Iterator[ClusteredStory]:
+        while batch := dict(islice(sources, BATCH_SIZE)):
             labels = self._read_labels(batch)
             for story_id, fields in batch.items():
                 stored_profile = fields.get("profile")

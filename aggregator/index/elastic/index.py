@@ -9,6 +9,7 @@ from elasticsearch import AuthorizationException, BadRequestError, NotFoundError
 from aggregator.dedupe.clusterer import Clusterer
 from aggregator.errors import AggregatorError, IndexUnavailable, IndexVersionError
 from aggregator.index.base import MAX_BUCKETS, THREADED_AT_UPGRADE, CorrectionEdit, IndexCounts, IndexResponse, Search
+from aggregator.index.elastic.documents import hash_id
 from aggregator.index.elastic.entries import ElasticKeyValueStore
 from aggregator.index.elastic.mapping import REDEFINED_FIELDS, SCHEMA, SECTIONS, UPGRADABLE_SCHEMAS, index_body
 from aggregator.index.elastic.pages import ElasticPageLog
@@ -20,6 +21,7 @@ from aggregator.index.elastic.story_upgrade import StoryUpgrade
 from aggregator.index.epoch import optional_datetime
 from aggregator.index.retag_queue import UPGRADE, RetagTask, add_task
 from aggregator.model import Story
+from aggregator.people.cache_files import cache_directories
 
 _NAME_CONFLICTS = ("resource_already_exists_exception", "invalid_alias_name_exception", "invalid_index_name_exception")
 
@@ -67,7 +69,6 @@ class ElasticIndex:
         store = ElasticKeyValueStore(self._server, self._aliases["register"])
         self._stories = ElasticStories(self._server, f"{self._aliases['stories']}-write", store)
         self.put = self._stories.put
-        self.retag = self._stories.retag
         self.get = self._stories.get
 
         searcher = ElasticSearcher(self._server, self._aliases["stories"])
@@ -91,7 +92,9 @@ class ElasticIndex:
         self.put_entry = store.put_entry
         self.delete_entry = store.delete_entry
 
-        self._clusterer = Clusterer(self, self._stories.assignments)
+        window_file = f"{parsed.name[:100]}-{hash_id(self._server.url)[:12]}.sqlite"
+        window_paths = [folder.with_name("windows") / window_file for folder in cache_directories()]
+        self._clusterer = Clusterer(self, self._stories.assignments, window_paths)
         self.cluster_pending = self._clusterer.cluster_pending
         self.unpin = self._clusterer.unpin
         self.set_threads = self._clusterer.set_threads
@@ -111,16 +114,22 @@ class ElasticIndex:
         self._stories.load(stories)
         self._clusterer.invalidate_caches()
 
+    def retag(self, stories: Sequence[Story]) -> int:
+        """See `Index.retag`."""
+        if changed := self._stories.retag(stories):
+            self._clusterer.record_changes(story.id for story in stories)
+        return changed
+
     def correct(self, ids: Sequence[str], edit: CorrectionEdit) -> int:
         """See `Index.correct`."""
         changed = self._stories.correct(ids, edit)
-        self._clusterer.invalidate_caches()
+        self._clusterer.record_changes(ids)
         return changed
 
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
         changed = self._stories.assignments.regroup(clusters, by)
-        self._clusterer.invalidate_caches()
+        self._clusterer.record_moves(clusters)
         return changed
 
     def delete(self, ids: Collection[str]) -> int:

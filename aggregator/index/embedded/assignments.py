@@ -2,7 +2,7 @@
 
 import json
 import sqlite3
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -26,7 +26,7 @@ _SELECT_CLUSTERED = f"""
 SELECT at, first_seen, profile, thread, happenings, promotion, about, CASE WHEN labels.row IS NULL THEN story END,
     {_ASSIGNMENT_COLUMNS}
 FROM stories JOIN profiles USING (row) LEFT JOIN labels USING (row)
-WHERE at >= ? AND at < ? AND {_IS_NOT_PENDING} ORDER BY at DESC
+WHERE {_IS_NOT_PENDING}
 """
 _TAKE_THREAD_OF_CLUSTER = f"""
 UPDATE stories SET thread = (SELECT thread FROM stories AS event WHERE event.id = stories.cluster)
@@ -48,8 +48,15 @@ class SqliteAssignments:
 
     def clustered_between(self, since: datetime, until: datetime) -> Iterator[ClusteredStory]:
         """See `AssignmentStore.clustered_between`."""
+        return self._read("at >= ? AND at < ? ORDER BY at DESC", to_microseconds(since), to_microseconds(until))
+
+    def clustered(self, ids: Sequence[str]) -> Iterator[ClusteredStory]:
+        """See `AssignmentStore.clustered`."""
+        return self._read(f"id IN {JSON_LIST}", json.dumps(ids))
+
+    def _read(self, condition: str, *values: object) -> Iterator[ClusteredStory]:
         with self._database.connection() as db:
-            rows = db.execute(_SELECT_CLUSTERED, (to_microseconds(since), to_microseconds(until)))
+            rows = db.execute(f"{_SELECT_CLUSTERED} AND {condition}", values)
             for at_us, seen_us, profile_json, thread, happenings, promotion, about, old_story, *columns in rows:
                 if old_story:
                     labels = StoryLabels.from_story(decode_stories([old_story])[0])

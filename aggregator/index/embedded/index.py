@@ -62,7 +62,7 @@ class EmbeddedIndex:
         self._indexer = FulltextIndexer(folder, self._storage)
         self._reader = BackfillReader(self._storage, self._indexer)
         self._searcher = EmbeddedSearcher(self._storage)
-        self._clusterer = Clusterer(self, self._storage.assignments)
+        self._clusterer = Clusterer(self, self._storage.assignments, [folder / "window.sqlite"])
         self.cluster_pending = self._clusterer.cluster_pending
         self.unpin = self._clusterer.unpin
         self.get = self._storage.get
@@ -110,20 +110,22 @@ class EmbeddedIndex:
     def retag(self, stories: Sequence[Story]) -> int:
         """See `Index.retag`."""
         changed = self._storage.retag(stories)
+        if changed:
+            self._clusterer.record_changes(story.id for story in stories)
         self._indexer.wake_if_behind()
         return changed
 
     def correct(self, ids: Sequence[str], edit: CorrectionEdit) -> int:
         """See `Index.correct`."""
         changed = self._storage.correct(ids, edit)
-        self._clusterer.invalidate_caches()
+        self._clusterer.record_changes(ids)
         self._indexer.wake_if_behind()
         return changed
 
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
         changed = self._storage.regroup(clusters, by)
-        self._clusterer.invalidate_caches()
+        self._clusterer.record_moves(clusters)
         self._indexer.wake_if_behind()
         return changed
 

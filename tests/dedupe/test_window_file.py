@@ -1,0 +1,128 @@
+"""Grouping reads few stored stories, and its result depends neither on restarts nor on the machine."""
+
+import random
+from contextlib import closing
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from aggregator.clusters.window import ClusterInput, StoryWindow
+from aggregator.dedupe import change_log, clusterer, window_file
+from aggregator.index import open_index
+from aggregator.index.embedded.assignments import SqliteAssignments
+from aggregator.index.embedded.database import Database
+from aggregator.model import Profile
+from tests.support.backends import BACKENDS, put_and_group, temporary_index
+from tests.support.stories import make_person, make_story, make_wire_story
+
+START = make_story("any").first_seen
+
+
+@pytest.fixture
+def index(tmp_path):
+    with closing(open_index(f"embedded:{tmp_path}")) as index:
+        yield index
+
+
+@pytest.fixture
+def weighed(monkeypatch):
+    """The ids of the stories that are copied from the index into a window file."""
+    ids, build = [], window_file.build_thread_story
+
+    def record(story):
+        ids.append(story.assignment.id)
+        return build(story)
+
+    monkeypatch.setattr(window_file, "build_thread_story", record)
+    return ids
+
+
+def make_news(seed):
+    """Ten days of long stories on overlapping topics. They arrive late, and only some have their person tagged."""
+    rng = random.Random(seed)
+    for number in range(60):
+        topic = rng.randrange(5)
+        words = [f"w{word}" for word in sorted(rng.sample(range(topic * 40, topic * 40 + 150), 80))]
+        terms = {word: round(0.3 * 0.95**rank, 4) for rank, word in enumerate(words)}
+        profile = Profile(terms, tuple(words[::7]), tuple(words[: rng.choice((0, 4))]), tuple(words[:16]))
+        seen = START + timedelta(hours=4 * number)
+        story = make_story(f"s{number}", "A title", "A text", profile=profile, people=(make_person(f"star-{topic}"),))
+        yield replace(story, first_seen=seen, fetched=seen, published=seen - timedelta(hours=rng.randrange(30)))
+
+
+def read_groups(index, stories):
+    return [(story.cluster, story.joined, story.thread) for story in index.get([story.id for story in stories])]
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_restarts_other_machines_and_a_lost_file_give_the_same_events(index, tmp_path, monkeypatch, seed):
+    stories = list(make_news(seed))
+    monkeypatch.setattr(clusterer, "CHUNK_SIZE", 1)
+    put_and_group(index, stories)
+    expected = read_groups(index, stories)
+    assert 5 < len({event for event, _, _ in expected}) < 50
+    assert any(thread for _, _, thread in expected)
+
+    rng, folder = random.Random(seed), tmp_path / "restarted"
+    with closing(open_index(f"embedded:{folder}")) as other, closing(Database(folder / "record.sqlite")) as database:
+        for story in stories:
+            other.put([story])
+            paths = rng.choice(([folder / "one"], [folder / "two"], []))
+            clusterer.Clusterer(other, SqliteAssignments(database), paths).cluster_pending()
+        assert read_groups(other, stories) == expected
+
+
+def test_weights_do_not_depend_on_the_stories_that_were_weighed_before():
+    untagged = Profile({"merrowick": 0.8, "ferry": 0.6}, ("merrowick",), (), ())
+    tagged = ClusterInput("tagged", replace(untagged, people=("merrowick",)))
+    assert StoryWindow([ClusterInput("untagged", untagged)]).put(tagged).terms == StoryWindow().put(tagged).terms
+
+
+@pytest.fixture(params=BACKENDS)
+def address(request, tmp_path):
+    with temporary_index(request, tmp_path) as address:
+        yield address
+
+
+def test_a_new_process_reads_only_what_has_changed(address, weighed):
+    with closing(open_index(address)) as index:
+        put_and_group(index, [make_wire_story(id, id) for id in ("a", "b", "c", "d")])
+        index.regroup({"a": "b"}, "ada")
+        index.retag([make_wire_story("c", "c", people=(make_person("mara-quill"),))])
+    weighed.clear()
+    with closing(open_index(address)) as index:
+        (copy,) = put_and_group(index, [make_wire_story("copy", "a")])
+    assert (copy.duplicate_of, copy.cluster) == ("a", "b")
+    assert set(weighed) == {"a", "b", "c", "copy"}
+
+
+def test_a_story_of_last_week_does_not_build_the_file_again(index, weighed):
+    put_and_group(index, [make_wire_story("a", "a", first_seen=START.replace(year=2020))])
+    weighed.clear()
+    put_and_group(index, [make_wire_story("b", "b", first_seen=START.replace(year=2020) - timedelta(days=7))])
+    assert weighed == ["b"]
+
+
+def test_a_file_that_is_older_than_the_log_is_built_again(index, weighed):
+    put_and_group(index, [make_wire_story("a", "a")])
+    change_log.record_change(index, (f"{number:032}" for number in range(3_000)))
+    weighed.clear()
+    put_and_group(index, [make_wire_story("b", "b")])
+    assert weighed == ["a", "b"]
+
+
+def test_a_damaged_file_is_reported_and_replaced(index, tmp_path, caplog):
+    put_and_group(index, [make_wire_story("a", "a")])
+    (tmp_path / "window.sqlite").write_bytes(b"damaged" * 1000)
+    for id in ("b", "c"):
+        assert put_and_group(index, [make_wire_story(id, "a")])[0].duplicate_of == "a"
+    assert caplog.text.count("window.sqlite") == 1
+
+
+def test_the_terms_of_a_deleted_story_leave_the_file(index, tmp_path):
+    put_and_group(index, [make_wire_story("a", "secret")])
+    assert b"secret" in (tmp_path / "window.sqlite").read_bytes()
+    index.delete(["a"])
+    put_and_group(index, [make_wire_story("b", "b")])
+    assert b"secret" not in (tmp_path / "window.sqlite").read_bytes()
