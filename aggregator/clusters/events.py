@@ -176,6 +176,8 @@ class EventGrouper:
         if story.is_pinned:
             self._pinned[story.id] = story.event
             self._pinned.setdefault(story.event, story.event)
+        elif story.id in self._events and any(other.is_pinned for other in self._events[story.id].stories):
+            self._pinned[story.id] = story.id
 
     def _get_or_create(self, event_id: str) -> _Event:
         return self._events.setdefault(event_id, _Event(event_id))

@@ -111,6 +111,8 @@ class WindowFile:
             self._start_over(week, tokens[-1])
             return True
         ids = {id for token in tokens[tokens.index(state.token) + 1 :] for id in changes[token]}
+        for id in ids:  # those that are pending again stay out
+            self._remove(id)
         for story in self._assignments.clustered(sorted(ids)):
             self._put(story)
         state.token = tokens[-1]
@@ -122,6 +124,7 @@ class WindowFile:
         writes_before = self._db.total_changes
         for week in sorted(weeks - self.state.weeks):
             for story in self._read_weeks(week, week + 1):
+                self._remove(story.assignment.id)
                 self._put(story)
         self.state.weeks |= weeks
         if has_grown := self._db.total_changes > writes_before:
@@ -156,15 +159,18 @@ class WindowFile:
         rows = self._db.execute("SELECT stories FROM counts WHERE language = ? AND term = ?", (language, term))
         return sum(count for (count,) in rows)
 
+    def _remove(self, id: str) -> None:
+        if row := self._db.execute("SELECT story FROM stories WHERE id = ?", (id,)).fetchone():
+            postings = _decode_story(row[0]).postings()
+            self._db.executemany("DELETE FROM postings WHERE (kind, key, time, id) = (?, ?, ?, ?)", postings)
+            self._db.execute("DELETE FROM stories WHERE id = ?", (id,))
+
     def _put(self, story: ClusteredStory) -> None:
         assignment, weighted = story.assignment, self.weights.weigh(_cluster_input(story))
         cached = CachedStory(assignment, story.thread, weighted, build_thread_story(story))
-        row = self._db.execute("SELECT story FROM stories WHERE id = ?", (assignment.id,)).fetchone()
-        old, new = _decode_story(row[0]).postings() if row else set(), cached.postings()
-        self._db.executemany("DELETE FROM postings WHERE (kind, key, time, id) = (?, ?, ?, ?)", old - new)
-        self._db.executemany("INSERT INTO postings VALUES (?, ?, ?, ?)", new - old)
+        self._db.executemany("INSERT INTO postings VALUES (?, ?, ?, ?)", cached.postings())
         values = assignment.id, assignment.cluster, story.thread, msgspec.json.encode(cached)
-        self._db.execute("REPLACE INTO stories VALUES (?, ?, ?, ?)", values)
+        self._db.execute("INSERT INTO stories VALUES (?, ?, ?, ?)", values)
         self.state.latest_hours = max(self.state.latest_hours, weighted.posting[0])
         self.state.languages.add(weighted.language)
 

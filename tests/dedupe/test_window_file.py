@@ -126,3 +126,10 @@ def test_the_terms_of_a_deleted_story_leave_the_file(index, tmp_path):
     index.delete(["a"])
     put_and_group(index, [make_wire_story("b", "b")])
     assert b"secret" not in (tmp_path / "window.sqlite").read_bytes()
+
+
+def test_an_edit_of_its_first_story_keeps_a_corrected_event_together(index):
+    put_and_group(index, [make_wire_story("a", "a"), make_wire_story("b", "b"), make_wire_story("copy", "b")])
+    index.regroup({"b": "a"}, "ada")
+    put_and_group(index, [make_wire_story("a", "edited", fetched=START + timedelta(hours=1))])
+    assert {story.cluster for story in index.get(["a", "b", "copy"])} == {"a"}
