@@ -1,10 +1,10 @@
-"""Loads the program once, and forks a process for each scheduled crawl.
+"""Loads the program once, and forks a process for each scheduled job.
 
-Usage: python -m aggregator.pipeline.fork_server PEOPLE_FILE, with a socket as standard input. For each crawl, the
-scheduler sends another socket and an output file. The server forks a supervisor, which forks the crawl. Over that
+Usage: python -m aggregator.pipeline.fork_server PEOPLE_FILE [MODULE…], with a socket as standard input. For each job,
+the scheduler sends another socket and an output file. The server forks a supervisor, which forks the job. Over that
 socket, the supervisor receives the arguments and then signal numbers, and sends the exit status, as lines of JSON.
 
-The server imports nothing from the project, so each crawl sees the current settings, pipelines and spiders.
+The server imports nothing from the project, so each job sees the current settings, pipelines and spiders.
 """
 
 import json
@@ -30,8 +30,9 @@ from aggregator.pipeline.reuse import code_signature
 from aggregator.pipeline.workers.pool import fork_workers
 from aggregator.pipeline.workers.warm_up import warm_up
 
-PRELOADED = (  # what a crawl would spend most time importing; none of them installs Twisted's reactor
+PRELOADED = (  # what a job would spend most time importing; none of them installs Twisted's reactor
     "aggregator.cli.crawling.crawl",
+    "aggregator.cli.services.job",
     "aggregator.fetch.addon",
     "aggregator.fetch.robots",
     "aggregator.fetch.transfer.handler",
@@ -47,14 +48,15 @@ def main() -> None:
     """Each of the first two calls returns only in the process that it forks."""
     connection, output = _serve(people_file=Path(sys.argv[1]))
     sys.argv[1:] = _fork_command(connection, output)
-    with suppress(AggregatorError):  # the command reports invalid settings
-        fork_workers(Config.load())
+    if sys.argv[1] == "crawl":
+        with suppress(AggregatorError):  # the command reports invalid settings
+            fork_workers(Config.load())
     runpy.run_module("aggregator", run_name="__main__")
 
 
 @fast_imports()
 def _load(people_file: Path) -> None:
-    for module in PRELOADED:
+    for module in (*PRELOADED, *sys.argv[2:]):
         import_module(module)
     story = warm_up()
     with suppress(AggregatorError):  # each crawl reports an invalid people file

@@ -1,4 +1,4 @@
-"""Starts crawls through `aggregator.pipeline.fork_server`, because loading the program takes longer than a crawl."""
+"""Starts jobs through `aggregator.pipeline.fork_server`, because loading the program takes longer than most jobs."""
 
 import json
 import signal
@@ -82,6 +82,8 @@ class ForkServer:
         self._requests, server_end = socket.socketpair()
         with server_end:
             command = [sys.executable, "-m", "aggregator.pipeline.fork_server", str(self._config.people_file)]
+            if not self._config.index.startswith("embedded:"):
+                command.append("aggregator.index.elastic.index")
             self._process = subprocess.Popen(
                 command, stdin=server_end.fileno(), stdout=subprocess.DEVNULL, start_new_session=True
             )

@@ -14,7 +14,7 @@ from typing import IO
 
 from aggregator.parent_exit import reap_process_group
 from aggregator.schedule.forking import ForkedCommand, ForkServer
-from aggregator.schedule.job import CRAWL, command
+from aggregator.schedule.job import command
 from aggregator.schedule.work.summary import summarise_output
 
 log = logging.getLogger(__name__)
@@ -51,7 +51,7 @@ class _ProcessGroup(subprocess.Popen[bytes]):
 class JobRunner:
     """Runs jobs in child processes with a time limit. Thread-safe.
 
-    fork_server: starts the crawls. Without it, each crawl starts a new interpreter, as other jobs do.
+    fork_server: starts the jobs. Without it, each starts a new interpreter.
     """
 
     def __init__(self, limit_s: float, drain_s: float = DRAIN_S, fork_server: ForkServer | None = None) -> None:
@@ -95,7 +95,7 @@ class JobRunner:
                 self._fork_server.close()
 
     def _start(self, job: str, output: IO[bytes]) -> _ProcessGroup | ForkedCommand:
-        if self._fork_server and job.startswith(CRAWL):
+        if self._fork_server:
             return self._fork_server.start(command(job), output)
         arguments = [sys.executable, "-m", "aggregator.schedule.child_process", str(os.getpid()), *command(job)]
         return _ProcessGroup(arguments, stdin=subprocess.DEVNULL, stdout=output, start_new_session=True)

@@ -92,6 +92,11 @@ def test_a_crawl_tags_people_who_were_added_after_the_server_started(project, se
     assert [person.name for person in story.people] == ["Mira Solano"]
 
 
+def test_other_jobs_are_forked_too(server):
+    assert JobRunner(LIMIT_S, fork_server=server).run("alerts").summary.startswith("0 watches")
+    assert find_server_process().is_running()
+
+
 def test_a_server_that_has_died_is_replaced(server):
     runner = JobRunner(LIMIT_S, fork_server=server)
     runner.run("crawl unknown")

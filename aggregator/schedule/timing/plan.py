@@ -72,7 +72,7 @@ class Plan:
             name, is_hot = crawl_job_name(site), site in hot
             jobs.append(Job(name, _crawl_due(every, records.get(name), budget, now, is_hot), is_hot))
         for name, every in self.config.jobs.items():
-            if every:
+            if every and (name != "heat" or self.config.hot_faster):
                 jobs.append(Job(name, _maintenance_due(Recurrence.parse(every), records.get(name), now, limits)))
         if needed := next_retag_time(index, self.config, now):
             jobs.append(Job(RETAG, _retag_due(needed, records.get(RETAG), now)))

@@ -152,6 +152,12 @@ def test_sites_of_a_hot_cluster_go_first_if_that_is_allowed(config: Config, inde
     ]
 
 
+@pytest.mark.parametrize("is_used", [False, True])
+def test_heat_is_scheduled_only_if_it_is_used(config: Config, index: Index, clock: FakeClock, is_used: bool) -> None:
+    plan = Plan(config.model_copy(update={"hot_faster": is_used, "jobs": {"heat": "10m"}}), {})
+    assert ("heat" in list_due_jobs(plan, index, clock)) == is_used
+
+
 def test_sites_are_no_longer_hot_after_three_days(index: Index, clock: FakeClock) -> None:
     index.put([make_breaking_story(site) for site in ("bay", "cove", "dune")])
     index.refresh()
