@@ -6,7 +6,8 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from functools import partial
+from functools import cached_property, partial
+from hashlib import blake2b
 from math import ceil
 from zoneinfo import ZoneInfo
 
@@ -14,8 +15,9 @@ from aggregator.channels import Channel, Message, Sender, parse_channel
 from aggregator.channels.message import NotDelivered
 from aggregator.config import Config
 from aggregator.errors import AggregatorError, BadInput, IndexUnavailable
-from aggregator.index import Index
+from aggregator.index import Index, StoreEntry
 from aggregator.people.describe import describe_tagged
+from aggregator.store.change_log import LAST_CORRECTION
 from aggregator.text.days import Clock
 from aggregator.watch.bulletin import Alert, AlertHistory, Bulletin, Delivery, OutgoingBulletin
 from aggregator.watch.corrections import correct_pending, queue_corrections
@@ -29,8 +31,15 @@ from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.reports import report_message, send_due_report, weekly_report
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.state import MAX_CLAIM_AHEAD, ClaimedWatch, ClaimLost, load_bulletins, suspended_channels
-from aggregator.watch.store import get_watch, list_watches, signing_keys, unsubscribed_channels, update_watch
-from aggregator.watch.urgency import select_urgent
+from aggregator.watch.store import (
+    ALERT_KIND,
+    get_watch,
+    list_watches,
+    signing_keys,
+    unsubscribed_channels,
+    update_watch,
+)
+from aggregator.watch.urgency import RatedStory, choose_urgent, select_urgent
 from aggregator.watch.watch import Watch
 
 log = logging.getLogger(__name__)
@@ -78,6 +87,14 @@ class CheckContext:
         events = EventLoader(index, ZoneInfo(config.timezone))
         sender = Sender(config, subscriptions=index)
         return cls(index, config, now, sender, WatchQueryParser.from_config(config, now, index), events)
+
+    @cached_property
+    def alert_entries(self) -> tuple[StoreEntry, ...]:
+        return self.index.list_entries(ALERT_KIND)
+
+    @cached_property
+    def last_correction(self) -> StoreEntry | None:
+        return self.index.get_entry(*LAST_CORRECTION)
 
     def current_time(self) -> datetime:
         """`now` plus the time since, because a check may take minutes."""
@@ -193,7 +210,7 @@ def _check_watch(context: CheckContext, watch: Watch, result: WatchCheckResult) 
     watch = replace(watch, channels=tuple(channel for channel in watch.channels if channel not in excluded))
     if watch.pace == "weekly":
         result = _send_report(context, watch, result)
-    claimed = ClaimedWatch.claim(context.index, watch.name, context.current_time())
+    claimed = ClaimedWatch.claim(context.index, watch.name, context.current_time(), context.alert_entries)
     if claimed is None:
         return replace(result, busy=result.busy + 1)
     try:
@@ -237,14 +254,23 @@ def _describe_retries(watch: Watch, retry_times: Mapping[str, datetime], now: da
 
 
 def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) -> int:
-    """Store bulletins for the new alerts. Returns the number of alerts stored."""
-    detected = context.detect(watch, claimed.history, claimed.state.states)
+    """Store bulletins for the new alerts. Returns the number of alerts stored.
+
+    The fingerprint of an event that waits for the morning gets a suffix, and holds only as long as its conditions do.
+    """
     morning = watch.last_morning(context.now)
     has_morning_come = watch.pace == "urgent" and watch.since < morning != claimed.state.morning
     is_urgent = watch.pace == "urgent" and not has_morning_come
+    scope = WatchScope.from_query(context.parser.parse_watch(watch).node)
+    conditions = watch.query, watch.since, is_urgent, claimed.next_number, context.last_correction
+    suffix = blake2b(ascii(conditions).encode(), digest_size=4).hexdigest()
+    fingerprints = claimed.state.states
+    waiting = {cluster: value.removesuffix(suffix) for cluster, value in fingerprints.items() if value.endswith(suffix)}
+    if _may_have_spike(context, scope, waiting):
+        waiting = {}
+    detected = context.detect(watch, claimed.history, {**fingerprints, **waiting})
     alerts = detected.alerts
     if watch.pace == "urgent" and alerts:
-        scope = WatchScope.from_query(context.parser.parse_watch(watch).node)
         urgent = select_urgent(context.index, scope, alerts, claimed.history, context.now)
         alerts = urgent if is_urgent else tuple({alert.cluster: alert for alert in (*urgent, *alerts)}.values())
         alerts = tuple(_with_watched(context, scope, alert) if alert.urgency else alert for alert in alerts)
@@ -255,10 +281,19 @@ def _queue_alerts(context: CheckContext, watch: Watch, claimed: ClaimedWatch) ->
             stored += _store_bulletin(watch, claimed, bulletin)
     postponed = {alert.cluster for alert in detected.alerts} - {alert.cluster for alert in alerts[:stored]}
     finished = {cluster: value for cluster, value in detected.states.items() if cluster not in postponed}
+    if is_urgent:
+        postponed |= {cluster for cluster, value in waiting.items() if finished.get(cluster) == value}
+        finished |= {cluster: detected.states[cluster] + suffix for cluster in sorted(postponed)}
     claimed.update_state(lambda state: state.with_fingerprints(finished))
     if has_morning_come and not postponed:
         claimed.update_state(lambda state: replace(state, morning=morning))
     return stored
+
+
+def _may_have_spike(context: CheckContext, scope: WatchScope, clusters: Collection[str]) -> bool:
+    context.events.prefetch(clusters)
+    stories = [RatedStory(story, "", context.now) for cluster in clusters for story in context.events.stories(cluster)]
+    return bool(choose_urgent(context.index, scope, stories, (), context.now))
 
 
 def _with_watched(context: CheckContext, scope: WatchScope, alert: Alert) -> Alert:

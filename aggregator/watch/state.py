@@ -4,7 +4,7 @@ The claim is a field of the state, not a separate lease. So each write of the st
 it also keeps apart two threads of one process.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Self
@@ -88,8 +88,11 @@ class ClaimedWatch:
     slots: list[BulletinSlot]
 
     @classmethod
-    def claim(cls, index: Index, name: str, now: datetime) -> Self | None:
-        """Claim a watch for CLAIM_TIMEOUT. None if another process has it."""
+    def claim(cls, index: Index, name: str, now: datetime, listed: Sequence[StoreEntry] = ()) -> Self | None:
+        """Claim a watch for CLAIM_TIMEOUT. None if another process has it.
+
+        listed: all entries of ALERT_KIND. They are not read again if nobody has had the watch since.
+        """
         entry = index.get_entry(ALERT_KIND, name)
         state = from_dict(WatchState, entry.value) if entry else WatchState()
         if state.holder and state.until and now < state.until <= now + MAX_CLAIM_AHEAD:
@@ -97,7 +100,9 @@ class ClaimedWatch:
         claimed = replace(state, holder=uuid4().hex, until=now + CLAIM_TIMEOUT)
         if index.put_entry(ALERT_KIND, name, to_dict(claimed), entry.version if entry else None) is None:
             return None
-        return cls(index, name, claimed.holder, claimed, load_bulletins(index, name))
+        is_current = not state.holder and entry in listed
+        slots = _parse_bulletins(listed, name) if is_current else load_bulletins(index, name)
+        return cls(index, name, claimed.holder, claimed, slots)
 
     @property
     def history(self) -> AlertHistory:
@@ -168,7 +173,11 @@ def load_state(index: Index, name: str) -> WatchState:
 
 def load_bulletins(index: Index, name: str) -> list[BulletinSlot]:
     """The stored bulletins of a watch, oldest first."""
-    entries = (entry for entry in index.list_entries(ALERT_KIND) if entry.key.startswith(f"{name}/"))
+    return _parse_bulletins(index.list_entries(ALERT_KIND), name)
+
+
+def _parse_bulletins(listed: Sequence[StoreEntry], name: str) -> list[BulletinSlot]:
+    entries = (entry for entry in listed if entry.key.startswith(f"{name}/"))
     slots = [BulletinSlot(entry, OutgoingBulletin.from_stored(entry.value)) for entry in entries]
     return sorted(slots, key=lambda slot: slot.outgoing.bulletin.number)
 

@@ -1,16 +1,19 @@
 """Watches with the pace "urgent" send grave news and spikes at once, and everything else each morning."""
 
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 
 from aggregator.model import Evidence, EvidenceLabel
 from aggregator.query.nodes import Exact, Words
 from aggregator.watch.bulletin import AlertHistory
+from aggregator.watch.events import AnalysedEvent
 from aggregator.watch.grave_news import UrgencyJudge
 from aggregator.watch.rendering import render_bulletin
 from aggregator.watch.scope import WatchScope
 from aggregator.watch.state import load_bulletins
+from aggregator.watch.store import update_watch
 from aggregator.watch.urgency import SPIKE_INTERVAL, SPIKE_WINDOW, RatedStory, choose_urgent, is_spike, select_urgent
 from tests.support.bulletins import ALERT, BULLETIN
 from tests.support.digests import with_evidence
@@ -278,3 +281,24 @@ def test_only_an_urgent_alert_suppresses_the_next_spike(index, monkeypatch, urge
     alert = replace(ALERT, story=LAWSUIT.id)
     history = AlertHistory([replace(BULLETIN, alerts=(replace(alert, urgency=urgency),))])
     assert len(select_urgent(index, WatchScope.from_query(Words("tells")), [alert], history, NOON)) == spikes
+
+
+def test_an_event_that_waits_for_the_morning_is_not_analysed_again(subscriber, monkeypatch):
+    subscriber.watch(pace="urgent")
+    first, second = make_outlet_story("quay"), make_outlet_story("port")
+    subscriber.index.put([first])
+    subscriber.check()
+    analyse = Mock(wraps=AnalysedEvent.from_stories)
+    monkeypatch.setattr(AnalysedEvent, "from_stories", analyse)
+    subscriber.index.put([second])
+    subscriber.check(NOON + 2 * HOUR)
+    assert [call.args[0] for call in analyse.call_args_list] == [second.id]
+    assert subscriber.check(MORNING).told == 2
+
+
+def test_a_waiting_event_is_sent_when_the_pace_changes(subscriber):
+    subscriber.watch(pace="urgent")
+    subscriber.index.put([make_outlet_story("quay")])
+    subscriber.check()
+    update_watch(subscriber.index, "harbour", lambda watch: replace(watch, pace="15m"))
+    assert subscriber.check(NOON + 2 * HOUR).told == 1
