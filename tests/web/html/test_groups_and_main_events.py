@@ -81,4 +81,6 @@ def test_a_recent_report_says_whom_we_mean(index: Index) -> None:
     title = "Mara Quill, Star Of Many Films, Dies At 68"
     add_stories(index, [make_full_story(title=title, body=unique_body("obituary"), people=[MARA])])
     (report,) = get_page(make_client_with(index), "/celebrities/mara-quill").cssselect(".profile .evidence")
-    assert get_text(report).endswith("We take this to mean Mara Quill, the singer born in 1958.")
+    assert get_text(report).endswith(
+        "may be about somebody else. This page is for Mara Quill, the singer born in 1958."
+    )
