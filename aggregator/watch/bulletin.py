@@ -93,6 +93,7 @@ class AlertCorrection:
     """Takes back an urgent alert.
 
     story, title, story_url, outlet: from that alert. alerted: its time. reason: a clause on what an editor found.
+    is_undo: it takes back an earlier correction instead.
     """
 
     story: str
@@ -101,6 +102,7 @@ class AlertCorrection:
     outlet: str
     alerted: datetime
     reason: str
+    is_undo: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,7 @@
 """Applies editors' corrections to the alerts of a watch that were composed before them."""
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 
@@ -15,6 +15,7 @@ from aggregator.watch.state import ClaimedWatch
 from aggregator.watch.watch import Watch
 
 CORRECTION_PERIOD = timedelta(days=7)  # after an urgent alert, during which its recipients get a correction
+UNDO_REASON = "our correction of this alert was a mistake"
 
 
 def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParser) -> None:
@@ -30,18 +31,21 @@ def correct_pending(claimed: ClaimedWatch, watch: Watch, parser: WatchQueryParse
 
 
 def queue_corrections(claimed: ClaimedWatch, watch: Watch, now: datetime) -> None:
-    """Tell each channel, once and in one message, which of the urgent alerts that it got an editor has corrected."""
+    """Tell each channel, once and in one message, which of the urgent alerts that it got an editor has corrected.
+
+    If the editor undoes that, the channels that were told hear of it too.
+    """
     _cancel_undone(claimed)
-    done = {
-        (delivery.channel, correction.story)
+    is_corrected = {
+        (delivery.channel, correction.story): not correction.is_undo
         for slot in claimed.slots
         for correction in slot.outgoing.bulletin.corrections
         for delivery in slot.outgoing.deliveries
     }
     due: dict[str, list[AlertCorrection]] = defaultdict(list)
-    for channel, correction in _find_corrections(claimed, now):
-        if channel in watch.channels and (channel, correction.story) not in done:
-            done.add((channel, correction.story))
+    for channel, correction in _find_corrections(claimed, {story for _, story in is_corrected}, now):
+        if channel in watch.channels and is_corrected.get((channel, correction.story), False) == correction.is_undo:
+            is_corrected[channel, correction.story] = not correction.is_undo
             due[channel].append(correction)
     for corrections in dict.fromkeys(map(tuple, due.values())):
         deliveries = tuple(Delivery(channel) for channel in due if tuple(due[channel]) == corrections)
@@ -52,21 +56,35 @@ def queue_corrections(claimed: ClaimedWatch, watch: Watch, now: datetime) -> Non
 def _cancel_undone(claimed: ClaimedWatch) -> None:
     """Don't deliver a waiting correction that an editor has undone. The others in its message are queued again."""
     for slot in list(claimed.slots):
-        ids = [correction.story for correction in slot.outgoing.bulletin.corrections]
+        ids = [correction.story for correction in slot.outgoing.bulletin.corrections if not correction.is_undo]
         delivered = tuple(delivery for delivery in slot.outgoing.deliveries if delivery.state == "delivered")
         is_waiting = ids and delivered != slot.outgoing.deliveries
         if is_waiting and any(story and not story.corrections for story in claimed.index.get(ids)):
             claimed.update_slot(slot, replace(slot.outgoing, deliveries=delivered))
 
 
-def _find_corrections(claimed: ClaimedWatch, now: datetime) -> Iterator[tuple[str, AlertCorrection]]:
-    """Each correction with each channel that its alert has reached, or may have before a crash."""
-    recent = [slot.outgoing for slot in claimed.slots if now - slot.outgoing.bulletin.at <= CORRECTION_PERIOD]
-    urgent = [(outgoing, alert) for outgoing in recent for alert in outgoing.bulletin.alerts if alert.urgency]
+def _find_corrections(
+    claimed: ClaimedWatch, corrected: Collection[str], now: datetime
+) -> Iterator[tuple[str, AlertCorrection]]:
+    """Each correction with each channel that its alert has reached, or may have before a crash.
+
+    corrected: the ids of the stories that had one before. Such a story gives an undo if none of its alerts is wrong.
+    """
+    urgent = [
+        (slot.outgoing, alert)
+        for slot in claimed.slots
+        for alert in slot.outgoing.bulletin.alerts
+        if alert.urgency and (alert.story in corrected or now - slot.outgoing.bulletin.at <= CORRECTION_PERIOD)
+    ]
     stories = claimed.index.get([alert.story for _, alert in urgent]) if urgent else ()
-    for (outgoing, alert), story in zip(urgent, stories, strict=True):
-        if story and story.corrections and (reason := _describe_mistake(alert, story)):
-            correction = AlertCorrection(story.id, alert.title, alert.url, alert.outlet, outgoing.bulletin.at, reason)
+    mistakes = [
+        (*sent, _describe_mistake(sent[1], story)) for sent, story in zip(urgent, stories, strict=True) if story
+    ]
+    wrong = {alert.story for _, alert, reason in mistakes if reason}
+    for outgoing, alert, reason in mistakes:
+        if reason or (alert.story in corrected and alert.story not in wrong):
+            sent = alert.story, alert.title, alert.url, alert.outlet, outgoing.bulletin.at
+            correction = AlertCorrection(*sent, reason or UNDO_REASON, is_undo=not reason)
             yield from (
                 (delivery.channel, correction) for delivery in outgoing.deliveries if delivery.state != "queued"
             )

@@ -80,15 +80,13 @@ def render_feed(
     """The newest alerts of a watch as Atom. since: when the watch started. name: its title, if it has one."""
     newest = sorted(bulletins, key=lambda bulletin: -bulletin.number)
     entries = [(bulletin, alert, _alert_title(alert)) for bulletin in newest for alert in bulletin.alerts]
-    corrections = {
-        correction.story: (bulletin, correction) for bulletin in newest for correction in bulletin.corrections
-    }
+    corrections = {each.story: (bulletin, each) for bulletin in reversed(newest) for each in bulletin.corrections}
     template = templates("aggregator.watch").get_template("feed.atom.jinja")
     text = template.render(
         watch=watch,
         name=name or watch,
         entries=entries[:MAX_FEED_ENTRIES],
-        corrections=list(corrections.values())[:MAX_FEED_ENTRIES],
+        corrections=list(reversed(corrections.values()))[:MAX_FEED_ENTRIES],
         updated=newest[0].at if newest else since,
         address=feed_url,
         web=web.rstrip("/"),
@@ -122,13 +120,14 @@ def _correction_chat_item(correction: AlertCorrection) -> ChatItem:
     return ChatItem(title, "", f"An editor found that {correction.reason}.")
 
 
-def _correction_json(correction: AlertCorrection) -> dict[str, str]:
+def _correction_json(correction: AlertCorrection) -> dict[str, str | bool]:
     return {
         "title": correction.title,
         "url": correction.story_url,
         "outlet": correction.outlet,
         "alerted": correction.alerted.astimezone(UTC).isoformat(),
         "reason": correction.reason,
+        "undo": correction.is_undo,
     }
 
 
