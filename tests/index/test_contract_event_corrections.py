@@ -12,16 +12,18 @@ from aggregator.dedupe import event_corrections
 from aggregator.errors import IndexUnavailable
 from aggregator.index import Index, Search, open_index
 from aggregator.index.copying import IndexCopier
-from aggregator.model import Story
+from aggregator.model import Correction, Story
 from aggregator.operations.corrections.corrector import Corrector
-from aggregator.operations.corrections.event_wide import covered_stories
+from aggregator.operations.corrections.event_wide import covered_stories, plan_removal
+from aggregator.people.gazetteer.loading import load
 from aggregator.query.nodes import Everything, Exact
 from aggregator.search.ranking import match_person
 from aggregator.store.change_log import load_changes
 from aggregator.threads.records import read_pins
 from tests.support.lawsuit_story import load_story
-from tests.support.namesakes import COPY, EVENT, FOLLOW_UP, LATER, TOUR
+from tests.support.namesakes import COPY, EVENT, FOLLOW_UP, LATER, TOUR, make_described_story
 from tests.support.newsroom import NOON, ODALYS, TAVIAN
+from tests.support.watches import Subscriber
 from tests.support.web import add_stories, make_web_gazetteer
 
 ALL_STORIES = [TOUR, *EVENT, LATER, COPY, FOLLOW_UP]
@@ -169,3 +171,67 @@ def test_undoing_the_move_of_an_event_leaves_no_pin(corrector: Corrector, index:
     corrector.move_event(TOUR.id, "new")
     corrector.undo(load_changes(index)[0].id)
     assert read_pins(index) == {}
+
+
+@pytest.fixture
+def singers(tmp_path, small_gazetteer):
+    people = (f'[[person]]\nname = "{person.name}"\noccupations = ["singer"]\n' for person in (ODALYS, TAVIAN))
+    (tmp_path / "people.toml").write_text("".join(people))
+    return load(tmp_path / "people.toml")
+
+
+@pytest.mark.parametrize("is_later", [True, False])
+@pytest.mark.parametrize(("occupation", "like"), [("Lawyer", TOUR), ("Singer", EVENT[0])], ids=["lawyer", "singer"])
+def test_the_printed_occupation_decides_in_any_event(corrector, index, singers, occupation, like, is_later):
+    story = make_described_story(f"{occupation} {ODALYS.name} is found", like)
+    add_stories(index, [] if is_later else [story])
+    change = replace(corrector, get_gazetteer=lambda: singers).remove_person(EVENT[0].id, ODALYS.id, "lawyer")
+    add_stories(index, [story])
+    assert load_story(index, story.id).event_id == like.id
+    assert (story.id in tagged(index)) == (occupation == "Singer")
+    corrector.undo(change.id)
+    assert story.id in tagged(index)
+
+
+def test_a_removal_of_an_earlier_release_learns_the_persons_occupation(corrector, index, singers):
+    plan, _ = plan_removal(index, EVENT[0], Correction("1", "remove-person", ODALYS.id))
+    event_corrections.add_event_correction(index, plan)
+    event_corrections.follow_gazetteer(index, singers)
+    story = make_described_story(f"Singer {ODALYS.name} sues", EVENT[0])
+    add_stories(index, [story])
+    assert tagged(index) == {TOUR.id, story.id}
+
+
+def test_a_removal_follows_a_merge_of_people(corrector, index, singers):
+    change = corrector.remove_person(EVENT[0].id, ODALYS.id)
+    event_corrections.follow_gazetteer(index, replace(singers, merged={ODALYS.id: TAVIAN.id}))
+    add_stories(index, [replace(LATER, people=(TAVIAN,), mentions=(replace(LATER.mentions[0], person=TAVIAN.id),))])
+    assert load_story(index, LATER.id).people == ()
+    assert LATER.id in {story.id for story in covered_stories(index, change)}
+    corrector.undo(change.id)
+    assert load_story(index, LATER.id).people == (TAVIAN,)
+
+
+def test_a_removal_that_is_in_force_succeeds_and_can_be_undone(corrector, index):
+    first, second, repeated = (corrector.remove_person(EVENT[number].id, ODALYS.name) for number in (0, 1, 1))
+    assert repeated.id == second.id
+    corrector.undo(first.id)
+    assert tagged(index) == {TOUR.id, EVENT[0].id, EVENT[2].id}
+    corrector.undo(second.id)
+    assert EVENT[1].id in tagged(index)
+
+
+def test_the_recipients_of_a_correction_are_told_once_of_each_undo(corrector, index, singers, tmp_path):
+    config = corrector.config.model_copy(update={"people_file": tmp_path / "people.toml"})
+    subscriber = Subscriber(index, config, tmp_path / "alerts")
+    subscriber.watch(query=f"about:{ODALYS.id}", pace="urgent")
+    add_stories(index, [LATER])
+    subscriber.check()
+    for _ in range(2):
+        change = corrector.remove_person(LATER.id, ODALYS.id)
+        subscriber.check()
+        corrector.undo(change.id)
+        subscriber.check()
+        subscriber.check()
+    undos = [[each["undo"] for each in message["corrections"]] for message in subscriber.messages()[1:]]
+    assert undos == [[False], [True], [False], [True]]

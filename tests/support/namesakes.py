@@ -1,10 +1,12 @@
 """Stories about a lawyer that are tagged with the singer who has her name, and one about the singer."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from aggregator.clusters import profile
 from aggregator.model import Mention, Story
 from tests.support.newsroom import NOON, ODALYS, make_full_story
+from tests.support.stories import make_mention
 
 
 def _make_story(site: str, hours: float, headline: str, text: str) -> Story:
@@ -38,3 +40,10 @@ COPY = _make_story("mirror", 0.4, "withdraws from harbour murder case", _REPORT)
 FOLLOW_UP = _make_story(
     "quay", 120, "faces bar inquiry over harbour murder case", "must tell the bar why she left the harbour murder case."
 )
+
+
+def make_described_story(title: str, like: Story) -> Story:
+    """Return a later story with this headline, which is grouped like the other story."""
+    story = _make_story("jetty", 2, "", "")
+    mention = replace(make_mention(ODALYS.id, ODALYS.name, title), field="title")
+    return replace(story, title=title, mentions=(mention,), profile=like.profile)

@@ -22,7 +22,7 @@ from aggregator.people.gazetteer.changes.record import JournalEntry
 from aggregator.people.gazetteer.journal import ChangeRefused, Journal
 from aggregator.query.nodes import Exact
 from aggregator.query.visibility import including_hidden
-from aggregator.revisions.corrections import has_correction, with_printed_name
+from aggregator.revisions.corrections import has_correction, with_corrections, with_printed_name
 from aggregator.store import change_log
 from aggregator.store.change_log import LoggedChange
 from aggregator.store.entries import update_entry
@@ -77,18 +77,27 @@ class Corrector:
 
         occupation: that of the other person whom the stories mean by the name.
         only_story: correct just the story and its copies, as for a name that is not in the gazetteer.
+        If the removal from another story already covers this one, it gets its own, so that each can be undone.
         """
         occupation = " ".join(occupation.split())
         if len(occupation) > MAX_OCCUPATION_CHARS:
             raise BadInput(f"The occupation has more than {MAX_OCCUPATION_CHARS} characters; give a word or two")
         self.index.refresh()
         story = self._story(target)
-        correction, _ = plan_correction("remove-person", story, name, self.get_gazetteer)
-        name = next((person.name for person in story.people if person.id == correction.value), correction.name)
+        before = with_corrections(story, [each for each in story.corrections if each.kind != "remove-person"])
+        try:
+            correction, _ = plan_correction("remove-person", story, name, self.get_gazetteer)
+        except BadInput:
+            correction, _ = plan_correction("remove-person", before, name, self.get_gazetteer)
+        name = next((person.name for person in before.people if person.id == correction.value), correction.name)
         correction = replace(correction, occupation=occupation)
+        for earlier in self._find_in_force(story, correction):
+            only_story = only_story or not correction.value or event_wide.is_event_wide(earlier)
+            if only_story and earlier.details.get("story") == story.id:
+                return earlier
         if only_story or not correction.value:
             return self._correct_story(story, correction, describe_removal(name, 1, occupation))
-        plan, stories = event_wide.plan_removal(self.index, story, correction)
+        plan, stories = event_wide.plan_removal(self.index, story, correction, self.get_gazetteer())
         text = describe_removal(name, len({each.duplicate_of or each.id for each in stories}), occupation)
         stories = stories[:MAX_LOGGED_STORIES]
         details = {"story": story.id, "stories": [each.id for each in stories], "person": correction.value}
@@ -151,6 +160,15 @@ class Corrector:
         if story is None:
             raise BadInput(f"There is no story {story_id[:64]!r}; it may have been taken down")
         return story
+
+    def _find_in_force(self, story: Story, removal: Correction) -> Iterator[LoggedChange]:
+        """The changes that have already made this removal."""
+        if any(person.id == removal.value for person in story.people):
+            return
+        for each in story.corrections:
+            is_same = (each.kind, each.value or each.name) == (removal.kind, removal.value or removal.name)
+            if is_same and removal.occupation in ("", each.occupation):
+                yield from filter(None, [change_log.get_change(self.index, each.id)])
 
     def _correct_story(self, story: Story, correction: Correction, text: str) -> LoggedChange:
         """Copies have the same text, and so the same mistake."""

@@ -1,6 +1,7 @@
 """Removals of a person that cover a whole event: what they cover, and how they follow an editor's other decisions."""
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
 from aggregator.dedupe.event_corrections import (
@@ -11,6 +12,7 @@ from aggregator.dedupe.event_corrections import (
 )
 from aggregator.index import Index
 from aggregator.model import Correction, Story
+from aggregator.people import Gazetteer
 from aggregator.query.nodes import Exact
 from aggregator.query.states import removal_term
 from aggregator.query.visibility import including_hidden
@@ -24,20 +26,27 @@ def is_event_wide(change: LoggedChange) -> bool:
     return "person" in change.details
 
 
-def plan_removal(index: Index, story: Story, correction: Correction) -> tuple[EventCorrection, list[Story]]:
+def plan_removal(
+    index: Index, story: Story, correction: Correction, gazetteer: Gazetteer | None = None
+) -> tuple[EventCorrection, list[Story]]:
     """The correction for the story's event, and the stories that it takes the person from today, this one first."""
     event = [story, *index.scan(including_hidden(Exact("cluster", story.event_id)))]
     anchors = tuple(dict.fromkeys(each.id for each in event))[:MAX_ANCHORS]
     plan = EventCorrection(correction, anchors, story.event_id, story.thread, min(each.first_seen for each in event))
+    if gazetteer:
+        plan = plan.with_person(gazetteer, story)
+    tagged = index.scan(including_hidden(Exact("celebrity", correction.value))) if correction.occupation else ()
     thread = index.scan(including_hidden(Exact("thread", story.thread))) if story.thread else ()
-    covered = {each.id: each for each in (*event, *thread) if plan.covers(each)}
-    return plan, [each for each in covered.values() if _has_person(each, correction.value)]
+    covered = {each.id: each for each in chain(event, thread, tagged) if plan.covers(each)}
+    return plan, [each for each in covered.values() if each.id == story.id or _has_person(each, correction.value)]
 
 
 def covered_stories(index: Index, change: LoggedChange) -> list[Story]:
     """The stories that have lost the person by this change so far, newest first. Empty unless it is event-wide."""
     stories = _find_corrected(index, change) if is_event_wide(change) else []
-    return [story for story in reversed(stories) if _has_person(without_corrections(story), change.details["person"])]
+    ids = {each.person for each in list_event_corrections(index) if each.correction.id == change.id}
+    ids.add(change.details.get("person", ""))
+    return [story for story in reversed(stories) if any(_has_person(without_corrections(story), id) for id in ids)]
 
 
 def undo_removal(index: Index, change: LoggedChange) -> list[str]:

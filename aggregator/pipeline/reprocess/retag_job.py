@@ -10,11 +10,13 @@ from math import inf
 
 from aggregator.config import Config
 from aggregator.dedupe.duplicates import is_false_duplicate
+from aggregator.dedupe.event_corrections import follow_gazetteer
 from aggregator.errors import BadInput, BadSetting, IndexBehind
 from aggregator.index import Index, IndexResponse, Search
 from aggregator.index.maintenance import upgrade_fulltext
 from aggregator.index.retag_queue import UPGRADE, QueuedTask, RetagTask, list_tasks, queue_version_change, save_progress
 from aggregator.model import Story
+from aggregator.people.tagger import current_gazetteer
 from aggregator.pipeline.reprocess.reanalysis import Reanalyser
 from aggregator.pipeline.reprocess.retag import BATCH_SIZE, RetagStats
 from aggregator.schedule.people_changes import have_people_changed, queue_people_changes
@@ -67,6 +69,8 @@ class QueueRetagger:
         queued = self._next_task(now)
         if queued is None:
             return False
+        if queued.task.after is None:
+            follow_gazetteer(self._index, current_gazetteer(self._config.people_file))
         page = self._next_page(queued.task)
         changed = self._find_changed([hit.story for hit in page.hits])
         if queued.entry.key == UPGRADE:

@@ -171,7 +171,8 @@ def test_the_api_corrects_lists_and_undoes(editor: FormUser) -> None:
         client.headers["Authorization"] = f"Bearer {api_keys.add(editor.index, scope, [scope], NOON.date())}"
         assert client.post(path, json=request).status_code == status
     assert load_story(editor.index).people == ()
-    assert client.post(path, json=request).status_code == 400
+    assert client.post(path, json=request).status_code == 200
+    assert client.post(path, json=request | {"value": "Nobody"}).status_code == 400
     (change,) = client.get(path, params={"story": LAWSUIT.id}).json()
     assert change["by"] == "review"
     assert change["headline"] == LAWSUIT.title

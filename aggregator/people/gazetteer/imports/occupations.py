@@ -35,3 +35,8 @@ def normalize_occupations(names: Iterable[str]) -> tuple[str, ...]:
     words = (word for name in names for word in key(name).split())
     occupations = dict.fromkeys(_OCCUPATION_BY_WORD[word] for word in words if word in _OCCUPATION_BY_WORD)
     return tuple(occupations) or (OTHER,)
+
+
+def occupation_words(occupation: str) -> tuple[str, ...]:
+    """The words by which stories print an occupation: "actor", "actress", "actriz" and so on."""
+    return () if occupation == OTHER else (key(occupation), *_SYNONYMS.get(occupation, ()))
