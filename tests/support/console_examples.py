@@ -6,6 +6,7 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryFile
+from urllib.request import urlopen
 
 from aggregator.demo.outlets import FIRST_PORT, SITE_RENDERERS
 from tests.support import forked
@@ -15,9 +16,10 @@ TIMEOUT_S = 120
 VARYING_TEXT = {  # what differs from run to run, and its placeholder
     r"\d{4}-\d\d-\d\d": "DATE",
     r"(\w+day, )?\d\d? (January|February|March|April|May|June|July|August|\w+ber)( \d{4})?": "DATE",
-    r"\b\d\d:\d\d\b": "TIME",
+    r"\b\d\d:\d\d(:\d\d)?\b": "TIME",
     r"\b[0-9a-f]{32}\b": "ID",
     r"heat \d+\.\d+": "HEAT",
+    r"\S+ process \d+ \(\w+\)": "PROCESS",
 }
 
 
@@ -51,7 +53,7 @@ def _normalise(output: str) -> str:
 
 
 class Shell:
-    """Runs `aggregator`, `cd`, `export` and `cat`. It inherits no settings from the environment."""
+    """Runs `aggregator`, `cd`, `export`, `cat` and `curl`. It inherits no settings from the environment."""
 
     def __init__(self, folder: Path, **settings: str) -> None:
         self.folder = folder
@@ -73,6 +75,9 @@ class Shell:
                 return self._run_aggregator(arguments)
             case ["cat", path]:
                 return (self.folder / path).read_text(encoding="utf-8")
+            case ["curl", url]:
+                with urlopen(url, timeout=TIMEOUT_S) as response:
+                    return response.read().decode()
             case ["cd", path]:
                 self.folder = (self.folder / path).resolve(strict=True)
             case ["export", assignment]:
