@@ -233,7 +233,7 @@ def _build_outlets(pages_a_day: int, crawls: int) -> list[ChangingOutlet]:
 
 
 def _reset(index: Index) -> None:
-    """Remove what an earlier run has added. The stored stories count as tagged by this version."""
+    """Remove what an earlier run has left. The stored stories count as tagged by this version."""
     if not all(re.fullmatch(r"outlet\d+", site) for site in index.sites()):
         sys.exit("--index has stories of other sites; choose a new index")
     records = list(index.scan_pages(None))

@@ -22,9 +22,11 @@ def record_change(store: KeyValueStore, ids: Iterable[str]) -> Changes:
     token, story_ids = token_hex(6), sorted(map(replace_surrogates, ids))
     changes: Changes = {}
 
-    def append(entry: StoreEntry | None) -> Changes:
+    def append(entry: StoreEntry | None) -> Changes | None:
         nonlocal changes
-        changes = {**(entry.value if entry else {}), token: story_ids}
+        if not entry or not entry.value:  # then no file is valid
+            return None
+        changes = {**entry.value, token: story_ids}
         sizes = accumulate(len(json.dumps(change)) for change in reversed(changes.items()))
         excess = sum(size > MAX_BYTES for size in sizes)
         return dict(list(changes.items())[excess:]) or {token: []}  # nobody needs the ids of the oldest change
@@ -35,8 +37,8 @@ def record_change(store: KeyValueStore, ids: Iterable[str]) -> Changes:
 
 def read_changes(store: KeyValueStore) -> Changes:
     """Starts a log if there is none."""
-    entry = store.get_entry(KIND, KIND)
-    return dict(entry.value) if entry and entry.value else record_change(store, ())
+    entry = update_entry(store, KIND, KIND, lambda entry: None if entry and entry.value else {token_hex(6): []})
+    return dict(entry.value) if entry else {}
 
 
 def clear_changes(store: KeyValueStore) -> None:

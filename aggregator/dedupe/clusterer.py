@@ -9,7 +9,7 @@ gets the same result.
 import logging
 import sys
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -91,27 +91,34 @@ class Clusterer:
 
     def set_threads(self, threads: Mapping[str, str | None]) -> None:
         """See `Index.set_threads`."""
-        self._assignments.save((), {}, threads)
-        self.record_changes(threads)
+        with self.moving(threads):
+            self._assignments.save((), {}, threads)
 
     def unpin(self, reasons: Mapping[str, str]) -> None:
         """See `Index.unpin`."""
         stories = filter(None, self._index.get(list(reasons)))
         restored = [replace(assignment_of(story), joined=reasons[story.id], is_undo=True) for story in stories]
-        self._assignments.save(restored, {})
-        self.record_changes(reasons)
+        with self.moving(reasons):
+            self._assignments.save(restored, {})
 
-    def record_changes(self, ids: Iterable[str]) -> None:
-        """Call this after changing the labels or the grouping of stories."""
+    @contextmanager
+    def relabelling(self, ids: Sequence[str]) -> Iterator[None]:
+        """Wrap a write that may change the labels of these stories. Most don't, and would only fill the log."""
+        before = {story.assignment.id: story for story in self._assignments.clustered(ids)}
+        yield
+        after = {story.assignment.id: story for story in self._assignments.clustered(ids)}
+        if changed := [id for id in after if after[id] != before.get(id)]:
+            change_log.record_change(self._index, changed)
+
+    @contextmanager
+    def moving(self, ids: Collection[str]) -> Iterator[None]:
+        """Wrap a write that moves, overwrites or deletes these stories."""
+        change_log.record_change(self._index, ids)  # in case this process is killed just after the write
+        yield
         change_log.record_change(self._index, ids)
 
-    def record_moves(self, clusters: Mapping[str, str]) -> None:
-        """Call this after `Index.regroup`, which also moves duplicates."""
-        events = {event or id for id, event in clusters.items()}
-        self.record_changes(id for event in events for id in self._assignments.stories_in_event(event))
-
     def invalidate_caches(self) -> None:
-        """Make every machine build its window file again. Call this after deleting or overwriting stories."""
+        """See `Index.invalidate_caches`."""
         change_log.clear_changes(self._index)
         for path in self._window_paths:
             delete_window_file(path)
@@ -158,6 +165,7 @@ class Clusterer:
                 threads = cache.assign_threads(stories, assignments)
                 ids = _changed_ids(assignments, threads)
                 event_corrections.mark_due(self._index, (each for each in corrections if each.involves(ids)))
+                event_corrections.mark_namesakes(self._index, corrections, stories)
                 # Before they are saved, so that no file misses them if this process is killed.
                 changes = change_log.record_change(self._index, {*(each.id for each in assignments), *threads.threads})
                 writer.save(assignments, processed, threads)

@@ -39,10 +39,12 @@ BEGIN;
 CREATE TABLE IF NOT EXISTS state (only INTEGER PRIMARY KEY, state BLOB);
 CREATE TABLE IF NOT EXISTS counts (language, term, stories, PRIMARY KEY (language, term)) WITHOUT ROWID;
 CREATE TABLE IF NOT EXISTS postings (kind, key, time, id, PRIMARY KEY (kind, key, time, id)) WITHOUT ROWID;
-CREATE TABLE IF NOT EXISTS stories (id UNIQUE, event, thread, story BLOB);
+CREATE TABLE IF NOT EXISTS stories (id UNIQUE, event, thread, original, story BLOB);
+CREATE INDEX IF NOT EXISTS stories_by_original ON stories (original);
 CREATE INDEX IF NOT EXISTS stories_by_event ON stories (event);
 CREATE INDEX IF NOT EXISTS stories_by_thread ON stories (thread);
 """
+_SELECT_DUPLICATES = "SELECT id FROM stories WHERE original IN (SELECT value FROM json_each(?))"
 _SELECT_GROUPS = """
 WITH ids AS (SELECT value FROM json_each(?))
 SELECT id, story FROM stories WHERE id IN ids OR event IN ids OR thread IN ids
@@ -111,7 +113,8 @@ class WindowFile:
             self._start_over(week, tokens[-1])
             return True
         ids = {id for token in tokens[tokens.index(state.token) + 1 :] for id in changes[token]}
-        for id in ids:  # those that are pending again stay out
+        ids.update(id for (id,) in self._db.execute(_SELECT_DUPLICATES, (json.dumps(list(ids)),)))
+        for id in ids:  # those that are deleted or pending stay out
             self._remove(id)
         for story in self._assignments.clustered(sorted(ids)):
             self._put(story)
@@ -169,8 +172,8 @@ class WindowFile:
         assignment, weighted = story.assignment, self.weights.weigh(_cluster_input(story))
         cached = CachedStory(assignment, story.thread, weighted, build_thread_story(story))
         self._db.executemany("INSERT INTO postings VALUES (?, ?, ?, ?)", cached.postings())
-        values = assignment.id, assignment.cluster, story.thread, msgspec.json.encode(cached)
-        self._db.execute("INSERT INTO stories VALUES (?, ?, ?, ?)", values)
+        values = assignment.id, assignment.cluster, story.thread, assignment.duplicate_of, msgspec.json.encode(cached)
+        self._db.execute("INSERT INTO stories VALUES (?, ?, ?, ?, ?)", values)
         self.state.latest_hours = max(self.state.latest_hours, weighted.posting[0])
         self.state.languages.add(weighted.language)
 

@@ -8,13 +8,18 @@ from datetime import timedelta
 import pytest
 
 from aggregator.clusters.window import ClusterInput, StoryWindow
+from aggregator.config import Config
 from aggregator.dedupe import change_log, clusterer, window_file
 from aggregator.index import open_index
 from aggregator.index.embedded.assignments import SqliteAssignments
 from aggregator.index.embedded.database import Database
+from aggregator.index.embedded.storage import SqliteStorage
+from aggregator.index.takedowns import Takedown
 from aggregator.model import Profile
+from aggregator.operations.takedown.forget import take_down
 from tests.support.backends import BACKENDS, put_and_group, temporary_index
 from tests.support.stories import make_person, make_story, make_wire_story
+from tests.support.watches import Killed
 
 START = make_story("any").first_seen
 
@@ -87,14 +92,15 @@ def address(request, tmp_path):
 
 def test_a_new_process_reads_only_what_has_changed(address, weighed):
     with closing(open_index(address)) as index:
-        put_and_group(index, [make_wire_story(id, id) for id in ("a", "b", "c", "d")])
+        put_and_group(index, [make_wire_story(id, id) for id in ("a", "b", "c", "d", "e")])
+        index.delete(["e"])
         index.regroup({"a": "b"}, "ada")
-        index.retag([make_wire_story("c", "c", people=(make_person("mara-quill"),))])
+        index.retag([make_wire_story("c", "c", people=(make_person("mara-quill"),)), make_wire_story("d", "d")])
     weighed.clear()
     with closing(open_index(address)) as index:
         (copy,) = put_and_group(index, [make_wire_story("copy", "a")])
     assert (copy.duplicate_of, copy.cluster) == ("a", "b")
-    assert set(weighed) == {"a", "b", "c", "copy"}
+    assert set(weighed) == {"a", "c", "copy"}
 
 
 def test_a_story_of_last_week_does_not_build_the_file_again(index, weighed):
@@ -126,6 +132,27 @@ def test_the_terms_of_a_deleted_story_leave_the_file(index, tmp_path):
     index.delete(["a"])
     put_and_group(index, [make_wire_story("b", "b")])
     assert b"secret" not in (tmp_path / "window.sqlite").read_bytes()
+
+
+def test_a_takedown_deletes_the_file(index, tmp_path):
+    (story,) = put_and_group(index, [make_wire_story("a", "secret")])
+    config = Config.load().model_copy(update={"archive_dir": tmp_path / "archive", "digest_dir": tmp_path / "digests"})
+    take_down(config, index, Takedown(story.site, True, START, "ada"))
+    assert not (tmp_path / "window.sqlite").exists()
+
+
+def test_a_move_counts_if_its_process_is_killed_just_after_the_write(index, monkeypatch):
+    put_and_group(index, [make_wire_story("a", "a"), make_wire_story("b", "b")])
+    regroup = SqliteStorage.regroup
+
+    def regroup_and_die(*arguments):
+        regroup(*arguments)
+        raise Killed
+
+    monkeypatch.setattr(SqliteStorage, "regroup", regroup_and_die)
+    with pytest.raises(Killed):
+        index.regroup({"b": "a"}, "ada")
+    assert put_and_group(index, [make_wire_story("copy", "b")])[0].cluster == "a"
 
 
 def test_an_edit_of_its_first_story_keeps_a_corrected_event_together(index):

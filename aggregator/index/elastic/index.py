@@ -96,6 +96,7 @@ class ElasticIndex:
         window_paths = [folder.with_name("windows") / window_file for folder in cache_directories()]
         self._clusterer = Clusterer(self, self._stories.assignments, window_paths)
         self.cluster_pending = self._clusterer.cluster_pending
+        self.invalidate_caches = self._clusterer.invalidate_caches
         self.unpin = self._clusterer.unpin
         self.set_threads = self._clusterer.set_threads
         self._upgrade = StoryUpgrade(self._server, self._aliases["stories"], self._stories)
@@ -111,32 +112,28 @@ class ElasticIndex:
 
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
-        self._stories.load(stories)
-        self._clusterer.invalidate_caches()
+        with self._clusterer.moving([story.id for story in stories]):
+            self._stories.load(stories)
 
     def retag(self, stories: Sequence[Story]) -> int:
         """See `Index.retag`."""
-        if changed := self._stories.retag(stories):
-            self._clusterer.record_changes(story.id for story in stories)
-        return changed
+        with self._clusterer.relabelling([story.id for story in stories]):
+            return self._stories.retag(stories)
 
     def correct(self, ids: Sequence[str], edit: CorrectionEdit) -> int:
         """See `Index.correct`."""
-        changed = self._stories.correct(ids, edit)
-        self._clusterer.record_changes(ids)
-        return changed
+        with self._clusterer.relabelling(ids):
+            return self._stories.correct(ids, edit)
 
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
-        changed = self._stories.assignments.regroup(clusters, by)
-        self._clusterer.record_moves(clusters)
-        return changed
+        with self._clusterer.moving(clusters):
+            return self._stories.assignments.regroup(clusters, by)
 
     def delete(self, ids: Collection[str]) -> int:
         """See `Index.delete`."""
-        deleted = self._stories.delete(ids)
-        self._clusterer.invalidate_caches()
-        return deleted
+        with self._clusterer.moving(ids):
+            return self._stories.delete(ids)
 
     def change_token(self) -> str:
         """See `Index.change_token`. It does not change when stories only move between clusters."""

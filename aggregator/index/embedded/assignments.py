@@ -52,7 +52,7 @@ class SqliteAssignments:
 
     def clustered(self, ids: Sequence[str]) -> Iterator[ClusteredStory]:
         """See `AssignmentStore.clustered`."""
-        return self._read(f"id IN {JSON_LIST}", json.dumps(ids))
+        return self._read(f"id IN {JSON_LIST}", json.dumps(list(ids)))
 
     def _read(self, condition: str, *values: object) -> Iterator[ClusteredStory]:
         with self._database.connection() as db:

@@ -64,6 +64,7 @@ class EmbeddedIndex:
         self._searcher = EmbeddedSearcher(self._storage)
         self._clusterer = Clusterer(self, self._storage.assignments, [folder / "window.sqlite"])
         self.cluster_pending = self._clusterer.cluster_pending
+        self.invalidate_caches = self._clusterer.invalidate_caches
         self.unpin = self._clusterer.unpin
         self.get = self._storage.get
         self.sites = self._storage.sites
@@ -103,29 +104,28 @@ class EmbeddedIndex:
 
     def load(self, stories: Sequence[Story]) -> None:
         """See `Index.load`."""
-        self._storage.load(stories)
-        self._clusterer.invalidate_caches()
+        with self._clusterer.moving([story.id for story in stories]):
+            self._storage.load(stories)
         self._indexer.wake_if_behind()
 
     def retag(self, stories: Sequence[Story]) -> int:
         """See `Index.retag`."""
-        changed = self._storage.retag(stories)
-        if changed:
-            self._clusterer.record_changes(story.id for story in stories)
+        with self._clusterer.relabelling([story.id for story in stories]):
+            changed = self._storage.retag(stories)
         self._indexer.wake_if_behind()
         return changed
 
     def correct(self, ids: Sequence[str], edit: CorrectionEdit) -> int:
         """See `Index.correct`."""
-        changed = self._storage.correct(ids, edit)
-        self._clusterer.record_changes(ids)
+        with self._clusterer.relabelling(ids):
+            changed = self._storage.correct(ids, edit)
         self._indexer.wake_if_behind()
         return changed
 
     def regroup(self, clusters: Mapping[str, str], by: str = "") -> int:
         """See `Index.regroup`."""
-        changed = self._storage.regroup(clusters, by)
-        self._clusterer.record_moves(clusters)
+        with self._clusterer.moving(clusters):
+            changed = self._storage.regroup(clusters, by)
         self._indexer.wake_if_behind()
         return changed
 
@@ -136,8 +136,8 @@ class EmbeddedIndex:
 
     def delete(self, ids: Collection[str]) -> int:
         """See `Index.delete`."""
-        deleted = self._storage.delete(ids)
-        self._clusterer.invalidate_caches()
+        with self._clusterer.moving(ids):
+            deleted = self._storage.delete(ids)
         self._indexer.wake_if_behind()
         return deleted
 

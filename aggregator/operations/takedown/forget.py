@@ -61,6 +61,7 @@ def take_down(
         log.warning("taken down by=%s reason=%s %s", takedown.by, takedown.reason or "none given", takedown.what)
         redact_corrections(index, target.all_story_ids)
         remove_from_index(index, target)
+        index.invalidate_caches()
     pages = 0
     for part in ARCHIVE_PARTS:
         for path in runs.unlocked_files(config.archive_dir, part):
